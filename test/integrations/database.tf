@@ -1,4 +1,4 @@
-# A database of an application, under a key of its own.
+# A database of an application and a data warehouse, under a key of their own.
 terraform {
   required_providers {
     aws = { source = "hashicorp/aws" }
@@ -31,7 +31,6 @@ resource "aws_db_instance" "shop" {
   storage_type            = "gp3"
   storage_encrypted       = true
   kms_key_id              = aws_kms_key.database.arn
-  db_name                 = "shop"
   username                = "owner"
   password                = "pass-word-1"
   port                    = var.port
@@ -44,6 +43,28 @@ resource "aws_db_instance" "shop" {
 resource "aws_db_snapshot" "first" {
   db_instance_identifier = aws_db_instance.shop.identifier
   db_snapshot_identifier = "first"
+}
+
+resource "aws_redshift_subnet_group" "sales" {
+  name       = "sales"
+  subnet_ids = data.aws_subnets.usual.ids
+}
+
+resource "aws_redshift_cluster" "sales" {
+  cluster_identifier        = "sales"
+  node_type                 = "ra3.large"
+  master_username           = "admin"
+  master_password           = "Pass-word-1"
+  encrypted                 = true
+  kms_key_id                = aws_kms_key.database.arn
+  cluster_subnet_group_name = aws_redshift_subnet_group.sales.name
+  skip_final_snapshot       = true
+  tags                      = { team = "sales" }
+}
+
+resource "aws_redshift_cluster_snapshot" "first" {
+  cluster_identifier  = aws_redshift_cluster.sales.cluster_identifier
+  snapshot_identifier = "first"
 }
 
 output "address" { value = aws_db_instance.shop.address }

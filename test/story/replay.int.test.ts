@@ -99,7 +99,7 @@ test.serial('history is folded again: as it was at a time or a position, and the
 })
 
 /** Three HSMs, and the services that keep a state. */
-const LOGS = ['controller', 'kms', 's3', 'ebs', 'cloudtrail', 'rds', 'hsm', 'hsm', 'hsm']
+const LOGS = ['controller', 'kms', 's3', 'ebs', 'cloudtrail', 'databases', 'hsm', 'hsm', 'hsm']
 
 test.serial(
   'replay --verify gives the live state byte for byte, running and stopped, also after a crash',

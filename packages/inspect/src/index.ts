@@ -20,7 +20,7 @@ export type {
   ReplayedHsm,
   ReplayedKms,
   ReplayedEbs,
-  ReplayedRds,
+  ReplayedDatabases,
   ReplayedS3,
   ReplayedTrails,
 } from './replay/history.ts'

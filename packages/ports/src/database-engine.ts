@@ -13,7 +13,8 @@ export type DatabaseFiles = Readonly<{
   dataKey: Uint8Array | undefined
 }>
 
-export type DatabaseLogin = Readonly<{ user: string; password: string }>
+/** `verifier`: what `verifierOf` answers for the password. */
+export type DatabaseLogin = Readonly<{ user: string; verifier: string }>
 
 export type DatabaseServer = Readonly<{
   /** `15.18`. Its first number decides which files it can read. */
@@ -27,7 +28,7 @@ export type DatabaseServer = Readonly<{
 export interface RunningDatabase {
   /** Gives the master user another password. */
   readonly setPassword: (login: DatabaseLogin) => Answer<void>
-  /** Copies its files while it runs. All that was committed before is in the copy. */
+  /** Copies its files while it runs. All that was committed before is in the copy. Answers when it is on the disk. */
   readonly copyTo: (id: string) => Answer<void>
   /** Ends connections and writes everything to the disk. */
   readonly stop: () => Promise<void>
@@ -54,6 +55,8 @@ export interface DatabaseEngine {
     port: Readonly<{ number: number; isFixed: boolean }>,
     isTaken: (address: Omit<DatabaseServer, 'version'>) => boolean,
   ) => Answer<Omit<DatabaseServer, 'version'>>
+  /** What a server keeps of a password. The password cannot be read from it. */
+  readonly verifierOf: (password: string) => string
   /** Makes the files of a new server, and answers its version. `database`: one to be made for the master user. */
   readonly make: (
     files: DatabaseFiles,
@@ -61,7 +64,7 @@ export interface DatabaseEngine {
   ) => Answer<string>
   /** Answers when it takes connections. */
   readonly start: (files: DatabaseFiles, server: DatabaseServer) => Answer<RunningDatabase>
-  /** Copies the files of a server that does not run. They are encrypted anew where the keys differ. */
+  /** Copies the files of a server that does not run. They are encrypted anew where the keys differ. Answers when they are on the disk. */
   readonly copy: (from: DatabaseFiles, to: DatabaseFiles) => Answer<void>
   readonly remove: (id: string) => Promise<void>
   /** Removes the files of all servers but those for which `isNamed` answers true. Answers how many there were. */

@@ -1,7 +1,7 @@
-import { writeFile } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import type { Client } from 'pg'
-import { copyFiles, giveToPostgres, makeFolder } from './copy-files.ts'
+import { copyFiles, giveToPostgres, makeFolder, syncFiles } from './copy-files.ts'
 
 /** What a copy does without: postgres makes it anew at each start ("Making a Base Backup Using the Low Level API"). */
 const SKIPPED =
@@ -12,6 +12,7 @@ const SAME_KEY = { from: undefined, to: undefined }
 
 /** Copies the files of a running server. `backup_label` tells the copy from where on it has to recover. */
 export const backUp = async (client: Client, source: string, target: string): Promise<void> => {
+  await rm(target, { recursive: true, force: true })
   // Keeps the log that the copy needs, however long it takes. It goes with the connection.
   await client.query("SELECT pg_create_physical_replication_slot('hsmlab_' || pg_backend_pid(), true, true)")
   await client.query("SELECT pg_backup_start('hsmlab', true)")
@@ -22,4 +23,5 @@ export const backUp = async (client: Client, source: string, target: string): Pr
   await giveToPostgres(label)
   await makeFolder(join(target, LOG))
   await copyFiles(source, target, SAME_KEY, () => false, LOG)
+  await syncFiles(target)
 }

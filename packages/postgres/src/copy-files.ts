@@ -1,6 +1,6 @@
 import { constants } from 'node:fs'
 import { chmod, chown, copyFile, mkdir, open, readdir, readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 import { postgresAccount } from './account.ts'
 import { pageAt, RUN_BYTES, withOtherKey } from './file-format.ts'
@@ -18,7 +18,8 @@ const copyUnderOtherKey = async (path: string, source: string, target: string, k
     for (let at = 0; ;) {
       const { bytesRead } = await from.read(bytes, 0, RUN_BYTES, at)
       if (bytesRead === 0) break
-      await to.write(withOtherKey(path, pageAt(at), bytes.subarray(0, bytesRead), keys.from, keys.to))
+      // Unlike `write`, this never writes a part without an error.
+      await to.appendFile(withOtherKey(path, pageAt(at), bytes.subarray(0, bytesRead), keys.from, keys.to))
       at += bytesRead
     }
   } finally {
@@ -66,6 +67,19 @@ export const copyFiles = async (
       await giveToPostgres(to)
     } catch (cause) {
       if (!isSystemError(cause) || cause.code !== 'ENOENT') throw cause
+    }
+  }
+}
+
+/** Waits until a folder and all in it are on the disk. One file after the other, because logs need Node's threads too. */
+export const syncFiles = async (folder: string): Promise<void> => {
+  const inner = (await readdir(folder, { recursive: true })).map((path) => join(folder, path))
+  for (const path of [...inner, folder, dirname(folder)]) {
+    const file = await open(path, 'r')
+    try {
+      await file.sync()
+    } finally {
+      await file.close()
     }
   }
 }

@@ -24,13 +24,13 @@ host      all       all   127.0.0.0/8  scram-sha-256
 `
 
 /** One statement a line. */
-const statements = (adminPassword: string, { user, password }: DatabaseLogin, database: string | undefined): string =>
+const statements = (adminPassword: string, { user, verifier }: DatabaseLogin, database: string | undefined): string =>
   [
     `ALTER ROLE ${name(ADMIN)} PASSWORD ${text(scramVerifier(adminPassword))}`,
     `DELETE FROM pg_authid WHERE rolname IN (${OF_THE_MACHINE.map(text).join(', ')})`,
     `CREATE ROLE ${MASTERS} NOLOGIN`,
     `GRANT pg_monitor, pg_signal_backend, pg_checkpoint TO ${MASTERS} WITH ADMIN OPTION`,
-    `CREATE ROLE ${name(user)} LOGIN CREATEDB CREATEROLE PASSWORD ${text(scramVerifier(password))}`,
+    `CREATE ROLE ${name(user)} LOGIN CREATEDB CREATEROLE PASSWORD ${text(verifier)}`,
     `GRANT ${MASTERS} TO ${name(user)} WITH ADMIN OPTION`,
     `ALTER DATABASE postgres OWNER TO ${name(user)}`,
     ...(database === undefined || database === 'postgres'

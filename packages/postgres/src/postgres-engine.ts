@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemComplaint } from '@hsmlab/adapter-node/local'
 import type { DatabaseEngine, DatabaseFiles, HasLogger } from '@hsmlab/ports'
 import { adminPassword } from './admin.ts'
-import { copyFiles } from './copy-files.ts'
+import { copyFiles, syncFiles } from './copy-files.ts'
 import { encryptionLibrary } from './encryption-library.ts'
 import { type Answer, failed } from './failed.ts'
 import { fetchedPostgres, fetchPostgres, findFetcher } from './fetch-postgres.ts'
@@ -13,6 +13,7 @@ import { freeAddress } from './free-address.ts'
 import { makeFiles } from './make-files.ts'
 import type { Program } from './run-program.ts'
 import { runServer } from './run-server.ts'
+import { scramVerifier } from './scram.ts'
 
 /** The disk may fail at every step. */
 const tried = async <A>(run: () => Answer<A>): Answer<A> => {
@@ -72,6 +73,7 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
     },
     versions: async () => [...new Set((await all()).map(({ version }) => version))],
     freeAddress,
+    verifierOf: (text) => scramVerifier(text),
     make: (files, { version, login, database }) =>
       tried(async () => {
         const found = await program(files, version)
@@ -88,6 +90,7 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
       tried(async () => {
         await rm(folderOf(to.id), { recursive: true, force: true })
         await copyFiles(folderOf(from.id), folderOf(to.id), { from: from.dataKey, to: to.dataKey })
+        await syncFiles(folderOf(to.id))
         return E.right(undefined)
       }),
     remove: (id) => rm(folderOf(id), { recursive: true, force: true }),

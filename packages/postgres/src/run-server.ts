@@ -2,14 +2,13 @@ import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { isRunning } from '@hsmlab/adapter-node/local'
+import { isRunning, isSystemError, systemComplaint } from '@hsmlab/adapter-node/local'
 import type { DatabaseServer, RunningDatabase } from '@hsmlab/ports'
 import { asAdmin } from './admin.ts'
 import { backUp } from './back-up.ts'
 import { type Answer, failed } from './failed.ts'
 import { majorOf } from './find-postgres.ts'
 import { complaintOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
-import { scramVerifier } from './scram.ts'
 
 const STARTED = 'database system is ready to accept connections'
 /** A server whose product was killed ends within a tenth of a second. */
@@ -76,14 +75,13 @@ export const runServer = async (
     try {
       return E.right(await asAdmin(server, password, run))
     } catch (cause) {
-      return failed(`PostgreSQL refused: ${reasonOf(cause)}`)
+      return failed(isSystemError(cause) ? systemComplaint(cause) : `PostgreSQL refused: ${reasonOf(cause)}`)
     }
   }
   return E.right({
-    setPassword: ({ user, password: wanted }) =>
+    setPassword: ({ user, verifier }) =>
       administer(async (client) => {
-        const verifier = client.escapeLiteral(scramVerifier(wanted))
-        await client.query(`ALTER ROLE ${client.escapeIdentifier(user)} PASSWORD ${verifier}`)
+        await client.query(`ALTER ROLE ${client.escapeIdentifier(user)} PASSWORD ${client.escapeLiteral(verifier)}`)
       }),
     copyTo: (copy) => administer((client) => backUp(client, folder, folderOf(copy))),
     stop: async () => {

@@ -15,7 +15,8 @@ export const instancePaths = (dataDirectory: string) => {
     kms: join(root, 'kms'),
     s3: join(root, 's3'),
     ebs: join(root, 'ebs'),
-    rds: join(root, 'rds'),
+    /** Of RDS and Redshift. */
+    databases: join(root, 'databases'),
     cloudtrail: join(root, 'cloudtrail'),
     /** Records of AWS calls. */
     cloudTrailEvents: join(root, 'cloudtrail-events'),

@@ -16,7 +16,7 @@ const FOLDERS: ReadonlyMap<string, number> = new Map([
   ['keys.draft', 0],
   ['s3', 1],
   ['ebs', 1],
-  ['rds', 1],
+  ['databases', 1],
   ['cloudtrail', 1],
   ['cloudtrail-events', 1],
   ['log', 0],

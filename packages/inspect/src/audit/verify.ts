@@ -10,7 +10,7 @@ import { keptAudit } from './kept-audit.ts'
 export type LogVerdict = Readonly<{ records: number; damage?: string; unread?: string }>
 
 /**
- * `sound`: nothing is missing, altered or forged on any HSM or in the logs of KMS, S3, EBS, RDS and CloudTrail. `repairs`: when the audit log was damaged and
+ * `sound`: nothing is missing, altered or forged on any HSM or in the logs of the region. `repairs`: when the audit log was damaged and
  * rebuilt.
  */
 export type AuditReport = Readonly<{
@@ -20,14 +20,15 @@ export type AuditReport = Readonly<{
   kms?: LogVerdict
   s3?: LogVerdict
   ebs?: LogVerdict
-  rds?: LogVerdict
+  /** Of RDS and Redshift. */
+  databases?: LogVerdict
   cloudtrail?: LogVerdict
   /** The records of AWS calls. */
   'cloudtrail-events'?: LogVerdict
   repairs: ReadonlyArray<AuditRepair>
 }>
 
-const JUDGED = ['kms', 's3', 'ebs', 'rds', 'cloudtrail', 'cloudtrail-events'] as const
+const JUDGED = ['kms', 's3', 'ebs', 'databases', 'cloudtrail', 'cloudtrail-events'] as const
 type Judged = Pick<AuditReport, (typeof JUDGED)[number]>
 
 /** Other problems may pass: a disk that is full, a service that is starting. */

@@ -154,7 +154,7 @@ export const deedsIn = (log: LogName, payload: Uint8Array): ReadonlyArray<Deed> 
     what === undefined ? [] : [{ atMicros, log, what }]
   switch (log) {
     case 'ebs':
-    case 'rds':
+    case 'databases':
     case 'cloudtrail':
     case EVENTS_LOG:
       return []

@@ -1,8 +1,8 @@
 import { canonicalTrails, cloudTrailFold, cloudTrailLogMacKey, eventsLogMacKey } from '@hsmlab/cloudtrail'
+import { canonicalDatabases, databasesFold, databasesLogMacKey } from '@hsmlab/databases'
 import { canonicalEbs, ebsFold, ebsLogMacKey } from '@hsmlab/ebs'
 import { canonicalKms, kmsFold, kmsLogMacKey } from '@hsmlab/kms'
 import type { LogName } from '@hsmlab/protocol/local'
-import { canonicalRds, rdsFold, rdsLogMacKey } from '@hsmlab/rds'
 import { canonicalS3, s3Fold, s3LogMacKey } from '@hsmlab/s3'
 
 /** The logs of the Region's services: how each is authenticated, folded, and written as text. */
@@ -10,7 +10,7 @@ export const REGION_LOGS = {
   kms: { macKey: kmsLogMacKey, fold: kmsFold, canonical: canonicalKms },
   s3: { macKey: s3LogMacKey, fold: s3Fold, canonical: canonicalS3 },
   ebs: { macKey: ebsLogMacKey, fold: ebsFold, canonical: canonicalEbs },
-  rds: { macKey: rdsLogMacKey, fold: rdsFold, canonical: canonicalRds },
+  databases: { macKey: databasesLogMacKey, fold: databasesFold, canonical: canonicalDatabases },
   cloudtrail: { macKey: cloudTrailLogMacKey, fold: cloudTrailFold, canonical: canonicalTrails },
 } as const
 

@@ -6,7 +6,7 @@ import type { StateFold } from '@hsmlab/event-store'
 import type { TrailState } from '@hsmlab/cloudtrail'
 import type { EbsState } from '@hsmlab/ebs'
 import type { KmsState } from '@hsmlab/kms'
-import type { RdsState } from '@hsmlab/rds'
+import type { DatabasesState } from '@hsmlab/databases'
 import type { S3State } from '@hsmlab/s3'
 import type { LogSource } from '../logs/log-source.ts'
 import { isRegionLog, REGION_LOGS, type RegionLogName } from '../logs/region-logs.ts'
@@ -22,7 +22,7 @@ export type FoldedLog =
   | (Folded<KmsState> & Readonly<{ _tag: 'kms' }>)
   | (Folded<S3State> & Readonly<{ _tag: 's3' }>)
   | (Folded<EbsState> & Readonly<{ _tag: 'ebs' }>)
-  | (Folded<RdsState> & Readonly<{ _tag: 'rds' }>)
+  | (Folded<DatabasesState> & Readonly<{ _tag: 'databases' }>)
   | (Folded<TrailState> & Readonly<{ _tag: 'cloudtrail' }>)
   | (Folded<HsmState> & Readonly<{ _tag: 'hsm' }>)
 
@@ -96,9 +96,9 @@ const foldRegion = async (log: RegionLogName, source: LogSource, end: FoldEnd): 
       return E.map((folded: Folded<EbsState>) => ({ _tag: log, ...folded }))(
         await foldState(REGION_LOGS.ebs.fold, source, end),
       )
-    case 'rds':
-      return E.map((folded: Folded<RdsState>) => ({ _tag: log, ...folded }))(
-        await foldState(REGION_LOGS.rds.fold, source, end),
+    case 'databases':
+      return E.map((folded: Folded<DatabasesState>) => ({ _tag: log, ...folded }))(
+        await foldState(REGION_LOGS.databases.fold, source, end),
       )
     case 'cloudtrail':
       return E.map((folded: Folded<TrailState>) => ({ _tag: log, ...folded }))(
@@ -124,8 +124,8 @@ export const canonicalState = (folded: FoldedLog): string => {
       return REGION_LOGS.s3.canonical(folded.state)
     case 'ebs':
       return REGION_LOGS.ebs.canonical(folded.state)
-    case 'rds':
-      return REGION_LOGS.rds.canonical(folded.state)
+    case 'databases':
+      return REGION_LOGS.databases.canonical(folded.state)
     case 'cloudtrail':
       return REGION_LOGS.cloudtrail.canonical(folded.state)
     case 'hsm':

@@ -5,7 +5,7 @@ import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { TrailState } from '@hsmlab/cloudtrail'
 import type { EbsState } from '@hsmlab/ebs'
 import { grantsOf, keyStateOf, type KmsGrant, type KmsState } from '@hsmlab/kms'
-import type { RdsState } from '@hsmlab/rds'
+import { type DatabasesState, type DatabasesSummary, summaryOf } from '@hsmlab/databases'
 import type { S3State } from '@hsmlab/s3'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
@@ -156,32 +156,15 @@ const replayedEbs = ({ length, state }: Readonly<{ length: number; state: EbsSta
   })),
 })
 
-/** RDS after `records` records of its log. */
-export type ReplayedRds = Readonly<{
-  records: number
-  instances: ReadonlyArray<
-    Readonly<Record<'identifier' | 'region' | 'status' | 'version', string>> & Readonly<{ keyArn?: string }>
-  >
-  snapshots: ReadonlyArray<
-    Readonly<Record<'identifier' | 'instance' | 'region', string>> & Readonly<{ keyArn?: string }>
-  >
-}>
+/** RDS and Redshift after `records` records of their log. */
+export type ReplayedDatabases = Readonly<{ records: number }> & DatabasesSummary
 
-const replayedRds = ({ length, state }: Readonly<{ length: number; state: RdsState }>): ReplayedRds => ({
+const replayedDatabases = ({
+  length,
+  state,
+}: Readonly<{ length: number; state: DatabasesState }>): ReplayedDatabases => ({
   records: length,
-  instances: [...state.instances.values()].map(({ identifier, region, status, version, seal }) => ({
-    identifier,
-    region,
-    status,
-    version,
-    ...(seal && { keyArn: seal.keyArn }),
-  })),
-  snapshots: [...state.snapshots.values()].map(({ identifier, instance, region, seal }) => ({
-    identifier,
-    instance,
-    region,
-    ...(seal && { keyArn: seal.keyArn }),
-  })),
+  ...summaryOf(state),
 })
 
 /** CloudTrail's trails after `records` records of their log. */
@@ -207,8 +190,8 @@ export type History = Readonly<{
   s3?: ReplayedS3
   /** Missing: EBS had no volume yet. */
   ebs?: ReplayedEbs
-  /** Missing: RDS had no database yet. */
-  rds?: ReplayedRds
+  /** Missing: RDS and Redshift had no database yet. */
+  databases?: ReplayedDatabases
   /** Missing: there was no trail yet. */
   cloudtrail?: ReplayedTrails
   broken: ReadonlyArray<BrokenLog>
@@ -222,7 +205,7 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
   let kms: ReplayedKms | undefined
   let s3: ReplayedS3 | undefined
   let ebs: ReplayedEbs | undefined
-  let rds: ReplayedRds | undefined
+  let databases: ReplayedDatabases | undefined
   let cloudtrail: ReplayedTrails | undefined
   for (const source of logs.sources) {
     const folded = await foldLog(source, endOf(source))
@@ -231,8 +214,9 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
     else if (folded.right._tag === 'kms') kms = folded.right.length === 0 ? undefined : replayedKms(folded.right)
     else if (folded.right._tag === 's3') s3 = folded.right.length === 0 ? undefined : replayedS3(folded.right)
     else if (folded.right._tag === 'ebs') ebs = folded.right.length === 0 ? undefined : replayedEbs(folded.right)
-    else if (folded.right._tag === 'rds') rds = folded.right.length === 0 ? undefined : replayedRds(folded.right)
-    else if (folded.right._tag === 'cloudtrail') {
+    else if (folded.right._tag === 'databases') {
+      databases = folded.right.length === 0 ? undefined : replayedDatabases(folded.right)
+    } else if (folded.right._tag === 'cloudtrail') {
       cloudtrail = folded.right.length === 0 ? undefined : replayedTrails(folded.right)
     }
     // An HSM without a record did not exist yet.
@@ -242,7 +226,7 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
     ...(kms && { kms }),
     ...(s3 && { s3 }),
     ...(ebs && { ebs }),
-    ...(rds && { rds }),
+    ...(databases && { databases }),
     ...(cloudtrail && { cloudtrail }),
   }
   return { clusters, hsms, ...services, broken: await withDepartures(logs, broken) }

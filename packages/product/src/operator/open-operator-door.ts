@@ -9,7 +9,7 @@ import { kmsActions } from '@hsmlab/kms'
 import { type Chaos, controlHandlers, type ServiceHandle, startChaos } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
 import { CONTROL_METHODS, type InstanceFile, serveLocal, type WayToRun } from '@hsmlab/protocol/local'
-import { rdsActions } from '@hsmlab/rds'
+import { rdsActions, redshiftActions } from '@hsmlab/databases'
 import { s3Actions } from '@hsmlab/s3'
 import { instanceVariables } from '../instance/instance-variables.ts'
 import type { Shown } from '../part/shown.ts'
@@ -54,7 +54,15 @@ export const openOperatorDoor = async (part: OperatorDoorPart): Promise<E.Either
     way,
     ...shown,
     services,
-    awsActions: [...awsActions, ...kmsActions, ...s3Actions, ...ebsActions, ...rdsActions, ...cloudTrailActions],
+    awsActions: [
+      ...awsActions,
+      ...kmsActions,
+      ...s3Actions,
+      ...ebsActions,
+      ...rdsActions,
+      ...redshiftActions,
+      ...cloudTrailActions,
+    ],
   })
   part.onChaos?.(chaos)
   let served: ServedConsole | undefined

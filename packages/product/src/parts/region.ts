@@ -44,7 +44,7 @@ import { HSM_CLIENT_RIGHTS } from '../part/hsm-client-rights.ts'
 import { awsCallMetrics } from '../part/aws-call-metrics.ts'
 import { regionDueWork } from '../part/region-due-work.ts'
 import { kmsEnv } from '../part/kms-env.ts'
-import { openDatabases } from '../part/open-databases.ts'
+import { openDatabaseServices } from '../part/open-database-services.ts'
 import { openTrail } from '../part/open-trail.ts'
 import { openVolumes, volumeDisks } from '../part/open-volumes.ts'
 import { doorAt, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
@@ -134,16 +134,24 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     await kms.right.close()
     return opened
   }
-  const rds = await openDatabases({ host, faulty, rootKey: fromBase64(rootKey), now, callService, watchService })
-  if (E.isLeft(rds)) {
+  const databases = await openDatabaseServices({
+    host,
+    faulty,
+    rootKey: fromBase64(rootKey),
+    now,
+    callService,
+    watchService,
+  })
+  if (E.isLeft(databases)) {
     await opened.right.close()
     await ebs.right.close()
     await s3.right.close()
     await kms.right.close()
-    return rds
+    return databases
   }
   trail = opened.right
-  services.push(kms.right.service, s3.right.service, ebs.right.service, rds.right.service, opened.right.service)
+  const { rds, redshift } = databases.right
+  services.push(kms.right.service, s3.right.service, ebs.right.service, rds, redshift, opened.right.service)
   volumesOpen = ebs.right
 
   /** The AWS API, and `/metrics`, on the port that people chose. */
@@ -159,7 +167,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       health: { isEmpty: empty, ...(isStarting && { isStarting }) },
     })
     kms.right.start()
-    rds.right.start()
+    databases.right.start()
     opened.right.start()
     const handler = metricsDoor(host.metrics(), gatedHttp(faulty.gate, api))
     const endpoint = await serveHttp(handler, { host: address, port })()
@@ -174,7 +182,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       ['kms', shown(kms.right)],
       ['s3', shown(s3.right)],
       ['ebs', shown(ebs.right)],
-      ['rds', shown(rds.right)],
+      ['databases', shown(databases.right)],
       ['cloudtrail', shown(opened.right)],
       ['cloudtrail-events', opened.right.events],
     ]),
@@ -192,7 +200,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
   }
   const volumes = volumeDisks(ebs.right.disk)
-  const dueWork = localDueWork('region', regionDueWork(kms.right.dueWork, s3.right.dueWork, rds.right.dueWork))
+  const dueWork = localDueWork('region', regionDueWork(kms.right.dueWork, s3.right.dueWork, databases.right.dueWork))
   return E.right({
     shows: { dueWork: [dueWork], logOwners: [logs], kmsKeys, awsCalls, volumes },
     setFaults,
@@ -211,7 +219,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     serve,
     close: async () => {
-      await rds.right.close()
+      await databases.right.close()
       await opened.right.close()
       trail = undefined
       await ebs.right.close()
@@ -255,7 +263,7 @@ export const region: Part = {
   keyFile: 'region',
   secrets: ['logMacKey', 'rootKey'],
   knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
-  logFolders: ['kms', 's3', 'ebs', 'cloudtrail', 'cloudtrail-events', 'rds'],
+  logFolders: ['kms', 's3', 'ebs', 'cloudtrail', 'cloudtrail-events', 'databases'],
   sockets: { HSMLAB_AUDIT_SOCKET: 'audit-reader.sock', HSMLAB_AWS_SOCKET: 'aws.sock' },
   hasEndpoint: true,
   hasMetricsAtEndpoint: true,

@@ -29,7 +29,7 @@ export const LogName = t.union([
   t.literal('kms'),
   t.literal('s3'),
   t.literal('ebs'),
-  t.literal('rds'),
+  t.literal('databases'),
   t.literal('cloudtrail'),
   t.literal('cloudtrail-events'),
 ])

@@ -15,7 +15,7 @@ const logText = (log: string, { records, damage, unread }: LogVerdict): string =
   return damage === undefined ? `${log}  ${records} records: complete and unaltered` : `${log}  NOT SOUND\n  ${damage}`
 }
 
-const LOGS = ['kms', 's3', 'ebs', 'rds', 'cloudtrail', 'cloudtrail-events'] as const
+const LOGS = ['kms', 's3', 'ebs', 'databases', 'cloudtrail', 'cloudtrail-events'] as const
 
 const repairText = (repair: AuditRepair): string => {
   const { atMicros, why, keptIn } = repair

@@ -4,7 +4,7 @@ import type {
   ReplayedEbs,
   ReplayedHsm,
   ReplayedKms,
-  ReplayedRds,
+  ReplayedDatabases,
   ReplayedS3,
   ReplayedTrails,
 } from '@hsmlab/inspect'
@@ -14,7 +14,7 @@ import { printable, textTable } from '../../shared/table.ts'
 import { brokenText } from './broken-text.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
-export const historyJson = ({ clusters, hsms, kms, s3, ebs, rds, cloudtrail, broken }: History) => ({
+export const historyJson = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrail, broken }: History) => ({
   clusters,
   hsms: hsms.map(({ keys, deletedKeys, ...hsm }) => ({
     ...hsm,
@@ -31,7 +31,7 @@ export const historyJson = ({ clusters, hsms, kms, s3, ebs, rds, cloudtrail, bro
   ...(kms && { kms }),
   ...(s3 && { s3 }),
   ...(ebs && { ebs }),
-  ...(rds && { rds }),
+  ...(databases && { databases }),
   ...(cloudtrail && { cloudtrail }),
   broken,
 })
@@ -106,21 +106,24 @@ const ebsText = ({ records, volumes, snapshots }: ReplayedEbs): string => {
     .join('\n')
 }
 
-const rdsText = ({ records, instances, snapshots }: ReplayedRds): string => {
-  const instanceRows = instances.map(({ identifier, region, status, version, keyArn = '' }) => [
+const databasesText = ({ records, instances, snapshots }: ReplayedDatabases): string => {
+  const instanceRows = instances.map(({ service, identifier, region, status, version, keyArn = '' }) => [
+    service,
     identifier,
     region,
     status,
     `PostgreSQL ${version}`,
     keyArn,
   ])
-  const snapshotRows = snapshots.map(({ identifier, region, instance, keyArn = '' }) => [
+  const snapshotRows = snapshots.map(({ service, identifier, region, status, instance, keyArn = '' }) => [
+    service,
     identifier,
     region,
+    status,
     `snapshot of ${instance}`,
     keyArn,
   ])
-  return [`rds  ${records} records`, textTable(instanceRows, '  '), textTable(snapshotRows, '  ')]
+  return [`databases  ${records} records`, textTable([...instanceRows, ...snapshotRows], '  ')]
     .filter((part) => part !== '')
     .join('\n')
 }
@@ -130,14 +133,14 @@ const trailsText = ({ records, trails }: ReplayedTrails): string => {
   return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
 }
 
-export const historyText = ({ clusters, hsms, kms, s3, ebs, rds, cloudtrail, broken }: History): string => {
+export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrail, broken }: History): string => {
   const parts = [
     ...clusters.map(clusterText),
     ...hsms.map(hsmText),
     ...(kms ? [kmsText(kms)] : []),
     ...(s3 ? [s3Text(s3)] : []),
     ...(ebs ? [ebsText(ebs)] : []),
-    ...(rds ? [rdsText(rds)] : []),
+    ...(databases ? [databasesText(databases)] : []),
     ...(cloudtrail ? [trailsText(cloudtrail)] : []),
     ...broken.map(brokenText),
   ]

@@ -1,0 +1,42 @@
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { sealedSecrets } from '@hsmlab/event-store'
+import type { Seal } from '../state/events.ts'
+
+/**
+ * The tiers below Redshift's cluster key (CEK): it encrypts the database key (DEK), and that encrypts the key of the blocks ("Amazon
+ * Redshift database encryption").
+ */
+
+export type TiersEnv = Parameters<typeof sealedSecrets>[0]
+export type Tiers = NonNullable<Seal['tiers']>
+type Sealed = Tiers['blockKey']
+
+/** Cluster keys and database keys are AES-256 keys. */
+export const TIER_KEY_BYTES = 32
+
+const PURPOSE = 'hsmlab redshift'
+const wrap = (env: TiersEnv, upper: Uint8Array, name: string, key: Uint8Array): Sealed =>
+  toBase64(sealedSecrets(env, upper, PURPOSE).seal(name, key))
+const unwrap = (env: TiersEnv, upper: Uint8Array, name: string, sealed: Sealed): Uint8Array | undefined =>
+  sealedSecrets(env, upper, PURPOSE).open(name, fromBase64(sealed))
+
+/** Draws a database key, and puts it between the other two. */
+export const sealTiers = (env: TiersEnv, clusterKey: Uint8Array, blockKey: Uint8Array): Tiers => {
+  const databaseKey = env.random.bytes(TIER_KEY_BYTES)
+  return {
+    databaseKey: wrap(env, clusterKey, 'database key', databaseKey),
+    blockKey: wrap(env, databaseKey, 'block key', blockKey),
+  }
+}
+
+/** The key of the blocks. `undefined`: the tiers are not under this cluster key. */
+export const openTiers = (env: TiersEnv, clusterKey: Uint8Array, tiers: Tiers): Uint8Array | undefined => {
+  const databaseKey = unwrap(env, clusterKey, 'database key', tiers.databaseKey)
+  return databaseKey && unwrap(env, databaseKey, 'block key', tiers.blockKey)
+}
+
+/** The same database key under another cluster key. `undefined`: the tiers are not under `from`. */
+export const moveTiers = (env: TiersEnv, from: Uint8Array, to: Uint8Array, tiers: Tiers): Tiers | undefined => {
+  const databaseKey = unwrap(env, from, 'database key', tiers.databaseKey)
+  return databaseKey && { ...tiers, databaseKey: wrap(env, to, 'database key', databaseKey) }
+}

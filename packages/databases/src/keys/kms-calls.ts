@@ -1,0 +1,115 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Call, type CallService, type Input, type Outcome, requestId, serviceCaller } from '@hsmlab/aws-front'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import type { HasRandom } from '@hsmlab/ports'
+import { internalFailure } from '../refusals.ts'
+import type { ServiceRules } from '../service-rules.ts'
+import type { Seal } from '../state/events.ts'
+import type { FileKeys, Owner } from './file-keys.ts'
+
+export type KmsEnv = HasRandom &
+  Readonly<{
+    callService: CallService
+    /** The same without a record of the call. */
+    watchService: CallService
+  }>
+
+export type Grant = Readonly<{ keyArn: string; grantId: string }>
+type Granted = Readonly<{ operations: ReadonlyArray<string>; context: Seal['context'] }>
+
+/** What RDS and Redshift ask of KMS. `open` answers `dataKey` of the seal. */
+export interface KmsCalls extends FileKeys {
+  readonly asService: (owner: Owner) => Call
+  readonly asCustomer: (call: Call) => Call
+  /** Refusals of KMS are those of the service. */
+  readonly ask: (operation: string, input: Input, keyId: string, call: Call) => Promise<Outcome<Input>>
+  /** The ARN of a key that the customer names by its id or an alias. */
+  readonly arnOf: (keyId: string, call: Call) => Promise<Outcome<string>>
+  /**
+   * The customer grants the service the use of a key, and `use` runs. If it fails, the grant is retired. The customer's rights are
+   * needed this once: taking them away later changes nothing.
+   */
+  readonly withGrant: <A>(
+    keyArn: string,
+    granted: Granted,
+    who: Readonly<{ owner: Owner; call: Call }>,
+    use: (grant: Grant) => Promise<Outcome<A>>,
+  ) => Promise<Outcome<A>>
+  /** Opens the data key of a snapshot in the customer's name, in the Region of its KMS key. */
+  readonly openFor: (seal: Seal, call: Call) => Promise<Outcome<Uint8Array>>
+}
+
+const SERVER_ERROR = 500
+const isPassing = ({ status = 400 }: Readonly<{ status?: number | undefined }>): boolean => status >= SERVER_ERROR
+
+const decryption = ({ keyArn, dataKey, context }: Seal): Input => ({
+  KeyId: keyArn,
+  CiphertextBlob: fromBase64(dataKey),
+  EncryptionContext: context,
+})
+
+export const kmsCalls = ({ random, callService, watchService }: KmsEnv, { name, refusals }: ServiceRules): KmsCalls => {
+  const principalIn = (region: string): string => `${name}.${region}.amazonaws.com`
+  const asService: KmsCalls['asService'] = ({ arn, account, region }) => ({
+    caller: serviceCaller(principalIn(region), { accountRegion: { account, region }, sourceArn: arn }),
+    requestId: requestId(random),
+  })
+  const asCustomer: KmsCalls['asCustomer'] = (call) => ({ ...call, via: `${name}.amazonaws.com` })
+  const ask: KmsCalls['ask'] = async (operation, input, keyId, call) => {
+    const answered = await callService('KMS', operation, input, call)
+    if (E.isRight(answered)) return answered
+    const { code, message } = answered.left
+    return isPassing(answered.left)
+      ? internalFailure(`KMS does not answer: ${message}`)
+      : refusals.unusableKey(`The KMS key ${keyId} cannot be used: ${message}`, code)
+  }
+  const openAs = async (seal: Seal, call: Call): Promise<Outcome<Uint8Array>> => {
+    const opened = await ask('Decrypt', decryption(seal), seal.keyArn, call)
+    return E.isLeft(opened) ? opened : E.right(opened.right['Plaintext'] as Uint8Array)
+  }
+  const release: KmsCalls['release'] = async ({ keyArn: KeyId, grantId: GrantId }, owner) => {
+    // A key that is gone has no grants any more, so a refusal changes nothing.
+    if (GrantId !== undefined) await callService('KMS', 'RetireGrant', { KeyId, GrantId }, asService(owner))
+  }
+  return {
+    asService,
+    asCustomer,
+    ask,
+    release,
+    open: (seal, owner) => openAs(seal, asService(owner)),
+    openFor: (seal, { caller, ...call }) => {
+      const [, , , region = ''] = seal.keyArn.split(':')
+      const accountRegion = { ...caller.accountRegion, region }
+      return openAs(seal, asCustomer({ ...call, caller: { ...caller, accountRegion } }))
+    },
+    arnOf: async (keyId, call) => {
+      const described = await ask('DescribeKey', { KeyId: keyId }, keyId, asCustomer(call))
+      if (E.isLeft(described)) return described
+      return E.right((described.right['KeyMetadata'] as Readonly<{ Arn: string }>).Arn)
+    },
+    withGrant: async (keyArn, { operations, context }, { owner, call }, use) => {
+      const principal = principalIn(owner.region)
+      const input = {
+        KeyId: keyArn,
+        GranteePrincipal: principal,
+        RetiringPrincipal: principal,
+        Operations: [...operations, 'DescribeKey', 'RetireGrant'],
+        Constraints: { EncryptionContextSubset: context },
+      }
+      const made = await ask('CreateGrant', input, keyArn, asCustomer(call))
+      if (E.isLeft(made)) return made
+      const grant = { keyArn, grantId: String(made.right['GrantId']) }
+      const used = await use(grant)
+      if (E.isLeft(used)) await release(grant, owner)
+      return used
+    },
+    look: async (seal, owner) => {
+      const opened = await watchService('KMS', 'Decrypt', decryption(seal), asService(owner))
+      if (E.isRight(opened)) return 'usable'
+      const described = await watchService('KMS', 'DescribeKey', { KeyId: seal.keyArn }, asService(owner))
+      if (E.isLeft(described)) return isPassing(described.left) ? 'silent' : 'refused'
+      const { KeyState: state } = described.right['KeyMetadata'] as Readonly<{ KeyState: string }>
+      return state === 'Enabled' ? 'silent' : 'refused'
+    },
+  }
+}

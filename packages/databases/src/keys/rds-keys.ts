@@ -1,0 +1,71 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Call, Input, Outcome } from '@hsmlab/aws-front'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { HasRandom } from '@hsmlab/ports'
+import type { Seal } from '../state/events.ts'
+import { FILE_KEY_BYTES, type FileKeys, type Owner, type SealedKey } from './file-keys.ts'
+import type { KmsCalls } from './kms-calls.ts'
+
+/** AWS managed key for databases whose customer names none. */
+const MANAGED_KEY = 'alias/aws/rds'
+const GRANTED = ['Decrypt', 'Encrypt', 'GenerateDataKeyWithoutPlaintext', 'ReEncryptFrom', 'ReEncryptTo']
+const VOLUME_DIGITS = 17
+
+/** Keys of the files of DB instances: data keys of KMS ("Encrypting Amazon RDS resources"). */
+export interface RdsKeys extends FileKeys {
+  readonly make: (keyId: string | undefined, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
+  /** The same data key for another instance, which is made from a snapshot. */
+  readonly adopt: (seal: Seal, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
+  readonly openFor: KmsCalls['openFor']
+}
+
+export const rdsKeys = ({ random }: HasRandom, kms: KmsCalls): RdsKeys => {
+  const { open, openFor, look, release } = kms
+  const volumeId = (): string =>
+    `vol-${[...random.bytes(VOLUME_DIGITS)].map((byte) => (byte % 16).toString(16)).join('')}`
+
+  /** `encrypt` gets the data key from KMS, encrypted with this context. */
+  const sealed = (
+    keyArn: string,
+    who: Readonly<{ owner: Owner; call: Call }>,
+    encrypt: (context: Seal['context']) => Promise<Outcome<Input>>,
+  ): Promise<Outcome<SealedKey>> => {
+    const ofInstance = { 'aws:rds:db-id': who.owner.resourceId }
+    return kms.withGrant(keyArn, { operations: GRANTED, context: ofInstance }, who, async (grant) => {
+      // RDS keeps files on an EBS volume, which the context names too.
+      const context = { ...ofInstance, 'aws:ebs:id': volumeId() }
+      const encrypted = await encrypt(context)
+      if (E.isLeft(encrypted)) return encrypted
+      const seal = { ...grant, context, dataKey: toBase64(encrypted.right['CiphertextBlob'] as Uint8Array) }
+      const fileKey = await open(seal, who.owner)
+      return E.isLeft(fileKey) ? fileKey : E.right({ seal, fileKey: fileKey.right })
+    })
+  }
+
+  return {
+    open,
+    openFor,
+    look,
+    release,
+    make: async (keyId = MANAGED_KEY, owner, call) => {
+      const found = await kms.arnOf(keyId, call)
+      if (E.isLeft(found)) return found
+      const keyArn = found.right
+      return sealed(keyArn, { owner, call }, (context) => {
+        const input = { KeyId: keyArn, NumberOfBytes: FILE_KEY_BYTES, EncryptionContext: context }
+        return kms.ask('GenerateDataKeyWithoutPlaintext', input, keyArn, kms.asService(owner))
+      })
+    },
+    adopt: ({ keyArn, dataKey, context }, owner, call) =>
+      sealed(keyArn, { owner, call }, (own) => {
+        const input = {
+          CiphertextBlob: fromBase64(dataKey),
+          SourceKeyId: keyArn,
+          SourceEncryptionContext: context,
+          DestinationKeyId: keyArn,
+          DestinationEncryptionContext: own,
+        }
+        return kms.ask('ReEncrypt', input, keyArn, kms.asCustomer(call))
+      }),
+  }
+}

@@ -1,0 +1,110 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Call, Outcome } from '@hsmlab/aws-front'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { SealedSecrets } from '@hsmlab/event-store'
+import { internalFailure } from '../refusals.ts'
+import type { Seal } from '../state/events.ts'
+import { FILE_KEY_BYTES, type FileKeys, type Owner, type SealedKey } from './file-keys.ts'
+import { moveTiers, openTiers, sealTiers, TIER_KEY_BYTES, type TiersEnv } from './key-tiers.ts'
+import type { KmsCalls } from './kms-calls.ts'
+
+/** The root key of clusters whose customer names none. It belongs to the Region: KMS does not show it, and nobody takes it away. */
+export const OWNED_KEY = 'AWS_OWNED_KMS_KEY'
+const GRANTED = ['Decrypt', 'Encrypt', 'GenerateDataKey']
+
+/** `keyId`: the root key; `undefined`: AWS's own. `blockKey`: of files that exist; left out, a new one. */
+export type WantedKeys = Readonly<{ keyId: string | undefined; createdAt: number; blockKey?: Uint8Array | undefined }>
+
+/** `ofSnapshot` answers the seal of a snapshot under the new cluster key; `undefined`: it was not under the old one. */
+export type Rotation = SealedKey & Readonly<{ ofSnapshot: (seal: Seal) => Seal | undefined }>
+
+/** The four tiers of keys of a cluster: root key, cluster key, database key, key of the blocks. `open` answers the last one. */
+export interface RedshiftKeys extends FileKeys {
+  readonly make: (wanted: WantedKeys, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
+  /** The ARN of a root key that the customer names. */
+  readonly rootOf: KmsCalls['arnOf']
+  /** The key of a snapshot's blocks, in the customer's name. */
+  readonly openFor: KmsCalls['openFor']
+  /** A new cluster key and a new database key. The blocks keep their key. */
+  readonly rotate: (seal: Seal, owner: Owner) => Promise<Outcome<Rotation>>
+}
+
+type Root = Pick<Seal, 'context' | 'grantId' | 'keyArn'>
+
+/** `20150206T1832Z` */
+const minuteOf = (micros: number): string =>
+  new Date(Math.floor(micros / 1000))
+    .toISOString()
+    .replace(/:\d\d\.\d+Z$/, 'Z')
+    .replaceAll(/[-:]/g, '')
+
+const doNotFit = internalFailure(
+  'The keys of the cluster do not open each other. `hsmlab audit verify` checks their log.',
+)
+
+export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets): RedshiftKeys => {
+  const isOwned = ({ keyArn }: Root): boolean => keyArn === OWNED_KEY
+  const rootOf: RedshiftKeys['rootOf'] = async (keyId, call) =>
+    keyId === OWNED_KEY ? E.right(OWNED_KEY) : kms.arnOf(keyId, call)
+
+  const newClusterKey = async (root: Root, call: Call): Promise<Outcome<readonly [Uint8Array, Uint8Array]>> => {
+    if (isOwned(root)) {
+      const key = env.random.bytes(TIER_KEY_BYTES)
+      return E.right([key, owned.seal('cluster key', key)])
+    }
+    const input = { KeyId: root.keyArn, KeySpec: 'AES_256', EncryptionContext: root.context }
+    const made = await kms.ask('GenerateDataKey', input, root.keyArn, call)
+    if (E.isLeft(made)) return made
+    return E.right([made.right['Plaintext'] as Uint8Array, made.right['CiphertextBlob'] as Uint8Array])
+  }
+  const sealUnder = async (root: Root, fileKey: Uint8Array, call: Call) => {
+    const made = await newClusterKey(root, call)
+    if (E.isLeft(made)) return made
+    const [clusterKey, encrypted] = made.right
+    const seal: Seal = { ...root, dataKey: toBase64(encrypted), tiers: sealTiers(env, clusterKey, fileKey) }
+    return E.right({ seal, fileKey, clusterKey })
+  }
+  /** `decrypt` asks KMS for the cluster key. */
+  const opened = async (seal: Seal, decrypt: () => Promise<Outcome<Uint8Array>>) => {
+    const found = isOwned(seal) ? E.right(owned.open('cluster key', fromBase64(seal.dataKey))) : await decrypt()
+    if (E.isLeft(found)) return found
+    const clusterKey = found.right
+    const fileKey = clusterKey && seal.tiers && openTiers(env, clusterKey, seal.tiers)
+    return clusterKey === undefined || fileKey === undefined ? doNotFit : E.right({ clusterKey, fileKey })
+  }
+  const fileKeyOf = E.map(({ fileKey }: Readonly<{ fileKey: Uint8Array }>) => fileKey)
+  const open: FileKeys['open'] = async (seal, owner) => fileKeyOf(await opened(seal, () => kms.open(seal, owner)))
+
+  return {
+    open,
+    rootOf,
+    openFor: async (seal, call) => fileKeyOf(await opened(seal, () => kms.openFor(seal, call))),
+    look: async (seal, owner) => (isOwned(seal) ? 'usable' : kms.look(seal, owner)),
+    release: kms.release,
+    make: async ({ keyId = OWNED_KEY, createdAt, blockKey = env.random.bytes(FILE_KEY_BYTES) }, owner, call) => {
+      const found = await rootOf(keyId, call)
+      if (E.isLeft(found)) return found
+      const context = { 'aws:redshift:arn': owner.arn, 'aws:redshift:createtime': minuteOf(createdAt) }
+      if (found.right === OWNED_KEY) return sealUnder({ keyArn: OWNED_KEY, context }, blockKey, call)
+      return kms.withGrant(found.right, { operations: GRANTED, context }, { owner, call }, async (grant) => {
+        const made = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
+        if (E.isLeft(made)) return made
+        // The cluster gets its keys as at every later start.
+        const fileKey = await open(made.right.seal, owner)
+        return E.isLeft(fileKey) ? fileKey : made
+      })
+    },
+    rotate: async (old, owner) => {
+      const before = await opened(old, () => kms.open(old, owner))
+      if (E.isLeft(before)) return before
+      const after = await sealUnder(old, before.right.fileKey, kms.asService(owner))
+      if (E.isLeft(after)) return after
+      const { seal, fileKey, clusterKey } = after.right
+      const ofSnapshot = (own: Seal): Seal | undefined => {
+        const tiers = own.tiers && moveTiers(env, before.right.clusterKey, clusterKey, own.tiers)
+        return tiers && { ...own, dataKey: seal.dataKey, tiers }
+      }
+      return E.right({ seal, fileKey, ofSnapshot })
+    },
+  }
+}

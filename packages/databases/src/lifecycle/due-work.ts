@@ -1,0 +1,81 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Fleet, instancesOf } from '../fleet.ts'
+import type { Instance, Snapshot } from '../state/state.ts'
+import { returnWithKey } from './key-watch.ts'
+import { finishRemoval } from './remove.ts'
+import { deleteSnapshot } from './snapshots.ts'
+import { begin } from './steps.ts'
+
+export const DAY_MICROS = 86_400_000_000
+
+/** Work with its date in microseconds. `run` answers a sentence about it, or `undefined` where nothing was left to do. */
+type Due = Readonly<{ at: number; run: () => Promise<string | undefined> }>
+
+const giveUp = async (fleet: Fleet, instance: Instance): Promise<string | undefined> => {
+  const { noun, withoutKey } = fleet.rules
+  // The key may have come back since the last look.
+  if (await returnWithKey(fleet, instance)) return undefined
+  const isDeleted = withoutKey.end === 'deleting'
+  const begun = await begin(fleet, instance, {
+    from: ['key-away'],
+    events: ({ arn }) =>
+      E.right([
+        isDeleted ? { type: 'InstanceDeletionStarted', arn } : { type: 'InstanceSettled', arn, status: 'key-lost' },
+      ]),
+    run: async (now) => (isDeleted ? finishRemoval(fleet, now) : undefined),
+  })
+  if (E.isLeft(begun)) return undefined
+  // Empty work ends after all work before it.
+  await fleet.servers.work(instance, undefined, async () => undefined)
+  const fate = isDeleted ? 'was deleted' : 'can no longer be started'
+  return `The ${noun} ${instance.identifier} was without its KMS key for ${withoutKey.days} days, and ${fate}.`
+}
+
+const expire = async (fleet: Fleet, snapshot: Snapshot): Promise<string | undefined> =>
+  E.isRight(await deleteSnapshot(fleet, snapshot))
+    ? `The snapshot ${snapshot.identifier} of the ${fleet.rules.noun} ${snapshot.instance} was deleted at the end of its retention period.`
+    : undefined
+
+const allDue = (fleet: Fleet): ReadonlyArray<Due> => {
+  const { log, rules } = fleet
+  const instances = instancesOf(fleet)
+    .filter(({ status }) => status === 'key-away')
+    .map((instance) => ({
+      at: instance.statusAt + rules.withoutKey.days * DAY_MICROS,
+      run: () => giveUp(fleet, instance),
+    }))
+  const snapshots = [...log.state().snapshots.values()].flatMap((snapshot) => {
+    const { service, status, keptDays, createdAt } = snapshot
+    if (service !== rules.name || status === 'creating' || keptDays === undefined) return []
+    return [{ at: createdAt + keptDays * DAY_MICROS, run: () => expire(fleet, snapshot) }]
+  })
+  return [...instances, ...snapshots]
+}
+
+/** Gives up instances whose keys have been away for too long, and deletes snapshots at the end of their time. */
+export interface DatabasesDueWork {
+  /** The date of the next piece, in microseconds. */
+  readonly nextDue: () => number | undefined
+  /** Does what is due by the Region's time, and answers one sentence for each piece. */
+  readonly run: () => Promise<ReadonlyArray<string>>
+}
+
+export const databasesDueWork = (
+  { env, now }: Pick<Fleet, 'env' | 'now'>,
+  fleets: ReadonlyArray<Fleet>,
+): DatabasesDueWork => {
+  const inOrder = (): ReadonlyArray<Due> => fleets.flatMap(allDue).sort((a, b) => a.at - b.at)
+  return {
+    nextDue: () => inOrder()[0]?.at,
+    run: async () => {
+      const done: string[] = []
+      for (const { run } of inOrder().filter(({ at }) => at <= now())) {
+        const sentence = await run()
+        if (sentence === undefined) continue
+        env.logger.log('info', 'databases: work was due', { done: sentence })
+        done.push(sentence)
+      }
+      return done
+    },
+  }
+}

@@ -1,0 +1,50 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Fleet, instancesOf } from '../fleet.ts'
+import type { Instance } from '../state/state.ts'
+import { keyOf, loseKey } from './bring-up.ts'
+import { start } from './power.ts'
+
+/** Starts an instance whose key is back, if its service does that by itself. Answers whether it did. */
+export const returnWithKey = async (fleet: Fleet, instance: Instance): Promise<boolean> => {
+  const { seal } = instance
+  if (!fleet.rules.withoutKey.returns || seal === undefined) return false
+  return (await fleet.keys.look(seal, instance)) === 'usable' && E.isRight(await start(fleet, instance, ['key-away']))
+}
+
+/** Makes a function that looks whether the keys of a service's instances have gone or come back. */
+export const keyWatch = (fleet: Fleet): (() => Promise<void>) => {
+  const { env, keys, servers, rules, patience } = fleet
+  /** By folder: a migration brings another key. */
+  let awaySince = new Map<string, number>()
+
+  const end = (instance: Instance): Promise<void> =>
+    servers.work(instance, undefined, async () => {
+      // This call stands in CloudTrail, and its refusal has the reason.
+      const fileKey = await keyOf(fleet, instance)
+      if (E.isLeft(fileKey)) await loseKey(fleet, instance, fileKey.left.message)
+    })
+
+  /** Answers since when the key is away, while the server goes on. */
+  const look = async (instance: Instance): Promise<number | undefined> => {
+    const { seal, files } = instance
+    if (seal === undefined || rules.withoutKey.goesOn(instance)) return undefined
+    const sight = await keys.look(seal, instance)
+    if (sight === 'usable') return undefined
+    const now = env.clock.monotonicMillis()
+    const since = awaySince.get(files) ?? now
+    if (now - since >= patience[sight] && servers.isIdle(instance)) void end(instance)
+    return since
+  }
+
+  return async () => {
+    const away = new Map<string, number>()
+    for (const instance of instancesOf(fleet)) {
+      if (servers.isClosed()) return
+      const condition = servers.conditionOf(instance)
+      if (condition === 'key-away') await returnWithKey(fleet, instance)
+      const since = condition === 'available' ? await look(instance) : undefined
+      if (since !== undefined) away.set(instance.files, since)
+    }
+    awaySince = away
+  }
+}

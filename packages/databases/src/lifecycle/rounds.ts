@@ -1,0 +1,45 @@
+import type { Fleet } from '../fleet.ts'
+import type { DatabasesDueWork } from './due-work.ts'
+import { keyWatch } from './key-watch.ts'
+import { resume } from './resume.ts'
+
+const ROUND_MILLIS = 5000
+
+/** Looks after the instances every few seconds: unfinished work, their keys, and work that is due. */
+export const makeRounds = (
+  { env, log }: Pick<Fleet, 'env' | 'log'>,
+  fleets: ReadonlyArray<Fleet>,
+  dueWork: DatabasesDueWork,
+): Readonly<{ start: () => void; close: () => Promise<void> }> => {
+  const watches = fleets.map(keyWatch)
+  let cancel: (() => void) | undefined
+  let isClosed = false
+  let round: Promise<void> = Promise.resolve()
+
+  const lookAfterAll = async (): Promise<void> => {
+    if (log.settled() === true) fleets.forEach(resume)
+    for (const watch of watches) await watch()
+    await dueWork.run()
+  }
+  const plan = (): void => {
+    if (isClosed) return
+    cancel = env.clock.after(ROUND_MILLIS, () => {
+      round = lookAfterAll()
+        .catch((cause: unknown) =>
+          env.logger.log('error', 'databases: a round failed, trying again', { cause: String(cause) }),
+        )
+        .then(plan)
+    })
+  }
+  return {
+    start: () => {
+      fleets.forEach(resume)
+      plan()
+    },
+    close: async () => {
+      isClosed = true
+      cancel?.()
+      await round
+    },
+  }
+}

@@ -1,0 +1,68 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { launch } from '../lifecycle/launch.ts'
+import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination, invalidValue } from '../refusals.ts'
+import { askAboutInstance, namedGroup } from '../resources/find.ts'
+import { shownIn } from '../resources/shown.ts'
+import { readTags, tagsIn } from '../resources/tags.ts'
+import * as checks from './checks.ts'
+import { answerWith } from './instance-description.ts'
+import type { Rds, Row } from './rows.ts'
+import { checkOffered, SHOWN } from './shown.ts'
+
+export const createInstance = (rds: Rds): Row<'CreateDBInstance'> => ({
+  asks: ({ DBInstanceIdentifier: name, Tags }, call) => [
+    { ...askAboutInstance(rds, 'CreateDBInstance', call, name), requestTags: tagsIn(Tags) },
+  ],
+  hides: ['MasterUserPassword', 'TdeCredentialPassword'],
+  about: ({ DBInstanceIdentifier: instance }) => ({ instance }),
+  run: async (input, call) => {
+    const place = call.caller.accountRegion
+    const isEncrypted = input.StorageEncrypted === true
+    const { DBInstanceIdentifier: name, DBName: database, Port: port } = input
+    const { BackupRetentionPeriod: backupDays = checks.USUAL_BACKUP_DAYS } = input
+    const sound = allSound(
+      checks.checkEngine(input.Engine),
+      checkOffered(input, undefined),
+      checkIdentifier('DBInstanceIdentifier', name, INSTANCE_NAME_MAX),
+      checks.checkClass(input.DBInstanceClass, isEncrypted),
+      checks.checkDatabase(database),
+      checks.checkBackupDays(backupDays),
+      ifGiven(port, checks.checkPort),
+    )
+    if (E.isLeft(sound)) return sound
+    if (input.KmsKeyId !== undefined && !isEncrypted) {
+      return invalidCombination('KmsKeyId needs StorageEncrypted: without it the storage is not encrypted.')
+    }
+    const storage = checks.checkStorage(input.AllocatedStorage)
+    if (E.isLeft(storage)) return storage
+    const user = checks.checkUser(input.MasterUsername)
+    if (E.isLeft(user)) return user
+    const password = checks.checkPassword(input.MasterUserPassword)
+    if (E.isLeft(password)) return password
+    const tags = readTags(rds, input.Tags)
+    if (E.isLeft(tags)) return tags
+    const group = namedGroup(rds, place, input.DBSubnetGroupName)
+    if (E.isLeft(group)) return group
+    const version = await rds.databases.findVersion(input.EngineVersion)
+    if (E.isLeft(version)) return invalidValue(version.left.message)
+
+    const launched = await launch(rds, place, {
+      wanted: {
+        identifier: name.toLowerCase(),
+        class: input.DBInstanceClass,
+        version: version.right,
+        storageGib: storage.right,
+        masterUser: user.right,
+        backupDays,
+        tags: tags.right,
+        shown: shownIn(SHOWN, input),
+        ...(database && { database }),
+        ...group.right,
+      },
+      port,
+      from: { password: password.right },
+      key: isEncrypted ? (owner) => rds.keys.make(input.KmsKeyId, owner, call) : undefined,
+    })
+    return answerWith(rds, launched)
+  },
+})

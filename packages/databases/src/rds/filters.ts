@@ -1,0 +1,20 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Outcome } from '@hsmlab/aws-front'
+import { invalidValue } from '../refusals.ts'
+import type { Filter } from './model.ts'
+
+/** The filters of an operation by their names, and the values that each compares. */
+export type Filters<A> = ReadonlyMap<string, (item: A) => ReadonlyArray<string>>
+
+/** The items that pass all filters of a request. */
+export const filtered = <A>(
+  items: ReadonlyArray<A>,
+  known: Filters<A>,
+  asked: ReadonlyArray<Filter> = [],
+): Outcome<ReadonlyArray<A>> => {
+  const unknown = asked.find(({ Name }) => !known.has(Name))
+  if (unknown !== undefined) return invalidValue(`Unrecognized filter name: ${unknown.Name}`)
+  const passes = (item: A, { Name, Values }: Filter): boolean =>
+    (known.get(Name)?.(item) ?? []).some((value) => Values.includes(value))
+  return E.right(items.filter((item) => asked.every((filter) => passes(item, filter))))
+}

@@ -1,0 +1,69 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Outcome } from '@hsmlab/aws-front'
+import { modify } from '../lifecycle/modify.ts'
+import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
+import { askAboutInstance, namedGroup, withInstance } from '../resources/find.ts'
+import { shownIn } from '../resources/shown.ts'
+import type { Instance } from '../state/state.ts'
+import * as checks from './checks.ts'
+import { answerWith } from './instance-description.ts'
+import type { Input, Rds, Row } from './rows.ts'
+import { checkOffered, SHOWN } from './shown.ts'
+
+const checkAll = (
+  { identifier, version: own, storageGib = 0, seal }: Instance,
+  asked: Input<'ModifyDBInstance'>,
+): Outcome<void> => {
+  const [major = ''] = own.split('.')
+  const { AllocatedStorage: storage, EngineVersion: version } = asked
+  if (storage !== undefined && storage < storageGib) {
+    return invalidCombination(`The storage of ${identifier} cannot shrink: it has ${storageGib} GiB.`)
+  }
+  if (version !== undefined && version.split('.')[0] !== major) {
+    return invalidCombination(
+      `Cannot upgrade postgres from ${own} to ${version}: hsmlab does not upgrade to another major version. Restore the rows with pg_dump.`,
+    )
+  }
+  return allSound(
+    checkOffered(asked, major),
+    ifGiven(asked.Engine, checks.checkEngine),
+    ifGiven(asked.DBInstanceClass, (name) => checks.checkClass(name, seal !== undefined)),
+    ifGiven(storage, checks.checkStorage),
+    ifGiven(asked.DBPortNumber, checks.checkPort),
+    ifGiven(asked.BackupRetentionPeriod, checks.checkBackupDays),
+    ifGiven(asked.MasterUserPassword, checks.checkPassword),
+    ifGiven(asked.NewDBInstanceIdentifier, (name) =>
+      checkIdentifier('NewDBInstanceIdentifier', name, INSTANCE_NAME_MAX),
+    ),
+  )
+}
+
+/** All changes take effect at once, as with `ApplyImmediately`. */
+export const modifyInstance = (rds: Rds): Row<'ModifyDBInstance'> => ({
+  asks: ({ DBInstanceIdentifier: name }, call) => [askAboutInstance(rds, 'ModifyDBInstance', call, name)],
+  hides: ['MasterUserPassword', 'TdeCredentialPassword'],
+  about: ({ DBInstanceIdentifier: instance }) => ({ instance }),
+  run: (input, call) =>
+    withInstance(rds, call, input.DBInstanceIdentifier, async (instance) => {
+      const sound = checkAll(instance, input)
+      if (E.isLeft(sound)) return sound
+      const group = namedGroup(rds, instance, input.DBSubnetGroupName)
+      if (E.isLeft(group)) return group
+      const { DBInstanceClass: size, AllocatedStorage: storageGib, BackupRetentionPeriod: backupDays } = input
+      const { MasterUserPassword: password } = input
+      const modified = await modify(rds, instance, {
+        from: password === undefined ? ['available', 'stopped'] : ['available'],
+        settings: {
+          shown: shownIn(SHOWN, input),
+          ...(size && { class: size }),
+          ...(storageGib && { storageGib }),
+          ...(backupDays !== undefined && { backupDays }),
+          ...group.right,
+        },
+        name: input.NewDBInstanceIdentifier,
+        port: input.DBPortNumber,
+        password,
+      })
+      return answerWith(rds, modified)
+    }),
+})

@@ -1,0 +1,37 @@
+import { actionsIn, type Service, service } from '@hsmlab/aws-front'
+import { choiceRows } from './choice-rows.ts'
+import { copyDbSnapshot } from './copy-rows.ts'
+import { createInstance } from './create-rows.ts'
+import { deleteInstance } from './delete-rows.ts'
+import { describeInstances } from './describe-rows.ts'
+import { groupRows } from './group-rows.ts'
+import { MODEL, type Operations } from './model.ts'
+import { modifyInstance } from './modify-rows.ts'
+import { powerRows } from './power-rows.ts'
+import { restoreInstance } from './restore-rows.ts'
+import type { Rds } from './rows.ts'
+import { snapshotRows } from './snapshot-rows.ts'
+import { tagRows } from './tag-rows.ts'
+
+/** All actions of RDS: `rds:CreateDBInstance`. */
+export const rdsActions: ReadonlyArray<string> = actionsIn(MODEL)
+
+/** Amazon RDS: a row for each operation that it has here. */
+export const rdsService = (rds: Rds): Service =>
+  service<Operations>(
+    MODEL,
+    {
+      CreateDBInstance: createInstance(rds),
+      DescribeDBInstances: describeInstances(rds),
+      DeleteDBInstance: deleteInstance(rds),
+      ModifyDBInstance: modifyInstance(rds),
+      CopyDBSnapshot: copyDbSnapshot(rds),
+      RestoreDBInstanceFromDBSnapshot: restoreInstance(rds),
+      ...powerRows(rds),
+      ...snapshotRows(rds),
+      ...groupRows(rds),
+      ...tagRows(rds),
+      ...choiceRows(rds),
+    },
+    { invalid: 'InvalidParameterValue', denied: 'AccessDenied', offers: 'docs/storage.md lists what it has.' },
+  )

@@ -1,0 +1,31 @@
+import { actionsIn, type Service, service } from '@hsmlab/aws-front'
+import { clusterRows } from './cluster-rows.ts'
+import { createCluster } from './create-rows.ts'
+import { groupRows } from './group-rows.ts'
+import { HSM_ROWS } from './hsm-rows.ts'
+import { MODEL, type Operations } from './model.ts'
+import { modifyCluster } from './modify-rows.ts'
+import { restoreCluster } from './restore-rows.ts'
+import type { Redshift } from './rows.ts'
+import { snapshotRows } from './snapshot-rows.ts'
+import { tagRows } from './tag-rows.ts'
+
+/** All actions of Redshift: `redshift:CreateCluster`. */
+export const redshiftActions: ReadonlyArray<string> = actionsIn(MODEL)
+
+/** Amazon Redshift: a row for each operation that it has here. */
+export const redshiftService = (redshift: Redshift): Service =>
+  service<Operations>(
+    MODEL,
+    {
+      CreateCluster: createCluster(redshift),
+      ModifyCluster: modifyCluster(redshift),
+      RestoreFromClusterSnapshot: restoreCluster(redshift),
+      ...clusterRows(redshift),
+      ...snapshotRows(redshift),
+      ...groupRows(redshift),
+      ...tagRows(redshift),
+      ...HSM_ROWS,
+    },
+    { invalid: 'InvalidParameterValue', denied: 'AccessDenied', offers: 'docs/storage.md lists what it has.' },
+  )

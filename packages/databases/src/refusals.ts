@@ -1,0 +1,32 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+
+/** Errors that RDS and Redshift have in common ("Common Errors" of both API references). */
+
+export type Refused = E.Either<AwsError, never>
+export const refuse = (code: string, message: string, status = 400): Refused => E.left(awsError(code, message, status))
+
+export const invalidValue = (message: string): Refused => refuse('InvalidParameterValue', message)
+export const invalidCombination = (message: string): Refused => refuse('InvalidParameterCombination', message)
+/** SDKs try again. */
+export const internalFailure = (message: string): Refused => refuse('InternalFailure', message, 500)
+
+export const SOUND: Outcome<void> = E.right(undefined)
+
+/** The first check that fails; else nothing. */
+export const allSound = (...checks: ReadonlyArray<Outcome<unknown>>): Outcome<void> => checks.find(E.isLeft) ?? SOUND
+
+/** Checks a member that a request may leave out. */
+export const ifGiven = <A>(value: A | undefined, check: (value: A) => Outcome<unknown>): Outcome<unknown> =>
+  value === undefined ? SOUND : check(value)
+
+/** Both services name instances and snapshots alike. */
+export const checkIdentifier = (parameter: string, name: string, lengthMax: number): Outcome<void> =>
+  name.length <= lengthMax && /^[a-z](-?[a-z0-9])*$/i.test(name)
+    ? SOUND
+    : invalidValue(
+        `The parameter ${parameter} is not a valid identifier. Identifiers must begin with a letter; must contain only ASCII letters, digits, and hyphens; and must not end with a hyphen or contain two consecutive hyphens. They have at most ${lengthMax} characters.`,
+      )
+
+export const INSTANCE_NAME_MAX = 63
+export const SNAPSHOT_NAME_MAX = 255

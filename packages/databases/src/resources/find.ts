@@ -1,0 +1,113 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { arnOf } from '@hsmlab/policy'
+import type { Fleet } from '../fleet.ts'
+import type { Refused } from '../refusals.ts'
+import type { Instance, Snapshot, SubnetGroup } from '../state/state.ts'
+
+/** Callers find only what their own account has in their own Region, by its name in any letter case or by its ARN. */
+
+type Named = Readonly<{ arn: string; identifier: string }>
+type Book = Pick<Fleet, 'log' | 'rules'>
+
+export const instanceArn = ({ rules }: Book, place: AccountRegion, name: string): string =>
+  arnOf(rules.name, place, rules.resources.instance(name.toLowerCase()))
+export const snapshotArn = ({ rules }: Book, place: AccountRegion, name: string, instance: string): string =>
+  arnOf(rules.name, place, rules.resources.snapshot(name.toLowerCase(), instance.toLowerCase()))
+export const groupArn = ({ rules }: Book, place: AccountRegion, name: string): string =>
+  arnOf(rules.name, place, rules.resources.group(name.toLowerCase()))
+
+const within = <A extends Named>({ rules }: Book, place: AccountRegion, all: Map<string, A>): ReadonlyArray<A> => {
+  const start = arnOf(rules.name, place, '')
+  return [...all.values()].filter(({ arn }) => arn.startsWith(start))
+}
+
+export const instancesIn = (fleet: Book, place: AccountRegion): ReadonlyArray<Instance> =>
+  within(fleet, place, fleet.log.state().instances)
+export const snapshotsIn = (fleet: Book, place: AccountRegion): ReadonlyArray<Snapshot> =>
+  within(fleet, place, fleet.log.state().snapshots)
+export const groupsIn = (fleet: Book, place: AccountRegion): ReadonlyArray<SubnetGroup> =>
+  within(fleet, place, fleet.log.state().subnetGroups)
+
+export const hasName =
+  (name: string) =>
+  ({ arn, identifier }: Named): boolean =>
+    arn === name || identifier === name.toLowerCase()
+
+/** What a request lists: the one that it names, or all where it names none. */
+export const oneOrAll = <A extends Named>(
+  all: ReadonlyArray<A>,
+  name: string | undefined,
+  missing: (name: string) => Refused,
+): Outcome<ReadonlyArray<A>> => {
+  if (name === undefined) return E.right(all)
+  const found = all.filter(hasName(name))
+  return found.length === 0 ? missing(name) : E.right(found)
+}
+
+export const findInstance = (fleet: Book, place: AccountRegion, name: string): Outcome<Instance> => {
+  const found = instancesIn(fleet, place).find(hasName(name))
+  return found === undefined ? fleet.rules.refusals.noSuchInstance(name) : E.right(found)
+}
+
+export const findSnapshot = (fleet: Book, place: AccountRegion, name: string): Outcome<Snapshot> => {
+  const found = snapshotsIn(fleet, place).find(hasName(name))
+  return found === undefined ? fleet.rules.refusals.noSuchSnapshot(name) : E.right(found)
+}
+
+/** A snapshot that can be restored and copied. */
+export const findCompleteSnapshot = (fleet: Book, place: AccountRegion, name: string): Outcome<Snapshot> => {
+  const found = findSnapshot(fleet, place, name)
+  if (E.isLeft(found) || found.right.status === 'available') return found
+  return fleet.rules.refusals.wrongSnapshotState(name, found.right.status)
+}
+
+export const findGroup = (fleet: Book, place: AccountRegion, name: string): Outcome<SubnetGroup> => {
+  const found = groupsIn(fleet, place).find(hasName(name))
+  return found === undefined ? fleet.rules.refusals.noSuchGroup(name) : E.right(found)
+}
+
+/** The member `subnetGroup` of an instance, for a request that may name none. */
+export const namedGroup = (
+  fleet: Book,
+  place: AccountRegion,
+  name: string | undefined,
+): Outcome<Readonly<{ subnetGroup?: string }>> =>
+  name === undefined ? E.right({}) : E.map(({ arn }: Named) => ({ subnetGroup: arn }))(findGroup(fleet, place, name))
+
+/** Runs an operation on the caller's instance of this name. */
+export const withInstance = <Output>(
+  fleet: Book,
+  { caller }: Call,
+  name: string,
+  run: (instance: Instance) => Promise<Outcome<Output>> | Outcome<Output>,
+): Promise<Outcome<Output>> | Outcome<Output> => {
+  const found = findInstance(fleet, caller.accountRegion, name)
+  return E.isLeft(found) ? found : run(found.right)
+}
+
+type Tagged = Named & Pick<Instance, 'tags'>
+
+const askAbout = ({ rules }: Book, operation: string, found: Outcome<Tagged>, otherwise: string): Ask => ({
+  action: `${rules.name}:${operation}`,
+  ...(E.isRight(found) ? { resource: found.right.arn, resourceTags: found.right.tags } : { resource: otherwise }),
+})
+
+/** What IAM is asked about an instance. Without a name: about all. */
+export const askAboutInstance = (fleet: Book, operation: string, { caller }: Call, name = '*'): Ask => {
+  const place = caller.accountRegion
+  return askAbout(fleet, operation, findInstance(fleet, place, name), instanceArn(fleet, place, name))
+}
+
+/** `instance`: of a snapshot that does not exist yet. */
+export const askAboutSnapshot = (fleet: Book, operation: string, { caller }: Call, name = '*', instance = '*'): Ask => {
+  const place = caller.accountRegion
+  const otherwise = name.startsWith('arn:') ? name : snapshotArn(fleet, place, name, instance)
+  return askAbout(fleet, operation, findSnapshot(fleet, place, name), otherwise)
+}
+
+export const askAboutGroup = (fleet: Book, operation: string, { caller }: Call, name = '*'): Ask => {
+  const place = caller.accountRegion
+  return askAbout(fleet, operation, findGroup(fleet, place, name), groupArn(fleet, place, name))
+}

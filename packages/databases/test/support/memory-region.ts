@@ -1,0 +1,178 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Caller, Input, Service } from '@hsmlab/aws-front'
+import { nobleEngine } from '@hsmlab/crypto/noble'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import type { HasDisk } from '@hsmlab/event-store'
+import type { Clock, KeyValueStore } from '@hsmlab/ports'
+import { memoryDisk, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
+import { type DatabasesState, openDatabases } from '../../src/index.ts'
+import { memoryDatabases } from './memory-databases.ts'
+import { ACCOUNT, neighbours } from './neighbours.ts'
+
+const DAY_MICROS = 86_400_000_000
+const TICKS_MAX = 50
+
+const callerIn = (place: Partial<AccountRegion>): Caller => ({
+  accountRegion: { account: ACCOUNT, region: 'us-east-1', ...place },
+  identity: { account: place.account ?? ACCOUNT, kind: 'user', name: 'alice' },
+  isTemporary: false,
+  refusalOf: () => undefined,
+})
+
+/** Timers run when `tick` is called, so that no test waits. */
+const handClock = () => {
+  const timers = new Map<number, () => void>()
+  let [next, millis] = [0, 0]
+  const clock: Clock = {
+    wallMicros: () => 1_798_000_000_000_000 + millis * 1000,
+    monotonicMillis: () => millis,
+    after: (_delay, run) => {
+      const id = (next += 1)
+      timers.set(id, run)
+      return () => void timers.delete(id)
+    },
+  }
+  const tick = async (): Promise<void> => {
+    millis += 5000
+    const due = [...timers.values()]
+    timers.clear()
+    for (const run of due) run()
+    await new Promise((resolve) => void setImmediate(resolve))
+  }
+  return { clock, tick, forgetTimers: () => timers.clear() }
+}
+
+/** A disk that can be full, and can be taken from the process that has it open. */
+const breakableDisk = () => {
+  const whole = memoryDisk()
+  const state: { isFull: boolean; store?: KeyValueStore } = { isFull: false }
+  const disk: HasDisk['disk'] = {
+    ...whole,
+    open: (create) => async () => {
+      const opened = await whole.open(create)()
+      if (E.isLeft(opened)) return opened
+      const store = (state.store = opened.right)
+      return E.right<never, KeyValueStore>({
+        ...store,
+        batch: (operations) =>
+          state.isFull ? async () => E.left({ _tag: 'StoreUnavailable' }) : store.batch(operations),
+      })
+    },
+  }
+  return { disk, state }
+}
+
+/** How a service lists its instances and its snapshots: operation, name in the request, list in the answer, member with the status. */
+type Listing = readonly [string, string, string, string]
+const LISTINGS: Readonly<Record<'rds' | 'redshift', readonly [Listing, Listing]>> = {
+  rds: [
+    ['DescribeDBInstances', 'DBInstanceIdentifier', 'DBInstances', 'DBInstanceStatus'],
+    ['DescribeDBSnapshots', 'DBSnapshotIdentifier', 'DBSnapshots', 'Status'],
+  ],
+  redshift: [
+    ['DescribeClusters', 'ClusterIdentifier', 'Clusters', 'ClusterStatus'],
+    ['DescribeClusterSnapshots', 'SnapshotIdentifier', 'Snapshots', 'Status'],
+  ],
+}
+
+const clientOf = (
+  service: Service,
+  [instances, snapshots]: readonly [Listing, Listing],
+  tick: () => Promise<void>,
+  place: Partial<AccountRegion>,
+) => {
+  const run = async (operation: string, input: Input) => {
+    const row = service.rows[operation]
+    if (row === undefined) throw new Error(`There is no ${operation}.`)
+    return row.run(input, { caller: callerIn(place), requestId: 'test' })
+  }
+  /** The answer, or the error's code. */
+  const ask = async (operation: string, input: Input = {}): Promise<Input | string> => {
+    const answered = await run(operation, input)
+    return E.isLeft(answered) ? answered.left.code : answered.right
+  }
+  /** The error's message. */
+  const refusalOf = async (operation: string, input: Input): Promise<string> => {
+    const answered = await run(operation, input)
+    return E.isLeft(answered) ? answered.left.message : 'it was not refused'
+  }
+  const look = async ([operation, member, list, status]: Listing, name: string) => {
+    const found = await ask(operation, { [member]: name })
+    const [first = {}] = typeof found === 'string' ? [] : (found[list] as ReadonlyArray<Input>)
+    return { described: first, status: typeof found === 'string' ? found : String(first[status]) }
+  }
+  /** Lets timers run until it has a status, or an error has that code. Answers its description. */
+  const untilIn =
+    (listing: Listing) =>
+    async (name: string, wanted: string): Promise<Input> => {
+      for (let ticks = 0; ; ticks += 1) {
+        const { described, status } = await look(listing, name)
+        if (status === wanted) return described
+        if (ticks === TICKS_MAX) throw new Error(`${name} is ${status}, not ${wanted}`)
+        await tick()
+      }
+    }
+  const statusOf = async (name: string): Promise<string> => (await look(instances, name)).status
+  return { ask, refusalOf, statusOf, until: untilIn(instances), untilSnapshot: untilIn(snapshots) }
+}
+
+/** RDS or Redshift on a disk in memory, with servers that are entries in maps. */
+export const memoryRegion = (name: 'rds' | 'redshift') => {
+  const [random, memory] = [seededRandom('databases'), memoryDatabases()]
+  const { disk, state: diskState } = breakableDisk()
+  const { clock, tick, forgetTimers } = handClock()
+  const { callService, ...kms } = neighbours(random)
+  let aheadMicros = 0
+  const open = async () => {
+    const now = () => clock.wallMicros() + aheadMicros
+    const ports = { clock, random, logger: memoryLogger(), engine: nobleEngine({ random }), disk, now }
+    const opened = await openDatabases(
+      { ...ports, databases: memory.databases, callService, watchService: callService },
+      { rootKey: new Uint8Array(32), create: diskState.store === undefined, patience: { refused: 0, silent: 60_000 } },
+    )
+    if (E.isLeft(opened)) throw new Error(opened.left._tag)
+    const { close, start, dueWork, live, store } = opened.right
+    start()
+    const clientIn = (place: Partial<AccountRegion>) => clientOf(opened.right[name], LISTINGS[name], tick, place)
+    /** The state as `replay --verify` compares it: lists in the order of their ARNs. */
+    const state = async () =>
+      JSON.parse((await live()).state) as {
+        [List in keyof DatabasesState]: Array<NonNullable<ReturnType<DatabasesState[List]['get']>>>
+      }
+    return { ...clientIn({}), clientIn, close, dueWork, state, store }
+  }
+  /** As kill -9 and a new start. */
+  const killAndOpen = async () => {
+    await diskState.store?.close()()
+    forgetTimers()
+    memory.killAll()
+    return open()
+  }
+  return {
+    open,
+    killAndOpen,
+    kms,
+    ...memory,
+    tick,
+    fillDisk: (isFull: boolean) => void (diskState.isFull = isFull),
+    forward: (days: number) => void (aheadMicros += days * DAY_MICROS),
+  }
+}
+
+/** What CreateDBInstance needs at least. */
+export const INSTANCE = {
+  DBInstanceIdentifier: 'shop',
+  DBInstanceClass: 'db.t4g.micro',
+  Engine: 'postgres',
+  AllocatedStorage: 20,
+  MasterUsername: 'owner',
+  MasterUserPassword: 'pass-word-1',
+}
+
+/** What CreateCluster needs at least. */
+export const CLUSTER = {
+  ClusterIdentifier: 'sales',
+  NodeType: 'ra3.large',
+  MasterUsername: 'admin',
+  MasterUserPassword: 'Pass-word-1',
+}

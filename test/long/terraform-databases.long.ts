@@ -1,0 +1,31 @@
+import { copyFile, mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import test from 'ava'
+import { freePorts } from '../support/free-ports.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { withTerraform } from '../support/terraform.ts'
+import { requireTool } from '../support/tools.ts'
+
+test('Terraform makes databases of RDS and Redshift with subnet groups and snapshots, finds no drift, and destroys them', async (t) => {
+  if (requireTool(t, 'postgres') === undefined) return
+  const ready = await withTerraform(t, '--empty')
+  if (ready === undefined) return
+  const { terraform, product, surroundings } = ready
+  const cwd = join(product.data, 'database')
+  await mkdir(cwd)
+  await copyFile(join(root, 'test/integrations/database.tf'), join(cwd, 'main.tf'))
+  const [port] = await freePorts(1)
+  const variables = { TF_VAR_endpoint: product.ready.endpoint, TF_VAR_port: String(port) }
+  const env = { ...product.env, ...surroundings, ...variables }
+  const does = async (wanted: number, shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(terraform, words, { cwd, env })
+    t.is(status, wanted, text)
+    t.regex(text, shows)
+  }
+  await does(0, /successfully initialized/, 'init')
+  await does(0, /7 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
+  // Status 2 would be a difference.
+  await does(0, /No changes\./, 'plan', '-detailed-exitcode')
+  await does(0, /7 destroyed/, 'destroy', '-auto-approve')
+})
