@@ -112,13 +112,15 @@ export const database = ({ rds }: Pick<Product, 'rds'>, makePassword: () => stri
       }
     },
     check: async () => {
+      // The load goes on: later rows may be acknowledged after the query has run.
+      const acknowledged = [...rows]
       try {
         const client = await connect()
         const kept = await client.query<{ id: string }>('SELECT id FROM orders')
         await client.end()
         const there = new Set(kept.rows.map(({ id }) => id))
-        const lost = [...rows].filter((id) => !there.has(id))
-        return lost.length === 0 ? OK : `${lost.length} of ${rows.size} rows are lost`
+        const lost = acknowledged.filter((id) => !there.has(id))
+        return lost.length === 0 ? OK : `${lost.length} of ${acknowledged.length} rows are lost`
       } catch (error) {
         return codeOfSql(error)
       }
