@@ -321,7 +321,7 @@ export const startAuditSink = (
       cancel()
       cancelWaiting()
       whole()
-      await snapshots.settled()
+      await snapshots.finish()
       snapshots.close()
       for (const each of following.values()) each.end()
       await Promise.all([...following.values()].map((each) => each.busy))

@@ -48,6 +48,14 @@ const emptyStream = (clusterId: ClusterId, hsmId: HsmId, firstMicros: number): A
   lastMicros: firstMicros,
 })
 
+/** A run is listed only this many records after the one before. Readers skip the rest, and the list stays short. */
+const RUN_DISTANCE_MIN = 32
+
+const addRun = (runs: Run[], run: Run): Run[] => {
+  if (run.position - (runs.at(-1)?.position ?? -Infinity) >= RUN_DISTANCE_MIN) runs.push(run)
+  return runs
+}
+
 // Texts are ASCII.
 const textBytesOf = (records: ReadonlyArray<ChainedAuditRecord>): number =>
   records.reduce((sum, { record }) => sum + auditText(record).length, 0)
@@ -79,7 +87,10 @@ const gapsIn = (shelf: Shelf): ReadonlyArray<AuditGap> => {
 /** `known`: the shelves of a catalogue that was written down. */
 export const auditCatalogue = (known: ReadonlyArray<KnownShelf> = []): AuditCatalogue => {
   const shelves = new Map<HsmId, Shelf>(
-    known.map(({ stream, runs, kept = [] }) => [stream.hsmId, { stream, runs: [...runs], kept: [...kept] }] as const),
+    known.map(
+      ({ stream, runs, kept = [] }) =>
+        [stream.hsmId, { stream, runs: runs.reduce(addRun, []), kept: [...kept] }] as const,
+    ),
   )
   return {
     add: (position, event) => {
@@ -99,7 +110,7 @@ export const auditCatalogue = (known: ReadonlyArray<KnownShelf> = []): AuditCata
         shelf.kept.push({ from, to, position, textBytes, lastMicros })
         return
       }
-      shelf.runs.push({ from, position })
+      addRun(shelf.runs, { from, position })
       const firstMicros = shelf.stream.records === 0 ? first.record.timeMicros : shelf.stream.firstMicros
       shelf.stream = {
         ...shelf.stream,

@@ -48,27 +48,28 @@ const exactMembers = (codec: Tagged): ReadonlyArray<Member> | undefined => {
   return Object.entries(inner.props ?? {}).map(([key, member]) => ({ key, fit: exactFit(member), isRequired }))
 }
 
-const fitMembers =
-  (members: ReadonlyArray<Member>): Fit =>
-  (value) => {
+/** Goes by the members of the value, because a partial codec has many more. */
+const fitMembers = (members: ReadonlyArray<Member>): Fit => {
+  const byKey = new Map(members.map((member) => [member.key, member]))
+  const required = members.filter(({ isRequired }) => isRequired).length
+  return (value) => {
     if (!isObject(value)) return false
-    let present = 0
-    for (const { key, fit, isRequired } of members) {
-      const member = value[key]
-      if (member === undefined) {
-        if (isRequired) return false
-      } else {
-        if (!fit(member)) return false
-        present += 1
-      }
+    let missing = required
+    for (const key in value) {
+      const member = byKey.get(key)
+      const held = value[key]
+      if (member === undefined || held === undefined || !Object.prototype.hasOwnProperty.call(value, key)) return false
+      if (!member.fit(held)) return false
+      if (member.isRequired) missing -= 1
     }
-    return Object.keys(value).length === present
+    return missing === 0
   }
+}
 
 /** A plain walk that says yes only where `codec.decode` would give its input back unchanged. */
 const exactFit = (codec: t.Any): Fit => {
   const tagged = codec as Tagged
-  if (isLeaf(tagged)) return (value) => tagged.is(value)
+  if (isLeaf(tagged)) return tagged.is
   // Made by hand: what it would take away can only stand in an object that holds something.
   if (tagged._tag === undefined) return (value) => isBare(value) && tagged.is(value)
   const members = exactMembers(tagged)

@@ -15,11 +15,14 @@ export type SnapshotPlan = Readonly<{
 }>
 
 export interface SnapshotKeeper {
-  /** Resolves when the snapshot that is being taken, if one is, has been kept. */
-  readonly settled: () => Promise<void>
+  /** Before an orderly stop: completes the current snapshot, and takes a last one if that shortens the next start. */
+  readonly finish: () => Promise<void>
   /** Takes no more, and keeps none that is being taken. */
   readonly close: () => void
 }
+
+/** Folding fewer records than this costs a start less than a snapshot costs the stop. */
+const LAST_SNAPSHOT_AFTER_RECORDS = 1000
 
 /** Takes snapshots while the log grows, one at a time, so that no start has to fold a long history. */
 export const keepSnapshots = (
@@ -40,8 +43,8 @@ export const keepSnapshots = (
     if (E.isLeft(saved)) failed(saved.left)
   }
 
-  const look = (): void => {
-    if (closed || store.durableHead().revision - newest < everyRecords) return
+  const takeAfter = (records: number): void => {
+    if (closed || store.durableHead().revision - newest < records) return
     taking ??= save()
       // A log that stops meanwhile is its owner's matter: here it costs a snapshot, and no more.
       .catch((cause: unknown) => failed({ _tag: 'StoreUnavailable', cause }))
@@ -50,10 +53,16 @@ export const keepSnapshots = (
       })
   }
 
+  const look = (): void => takeAfter(everyRecords)
+
   const end = store.onCommitted(look)
   look()
   return {
-    settled: async () => taking,
+    finish: async () => {
+      await taking
+      takeAfter(LAST_SNAPSHOT_AFTER_RECORDS)
+      await taking
+    },
     close: () => {
       closed = true
       end()

@@ -16,6 +16,26 @@ test('a log that stops while a snapshot is taken costs the snapshot, and its own
     take: () => Promise.reject(new Error('StoreStopped')),
     failed: ({ _tag }) => void failures.push(_tag),
   })
-  await t.notThrowsAsync(keeper.settled())
+  await t.notThrowsAsync(keeper.finish())
   t.deepEqual(failures, ['StoreUnavailable'])
+})
+
+const takenAtStop = async (records: number): Promise<ReadonlyArray<number>> => {
+  const taken: number[] = []
+  const keeper = keepSnapshots(storeOf(10_000 + records), {
+    covered: 10_000,
+    everyRecords: 5000,
+    take: async () => {
+      taken.push(records)
+      return { revision: 10_000 + records, state: new Uint8Array(0) }
+    },
+    failed: () => undefined,
+  })
+  await keeper.finish()
+  return taken
+}
+
+test('an orderly stop takes a snapshot after many records, and none after a few', async (t) => {
+  t.deepEqual(await takenAtStop(1000), [1000])
+  t.deepEqual(await takenAtStop(999), [])
 })

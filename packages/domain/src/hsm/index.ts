@@ -194,6 +194,7 @@ export type {
   UserRecord,
 } from './messages.ts'
 export { rejection } from './rejection.ts'
+export { packKeys, unpackKeys } from '../key/packed-keys.ts'
 export { readHsmSnapshot } from './snapshot.ts'
 export {
   blankHsm,

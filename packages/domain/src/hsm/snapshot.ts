@@ -52,7 +52,7 @@ const CanonicalState = t.strict({
   deletedUsers: optional(t.readonlyArray(t.strict({ username: UsernameCodec, changedAt: t.number }))),
   keys: t.UnknownArray,
   tombstones: t.UnknownArray,
-  commands: t.readonlyArray(t.strict({ commandId: t.string, type: t.string, handles: t.readonlyArray(t.number) })),
+  commands: t.unknown,
   reservedUpTo: t.number,
   lastStamp: optional(StampCodec),
 })
@@ -60,6 +60,9 @@ const CanonicalState = t.strict({
 /** What there are thousands of is read in a fraction of the time. */
 const decodeKey = quickDecoder(KeyRecord)
 const decodeTombstone = quickDecoder(Tombstone)
+const decodeCommands = quickDecoder(
+  t.readonlyArray(t.strict({ commandId: t.string, type: t.string, handles: t.readonlyArray(t.number) })),
+)
 
 const byHandle = <A extends Readonly<{ handle: KeyHandle }>>(
   values: ReadonlyArray<unknown>,
@@ -78,10 +81,11 @@ const byHandle = <A extends Readonly<{ handle: KeyHandle }>>(
 export const readHsmSnapshot = (canonical: string): HsmState | undefined => {
   const decoded = CanonicalState.decode(parseJson(canonical))
   if (E.isLeft(decoded)) return undefined
-  const { users, deletedUsers = [], certificates = [], commands, ...rest } = decoded.right
+  const { users, deletedUsers = [], certificates = [], ...rest } = decoded.right
   const keys = byHandle(rest.keys, decodeKey)
   const tombstones = byHandle(rest.tombstones, decodeTombstone)
-  if (keys === undefined || tombstones === undefined) return undefined
+  const commands = decodeCommands(rest.commands)
+  if (keys === undefined || tombstones === undefined || E.isLeft(commands)) return undefined
   return {
     ...rest,
     users: new Map(users.map((user) => [user.username, user])),
@@ -89,6 +93,6 @@ export const readHsmSnapshot = (canonical: string): HsmState | undefined => {
     keys,
     certificates: new Map(certificates.map((record) => [record.handle, record])),
     tombstones,
-    commands: new Map(commands.map(({ commandId, ...outcome }) => [commandId, outcome])),
+    commands: new Map(commands.right.map(({ commandId, type, handles }) => [commandId, { type, handles }])),
   }
 }

@@ -28,6 +28,7 @@ export const placeOf = (handles: ReadonlyArray<number>, handle: number): number 
 }
 
 const insert = (handles: KeyHandle[], handle: KeyHandle): void => {
+  if ((handles[handles.length - 1] ?? 0) < handle) return void handles.push(handle)
   const place = placeOf(handles, handle)
   if (handles[place] !== handle) handles.splice(place, 0, handle)
 }

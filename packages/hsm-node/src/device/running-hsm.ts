@@ -323,7 +323,7 @@ export const runHsm = (env: HsmEnv, part: RunningHsmPart): Hsm => {
       await Promise.all(open.map((session) => closeSession(core, session)))
       await log.settled()
       if (publisher !== undefined) await inTime(clock, FAREWELL_MILLIS, publisher.drained())
-      await snapshots.settled()
+      await snapshots.finish()
       end()
       await store.close()()
     },

@@ -126,10 +126,11 @@ export const hsmFold = (): HsmFold => {
 }
 
 /** Sorted by handle, because the table inserts rising handles fastest. */
-const entriesOf = (state: HsmState): ReadonlyArray<KeyEntry> => {
+const entriesOf = ({ keys, certificates, tombstones }: HsmState): ReadonlyArray<KeyEntry> => {
   // If a handle has both, the key is newer and the tombstone belongs to an older generation.
-  const entries = new Map<number, KeyEntry>([...state.tombstones, ...state.certificates, ...state.keys])
-  return [...entries.values()].sort((a, b) => a.handle - b.handle)
+  const deleted = [...tombstones.values()].filter(({ handle }) => !keys.has(handle) && !certificates.has(handle))
+  const others = [...certificates.values()].filter(({ handle }) => !keys.has(handle))
+  return [...keys.values(), ...others, ...deleted].sort((a, b) => a.handle - b.handle)
 }
 
 /**

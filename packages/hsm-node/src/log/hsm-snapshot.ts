@@ -1,6 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { AuditHead, canonicalHsmStateParts, type HsmState, readHsmSnapshot } from '@hsmlab/domain/hsm'
+import {
+  AuditHead,
+  canonicalHsmStateParts,
+  type HsmState,
+  type KeyRecord,
+  packKeys,
+  readHsmSnapshot,
+  unpackKeys,
+} from '@hsmlab/domain/hsm'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { canonicalJson, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { type Clock, sleep } from '@hsmlab/ports'
@@ -16,10 +24,31 @@ export type AuditProgress = t.TypeOf<typeof AuditProgress>
 /** Snapshots of older versions lack `audited`. The HSM then reads the whole log once. */
 export type HsmSnapshot = Readonly<{ state: HsmState; audited: AuditProgress | undefined }>
 
-/** Separates the state from the rest. Canonical JSON has no line ends. */
-const END_OF_STATE = '\n'
+/**
+ * A snapshot has these lines: `FORMAT`, the progress of the audit log, the state without its keys, and packed keys.
+ * Older versions wrote the whole state and then the progress. They cannot read `FORMAT`, and fold the log instead.
+ */
+const FORMAT = 'hsmlab hsm snapshot 2'
+/** Canonical JSON has no line ends. */
+const LINE_END = '\n'
+/** Packing so many keys takes a millisecond or two. */
+const KEYS_PER_LINE = 256
 /** The encoder yields to other work after a part of this length, because such a part takes milliseconds. */
 const LONG_PART = 1_000
+
+const keyLines = function* (keys: ReadonlyArray<KeyRecord>): Generator<string> {
+  for (let at = 0; at < keys.length; at += KEYS_PER_LINE) yield LINE_END + packKeys(keys.slice(at, at + KEYS_PER_LINE))
+}
+
+const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
+  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
+  let at = 0
+  for (const part of parts) {
+    bytes.set(part, at)
+    at += part.length
+  }
+  return bytes
+}
 
 /** The bytes of a snapshot. The state is copied at once and encoded beside other work. */
 export const encodeHsmSnapshot = async (
@@ -27,22 +56,37 @@ export const encodeHsmSnapshot = async (
   state: HsmState,
   audited: AuditProgress | undefined,
 ): Promise<Uint8Array> => {
-  const written: string[] = []
-  for (const part of canonicalHsmStateParts(state)) {
-    written.push(part)
-    if (part.length > LONG_PART) await sleep(clock, 0)
+  const progress = audited === undefined ? '' : canonicalJson(AuditProgress.encode(audited))
+  const keys = [...state.keys.values()].sort((a, b) => a.handle - b.handle)
+  const written = [utf8Bytes(FORMAT + LINE_END + progress + LINE_END)]
+  for (const parts of [canonicalHsmStateParts({ ...state, keys: new Map() }), keyLines(keys)]) {
+    for (const part of parts) {
+      written.push(utf8Bytes(part))
+      if (part.length > LONG_PART) await sleep(clock, 0)
+    }
   }
-  if (audited !== undefined) written.push(END_OF_STATE, canonicalJson(AuditProgress.encode(audited)))
-  return utf8Bytes(written.join(''))
+  return joined(written)
+}
+
+const progressIn = (line: string | undefined): AuditProgress | undefined => {
+  const audited = AuditProgress.decode(parseJson(line))
+  return E.isRight(audited) ? audited.right : undefined
+}
+
+const stateIn = (line: string | undefined, packedKeys: ReadonlyArray<string>): HsmState | undefined => {
+  const state = readHsmSnapshot(line ?? '')
+  if (state === undefined) return undefined
+  for (const packed of packedKeys) {
+    const keys = unpackKeys(packed)
+    if (keys === undefined) return undefined
+    for (const key of keys) state.keys.set(key.handle, key)
+  }
+  return state
 }
 
 /** `undefined`: this version cannot read the snapshot, and the fold starts from the first record. */
 export const decodeHsmSnapshot = (bytes: Uint8Array): HsmSnapshot | undefined => {
-  const text = utf8Text(bytes)
-  if (text === undefined) return undefined
-  const end = text.indexOf(END_OF_STATE)
-  const state = readHsmSnapshot(end < 0 ? text : text.slice(0, end))
-  if (state === undefined) return undefined
-  const audited = end < 0 ? undefined : AuditProgress.decode(parseJson(text.slice(end + 1)))
-  return { state, audited: audited !== undefined && E.isRight(audited) ? audited.right : undefined }
+  const [first, progress, rest, ...packedKeys] = utf8Text(bytes)?.split(LINE_END) ?? []
+  const state = first === FORMAT ? stateIn(rest, packedKeys) : stateIn(first, [])
+  return state && { state, audited: progressIn(progress) }
 }
