@@ -9,6 +9,8 @@ import { persist } from './persist.ts'
 
 export type Page = ReplyOf<'findKeys'>
 
+const GARBAGE: Answer<never> = E.left({ failure: garbageFailure, fate: 'refused' })
+
 /** One page of the matches on one HSM. */
 export const askPage = (
   application: ApplicationState,
@@ -34,18 +36,20 @@ export const findOn = async (
 ): Promise<Answer<Found>> => {
   const handles: KeyHandle[] = []
   let keys: ReadonlyArray<KeyView> = []
-  for (let after = 0; ;) {
-    const limit = after === 0 ? views : 0
+  for (let after = 0, pages = 1; ; pages += 1) {
+    const limit = handles.length === 0 ? views : 0
     const page = await askPage(application, seat, { filter, after, limit, keysOnly })
     if (E.isLeft(page)) return page
-    if (after === 0) keys = page.right.keys
+    if (handles.length === 0) keys = page.right.keys
+    const before = after
     for (const handle of page.right.handles) {
-      if (handle <= after) return E.left({ failure: garbageFailure, fate: 'refused' })
+      if (handle <= after) return GARBAGE
       handles.push(handle)
       after = handle
     }
-    if (!page.right.more || page.right.handles.length === 0) return E.right({ handles, keys })
-    if (handles.length > FOUND_KEYS_MAX) return E.left({ failure: garbageFailure, fate: 'refused' })
+    after = Math.max(after, page.right.lookedTo ?? 0)
+    if (!page.right.more || after === before) return E.right({ handles, keys })
+    if (handles.length > FOUND_KEYS_MAX || pages > FOUND_KEYS_MAX) return GARBAGE
   }
 }
 

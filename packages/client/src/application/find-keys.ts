@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
+import { placeOf } from '@hsmlab/domain/hsm'
 import type { KeyFilter, KeyView } from '@hsmlab/protocol'
 import type { ClientFailure, ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../face.ts'
 import { FIND_PAGE } from '../limits.ts'
@@ -12,8 +13,23 @@ import { isTokenKey } from './session-keys.ts'
 
 const serves = (application: ApplicationState, seat: Seat): boolean => isReady(application, seat) && seat.link.serving
 
-/** An HSM that answered, with the handles of its matches. */
-type Witness = Readonly<{ seat: Seat; holds: ReadonlySet<KeyHandle>; keys: Found['keys'] }>
+/** An HSM that answered, with the handles of its matches in rising order. */
+type Witness = Found & Readonly<{ seat: Seat }>
+
+const holds = ({ handles }: Witness, handle: KeyHandle): boolean => handles[placeOf(handles, handle)] === handle
+
+/** The union of two rising lists. */
+const merged = (some: ReadonlyArray<KeyHandle>, others: ReadonlyArray<KeyHandle>): ReadonlyArray<KeyHandle> => {
+  const all: KeyHandle[] = []
+  let at = 0
+  for (const handle of some) {
+    for (let other = others[at]; other !== undefined && other <= handle; other = others[++at]) {
+      if (other < handle) all.push(other)
+    }
+    all.push(handle)
+  }
+  return all.concat(others.slice(at))
+}
 
 const learn = (application: ApplicationState, seat: Seat, key: KeyView): void => {
   if (isTokenKey(key)) addHolder(application, key.handle, seat.link)
@@ -46,7 +62,7 @@ const askAll = async (
   const witnesses: Witness[] = []
   let why: ClientFailure | undefined
   for (const { seat, found } of answers) {
-    if (E.isRight(found)) witnesses.push({ seat, holds: new Set(found.right.handles), keys: found.right.keys })
+    if (E.isRight(found)) witnesses.push({ seat, ...found.right })
     else why ??= found.left.failure
   }
   return witnesses.length === 0 && why !== undefined ? E.left(why) : E.right(witnesses)
@@ -62,17 +78,17 @@ const viewsOf = async (
   for (const { keys } of witnesses) for (const key of keys) views.set(key.handle, key)
   let missing = handles.filter((handle) => !views.has(handle))
   let why: ClientFailure | undefined
-  for (const { seat, holds } of witnesses) {
-    const held = missing.filter((handle) => holds.has(handle))
+  for (const witness of witnesses) {
+    const held = missing.filter((handle) => holds(witness, handle))
     if (held.length === 0) continue
-    const answer = await viewsOn(application, seat, held)
+    const answer = await viewsOn(application, witness.seat, held)
     if (E.isLeft(answer)) {
       why = answer.left.failure
       continue
     }
     for (const key of answer.right) views.set(key.handle, key)
     // A missing key was deleted in the meantime. Other HSMs are not asked for it.
-    missing = missing.filter((handle) => !holds.has(handle))
+    missing = missing.filter((handle) => !holds(witness, handle))
   }
   return missing.length > 0 && why !== undefined ? E.left(why) : E.right(views)
 }
@@ -90,8 +106,8 @@ export const findKeysIn = async (
   const witnesses = await askAll(application, filter, window)
   if (E.isLeft(witnesses)) return witnesses
   const { deleted } = application.cluster
-  const union = new Set(witnesses.right.flatMap(({ holds }) => [...holds]))
-  const handles = [...union].filter((handle) => !deleted.has(handle)).sort((a, b) => a - b)
+  const union = witnesses.right.map(({ handles }) => handles).reduce(merged, [])
+  const handles = deleted.size === 0 ? union : union.filter((handle) => !deleted.has(handle))
 
   const { skip = 0, limit = handles.length } = window
   const wanted = handles.slice(skip, skip + limit)
@@ -103,7 +119,7 @@ export const findKeysIn = async (
     for (const handle of page) {
       const key = views.right.get(handle)
       if (key === undefined) continue
-      const holders = witnesses.right.filter(({ holds }) => holds.has(handle))
+      const holders = witnesses.right.filter((witness) => holds(witness, handle))
       for (const { seat } of holders) learn(application, seat, key)
       keys.push({ key, holders: holders.length, coverage: coverageOf(key, holders.length, witnesses.right.length) })
     }

@@ -47,7 +47,9 @@ export const creationRefusal = (
   if (state.keys.size + volatile.keys + more.keys > keysMax) {
     return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${keysMax} keys.`)
   }
-  if (more.asymmetric > 0 && asymmetricKeys(state) + volatile.asymmetric + more.asymmetric > asymmetricKeysMax) {
+  const room = asymmetricKeysMax - volatile.asymmetric - more.asymmetric
+  // Counting looks at every key, so it is done only when the keys may be too many.
+  if (more.asymmetric > 0 && state.keys.size > room && asymmetricKeys(state) > room) {
     return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${asymmetricKeysMax} asymmetric keys.`)
   }
   return undefined

@@ -19,8 +19,8 @@ import { refuse } from './reply.ts'
 import type { Session } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
 
-/** The most handles in one answer to `findKeys`: some 80 KB of JSON. */
-const FIND_HANDLES_MAX = 8_192
+/** The most objects that one `findKeys` looks at. Other requests wait meanwhile, for less than a millisecond. */
+const FIND_LOOKS_MAX = 1_024
 /** The most keys in one answer that come with their attributes. */
 const FIND_VIEWS_MAX = 256
 /** The most characters of attributes in one answer. Keys with many shares can be large. */
@@ -29,16 +29,23 @@ const FIND_FILL = 250_000
 type Request = RequestOf<'findKeys'>
 type Viewable = Readonly<Pick<KeyRecord, 'handle' | 'owner' | 'shares' | 'fixed' | 'mutable'>>
 
+/** Leaves out the quorum, which is no attribute. Two spreads would take ten times as long in Node 20. */
+const attributesOf = ({ fixed, mutable }: Viewable): ObjectAttributes => {
+  if (fixed.quorum === undefined) return Object.assign({}, fixed, mutable)
+  const { quorum: _quorum, ...others } = fixed
+  return Object.assign({}, others, mutable)
+}
+
 /** A key as `session` sees it. Admins see only references and labels. */
 const viewOf = (session: Session, key: Viewable, generation: number): KeyView => {
-  const { quorum, ...fixed } = key.fixed
+  const { quorum } = key.fixed
   const isWhole = visibility(key, session.user) !== 'label'
   return {
     handle: key.handle,
     generation,
     owner: key.owner,
     sharedWith: sharedWith(key),
-    attributes: isWhole ? { ...fixed, ...key.mutable } : { CKA_LABEL: key.mutable.CKA_LABEL },
+    attributes: isWhole ? attributesOf(key) : { CKA_LABEL: key.mutable.CKA_LABEL },
     ...(isWhole && quorum && { quorum }),
   }
 }
@@ -65,9 +72,13 @@ export const getKey: Handler<'getKey'> = (core, session, { handle }) =>
     return key === undefined ? NO_KEY : E.right({ key })
   })
 
-/** Most searches ask for everything, or for one attribute: only the latter look at the key's. */
+/** Like `matches`, without a copy of the key's attributes. */
 const hasAll = (wanted: ObjectAttributes, { fixed, mutable }: Viewable): boolean => {
-  for (const _name in wanted) return matches(wanted, { ...fixed, ...mutable })
+  for (const each in wanted) {
+    const name = each as keyof ObjectAttributes
+    const held = (mutable as ObjectAttributes)[name] ?? (fixed as ObjectAttributes)[name]
+    if (wanted[name] !== undefined && held !== wanted[name]) return false
+  }
   return true
 }
 
@@ -89,11 +100,14 @@ const isFound = (
 }
 
 /** Handles of possible matches, in rising order. All session keys are included, because they are few. */
-const candidatesOf = (core: HsmCore, session: Session, { filter, among }: Request): ReadonlyArray<KeyHandle> => {
+const candidatesOf = (core: HsmCore, session: Session, { filter, among, after }: Request): ReadonlyArray<KeyHandle> => {
   if (filter.handle !== undefined) return [filter.handle]
   if (among !== undefined) return among
   const tokenObjects = core.log.keys.candidates(filter.attributes ?? {})
-  return session.keys.size === 0 ? tokenObjects : [...tokenObjects, ...session.keys.keys()].sort((a, b) => a - b)
+  if (session.keys.size === 0) return tokenObjects
+  // One more than a page, which shows that the search goes on.
+  const from = placeOf(tokenObjects, after + 1)
+  return [...tokenObjects.slice(from, from + FIND_LOOKS_MAX + 1), ...session.keys.keys()].sort((a, b) => a - b)
 }
 
 /** Names of attributes, numbers and flags of a view, in characters. */
@@ -103,7 +117,10 @@ const VIEW_FRAME = 800
 const sizeOf = ({ attributes, sharedWith: users }: KeyView): number => {
   let size = VIEW_FRAME
   for (const name of users) size += name.length + 3
-  for (const value of Object.values(attributes)) if (typeof value === 'string') size += value.length
+  for (const name in attributes) {
+    const value = attributes[name as keyof ObjectAttributes]
+    if (typeof value === 'string') size += value.length
+  }
   return size
 }
 
@@ -129,14 +146,12 @@ const viewsOf = (
 export const findKeys: Handler<'findKeys'> = (core, session, request) =>
   whenSettled(core, () => {
     const candidates = candidatesOf(core, session, request)
-    const handles: KeyHandle[] = []
-    let at = placeOf(candidates, request.after + 1)
-    for (; at < candidates.length && handles.length < FIND_HANDLES_MAX; at += 1) {
-      const handle = candidates[at]
-      if (handle !== undefined && isFound(core, session, request, handle)) handles.push(handle)
-    }
+    const from = placeOf(candidates, request.after + 1)
+    const looked = candidates.slice(from, from + FIND_LOOKS_MAX)
+    const handles = looked.filter((handle) => isFound(core, session, request, handle))
     const keys = viewsOf(core, session, handles, request.limit)
-    return E.right({ handles, keys, more: at < candidates.length })
+    const lookedTo = from + looked.length < candidates.length ? looked.at(-1) : undefined
+    return E.right(lookedTo === undefined ? { handles, keys, more: false } : { handles, keys, more: true, lookedTo })
   })
 
 /** Users only ("HSM user permissions table for CloudHSM CLI": sync status). */

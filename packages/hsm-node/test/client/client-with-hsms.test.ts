@@ -170,3 +170,24 @@ test('session keys stay on one HSM and end with it', async (t) => {
   t.like(await settled(application.encrypt(key.handle, iv, message)), { left: { _tag: 'CKR_KEY_HANDLE_INVALID' } })
   await close()
 })
+
+test('a search goes on over pages without a match, and finds token keys and session keys', async (t) => {
+  const { loggedIn, settled, close } = await realCluster()
+  const application = await loggedIn()
+  const make = async (CKA_TOKEN: boolean, CKA_WRAP: boolean): Promise<KeyHandle> => {
+    const template = { CKA_TOKEN, CKA_WRAP, CKA_VALUE_LEN: 16 }
+    const made = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: CKA_TOKEN ? 0 : 1 })
+    return right(made).handle
+  }
+  for (let made = 0; made < 1100; made += 100) {
+    await settled(Promise.all(Array.from({ length: 100 }, () => make(false, false))))
+  }
+  const wanted = await settled(Promise.all([make(false, true), make(true, true)]))
+  const found = right(await settled(application.findKeys({ attributes: { CKA_WRAP: true } })))
+  t.deepEqual(
+    found.map(({ key }) => key.handle),
+    wanted.toSorted((a, b) => a - b),
+  )
+  t.is(right(await settled(application.findKeys({}))).length, 1102)
+  await close()
+})

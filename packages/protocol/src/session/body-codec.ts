@@ -20,6 +20,15 @@ export const json = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
   },
 })
 
+/**
+ * JSON of a long value whose members are exactly those of the codec. It is written as it is, which takes a fifth of the
+ * time, and read like `json`.
+ */
+export const jsonAsItIs = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
+  encode: (value) => utf8Bytes(JSON.stringify(value)),
+  decode: json(codec).decode,
+})
+
 /** The body as it is, without a copy. */
 export const BYTES: BodyCodec<Uint8Array> = { encode: (bytes) => bytes, decode: (body) => body }
 

@@ -12,7 +12,7 @@ import {
 } from '@hsmlab/domain/hsm'
 import { CommandIdCodec, KeyHandleCodec, StampCodec, UsernameCodec } from '@hsmlab/domain'
 import { Base64Codec } from '@hsmlab/event-sourcing'
-import { EMPTY_REPLY, EMPTY_REQUEST, json } from './body-codec.ts'
+import { EMPTY_REPLY, EMPTY_REQUEST, json, jsonAsItIs } from './body-codec.ts'
 import { KeyView } from './views.ts'
 
 /** New values of attributes; a user with whom the key is shared or no longer shared; a session key becomes a token key. */
@@ -63,7 +63,13 @@ export const FIND_KEYS = {
       t.exact(t.partial({ among: t.readonlyArray(KeyHandleCodec), keysOnly: t.boolean })),
     ]),
   ),
-  reply: json(t.strict({ handles: t.readonlyArray(KeyHandleCodec), keys: t.readonlyArray(KeyView), more: t.boolean })),
+  /** `lookedTo`: the next page begins after this handle. Default: after the last of `handles`. */
+  reply: jsonAsItIs(
+    t.intersection([
+      t.strict({ handles: t.readonlyArray(KeyHandleCodec), keys: t.readonlyArray(KeyView), more: t.boolean }),
+      t.exact(t.partial({ lookedTo: KeyHandleCodec })),
+    ]),
+  ),
 }
 export const GET_KEY = {
   request: json(t.strict({ handle: KeyHandleCodec })),
