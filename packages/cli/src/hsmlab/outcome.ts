@@ -24,3 +24,14 @@ export type Told = Readonly<{ json: unknown; text: string; exit?: ExitCode }>
 export type Outcome = Either<Problem, Told>
 
 export const told = (json: unknown, text: string, exit: ExitCode = EXIT.done): Told => ({ json, text, exit })
+
+/** For long results: only the form that is printed is made. */
+export const toldOnDemand = (json: () => unknown, text: () => string, exit: ExitCode): Told => ({
+  get json() {
+    return json()
+  },
+  get text() {
+    return text()
+  },
+  exit,
+})

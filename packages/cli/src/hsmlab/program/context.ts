@@ -55,8 +55,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment): Context => {
     tell: (outcome, options) => {
       if (E.isLeft(outcome)) return fail(outcome.left, options)
       exit = outcome.right.exit ?? EXIT.done
-      const { json, text } = outcome.right
-      print(options.json === true ? `${JSON.stringify(json, undefined, 2)}\n` : `${text}\n`)
+      print(`${options.json === true ? JSON.stringify(outcome.right.json, undefined, 2) : outcome.right.text}\n`)
     },
     end: (ended, options) => {
       if (E.isLeft(ended)) fail(ended.left, options)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type BrokenLog, historyAt, isCurrent, keyLife, kmsKeyLife, type Place, verifyReplay } from '@hsmlab/inspect'
-import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
 import { printable, textTable } from '../../shared/table.ts'
 import { timeText } from './broken-text.ts'
 import { historyJson, historyText } from './history-text.ts'
@@ -16,7 +16,8 @@ const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCu
 const showHistory = async (dataDirectory: string, place?: Place): Promise<Outcome> => {
   const history = await historyAt(dataDirectory, place)
   if (E.isLeft(history)) return history
-  return E.right(told(historyJson(history.right), historyText(history.right), exitOf(history.right.broken)))
+  const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
+  return E.right(toldOnDemand(json, text, exitOf(history.right.broken)))
 }
 
 /** How keys of KMS are named; references of HSM keys are numbers. */
