@@ -3,6 +3,7 @@
  *
  *   p11-bench MODULE PIN keys                                    creates the keys for the operations
  *   p11-bench MODULE PIN fill COUNT                              creates COUNT AES token keys
+ *   p11-bench MODULE PIN churn COUNT                             creates and destroys COUNT AES session keys
  *   p11-bench MODULE PIN OPERATION threads|processes N MS        runs N workers for MS milliseconds
  *   ... RATE                                                     the same at a fixed rate of RATE calls per second
  *
@@ -52,16 +53,18 @@ typedef struct {
   ulong_t (*get_session_info)(ulong_t, session_info_t *);
   void *unused_4[2];
   ulong_t (*login)(ulong_t, ulong_t, byte_t *, ulong_t);
-  void *unused_5[7];
+  void *unused_5[3];
+  ulong_t (*destroy_object)(ulong_t, ulong_t);
+  void *unused_6[3];
   ulong_t (*find_objects_init)(ulong_t, attribute_t *, ulong_t);
   ulong_t (*find_objects)(ulong_t, ulong_t *, ulong_t, ulong_t *);
   ulong_t (*find_objects_final)(ulong_t);
   ulong_t (*encrypt_init)(ulong_t, mechanism_t *, ulong_t);
   ulong_t (*encrypt)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t *);
-  void *unused_6[11];
+  void *unused_7[11];
   ulong_t (*sign_init)(ulong_t, mechanism_t *, ulong_t);
   ulong_t (*sign)(ulong_t, byte_t *, ulong_t, byte_t *, ulong_t *);
-  void *unused_7[14];
+  void *unused_8[14];
   ulong_t (*generate_key)(ulong_t, mechanism_t *, attribute_t *, ulong_t, ulong_t *);
   ulong_t (*generate_key_pair)(ulong_t, mechanism_t *, attribute_t *, ulong_t, attribute_t *, ulong_t, ulong_t *,
                                ulong_t *);
@@ -76,7 +79,7 @@ enum { CKA_PUBLIC_EXPONENT = 0x122, CKA_VALUE_LEN = 0x161, CKA_EC_PARAMS = 0x180
 enum { CKM_RSA_PKCS_KEY_PAIR_GEN = 0, CKM_RSA_PKCS = 1, CKM_EC_KEY_PAIR_GEN = 0x1040, CKM_ECDSA = 0x1041 };
 enum { CKM_AES_KEY_GEN = 0x1080, CKM_AES_GCM = 0x1087, CKM_GENERIC_SECRET_KEY_GEN = 0x350, CKM_SHA256_HMAC = 0x251 };
 
-enum { WORKERS_MAX = 64, SAMPLES_MAX = 1 << 18 };
+enum { WORKERS_MAX = 64, CHURNERS = 16, SAMPLES_MAX = 1 << 18 };
 enum { SLOTS_MAX = 16, SIGNATURE_MAX = 512, HMAC_BYTES = 1024, GCM_BYTES = 16000, GCM_IV_BYTES = 12, GCM_TAG_BYTES = 16, CONNECTIONS_TRIED_MAX = 50 };
 
 typedef enum { INFO, ECDSA, RSA, HMAC, GCM, FIND, LIST } operation_t;
@@ -229,6 +232,29 @@ static void fill(long count) {
   double seconds = (double)(clock_ns(CLOCK_MONOTONIC) - from) / 1e9;
   p11->finalize(NULL);
   printf("{\"seconds\":%.6f}\n", seconds);
+}
+
+static void *churn_main(void *left) {
+  ulong_t session = open_session(), bytes = 32, key;
+  attribute_t attributes[] = { { CKA_VALUE_LEN, &bytes, sizeof bytes } };
+  mechanism_t how = { CKM_AES_KEY_GEN, NULL, 0 };
+  while (atomic_fetch_sub((_Atomic long *)left, 1) > 0) {
+    must("C_GenerateKey", p11->generate_key(session, &how, attributes, 1, &key));
+    must("C_DestroyObject", p11->destroy_object(session, key));
+  }
+  return NULL;
+}
+
+/* Makes the logs longer, and leaves no key. Many threads share the log's syncs. */
+static void churn(long count) {
+  pthread_t threads[CHURNERS];
+  _Atomic long left = count;
+  load();
+  open_session();
+  for (int i = 0; i < CHURNERS; i++) pthread_create(&threads[i], NULL, churn_main, (void *)&left);
+  for (int i = 0; i < CHURNERS; i++) pthread_join(threads[i], NULL);
+  p11->finalize(NULL);
+  printf("{}\n");
 }
 
 static ulong_t sign(ulong_t session, ulong_t key, ulong_t type, byte_t *message, ulong_t length) {
@@ -394,7 +420,7 @@ static void report(int workers, long milliseconds) {
 }
 
 static int usage(void) {
-  fprintf(stderr, "usage: p11-bench MODULE PIN keys | fill COUNT | "
+  fprintf(stderr, "usage: p11-bench MODULE PIN keys | fill COUNT | churn COUNT | "
                   "info|ecdsa|rsa|hmac|gcm|find|list threads|processes WORKERS MILLIS [RATE]\n");
   return 2;
 }
@@ -407,6 +433,7 @@ int main(int argc, char **argv) {
   signal(SIGPIPE, SIG_IGN);
   if (argc == 4 && strcmp(what, "keys") == 0) return make_keys(), 0;
   if (argc == 5 && strcmp(what, "fill") == 0) return fill(atol(argv[4])), 0;
+  if (argc == 5 && strcmp(what, "churn") == 0) return churn(atol(argv[4])), 0;
   if (argc != 7 && argc != 8) return usage();
 
   while (operation <= LIST && strcmp(what, OPERATIONS[operation]) != 0) operation++;

@@ -72,7 +72,12 @@ test('the cost of TCP is the difference within a round', async (t) => {
     p99Micros: 1,
     longestMicros: 1,
   })
-  const load: LoadGenerator = { makeKeys: async () => undefined, fill: async () => undefined, run }
+  const load: LoadGenerator = {
+    makeKeys: async () => undefined,
+    fill: async () => undefined,
+    churn: async () => undefined,
+    run,
+  }
   const ways = { socket: { socket: 'x', pin: '' }, network: { pin: '' } }
   const network = await compareWays(load, ways, { rounds: 3, millis: 1 })
   t.deepEqual(network, { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 })
@@ -105,7 +110,12 @@ test('half load is half of what eight threads reached through our own module', a
     }
     return load
   }
-  const load: LoadGenerator = { makeKeys: async () => undefined, fill: async () => undefined, run }
+  const load: LoadGenerator = {
+    makeKeys: async () => undefined,
+    fill: async () => undefined,
+    churn: async () => undefined,
+    run,
+  }
   const measured = await measureHalfLoad(load, { socket: '', pin: '' }, 9001, { rounds: 3, millis: 10 })
   t.deepEqual(measured, { perSecond: 4501, p50Micros: 200, p99Micros: 1000, failed: 3 })
   t.deepEqual(asked, [4501, 4501, 4501])

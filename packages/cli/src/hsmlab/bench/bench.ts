@@ -14,7 +14,7 @@ import { measureDatabases } from './measure-databases.ts'
 import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
-import { measureManyKeys } from './measure-many-keys.ts'
+import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
 import { byChaos, measureMemory, measureStarts, measureZoneLoss } from './measure-product.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measurePublish } from './measure-publish.ts'
@@ -43,8 +43,13 @@ type Stoppable = Readonly<{ stop: () => Promise<unknown> }>
 const ROUNDS = 3
 const STARTS = 3
 const ZONE_LOSSES = 6
-const MANY_KEYS = [1600, 16_000]
-const QUICK_KEYS = [1600]
+const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
+/** The last size is CloudHSM's quota of keys, with a long history. */
+const MANY_KEYS: ReadonlyArray<ClusterSize> = [
+  FEW_KEYS,
+  { keys: 16_000, records: 0 },
+  { keys: 16_666, records: 200_000 },
+]
 
 type NatsAddresses = Readonly<{ servers: ReadonlyArray<string>; monitors: ReadonlyArray<string> }>
 
@@ -145,7 +150,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('replay …\n')
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
   say('a cluster full of keys …\n')
-  const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? QUICK_KEYS : MANY_KEYS)
+  const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)
   if (addresses !== undefined) say('events that are published …\n')
   const publish =
     addresses === undefined ? undefined : await measurePublish(addresses.servers, addresses.monitors, rounds.millis)

@@ -57,10 +57,11 @@ const pauses = ({ pausesMillis, returnsMillis, failed }: ZoneLoss): string => {
 const mebibytes = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`
 
 const MANY_KEYS_HEADER =
-  'KEYS|AGREE AFTER HEAL|FIND ONE|LIST ALL|LONGEST SIGNATURE BESIDE IT|REPLAY|START|MEMORY'.split('|')
+  'KEYS|RECORDS|AGREE AFTER HEAL|FIND ONE|LIST ALL|LONGEST SIGNATURE BESIDE IT|REPLAY|START|MEMORY'.split('|')
 
 const manyKeysRow = (row: ManyKeys): ReadonlyArray<string> => [
   whole(row.keys),
+  whole(row.records),
   `${whole(row.healMillis)} ms`,
   `${whole(row.findMicros)} µs`,
   `${whole(row.listMillis)} ms`,

@@ -97,6 +97,8 @@ export type DatabaseRate = Readonly<{ mode: 'write' | 'read'; perSecond: number;
 /** The figures of a cluster with many keys. */
 export type ManyKeys = Readonly<{
   keys: number
+  /** Records in the logs of all HSMs. */
+  records: number
   /** Time from the healing of a zone that missed the new keys until all HSMs hold the same keys. */
   healMillis: number
   /** Time to find one key by its label, and to list all keys. */
@@ -105,7 +107,7 @@ export type ManyKeys = Readonly<{
   /** The longest signature of one program while another one lists all keys in a loop. */
   signMillis: number
   replayMillis: number
-  /** Time and memory of a start with these keys. */
+  /** Time and memory of a start with these keys and records. */
   startMillis: number
   residentBytes: number
 }>

@@ -48,6 +48,8 @@ export type LoadGenerator = Readonly<{
   makeKeys: (target: Target) => Promise<void>
   /** Creates `count` AES keys. */
   fill: (target: Target, count: number) => Promise<void>
+  /** Creates and destroys `count` session keys, which makes the logs longer. */
+  churn: (target: Target, count: number) => Promise<void>
   /**
    * Runs as many operations as possible. With `perSecond` it runs them at a fixed rate, and each latency counts from
    * the time when the operation was due.
@@ -89,6 +91,7 @@ export const loadGenerator = async (folder: string): Promise<LoadGenerator> => {
   return {
     makeKeys: async (target) => void (await call(target, 'keys')),
     fill: async (target, count) => void (await call(target, 'fill', String(count))),
+    churn: async (target, count) => void (await call(target, 'churn', String(count))),
     run: async (target, operation, mode, workers, millis, perSecond) => {
       const rate = perSecond === undefined ? [] : [String(perSecond)]
       const printed = await call(target, operation, mode, String(workers), String(millis), ...rate)
