@@ -24,9 +24,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 2,
     mutant: {
       name: 'ack-before-sync',
-      module: `${EVENT_STORE}/writer.js`,
-      search: 'if (revision <= durable.revision)',
-      replacement: 'if (true)',
+      module: `${HSM}/log/hsm-log.js`,
+      search: 'appended.right.durable().then(E.isRight)',
+      replacement: 'Promise.resolve(true)',
     },
   },
   {
