@@ -8,14 +8,24 @@ const script = (name: string): string => fileURLToPath(new URL(`./${name}.js`, i
 export type Found = Readonly<{ seed?: number; promises: ReadonlyArray<string>; what?: string }>
 
 /** A planted bug may cause an endless loop. Its process is then ended, and the search fails. */
-const HANG_MILLIS = 15 * 60_000
+const HANG_MILLIS = 30 * 60_000
 
-/** Runs seeds from `first` with a planted bug in a process of its own, until a check notices it. */
-export const noticed = async (mutant: Mutant, first: number, seedsMax: number): Promise<Found> => {
+/** Runs a script with a planted bug in a process of its own. */
+const withMutant = async (mutant: Mutant, name: string, numbers: ReadonlyArray<number>): Promise<unknown> => {
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    ['--import', script('register-hook'), script('run-mutant'), String(first), String(seedsMax)],
+    ['--import', script('register-hook'), script(name), ...numbers.map(String)],
     { env: { ...process.env, [MUTANT_VARIABLE]: JSON.stringify(mutant) }, timeout: HANG_MILLIS },
   )
-  return JSON.parse(stdout) as Found
+  return JSON.parse(stdout)
 }
+
+/** Runs seeds from `first` until a check notices the planted bug. */
+export const noticed = async (mutant: Mutant, first: number, seedsMax: number): Promise<Found> =>
+  (await withMutant(mutant, 'run-mutant', [first, seedsMax])) as Found
+
+type Counts = Readonly<{ seeds: number; finds: number }>
+
+/** Runs seeds from `first` until checks have noticed the planted bug `findsMax` times. */
+export const countFinds = async (mutant: Mutant, first: number, seedsMax: number, findsMax: number): Promise<Counts> =>
+  (await withMutant(mutant, 'count-finds', [first, seedsMax, findsMax])) as Counts
