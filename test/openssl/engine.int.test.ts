@@ -61,7 +61,7 @@ test.serial('openssl req -newkey makes its key in the HSMs', async (t) => {
   const openssl = opensslIn(t, home, env)
   const made = ['-newkey', 'rsa:2048', '-noenc', '-keyout', 'new.key', '-subj', '/CN=new', '-out', 'new.crt']
   await openssl('req', '-new', '-x509', '-engine', 'cloudhsm', ...made)
-  await openssl('verify', '-CAfile', 'new.crt', 'new.crt')
+  await openssl('verify', '-check_ss_sig', '-CAfile', 'new.crt', 'new.crt')
   const alone = await run('openssl', ['dgst', '-sha256', '-sign', 'new.key', 'new.crt'], { cwd: home.folder })
   t.regex(alone.text, /Error signing data/, 'the file has no private key')
 })
@@ -81,6 +81,8 @@ test.serial('the engine says why it cannot sign, and tries a wrong password once
     /CloudHSM::cannot sign.*CLOUDHSM_PIN is not set. Set it to USER:PASSWORD/,
   )
   t.regex(await failing({ CLOUDHSM_PIN: 'user1:wrong-word' }), /The user or password in CLOUDHSM_PIN is wrong/)
+  t.regex(await failing({ CLOUDHSM_PIN: 'password1' }), /CLOUDHSM_PIN has no user/)
+  t.regex(await failing({ CLOUDHSM_PIN: `${PIN}\r` }), /CLOUDHSM_PIN ends with a carriage return/)
   t.regex(await failing({ HSMLAB_DATA: home.file('nowhere') }), /No HSM answers/)
 })
 
@@ -124,7 +126,7 @@ test.serial('Apache works with the settings of the AWS guide', async (t) => {
   if (found === undefined || apache === undefined) return
   const { home, env } = found
   const port = await freePort()
-  await writeFile(home.file('httpd.conf'), apacheSettings(home.folder, port))
+  await writeFile(home.file('httpd.conf'), apacheSettings(home.folder, port, 'SSLCryptoDevice cloudhsm'))
   const words = [apache, '-f', home.file('httpd.conf'), '-DFOREGROUND']
   await startServer(t, port, home.file('site.crt'), words, { env: { ...process.env, ...env } })
   await checkSignatures(t, port, home.file('site.crt'))

@@ -53,7 +53,7 @@ export const useKeys = async (
     const signer = ['-signkey', `${key}.key`]
     await openssl('req', '-new', ...words, '-key', `${key}.key`, '-subj', '/CN=localhost', '-out', csr)
     await openssl('x509', '-req', '-days', '9', ...words, '-in', csr, ...signer, '-out', crt)
-    await openssl('verify', '-CAfile', crt, crt)
+    await openssl('verify', '-check_ss_sig', '-CAfile', crt, crt)
     await openssl('x509', '-in', crt, '-noout', '-pubkey', '-out', pub)
     for (const digest of ['-sha1', '-sha512']) {
       await openssl('dgst', ...words, digest, '-sign', `${key}.key`, '-out', 'signature', 'letter')

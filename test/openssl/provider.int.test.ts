@@ -8,7 +8,7 @@ import { killGroup, launch, run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 import { certifySite, makeReference, type OpenSsl, opensslIn, useKeys } from './keys.ts'
-import { haproxySettings, nginxSettings } from './settings.ts'
+import { haproxySettings, nginxSettings, providerSettings } from './settings.ts'
 import { checkSignatures, shakeHands, startServer, VERSIONS, visit } from './web-server.ts'
 
 const product = shareProduct(test, '--ml-dsa-in-fips')
@@ -16,25 +16,13 @@ const product = shareProduct(test, '--ml-dsa-in-fips')
 type Ready = Readonly<{ home: Product; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined
 
-/** The configuration of the AWS guide. On Debian 12 OpenSSL's own file does not name the section of the providers. */
-const settings = (debian12: string): string => `.include /usr/lib/ssl/openssl.cnf
-${debian12}
-[provider_sect]
-default = default_sect
-cloudhsm = cloudhsm_sect
-[default_sect]
-activate = 1
-[cloudhsm_sect]
-activate = 1
-`
-
 /** A folder with `cloudhsm.so`, and files for an RSA and an EC key. */
 const prepare = async (t: ExecutionContext, provider: string): Promise<Ready> => {
   const home = await product()
   await mkdir(home.file('modules'))
   await symlink(provider, home.file('modules/cloudhsm.so'))
   const path = home.file('cloudhsm.cnf')
-  await writeFile(path, settings('[openssl_init]\nproviders = provider_sect'))
+  await writeFile(path, providerSettings('[openssl_init]\nproviders = provider_sect'))
   await makeReference(t, home, 'rsa', 'rsa')
   await makeReference(t, home, 'ec', 'ec')
   const env = { OPENSSL_CONF: path, OPENSSL_MODULES: home.file('modules'), CLOUDHSM_PIN: PIN }
@@ -60,6 +48,9 @@ test.serial('OpenSSL 3.0 signs with keys in the HSMs through the provider of the
     await openssl('dgst', ...pss, ...length, '-sign', 'rsa.key', '-out', 'signature', 'letter')
     await openssl('dgst', ...pss, '-verify', 'rsa.pub', '-signature', 'signature', 'letter')
   }
+  // In this order OpenSSL's own provider still makes keys, such as those of a TLS handshake.
+  const first = ['-provider', 'cloudhsm', '-provider', 'default', '-algorithm', 'EC', '-pkeyopt', 'group:P-256']
+  await opensslIn(t, home, { ...env, OPENSSL_CONF: '/dev/null' })('genpkey', ...first, '-out', 'ordinary.key')
   const wrong = { ...process.env, ...env, CLOUDHSM_PIN: 'user1:wrong-word' }
   const refused = await run('openssl', ['dgst', '-sign', 'rsa.key', 'letter'], { cwd: home.folder, env: wrong })
   t.regex(refused.text, /CloudHSM cannot sign.*The user or password in CLOUDHSM_PIN is wrong/)
@@ -97,7 +88,7 @@ test.serial('HAProxy serves TLS with several threads through the provider', asyn
     await writeFile(home.file(`${key}.pem`), Buffer.concat(parts))
   }
   const [rsaPort, ecPort, ca] = [await freePort(), await freePort(), home.file('site.crt')]
-  await writeFile(home.file('haproxy.cfg'), haproxySettings(home.folder, rsaPort, ecPort))
+  await writeFile(home.file('haproxy.cfg'), haproxySettings(home.folder, rsaPort, ecPort, 'ssl-provider cloudhsm'))
   // `ssl-provider` alone switches the provider on.
   const { OPENSSL_CONF: _, ...variables } = { ...process.env, ...env }
   const words = [haproxy, '-f', home.file('haproxy.cfg'), '-db']
@@ -117,7 +108,7 @@ test.serial('OpenSSL 3.5 signs certificates and TLS connections with ML-DSA keys
   const { home } = found
   await mkdir(home.file('modules35'))
   await copyFile(provider, home.file('modules35/cloudhsm.so'))
-  await writeFile(home.file('cloudhsm35.cnf'), settings(''))
+  await writeFile(home.file('cloudhsm35.cnf'), providerSettings(''))
   await makeReference(t, home, 'ml-dsa', 'ml', 'cloudhsm-reference-pem')
   const env = {
     PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
@@ -136,7 +127,9 @@ test.serial('OpenSSL 3.5 signs certificates and TLS connections with ML-DSA keys
   }
   await useKeys(t, home, openssl)
   await openssl('req', '-new', '-x509', '-key', 'ml.key', '-subj', '/CN=localhost', '-out', 'ml.crt')
-  await openssl('verify', '-CAfile', 'ml.crt', 'ml.crt')
+  await openssl('verify', '-check_ss_sig', '-CAfile', 'ml.crt', 'ml.crt')
+  const context = inRoot('pkeyutl', '-sign', '-inkey', 'ml.key', '-in', 'letter', '-pkeyopt', 'context-string:mine')
+  t.regex((await run(...context, { env })).text, /CloudHSM signs without a context string/)
   const port = await freePort()
   const [command, args] = inRoot(
     's_server',

@@ -39,20 +39,20 @@ http {
 }
 `
 
-export const apacheSettings = (folder: string, port: number): string => `
+export const apacheSettings = (folder: string, port: number, more: string, mpm = 'event'): string => `
 ServerRoot /usr/lib/apache2
 ServerName localhost
 PidFile ${folder}/httpd.pid
 ErrorLog ${folder}/httpd.log
 DefaultRuntimeDir ${folder}
-LoadModule mpm_event_module modules/mod_mpm_event.so
+LoadModule mpm_${mpm}_module modules/mod_mpm_${mpm}.so
 LoadModule authz_core_module modules/mod_authz_core.so
 LoadModule ssl_module modules/mod_ssl.so
 User www-data
 Group www-data
 StartServers 2
 Listen 127.0.0.1:${port}
-SSLCryptoDevice cloudhsm
+${more}
 <VirtualHost *:${port}>
   SSLEngine on
   SSLCertificateFile ${folder}/rsa.crt
@@ -63,9 +63,9 @@ SSLCryptoDevice cloudhsm
 `
 
 /** `rsa.pem` and `ec.pem` each have a certificate and its key. */
-export const haproxySettings = (folder: string, rsaPort: number, ecPort: number): string => `
+export const haproxySettings = (folder: string, rsaPort: number, ecPort: number, more: string): string => `
 global
-  ssl-provider cloudhsm
+  ${more}
   nbthread 4
 defaults
   mode http
@@ -76,4 +76,16 @@ frontend site
   bind 127.0.0.1:${rsaPort} ssl crt ${folder}/rsa.pem
   bind 127.0.0.1:${ecPort} ssl crt ${folder}/ec.pem
   http-request return status 200 content-type text/plain string Hello
+`
+
+/** The configuration of the AWS guide. On Debian 12 OpenSSL's own file does not name the section of the providers. */
+export const providerSettings = (debian12: string): string => `.include /usr/lib/ssl/openssl.cnf
+${debian12}
+[provider_sect]
+default = default_sect
+cloudhsm = cloudhsm_sect
+[default_sect]
+activate = 1
+[cloudhsm_sect]
+activate = 1
 `

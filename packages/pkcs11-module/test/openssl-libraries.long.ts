@@ -92,6 +92,7 @@ test.serial('valgrind sees no error in openssl with the engine and with the prov
   await openssl(engine, 'OPENSSL_ENGINES', 'dgst', '-engine', 'cloudhsm', '-sha256', ...signed)
   const providers = ['-provider', 'default', '-provider', 'cloudhsm']
   await openssl(provider, 'OPENSSL_MODULES', 'dgst', ...providers, '-sha256', ...signed)
+  await openssl(provider, 'OPENSSL_MODULES', 'dgst', '-provider', 'cloudhsm', '-provider', 'default', ...signed)
   const message = ['-rawin', '-inkey', 'ed.key', '-in', 'letter', '-out', 'signature']
   await openssl(provider, 'OPENSSL_MODULES', 'pkeyutl', ...providers, '-sign', ...message)
 })

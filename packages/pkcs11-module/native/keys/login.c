@@ -55,11 +55,14 @@ static bool log_in(CK_SESSION_HANDLE session, char problem[PROBLEM_ROOM]) {
   const char *pin = find_pin();
   if (pin == NULL || *pin == '\0')
     return say(problem, "CLOUDHSM_PIN is not set. Set it to USER:PASSWORD. nginx also needs: env CLOUDHSM_PIN;");
+  if (strchr(pin, ':') == NULL) return say(problem, "CLOUDHSM_PIN has no user. Set it to USER:PASSWORD");
   if (is_refused) return say(problem, "The HSMs refused CLOUDHSM_PIN. Correct it and restart the program");
   CK_RV code = C_Login(session, CKU_USER, (CK_UTF8CHAR *)pin, strlen(pin));
   is_refused = code == CKR_PIN_INCORRECT || code == CKR_PIN_LOCKED;
   if (code == CKR_PIN_LOCKED) return say(problem, "The user in CLOUDHSM_PIN is locked out");
-  if (code == CKR_PIN_INCORRECT) return say(problem, "The user or password in CLOUDHSM_PIN is wrong");
+  if (code == CKR_PIN_INCORRECT && pin[strlen(pin) - 1] == '\r')
+    return say(problem, "CLOUDHSM_PIN ends with a carriage return. Save the file that sets it with the line ends of Unix");
+  if (code == CKR_PIN_INCORRECT) return say(problem, "The user or password in CLOUDHSM_PIN is wrong, or the user is no crypto user");
   if (code != CKR_OK && code != CKR_USER_ALREADY_LOGGED_IN) return fail(problem, "The login failed", code);
   is_logged_in = true;
   return true;

@@ -24,6 +24,7 @@ enum { EVP_MAX_MD_SIZE = 64 };
 #define LIBCRYPTO_FUNCTIONS(F)                                                                                   \
   F(OSSL_LIB_CTX *, OSSL_LIB_CTX_new_from_dispatch, (const OSSL_CORE_HANDLE *, const OSSL_DISPATCH *))           \
   F(void, OSSL_LIB_CTX_free, (OSSL_LIB_CTX *))                                                                   \
+  F(void *, OSSL_PROVIDER_try_load, (OSSL_LIB_CTX *, const char *, int))                                         \
   F(EVP_KEYMGMT *, EVP_KEYMGMT_fetch, (OSSL_LIB_CTX *, const char *, const char *))                              \
   F(void, EVP_KEYMGMT_free, (EVP_KEYMGMT *))                                                                     \
   F(EVP_SIGNATURE *, EVP_SIGNATURE_fetch, (OSSL_LIB_CTX *, const char *, const char *))                          \

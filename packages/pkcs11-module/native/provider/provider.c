@@ -84,12 +84,16 @@ static void teardown(void *context) {
 
 /*
  * OpenSSL takes an algorithm from the provider that it asked first, and may sort providers by name. Whoever names no provider is
- * to get OpenSSL's own, so it asks that one now.
+ * to get OpenSSL's own, so it asks that one now. After `-provider cloudhsm -provider default` it is not loaded yet.
  */
 static void let_default_be_first(const OSSL_CORE_HANDLE *core, get_libctx_t *get_libctx) {
   if (get_libctx == NULL) return;
   libcrypto.ERR_set_mark();
-  libcrypto.EVP_KEYMGMT_free(libcrypto.EVP_KEYMGMT_fetch(get_libctx(core), "RSA", NULL));
+  EVP_KEYMGMT *other = libcrypto.EVP_KEYMGMT_fetch(get_libctx(core), "RSA", NULL);
+  if (other == NULL && libcrypto.OSSL_PROVIDER_try_load(get_libctx(core), "default", 1) != NULL) {
+    other = libcrypto.EVP_KEYMGMT_fetch(get_libctx(core), "RSA", NULL);
+  }
+  libcrypto.EVP_KEYMGMT_free(other);
   libcrypto.EVP_SIGNATURE_free(libcrypto.EVP_SIGNATURE_fetch(get_libctx(core), "RSA", NULL));
   libcrypto.ERR_pop_to_mark();
 }

@@ -3,6 +3,7 @@
  * checks and keeps the parameters, knows the algorithm's identifier for certificates, and verifies.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sign.h"
 
@@ -14,6 +15,8 @@ typedef struct {
   EVP_PKEY_CTX *parameters;
   /* Of the message so far, when it is signed. */
   EVP_MD_CTX *digest;
+  /* The verification knows a context, and the HSMs do not. */
+  bool has_context;
 } signature_t;
 
 static void *new_context(void *provider, const char *properties) {
@@ -29,6 +32,13 @@ static void reset(signature_t *signature) {
   libcrypto.EVP_MD_CTX_free(signature->digest);
   signature->verifier = signature->digest = NULL;
   signature->parameters = NULL;
+  signature->has_context = false;
+}
+
+static void note_context(signature_t *signature, const OSSL_PARAM params[]) {
+  for (const OSSL_PARAM *each = params; each != NULL && each->key != NULL; each++) {
+    if (strcmp(each->key, "context-string") == 0) signature->has_context = each->size != 0;
+  }
 }
 
 static void free_context(void *context) {
@@ -51,6 +61,7 @@ static void *dup_context(void *context) {
   signature_t *made = new_context((void *)signature->provider, NULL);
   if (made == NULL) return NULL;
   made->key = signature->key;
+  made->has_context = signature->has_context;
   if (made->key != NULL) key_share(made->key);
   made->verifier = copy(signature->verifier);
   made->digest = copy(signature->digest);
@@ -102,6 +113,7 @@ static int sign(void *context, unsigned char *output, size_t *written, size_t ro
     *written = (size_t)libcrypto.EVP_PKEY_get_size(signature->key->public);
     return 1;
   }
+  if (signature->has_context) return fail(signature->provider, "CloudHSM signs without a context string");
   *written = sign_in_hsm(signature->key, signature->parameters, input, length, output, room, problem);
   return *written != 0 || fail(signature->provider, problem);
 }
@@ -144,6 +156,7 @@ static int digest_sign_init(void *context, const char *digest, void *key, const 
   signature_t *signature = context;
   if (!digest_verify_init(context, digest, key, params)) return 0;
   if (!signature->key->is_in_hsm) return fail(signature->provider, "This is a public key, which does not sign");
+  note_context(signature, params);
   return signs_messages(signature->key) || begin_digest(signature);
 }
 
@@ -175,7 +188,8 @@ static int get_params(void *context, OSSL_PARAM params[]) {
 }
 
 static int set_params(void *context, const OSSL_PARAM params[]) {
-  const signature_t *signature = context;
+  signature_t *signature = context;
+  note_context(signature, params);
   return params == NULL ||
          (signature->parameters != NULL && libcrypto.EVP_PKEY_CTX_set_params(signature->parameters, params) == 1);
 }
