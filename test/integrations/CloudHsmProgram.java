@@ -16,6 +16,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Security;
 import java.security.Signature;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
@@ -94,12 +95,13 @@ public class CloudHsmProgram {
     tell("the key itself", key.getEncoded());
   }
 
-  /** Signs in the HSMs. Verifies there, and with Java's own provider. */
+  /** Signs in the HSMs, which Java finds by the key. Verifies there, and with Java's own provider. */
   private static void sign(String algorithm, KeyPair pair) throws Exception {
+    Signature unnamed = Signature.getInstance(algorithm);
+    unnamed.initSign(pair.getPrivate());
+    unnamed.update(LETTER);
+    byte[] signed = unnamed.sign();
     Signature signature = Signature.getInstance(algorithm, HSM);
-    signature.initSign(pair.getPrivate());
-    signature.update(LETTER);
-    byte[] signed = signature.sign();
     signature.initVerify(pair.getPublic());
     signature.update(LETTER);
     boolean isGood = signature.verify(signed);
@@ -128,6 +130,7 @@ public class CloudHsmProgram {
     Cipher inJava = Cipher.getInstance("AES/CBC/PKCS5Padding");
     inJava.init(Cipher.ENCRYPT_MODE, made, iv);
     tell("imported, wrapped and unwrapped", Arrays.equals(inHsm.doFinal(LETTER), inJava.doFinal(LETTER)));
+    tell("whole blocks come at once", Arrays.equals(inHsm.update(new byte[40]), inJava.update(new byte[40])));
   }
 
   private static void find() throws Exception {
@@ -170,7 +173,9 @@ public class CloudHsmProgram {
     encrypt();
     KeyPairGenerator ec = KeyPairGenerator.getInstance("EC", HSM);
     ec.initialize(new KeyPairAttributesMapBuilder().withPublic(KeyAttribute.EC_PARAMS, EcParams.EC_CURVE_PRIME256).build());
-    sign("SHA256withECDSA", ec.generateKeyPair());
+    KeyPair pair = ec.generateKeyPair();
+    sign("SHA256withECDSA", pair);
+    tell("the private number", ((ECPrivateKey) pair.getPrivate()).getS());
     KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA", HSM);
     rsa.initialize(2048);
     sign("SHA512withRSA", rsa.generateKeyPair());

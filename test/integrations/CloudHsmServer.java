@@ -1,10 +1,8 @@
-import com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.security.KeyStore;
-import java.security.Security;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
@@ -37,7 +35,8 @@ public class CloudHsmServer {
 
   /** Arguments: the file of the key store, its password, the alias of the key. */
   public static void main(String[] arguments) throws Exception {
-    Security.addProvider(new CloudHsmProvider());
+    // Tomcat asks this first. Java then loads the providers of java.security while its TLS classes initialize.
+    SSLContext.getDefault().getSupportedSSLParameters();
     char[] password = arguments[1].toCharArray();
     KeyStore store = KeyStore.getInstance("CLOUDHSM");
     try (InputStream file = new FileInputStream(arguments[0])) {

@@ -1,6 +1,8 @@
-import { readdirSync } from 'node:fs'
+import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
+import { registerProvider } from '../support/java-security.ts'
+import { ownAddress } from '../support/network.ts'
 import { followPage } from '../support/page.ts'
 import { PIN } from '../support/product.ts'
 import { root } from '../support/repository.ts'
@@ -8,7 +10,8 @@ import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { requireTool } from '../support/tools.ts'
 
-const product = shareProduct(test)
+const address = ownAddress()
+const product = shareProduct(test, '--listen', address)
 
 const sourceOf = (name: string): string => join(root, 'test/integrations', `${name}.java`)
 
@@ -27,8 +30,10 @@ test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', as
     'changed: refused',
     'the key itself: null',
     'SHA256withECDSA: true false true',
+    'the private number: null',
     'SHA512withRSA: true false true',
     'imported, wrapped and unwrapped: true',
+    'whole blocks come at once: true',
     'found by its attributes: true',
     'agreed: true',
   ])
@@ -39,9 +44,11 @@ test.serial("keytool, jarsigner and a TLS server use a key store of CloudHSM, as
   const tools = ['cloudhsm-jce.jar', 'keytool', 'jarsigner'] as const
   if (!(await followPage(t, home, 'cloudhsm-java', { tools }))) return
   const folder = join(home.data, 'page-cloudhsm-java')
-  const [jar = ''] = readdirSync(join(folder, 'client/java'))
-  const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
-  const words = ['-cp', join(folder, 'client/java', jar), sourceOf('CloudHsmServer'), join(folder, 'site.store')]
+  await copyFile(join(home.data, 'customerCA.crt'), join(folder, 'client/etc/customerCA.crt'))
+  t.is((await run(join(folder, 'client/bin/configure-jce'), ['-a', address])).status, 0)
+  const env = { ...process.env, HSMLAB_DATA: '', HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const java = [await registerProvider(home), '-cp', join(folder, 'client/java/*')]
+  const words = [...java, sourceOf('CloudHsmServer'), join(folder, 'site.store')]
   const { status, text } = await run('java', [...words, 'changeit', 'site'], { env })
   t.is(status, 0, text)
   t.deepEqual(text.trim().split('\n'), ['TLSv1.2: 42', 'TLSv1.3: 42'])

@@ -1,10 +1,15 @@
+import com.amazonaws.cloudhsm.jce.jni.MldsaAlgorithm;
 import com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider;
+import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttribute;
+import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttributesMap;
+import com.amazonaws.cloudhsm.jce.provider.attributes.KeyPairAttributesMap;
 import java.security.Key;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Security;
 import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import javax.crypto.Cipher;
@@ -39,5 +44,17 @@ public class CloudHsmOutsideFips {
     own.initVerify(KeyFactory.getInstance("Ed25519", "SunEC").generatePublic(new X509EncodedKeySpec(edwards.getPublic().getEncoded())));
     own.update(LETTER);
     System.out.println("Ed25519: " + own.verify(signed));
+
+    KeyAttributesMap value = new KeyAttributesMap();
+    value.put(KeyAttribute.VALUE, KeyPairGenerator.getInstance("Ed25519", "SunEC").generateKeyPair().getPrivate().getEncoded());
+    System.out.println("imported by attributes: " + (KeyFactory.getInstance("Ed25519", HSM).generatePrivate(value) instanceof EdECPrivateKey));
+
+    KeyAttributesMap set = new KeyAttributesMap();
+    set.put(KeyAttribute.MLDSA_ALGORITHM, MldsaAlgorithm.MlDsa44);
+    set.put(KeyAttribute.WRAP, false);
+    KeyPairGenerator lattice = KeyPairGenerator.getInstance("ML-DSA", HSM);
+    lattice.initialize(new KeyPairAttributesMap(set, set));
+    Key open = lattice.generateKeyPair().getPublic();
+    System.out.println("ML-DSA: " + open.getFormat() + " " + open.getEncoded().length);
   }
 }

@@ -1,36 +1,13 @@
 import { copyFile, mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type Console, startConsole, subnetsIn, untilCluster } from '../aws-api/console.ts'
-import { ADMIN, type As, dataOf, USER1 } from '../support/product.ts'
+import { type Console, startConsole } from '../aws-api/console.ts'
+import { makeNonFipsCluster } from '../support/non-fips-cluster.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 
 type Signed = Readonly<{ signature: string }>
-type OpenSsl = (line: string) => Promise<Buffer>
-type Cli = <A>(line: string, as?: As) => Promise<A>
-
-/** A cluster that is not in FIPS mode, with one HSM and a crypto user; the tool is configured for it. */
-const makeCluster = async (product: Console, openssl: OpenSsl, cli: Cli): Promise<void> => {
-  const { aws, configure, file } = product
-  const subnets = await subnetsIn(product, 'us-east-1')
-  const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'NON_FIPS', '--subnet-ids', ...subnets]
-  const { Cluster } = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>('create-cluster', ...kind)
-  const named = ['--cluster-id', Cluster.ClusterId]
-  await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'UNINITIALIZED')
-  await aws('create-hsm', ...named, '--availability-zone', 'us-east-1a')
-  const { Certificates } = await untilCluster(aws, Cluster.ClusterId, ({ Hsms }) => Hsms[0]?.State === 'ACTIVE')
-  await writeFile(file('cluster.csr'), (Certificates as Readonly<{ ClusterCsr?: string }>).ClusterCsr ?? '')
-  await openssl('req -new -x509 -days 3652 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=ca -out ca.crt')
-  await openssl('x509 -req -days 3652 -in cluster.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out cluster.crt')
-  const certificates = ['--signed-cert', `file://${file('cluster.crt')}`, '--trust-anchor', `file://${file('ca.crt')}`]
-  await aws('initialize-cluster', ...named, ...certificates)
-  await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'INITIALIZED')
-  await configure('configure-cli', ...named, '--hsm-ca-cert', file('ca.crt'), '--disable-key-availability-check')
-  await cli('cluster activate --password password1')
-  await cli('user create --username user1 --role crypto-user --password password1', ADMIN)
-}
 
 /** OpenSSL 3.5, the first with ML-DSA, verifies with what lies in a folder of the test. */
 const verifyMlDsa = async (t: ExecutionContext, { folder, file }: Console): Promise<string | undefined> => {
@@ -47,18 +24,8 @@ test.serial('outside FIPS mode openssl verifies Ed25519 and ML-DSA, and opens a 
   const path = requireTool(t, 'openssl')
   const product = path === undefined ? undefined : await startConsole(t, '--empty')
   if (path === undefined || product === undefined) return
-  const { file, folder: cwd } = product
-  const openssl: OpenSsl = async (line) => {
-    const ran = await run(path, line.split(' '), { cwd })
-    t.is(ran.status, 0, `openssl ${line}: ${ran.text}`)
-    return ran.stdout
-  }
-  const cli: Cli = async (line, as = USER1) => {
-    const ran = await product.cloudhsmCli(as, ...line.split(' '))
-    t.is(ran.status, 0, `${line}: ${ran.text}`)
-    return dataOf(ran)
-  }
-  await makeCluster(product, openssl, cli)
+  const { file } = product
+  const { openssl, cli } = await makeNonFipsCluster(t, product)
   await writeFile(file('message'), 'a message')
 
   const usage = '--public-attributes verify=true --private-attributes sign=true'
@@ -95,5 +62,11 @@ test.serial('outside FIPS mode openssl verifies Ed25519 and ML-DSA, and opens a 
   await copyFile(join(settings, 'cloudhsm-cli.cfg'), join(settings, 'cloudhsm-jce.cfg'))
   const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
   const { text } = await run('java', ['-cp', jar, join(root, 'test/story/CloudHsmOutsideFips.java')], { env })
-  t.deepEqual(text.trim().split('\n'), ['DESede: true', 'RSA: true', 'Ed25519: true'])
+  t.deepEqual(text.trim().split('\n'), [
+    'DESede: true',
+    'RSA: true',
+    'Ed25519: true',
+    'imported by attributes: true',
+    'ML-DSA: X.509 1334',
+  ])
 })

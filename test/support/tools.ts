@@ -189,6 +189,8 @@ const finders = {
   terraform: () => onPath('terraform'),
   /** Checks transparency logs with the packages of Go's makers. */
   'tlog-check': findTlogCheck,
+  /** The library of Tomcat 9 that starts it. The others lie beside it. */
+  tomcat: () => ['/usr/share/java/tomcat9-catalina.jar'].find((file) => existsSync(file)),
   "terraform's AWS provider": findAwsProvider,
   vitest: inRunners('vitest/vitest.mjs'),
   /** The folder of a Debian 13 root, for `inTrixie`. */

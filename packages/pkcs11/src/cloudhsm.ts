@@ -23,6 +23,9 @@ export const CLOUDHSM_CKA = { CKA_CLOUDHSM_PARAMETER_SET: 0x8048_5301 } as const
 /** hsmlab's own, for searches and for reading: the handle in the HSMs, which CloudHSM CLI calls key reference. */
 export const CKA_HSMLAB_KEY_REFERENCE = 0x8048_5302
 
+/** hsmlab's own, for reading: the SubjectPublicKeyInfo of a public key. No other attribute has an ML-DSA key. */
+export const CKA_HSMLAB_PUBLIC_KEY_INFO = 0x8048_5303
+
 /** ANSI X9.63 KDFs; `CKD_SHA…_KDF` of the standard mean the same. */
 export const CLOUDHSM_CKD = {
   CKD_CLOUDHSM_X963_SHA1_KDF: 0x8048_5301,

@@ -2,7 +2,7 @@ import { certificateCheckValue } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { ObjectAttributes } from '@hsmlab/domain/hsm'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { CKA, CKA_HSMLAB_KEY_REFERENCE, type CkrName } from '@hsmlab/pkcs11'
+import { CKA, CKA_HSMLAB_KEY_REFERENCE, CKA_HSMLAB_PUBLIC_KEY_INFO, type CkrName } from '@hsmlab/pkcs11'
 import {
   type AttributeReading,
   type AttributeReadings,
@@ -48,11 +48,17 @@ const secretBytes = ({ shape }: ReadableObject): number => shape?.bytes ?? 0
 
 const hasRoom = ({ room }: AttributeRoom, length: number): boolean => room !== undefined && room >= length
 
-/** True if the program asks for a clear value, gives a buffer for it, and the key allows it. */
-export const asksForClearValue = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
+const isPublicKeyInfo = ({ attributes }: ReadableObject, { type }: AttributeRoom): boolean =>
+  type === CKA_HSMLAB_PUBLIC_KEY_INFO && attributes.CKA_CLASS === 'CKO_PUBLIC_KEY'
+
+const asksForSecret = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
   readability(CKA.CKA_VALUE, object.kind) === 'revealed' &&
   isClear(object) &&
   rooms.some((asked) => asked.type === CKA.CKA_VALUE && hasRoom(asked, secretBytes(object)))
+
+/** True if the program asks for a public key's value, or gives a buffer for a secret that the key lets it read. */
+export const asksForClearValue = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
+  asksForSecret(object, rooms) || rooms.some((asked) => isPublicKeyInfo(object, asked))
 
 type Finding = Readonly<{ reading: AttributeReading; code: CkrName }>
 
@@ -78,6 +84,7 @@ const readSecret = (object: ReadableObject, asked: AttributeRoom, clearValue: Ui
 const read = (object: ReadableObject, asked: AttributeRoom, clearValue: Uint8Array | undefined): Finding => {
   const { type } = asked
   if (type === CKA_HSMLAB_KEY_REFERENCE && object.handle !== undefined) return fitted(asked, ULONG_SIZE, object.handle)
+  if (isPublicKeyInfo(object, asked) && clearValue !== undefined) return fitted(asked, clearValue.length, clearValue)
   const readable = readability(type, object.kind)
   if (readable === 'revealed') return readSecret(object, asked, clearValue)
   if (readable === 'sensitive') return unavailable(type, 'CKR_ATTRIBUTE_SENSITIVE')

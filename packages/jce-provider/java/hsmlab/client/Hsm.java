@@ -27,11 +27,10 @@ public final class Hsm {
   private long slot;
   private byte[] pin;
 
-  /** Connects. Throws when no product answers. */
-  public Hsm(Place place) throws IOException {
+  /** It connects at `connect`, or at the first call. */
+  public Hsm(Place place) {
     this.place = place;
     new SecureRandom().nextBytes(seed);
-    connect();
   }
 
   /** Whether this thread is about to connect. TLS needs cryptography that works without the HSMs. */
@@ -39,10 +38,14 @@ public final class Hsm {
     return CONNECTING.get();
   }
 
-  private void connect() throws IOException {
+  /** Throws when no product answers. */
+  public synchronized void connect() throws IOException {
     CONNECTING.set(true);
     try {
       connectNow();
+    } catch (IOException failure) {
+      place.settings().log().error(failure.getMessage());
+      throw failure;
     } finally {
       CONNECTING.set(false);
     }
@@ -74,16 +77,21 @@ public final class Hsm {
     next.exchange(new Request(Call.INITIALIZE).data(HANDSHAKE).u8(0).data(hello));
   }
 
-  /** A program whose password was changed meanwhile is not logged in any more. */
+  /** A password that the HSMs refuse is tried once, because they lock users out. */
   private void logInAgain(Session session) {
     try {
       session.login(pin);
       // The product knows the handle of an object once a search has found it.
-      session.find(new Template());
+      if (connection != null) session.find(new Template());
     } catch (HsmException cause) {
       if (cause.code != Code.PIN_INCORRECT && cause.code != Code.PIN_LOCKED) throw cause;
       pin = null;
+      throw cause;
     }
+  }
+
+  private boolean isConnected() {
+    return connection != null && !connection.isBroken();
   }
 
   /** Whether an option of the settings is on. */
@@ -98,7 +106,7 @@ public final class Hsm {
 
   /** A session for one operation. Give it back. */
   public synchronized Session take() {
-    if (connection.isBroken()) {
+    if (!isConnected()) {
       try {
         connect();
       } catch (IOException cause) {
@@ -121,8 +129,15 @@ public final class Hsm {
     }
   }
 
+  public synchronized boolean isLoggedIn() {
+    return pin != null;
+  }
+
   /** Logs in all sessions. `pin`: `user:password` in UTF-8. */
   public void login(byte[] pin) {
+    synchronized (this) {
+      if (!isConnected()) this.pin = null;
+    }
     call(
         session -> {
           session.login(pin);
@@ -131,6 +146,11 @@ public final class Hsm {
     synchronized (this) {
       this.pin = pin.clone();
     }
+  }
+
+  /** Logs in when it connects. */
+  public synchronized void loginLater(byte[] pin) {
+    this.pin = pin.clone();
   }
 
   public void logout() {

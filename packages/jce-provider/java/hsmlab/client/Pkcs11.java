@@ -42,12 +42,15 @@ public final class Pkcs11 {
   public static final long CKA_COEFFICIENT = 0x128;
   public static final long CKA_VALUE_LEN = 0x161;
   public static final long CKA_EXTRACTABLE = 0x162;
+  public static final long CKA_LOCAL = 0x163;
   public static final long CKA_EC_PARAMS = 0x180;
   public static final long CKA_EC_POINT = 0x181;
   public static final long CKA_WRAP_WITH_TRUSTED = 0x210;
   public static final long CKA_CLOUDHSM_PARAMETER_SET = 0x80485301L;
   /** hsmlab's own, in searches alone: the number that CloudHSM CLI calls key reference. */
   public static final long CKA_HSMLAB_KEY_REFERENCE = 0x80485302L;
+  /** hsmlab's own: the X.509 form of a public key. */
+  public static final long CKA_HSMLAB_PUBLIC_KEY_INFO = 0x80485303L;
 
   public static final long CKM_RSA_PKCS_KEY_PAIR_GEN = 0;
   public static final long CKM_RSA_PKCS = 1;
@@ -57,7 +60,6 @@ public final class Pkcs11 {
   public static final long CKM_DES3_KEY_GEN = 0x131;
   public static final long CKM_DES3_ECB = 0x132;
   public static final long CKM_DES3_CBC = 0x133;
-  public static final long CKM_DES3_CBC_PAD = 0x136;
   public static final long CKM_GENERIC_SECRET_KEY_GEN = 0x350;
   public static final long CKM_SP800_108_COUNTER_KDF = 0x3ac;
   public static final long CKM_EC_KEY_PAIR_GEN = 0x1040;
@@ -67,7 +69,6 @@ public final class Pkcs11 {
   public static final long CKM_AES_KEY_GEN = 0x1080;
   public static final long CKM_AES_ECB = 0x1081;
   public static final long CKM_AES_CBC = 0x1082;
-  public static final long CKM_AES_CBC_PAD = 0x1085;
   public static final long CKM_AES_CTR = 0x1086;
   public static final long CKM_AES_GCM = 0x1087;
   public static final long CKM_AES_CMAC = 0x108a;

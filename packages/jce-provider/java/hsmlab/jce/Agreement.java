@@ -5,6 +5,7 @@ import static hsmlab.client.Pkcs11.*;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttributesMap;
 import com.amazonaws.cloudhsm.jce.provider.spec.EcdhWithX963KdfParamSpec;
 import hsmlab.client.Hsm;
+import hsmlab.client.HsmException;
 import hsmlab.client.Mechanism;
 import hsmlab.client.Template;
 import java.security.InvalidAlgorithmParameterException;
@@ -73,14 +74,14 @@ final class Agreement extends KeyAgreementSpi {
   private HsmKey derive(Kind kind, String algorithm, int size) {
     if (other == null) throw new IllegalStateException("Call doPhase first");
     Template template = Attributes.ofNew(kind, attributes);
-    // The HSMs make derived keys extractable.
-    template.remove(CKA_EXTRACTABLE);
-    if (kind == Kind.DESEDE) template.remove(CKA_VALUE_LEN);
-    else if (!template.containsKey(CKA_VALUE_LEN)) template.set(CKA_VALUE_LEN, (long) size);
+    if (!template.containsKey(CKA_VALUE_LEN)) template.set(CKA_VALUE_LEN, (long) size);
     byte[] point = Curves.encode(other.getW(), other.getParams());
     Mechanism mechanism = Mechanism.ecdh(CKM_ECDH1_DERIVE, kdf, sharedInfo, point);
-    long handle = Failures.guarded(hsm, session -> session.deriveKey(mechanism, key.handle, template));
-    return new Keys.Secret(hsm, handle, kind, algorithm);
+    try {
+      return Derivation.derive(key, mechanism, kind, template, algorithm);
+    } catch (HsmException cause) {
+      throw Failures.of(cause);
+    }
   }
 
   @Override

@@ -93,10 +93,10 @@ public final class Algorithms {
 
   private static void addAes(Registry registry) {
     int block = CipherScheme.AES_BLOCK;
-    addCipher(registry, "AES/ECB/NoPadding", CipherScheme.of(block, Mode.PLAIN, CKM_AES_ECB));
-    addCipher(registry, "AES/ECB/PKCS5Padding", CipherScheme.padded(block, CKM_AES_ECB));
+    addCipher(registry, "AES/ECB/NoPadding", CipherScheme.of(block, Mode.ECB, CKM_AES_ECB));
+    addCipher(registry, "AES/ECB/PKCS5Padding", CipherScheme.padded(block, Mode.ECB, CKM_AES_ECB));
     addCipher(registry, "AES/CBC/NoPadding", CipherScheme.of(block, Mode.IV, CKM_AES_CBC));
-    addCipher(registry, "AES/CBC/PKCS5Padding", CipherScheme.of(block, Mode.IV, CKM_AES_CBC_PAD));
+    addCipher(registry, "AES/CBC/PKCS5Padding", CipherScheme.padded(block, Mode.IV, CKM_AES_CBC));
     addCipher(registry, "AES/CTR/NoPadding", CipherScheme.of(block, Mode.CTR, CKM_AES_CTR));
     addCipher(registry, "AES/GCM/NoPadding", CipherScheme.of(block, Mode.GCM, CKM_AES_GCM));
     addCipher(registry, "AESWrap/ECB/NoPadding", CipherScheme.of(block, Mode.PLAIN, CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD));
@@ -106,10 +106,10 @@ public final class Algorithms {
 
   private static void addOtherCiphers(Registry registry) {
     int block = CipherScheme.DES_BLOCK;
-    addCipher(registry, "DESede/ECB/NoPadding", CipherScheme.of(block, Mode.PLAIN, CKM_DES3_ECB));
-    addCipher(registry, "DESede/ECB/PKCS5Padding", CipherScheme.padded(block, CKM_DES3_ECB));
+    addCipher(registry, "DESede/ECB/NoPadding", CipherScheme.of(block, Mode.ECB, CKM_DES3_ECB));
+    addCipher(registry, "DESede/ECB/PKCS5Padding", CipherScheme.padded(block, Mode.ECB, CKM_DES3_ECB));
     addCipher(registry, "DESede/CBC/NoPadding", CipherScheme.of(block, Mode.IV, CKM_DES3_CBC));
-    addCipher(registry, "DESede/CBC/PKCS5Padding", CipherScheme.of(block, Mode.IV, CKM_DES3_CBC_PAD));
+    addCipher(registry, "DESede/CBC/PKCS5Padding", CipherScheme.padded(block, Mode.IV, CKM_DES3_CBC));
     addCipher(registry, "RSA/ECB/PKCS1Padding", CipherScheme.rsa(Mode.PLAIN, CKM_RSA_PKCS, null));
     addCipher(registry, "RSA/ECB/NoPadding", CipherScheme.rsa(Mode.PLAIN, CKM_RSA_X_509, null));
     addCipher(registry, "RSA/ECB/OAEPPadding", CipherScheme.rsa(Mode.OAEP, CKM_RSA_PKCS_OAEP, Hash.SHA1));
@@ -130,6 +130,8 @@ public final class Algorithms {
       case "DESEDE" -> Kind.DESEDE;
       case "RSA" -> Kind.RSA_PRIVATE;
       case "EC" -> Kind.EC_PRIVATE;
+      case "ED25519", "EDDSA" -> Kind.ED25519_PRIVATE;
+      case "ML-DSA" -> Kind.MLDSA_PRIVATE;
       default -> {
         if (isPrivate) throw new NoSuchAlgorithmException("The HSMs have no private keys for " + algorithm);
         yield Kind.GENERIC_SECRET;

@@ -23,6 +23,8 @@ final class Attributes {
 
   static {
     TYPES.put(KeyAttribute.LABEL, CKA_LABEL);
+    TYPES.put(KeyAttribute.ID, CKA_ID);
+    TYPES.put(KeyAttribute.LOCAL, CKA_LOCAL);
     TYPES.put(KeyAttribute.TOKEN, CKA_TOKEN);
     TYPES.put(KeyAttribute.EXTRACTABLE, CKA_EXTRACTABLE);
     TYPES.put(KeyAttribute.PRIVATE, CKA_PRIVATE);
@@ -58,10 +60,12 @@ final class Attributes {
     return template;
   }
 
+  /** Programs also forbid what a kind of key cannot do, such as WRAP for ML-DSA. The HSMs would refuse these attributes. */
   static void add(Template template, Kind kind, KeyAttributesMap given) {
     for (KeyAttribute attribute : KeyAttribute.values()) {
       Object value = given.get(attribute);
-      if (value != null) add(template, kind, attribute, value);
+      boolean isOffAlready = Boolean.FALSE.equals(value) && !template.containsKey(TYPES.get(attribute));
+      if (value != null && !isOffAlready) add(template, kind, attribute, value);
     }
   }
 
@@ -74,7 +78,10 @@ final class Attributes {
       if (kind.type == type) template.set(CKA_KEY_TYPE, kind.keyType);
       if (kind.classType() == objectClass) template.set(CKA_CLASS, kind.objectClass);
     }
-    add(template, type == KeyType.RSA ? Kind.RSA_PUBLIC : Kind.AES, given);
+    for (KeyAttribute attribute : KeyAttribute.values()) {
+      Object value = given.get(attribute);
+      if (value != null) add(template, type == KeyType.RSA ? Kind.RSA_PUBLIC : Kind.AES, attribute, value);
+    }
     return template;
   }
 

@@ -1,5 +1,6 @@
 package hsmlab.jce;
 
+import com.amazonaws.cloudhsm.jce.provider.attributes.EcParams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,13 +11,9 @@ import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.interfaces.ECPublicKey;
-import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECPrivateKeySpec;
-import java.security.spec.RSAPrivateKeySpec;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
@@ -51,22 +48,18 @@ final class CertificateFile {
       KeyStore file = KeyStore.getInstance("PKCS12");
       file.load(in, password);
       for (String name : Collections.list(file.aliases())) {
-        if (file.isKeyEntry(name)) chains.put(aliasOf(name), file.getCertificateChain(name));
-        else trusted.put(aliasOf(name), file.getCertificate(name));
+        Certificate[] chain = file.getCertificateChain(name);
+        if (chain != null) chains.put(aliasOf(name), chain);
+        else if (file.isCertificateEntry(name)) trusted.put(aliasOf(name), file.getCertificate(name));
       }
     } catch (KeyStoreException cause) {
       throw new IOException(cause);
     }
   }
 
-  private static PrivateKey placeholder(PublicKey key) throws GeneralSecurityException {
-    if (key instanceof RSAPublicKey rsa) {
-      return Software.keyFactory("RSA").generatePrivate(new RSAPrivateKeySpec(rsa.getModulus(), BigInteger.ONE));
-    }
-    if (key instanceof ECPublicKey ec) {
-      return Software.keyFactory("EC").generatePrivate(new ECPrivateKeySpec(BigInteger.ONE, ec.getParams()));
-    }
-    throw new KeyStoreException("The file takes certificates for RSA and EC");
+  /** Java does not compare it with the certificate, so one serves for all algorithms. */
+  private static PrivateKey placeholder() throws GeneralSecurityException {
+    return Software.keyFactory("EC").generatePrivate(new ECPrivateKeySpec(BigInteger.ONE, Curves.decode(EcParams.EC_CURVE_PRIME256)));
   }
 
   void store(OutputStream out, char[] password) throws IOException, NoSuchAlgorithmException, CertificateException {
@@ -75,8 +68,7 @@ final class CertificateFile {
       KeyStore file = KeyStore.getInstance("PKCS12");
       file.load(null, null);
       for (Map.Entry<String, Certificate[]> entry : chains.entrySet()) {
-        Certificate[] chain = entry.getValue();
-        file.setKeyEntry(nameOf(entry.getKey()), placeholder(chain[0].getPublicKey()), given, chain);
+        file.setKeyEntry(nameOf(entry.getKey()), placeholder(), given, entry.getValue());
       }
       for (Map.Entry<String, Certificate> entry : trusted.entrySet()) {
         file.setCertificateEntry(nameOf(entry.getKey()), entry.getValue());

@@ -43,7 +43,7 @@ final class CipherParameters {
       case IV, CTR -> setIv(spec, isSealing, random);
       case GCM -> setGcm(spec, isSealing);
       case OAEP, RSA_AES_WRAP -> setOaep(spec);
-      case PLAIN -> {
+      case PLAIN, ECB -> {
         if (spec != null) throw refuse("This cipher takes no parameters");
       }
     }
@@ -96,9 +96,14 @@ final class CipherParameters {
   }
 
   Mechanism mechanism() {
+    return mechanism(iv);
+  }
+
+  /** For a later part of the data, which has another IV. */
+  Mechanism mechanism(byte[] iv) {
     long type = scheme.mechanism();
     return switch (scheme.mode()) {
-      case PLAIN -> Mechanism.plain(type);
+      case PLAIN, ECB -> Mechanism.plain(type);
       case IV -> Mechanism.iv(type, iv);
       case CTR -> Mechanism.ctr(type, COUNTER_BITS, iv);
       case GCM -> Mechanism.gcm(type, isIvOfHsm ? new byte[GCM_IV_SIZE] : iv, aad.toByteArray(), tagBits);
@@ -115,6 +120,10 @@ final class CipherParameters {
   /** The next message has its own additional data. */
   void clearAad() {
     aad.reset();
+  }
+
+  int tagSize() {
+    return tagBits / 8;
   }
 
   byte[] iv() {

@@ -1,17 +1,19 @@
 package hsmlab.jce;
 
+import com.amazonaws.cloudhsm.jce.provider.attributes.KeyType;
+
 import hsmlab.client.Hash;
 
 /**
  * What a transformation of Java is in PKCS#11.
  *
  * @param blockSize in bytes; 0 for RSA
- * @param pads whether Java's side adds the padding of PKCS#5, because the mechanism does not
+ * @param pads whether Java's side adds the padding of PKCS#5
  * @param hash of the padding OAEP
  */
 record CipherScheme(Mode mode, long mechanism, int blockSize, boolean pads, Hash hash) {
   /** What the mechanism needs besides the key. */
-  enum Mode { PLAIN, IV, CTR, GCM, OAEP, RSA_AES_WRAP }
+  enum Mode { PLAIN, ECB, IV, CTR, GCM, OAEP, RSA_AES_WRAP }
 
   static final int AES_BLOCK = 16;
   static final int DES_BLOCK = 8;
@@ -20,12 +22,21 @@ record CipherScheme(Mode mode, long mechanism, int blockSize, boolean pads, Hash
     return new CipherScheme(mode, mechanism, blockSize, false, null);
   }
 
-  static CipherScheme padded(int blockSize, long mechanism) {
-    return new CipherScheme(Mode.PLAIN, mechanism, blockSize, true, null);
+  static CipherScheme padded(int blockSize, Mode mode, long mechanism) {
+    return new CipherScheme(mode, mechanism, blockSize, true, null);
   }
 
   static CipherScheme rsa(Mode mode, long mechanism, Hash hash) {
     return new CipherScheme(mode, mechanism, 0, false, hash);
+  }
+
+  /** Whether the data can go to the HSMs block by block. */
+  boolean hasBlocks() {
+    return mode == Mode.ECB || mode == Mode.IV || mode == Mode.CTR;
+  }
+
+  KeyType keyType() {
+    return isRsa() ? KeyType.RSA : blockSize == DES_BLOCK ? KeyType.DESEDE : KeyType.AES;
   }
 
   boolean isRsa() {

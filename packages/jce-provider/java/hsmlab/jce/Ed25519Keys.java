@@ -3,11 +3,11 @@ package hsmlab.jce;
 import static hsmlab.client.Pkcs11.*;
 
 import hsmlab.client.Hsm;
-import java.security.PrivateKey;
-import java.security.interfaces.EdECKey;
+import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.EdECPublicKey;
 import java.security.spec.EdECPoint;
 import java.security.spec.NamedParameterSpec;
+import java.util.Optional;
 
 /** Ed25519 keys in the HSMs. Java calls their algorithm EdDSA. */
 final class Ed25519Keys {
@@ -46,11 +46,17 @@ final class Ed25519Keys {
     }
   }
 
-  static final class Private extends HsmKey implements PrivateKey, EdECKey {
+  static final class Private extends HsmKey implements EdECPrivateKey {
     private static final long serialVersionUID = 1;
 
     Private(Hsm hsm, long handle) {
       super(hsm, handle, Kind.ED25519_PRIVATE, ALGORITHM);
+    }
+
+    /** Empty: the key stays in the HSMs. */
+    @Override
+    public Optional<byte[]> getBytes() {
+      return Optional.ofNullable(getEncoded()).flatMap(encoded -> ((EdECPrivateKey) Software.privateKey("Ed25519", encoded)).getBytes());
     }
 
     @Override

@@ -24,9 +24,13 @@ final class Extraction {
 
   private Extraction() {}
 
+  static boolean isAllowed(HsmKey key) {
+    return key.hsm.has(OPTION) && key.has(CKA_EXTRACTABLE) && !key.has(CKA_WRAP_WITH_TRUSTED);
+  }
+
   /** The value of a secret key, or a private key in PKCS#8; `null`: it stays in the HSMs. */
   static byte[] valueOf(HsmKey key) {
-    return key.hsm.has(OPTION) && key.attribute(CKA_EXTRACTABLE)[0] != 0 ? extract(key) : null;
+    return isAllowed(key) ? extract(key) : null;
   }
 
   /** The same, whatever the settings are. */

@@ -14,20 +14,30 @@ import java.util.function.Function;
 final class Failures {
   private Failures() {}
 
+  private static ProviderException unauthenticated(String why) {
+    return new AuthenticationException("The provider is not logged in. " + why, AuthenticationExceptionCause.UNAUTHENTICATED);
+  }
+
+  static ProviderException notLoggedIn() {
+    return unauthenticated("Set HSM_USER and HSM_PASSWORD, or call login.");
+  }
+
+  private static ProviderException named(HsmException cause) {
+    if (cause.code == Code.USER_NOT_LOGGED_IN) return notLoggedIn();
+    if (cause.code == Code.PIN_INCORRECT) return unauthenticated("The user name or the password is wrong.");
+    if (cause.code == Code.PIN_LOCKED) return unauthenticated("The user is locked.");
+    return cause.code == Code.DEVICE_ERROR ? new ProviderException(cause.getMessage()) : new InternalException(cause.getMessage());
+  }
+
   static ProviderException of(HsmException cause) {
-    ProviderException failure =
-        cause.code == Code.USER_NOT_LOGGED_IN
-            ? new AuthenticationException("The provider is not logged in.", AuthenticationExceptionCause.UNAUTHENTICATED)
-            : cause.code == Code.DEVICE_ERROR
-                ? new ProviderException(cause.getMessage())
-                : new InternalException(cause.getMessage());
+    ProviderException failure = named(cause);
     failure.initCause(cause);
     return failure;
   }
 
   /** Whether the HSMs refused what they were given. */
   static boolean isOfData(HsmException cause) {
-    return cause.code != Code.USER_NOT_LOGGED_IN && cause.code != Code.DEVICE_ERROR;
+    return named(cause) instanceof InternalException;
   }
 
   /** Runs one operation in a session. */

@@ -25,10 +25,10 @@ import javax.crypto.CipherSpi;
 import javax.crypto.IllegalBlockSizeException;
 import javax.crypto.ShortBufferException;
 
-/** Encrypts, decrypts, wraps and unwraps in the HSMs. The data goes to them when the operation ends. */
+/** Encrypts, decrypts, wraps and unwraps in the HSMs. Modes without `Blocks` send their data when the operation ends. */
 final class HsmCipher extends CipherSpi {
-  /** A multiple of all block sizes. */
-  private static final int CBC_PART = 16_000;
+  /** AES key wrap adds half a block, and a padding of at most as much. */
+  private static final int WRAP_ROOM = 16;
 
   private final Hsm hsm;
   private final CipherScheme scheme;
@@ -37,6 +37,8 @@ final class HsmCipher extends CipherSpi {
   private int operation;
   private HsmKey key;
   private KeyAttributesMap ofUnwrapped;
+  /** `null`: the data is collected in `data`. */
+  private Blocks blocks;
 
   HsmCipher(Hsm hsm, CipherScheme scheme) {
     this.hsm = hsm;
@@ -69,12 +71,34 @@ final class HsmCipher extends CipherSpi {
     if (!(given instanceof HsmKey own) || own.hsm != hsm) {
       throw new InvalidKeyException("The key is not in these HSMs. Import it with a KeyFactory or SecretKeyFactory.");
     }
-    if (scheme.isRsa() != own instanceof RSAKey) throw new InvalidKeyException("The cipher takes no " + own.kind.type + " keys");
+    if (own.kind.type != scheme.keyType()) throw new InvalidKeyException("The cipher takes no " + own.kind.type + " keys");
+    if (scheme.pads() && (wanted == Cipher.WRAP_MODE || wanted == Cipher.UNWRAP_MODE)) {
+      throw new UnsupportedOperationException("This cipher does not wrap or unwrap keys");
+    }
     operation = wanted;
     key = own;
-    data.reset();
     ofUnwrapped = spec instanceof KeyAttributesMap map ? map : new KeyAttributesMap();
     parameters.set(spec instanceof KeyAttributesMap ? null : spec, isSealing(), random);
+    restart();
+  }
+
+  /** The next message has the same key and IV. */
+  private void restart() {
+    data.reset();
+    parameters.clearAad();
+    blocks = scheme.hasBlocks() ? new Blocks(scheme, isSealing(), this::inHsm, parameters.iv(), new byte[0]) : null;
+  }
+
+  private byte[] inHsm(byte[] iv, byte[] input) {
+    Mechanism mechanism = parameters.mechanism(iv);
+    if (!isSealing()) return hsm.call(session -> session.decrypt(mechanism, key.handle, input));
+    Sealed sealed = hsm.call(session -> session.encrypt(mechanism, key.handle, input));
+    parameters.sealed(sealed.iv());
+    return sealed.bytes();
+  }
+
+  private static byte[] slice(byte[] bytes, int from, int length) {
+    return bytes == null ? new byte[0] : Arrays.copyOfRange(bytes, from, from + length);
   }
 
   @Override
@@ -84,75 +108,53 @@ final class HsmCipher extends CipherSpi {
 
   @Override
   protected byte[] engineUpdate(byte[] bytes, int from, int length) {
-    data.write(bytes, from, length);
-    return null;
+    if (blocks == null) {
+      data.write(bytes, from, length);
+      return new byte[0];
+    }
+    try {
+      Blocks.Step step = blocks.update(slice(bytes, from, length));
+      blocks = step.next();
+      return step.output();
+    } catch (HsmException cause) {
+      throw Failures.of(cause);
+    }
   }
 
   @Override
-  protected int engineUpdate(byte[] bytes, int from, int length, byte[] output, int at) {
-    data.write(bytes, from, length);
-    return 0;
+  protected int engineUpdate(byte[] bytes, int from, int length, byte[] output, int at) throws ShortBufferException {
+    if (blocks != null && output.length - at < blocks.updateSize(length)) throw new ShortBufferException();
+    byte[] result = engineUpdate(bytes, from, length);
+    System.arraycopy(result, 0, output, at, result.length);
+    return result.length;
   }
 
-  /** One call takes about 16 KB in CBC mode. The next one goes on with the last block. */
-  private byte[] inParts(byte[] all) {
-    byte[] iv = parameters.iv();
-    ByteArrayOutputStream result = new ByteArrayOutputStream();
-    for (int from = 0; from < all.length; from += CBC_PART) {
-      byte[] part = Arrays.copyOfRange(all, from, Math.min(from + CBC_PART, all.length));
-      Mechanism mechanism = Mechanism.iv(scheme.mechanism(), iv);
-      byte[] made =
-          isSealing()
-              ? hsm.call(session -> session.encrypt(mechanism, key.handle, part)).bytes()
-              : hsm.call(session -> session.decrypt(mechanism, key.handle, part));
-      result.writeBytes(made);
-      iv = Arrays.copyOfRange(isSealing() ? made : part, part.length - scheme.blockSize(), part.length);
+  /** `null`: the result is longer than `room`. The message is then kept, because the program may call again with more room. */
+  private byte[] finish(byte[] last, int room) throws IllegalBlockSizeException, BadPaddingException {
+    boolean isShort = false;
+    try {
+      byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + last.length);
+      System.arraycopy(last, 0, all, data.size(), last.length);
+      byte[] result = blocks == null ? inHsm(parameters.iv(), all) : blocks.finish(last);
+      isShort = result.length > room;
+      return isShort ? null : result;
+    } catch (HsmException cause) {
+      throw CipherFailures.ofData(cause, scheme);
+    } finally {
+      if (!isShort) restart();
     }
-    return result.toByteArray();
-  }
-
-  private boolean isLong(byte[] all) {
-    boolean isLimited = scheme.mechanism() == CKM_AES_CBC || scheme.mechanism() == CKM_DES3_CBC;
-    return isLimited && all.length > CBC_PART && all.length % scheme.blockSize() == 0;
-  }
-
-  private byte[] seal(byte[] all) {
-    if (isLong(all)) return inParts(all);
-    Mechanism mechanism = parameters.mechanism();
-    byte[] padded = scheme.pads() ? Padding.add(all, scheme.blockSize()) : all;
-    Sealed sealed = hsm.call(session -> session.encrypt(mechanism, key.handle, padded));
-    parameters.sealed(sealed.iv());
-    return sealed.bytes();
-  }
-
-  private byte[] open(byte[] all) throws BadPaddingException {
-    if (isLong(all)) return inParts(all);
-    Mechanism mechanism = parameters.mechanism();
-    byte[] opened = hsm.call(session -> session.decrypt(mechanism, key.handle, all));
-    return scheme.pads() ? Padding.remove(opened, scheme.blockSize()) : opened;
   }
 
   @Override
   protected byte[] engineDoFinal(byte[] bytes, int from, int length) throws IllegalBlockSizeException, BadPaddingException {
-    if (bytes != null) data.write(bytes, from, length);
-    byte[] all = data.toByteArray();
-    data.reset();
-    try {
-      return operation == Cipher.ENCRYPT_MODE ? seal(all) : open(all);
-    } catch (HsmException cause) {
-      throw CipherFailures.ofData(cause, scheme);
-    } finally {
-      parameters.clearAad();
-    }
+    return finish(slice(bytes, from, length), Integer.MAX_VALUE);
   }
 
   @Override
   protected int engineDoFinal(byte[] bytes, int from, int length, byte[] output, int at)
       throws ShortBufferException, IllegalBlockSizeException, BadPaddingException {
-    int room = output.length - at;
-    if (room < data.size() + length && operation == Cipher.ENCRYPT_MODE) throw new ShortBufferException();
-    byte[] result = engineDoFinal(bytes, from, length);
-    if (room < result.length) throw new ShortBufferException();
+    byte[] result = finish(slice(bytes, from, length), output.length - at);
+    if (result == null) throw new ShortBufferException();
     System.arraycopy(result, 0, output, at, result.length);
     return result.length;
   }
@@ -168,6 +170,13 @@ final class HsmCipher extends CipherSpi {
     return sealed.bytes();
   }
 
+  /** The HSMs do not unwrap in CBC mode. They decrypt the key, and it is imported. */
+  private Key unwrapCbc(byte[] wrapped, Kind kind, Template template, String algorithm) throws InvalidKeyException {
+    if (!key.has(CKA_UNWRAP)) throw new InvalidKeyException("The key does not have the attribute UNWRAP");
+    if (kind.objectClass != CKO_SECRET_KEY) throw new InvalidKeyException("This cipher unwraps secret keys only");
+    return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped)), algorithm);
+  }
+
   @Override
   protected Key engineUnwrap(byte[] wrapped, String algorithm, int type) throws InvalidKeyException, NoSuchAlgorithmException {
     Kind kind = Algorithms.kindOf(algorithm, type);
@@ -175,6 +184,7 @@ final class HsmCipher extends CipherSpi {
     template.remove(CKA_VALUE_LEN);
     Mechanism mechanism = parameters.mechanism();
     try {
+      if (scheme.mechanism() == CKM_AES_CBC) return unwrapCbc(wrapped, kind, template, algorithm);
       long handle = hsm.call(session -> session.unwrapKey(mechanism, key.handle, wrapped, template));
       return Keys.of(hsm, handle, kind, algorithm);
     } catch (HsmException cause) {
@@ -198,11 +208,14 @@ final class HsmCipher extends CipherSpi {
     return scheme.blockSize();
   }
 
-  /** Room for a padding and a tag. */
+  /** Programs make their buffers this long, and some use all of it. It is exact where the length of the input decides. */
   @Override
   protected int engineGetOutputSize(int length) {
     if (scheme.isRsa() && key instanceof RSAKey rsa) return (rsa.getModulus().bitLength() + 7) / 8;
-    return data.size() + length + 2 * scheme.blockSize();
+    if (blocks != null) return blocks.finalSize(length);
+    int all = data.size() + length;
+    if (scheme.mode() != CipherScheme.Mode.GCM) return all + WRAP_ROOM;
+    return isSealing() ? all + parameters.tagSize() : Math.max(0, all - parameters.tagSize());
   }
 
   @Override

@@ -36,7 +36,7 @@ abstract class HsmKey implements Key, Destroyable {
   /** `null`: the key stays in the HSMs, as `getEncoded` says. */
   @Override
   public String getFormat() {
-    if (getEncoded() == null) return null;
+    if (!Extraction.isAllowed(this)) return null;
     return kind.objectClass == CKO_SECRET_KEY ? "RAW" : "PKCS#8";
   }
 
@@ -48,6 +48,12 @@ abstract class HsmKey implements Key, Destroyable {
   /** `null`: the key has no such attribute, or keeps it to itself. */
   final byte[] attribute(long type) {
     return Failures.guarded(hsm, session -> session.attribute(handle, type));
+  }
+
+  /** Whether an attribute is true. */
+  final boolean has(long type) {
+    byte[] value = attribute(type);
+    return value != null && value[0] != 0;
   }
 
   final BigInteger number(long type) {
@@ -94,8 +100,20 @@ abstract class HsmKey implements Key, Destroyable {
 
   /** Keeps the key in the HSMs under this label when the program has ended. A session key becomes another object. */
   final void keep(String label) {
-    boolean isKept = attribute(CKA_TOKEN)[0] != 0;
-    if (isKept && label.equals(label())) return;
+    if (!has(CKA_TOKEN)) copyToToken(label);
+    else if (!label.equals(label())) rename(label);
+  }
+
+  private void rename(String label) {
+    Failures.guarded(
+        hsm,
+        session -> {
+          session.setAttributes(handle, new Template().set(CKA_LABEL, label));
+          return null;
+        });
+  }
+
+  private void copyToToken(String label) {
     Template changes = new Template().set(CKA_TOKEN, true).set(CKA_LABEL, label);
     handle =
         Failures.guarded(

@@ -19,6 +19,7 @@ import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.KeySpec;
 import java.util.ArrayList;
@@ -43,7 +44,13 @@ public final class HsmKeyStore extends KeyStoreSpi {
     this.hsm = hsm;
   }
 
+  /** A search without a login finds nothing, so a program would take its keys for lost. */
+  private void requireLogin() {
+    if (!hsm.isLoggedIn()) throw Failures.notLoggedIn();
+  }
+
   private List<Key> find(Template wanted) {
+    requireLogin();
     List<Key> keys = new ArrayList<>();
     for (long handle : Failures.guarded(hsm, session -> session.find(wanted))) {
       HsmKey key = Keys.found(hsm, handle);
@@ -85,9 +92,10 @@ public final class HsmKeyStore extends KeyStoreSpi {
     return chain == null ? file.trusted.get(alias) : chain[0];
   }
 
-  /** The HSMs do not tell when a key was made. */
+  /** The HSMs do not tell when a key was made, so the date is the start of its certificate. */
   @Override
   public Date engineGetCreationDate(String alias) {
+    if (engineGetCertificate(alias) instanceof X509Certificate certificate) return certificate.getNotBefore();
     return engineContainsAlias(alias) ? (Date) loadedAt.clone() : null;
   }
 
@@ -125,11 +133,17 @@ public final class HsmKeyStore extends KeyStoreSpi {
   @Override
   public void engineDeleteEntry(String alias) throws KeyStoreException {
     if (file.trusted.remove(alias) != null) return;
+    if (!set.containsKey(alias) && labelled(alias).isEmpty()) {
+      // The certificates of a key that was destroyed.
+      file.chains.remove(alias);
+      return;
+    }
     throw new KeyStoreException("The store deletes certificates only. Delete a key with destroy(), or with cloudhsm-cli key delete.");
   }
 
   @Override
   public Enumeration<String> engineAliases() {
+    requireLogin();
     TreeSet<String> aliases = new TreeSet<>(file.trusted.keySet());
     aliases.addAll(file.chains.keySet());
     aliases.addAll(set.keySet());

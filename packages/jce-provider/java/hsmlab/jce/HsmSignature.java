@@ -11,6 +11,7 @@ import java.security.InvalidAlgorithmParameterException;
 import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.PrivateKey;
+import java.security.ProviderException;
 import java.security.PublicKey;
 import java.security.SignatureException;
 import java.security.SignatureSpi;
@@ -25,7 +26,8 @@ final class HsmSignature extends SignatureSpi {
   private final SignedData data;
   private PSSParameterSpec pss;
   private HsmKey key;
-  private HsmKey imported;
+  /** The key of another provider. It is in the HSMs as `key` only until a verification ends. */
+  private PublicKey foreign;
   private boolean isVerified;
   private boolean isBegun;
 
@@ -40,8 +42,9 @@ final class HsmSignature extends SignatureSpi {
     if (own.hsm != hsm || own.kind != scheme.kind(verifies)) {
       throw new InvalidKeyException("The signature takes a key " + scheme.kind(verifies) + " of these HSMs, not " + own.kind);
     }
-    if (own != imported) forget();
     data.abandon();
+    forget();
+    foreign = null;
     key = own;
     isVerified = verifies;
     isBegun = false;
@@ -49,8 +52,14 @@ final class HsmSignature extends SignatureSpi {
 
   /** Deletes the key that was imported for a verification. */
   private void forget() {
-    if (imported != null) imported.destroy();
-    imported = null;
+    if (foreign == null || key == null) return;
+    try {
+      key.destroy();
+    } catch (ProviderException lost) {
+      // A session key ends with its HSM or its connection.
+    }
+    key = null;
+    isBegun = false;
   }
 
   @Override
@@ -61,21 +70,25 @@ final class HsmSignature extends SignatureSpi {
 
   @Override
   protected void engineInitVerify(PublicKey given) throws InvalidKeyException {
-    if (given instanceof HsmKey own) {
+    if (given instanceof HsmKey own && own.hsm == hsm) {
       init(own, true);
       return;
     }
     if (Import.kindOf(given) != scheme.kind(true)) {
       throw new InvalidKeyException("The key is of another kind: " + given.getAlgorithm());
     }
-    forget();
-    imported = Import.of(hsm, given, null);
-    init(imported, true);
+    init(Import.of(hsm, given, null), true);
+    foreign = given;
   }
 
   /** The parameters may come after the key. */
   private void begin() throws SignatureException {
     if (isBegun) return;
+    try {
+      if (key == null && foreign != null) key = Import.of(hsm, foreign, null);
+    } catch (InvalidKeyException cause) {
+      throw new SignatureException(cause.getMessage(), cause);
+    }
     if (key == null) throw new SignatureException("Call initSign or initVerify first");
     if (scheme.family() == Family.PSS && pss == null) {
       throw new SignatureException("RSASSA-PSS needs its parameters: call setParameter with a PSSParameterSpec");
@@ -127,6 +140,7 @@ final class HsmSignature extends SignatureSpi {
       throw Failures.of(cause);
     } finally {
       data.abandon();
+      forget();
     }
   }
 
@@ -155,7 +169,7 @@ final class HsmSignature extends SignatureSpi {
       parameters.init(pss);
       return parameters;
     } catch (GeneralSecurityException cause) {
-      throw new java.security.ProviderException(cause);
+      throw new ProviderException(cause);
     }
   }
 

@@ -7,20 +7,39 @@ import hsmlab.client.HsmException;
 import hsmlab.client.Template;
 import java.security.InvalidKeyException;
 import java.security.Key;
+import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.EdECKey;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
+import java.util.List;
 import javax.crypto.SecretKey;
 
 /** Puts keys of other providers into the HSMs, as session keys unless `template` says otherwise. */
 final class Import {
   private Import() {}
 
-  /** The kind that a key of another provider has in the HSMs. */
-  static Kind kindOf(Key key) throws InvalidKeyException {
+  /** The same key as Java's own providers have it. Keys of others need not have Java's interfaces. */
+  private static Key readable(Key key) {
+    byte[] encoded = key instanceof SecretKey ? null : key.getEncoded();
+    if (encoded == null) return key;
+    for (String algorithm : List.of("RSA", "EC", "Ed25519")) {
+      Key decoded = Software.decode(algorithm, key instanceof PrivateKey, encoded);
+      if (decoded != null) return decoded;
+    }
+    return key;
+  }
+
+  /** The kind that a key has in the HSMs. */
+  static Kind kindOf(Key given) throws InvalidKeyException {
+    if (given instanceof HsmKey own) return own.kind;
+    Key key = readable(given);
+    if (key instanceof EdECKey edwards && !edwards.getParams().getName().equalsIgnoreCase("Ed25519")) {
+      throw new InvalidKeyException("The HSMs do not have the curve " + edwards.getParams().getName());
+    }
     if (key instanceof RSAPrivateCrtKey) return Kind.RSA_PRIVATE;
     if (key instanceof RSAPublicKey) return Kind.RSA_PUBLIC;
     if (key instanceof ECPrivateKey) return Kind.EC_PRIVATE;
@@ -33,7 +52,11 @@ final class Import {
         : key.getAlgorithm().equalsIgnoreCase("DESede") ? Kind.DESEDE : Kind.GENERIC_SECRET;
   }
 
-  private static void addValue(Template template, Key key) throws InvalidKeyException {
+  /** Adds the attributes that hold the key itself. */
+  static void addValue(Template template, Key given) throws InvalidKeyException {
+    Key key = readable(given);
+    boolean isHidden = key instanceof HsmKey && key.getEncoded() == null;
+    if (isHidden) throw new InvalidKeyException("The key belongs to another provider, and stays in its HSMs");
     if (key instanceof RSAPrivateCrtKey rsa) {
       template.set(CKA_MODULUS, Numbers.unsigned(rsa.getModulus()));
       template.set(CKA_PUBLIC_EXPONENT, Numbers.unsigned(rsa.getPublicExponent()));

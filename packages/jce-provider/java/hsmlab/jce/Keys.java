@@ -8,7 +8,6 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.interfaces.ECKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPrivateCrtKey;
@@ -75,17 +74,22 @@ final class Keys {
     }
   }
 
-  /** The HSMs tell no value of these keys to programs of PKCS#11's kind. `cloudhsm-cli key generate-file` writes it. */
   static final class MldsaPublic extends HsmKey implements PublicKey {
     private static final long serialVersionUID = 1;
+    private final byte[] encoded = attribute(CKA_HSMLAB_PUBLIC_KEY_INFO);
 
     MldsaPublic(Hsm hsm, long handle) {
       super(hsm, handle, Kind.MLDSA_PUBLIC, "ML-DSA");
     }
 
     @Override
+    public String getFormat() {
+      return "X.509";
+    }
+
+    @Override
     public byte[] getEncoded() {
-      return null;
+      return encoded.clone();
     }
   }
 
@@ -213,36 +217,36 @@ final class Keys {
     }
   }
 
-  /**
-   * No `ECPrivateKey`: Java's own provider takes every such key for one whose number it can read, and would try to sign with it.
-   */
-  static class EcPrivate extends HsmKey implements PrivateKey, ECKey {
+  static final class EcPrivate extends HsmKey implements ECPrivateKey {
     private static final long serialVersionUID = 1;
+    private static final StackWalker CALLS = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private final transient ECParameterSpec curve = Curves.decode(attribute(CKA_EC_PARAMS));
 
     EcPrivate(Hsm hsm, long handle) {
       super(hsm, handle, Kind.EC_PRIVATE, "EC");
     }
 
+    /**
+     * Java's own provider accepts every `ECPrivateKey`, and fails only when it signs. It asks for the algorithm when it accepts the key.
+     * An exception at that moment makes Java try the next provider, so programs that name none reach the HSMs.
+     */
+    @Override
+    public String getAlgorithm() {
+      boolean isOfJava = CALLS.getCallerClass().getPackageName().equals("sun.security.ec");
+      if (isOfJava && !Extraction.isAllowed(this)) throw new UnsupportedOperationException("The key stays in the HSMs");
+      return super.getAlgorithm();
+    }
+
     @Override
     public ECParameterSpec getParams() {
       return curve;
     }
-  }
 
-  /** What a KeyFactory makes: programs expect this interface from it. */
-  static final class ImportedEcPrivate extends EcPrivate implements ECPrivateKey {
-    private static final long serialVersionUID = 1;
-
-    ImportedEcPrivate(Hsm hsm, long handle) {
-      super(hsm, handle);
-    }
-
+    /** `null`: the key stays in the HSMs. */
     @Override
     public BigInteger getS() {
       byte[] encoded = getEncoded();
-      if (encoded != null) return ((ECPrivateKey) Software.privateKey("EC", encoded)).getS();
-      throw new UnsupportedOperationException("The key stays in the HSMs. Name the provider that uses it, such as CloudHSM.");
+      return encoded == null ? null : ((ECPrivateKey) Software.privateKey("EC", encoded)).getS();
     }
   }
 }

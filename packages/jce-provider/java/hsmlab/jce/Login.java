@@ -21,13 +21,16 @@ public final class Login {
   private final boolean isImplicit;
   private CallbackHandler handler;
 
-  /** Logs in with HSM_USER and HSM_PASSWORD, if they are set. */
-  public Login(Hsm hsm) throws LoginException {
+  /** Logs in with HSM_USER and HSM_PASSWORD, if they are set. `isDeferred`: it does so at the first call. */
+  public Login(Hsm hsm, boolean isDeferred) throws LoginException {
     this.hsm = hsm;
     String user = setting("HSM_USER");
     String password = setting("HSM_PASSWORD");
     isImplicit = user != null && password != null;
-    if (isImplicit) login(user + ":" + password);
+    if (!isImplicit) return;
+    String pin = user + ":" + password;
+    if (isDeferred) hsm.loginLater(pin.getBytes(StandardCharsets.UTF_8));
+    else login(pin);
   }
 
   private static String setting(String name) {

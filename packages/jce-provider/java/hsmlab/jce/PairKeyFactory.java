@@ -1,7 +1,11 @@
 package hsmlab.jce;
 
+import static hsmlab.client.Pkcs11.*;
+
+import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttribute;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttributesMap;
 import hsmlab.client.Hsm;
+import hsmlab.client.Template;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
@@ -10,6 +14,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.KeySpec;
+import java.util.List;
 
 /** KeyFactory for RSA, EC and Ed25519: imports keys into the HSMs. */
 final class PairKeyFactory extends KeyFactorySpi {
@@ -39,12 +44,28 @@ final class PairKeyFactory extends KeyFactorySpi {
     }
   }
 
-  private Key ofAttributes(Kind kind, KeyAttributesMap map) throws InvalidKeyException {
-    return forProgram(Import.create(hsm, kind, Attributes.ofNew(kind, map), algorithm));
+  /** VALUE and EC_POINT may hold a whole key, also in its encoded form. `null`: they do not. */
+  private Key wholeKey(Kind kind, KeyAttributesMap map) {
+    boolean isPrivate = kind == privateKind;
+    Object value = map.get(isPrivate ? KeyAttribute.VALUE : KeyAttribute.EC_POINT);
+    if (value instanceof Key key) return key;
+    return value instanceof byte[] encoded ? Software.decode(algorithm, isPrivate, encoded) : null;
   }
 
-  private Key forProgram(Key key) {
-    return key instanceof Keys.EcPrivate ec ? new Keys.ImportedEcPrivate(hsm, ec.handle) : key;
+  private void require(Key key, Kind... kinds) throws InvalidKeyException {
+    if (!List.of(kinds).contains(Import.kindOf(key))) throw new InvalidKeyException("This is no such key for " + algorithm);
+  }
+
+  private Key ofAttributes(Kind kind, KeyAttributesMap map) throws InvalidKeyException {
+    Template template = Attributes.ofNew(kind, map);
+    if (publicKind == Kind.ED25519_PUBLIC) template.set(CKA_EC_PARAMS, Kind.ED25519);
+    Key whole = wholeKey(kind, map);
+    if (whole != null) {
+      require(whole, kind);
+      template.remove(CKA_VALUE);
+      Import.addValue(template, whole);
+    }
+    return Import.create(hsm, kind, template, algorithm);
   }
 
   @Override
@@ -72,9 +93,7 @@ final class PairKeyFactory extends KeyFactorySpi {
 
   @Override
   protected Key engineTranslateKey(Key key) throws InvalidKeyException {
-    HsmKey imported = Import.of(hsm, key, null);
-    boolean isOfKind = imported.kind == publicKind || imported.kind == privateKind;
-    if (!isOfKind) throw new InvalidKeyException("This is no key for " + algorithm);
-    return forProgram(imported);
+    require(key, publicKind, privateKind);
+    return Import.of(hsm, key, null);
   }
 }

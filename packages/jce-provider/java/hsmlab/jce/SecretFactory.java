@@ -50,11 +50,8 @@ final class SecretFactory extends SecretKeyFactorySpi {
     Mechanism mechanism =
         Mechanism.counterKdf(CKM_SP800_108_COUNTER_KDF, CKM_AES_CMAC, data.getPrefix(), data.getCounterWidth(), data.getSuffix());
     Template template = Attributes.ofNew(kind, spec.getAttributes());
-    // The HSMs make derived keys extractable.
-    template.remove(CKA_EXTRACTABLE);
-    if (kind == Kind.DESEDE) template.remove(CKA_VALUE_LEN);
     try {
-      return new Keys.Secret(hsm, hsm.call(session -> session.deriveKey(mechanism, base.handle, template)), kind, algorithm);
+      return Derivation.derive(base, mechanism, kind, template, algorithm);
     } catch (HsmException cause) {
       if (Failures.isOfData(cause)) throw new InvalidKeyException("The HSMs refuse the derivation: " + cause.getMessage(), cause);
       throw Failures.of(cause);

@@ -1,6 +1,7 @@
 package hsmlab.jce;
 
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
@@ -31,6 +32,17 @@ final class Software {
       return keyFactory(algorithm).generatePublic(new X509EncodedKeySpec(encoded));
     } catch (GeneralSecurityException cause) {
       throw new java.security.ProviderException(cause);
+    }
+  }
+
+  /** Reads the X.509 form of a public key, or the PKCS#8 form of a private one. `null`: the bytes are not such a key. */
+  static Key decode(String algorithm, boolean isPrivate, byte[] encoded) {
+    try {
+      KeyFactory factory = keyFactory(algorithm);
+      if (isPrivate) return factory.generatePrivate(new PKCS8EncodedKeySpec(encoded));
+      return factory.generatePublic(new X509EncodedKeySpec(encoded));
+    } catch (GeneralSecurityException other) {
+      return null;
     }
   }
 

@@ -41,14 +41,24 @@ public class CloudHsmProvider extends AuthProvider {
 
   private CloudHsmProvider(String name, Place place) throws IOException, ProviderInitializationException, LoginException {
     super(name, VERSION, "hsmlab's provider for programs of AWS CloudHSM");
-    Hsm hsm = connect(place);
-    login = new Login(hsm);
+    Hsm hsm = new Hsm(place);
+    boolean isDeferred = isLoadedByJava();
+    if (!isDeferred) connect(hsm);
+    login = new Login(hsm, isDeferred);
     Algorithms.register((type, algorithm, make) -> putService(new HsmService(type, algorithm, hsm, make)));
   }
 
-  private static Hsm connect(Place place) throws IOException, ProviderInitializationException {
+  /**
+   * Java makes the providers of `java.security` at any moment, also while its TLS classes initialize. A TLS connection would then break
+   * these classes for the whole process, so such a provider connects at its first operation.
+   */
+  private static boolean isLoadedByJava() {
+    return StackWalker.getInstance().walk(calls -> calls.anyMatch(call -> call.getClassName().startsWith("sun.security.jca.")));
+  }
+
+  private static void connect(Hsm hsm) throws IOException, ProviderInitializationException {
     try {
-      return new Hsm(place);
+      hsm.connect();
     } catch (HsmException cause) {
       ProviderInitializationException failure = new ProviderInitializationException(cause.getMessage());
       failure.initCause(cause);

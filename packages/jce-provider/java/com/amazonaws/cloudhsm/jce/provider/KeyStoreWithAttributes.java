@@ -53,6 +53,11 @@ public class KeyStoreWithAttributes extends KeyStore {
     return keys.isEmpty() ? null : keys.get(0);
   }
 
+  /** Programs that were compiled for earlier releases call this one. */
+  public Key getKey(KeyAttributesMap wanted) throws InvalidKeySpecException {
+    return getKey((KeySpec) wanted);
+  }
+
   public List<Key> getKeys(KeyAttributesMap wanted) throws InvalidKeySpecException {
     return store.getKeys(wanted);
   }

@@ -9,11 +9,14 @@ import java.security.spec.ECPoint;
 /** The attributes of a key, and the Java types of their values. */
 public enum KeyAttribute {
   LABEL(String.class),
+  ID(byte[].class, String.class),
   /** In bits. */
   SIZE(Integer.class),
   TOKEN(Boolean.class),
   EXTRACTABLE(Boolean.class),
   PRIVATE(Boolean.class),
+  /** For searches: the HSMs have made the key. */
+  LOCAL(Boolean.class),
   ENCRYPT(Boolean.class),
   DECRYPT(Boolean.class),
   SIGN(Boolean.class),

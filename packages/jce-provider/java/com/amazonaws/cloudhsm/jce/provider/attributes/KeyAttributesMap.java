@@ -15,19 +15,23 @@ public class KeyAttributesMap implements AlgorithmParameterSpec, KeySpec {
     return values.get(attribute);
   }
 
-  /** @throws AddAttributeException if the attribute does not take values of this type */
-  public void put(KeyAttribute attribute, Object value) throws AddAttributeException {
+  /**
+   * @return the previous value, or `null`
+   * @throws AddAttributeException if the attribute does not take values of this type
+   */
+  public Object put(KeyAttribute attribute, Object value) throws AddAttributeException {
     if (!attribute.takes(value)) {
       throw new AddAttributeException("The attribute " + attribute + " takes a value of the type " + attribute.typeNames());
     }
-    values.put(attribute, value);
+    return values.put(attribute, value);
   }
 
   public void putAll(KeyAttributesMap others) {
     values.putAll(others.values);
   }
 
-  public void remove(KeyAttribute attribute) {
-    values.remove(attribute);
+  /** @return the previous value, or `null` */
+  public Object remove(KeyAttribute attribute) {
+    return values.remove(attribute);
   }
 }

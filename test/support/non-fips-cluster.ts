@@ -1,0 +1,43 @@
+import { writeFile } from 'node:fs/promises'
+import type { ExecutionContext } from 'ava'
+import { type Console, subnetsIn, untilCluster } from '../aws-api/console.ts'
+import { ADMIN, type As, dataOf, USER1 } from './product.ts'
+import { run } from './run.ts'
+
+type OpenSsl = (line: string) => Promise<Buffer>
+type Cli = <A>(line: string, as?: As) => Promise<A>
+
+/** `openssl` and `cloudhsm-cli` for the cluster. A command that fails fails the test. */
+type Commands = Readonly<{ openssl: OpenSsl; cli: Cli }>
+
+/** A cluster that is not in FIPS mode, with one HSM and a crypto user; the tool is configured for it. Its CA is `ca.crt`. */
+export const makeNonFipsCluster = async (t: ExecutionContext, product: Console): Promise<Commands> => {
+  const { aws, configure, file, folder: cwd } = product
+  const openssl: OpenSsl = async (line) => {
+    const ran = await run('openssl', line.split(' '), { cwd })
+    t.is(ran.status, 0, `openssl ${line}: ${ran.text}`)
+    return ran.stdout
+  }
+  const cli: Cli = async (line, as = USER1) => {
+    const ran = await product.cloudhsmCli(as, ...line.split(' '))
+    t.is(ran.status, 0, `${line}: ${ran.text}`)
+    return dataOf(ran)
+  }
+  const subnets = await subnetsIn(product, 'us-east-1')
+  const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'NON_FIPS', '--subnet-ids', ...subnets]
+  const { Cluster } = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>('create-cluster', ...kind)
+  const named = ['--cluster-id', Cluster.ClusterId]
+  await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'UNINITIALIZED')
+  await aws('create-hsm', ...named, '--availability-zone', 'us-east-1a')
+  const { Certificates } = await untilCluster(aws, Cluster.ClusterId, ({ Hsms }) => Hsms[0]?.State === 'ACTIVE')
+  await writeFile(file('cluster.csr'), (Certificates as Readonly<{ ClusterCsr?: string }>).ClusterCsr ?? '')
+  await openssl('req -new -x509 -days 3652 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=ca -out ca.crt')
+  await openssl('x509 -req -days 3652 -in cluster.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out cluster.crt')
+  const certificates = ['--signed-cert', `file://${file('cluster.crt')}`, '--trust-anchor', `file://${file('ca.crt')}`]
+  await aws('initialize-cluster', ...named, ...certificates)
+  await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'INITIALIZED')
+  await configure('configure-cli', ...named, '--hsm-ca-cert', file('ca.crt'), '--disable-key-availability-check')
+  await cli('cluster activate --password password1')
+  await cli('user create --username user1 --role crypto-user --password password1', ADMIN)
+  return { openssl, cli }
+}
