@@ -5,6 +5,9 @@ import com.amazonaws.cloudhsm.jce.jni.exception.FailedLoginException;
 import com.amazonaws.cloudhsm.jce.provider.*;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttribute;
 import com.amazonaws.cloudhsm.jce.provider.authentication.AuthenticationStrategyCallback;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -42,8 +45,32 @@ class Logins extends Checks {
     same(null, ((ECPrivateKey) KeyPairGenerator.getInstance("EC", provider).generateKeyPair().getPrivate()).getS());
   }
 
+  private static void withFile(String address, byte[] ca) throws Exception {
+    configured(address, Files.write(Path.of("other-ca.crt"), ca).toAbsolutePath().toString());
+  }
+
+  private static void readFiles(String address, String ca) throws Exception {
+    String windows = "\ufeff" + Files.readString(Path.of(ca)).replace("\n", "\r\n");
+    for (String charset : new String[] {"UTF-8", "UTF-16LE"}) {
+      check("a certificate in " + charset + " of Windows", () -> withFile(address, windows.getBytes(charset)));
+    }
+    check("garbage is named", () -> {
+      try {
+        withFile(address, bytes(99));
+        throw new AssertionError("it is accepted");
+      } catch (IOException refused) {
+        same(true, refused.getMessage().endsWith("other-ca.crt has no certificate"));
+      }
+    });
+    check("a port out of range", () -> refused(IOException.class, () -> {
+      CloudHsmServer server = CloudHsmServer.builder().withHostIP(address).withPort(99_999).build();
+      new CloudHsmProvider(CloudHsmProviderConfig.builder().withCluster(CloudHsmCluster.builder().withServer(server).build()).build());
+    }));
+  }
+
   static void run(CloudHsmProvider provider, String address, String ca, String text) throws Exception {
     String[] pin = text.split(":");
+    readFiles(address, ca);
     check("a key store needs a login", () -> {
       KeyStore store = KeyStore.getInstance("CloudHSM");
       store.load(null, null);

@@ -1,16 +1,12 @@
 package hsmlab.client;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -31,20 +27,17 @@ final class ClientCertificate {
     if (certificate == null || key == null) return new KeyManager[0];
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    try (InputStream in = Files.newInputStream(certificate)) {
-      Certificate[] chain = CertificateFactory.getInstance("X.509").generateCertificates(in).toArray(Certificate[]::new);
-      if (chain.length == 0) throw new IOException(certificate + " has no certificate");
-      store.setKeyEntry("client", readKey(key, chain[0].getPublicKey().getAlgorithm()), NO_PASSWORD, chain);
-    }
+    Certificate[] chain = UserFiles.certificates(certificate).toArray(Certificate[]::new);
+    store.setKeyEntry("client", readKey(key, chain[0].getPublicKey().getAlgorithm()), NO_PASSWORD, chain);
     KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509", "SunJSSE");
     factory.init(store, NO_PASSWORD);
     return factory.getKeyManagers();
   }
 
   private static PrivateKey readKey(Path file, String algorithm) throws IOException, GeneralSecurityException {
-    byte[] bytes = Files.readAllBytes(file);
-    Matcher pem = PKCS8.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
-    boolean isDer = bytes.length > 0 && bytes[0] == 0x30;
+    byte[] bytes = UserFiles.bytes(file);
+    Matcher pem = PKCS8.matcher(UserFiles.text(bytes));
+    boolean isDer = UserFiles.isDer(bytes);
     if (!isDer && !pem.find()) {
       throw new IOException(file + " has no private key in PKCS#8. Convert it with: openssl pkcs8 -topk8 -nocrypt");
     }

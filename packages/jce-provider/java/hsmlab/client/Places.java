@@ -52,6 +52,7 @@ public final class Places {
 
   /** The addresses in a product's own folder are those of its HSMs, where nothing listens. */
   private static Place ofSettings(Path settings) throws IOException {
+    if (!Files.exists(settings)) throw new IOException("The settings file " + settings + " does not exist");
     Path folder = settings.toRealPath().getParent().getParent();
     if (folder != null && Product.has(folder)) return Product.in(folder);
     return new Network(Settings.read(settings));

@@ -1,9 +1,7 @@
 package hsmlab.client;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +10,8 @@ import java.util.Map;
 
 /** The content of `cloudhsm-jce.cfg`: the cluster and its options. */
 public final class Settings {
-  private static final double PORT = 2223;
+  private static final int PORT = 2223;
+  private static final int PORT_MAX = 65_535;
 
   /** A server of the cluster. */
   public record Server(String name, int port) {}
@@ -57,9 +56,10 @@ public final class Settings {
   }
 
   static Settings read(Path file) throws IOException {
+    String text = UserFiles.text(UserFiles.bytes(file));
     Path home = file.toRealPath().getParent().getParent();
     try {
-      return new Settings(home == null ? Path.of("/") : home, Json.read(text(Files.readAllBytes(file))));
+      return new Settings(home == null ? Path.of("/") : home, Json.read(text));
     } catch (IOException cause) {
       throw new IOException(file + ": " + cause.getMessage(), cause);
     }
@@ -71,21 +71,21 @@ public final class Settings {
     return members;
   }
 
-  /** Editors on Windows save UTF-16, with a mark that says so. */
-  private static String text(byte[] bytes) {
-    boolean isWide = bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xff + 0xfe;
-    Charset charset = isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    return new String(bytes, charset);
+  private static int portOf(Object setting) throws IOException {
+    String text = String.valueOf(setting == null ? PORT : setting).replaceFirst("\\.0$", "");
+    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+    if (port < 1 || port > PORT_MAX) throw new IOException("Config key port has invalid value " + text);
+    return port;
   }
 
   /** The servers that are not switched off. */
-  List<Server> servers() {
+  List<Server> servers() throws IOException {
     List<Server> servers = new ArrayList<>();
     for (Object each : cluster.get("servers") instanceof List<?> list ? list : List.of()) {
       Object port = Json.member(each, "port");
       boolean isOff = "false".equals(String.valueOf(Json.member(each, "enable")));
       if (isOff || !(Json.member(each, "hostname") instanceof String name)) continue;
-      servers.add(new Server(name, (int) Double.parseDouble(String.valueOf(port == null ? PORT : port))));
+      servers.add(new Server(name, portOf(port)));
     }
     return servers;
   }

@@ -1,16 +1,11 @@
 package hsmlab.client;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -21,15 +16,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class Trust extends X509ExtendedTrustManager {
   private final Path file;
-  private final List<X509Certificate> anchors = new ArrayList<>();
+  private final List<X509Certificate> anchors;
 
-  Trust(Path file) throws IOException, CertificateException {
+  Trust(Path file) throws IOException {
     this.file = file;
-    if (!Files.isReadable(file)) throw new IOException("the certificate of the cluster's CA cannot be read: " + file);
-    try (InputStream in = Files.newInputStream(file)) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) anchors.add((X509Certificate) each);
-    }
-    if (anchors.isEmpty()) throw new IOException(file + " has no certificate");
+    anchors = UserFiles.certificates(file);
   }
 
   private static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {

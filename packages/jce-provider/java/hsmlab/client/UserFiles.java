@@ -1,0 +1,51 @@
+package hsmlab.client;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/** Reads files that people write and copy: settings, certificates, keys. Each failure names its file. */
+final class UserFiles {
+  private static final char BYTE_ORDER_MARK = 0xfeff;
+
+  private UserFiles() {}
+
+  static byte[] bytes(Path file) throws IOException {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException cause) {
+      throw new IOException(file + (Files.exists(file) ? " cannot be read" : " does not exist"), cause);
+    }
+  }
+
+  static boolean isDer(byte[] bytes) {
+    return bytes.length > 0 && bytes[0] == 0x30;
+  }
+
+  /** Editors on Windows save UTF-8 or UTF-16, with a mark that says so. */
+  static String text(byte[] bytes) {
+    boolean isWide = bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xff + 0xfe;
+    String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+  }
+
+  /** At least one, from PEM or DER. */
+  static List<X509Certificate> certificates(Path file) throws IOException {
+    byte[] bytes = bytes(file);
+    ByteArrayInputStream in = new ByteArrayInputStream(isDer(bytes) ? bytes : text(bytes).getBytes(StandardCharsets.UTF_8));
+    try {
+      List<X509Certificate> found =
+          CertificateFactory.getInstance("X.509").generateCertificates(in).stream().map(X509Certificate.class::cast).toList();
+      if (found.isEmpty()) throw new CertificateException("The file is empty");
+      return found;
+    } catch (CertificateException cause) {
+      throw new IOException(file + " has no certificate", cause);
+    }
+  }
+}
