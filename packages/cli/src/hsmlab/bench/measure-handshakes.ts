@@ -5,8 +5,8 @@ import { BenchFailure, runTool } from './run-tool.ts'
 
 const VISITORS = 3
 const WARM_UP_SECONDS = 1
-/** `openssl s_time` ends within a second after its time. If it takes longer, the server does not answer. */
-const LATE_MILLIS = 10_000
+/** `openssl s_time` ends within a second after its time. Thirty that warm up on a busy machine take much longer. */
+const LATE_MILLIS = 60_000
 
 /** The number of connections in the output of `openssl s_time`. */
 export const connectionsIn = (printed: string): number => {

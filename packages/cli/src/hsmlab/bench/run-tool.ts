@@ -22,8 +22,10 @@ export const runTool = (
   new Promise((resolve, reject) => {
     const options = { env: { ...process.env, ...env }, timeout: withinMillis, maxBuffer: OUTPUT_BYTES_MAX }
     execFile(file, words, options, (error, stdout, stderr) => {
-      if (error === null) resolve(stdout)
-      else reject(new BenchFailure(`${file} ${words[0] ?? ''}: ${stderr.trim() || error.message}`))
+      if (error === null) return resolve(stdout)
+      const isLate = withinMillis > 0 && error.killed === true
+      const why = isLate ? `it did not end within ${withinMillis / 1000} s` : stderr.trim() || error.message
+      reject(new BenchFailure(`${file} ${words[0] ?? ''}: ${why}`))
     })
   })
 
