@@ -1,3 +1,4 @@
+import { countedApplications } from './application/call-counts.ts'
 import { abandonCalls, callLost, callReplied, retryParked } from './application/calls.ts'
 import { linkJoined, linkLeft, linkOpened, restoreSeats } from './application/members-changed.ts'
 import { openApplication } from './application/open-application.ts'
@@ -20,6 +21,7 @@ const newCluster = (env: ClientEnv, settings: ClusterSettings): Cluster => ({
   membership: undefined,
   links: [],
   applications: new Set(),
+  callCounts: new Map(),
   parked: [],
   calls: 0,
   highestStamp: undefined,
@@ -120,12 +122,7 @@ export const connectCluster = (env: ClientEnv, settings: ClusterSettings): Clust
   return {
     clusterId: () => cluster.clusterId,
     connections: () => cluster.links.map(connectionOf),
-    applications: () =>
-      [...cluster.applications].map(({ name, identity, calls }) => ({
-        name,
-        ...(identity && { username: identity.username }),
-        ...calls,
-      })),
+    applications: () => countedApplications(cluster),
     openApplication: (name, options) => {
       const application = openApplication(cluster, name, options)
       const close = async (): Promise<void> => {

@@ -248,8 +248,14 @@ export type ApplicationSettings = Readonly<{
   warn?: (text: string) => void
 }>
 
-/** A program that uses the cluster. `username`: the user that it has logged in. */
-export type ConnectedApplication = Readonly<{ name: string; username?: string; done: number; failed: number }>
+/** The programs of one kind and user. `count`: how many are connected. `done`, `failed`: their calls, also of those that have ended. */
+export type ConnectedApplication = Readonly<{
+  name: string
+  username?: string
+  count: number
+  done: number
+  failed: number
+}>
 
 /** One cluster, as a PKCS#11 slot or a CLI uses it. */
 export interface ClusterClient {
@@ -257,7 +263,7 @@ export interface ClusterClient {
   readonly clusterId: () => string | undefined
   /** In the order of the membership. */
   readonly connections: () => ReadonlyArray<HsmConnection>
-  /** The programs that use the cluster now, with the number of calls that each has made. */
+  /** The programs that use the cluster or have used it, with the number of their calls. */
   readonly applications: () => ReadonlyArray<ConnectedApplication>
   readonly openApplication: (name: string, settings: ApplicationSettings) => Application
   /** Asks the first HSM that answers for the certificates of the instance's network door. */

@@ -196,10 +196,13 @@ export type ApplicationState = {
   /** Calls that wait for the holders of a key. */
   readonly lookUps: Map<number, Call[]>
   turn: number
-  /** Calls that were answered, and those that failed. */
-  readonly calls: { done: number; failed: number }
+  /** Changes with the login. */
+  calls: CallCount
   closed: boolean
 }
+
+/** Calls that were answered, and those that failed, of all programs of one kind and user. */
+export type CallCount = { readonly name: string; readonly username?: string; done: number; failed: number }
 
 export type Cluster = {
   readonly env: ClientEnv
@@ -209,6 +212,7 @@ export type Cluster = {
   /** In the order of the membership document. */
   links: ReadonlyArray<Link>
   readonly applications: Set<ApplicationState>
+  readonly callCounts: Map<string, CallCount>
   parked: Call[]
   calls: number
   highestStamp: Stamp | undefined

@@ -5,10 +5,10 @@ import type { ClusterClient } from './face.ts'
 /** Programs of the same kind and user count as one. */
 const programsOf = (clients: ReadonlyArray<ClusterClient>): ReadonlyArray<ProgramTraffic> => {
   const all = new Map<string, ProgramTraffic>()
-  for (const { name, username, done, failed } of clients.flatMap((client) => client.applications())) {
+  for (const { name, username, count, done, failed } of clients.flatMap((client) => client.applications())) {
     const key = `${name} ${username}`
     const known = all.get(key) ?? { name, count: 0, done: 0, failed: 0, ...(username !== undefined && { username }) }
-    all.set(key, { ...known, count: known.count + 1, done: known.done + done, failed: known.failed + failed })
+    all.set(key, { ...known, count: known.count + count, done: known.done + done, failed: known.failed + failed })
   }
   return [...all.values()]
 }

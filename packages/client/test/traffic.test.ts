@@ -45,7 +45,7 @@ test('an answer that an HSM is unable, or that stays away, is a failure of that 
   await settled(client.close())
 })
 
-test('each program is told with its user and the calls that it made', async (t) => {
+test('programs are told with their user and their calls, also when they have ended', async (t) => {
   const { client, application, handle, settled } = await clusterWithKey()
   const [before] = client.applications()
   for (let i = 0; i < 3; i += 1) await settled(signWith(application, handle))
@@ -53,6 +53,7 @@ test('each program is told with its user and the calls that it made', async (t) 
   const [after] = client.applications()
   t.like(after, { username: 'user1', done: before!.done + 3, failed: before!.failed + 1 })
   await settled(application.close())
-  t.deepEqual(client.applications(), [])
+  t.is(after!.count, 1)
+  t.deepEqual(client.applications(), [{ ...after, count: 0 }])
   await settled(client.close())
 })

@@ -9,6 +9,7 @@ import { ABSENT_MILLIS, CALL_MILLIS, PASSWORD_REFUSALS } from '../limits.ts'
 import { type AskFailure, ask } from '../link/ask.ts'
 import type { SignedChallenge } from '../quorum-face.ts'
 import type { ApplicationState, Seat } from '../state.ts'
+import { callCountOf } from './call-counts.ts'
 import { abandonSessionKeys } from './session-keys.ts'
 import { isOutdated } from './latest-change.ts'
 import { presentPassword, restoreSeat } from './present-password.ts'
@@ -84,6 +85,7 @@ const loginEverywhere = async (
     password,
     isSigned: signed !== undefined,
   }
+  application.calls = callCountOf(application.cluster, application.name, name.right)
   for (const seat of application.seats) if (!seat.loggedIn) void restoreSeat(application, seat)
   return E.right({ username: name.right, role: accepted.right })
 }
@@ -120,6 +122,7 @@ export const forgetIdentity = (application: ApplicationState): void => {
   application.loginNumber += 1
   application.identity?.password.fill(0)
   application.identity = undefined
+  application.calls = callCountOf(application.cluster, application.name)
   application.approvedOn = undefined
   application.placements.clear()
   abandonSessionKeys(application)

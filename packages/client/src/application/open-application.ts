@@ -13,6 +13,7 @@ import { garbageFailure } from '../failure.ts'
 import type { Application, ClientFailure, ClientResult, ApplicationSettings } from '../face.ts'
 import { APPLICATIONS_MAX } from '../limits.ts'
 import type { ApplicationState, Cluster } from '../state.ts'
+import { callCountOf } from './call-counts.ts'
 import { abandonCalls, call } from './calls.ts'
 import { changeKey } from './change-key.ts'
 import { adoptKey, adoptUser, maskedKey, maskedUser } from './clone-clusters.ts'
@@ -105,7 +106,7 @@ const newApplication = (
   approvedOn: undefined,
   lookUps: new Map(),
   turn: 0,
-  calls: { done: 0, failed: 0 },
+  calls: callCountOf(cluster, name),
   closed: isFull(cluster),
 })
 

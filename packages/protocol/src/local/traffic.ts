@@ -48,8 +48,8 @@ export const HsmTraffic = t.intersection([
 export type HsmTraffic = t.TypeOf<typeof HsmTraffic>
 
 /**
- * The programs of one kind and user that are connected to the client proxy: how many there are, and how many of their calls were
- * answered and failed.
+ * The programs of one kind and user: how many are connected to the client proxy, and how many calls were answered and failed. The
+ * calls of programs that have ended count too.
  */
 export const ProgramTraffic = t.intersection([
   t.strict({ name: t.string, count: t.number, done: t.number, failed: t.number }),
