@@ -95,6 +95,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     const url = facts.console()
     const status = await clustersStatus({ controller, hsmNodes, proxy }, chaos.killed())
     const { lost } = await parts.audit.repairs()
+    const ended = chaos.ended().at(-1)
     return E.right({
       version,
       pid,
@@ -102,6 +103,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
       startedAtMicros,
       ...status,
       faults: chaos.active(),
+      ...(ended !== undefined && { lastEndedFault: ended.id }),
       ...(lost.length > 0 && { auditLost: lost }),
       ...(url !== undefined && { console: url }),
     })

@@ -8,12 +8,13 @@ import {
   faultKind,
   type FaultState,
   faultWords,
+  placesNamedBy,
   type WayToRun,
 } from '@hsmlab/protocol/local'
 import type { Answer, ControllerHandle, HsmNodeHandle, ServiceHandle } from '../parts.ts'
 import type { Killed } from '../status.ts'
 import { type Injected, injection } from './injection.ts'
-import { faultState, placesNamedBy, placesOf, refusal } from './places.ts'
+import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
 import { unknownAction } from './unknown-action.ts'
 
@@ -100,13 +101,17 @@ export const startChaos = ({ clock, way, hsmNodes, controller, services, awsActi
     })
   }
 
+  const keepEnded = (fault: ActiveFault): void => {
+    ended.push({ ...fault, endedMicros: clock.wallMicros() })
+    ended.splice(0, ended.length - ENDED_MAX)
+  }
+
   const healNow = async (chosen: ReadonlyArray<Kept>): Promise<ReadonlyArray<HsmId>> => {
     for (const each of chosen) {
       each.cancel()
       active.delete(each.id)
-      ended.push({ ...shown(each), endedMicros: clock.wallMicros() })
+      keepEnded(shown(each))
     }
-    ended.splice(0, ended.length - ENDED_MAX)
     // Faults end before power returns, and a zone gets its power before its HSMs.
     if (chosen.some(({ fault }) => isTold(fault))) await tell()
     const back: HsmId[] = []
@@ -131,10 +136,14 @@ export const startChaos = ({ clock, way, hsmNodes, controller, services, awsActi
     const text = faultWords(fault)
     const before = [...active.values()].find((each) => each.text === text)
     const id = before?.id ?? `f${lastId + 1}`
+    const askedMicros = clock.wallMicros()
     const done = await begin(fault, id)
     if (E.isLeft(done)) return done
     if (before === undefined) lastId += 1
-    if (atOnce) return E.right({ id, ...done.right })
+    if (atOnce) {
+      keepEnded({ id, fault, sinceMicros: askedMicros, text })
+      return E.right({ id, ...done.right })
+    }
     before?.cancel()
     const sinceMicros = before?.sinceMicros ?? clock.wallMicros()
     const cancel =

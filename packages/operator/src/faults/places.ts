@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import type { Fault, FaultState, LocalError } from '@hsmlab/protocol/local'
+import { type Fault, type FaultState, type LocalError, placesNamedBy } from '@hsmlab/protocol/local'
 import type { ControllerHandle, HsmNodeHandle, ServiceHandle, ShownHsm } from '../parts.ts'
 
 export const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
@@ -16,15 +16,6 @@ export interface Places {
   /** Right: the HSMs that the fault affects. Left: it names an unknown place. */
   readonly reachedBy: (fault: Fault) => Promise<E.Either<LocalError, ReadonlyArray<HsmId>>>
 }
-
-/** All places that a fault names. */
-export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
-  ...('zone' in fault ? [fault.zone] : []),
-  ...('hsm' in fault ? [fault.hsm] : []),
-  ...('service' in fault ? [fault.service] : []),
-  ...('place' in fault ? [fault.place] : []),
-  ...('places' in fault ? [...fault.places, ...(fault.from ?? [])] : []),
-]
 
 export const placesOf = (
   hsmNodes: ReadonlyArray<HsmNodeHandle>,

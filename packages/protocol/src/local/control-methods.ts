@@ -79,7 +79,7 @@ export const ActiveFault = t.intersection([
 ])
 export type ActiveFault = t.TypeOf<typeof ActiveFault>
 
-/** A fault that was healed, or whose time was over. */
+/** A fault that was healed, whose time was over, or that happened at once. */
 export const EndedFault = t.intersection([ActiveFault, t.strict({ endedMicros: t.number })])
 export type EndedFault = t.TypeOf<typeof EndedFault>
 
@@ -99,7 +99,9 @@ export const ProductStatus = t.intersection([
   optional({
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
-    /** The programs that are connected to the client proxy. */
+    /** The id of the fault that has ended last. `chaosList` has it. */
+    lastEndedFault: t.string,
+    /** The programs of the client proxy. */
     programs: t.readonlyArray(ProgramTraffic),
     /** The URL of the console, with its token. */
     console: t.string,

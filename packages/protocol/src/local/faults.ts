@@ -269,6 +269,15 @@ export const Fault = new t.Type<Fault>(
   (fault) => fault,
 )
 
+/** All places that a fault names. */
+export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
+  ...('zone' in fault ? [fault.zone] : []),
+  ...('hsm' in fault ? [fault.hsm] : []),
+  ...('service' in fault ? [fault.service] : []),
+  ...('place' in fault ? [fault.place] : []),
+  ...('places' in fault ? [...fault.places, ...(fault.from ?? [])] : []),
+]
+
 const said = (key: string, value: unknown): string => {
   const flag = key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
   if (value === true) return ` --${flag}`

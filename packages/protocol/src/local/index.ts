@@ -53,6 +53,7 @@ export {
   faultNames,
   FAULTS,
   faultWords,
+  placesNamedBy,
   isFaultName,
   readFault,
   type WayToRun,
