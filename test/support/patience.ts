@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 
 /** What takes milliseconds takes seconds on a machine under load. */
-const PATIENCE_MILLIS = 90_000
+export const PATIENCE_MILLIS = 90_000
 const POLL_MILLIS = 50
 
 /** Asks again and again, as somebody at a terminal would, until `holds`; resolves to the answer. */

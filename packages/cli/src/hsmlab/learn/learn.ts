@@ -78,9 +78,9 @@ export const followExercise = (
       if (E.isLeft(seen)) return seen.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : seen
       const progress = progressOf(exercise, seen.right.deeds)
       const before = shown?.done.length ?? 0
-      if (shown === undefined) print(introText(exercise, seen.right.status.dataDirectory, colour))
+      if (shown === undefined) print(introText(exercise, seen.right.status, colour))
       if (shown === undefined || progress.done.length > before) {
-        print(`${doneText(progress, before, colour)}${nextText(progress, colour)}`)
+        print(`${doneText(progress, before, colour)}${nextText(progress, seen.right.status.dataDirectory, colour)}`)
         shown = progress
       }
       if (progress.done.length === exercise.steps.length) return E.right(EXIT.done)

@@ -1,11 +1,13 @@
 import {
   type Cell,
   type Exercise,
+  isOwnProduct,
   preparation,
   type Progress,
   type Responsibility,
   SERVICES,
 } from '@hsmlab/inspect/learn'
+import type { ProductStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../../shared/colour.ts'
 import { printable, textTable } from '../../shared/table.ts'
 
@@ -31,10 +33,11 @@ export const listText = (all: ReadonlyArray<Progress>, colour: Colour): string =
   return `${textTable(rows)}\n\n${hint}`
 }
 
-/** `dataDirectory`: of the running product. */
-export const introText = (exercise: Exercise, dataDirectory: string, colour: Colour): string => {
-  const { text, command } = preparation(exercise, dataDirectory)
-  return `${colour.strong(exercise.title)}\n${exercise.about}\n\n${text}\n${indented(command, '    ')}\n\n`
+/** What the exercise shows, and how to reach its product from a browser and a shell. */
+export const introText = (exercise: Exercise, status: ProductStatus, colour: Colour): string => {
+  const { text, command } = preparation(exercise, status.dataDirectory)
+  const page = status.console === undefined ? '' : `Watch the cluster at ${status.console}\n`
+  return `${colour.strong(exercise.title)}\n${exercise.about}\n${page}\n${text}\n${indented(command, '    ')}\n\n`
 }
 
 /** The steps done since `before` of them were shown. */
@@ -48,11 +51,11 @@ export const doneText = ({ exercise, done }: Progress, before: number, colour: C
     .join('')
 
 /** The step that waits. */
-export const nextText = ({ exercise, done }: Progress, colour: Colour): string => {
+export const nextText = ({ exercise, done }: Progress, dataDirectory: string, colour: Colour): string => {
   const step = exercise.steps[done.length]
   if (step === undefined) {
-    const own = exercise.own && ' Stop the product that you started for them: npx hsmlab down'
-    return `\nAll steps are done.${own ?? ''}\n`
+    const own = ' Stop their cluster in the shell of the commands, and close that shell: npx hsmlab down'
+    return `\nAll steps are done.${isOwnProduct(exercise, dataDirectory) ? own : ''}\n`
   }
   const look = step.look === undefined ? '' : `  ${colour.faint('Then look:')}\n${indented(step.look, '    ')}\n`
   return `\n○ ${colour.strong(step.title)}\n  ${step.text}\n${indented(step.command, '    ')}\n${look}\n`

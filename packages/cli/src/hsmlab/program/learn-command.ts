@@ -1,4 +1,5 @@
 import { Argument, type Command } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
 import { EXERCISES } from '@hsmlab/inspect/exercises'
 import { commandUnder, type Common, type Context } from './context.ts'
 
@@ -7,6 +8,7 @@ const RESPONSIBILITIES = 'responsibilities'
 const NOTE = `
 Without EXERCISE it lists all exercises and your progress. With one it shows the steps, and ticks them off as they happen,
 until all are done or you press Ctrl-C. --json prints the progress once.
+An exercise that needs another cluster starts it in a folder of its own here, unless you give --data.
 responsibilities: who is responsible for what, with CloudHSM, with a KMS key store and with KMS.`
 
 /** `learn`. */
@@ -19,9 +21,13 @@ export const addLearnCommand = (program: Command, context: Context): void => {
     .action(async (name: string | undefined, options: Common) => {
       const exercise = EXERCISES.find((each) => each.name === name)
       const { followExercise, listExercises, showExercise, showResponsibilities } = await import('../learn/learn.ts')
-      if (name === RESPONSIBILITIES) tell(await showResponsibilities(data(options), colour), options)
-      else if (exercise === undefined) tell(await listExercises(data(options), colour), options)
-      else if (options.json === true) tell(await showExercise(data(options), exercise), options)
-      else end(await followExercise(data(options), exercise, { print, colour, onStop: io.onStopSignal }), options)
+      if (name === RESPONSIBILITIES) return tell(await showResponsibilities(data(options), colour), options)
+      if (exercise === undefined) return tell(await listExercises(data(options), colour), options)
+      if (options.json === true) return tell(await showExercise(data(options), exercise), options)
+      const { folderOf, startOwnProduct } = await import('../learn/own-product.ts')
+      const folder = options.data === undefined ? folderOf(exercise, data(options)) : data(options)
+      const started = options.data === undefined ? await startOwnProduct(exercise, folder, print) : E.right(undefined)
+      if (E.isLeft(started)) return end(started, options)
+      end(await followExercise(folder, exercise, { print, colour, onStop: io.onStopSignal }), options)
     })
 }

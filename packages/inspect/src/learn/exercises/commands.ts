@@ -16,18 +16,18 @@ const useProduct = (dataDirectory: string): string => {
   return `eval "$(npx hsmlab env --data ${word})"`
 }
 
+/** The product of this data folder is the one that was started for the exercise. */
+export const isOwnProduct = ({ own }: Exercise, dataDirectory: string): boolean =>
+  dataDirectory.split(/[\\/]/).at(-1) === own?.folder
+
 /** What to do before the first step. `dataDirectory`: of the product that tells it. */
-export const preparation = (
-  { name, own }: Exercise,
-  dataDirectory: string,
-): Readonly<{ text: string; command: string }> => {
-  if (own === undefined || dataDirectory.split(/[\\/]/).at(-1) === own.folder) {
+export const preparation = (exercise: Exercise, dataDirectory: string): Readonly<{ text: string; command: string }> => {
+  if (exercise.own === undefined || isOwnProduct(exercise, dataDirectory)) {
     return { text: 'Run this first in the shell for the commands:', command: useProduct(dataDirectory) }
   }
-  const { folder, options = '' } = own
   return {
-    text: `This exercise needs a product of its own. Start it, and go on there: npx hsmlab learn ${name}, or npx hsmlab open.`,
-    command: `npx hsmlab up --detach${options === '' ? '' : ` ${options}`} --port 0 --data ${folder}\n${useProduct(folder)}`,
+    text: `This exercise needs a cluster of its own. This command starts one in the folder ${exercise.own.folder}, and prints the address of its console:`,
+    command: `npx hsmlab learn ${exercise.name}`,
   }
 }
 

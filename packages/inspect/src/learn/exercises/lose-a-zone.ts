@@ -9,7 +9,7 @@ export const loseAZone: Exercise = {
   steps: [
     {
       title: 'Let a program sign',
-      text: 'Any program will do. This one signs until you stop it: run it in a second terminal.',
+      text: 'Any program will do. This one signs until you stop it: run it in another terminal.',
       command: `name=steady-$RANDOM
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true

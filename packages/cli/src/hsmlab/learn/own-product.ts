@@ -1,0 +1,25 @@
+import { resolve } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { NOT_RUNNING } from '@hsmlab/adapter-node/local'
+import { type Exercise, isOwnProduct } from '@hsmlab/inspect/learn'
+import { withControl } from '../control.ts'
+import { startDetached } from '../detach.ts'
+import type { Problem } from '../outcome.ts'
+
+/** The data folder in which an exercise is done. `usual`: the one that other commands would use. */
+export const folderOf = (exercise: Exercise, usual: string): string =>
+  exercise.own === undefined || isOwnProduct(exercise, usual) ? usual : resolve(exercise.own.folder)
+
+/** Starts the product of an exercise that needs its own, unless it runs already. */
+export const startOwnProduct = async (
+  { own }: Exercise,
+  folder: string,
+  print: (text: string) => void,
+): Promise<E.Either<Problem, unknown>> => {
+  if (own === undefined) return E.right(undefined)
+  const running = await withControl(folder, async () => E.right(undefined))
+  if (E.isRight(running) || running.left.code !== NOT_RUNNING) return running
+  print(`This exercise needs a cluster of its own. Starting it in ${folder}\n\n`)
+  const options = own.options?.split(' ') ?? []
+  return startDetached(folder, [...options, '--port', '0', '--console-port', '0', '--no-config', '--data', folder])
+}

@@ -1,0 +1,51 @@
+import { once } from 'node:events'
+import test from 'ava'
+import { EXERCISES } from '@hsmlab/inspect/exercises'
+import { until } from '../support/patience.ts'
+import { bin, startProduct } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { killGroup, launch, run } from '../support/run.ts'
+import { requireTool } from '../support/tools.ts'
+
+/** The commands of this repository, in any folder. */
+const NPX = `npx() { local name=$1; shift; '${process.execPath}' '${root}/packages/cli/bin/'$name.mjs "$@"; }`
+
+/** A command that goes on until somebody stops it has a terminal of its own. */
+const asTyped = (command: string): string =>
+  command.includes('do :; done')
+    ? `( ${command} ) > signed.txt &\nuntil grep -q signature signed.txt; do sleep 1; done`
+    : command
+
+for (const { name, steps, own } of EXERCISES) {
+  test.serial(`the commands of ${name} tick off all its steps`, async (t) => {
+    if (requireTool(t, 'aws') === undefined || requireTool(t, 'openssl') === undefined) return
+    const product = await startProduct(t)
+    const options = { cwd: product.folder, env: { ...process.env, HSMLAB_DATA: product.data } }
+    if (own !== undefined)
+      t.teardown(() => run(process.execPath, [bin('hsmlab'), 'down', '--data', own.folder], options))
+    const learning = launch(process.execPath, [bin('hsmlab'), 'learn', name], options)
+    t.teardown(() => killGroup(learning))
+    const ended = once(learning, 'close')
+    let said = ''
+    learning.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()))
+    const waitFor = (text: string) =>
+      until(
+        async () => said,
+        (all) => all.includes(text),
+      )
+    const [useProduct] = /eval .*/.exec(await waitFor('○')) ?? []
+
+    // One shell for all steps: later ones use the variables of earlier ones.
+    const shell = launch('bash', [], options)
+    t.teardown(() => killGroup(shell))
+    shell.stdout.resume()
+    shell.stderr.resume()
+    shell.stdin.write(`${NPX}\n${useProduct}\n`)
+    for (const { title, command, look = '' } of steps) {
+      shell.stdin.write(`{\n${asTyped(command)}\n${look}\n} < /dev/null\n`)
+      await waitFor(`  ${title}  `)
+    }
+    t.deepEqual(await ended, [0, null])
+    t.regex(said, /All steps are done/)
+  })
+}
