@@ -3,7 +3,7 @@ import { signal } from '@preact/signals'
 import type { Call } from './door/door.ts'
 
 /** The record of an AWS call, as far as the list needs it ("CloudTrail record contents"). */
-export type AwsCall = Readonly<{
+type CallRecord = Readonly<{
   eventID: string
   eventTime: string
   eventSource: string
@@ -14,42 +14,85 @@ export type AwsCall = Readonly<{
   resources?: ReadonlyArray<Readonly<{ ARN: string }>>
 }>
 
-/** The newest first. */
-export const awsCalls = signal<ReadonlyArray<AwsCall>>([])
-/** Where the next older page begins. `undefined`: there is none. */
-const older = signal<number | undefined>(undefined)
-export const hasOlder = (): boolean => older.value !== undefined
+/** `text`: what a search looks through. `regionMicros`: its time, by the Region's clock. `line`: the whole record. */
+export type AwsCall = Pick<CallRecord, 'eventName' | 'errorCode' | 'errorMessage'> &
+  Readonly<Record<'id' | 'text' | 'service' | 'caller' | 'line', string> & { regionMicros: number }>
+
+const callOf = (line: string): AwsCall => {
+  const record = JSON.parse(line) as CallRecord
+  const { eventID, eventTime, eventSource, eventName, errorCode, errorMessage, resources = [] } = record
+  const { userName, invokedBy, arn = '' } = record.userIdentity
+  const service = eventSource.replace('.amazonaws.com', '')
+  const caller = userName ?? invokedBy ?? /[^:/]*$/.exec(arn)?.[0] ?? arn
+  return {
+    id: eventID,
+    text: [service, eventName, caller, errorCode, ...resources.map(({ ARN }) => ARN)].join(' ').toLowerCase(),
+    regionMicros: Date.parse(eventTime) * 1000,
+    service,
+    caller,
+    eventName,
+    line,
+    ...(errorCode !== undefined && { errorCode }),
+    ...(errorMessage !== undefined && { errorMessage }),
+  }
+}
+
+/** Calls without a gap, the newest first. `before`: where the next older page begins, if there is one. */
+export type AwsCalls = Readonly<{ calls: ReadonlyArray<AwsCall>; before?: number | undefined }>
+
+/** A record takes some 2 KB. */
+export const CALLS_MAX = 50_000
+/** Pages that one look reads to reach the calls that are known. */
+const NEW_PAGES_MAX = 25
+
+const readPage = async (call: Call, before?: number): Promise<E.Either<string, AwsCalls>> => {
+  const page = await call('awsCalls', before === undefined ? {} : { before })
+  if (E.isLeft(page)) return E.left(page.left.message)
+  return E.right({ calls: page.right.calls.map(callOf), before: page.right.before })
+}
+
+/** Adds the calls since the last look. Where there are too many, the list begins anew with them. */
+export const withNewer = async (call: Call, known: AwsCalls): Promise<E.Either<string, AwsCalls>> => {
+  const newest = known.calls.length < 2 * CALLS_MAX ? known.calls[0]?.id : undefined
+  const calls: AwsCall[] = []
+  let before: number | undefined
+  for (let pages = 1; ; pages += 1) {
+    const page = await readPage(call, before)
+    if (E.isLeft(page)) return page
+    calls.push(...page.right.calls)
+    before = page.right.before
+    const count = calls.findIndex(({ id }) => id === newest)
+    if (count >= 0) return E.right(count === 0 ? known : { ...known, calls: calls.slice(0, count).concat(known.calls) })
+    if (newest === undefined || before === undefined || pages === NEW_PAGES_MAX) return E.right({ calls, before })
+  }
+}
+
+export const withOlder = async (call: Call, known: AwsCalls): Promise<E.Either<string, AwsCalls>> => {
+  if (known.before === undefined || known.calls.length >= CALLS_MAX) return E.right(known)
+  const page = await readPage(call, known.before)
+  return E.isLeft(page) ? page : E.right({ calls: known.calls.concat(page.right.calls), before: page.right.before })
+}
+
+export const NOT_READ: AwsCalls = { calls: [] }
+export const awsCalls = signal(NOT_READ)
+/** Why they cannot be read. */
+export const awsCallsProblem = signal<string | undefined>(undefined)
 
 const LOOK_MILLIS = 1000
+const BETWEEN_PAGES_MILLIS = 20
 
-const merge = (lines: ReadonlyArray<string>): void => {
-  const known = new Set(awsCalls.value.map(({ eventID }) => eventID))
-  const fresh = lines.map((line) => JSON.parse(line) as AwsCall).filter(({ eventID }) => !known.has(eventID))
-  if (fresh.length === 0) return
-  awsCalls.value = [...fresh, ...awsCalls.value].sort((a, b) => (a.eventTime < b.eventTime ? 1 : -1))
-}
-
-/** Reads older calls. */
-export const readOlder = async (call: Call): Promise<void> => {
-  const before = older.value
-  if (before === undefined) return
-  const page = await call('awsCalls', { before })
-  if (E.isLeft(page)) return
-  older.value = page.right.before
-  merge(page.right.calls)
-}
-
-/** Looks for new calls while somebody looks at the list. The result ends that. */
-export const watchAwsCalls = (call: Call): (() => void) => {
+/** Looks for new calls while somebody looks at the list, and for older ones while its end can be seen. The result ends that. */
+export const watchAwsCalls = (call: Call, isAtEnd: () => boolean): (() => void) => {
   let isWatched = true
   const look = async (): Promise<void> => {
     while (isWatched) {
-      const page = await call('awsCalls', {})
-      if (E.isRight(page)) {
-        if (awsCalls.value.length === 0) older.value = page.right.before
-        merge(page.right.calls)
-      }
-      await new Promise((resolve) => setTimeout(resolve, LOOK_MILLIS))
+      const newer = await withNewer(call, awsCalls.peek())
+      const read = E.isRight(newer) && isAtEnd() ? await withOlder(call, newer.right) : newer
+      if (!isWatched) return
+      awsCallsProblem.value = E.isLeft(read) ? read.left : undefined
+      const isMore = E.isRight(read) && read.right.before !== awsCalls.peek().before
+      if (E.isRight(read)) awsCalls.value = read.right
+      await new Promise((resolve) => setTimeout(resolve, isMore ? BETWEEN_PAGES_MILLIS : LOOK_MILLIS))
     }
   }
   void look()

@@ -26,7 +26,7 @@ const EXPLANATIONS = {
   },
   figures: {
     hsm: 'Records: length of its own log. Lag: changes of its peers that it has not compared yet. Digest: equal digests, equal keys.',
-    proxy: 'On AWS this is the Client SDK inside your program.',
+    proxy: 'It also copies new keys to all HSMs. On AWS this is the Client SDK inside your program.',
     quorum: 'A value of 1 asks for nobody else. A token is good for one operation.',
     inconsistent:
       'inconsistent: the HSMs do not say the same, or one lacks the user. CloudHSM repairs keys, but no users.',

@@ -1,9 +1,20 @@
 import { computed } from '@preact/signals'
 import { shownHistory } from './history/past.ts'
+import type { Holder } from './parts/holders.tsx'
 
 /** The HSMs that take part in a cluster at the moment that is shown, in the order of their zones. */
-export const holders = computed(() =>
-  (shownHistory.value?.hsms ?? [])
-    .flatMap(({ hsmId, availabilityZone }) => (availabilityZone === undefined ? [] : [{ hsmId, availabilityZone }]))
-    .sort((a, b) => (a.availabilityZone < b.availabilityZone ? -1 : 1)),
-)
+export const holders = computed<ReadonlyArray<Holder>>(() => {
+  const read = new Set(shownHistory.value?.hsms.map(({ hsmId }) => hsmId))
+  return (shownHistory.value?.clusters ?? []).flatMap(({ hsms }) =>
+    hsms
+      .filter(({ hsmId, state }) => read.has(hsmId) || state === 'ACTIVE' || state === 'DEGRADED')
+      .map(({ hsmId, availabilityZone }) => ({ hsmId, availabilityZone, isUnread: !read.has(hsmId) }))
+      .sort((a, b) => a.availabilityZone.localeCompare(b.availabilityZone)),
+  )
+})
+
+/** A sentence about HSMs that had no power since the page was opened, with a blank before it. */
+export const unreadText = computed(() => {
+  const zones = holders.value.flatMap(({ availabilityZone, isUnread }) => (isUnread ? [availabilityZone] : []))
+  return zones.length === 0 ? '' : ` The log in ${zones.join(' and ')} can be read when its HSM is back.`
+})

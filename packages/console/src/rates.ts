@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protocol/local'
-import { callsOf, status } from './live.ts'
-import { readClock } from './time.ts'
+import { callsOf, connection, status } from './live.ts'
+import { moment, readClock } from './time.ts'
 
 /** One second of an HSM's traffic. `medianMillis` is missing when nothing was asked. */
 export type Second = Readonly<{ atMicros: number; calls: number; failed: number; medianMillis?: number }>
@@ -11,7 +11,10 @@ const SECONDS_MAX = 240
 export const nameOfPrograms = ({ name, username = 'nobody' }: ProgramTraffic): string => `${name} as ${username}`
 
 /** By the id of the HSM or the name of the programs, the newest last. */
-export const rates = signal<ReadonlyMap<string, ReadonlyArray<Second>>>(new Map())
+const rates = signal<ReadonlyMap<string, ReadonlyArray<Second>>>(new Map())
+
+/** When this page began to measure. */
+export const measuringSince = signal<number | undefined>(undefined)
 
 const medianOf = (before: HsmTraffic | undefined, after: HsmTraffic | undefined): number | undefined => {
   const counts = (after?.latencies ?? []).map((count, bin) => count - (before?.latencies[bin] ?? 0))
@@ -37,17 +40,23 @@ const counters = (): ReadonlyMap<string, Counted> => {
   ])
 }
 
+/** A single call is not rounded away. The counters of a client proxy that has started again begin at 0. */
+const perSecond = (count: number, seconds: number): number =>
+  count <= 0 ? 0 : Math.max(1, Math.round(count / seconds))
+
 /** `seconds`: the cluster's time between the two. */
 const secondOf = (was: Counted, is: Counted, atMicros: number, seconds: number): Second => {
   const median = medianOf(was.traffic, is.traffic)
   return {
     atMicros,
-    // The counters of a client proxy that has started again begin at 0.
-    calls: Math.round(Math.max(0, is.done - was.done) / seconds),
-    failed: Math.ceil(Math.max(0, is.failed - was.failed) / seconds),
+    calls: perSecond(is.done - was.done, seconds),
+    failed: perSecond(is.failed - was.failed, seconds),
     ...(median !== undefined && { medianMillis: median }),
   }
 }
+
+/** What was counted of an HSM or of programs before they came. */
+const NOTHING: Counted = { done: 0, failed: 0 }
 
 /** Compares the counters once a second. */
 export const measureRates = (): void => {
@@ -56,13 +65,14 @@ export const measureRates = (): void => {
   setInterval(() => {
     const atMicros = readClock()
     const seconds = (atMicros - beforeMicros) / 1e6
-    if (seconds <= 0) return
+    if (seconds <= 0 || connection.value !== 'live') return
     const after = counters()
+    measuringSince.value ??= atMicros
     rates.value = new Map(
       [...after].map(([name, counted]) => {
         const last = before.get(name)
         const kept = (rates.value.get(name) ?? []).slice(1 - SECONDS_MAX)
-        return [name, last === undefined ? kept : [...kept, secondOf(last, counted, atMicros, seconds)]]
+        return [name, before.size === 0 ? kept : [...kept, secondOf(last ?? NOTHING, counted, atMicros, seconds)]]
       }),
     )
     before = after
@@ -70,5 +80,9 @@ export const measureRates = (): void => {
   }, 1000)
 }
 
-/** The last second of an HSM or of programs. */
-export const newestOf = (name: string): Second | undefined => rates.value.get(name)?.at(-1)
+/** The seconds of an HSM or of programs, up to the moment that is shown. */
+export const secondsOf = (name: string): ReadonlyArray<Second> =>
+  (rates.value.get(name) ?? []).filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
+
+/** The last of them. `undefined`: this page has not measured then. */
+export const newestOf = (name: string): Second | undefined => secondsOf(name).at(-1)

@@ -1,4 +1,5 @@
-import { effect, signal } from '@preact/signals'
+import { batch, computed, effect, signal } from '@preact/signals'
+import { inTurns } from './in-turns.ts'
 import { exactly, readMicros } from './time-text.ts'
 import { moment } from './time.ts'
 
@@ -26,9 +27,11 @@ const isView = (text: string): text is View => VIEWS.some((name) => name === tex
 /** `#keys/0x0000611d82000005?at=2026-12-22T14:12:50.000000Z`: the view, its subject and the moment. */
 const read = (): void => {
   const [, name = '', about = '', at = ''] = /^#?(\w*)(?:\/([\w-]+))?(?:\?at=(.+))?$/.exec(location.hash) ?? []
-  view.value = isView(name) ? name : 'region'
-  subject.value = about
-  moment.value = readMicros(at)
+  batch(() => {
+    view.value = isView(name) ? name : 'region'
+    subject.value = about
+    moment.value = readMicros(at)
+  })
 }
 
 export const hrefOf = (name: View, about = ''): string => {
@@ -36,12 +39,27 @@ export const hrefOf = (name: View, about = ''): string => {
   return `#${name}${about === '' ? '' : `/${about}`}${at}`
 }
 
+/** Browsers drop or refuse changes of the address that come faster, as those of a dragged handle do. */
+const WRITE_MILLIS = 350
+
 /** Keeps the address and the state of the page alike, so that an address shows another person the same. */
 export const followAddress = (): void => {
+  let known = location.hash
   read()
-  addEventListener('hashchange', read)
+  addEventListener('hashchange', () => {
+    known = location.hash
+    read()
+  })
+  const address = computed(() => hrefOf(view.value, subject.value))
+  const write = inTurns(async () => {
+    // Another address was entered, and `read` has yet to hear of it.
+    if (location.hash !== known || known === address.peek()) return
+    history.replaceState(null, '', address.peek())
+    known = location.hash
+    await new Promise((resolve) => setTimeout(resolve, WRITE_MILLIS))
+  })
   effect(() => {
-    const address = hrefOf(view.value, subject.value)
-    if (location.hash !== address) history.replaceState(null, '', address)
+    void address.value
+    write()
   })
 }

@@ -6,6 +6,8 @@ import type { Call } from './door/door.ts'
 export type Scenario = Readonly<{ name: string; description: string }>
 
 export const scenarios = signal<ReadonlyArray<Scenario>>([])
+/** Why they cannot be listed. */
+export const scenariosProblem = signal<string | undefined>(undefined)
 
 /** The scenario that runs or has run last, with what it said so far. */
 export type Run = Readonly<{ name: string; lines: ReadonlyArray<string>; report?: Report; problem?: string }>
@@ -16,6 +18,7 @@ export const isRunning = ({ report, problem }: Run): boolean => report === undef
 export const listScenarios = async (call: Call): Promise<void> => {
   if (scenarios.value.length > 0) return
   const answer = await call('scenarios', {})
+  scenariosProblem.value = E.isLeft(answer) ? answer.left.message : undefined
   if (E.isRight(answer)) scenarios.value = answer.right.scenarios
 }
 

@@ -5,13 +5,21 @@ export const reference = (handle: number): string => `0x${handle.toString(16).pa
 
 export const nameOf = (label: string, handle: number): string => (label === '' ? reference(handle) : label)
 
+const LABEL_MAX = 32
+
+/** Long labels, such as the ARNs of KMS, keep their beginning and their end. */
+const shortName = (label: string, handle: number): string => {
+  const letters = Array.from(nameOf(label, handle))
+  return (letters.length <= LABEL_MAX ? letters : [...letters.slice(0, 11), '…', ...letters.slice(-12)]).join('')
+}
+
 /** What happened, in a few words. */
-export const sentence = (what: What): string => {
+export const sentence = (what: What, labelOf: (handle: number) => string = () => ''): string => {
   switch (what._tag) {
     case 'KeyMade':
-      return `Key ${nameOf(what.label, what.handle)} made`
+      return `Key ${shortName(what.label, what.handle)} made`
     case 'KeyDeleted':
-      return `Key ${reference(what.handle)} deleted`
+      return `Key ${shortName(labelOf(what.handle), what.handle)} deleted`
     case 'UserCreated':
       return `User ${what.username} created`
     case 'UserDeleted':
@@ -21,23 +29,23 @@ export const sentence = (what: What): string => {
     case 'LoginRefused':
       return `Login of ${what.username} refused`
     case 'ClusterCreated':
-      return `Cluster ${what.clusterId} created`
+      return `${what.clusterId} created`
     case 'ClusterActivated':
-      return `Cluster ${what.clusterId} is ACTIVE`
+      return `${what.clusterId} is ACTIVE`
     case 'ClusterDeleted':
-      return `Cluster ${what.clusterId} deleted`
+      return `${what.clusterId} deleted`
     case 'BackupTaken':
       return `Backup of ${what.clusterId} taken`
     case 'HsmCreated':
-      return `HSM ${what.hsmId} created`
+      return `${what.hsmId} created`
     case 'HsmDeleted':
-      return `HSM ${what.hsmId} deleted`
+      return `${what.hsmId} deleted`
     case 'HsmReplaced':
-      return `HSM ${what.hsmId} is being replaced`
+      return `${what.hsmId} is being replaced`
     case 'HsmDegraded':
-      return `HSM ${what.hsmId} is DEGRADED`
+      return `${what.hsmId} is DEGRADED`
     case 'HsmRecovered':
-      return `HSM ${what.hsmId} is ACTIVE again`
+      return `${what.hsmId} is ACTIVE again`
   }
 }
 

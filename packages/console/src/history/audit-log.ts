@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import type { AuditOpcode, ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { auditActionText, type AuditOpcode, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 import type { Call } from '../door/door.ts'
 import { reference } from '../words.ts'
@@ -49,7 +49,7 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
   let order: ReadonlyArray<HsmId> = []
   let heads: ReadonlyArray<SignedAuditHead> = []
   /** Somebody looks at the end of the list, or searches. The first part is read in any case. */
-  let isOlderWanted = true
+  let isOlderWanted = false
   let list: Readonly<{ name: string; items: ReadonlyArray<number> }> | undefined
 
   const streamAt = (item: number): readonly [HsmId, AuditStream | undefined, number] => {
@@ -76,8 +76,9 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
 
   const pageOf = listPages<number, AuditRow, AuditKind>({
     textOf: (item) => {
-      const { opcode, userName, key, responseCode } = rowOf(item)
-      return `${opcode} ${userName} ${key} ${responseCode === 0 ? 'success' : `refused ${responseCode}`}`.toLowerCase()
+      const row = rowOf(item)
+      const response = row.responseCode === 0 ? 'success' : `refused ${row.responseCode}`
+      return `${row.opcode} ${row.userName} ${auditActionText(row)} ${row.key} ${response}`.toLowerCase()
     },
     idOf: (item) => {
       const [hsmId, , sequence] = streamAt(item)
@@ -109,13 +110,13 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
     return new Map([...ids, ...heads.map(({ head }) => [head.hsmId, head.length] as const)])
   }
 
-  const readStream = async (hsmId: HsmId, length: number): Promise<boolean> => {
+  const readStream = async (hsmId: HsmId, length: number, withOlder: boolean): Promise<boolean> => {
     const known = streams.get(hsmId)
     const stream = known ?? auditStream(hsmId, length, words)
     const fresh = await read(hsmId, stream.high())
     stream.addNewer(fresh, heads)
     const low = stream.low()
-    const hasOlder = low > 0 && isOlderWanted
+    const hasOlder = low > 0 && (withOlder || known === undefined)
     if (hasOlder) stream.addOlder(await read(hsmId, Math.max(0, low - part), low), heads)
     streams.set(hsmId, stream)
     return fresh.length > 0 || hasOlder
@@ -144,10 +145,13 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
   return {
     readOn: async () => {
       let isNew = false
-      for (const [hsmId, length] of await lengths()) isNew = (await readStream(hsmId, length)) || isNew
+      const all = await lengths()
+      // A page may want more while these are read.
+      const withOlder = isOlderWanted
+      isOlderWanted &&= all.size === 0
+      for (const [hsmId, length] of all) isNew = (await readStream(hsmId, length, withOlder)) || isNew
       order = [...streams.keys()].sort()
       const unread = [...streams.values()].reduce((sum, stream) => sum + stream.low(), 0)
-      isOlderWanted = false
       return { isNew, unread }
     },
     page: ({ atMicros = Infinity, ...query }) => {
@@ -155,7 +159,8 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
       const name = [atMicros, ...ends].join()
       if (list?.name !== name) list = { name, items: itemsUntil(atMicros) }
       const page = pageOf(list.items, query)
-      isOlderWanted ||= query.search !== '' || query.which !== 'all' || query.from + query.count >= page.total
+      const isAtEnd = order.length > 0 && query.from + query.count >= page.total
+      isOlderWanted ||= query.search !== '' || query.which !== 'all' || isAtEnd
       return {
         ...page,
         verdicts: order.map((hsmId) => {

@@ -1,6 +1,7 @@
 import { effect, signal } from '@preact/signals'
+import { inTurns } from '../in-turns.ts'
 import type { Ask } from './ask.ts'
-import { inTurns, news } from './past.ts'
+import { news } from './past.ts'
 
 /** Labels of keys that views have asked for. Empty: not known yet, or none. */
 const labels = signal<ReadonlyMap<number, string>>(new Map())

@@ -1,6 +1,7 @@
 import { computed, effect, signal } from '@preact/signals'
+import { inTurns } from '../in-turns.ts'
 import { status } from '../live.ts'
-import { moment, now } from '../time.ts'
+import { moment, now, readClock } from '../time.ts'
 import type { Ask } from './ask.ts'
 import type { Update } from './questions.ts'
 import type { ShownHistory } from './shown-history.ts'
@@ -15,23 +16,8 @@ export const isReading = computed(() => reading.value.read < reading.value.total
 /** Grows whenever the logs tell more than before: lists ask again. */
 export const news = signal(0)
 
-/** Does the work again when it was wanted while it was under way. */
-export const inTurns = (work: () => Promise<void>): (() => void) => {
-  let isBusy = false
-  let isWanted = false
-  const run = async (): Promise<void> => {
-    isBusy = true
-    while (isWanted) {
-      isWanted = false
-      await work()
-    }
-    isBusy = false
-  }
-  return () => {
-    isWanted = true
-    if (!isBusy) void run()
-  }
-}
+/** A record can be read when it is on the disk: at most this long after its time. */
+const LATE_MICROS = 5_000_000
 
 /** Number of records in all logs that the status tells of. */
 const records = computed(() => {
@@ -45,12 +31,16 @@ export const followHistory = (ask: Ask): void => {
     const atMicros = moment.peek()
     shownHistory.value = await ask({ kind: 'history', ...(atMicros !== undefined && { atMicros }) })
   })
+  let readUntilMicros = 0
   const update = inTurns(async () => {
+    const askedMicros = readClock()
     const told = await ask({ kind: 'update' })
     reading.value = told
     if (told.isNew) news.value += 1
-    // The past does not change, but it may not be known yet.
-    if (shownHistory.peek() === undefined || (moment.peek() === undefined && told.isNew)) replay()
+    // The past does not change, but its records may have come only now.
+    const isRecent = (moment.peek() ?? Infinity) > readUntilMicros - LATE_MICROS
+    if (shownHistory.peek() === undefined || (isRecent && told.isNew)) replay()
+    readUntilMicros = askedMicros
   })
   effect(() => {
     // The status does not tell when the logs of KMS and S3 grow.

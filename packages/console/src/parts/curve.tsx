@@ -1,9 +1,16 @@
 import type { JSX } from 'preact'
 import { faults } from '../live.ts'
-import type { Second } from '../rates.ts'
+import { measuringSince, type Second } from '../rates.ts'
+import { namesAny } from '../shown-faults.ts'
 
 const WIDTH = 240
 const HEIGHT = 100
+
+/** Seconds that a curve shows: more, the longer this page has measured. */
+export const spanOf = (endMicros: number): number => {
+  const measured = (endMicros - (measuringSince.value ?? endMicros)) / 1e6
+  return [30, 60, 120].find((seconds) => measured <= seconds) ?? 240
+}
 
 /** Calls a second, or another figure, over the last `span` seconds, up to `top`. Faults of the place `where` tint the time for which they lasted. */
 export const Curve = ({
@@ -12,7 +19,7 @@ export const Curve = ({
   endMicros,
   where,
   label,
-  span = 240,
+  span = spanOf(endMicros),
 }: Readonly<{
   seconds: ReadonlyArray<Second>
   top: number
@@ -21,12 +28,17 @@ export const Curve = ({
   label: string
   span?: number
 }>): JSX.Element => {
-  const x = (micros: number): number => Math.max(0, WIDTH - ((endMicros - micros) / 1e6) * (WIDTH / span))
+  const x = (micros: number): number =>
+    Math.min(WIDTH, Math.max(0, WIDTH - ((endMicros - micros) / 1e6) * (WIDTH / span)))
   const y = (calls: number): number => HEIGHT - 1 - (calls / Math.max(top, 1)) * (HEIGHT - 4)
-  const points = seconds.map(({ atMicros, calls }) => `${x(atMicros).toFixed(1)},${y(calls).toFixed(1)}`)
+  const points = seconds
+    .filter(({ atMicros }) => atMicros >= endMicros - span * 1e6)
+    .map(({ atMicros, calls }) => `${x(atMicros).toFixed(1)},${y(calls).toFixed(1)}`)
   const shown = faults.value.filter(
-    ({ text, endedMicros }) =>
-      where.some((place) => text.split(' ').includes(place)) && (endedMicros ?? endMicros) > endMicros - span * 1e6,
+    (each) =>
+      namesAny(each, where) &&
+      each.sinceMicros <= endMicros &&
+      (each.endedMicros ?? endMicros) > endMicros - span * 1e6,
   )
   return (
     <svg class="curve" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={label}>

@@ -1,4 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { clock } from '../time-text.ts'
+import { moment } from '../time.ts'
 import { Command } from './command.tsx'
 
 /** How a view begins: what is the case, in a sentence, and the command that says the same. */
@@ -9,7 +11,9 @@ export const Head = ({
 }: Readonly<{ title: string; command: string; children: ComponentChildren }>): JSX.Element => (
   <div class="head">
     <div>
-      <h1>{title}</h1>
+      <h1>
+        {title} {moment.value !== undefined && <span class="moved">at {clock(moment.value)}</span>}
+      </h1>
       <p class="f">{children}</p>
     </div>
     <Command text={command} />

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 
-export type Holder = Readonly<{ hsmId: string; availabilityZone: string }>
+/** `isUnread`: the page does not have its log. */
+export type Holder = Readonly<{ hsmId: string; availabilityZone: string; isUnread: boolean }>
 
 /** One square for each HSM, with the letter of its zone: filled where it `has` the key or record. */
 export const Holders = ({
@@ -12,9 +13,9 @@ export const Holders = ({
   const label = held.length === 0 ? 'on no HSM' : `on ${held.map((hsm) => hsm.availabilityZone).join(', ')}`
   return (
     <span class="abc" role="img" aria-label={label} title={label}>
-      {hsms.map(({ hsmId, availabilityZone }) => (
+      {hsms.map(({ hsmId, availabilityZone, isUnread }) => (
         <i key={hsmId} class={has.has(hsmId) ? (isRefused ? 'r' : '') : 'x'}>
-          {availabilityZone.at(-1)}
+          {isUnread && !has.has(hsmId) ? '?' : availabilityZone.at(-1)}
         </i>
       ))}
     </span>

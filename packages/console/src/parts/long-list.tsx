@@ -44,7 +44,9 @@ export const LongList = <Item,>({
     top.value = box.current?.scrollTop ?? 0
     height.value = box.current?.clientHeight ?? height.peek()
   }
-  useLayoutEffect(() => see?.(first, count), [first, count])
+  // A list that got shorter has scrolled, and a tall window shows more rows.
+  useLayoutEffect(look, [total])
+  useLayoutEffect(() => see?.(first, count), [first, count, total])
   return (
     <div class="card list" ref={box} onScroll={look} tabIndex={0} role="region" aria-label={label}>
       <table aria-rowcount={total + 1}>

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
-import { auditActionText, auditText } from '@hsmlab/domain/hsm'
+import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
 import type { Call } from '../door/door.ts'
 import type { Ask } from '../history/ask.ts'
 import type { AuditKind, AuditPage, AuditRow } from '../history/audit-log.ts'
@@ -11,14 +11,13 @@ import { holders } from '../holding-hsms.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
-import { Line } from '../parts/why.tsx'
 import { clock } from '../time-text.ts'
 import { counted } from '../words.ts'
 import { PageList } from './page-list.tsx'
 
 const page = signal<AuditPage | undefined>(undefined)
-/** Older records that were not read yet. */
-const unread = signal(0)
+/** Older records that were not read yet. `undefined`: nothing was read yet. */
+const unread = signal<number | undefined>(undefined)
 
 const LOOK_MILLIS = 1000
 /** The list asks for its rows again before more records are read. */
@@ -53,6 +52,7 @@ const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>)
         </button>
       </td>
       <td class="opt cut">{userName}</td>
+      <td class="opt cut deed">{auditActionText(row)}</td>
       <td class="opt cut">{key}</td>
       <td>{responseCode === 0 ? <span class="f">success</span> : <span class="no">refused {responseCode}</span>}</td>
       <td class="opt">
@@ -66,6 +66,7 @@ const HEADS = [
   { text: 'Time' },
   { text: 'Operation' },
   { text: 'User', isOptional: true },
+  { text: 'Did what', isOptional: true },
   { text: 'Key', isOptional: true },
   { text: 'Response' },
   { text: 'In zone', isOptional: true },
@@ -75,6 +76,12 @@ const KINDS: ReadonlyArray<Readonly<{ value: AuditKind; text: string }>> = [
   { value: 'all', text: 'All' },
   { value: 'refused', text: 'Refused' },
 ]
+
+const REASONS: Readonly<Record<number, string>> = {
+  [HSM_RETURN.userUnknown]: 'This HSM has no user of this name and role.',
+  [HSM_RETURN.loginFailure]: 'The password or the second factor was wrong, or the user is locked out.',
+  [HSM_RETURN.busy]: 'The HSM was busy.',
+}
 
 /** One record as its HSM wrote it. */
 const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX.Element => {
@@ -98,7 +105,8 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
   return (
     <section class="card pane" aria-label="Record">
       <h2 class="m">{row.opcode}</h2>
-      <Line text={`${row.userName || 'Somebody'} ${auditActionText(row)}.`} />
+      <p>{`${row.userName || 'Somebody'} ${auditActionText(row)}.`}</p>
+      {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode]}</p>}
       <pre tabIndex={0}>{text}</pre>
       <small class="f">As {hsmId} wrote it.</small>
     </section>
@@ -112,22 +120,18 @@ const Completeness = (): JSX.Element => (
       Each record has the hash of the one before it, and the HSM signs the last. This page has checked both for what it
       has read.
     </p>
-    <table>
-      <tbody>
-        {page.value?.verdicts.map(({ hsmId, records, signedUpTo, flaws }) => (
-          <tr key={hsmId}>
-            <td class="m">{hsmId}</td>
-            <td>
-              <span class={`dot ${flaws === 0 ? '' : 'bad'}`}>
-                {flaws === 0
-                  ? `${counted(records, 'record')} unaltered, ${signedUpTo.toLocaleString('en')} signed`
-                  : counted(flaws, 'flaw')}
-              </span>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <ul class="entries">
+      {page.value?.verdicts.map(({ hsmId, records, signedUpTo, flaws }) => (
+        <li key={hsmId} class="row wraps">
+          <span class="m">{hsmId}</span>
+          <span class={`dot ${flaws === 0 ? '' : 'bad'}`}>
+            {flaws === 0
+              ? `${counted(records, 'record')} unaltered, ${signedUpTo.toLocaleString('en')} signed`
+              : counted(flaws, 'flaw')}
+          </span>
+        </li>
+      ))}
+    </ul>
     <Command text="npx hsmlab audit verify" />
   </section>
 )
@@ -139,11 +143,14 @@ export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
     <>
       <Head title="Audit" command="npx hsmlab audit show">
         What users did to keys and users, as each HSM wrote it down. As on AWS, signing and encrypting are not in it.{' '}
-        {unread.value > 0 && `${counted(unread.value, 'older record')} come when you scroll to them or search.`}
+        {unread.value !== undefined &&
+          unread.value > 0 &&
+          `${counted(unread.value, 'older record')} come when you scroll to them or search.`}
       </Head>
       <PageList
         ask={(query) => ask({ kind: 'audit', ...query })}
         page={page}
+        isReading={unread.value !== 0}
         heads={HEADS}
         hint="Operation, user, key or response"
         label="Audit records"

@@ -1,21 +1,24 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { AWS } from '@hsmlab/inspect/learn'
 import { shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Why } from '../parts/why.tsx'
+import { shownRegionMicros } from '../region-time.ts'
 import { dateAndClock, span } from '../time-text.ts'
-import { shownMicros } from '../time.ts'
 import { counted } from '../words.ts'
 import { SearchList } from './search-list.tsx'
 
 const rows = computed(() =>
   (shownHistory.value?.clusters ?? [])
-    .flatMap(({ clusterId, backups }) =>
+    .flatMap(({ clusterId, mode, subnets, backups }) =>
       backups.map((backup) => ({
         id: backup.backupId,
         text: `${backup.backupId} ${clusterId} ${backup.state} ${backup.hsmType}`.toLowerCase(),
         clusterId,
+        mode,
+        subnetIds: subnets.map(({ subnetId }) => subnetId).join(' '),
         ...backup,
       })),
     )
@@ -30,11 +33,14 @@ const HEADS = [{ text: 'Backup' }, { text: 'State' }, { text: 'Cluster', isOptio
 /** The backups of all clusters. A new cluster can be restored from one. */
 export const Backups = (): JSX.Element => (
   <>
-    <Head title="Backups" command="aws cloudhsmv2 describe-backups">
-      {`${counted(rows.value.length, 'backup')}. CloudHSM makes them by itself, and before an HSM joins or leaves.`}
+    <Head title="Backups" command={`${AWS} cloudhsmv2 describe-backups`}>
+      {shownHistory.value === undefined
+        ? 'Reading the logs …'
+        : `${counted(rows.value.length, 'backup')}. CloudHSM makes them by itself, and before an HSM joins or leaves.`}
     </Head>
     <SearchList
       items={rows.value}
+      isReading={shownHistory.value === undefined}
       heads={HEADS}
       hint="Backup, cluster or state"
       label="Backups"
@@ -52,17 +58,17 @@ export const Backups = (): JSX.Element => (
           </td>
           <td>{row.state}</td>
           <td class="opt m">{row.clusterId}</td>
-          <td>{span(shownMicros.value - row.takenAtMicros)}</td>
+          <td>{span(shownRegionMicros.value - row.takenAtMicros)}</td>
         </>
       )}
-      pane={({ backupId, clusterId, takenAtMicros, hsmType, state }) => (
+      pane={({ backupId, clusterId, takenAtMicros, hsmType, mode, subnetIds, state }) => (
         <section class="card pane" aria-label={backupId}>
           <h2 class="m">{backupId}</h2>
           <p>{`Of ${clusterId}, taken at ${dateAndClock(takenAtMicros)}, for HSMs of type ${hsmType}.`}</p>
           <Why subject="backup" word={state} />
           <p class="f">Restore it into a new cluster:</p>
           <Command
-            text={`aws cloudhsmv2 create-cluster --hsm-type ${hsmType} --source-backup-id ${backupId} --subnet-ids SUBNET`}
+            text={`${AWS} cloudhsmv2 create-cluster --hsm-type ${hsmType} --mode ${mode} --source-backup-id ${backupId} --subnet-ids ${subnetIds}`}
           />
         </section>
       )}

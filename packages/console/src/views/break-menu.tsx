@@ -77,6 +77,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           <button
             key={text}
             type="button"
+            autofocus={i === 0}
             onMouseEnter={() => (looked.value = i)}
             onFocus={() => (looked.value = i)}
             onClick={() => void inject(call, fault)}

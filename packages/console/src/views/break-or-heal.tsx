@@ -1,28 +1,31 @@
 import type { JSX } from 'preact'
-import type { HsmStatus } from '@hsmlab/protocol/local'
 import type { Call } from '../door/door.ts'
-import { faults } from '../live.ts'
+import { heal } from '../heal.ts'
+import type { DrawnHsm } from '../shown-clusters.ts'
+import { faultsOf } from '../shown-faults.ts'
 import { openBreakMenu } from './break-menu.tsx'
 
-/** Breaks an HSM, or gives it back the power that somebody took away. */
-export const BreakOrHeal = ({ hsm, call }: Readonly<{ hsm: HsmStatus; call: Call }>): JSX.Element => {
-  const { hsmId, availabilityZone } = hsm
-  const mine = faults.value.filter(
-    (fault) =>
-      fault.endedMicros === undefined &&
-      (fault.text === `kill-hsm ${hsmId}` || fault.text === `kill-az ${availabilityZone}`),
-  )
-  return mine.length > 0 ? (
-    <button
-      type="button"
-      onClick={() => mine.forEach(({ id }) => void call('chaosHeal', { id }))}
-      aria-label={`Heal ${hsmId}`}
-    >
-      Heal
-    </button>
-  ) : (
-    <button type="button" onClick={() => openBreakMenu(hsm)} aria-label={`Break ${hsmId}`}>
-      Break…
-    </button>
+/** Breaks an HSM, and heals the faults of the HSM and its zone. An HSM without power can only be healed. */
+export const BreakOrHeal = ({ hsm, call }: Readonly<{ hsm: DrawnHsm; call: Call }>): JSX.Element => {
+  const mine = faultsOf(hsm)
+  const isHit = mine.length > 0
+  const isKilled = mine.some(({ fault }) => fault.fault === 'kill-hsm' || fault.fault === 'kill-az')
+  const open = (): void => openBreakMenu(hsm)
+  // The last button changes its word, and so keeps the focus of the keyboard.
+  return (
+    <span class="buttons">
+      {isHit && !isKilled && (
+        <button type="button" onClick={open} aria-label={`Break ${hsm.hsmId}`}>
+          Break…
+        </button>
+      )}
+      <button
+        type="button"
+        onClick={isHit ? () => void heal(call, mine) : open}
+        aria-label={`${isHit ? 'Heal' : 'Break'} ${hsm.hsmId}`}
+      >
+        {isHit ? 'Heal' : 'Break…'}
+      </button>
+    </span>
   )
 }

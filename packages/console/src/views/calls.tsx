@@ -44,7 +44,9 @@ const Steps = ({ steps }: RecordedCall): JSX.Element => (
     <thead>
       <tr>
         <th scope="col">Step</th>
-        <th scope="col">Where</th>
+        <th scope="col" class="opt">
+          Where
+        </th>
         <th scope="col" class="figure">
           µs
         </th>
@@ -55,7 +57,7 @@ const Steps = ({ steps }: RecordedCall): JSX.Element => (
       {steps.map(({ place, text, fromMicros, toMicros, failure }, i) => (
         <tr key={fromMicros}>
           <td class="f">{i + 1}</td>
-          <td>{titleOf(place)}</td>
+          <td class="opt">{titleOf(place)}</td>
           <td class="figure">{microsText(toMicros - fromMicros)}</td>
           <td>
             {text} {failure !== undefined && <span class="no">{failure}</span>}

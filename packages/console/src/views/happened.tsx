@@ -1,21 +1,25 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { FAULTS } from '@hsmlab/protocol/local'
 import { EVENTS_SHOWN, lastEvents } from '../history/events.ts'
+import { labelOf } from '../history/key-labels.ts'
 import { faults } from '../live.ts'
 import { clock } from '../time-text.ts'
-import { moment, shownMicros } from '../time.ts'
+import { moment } from '../time.ts'
 import { type Mark, markOf, sentence } from '../words.ts'
 
 type Line = Readonly<{ atMicros: number; text: string; mark: Mark }>
 
 const lines = computed<ReadonlyArray<Line>>(() => {
-  const until = shownMicros.value
-  const onPurpose = faults.value.flatMap(({ text, sinceMicros, endedMicros }): ReadonlyArray<Line> => [
+  const until = moment.value ?? Infinity
+  const onPurpose = faults.value.flatMap(({ fault, text, sinceMicros, endedMicros }): ReadonlyArray<Line> => [
     { atMicros: sinceMicros, text, mark: 'fault' },
-    ...(endedMicros === undefined ? [] : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
+    ...(endedMicros === undefined || FAULTS[fault.fault].atOnce
+      ? []
+      : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
   ])
   return [
-    ...lastEvents.value.map(({ atMicros, what }) => ({ atMicros, text: sentence(what), mark: markOf(what) })),
+    ...lastEvents.value.map(({ atMicros, what }) => ({ atMicros, text: sentence(what, labelOf), mark: markOf(what) })),
     ...onPurpose.filter(({ atMicros }) => atMicros <= until),
   ]
     .sort((a, b) => b.atMicros - a.atMicros)

@@ -6,8 +6,9 @@ import type { KeyRow } from '../history/key-list.ts'
 import { news, shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { exactly } from '../time-text.ts'
-import { shownMicros } from '../time.ts'
+import { moment } from '../time.ts'
 import { nameOf, reference } from '../words.ts'
+import { ENDS, KeyLanes } from './key-lanes.tsx'
 
 const SOURCES = { client: 'by the client', peer: 'from another HSM', backup: 'from a backup' } as const
 
@@ -45,8 +46,6 @@ const tell = (event: KeyEvent): readonly [string, string] => {
   }
 }
 
-const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestroyed', 'HsmZeroized'])
-
 /** One key, from its making to its deletion, on all HSMs. */
 export const KeyLifePane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): JSX.Element => {
   const steps = useSignal<ReadonlyArray<KeyStep>>([])
@@ -64,7 +63,7 @@ export const KeyLifePane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): 
   })
   const zoneOf = (id: string): string =>
     shownHistory.value?.hsms.find(({ hsmId }) => hsmId === id)?.availabilityZone ?? id
-  const until = shownMicros.value
+  const shown = steps.value.filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
   return (
     <section class="card pane" aria-label={`Life of ${nameOf(row.label, row.handle)}`}>
       <div>
@@ -72,21 +71,20 @@ export const KeyLifePane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): 
         <p class="f m">{reference(row.handle)}</p>
       </div>
       <p>{`${row.type} ${row.class} of ${row.owner}`.trim()}</p>
+      <KeyLanes steps={shown} />
       <ol class="life">
-        {steps.value
-          .filter(({ atMicros }) => atMicros <= until)
-          .map(({ atMicros, hsmId, position, event }) => {
-            const [what, how] = tell(event)
-            return (
-              <li key={`${hsmId} ${position}`} class={ENDS.has(event._tag) ? 'end' : ''}>
-                <b>{what}</b> <span class="f">{how}</span>
-                <br />
-                <small class="f">
-                  <span class="m">{exactly(atMicros).slice(11)}</span> {zoneOf(hsmId)}
-                </small>
-              </li>
-            )
-          })}
+        {shown.map(({ atMicros, hsmId, position, event }) => {
+          const [what, how] = tell(event)
+          return (
+            <li key={`${hsmId} ${position}`} class={ENDS.has(event._tag) ? 'end' : ''}>
+              <b>{what}</b> <span class="f">{how}</span>
+              <br />
+              <small class="f">
+                <span class="m">{exactly(atMicros).slice(11)}</span> {zoneOf(hsmId)}
+              </small>
+            </li>
+          )
+        })}
       </ol>
       <Command text={`npx hsmlab replay --key ${reference(row.handle)}`} />
     </section>

@@ -3,12 +3,11 @@ import type { JSX } from 'preact'
 import type { Ask } from '../history/ask.ts'
 import type { KeyKind, KeyPage, KeyRow } from '../history/key-list.ts'
 import { isReading, shownHistory } from '../history/past.ts'
-import { holders } from '../holding-hsms.ts'
+import { holders, unreadText } from '../holding-hsms.ts'
 import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
+import { commandOfMoment } from '../region-time.ts'
 import { subject } from '../route.ts'
-import { exactly } from '../time-text.ts'
-import { isLive, shownMicros } from '../time.ts'
 import { counted, nameOf } from '../words.ts'
 import { KeyLifePane } from './key-life.tsx'
 import { PageList } from './page-list.tsx'
@@ -55,21 +54,20 @@ const Summary = (): string => {
   if (page.value === undefined || shownHistory.value === undefined) return 'Reading the logs …'
   const { all, deleted } = page.value.counts
   const gone = `${counted(all - deleted, 'key')}, ${deleted.toLocaleString('en')} deleted.`
-  return isReading.value ? `${gone} The names of deleted keys come with the past.` : gone
+  const past = isReading.value ? ' The names of deleted keys come with the past.' : ''
+  return `${gone}${past}${unreadText.value}`
 }
 
 /** Which keys there are, on which HSMs, and one key's life. */
 export const Keys = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
   <>
-    <Head
-      title="Keys"
-      command={isLive.value ? 'npx hsmlab replay' : `npx hsmlab replay --at ${exactly(shownMicros.value)}`}
-    >
+    <Head title="Keys" command={commandOfMoment('npx hsmlab replay')}>
       <Summary />
     </Head>
     <PageList
       ask={(query) => ask({ kind: 'keys', ...query })}
       page={page}
+      isReading={page.value === undefined}
       heads={HEADS}
       hint="Label, type, owner or reference"
       label="Keys"

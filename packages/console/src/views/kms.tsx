@@ -1,9 +1,11 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { AWS } from '@hsmlab/inspect/learn'
 import { shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Why } from '../parts/why.tsx'
+import { commandOfMoment } from '../region-time.ts'
 import { counted } from '../words.ts'
 import { SearchList } from './search-list.tsx'
 
@@ -34,21 +36,20 @@ const Stores = (): JSX.Element => (
     {(kms.value?.keyStores.length ?? 0) === 0 && (
       <p class="f">None. The first use of alias/hsmlab makes one in this cluster.</p>
     )}
-    <table>
-      <tbody>
-        {kms.value?.keyStores.map(({ storeId, name, clusterId, connection }) => (
-          <tr key={storeId}>
-            <td>{name}</td>
-            <td class="m">{clusterId}</td>
-            <td>
-              <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
-              <Why subject="store" word={connection} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-    <Command text="aws kms describe-custom-key-stores" />
+    <ul class="entries">
+      {kms.value?.keyStores.map(({ storeId, name, clusterId, connection }) => (
+        <li key={storeId}>
+          <div class="row">
+            <span>
+              {name} <span class="m f">{clusterId}</span>
+            </span>
+            <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
+          </div>
+          <Why subject="store" word={connection} />
+        </li>
+      ))}
+    </ul>
+    <Command text={`${AWS} kms describe-custom-key-stores`} />
   </section>
 )
 
@@ -100,18 +101,20 @@ const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
       ))}
     </ul>
     {row.grants.length > GRANTS_SHOWN && <p class="f">{`${row.grants.length - GRANTS_SHOWN} more.`}</p>}
-    <Command text={`aws kms list-grants --key-id ${row.arn}`} />
+    <Command text={`${AWS} kms list-grants --key-id ${row.arn}`} />
   </section>
 )
 
 /** The keys of KMS, and its key stores in CloudHSM clusters. */
 export const Kms = (): JSX.Element => (
   <>
-    <Head title="KMS" command="aws kms list-keys">
-      {`${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
+    <Head title="KMS" command={commandOfMoment(`${AWS} kms list-keys`)}>
+      {shownHistory.value === undefined
+        ? 'Reading the logs …'
+        : `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
     </Head>
     {rows.value.length === 0 ? (
-      <Stores />
+      shownHistory.value && <Stores />
     ) : (
       <SearchList
         items={rows.value}

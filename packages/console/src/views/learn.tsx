@@ -57,6 +57,13 @@ const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone;
       </div>
       {done ? <small class="f">{done.note}</small> : <p class="f">{step.text}</p>}
       {isNext && <Command text={step.command} />}
+      {done && (
+        // Another program may have done the step, and later commands need its variables.
+        <details>
+          <summary>Command</summary>
+          <Command text={step.look === undefined ? step.command : `${step.command}\n${step.look}`} />
+        </details>
+      )}
       {isNext && step.look !== undefined && (
         <>
           <small class="f">Then look:</small>

@@ -12,6 +12,8 @@ export type ListWords<Item, Kind> = Readonly<{
   pane: (item: Item) => ComponentChildren
   hint: string
   label: string
+  /** More items may come. */
+  isReading?: boolean
   /** The first one shows all. */
   kinds: ReadonlyArray<Option<Kind>>
 }>
@@ -30,6 +32,7 @@ export const ListFrame = <Item extends Identified, Kind extends string>({
   hint,
   label,
   kinds,
+  isReading = false,
 }: ListWords<Item, Kind> &
   Readonly<{
     slice: Slice<Item>
@@ -61,7 +64,7 @@ export const ListFrame = <Item extends Identified, Kind extends string>({
             {cells(item, () => choose(item.id))}
           </tr>
         )}
-        empty="Nothing matches."
+        empty={isReading ? 'Reading …' : (kinds[0]?.count ?? 0) === 0 ? 'None.' : 'Nothing matches.'}
         label={label}
         {...(see && { see })}
       />

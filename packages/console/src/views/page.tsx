@@ -1,9 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { Call } from '../door/door.ts'
+import { healProblem } from '../heal.ts'
 import type { Ask } from '../history/ask.ts'
 import { connection, status } from '../live.ts'
 import { ExplainButton } from '../parts/why.tsx'
 import { hrefOf, type View, view, VIEWS } from '../route.ts'
+import { isLive } from '../time.ts'
+import { counted } from '../words.ts'
 import { Audit } from './audit.tsx'
 import { Aws } from './aws.tsx'
 import { Backups } from './backups.tsx'
@@ -35,14 +38,20 @@ const TITLES: Readonly<Record<View, string>> = {
 const PROBLEMS = {
   connecting: 'Connecting …',
   lost: 'hsmlab does not answer. This page goes on when it runs again: npx hsmlab up',
-  refused: 'This browser has no token. Open the address that this command prints: npx hsmlab open --print',
+  refused:
+    'This browser has no token of this hsmlab. Open the address that this command prints: npx hsmlab open --print',
 } as const
 
+/** The present, in all views. Screen readers tell when it changes. */
 const Health = (): JSX.Element | undefined => {
+  if (connection.value !== 'live') return undefined
+  if (status.value?.controllerAway === true) return <span class="dot mid">controller silent</span>
   const hsms = status.value?.clusters.flatMap((cluster) => cluster.hsms) ?? []
-  if (connection.value !== 'live' || hsms.length === 0) return undefined
-  const isWhole = hsms.every(({ state, digest }) => state === 'ACTIVE' && digest !== undefined)
-  return <span class={`dot ${isWhole ? '' : 'mid'}`}>{isWhole ? 'all HSMs answer' : 'degraded'}</span>
+  if (hsms.length === 0) return undefined
+  const silent = hsms.filter(({ digest }) => digest === undefined).length
+  const now = isLive.value ? '' : 'now: '
+  if (silent === 0) return <span class="dot">{`${now}all HSMs answer`}</span>
+  return <span class={`dot ${silent === hsms.length ? 'bad' : 'mid'}`}>{`${now}${counted(silent, 'HSM')} silent`}</span>
 }
 
 export const Page = ({
@@ -67,12 +76,15 @@ export const Page = ({
         <ExplainButton />
       </span>
     </header>
-    <main>
+    <main class={connection.value === 'live' ? '' : 'stale'}>
       {notice}
       {connection.value !== 'live' && (
         <p class="notice" role="alert">
           {PROBLEMS[connection.value]}
         </p>
+      )}
+      {healProblem.value !== undefined && (
+        <p class="notice" role="alert">{`The fault was not healed: ${healProblem.value}`}</p>
       )}
       {view.value === 'region' && <Region call={call} />}
       {view.value === 'keys' && <Keys ask={ask} />}

@@ -1,57 +1,57 @@
 import type { JSX } from 'preact'
-import type { ProgramTraffic } from '@hsmlab/protocol/local'
-import { shownHistory } from '../history/past.ts'
-import { status } from '../live.ts'
+import { connection } from '../live.ts'
 import { Curve } from '../parts/curve.tsx'
-import { nameOfPrograms, newestOf, rates } from '../rates.ts'
-import { shownMicros } from '../time.ts'
-import { counted } from '../words.ts'
+import { nameOfPrograms } from '../rates.ts'
+import { hrefOf } from '../route.ts'
+import { shownHsms } from '../shown-clusters.ts'
+import { type ShownPrograms, shownPrograms } from '../shown-programs.ts'
+import { isLive, shownMicros } from '../time.ts'
+import { widthOf } from './link.tsx'
 
 /** The door by which they came, in the words of people. */
-const KINDS: Readonly<Record<string, string>> = { pkcs11: 'PKCS#11 program', 'cloudhsm-cli': 'cloudhsm-cli' }
+const KINDS: Readonly<Record<string, string>> = { pkcs11: 'PKCS#11' }
 
-/** Programs that make no calls of their own: the client proxy asks for itself. */
-const isOwn = ({ name }: ProgramTraffic): boolean => name === 'slot' || name === 'door'
-
-const Programs = ({ program }: Readonly<{ program: ProgramTraffic }>): JSX.Element => {
-  const name = nameOfPrograms(program)
-  const seconds = rates.value.get(name) ?? []
-  const { calls = 0, failed = 0 } = newestOf(name) ?? {}
-  const kind = KINDS[program.name] ?? program.name
+const OneKind = ({ program }: Readonly<{ program: ShownPrograms }>): JSX.Element => {
+  const { name, username = 'not logged in', count, seconds } = program
+  const calls = seconds.at(-1)?.calls ?? 0
+  const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
   return (
-    <section class="card program" aria-label={name}>
-      <b>{program.username ?? 'not logged in'}</b>
-      <b>{calls.toLocaleString('en')}/s</b>
-      <small class="f">{program.count === 1 ? kind : counted(program.count, kind)}</small>
-      <small class={failed > 0 ? 'bad' : 'f'}>{`${failed.toLocaleString('en')} failed`}</small>
-      <Curve
-        seconds={seconds}
-        top={Math.max(1, ...seconds.map((second) => second.calls))}
-        endMicros={shownMicros.value}
-        where={[]}
-        label={`${calls} calls a second`}
-      />
-    </section>
-  )
-}
-
-/** Who uses the cluster: programs by way of the client proxy, and KMS by links of its own. */
-export const Customers = ({ clusterId }: Readonly<{ clusterId: string }>): JSX.Element => {
-  const programs = (status.value?.programs ?? []).filter((program) => !isOwn(program))
-  const stores = (shownHistory.value?.kms?.keyStores ?? []).filter((store) => store.clusterId === clusterId)
-  return (
-    <div class="programs">
-      {programs.map((program) => (
-        <Programs key={nameOfPrograms(program)} program={program} />
-      ))}
-      {stores.map(({ storeId, name, connection }) => (
-        <section key={storeId} class="card program" aria-label={name}>
-          <b>{name}</b>
-          <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
-          <small class="f">KMS key store, as kmsuser</small>
-        </section>
-      ))}
-      {programs.length + stores.length === 0 && <p class="f">No program is connected.</p>}
+    <div>
+      <section class="card program" aria-label={nameOfPrograms(program)}>
+        <b class="cut">{KINDS[name] ?? name}</b>
+        <b>{calls.toLocaleString('en')}/s</b>
+        <small class="f cut">{isLive.value ? `${username}, ${count} connected` : username}</small>
+        <small class={failed > 0 ? 'bad' : 'f'}>{`${failed.toLocaleString('en')} failed`}</small>
+        <Curve
+          seconds={seconds}
+          top={Math.max(1, ...seconds.map((second) => second.calls))}
+          endMicros={shownMicros.value}
+          where={shownHsms.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
+          label={`${calls} calls a second`}
+        />
+      </section>
+      <div class="link">
+        <i style={{ width: widthOf(calls) }} />
+      </div>
     </div>
   )
 }
+
+const None = (): JSX.Element =>
+  isLive.value ? (
+    <p class="f none">
+      No program is logged in. <a href={hrefOf('scenarios')}>Run a scenario</a> to see some at work.
+    </p>
+  ) : (
+    <p class="f none">This page saw no program then. The logs keep no calls.</p>
+  )
+
+/** The programs of the client proxy, by kind and user. */
+export const Programs = (): JSX.Element => (
+  <div class="programs">
+    {shownPrograms.value.map((program) => (
+      <OneKind key={nameOfPrograms(program)} program={program} />
+    ))}
+    {shownPrograms.value.length === 0 && connection.value === 'live' && <None />}
+  </div>
+)

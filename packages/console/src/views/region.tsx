@@ -1,120 +1,107 @@
 import type { JSX } from 'preact'
-import type { ClusterStatus } from '@hsmlab/protocol/local'
 import type { Call } from '../door/door.ts'
-import { status } from '../live.ts'
+import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Why } from '../parts/why.tsx'
-import { newestOf, rates } from '../rates.ts'
-import { exactly } from '../time-text.ts'
-import { isLive, shownMicros } from '../time.ts'
-import { counted } from '../words.ts'
+import { secondsOf } from '../rates.ts'
+import { commandOfMoment } from '../region-time.ts'
+import { hrefOf } from '../route.ts'
+import { type DrawnCluster, type DrawnZone, shownClusters } from '../shown-clusters.ts'
+import { isLive } from '../time.ts'
 import { Faults } from './faults.tsx'
 import { Happened } from './happened.tsx'
 import { HsmCard } from './hsm-card.tsx'
-import { Customers } from './programs.tsx'
+import { KeyStore, storesOf } from './key-stores.tsx'
+import { ProxyLink, StoreLink } from './link.tsx'
+import { Programs } from './programs.tsx'
+import { Summary } from './summary.tsx'
 
-/** How the cluster is, from what was measured in the last second. */
-const Summary = ({ cluster: { hsms } }: Readonly<{ cluster: ClusterStatus }>): JSX.Element => {
-  const answering = hsms.filter(({ digest }) => digest !== undefined)
-  const digests = new Set(answering.map(({ digest }) => digest))
-  const seconds = hsms.flatMap(({ hsmId }) => newestOf(hsmId) ?? [])
-  const calls = seconds.reduce((sum, second) => sum + second.calls, 0)
-  const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
-  const traffic =
-    calls + failed === 0 ? 'No program calls.' : failed === 0 ? 'No call fails.' : `${failed} calls failed.`
-  const agree = digests.size > 1 ? 'do not hold the same keys yet' : 'hold the same keys'
-  return (
-    <>
-      <b class={failed > 0 ? 'bad' : ''}>{traffic}</b>{' '}
-      {hsms.length === 0
-        ? 'The cluster has no HSM.'
-        : `${answering.length} of ${counted(hsms.length, 'HSM')} answer${hsms.length === 1 ? 's' : ''} and ${agree}.`}
-    </>
-  )
-}
-
-/** The way from the client proxy to one HSM: as wide as its traffic. */
-const Link = ({ hsmId, isCut }: Readonly<{ hsmId: string; isCut: boolean }>): JSX.Element => {
-  const { calls = 0, medianMillis } = newestOf(hsmId) ?? {}
-  return (
-    <div class={`link ${isCut ? 'off' : ''}`}>
-      <i style={{ width: `${(1.5 + Math.log2(1 + calls) / 2).toFixed(1)}px` }} />
-      {isCut ? (
-        <span class="purpose">no answer</span>
-      ) : (
-        <span>
-          <b>{calls.toLocaleString('en')}/s</b>{' '}
-          {medianMillis !== undefined && <span class="f">{medianMillis.toPrecision(2)} ms</span>}
-        </span>
-      )}
+const Zone = ({
+  zone: { name, subnet, hsms },
+  top,
+  hasStore,
+  call,
+}: Readonly<{ zone: DrawnZone; top: number; hasStore: boolean; call: Call }>): JSX.Element => (
+  <div>
+    <div class="links">
+      {hsms.map((hsm) => (
+        <ProxyLink key={hsm.hsmId} hsm={hsm} />
+      ))}
     </div>
-  )
-}
+    <section class="zone" aria-label={name}>
+      <header>
+        <h2>{name}</h2>
+        {subnet && (
+          <small class="f" title={subnet.subnetId}>
+            subnet {subnet.cidr}
+          </small>
+        )}
+      </header>
+      {hsms.map((hsm) => (
+        <HsmCard key={hsm.hsmId} hsm={hsm} top={top} call={call} />
+      ))}
+      {hsms.length === 0 && <p class="f">No HSM</p>}
+    </section>
+    <div class="links of-store">{hasStore && hsms.map((hsm) => <StoreLink key={hsm.hsmId} hsm={hsm} />)}</div>
+  </div>
+)
 
-const Cluster = ({ cluster, call }: Readonly<{ cluster: ClusterStatus; call: Call }>): JSX.Element => {
-  const { clusterId, state, hsmType, mode, availabilityZones, hsms } = cluster
-  const top = Math.max(1, ...hsms.flatMap(({ hsmId }) => (rates.value.get(hsmId) ?? []).map(({ calls }) => calls)))
+const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call }>): JSX.Element => {
+  const { clusterId, state, hsmType, mode, zones, hsms } = cluster
+  const top = Math.max(1, ...hsms.flatMap(({ hsmId }) => secondsOf(hsmId).map(({ calls }) => calls)))
+  const stores = storesOf(clusterId)
+  const hasStore = stores.some(({ connection }) => connection === 'CONNECTED')
   return (
     <section class="cluster" aria-label={clusterId}>
-      <p>
-        <span class="m">{clusterId}</span> <span class="f">{`${state}, ${hsmType}, ${mode}`}</span>
-      </p>
-      <Why subject="cluster" word={state} />
-      {isLive.value && <Customers clusterId={clusterId} />}
       <div class="proxy card">
-        <b>Client proxy</b>{' '}
-        <span class="f">gives each call to an HSM that answers, and copies new keys to the others</span>
+        <div class="row wraps">
+          <span>
+            <b>Client proxy</b> <span class="f">gives each call to an HSM that answers</span>
+          </span>
+          <span>
+            <span class="m">{clusterId}</span> <span class="f">{`${state}, ${hsmType}, ${mode}`}</span>
+          </span>
+        </div>
         <Why subject="figures" word="proxy" />
+        <Why subject="cluster" word={state} />
       </div>
       <div class="zones">
-        {[...availabilityZones].sort().map((zone) => {
-          const inZone = hsms.filter(({ availabilityZone }) => availabilityZone === zone)
-          return (
-            <div key={zone}>
-              <div class="links">
-                {inZone.map(({ hsmId, digest }) => (
-                  <Link key={hsmId} hsmId={hsmId} isCut={isLive.value && digest === undefined} />
-                ))}
-              </div>
-              <section class="zone" aria-label={zone}>
-                <header>
-                  <h2>{zone}</h2>
-                  <small class="f">{inZone.map(({ eniIp }) => eniIp).join(', ')}</small>
-                </header>
-                {inZone.map((hsm) => (
-                  <HsmCard key={hsm.hsmId} hsm={hsm} top={top} call={call} />
-                ))}
-                {inZone.length === 0 && <p class="f">No HSM</p>}
-              </section>
-            </div>
-          )
-        })}
+        {zones.map((zone) => (
+          <Zone key={zone.name} zone={zone} top={top} hasStore={hasStore} call={call} />
+        ))}
       </div>
+      {stores.map((store) => (
+        <KeyStore key={store.storeId} store={store} />
+      ))}
     </section>
   )
 }
 
-const regionOf = (clusters: ReadonlyArray<ClusterStatus>): string =>
-  clusters[0]?.availabilityZones[0]?.slice(0, -1) ?? 'us-east-1'
+const NoCluster = (): JSX.Element => (
+  <section class="card pane">
+    <p>
+      Make one with the AWS CLI, an SDK or Terraform, and watch it appear here.{' '}
+      <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps.
+    </p>
+    <Command text="npx hsmlab learn make-a-cluster" />
+  </section>
+)
 
-/** Zones, HSMs and the ways to them, faults on purpose, and what happened. */
+const regionsOf = (clusters: ReadonlyArray<DrawnCluster>): string =>
+  [...new Set(clusters.flatMap(({ zones }) => zones.map(({ name }) => name.slice(0, -1))))].join(', ') || 'Region'
+
+/** Programs, zones, HSMs and key stores with the ways between them, faults on purpose, and what happened. */
 export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
-  const clusters = status.value?.clusters ?? []
-  const command = isLive.value ? 'npx hsmlab status' : `npx hsmlab replay --at ${exactly(shownMicros.value)}`
+  const clusters = shownClusters.value
   return (
     <>
-      <Head title={regionOf(clusters)} command={command}>
-        {!isLive.value && 'The cluster as it was. Nothing can be broken in the past.'}
-        {isLive.value &&
-          (clusters.length === 0 ? (
-            <>There is no cluster yet. Make one with: aws cloudhsmv2 create-cluster</>
-          ) : (
-            clusters.map((cluster) => <Summary key={cluster.clusterId} cluster={cluster} />)
-          ))}
+      <Head title={regionsOf(clusters ?? [])} command={commandOfMoment('npx hsmlab status')}>
+        <Summary />
       </Head>
       <div class="region">
         <div>
-          {clusters.map((cluster) => (
+          {clusters?.length === 0 ? isLive.value && <NoCluster /> : <Programs />}
+          {clusters?.map((cluster) => (
             <Cluster key={cluster.clusterId} cluster={cluster} call={call} />
           ))}
         </div>

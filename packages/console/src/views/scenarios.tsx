@@ -2,8 +2,19 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Report } from '@hsmlab/scenario'
 import type { Call } from '../door/door.ts'
+import { connection } from '../live.ts'
 import { Head } from '../parts/head.tsx'
-import { isRunning, lastRun, listScenarios, type Run, runScenario, scenarios } from '../scenario-run.ts'
+import {
+  isRunning,
+  lastRun,
+  listScenarios,
+  type Run,
+  runScenario,
+  scenarios,
+  scenariosProblem,
+} from '../scenario-run.ts'
+import { isLive } from '../time.ts'
+import { SmallCluster } from './small-cluster.tsx'
 
 const TONES = { passed: '', failed: 'bad', interrupted: 'mid', held: '', broken: 'bad', 'not checked': 'mid' } as const
 
@@ -72,16 +83,20 @@ const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
 
 /** Experiments with a report: what an application sees while something breaks. */
 export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
-  useEffect(() => void listScenarios(call), [])
+  useEffect(() => void listScenarios(call), [connection.value])
   const run = lastRun.value
   const isBusy = run !== undefined && isRunning(run)
   return (
     <>
       <Head title="Scenarios" command={`npx hsmlab chaos run ${run?.name ?? 'az-outage'}`}>
-        Programs sign while something breaks, and a report says what they saw. The scenario heals what it broke.
+        {scenariosProblem.value ??
+          'Programs sign while something breaks, and a report says what they saw. The scenario heals what it broke.'}
       </Head>
       <div class="split">
         <ul class="card scenarios">
+          {scenarios.value.length === 0 && (
+            <li class="f">{scenariosProblem.value === undefined ? 'Looking for scenarios …' : 'None.'}</li>
+          )}
           {scenarios.value.map(({ name, description }) => (
             <li key={name}>
               <div>
@@ -91,7 +106,7 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               </div>
               <button
                 type="button"
-                disabled={isBusy}
+                disabled={isBusy || !isLive.value}
                 onClick={() => void runScenario(call, name)}
                 aria-label={`Run ${name}`}
               >
@@ -100,7 +115,10 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             </li>
           ))}
         </ul>
-        {run && <Result run={run} />}
+        <div class="panes result">
+          {run && <Result run={run} />}
+          <SmallCluster call={call} />
+        </div>
       </div>
     </>
   )

@@ -9,11 +9,14 @@ export type Found = Identified & Readonly<{ text: string }>
 export const SearchList = <Item extends Found, Kind extends string>({
   items,
   isOf,
+  seeEnd,
   ...words
 }: ListWords<Item, Kind> &
   Readonly<{
     items: ReadonlyArray<Item>
     isOf: (item: Item, kind: Kind) => boolean
+    /** Hears whether the end of the list can be seen. */
+    seeEnd?: (isSeen: boolean) => void
   }>): JSX.Element => {
   const all = words.kinds[0]?.value
   const search = useSignal('')
@@ -31,6 +34,7 @@ export const SearchList = <Item extends Found, Kind extends string>({
       choose={(id) => (chosenId.value = id)}
       search={search}
       kind={kind}
+      see={(first, count) => seeEnd?.(first + count >= found.length)}
     />
   )
 }

@@ -1,17 +1,18 @@
 import { computed, signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { Ask } from '../history/ask.ts'
-import { beginMicros, lastEvents, marks, range, zoom } from '../history/events.ts'
+import { marks } from '../history/events.ts'
 import { isReading, reading } from '../history/past.ts'
 import { faults } from '../live.ts'
+import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
 import { clock, dateAndClock, span } from '../time-text.ts'
-import { isLive, moment, now, readClock, shownMicros } from '../time.ts'
+import { isLive, moment, now, shownMicros } from '../time.ts'
 import type { Mark } from '../words.ts'
 
 const SPEEDS = [1, 10, 100, 1000] as const
 const TICKS = 6
 /** Steps between two times under the bar, in seconds. */
-const STEPS = [1, 5, 10, 30, 60, 300, 600, 1800, 3600, 10_800, 43_200, 86_400, 604_800]
+const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 43_200, 86_400, 604_800]
 
 const speed = signal<number>(100)
 const isPlaying = signal(false)
@@ -27,14 +28,17 @@ const ticks = computed(() => {
   const { from, to } = range.value
   const step = (STEPS.find((seconds) => (to - from) / 1e6 / seconds <= TICKS) ?? 2_419_200) * 1e6
   const first = Math.ceil(from / step) * step
-  return Array.from({ length: Math.max(0, Math.ceil((to - first) / step)) }, (_, i) => first + i * step)
+  // Times at the ends would be cut off.
+  return Array.from({ length: Math.max(0, Math.ceil((to - first) / step)) }, (_, i) => first + i * step).filter(
+    (micros) => Math.abs(partOf(micros) - 0.5) < 0.43,
+  )
 })
 
 const readPercent = computed(() => Math.floor((100 * reading.value.read) / Math.max(1, reading.value.total)))
 
 const go = (micros: number | undefined): void => {
-  const isPresent = micros === undefined || micros >= now.peek() - 500_000
-  moment.value = isPresent ? undefined : Math.max(beginMicros.peek(), micros)
+  const isPresent = micros === undefined || micros >= now.peek()
+  moment.value = isPresent ? undefined : Math.round(Math.max(beginMicros.peek(), micros))
   if (isPresent) isPlaying.value = false
 }
 
@@ -49,24 +53,24 @@ const play = (): void => {
 }
 
 const stepOnce = async (ask: Ask, isForward: boolean): Promise<void> => {
-  // `now` may be a second old, and events of that second count too.
-  const atMicros = moment.value ?? readClock()
-  const next = await ask({ kind: 'neighbour', atMicros, isForward })
-  if (next === undefined) go(isForward ? undefined : beginMicros.value)
-  else moment.value = next + 1
+  const from = moment.value
+  const atMicros = from ?? Infinity
+  const logged = await ask({ kind: 'neighbour', atMicros, isForward })
+  // Somebody has chosen another moment meanwhile.
+  if (moment.value !== from) return
+  // A moment is one microsecond after its event.
+  const others = faults.value
+    .flatMap(({ sinceMicros, endedMicros }) => [sinceMicros, endedMicros ?? sinceMicros])
+    .filter((micros) => (isForward ? micros > atMicros : micros < atMicros - 1))
+  const found = logged === undefined ? others : [logged, ...others]
+  if (found.length === 0) go(isForward ? undefined : beginMicros.value)
+  else moment.value = (isForward ? Math.min(...found) : Math.max(...found)) + 1
 }
 
 let stepping: Promise<void> = Promise.resolve()
 
 /** Goes to the next event or to the one before. Quick clicks wait for each other. */
 const step = (ask: Ask, isForward: boolean): void => {
-  const at = moment.value ?? readClock()
-  // Those that are listed need no question.
-  const listed = isForward ? undefined : lastEvents.value.find(({ atMicros }) => atMicros < at - 1)
-  if (listed !== undefined) {
-    moment.value = listed.atMicros + 1
-    return
-  }
   stepping = stepping.then(() => stepOnce(ask, isForward))
 }
 
@@ -98,27 +102,16 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         </option>
       ))}
     </select>
-    <output>
+    <span class="clock">
       <b>{clock(shownMicros.value)}</b>{' '}
-      <span class={isLive.value ? 'f' : 'moved'}>
+      <span class={isLive.value ? 'f opt' : 'moved opt'}>
         {isLive.value ? 'live' : `${span(now.value - shownMicros.value)} ago`}
       </span>
-    </output>
-    <button
-      type="button"
-      class="opt"
-      onClick={() => (zoom.value = Math.max(zoom.value / 4, 1e-6))}
-      aria-label="Zoom in"
-    >
+    </span>
+    <button type="button" onClick={() => zoom('in')} aria-label="Zoom in">
       +
     </button>
-    <button
-      type="button"
-      class="opt"
-      onClick={() => (zoom.value = Math.min(1, zoom.value * 4))}
-      disabled={zoom.value === 1}
-      aria-label="Zoom out"
-    >
+    <button type="button" onClick={() => zoom('out')} disabled={!isZoomed.value} aria-label="Zoom out">
       −
     </button>
     {isReading.value && (
@@ -144,6 +137,46 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
 )
 
 const STOPS = 10_000
+/** Parts of the bar that a key moves the handle by. */
+const KEYS: Readonly<Record<string, number>> = {
+  ArrowLeft: -0.01,
+  ArrowDown: -0.01,
+  ArrowRight: 0.01,
+  ArrowUp: 0.01,
+  PageDown: -0.1,
+  PageUp: 0.1,
+}
+
+const moveByKey = (event: KeyboardEvent): void => {
+  const part = KEYS[event.key]
+  if (part === undefined) return
+  event.preventDefault()
+  isPlaying.value = false
+  go(shownMicros.value + part * (range.value.to - range.value.from))
+}
+
+/** Faults that are on at the same time stand in two rows. */
+const FaultBars = (): JSX.Element => {
+  let firstRowEnd = -Infinity
+  return (
+    <>
+      {faults.value
+        .toSorted((a, b) => a.sinceMicros - b.sinceMicros)
+        .map(({ id, text, sinceMicros, endedMicros }) => {
+          const isSecond = sinceMicros < firstRowEnd
+          if (!isSecond) firstRowEnd = endedMicros ?? Infinity
+          const [begin, end] = [partOf(sinceMicros), partOf(endedMicros ?? now.value)]
+          if (end < 0 || begin > 1) return undefined
+          const width = percent(Math.min(1, end) - Math.max(0, begin))
+          return (
+            <span key={id} class={`on-purpose cut ${isSecond ? 'second' : ''}`} style={{ left: percent(begin), width }}>
+              {text}
+            </span>
+          )
+        })}
+    </>
+  )
+}
 
 /** The events of the time that the bar shows, merged until they have room. */
 const Marks = (): JSX.Element => (
@@ -165,21 +198,10 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
       <Controls ask={ask} />
       <div class="track">
         <div class="marks" aria-hidden="true">
-          {faults.value.map(({ id, text, sinceMicros, endedMicros }) => {
-            const [begin, end] = [partOf(sinceMicros), partOf(endedMicros ?? now.value)]
-            if (end < 0 || begin > 1) return undefined
-            const width = percent(Math.min(1, end) - Math.max(0, begin))
-            return (
-              <span
-                key={`${id} ${sinceMicros}`}
-                class="on-purpose"
-                style={{ left: percent(begin), width }}
-                title={text}
-              />
-            )
-          })}
+          <FaultBars />
           <span class="lane" />
           <Marks />
+          {!isLive.value && <span class="to-come" style={{ left: percent(partOf(at)) }} />}
           {ticks.value.map((micros) => (
             <span key={micros} class="tick" style={{ left: percent(partOf(micros)) }}>
               {to - from > 1.7e11 ? dateAndClock(micros).slice(5, 16) : clock(micros)}
@@ -193,10 +215,15 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           value={Math.round(partOf(at) * STOPS)}
           aria-label="Moment"
           aria-valuetext={isLive.value ? 'live' : dateAndClock(at)}
+          onKeyDown={moveByKey}
+          onChange={({ currentTarget: { valueAsNumber } }) => {
+            // A handle that is let go at an end shows what lies beyond it.
+            if (valueAsNumber === 0 || valueAsNumber === STOPS) centre()
+          }}
           onInput={({ currentTarget }) => {
             isPlaying.value = false
             const chosen = Number(currentTarget.value)
-            go(chosen >= STOPS && to >= now.value - 1e6 ? undefined : from + ((to - from) * chosen) / STOPS)
+            go(from + ((to - from) * chosen) / STOPS)
           }}
         />
       </div>

@@ -5,13 +5,13 @@ import type { Call } from '../door/door.ts'
 import type { Ask } from '../history/ask.ts'
 import { news, shownHistory } from '../history/past.ts'
 import type { ShownUser } from '../history/shown-users.ts'
-import { holders } from '../holding-hsms.ts'
-import { Command } from '../parts/command.tsx'
+import { holders, unreadText } from '../holding-hsms.ts'
 import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
 import { Why } from '../parts/why.tsx'
-import { exactly } from '../time-text.ts'
-import { moment, readClock } from '../time.ts'
+import { commandOfMoment } from '../region-time.ts'
+import { dateAndClock } from '../time-text.ts'
+import { moment } from '../time.ts'
 import { counted, sentence } from '../words.ts'
 import { Quorum } from './quorum.tsx'
 import { SearchList } from './search-list.tsx'
@@ -59,7 +59,7 @@ const Life = ({ username, ask }: Readonly<{ username: string; ask: Ask }>): JSX.
   }
   useSignalEffect(() => {
     void news.value
-    void look(asked.value, moment.value ?? readClock())
+    void look(asked.value, moment.value ?? Infinity)
   })
   return (
     <ol class="life">
@@ -67,7 +67,7 @@ const Life = ({ username, ask }: Readonly<{ username: string; ask: Ask }>): JSX.
         <li key={`${atMicros} ${what._tag}`}>
           <b>{sentence(what)}</b>
           <br />
-          <small class="f m">{exactly(atMicros).slice(0, 19).replace('T', ' ')}</small>
+          <small class="f m">{dateAndClock(atMicros)}</small>
         </li>
       ))}
     </ol>
@@ -79,7 +79,7 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
   return (
     <section class="card pane" aria-label={username}>
       <h2>{username}</h2>
-      <p>{role}</p>
+      <p>Role: {role}</p>
       {isInconsistent(row) && (
         <p class="bad">
           {`inconsistent: the HSMs differ in ${differences(row).join(', ')}. Nobody repairs users: do the command again that changed this one.`}
@@ -94,7 +94,6 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
         <dd>{flag(quorum)}</dd>
       </dl>
       <Life username={username} ask={ask} />
-      <Command text="npx cloudhsm-cli user list" />
     </section>
   )
 }
@@ -102,11 +101,14 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
 /** Who may log in to the HSMs, on which of them, and who must approve what. */
 export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => (
   <>
-    <Head title="Users" command="npx cloudhsm-cli user list">
-      {`${counted(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.`}
+    <Head title="Users" command={commandOfMoment('npx cloudhsm-cli user list')}>
+      {shownHistory.value === undefined
+        ? 'Reading the logs …'
+        : `${counted(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.${unreadText.value}`}
     </Head>
     <SearchList
       items={rows.value}
+      isReading={shownHistory.value === undefined}
       heads={HEADS}
       hint="Name or role"
       label="Users"
@@ -123,7 +125,7 @@ export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
               {row.username}
             </button>
           </td>
-          <td>{row.role}</td>
+          <td class="answer cut">{row.role}</td>
           <td class="opt">{flag(row.mfa)}</td>
           <td class="opt">{row.failures}</td>
           <td>

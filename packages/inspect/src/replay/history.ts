@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allClusters, type ControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import { allClusters, cidrOf, type ControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import { type HsmState, isLocked } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { TrailState } from '@hsmlab/cloudtrail'
@@ -60,6 +60,11 @@ const replayedClusters = (plane: ControlPlane) =>
     state: stateOf(cluster, false),
     hsmType: cluster.hsmType,
     mode: cluster.mode,
+    subnets: cluster.subnets.map((subnet) => ({
+      subnetId: subnet.subnetId,
+      availabilityZone: subnet.availabilityZone,
+      cidr: cidrOf(subnet),
+    })),
     hsms: hsmsOf(cluster).map(({ hsmId, state, place }) => ({
       hsmId,
       state,

@@ -6,11 +6,11 @@ import type { ControlMethods, LocalClient, LogName } from '@hsmlab/protocol/loca
 import { keptLogs } from '../logs/kept-logs.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { EVENTS_LOG } from '../logs/region-logs.ts'
-import { happeningIn, hsmHappening } from '../replay/happenings.ts'
+import { type Happening, happeningIn, hsmHappening } from '../replay/happenings.ts'
 import { type History, historyIn } from '../replay/history.ts'
 import { keyEventOf } from '../replay/key-event.ts'
 import type { KeyStep } from '../replay/key-life.ts'
-import { momentAtRegionTime, timeMovesIn } from '../replay/moment.ts'
+import { momentAtMachineTime, momentAtRegionTime, type TimeMove, timeMovesIn } from '../replay/moment.ts'
 import { eventLine, type LineEvent } from './event-line.ts'
 import { type HsmLogReader, hsmLogReader, type ReadingSizes } from './hsm-log-reader.ts'
 import type { FoldedHsm } from './hsm-timeline.ts'
@@ -21,7 +21,8 @@ export type HistoryUpdate = Readonly<{ changed: ReadonlySet<LogName>; isNew: boo
 
 /** The Region at a moment. */
 export type KeptMoment = Readonly<{
-  region: Pick<History, 'clusters' | 'kms'>
+  /** `timeMoves`: all moves of the Region's time, later ones too. */
+  region: Pick<History, 'clusters' | 'kms'> & Readonly<{ timeMoves: ReadonlyArray<TimeMove> }>
   hsms: ReadonlyArray<Readonly<{ hsmId: HsmId }> & FoldedHsm>
   /** False: the past was not read so far back yet. */
   isRead: boolean
@@ -36,10 +37,11 @@ export interface KeptHistory {
   /** Records of HSMs that were read, from the first ones on, and how many there are. */
   readonly progress: () => Readonly<{ read: number; total: number }>
   /**
-   * Shows a moment to `read`. `atMicros`: microseconds of Unix time, by the Region's clock. Without it: now. The states of HSMs change
+   * Shows a moment to `read`. `atMicros`: microseconds of Unix time, by the machine's clock. Without it: now. The states of HSMs change
    * afterwards, so `read` must copy what it keeps.
    */
   readonly at: <A>(atMicros: number | undefined, read: (moment: KeptMoment) => A) => Promise<A>
+  /** With the machine's time, also those of the controller. */
   readonly events: () => ReadonlyArray<LineEvent>
   /** Everything that happened to one key, on all HSMs, in the order of their clocks. */
   readonly keyLife: (handle: KeyHandle) => ReadonlyArray<KeyStep>
@@ -87,14 +89,19 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
       let isNew = false
       const offered = await call('logs', {})
       const logs = E.isRight(offered) ? offered.right.logs : []
+      const ofRegion: Happening[] = []
       const changed = new Set<LogName>([
         ...lost,
         ...(await region.update((log, payload) => {
           isNew = true
           const happening = happeningIn(log, payload)
-          if (happening !== undefined) line.add(happening)
+          if (happening !== undefined) ofRegion.push(happening)
         }, logs)),
       ])
+      const moves = ofRegion.length === 0 ? [] : await timeMovesIn(region.logs())
+      for (const each of ofRegion) {
+        line.add({ ...each, atMicros: momentAtRegionTime(moves, each.atMicros).machineMicros })
+      }
       lost.clear()
       if (E.isRight(offered)) hsmIds = logs.flatMap(({ log }) => (HsmIdCodec.is(log) ? [log] : []))
       for (const { log, length } of logs) {
@@ -128,11 +135,12 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
         total: all.reduce((sum, { total }) => sum + total, 0),
       }
     },
-    at: async (atMicros, read) => {
+    at: async (machineMicros, read) => {
       const logs = region.logs()
       const shown = { ...logs, sources: logs.sources.filter(({ log }) => SHOWN.has(log)) }
-      const machineMicros =
-        atMicros === undefined ? undefined : momentAtRegionTime(await timeMovesIn(shown), atMicros).machineMicros
+      const timeMoves = await timeMovesIn(shown)
+      const atMicros =
+        machineMicros === undefined ? undefined : momentAtMachineTime(timeMoves, machineMicros).regionMicros
       const history = await historyIn(shown, atMicros === undefined ? undefined : { _tag: 'time', atMicros })
       const { clusters, kms } = E.isRight(history) ? history.right : { clusters: [], kms: undefined }
       let isRead = hsmIds?.every((hsmId) => readers.has(hsmId)) ?? false
@@ -142,7 +150,7 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
         // An HSM without a record did not exist yet.
         return folded === undefined || folded.records === 0 ? [] : [{ hsmId, ...folded }]
       })
-      return read({ region: { clusters, ...(kms && { kms }) }, hsms, isRead })
+      return read({ region: { clusters, timeMoves, ...(kms && { kms }) }, hsms, isRead })
     },
     events: line.all,
     keyLife: (handle) =>

@@ -1,0 +1,15 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { signal } from '@preact/signals'
+import type { Call } from './door/door.ts'
+
+/** Why the last healing was refused. */
+export const healProblem = signal<string | undefined>(undefined)
+
+export const heal = async (call: Call, faults: ReadonlyArray<Readonly<{ id: string }>>): Promise<void> => {
+  healProblem.value = undefined
+  for (const { id } of faults) {
+    const done = await call('chaosHeal', { id })
+    // A fault may end by itself just before the click.
+    if (E.isLeft(done) && done.left.code !== 'NothingToHeal') healProblem.value = done.left.message
+  }
+}

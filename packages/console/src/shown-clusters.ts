@@ -1,0 +1,89 @@
+import { computed } from '@preact/signals'
+import type { HsmStatus } from '@hsmlab/protocol/local'
+import { shownHistory } from './history/past.ts'
+import type { ShownHistory } from './history/shown-history.ts'
+import { status } from './live.ts'
+import { faultsOf } from './shown-faults.ts'
+import { isLive } from './time.ts'
+
+/** An HSM at the moment that is shown. `condition`: its state in a word. Logs tell nothing of its lag and its digest. */
+export type DrawnHsm = Pick<
+  HsmStatus,
+  'hsmId' | 'availabilityZone' | 'eniIp' | 'keys' | 'position' | 'lag' | 'digest'
+> &
+  Readonly<{ condition: string; tone: '' | 'mid' | 'bad'; isAnswering: boolean; users?: number }>
+
+export type DrawnZone = Readonly<{
+  name: string
+  subnet: Readonly<{ subnetId: string; cidr: string }> | undefined
+  hsms: ReadonlyArray<DrawnHsm>
+}>
+
+export type DrawnCluster = Readonly<
+  Record<'clusterId' | 'state' | 'hsmType' | 'mode', string> & {
+    zones: ReadonlyArray<DrawnZone>
+    hsms: ReadonlyArray<DrawnHsm>
+  }
+>
+
+const conditionOf = (
+  state: string,
+  chaos: HsmStatus['chaos'],
+  isAnswering: boolean,
+): Pick<DrawnHsm, 'condition' | 'tone' | 'isAnswering'> => {
+  if (chaos === 'az-killed') return { condition: 'zone killed', tone: 'bad', isAnswering: false }
+  if (chaos === 'killed') return { condition: 'killed', tone: 'bad', isAnswering: false }
+  if (state === 'ACTIVE' && !isAnswering) return { condition: 'no answer', tone: 'bad', isAnswering }
+  return { condition: state, tone: state === 'ACTIVE' ? '' : 'mid', isAnswering }
+}
+
+type Replayed = ShownHistory['clusters'][number]
+
+const hsmNow = (hsm: HsmStatus): DrawnHsm => ({
+  ...hsm,
+  ...conditionOf(hsm.state, hsm.chaos, hsm.digest !== undefined),
+})
+
+const hsmThen = (hsm: Replayed['hsms'][number]): DrawnHsm => {
+  const folded = shownHistory.value?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)
+  const names = faultsOf(hsm).map(({ fault }) => fault.fault)
+  const chaos = names.includes('kill-az') ? 'az-killed' : names.includes('kill-hsm') ? 'killed' : 'none'
+  return {
+    ...hsm,
+    ...conditionOf(hsm.state, chaos, hsm.state === 'ACTIVE'),
+    ...(folded && { keys: folded.keys, position: folded.records, users: folded.users }),
+  }
+}
+
+const drawn = (
+  { clusterId, state, hsmType, mode }: Omit<DrawnCluster, 'zones' | 'hsms'>,
+  zoneNames: ReadonlyArray<string>,
+  hsms: ReadonlyArray<DrawnHsm>,
+): DrawnCluster => {
+  const subnets = shownHistory.value?.clusters.find((each) => each.clusterId === clusterId)?.subnets
+  const zones = zoneNames.toSorted().map((name) => ({
+    name,
+    subnet: subnets?.find(({ availabilityZone }) => availabilityZone === name),
+    hsms: hsms.filter(({ availabilityZone }) => availabilityZone === name),
+  }))
+  return { clusterId, state, hsmType, mode, zones, hsms: zones.flatMap((zone) => zone.hsms) }
+}
+
+/** The clusters of the moment that is shown: now as they answer, earlier as the logs tell. `undefined`: not known. */
+export const shownClusters = computed<ReadonlyArray<DrawnCluster> | undefined>(() => {
+  if (isLive.value) {
+    if (status.value?.controllerAway === true) return undefined
+    return status.value?.clusters.map((cluster) => drawn(cluster, cluster.availabilityZones, cluster.hsms.map(hsmNow)))
+  }
+  return shownHistory.value?.clusters
+    .filter(({ state }) => state !== 'DELETED')
+    .map((cluster) =>
+      drawn(
+        cluster,
+        cluster.subnets.map(({ availabilityZone }) => availabilityZone),
+        cluster.hsms.map(hsmThen),
+      ),
+    )
+})
+
+export const shownHsms = computed(() => (shownClusters.value ?? []).flatMap(({ hsms }) => hsms))

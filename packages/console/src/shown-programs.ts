@@ -1,0 +1,32 @@
+import { computed } from '@preact/signals'
+import type { ProgramTraffic } from '@hsmlab/protocol/local'
+import { status } from './live.ts'
+import { nameOfPrograms, type Second, secondsOf } from './rates.ts'
+import { isLive } from './time.ts'
+
+/** The client proxy asks for itself under these names. */
+const isOwn = ({ name }: ProgramTraffic): boolean => name === 'slot' || name === 'door'
+
+export type ShownPrograms = ProgramTraffic & Readonly<{ seconds: ReadonlyArray<Second> }>
+
+/** Programs that are logged in now, or whose calls this page has seen. */
+export const shownPrograms = computed<ReadonlyArray<ShownPrograms>>(() =>
+  (status.value?.programs ?? [])
+    .filter((program) => !isOwn(program))
+    .map((program) => ({ ...program, seconds: secondsOf(nameOfPrograms(program)) }))
+    .filter(
+      ({ count, username, seconds }) =>
+        (isLive.value && count > 0 && username !== undefined) ||
+        seconds.some(({ calls, failed }) => calls + failed > 0),
+    ),
+)
+
+/** The calls of all programs together. */
+export const programSeconds = computed<ReadonlyArray<Second>>(() => {
+  const sums = new Map<number, Second>()
+  for (const { atMicros, calls, failed } of shownPrograms.value.flatMap(({ seconds }) => seconds)) {
+    const sum = sums.get(atMicros)
+    sums.set(atMicros, { atMicros, calls: calls + (sum?.calls ?? 0), failed: failed + (sum?.failed ?? 0) })
+  }
+  return [...sums.values()].sort((a, b) => a.atMicros - b.atMicros)
+})

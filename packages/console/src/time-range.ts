@@ -1,0 +1,51 @@
+import { computed, effect, signal } from '@preact/signals'
+import { reading } from './history/past.ts'
+import { status } from './live.ts'
+import { moment, now } from './time.ts'
+
+const ZOOM_STEP = 4
+const SPAN_MICROS_MIN = 1000
+
+export const beginMicros = computed(() => reading.value.firstMicros ?? status.value?.startedAtMicros ?? now.value)
+
+/** The length of the time that the bar shows. `undefined`: the whole history. */
+const spanMicros = signal<number | undefined>(undefined)
+/** Its end, while the past is shown. It stays while the handle is dragged. */
+const endMicros = signal(0)
+
+/** What the time bar shows. */
+export const range = computed<Readonly<{ from: number; to: number }>>(() => {
+  const span = spanMicros.value
+  const present = Math.max(now.value, moment.value ?? 0)
+  if (span === undefined) return { from: Math.min(beginMicros.value, present - 1e6), to: present }
+  const to = moment.value === undefined ? present : Math.min(present, endMicros.value)
+  return { from: to - span, to }
+})
+
+/** Brings the moment into the middle of the bar. */
+export const centre = (): void => {
+  const span = spanMicros.peek() ?? 0
+  endMicros.value = Math.max((moment.peek() ?? now.peek()) + span / 2, beginMicros.peek() + span)
+}
+
+export const isZoomed = computed(() => spanMicros.value !== undefined)
+
+export const zoom = (direction: 'in' | 'out'): void => {
+  const { from, to } = range.peek()
+  const span = Math.max(SPAN_MICROS_MIN, (to - from) * (direction === 'in' ? 1 / ZOOM_STEP : ZOOM_STEP))
+  // Nearly all of the history is all of it: it has grown since the last step.
+  const isAll = direction === 'out' && 2 * span > now.peek() - beginMicros.peek()
+  spanMicros.value = isAll ? undefined : span
+  centre()
+}
+
+let wasLive = true
+
+// The bar follows a moment that leaves it. It stays where it is when the handle leaves the present.
+effect(() => {
+  const at = moment.value
+  if (wasLive) endMicros.value = now.peek()
+  wasLive = at === undefined
+  const { from, to } = range.peek()
+  if (at !== undefined && (at < from || at > to)) centre()
+})

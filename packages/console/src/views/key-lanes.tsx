@@ -1,0 +1,57 @@
+import type { JSX } from 'preact'
+import type { KeyEvent, KeyStep } from '@hsmlab/inspect/replay'
+import { holders } from '../holding-hsms.ts'
+import { faults } from '../live.ts'
+import { namesAny } from '../shown-faults.ts'
+import { clock } from '../time-text.ts'
+import { isLive, shownMicros } from '../time.ts'
+
+const BEGINS: ReadonlySet<KeyEvent['_tag']> = new Set(['Generated', 'Created', 'Inserted'])
+export const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestroyed', 'HsmZeroized'])
+
+type Period = readonly [fromMicros: number, toMicros: number]
+
+/** When an HSM held the key. */
+const periodsOf = (steps: ReadonlyArray<KeyStep>, endMicros: number): ReadonlyArray<Period> =>
+  steps.flatMap(({ atMicros, event }, i) =>
+    BEGINS.has(event._tag)
+      ? [[atMicros, steps.slice(i).find((later) => ENDS.has(later.event._tag))?.atMicros ?? endMicros] as const]
+      : [],
+  )
+
+/** A line for each HSM while it held the key, over the faults of that HSM. The list of steps says the same in words. */
+export const KeyLanes = ({ steps }: Readonly<{ steps: ReadonlyArray<KeyStep> }>): JSX.Element | undefined => {
+  const from = steps[0]?.atMicros
+  if (from === undefined) return undefined
+  const to = Math.max(shownMicros.value, steps.at(-1)?.atMicros ?? 0, from + 1)
+  const bar = (look: string, [begin, end]: Period): JSX.Element | undefined => {
+    const [left, right] = [Math.max(begin, from), Math.min(end, to)]
+    const percent = (micros: number): string => `${((100 * micros) / (to - from)).toFixed(1)}%`
+    if (right < left) return undefined
+    return <i class={look} style={{ left: percent(left - from), width: percent(right - left) }} />
+  }
+  return (
+    <div class="key-lanes" aria-hidden="true">
+      {holders.value
+        .filter(({ isUnread }) => !isUnread)
+        .map(({ hsmId, availabilityZone }) => (
+          <div key={hsmId} class="pair">
+            <small class="f">{availabilityZone}</small>
+            <div class="strip">
+              {faults.value
+                .filter((each) => namesAny(each, [hsmId, availabilityZone]))
+                .map(({ sinceMicros, endedMicros = to }) => bar('hit', [sinceMicros, endedMicros]))}
+              {periodsOf(
+                steps.filter((step) => step.hsmId === hsmId),
+                to,
+              ).map((period) => bar('held', period))}
+            </div>
+          </div>
+        ))}
+      <small class="f row">
+        <span>{clock(from)}</span>
+        <span>{isLive.value ? 'now' : clock(to)}</span>
+      </small>
+    </div>
+  )
+}

@@ -1,0 +1,26 @@
+import type { JSX } from 'preact'
+import { shownHistory } from '../history/past.ts'
+import type { ShownHistory } from '../history/shown-history.ts'
+import { Why } from '../parts/why.tsx'
+import { hrefOf } from '../route.ts'
+
+type Store = NonNullable<ShownHistory['kms']>['keyStores'][number]
+
+export const storesOf = (clusterId: string): ReadonlyArray<Store> =>
+  (shownHistory.value?.kms?.keyStores ?? []).filter((store) => store.clusterId === clusterId)
+
+/** A key store of KMS, under the zones of its cluster. */
+export const KeyStore = ({ store: { name, connection } }: Readonly<{ store: Store }>): JSX.Element => (
+  <section class="store card" aria-label={`Key store ${name}`}>
+    <div class="row wraps">
+      <span>
+        <b>
+          KMS key store <a href={hrefOf('kms')}>{name}</a>
+        </b>{' '}
+        <span class="f">has links of its own, as kmsuser</span>
+      </span>
+      <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
+    </div>
+    <Why subject="store" word={connection} />
+  </section>
+)

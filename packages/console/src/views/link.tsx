@@ -1,0 +1,35 @@
+import type { JSX } from 'preact'
+import { newestOf } from '../rates.ts'
+import type { DrawnHsm } from '../shown-clusters.ts'
+import { faultsOf } from '../shown-faults.ts'
+
+/** A line is as wide as its traffic. */
+export const widthOf = (calls: number): string => `${(1.5 + Math.log2(1 + calls) / 2).toFixed(1)}px`
+
+/** Dashed where nothing answers; violet where somebody wanted that. */
+const lookOf = (hsm: DrawnHsm): string =>
+  `link ${hsm.isAnswering ? '' : 'off'} ${faultsOf(hsm).length > 0 ? 'hit' : ''}`
+
+/** The way from the client proxy to one HSM. */
+export const ProxyLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => {
+  const second = newestOf(hsm.hsmId)
+  return (
+    <div class={lookOf(hsm)}>
+      <i style={{ width: widthOf(second?.calls ?? 0) }} />
+      {!hsm.isAnswering && <span>no answer</span>}
+      {hsm.isAnswering && second && (
+        <span>
+          <b>{second.calls.toLocaleString('en')}/s</b>{' '}
+          {second.medianMillis !== undefined && <span class="f">{Number(second.medianMillis.toPrecision(2))} ms</span>}
+        </span>
+      )}
+    </div>
+  )
+}
+
+/** The way from KMS to one HSM. It does not lead through the client proxy. */
+export const StoreLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => (
+  <div class={lookOf(hsm)}>
+    <i />
+  </div>
+)

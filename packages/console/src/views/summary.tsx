@@ -1,0 +1,48 @@
+import type { JSX } from 'preact'
+import { connection, status } from '../live.ts'
+import { type DrawnCluster, shownClusters } from '../shown-clusters.ts'
+import { programSeconds } from '../shown-programs.ts'
+import { isLive } from '../time.ts'
+import { counted } from '../words.ts'
+
+/** Programs that call now and then should not make the sentence change all the time. */
+const SECONDS_COUNTED = 5
+
+/** What programs got. A request that the client proxy gave to another HSM has not failed for them. */
+const Outcome = (): JSX.Element => {
+  const seconds = programSeconds.value.slice(-SECONDS_COUNTED)
+  const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
+  if (failed > 0) return <b class="bad">{`${counted(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
+  return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
+}
+
+const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
+  const hsms = clusters.flatMap((cluster) => cluster.hsms)
+  if (hsms.length === 0) return 'There is no HSM.'
+  const answering = hsms.filter(({ isAnswering }) => isAnswering).length
+  const part = `${answering} of ${counted(hsms.length, 'HSM')}`
+  if (!isLive.value) return `${part} ${answering === 1 ? 'was' : 'were'} ACTIVE.`
+  if (answering < 2) return `${part} ${answering === 1 ? 'answers' : 'answer'}.`
+  const differ = clusters.some((each) => new Set(each.hsms.flatMap(({ digest }) => digest ?? [])).size > 1)
+  if (differ) return `${part} answer, and do not hold the same keys yet.`
+  return `${part} answer and hold the same keys${clusters.length > 1 ? ' within each cluster' : ''}.`
+}
+
+/** How the Region is, in a sentence or two. */
+export const Summary = (): JSX.Element => {
+  const clusters = shownClusters.value
+  if (!isLive.value) {
+    if (clusters === undefined) return <>Reading the logs …</>
+    return <>The cluster as it was. {answeringText(clusters)} Nothing can be broken in the past.</>
+  }
+  if (connection.value !== 'live') return <>{status.value && 'This is what hsmlab said last.'}</>
+  if (clusters?.length === 0) return <>There is no cluster yet.</>
+  return (
+    <>
+      <Outcome />{' '}
+      {clusters === undefined
+        ? 'The controller does not answer, so the clusters are unknown.'
+        : answeringText(clusters)}
+    </>
+  )
+}

@@ -1,0 +1,41 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { type AwsCalls, NOT_READ, withNewer, withOlder } from '../src/aws-calls.ts'
+import type { Call } from '../src/door/door.ts'
+
+const PAGE = 3
+
+const lineOf = (id: number): string =>
+  JSON.stringify({
+    eventID: String(id),
+    eventTime: '2026-01-01T00:00:00Z',
+    eventSource: 'kms.amazonaws.com',
+    eventName: 'Decrypt',
+    userIdentity: {},
+  })
+
+/** A product whose CloudTrail has `count` calls. */
+const serving = (count: number): Call =>
+  (async (_method: string, { before = count }: { before?: number }) => {
+    const from = Math.max(0, before - PAGE)
+    const calls = Array.from({ length: before - from }, (_, i) => lineOf(before - 1 - i))
+    return E.right({ calls, ...(from > 0 && { before: from }) })
+  }) as unknown as Call
+
+const read = async (reading: Promise<E.Either<string, AwsCalls>>): Promise<AwsCalls> =>
+  E.getOrElse((): AwsCalls => NOT_READ)(await reading)
+const idsOf = ({ calls }: AwsCalls): string => calls.map(({ id }) => id).join(' ')
+
+test('calls that come faster than a page leave no gap, and older ones follow in order', async (t) => {
+  const first = await read(withNewer(serving(5), NOT_READ))
+  t.is(idsOf(first), '4 3 2')
+  t.is(await read(withNewer(serving(5), first)), first)
+  const later = await read(withNewer(serving(12), first))
+  t.is(idsOf(await read(withOlder(serving(12), later))), '11 10 9 8 7 6 5 4 3 2 1 0')
+})
+
+test('after a flood of calls the list begins anew, and leads on to the older ones', async (t) => {
+  const flooded = await read(withNewer(serving(1000), await read(withNewer(serving(5), NOT_READ))))
+  t.is(flooded.calls[0]?.id, '999')
+  t.is(flooded.before, 1000 - flooded.calls.length)
+})
