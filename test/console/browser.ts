@@ -1,5 +1,6 @@
 import { chromium, type Browser, type Page } from 'playwright-core'
 import axe from 'axe-core'
+import { PATIENCE_MILLIS } from '../support/patience.ts'
 import type { Owner } from '../support/product.ts'
 
 /** A browser asks its maker for many things at its start; a test's network has nobody who answers. */
@@ -31,6 +32,7 @@ export const openPage = async (
   { width = 1440, height = 900, scheme = 'light' }: Sizes = {},
 ): Promise<Readonly<{ page: Page; errors: ReadonlyArray<string> }>> => {
   const page = await browser.newPage({ viewport: { width, height }, colorScheme: scheme })
+  page.setDefaultTimeout(PATIENCE_MILLIS)
   const errors: string[] = []
   page.on('pageerror', (error) => errors.push(error.message))
   page.on('console', (message) => {
@@ -39,6 +41,10 @@ export const openPage = async (
   await page.goto(url)
   return { page, errors }
 }
+
+/** The page, or its view, can be scrolled sideways. */
+export const isTooWide = (page: Page): Promise<boolean> =>
+  page.evaluate("[...document.querySelectorAll('html, main, footer')].some((box) => box.scrollWidth > box.clientWidth)")
 
 type AxeWindow = typeof globalThis & Readonly<{ axe: typeof axe }>
 

@@ -10,7 +10,7 @@ import test, { type ExecutionContext } from 'ava'
 import type { Browser, Page } from 'playwright-core'
 import { root } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
-import { barriers, closePages, openBrowser, openPage } from '../console/browser.ts'
+import { barriers, closePages, isTooWide, openBrowser, openPage } from '../console/browser.ts'
 
 /** All tests look at the files that one build wrote, behind a server that knows nothing but files. */
 const FILES = join(root, 'packages/console/dist/playground')
@@ -110,8 +110,7 @@ test.serial('the playground can be used with a keyboard, a screen reader and wea
     await page.getByText('“never” was left out.').waitFor()
     await page.getByText('3 of 3 HSMs answer').waitFor()
     t.deepEqual(await barriers(page), [])
-    const isTooWide = await page.evaluate('document.documentElement.scrollWidth > innerWidth')
-    t.false(isTooWide, `fits ${sizes.width ?? 1440} pixels`)
+    t.false(await isTooWide(page), `fits ${sizes.width ?? 1440} pixels`)
     await page.close()
   }
 })
