@@ -5,10 +5,10 @@ import type { Holder } from './parts/holders.tsx'
 /** The HSMs that take part in a cluster at the moment that is shown, in the order of their zones. */
 export const holders = computed<ReadonlyArray<Holder>>(() => {
   const read = new Set(shownHistory.value?.hsms.map(({ hsmId }) => hsmId))
-  return (shownHistory.value?.clusters ?? []).flatMap(({ hsms }) =>
+  return (shownHistory.value?.clusters ?? []).flatMap(({ clusterId, hsms }) =>
     hsms
       .filter(({ hsmId, state }) => read.has(hsmId) || state === 'ACTIVE' || state === 'DEGRADED')
-      .map(({ hsmId, availabilityZone }) => ({ hsmId, availabilityZone, isUnread: !read.has(hsmId) }))
+      .map(({ hsmId, availabilityZone }) => ({ hsmId, clusterId, availabilityZone, isUnread: !read.has(hsmId) }))
       .sort((a, b) => a.availabilityZone.localeCompare(b.availabilityZone)),
   )
 })

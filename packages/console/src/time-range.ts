@@ -25,7 +25,8 @@ export const range = computed<Readonly<{ from: number; to: number }>>(() => {
 /** Brings the moment into the middle of the bar. */
 export const centre = (): void => {
   const span = spanMicros.peek() ?? 0
-  endMicros.value = Math.max((moment.peek() ?? now.peek()) + span / 2, beginMicros.peek() + span)
+  const at = moment.peek() ?? now.peek()
+  endMicros.value = Math.min(Math.max(at + span / 2, beginMicros.peek() + span), Math.max(at, now.peek()))
 }
 
 export const isZoomed = computed(() => spanMicros.value !== undefined)

@@ -141,6 +141,8 @@ export const startSimulatedCluster = async ({
       clockForward: refuse,
       readyMadeLogins: refuse,
       liveState: refuse,
+      scenarios: refuse,
+      runScenario: refuse,
     },
     application: (name) => {
       const application = proxy.application(name)

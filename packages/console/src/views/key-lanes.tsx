@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import type { KeyEvent, KeyStep } from '@hsmlab/inspect/replay'
 import { holders } from '../holding-hsms.ts'
 import { faults } from '../live.ts'
+import { besides } from '../parts/holders.tsx'
 import { namesAny } from '../shown-faults.ts'
 import { clock } from '../time-text.ts'
 import { isLive, shownMicros } from '../time.ts'
@@ -32,7 +33,7 @@ export const KeyLanes = ({ steps }: Readonly<{ steps: ReadonlyArray<KeyStep> }>)
   }
   return (
     <div class="key-lanes" aria-hidden="true">
-      {holders.value
+      {besides(holders.value, new Set(steps.map(({ hsmId }) => hsmId)))
         .filter(({ isUnread }) => !isUnread)
         .map(({ hsmId, availabilityZone }) => (
           <div key={hsmId} class="pair">

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact'
+import { createCluster, enterProduct } from '@hsmlab/inspect/learn'
 import type { Call } from '../door/door.ts'
+import { status } from '../live.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Why } from '../parts/why.tsx'
@@ -79,11 +81,13 @@ const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call
 
 const NoCluster = (): JSX.Element => (
   <section class="card pane">
+    <p>Make one with the AWS CLI, an SDK or Terraform, and watch it appear here:</p>
+    <Command
+      text={`${enterProduct(status.value?.dataDirectory ?? '.hsmlab')}\n${createCluster('hsm2m.medium --mode FIPS')}`}
+    />
     <p>
-      Make one with the AWS CLI, an SDK or Terraform, and watch it appear here.{' '}
-      <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps.
+      <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps that follow.
     </p>
-    <Command text="npx hsmlab learn make-a-cluster" />
   </section>
 )
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 import type { Report } from '@hsmlab/scenario'
 import type { Call } from '../door/door.ts'
 import { connection } from '../live.ts'
@@ -64,8 +64,13 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
 
 const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
   const { name, lines, report, problem } = run
+  const box = useRef<HTMLElement>(null)
+  // Its button may be far down in the list.
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'nearest' })
+  }, [name])
   return (
-    <section class="card pane" aria-label={name} aria-live="polite">
+    <section class="card pane" aria-label={name} aria-live="polite" ref={box}>
       <div class="row">
         <h2>{name}</h2>
         {report === undefined ? (

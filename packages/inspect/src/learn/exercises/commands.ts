@@ -11,7 +11,7 @@ export const AS_ADMIN = 'CLOUDHSM_ROLE=admin CLOUDHSM_PIN=admin:password1 npx cl
 export const AWS = 'aws --endpoint-url ${AWS_ENDPOINT_URL:?}'
 
 /** Lets a shell use the product of a data folder. */
-const useProduct = (dataDirectory: string): string => {
+export const enterProduct = (dataDirectory: string): string => {
   const word = /^[\w@%+=:,./-]+$/.test(dataDirectory) ? dataDirectory : `'${dataDirectory.replaceAll("'", `'\\''`)}'`
   return `eval "$(npx hsmlab env --data ${word})"`
 }
@@ -23,7 +23,7 @@ export const isOwnProduct = ({ own }: Exercise, dataDirectory: string): boolean 
 /** What to do before the first step. `dataDirectory`: of the product that tells it. */
 export const preparation = (exercise: Exercise, dataDirectory: string): Readonly<{ text: string; command: string }> => {
   if (exercise.own === undefined || isOwnProduct(exercise, dataDirectory)) {
-    return { text: 'Run this first in the shell for the commands:', command: useProduct(dataDirectory) }
+    return { text: 'Run this first in the shell for the commands:', command: enterProduct(dataDirectory) }
   }
   return {
     text: `This exercise needs a cluster of its own. This command starts one in the folder ${exercise.own.folder}, and prints the address of its console:`,
