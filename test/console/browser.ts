@@ -42,6 +42,22 @@ export const openPage = async (
   return { page, errors }
 }
 
+/** Notes each frame in which a text appears. The result reads their times, in milliseconds of Unix time. */
+export const timesOfText = async (page: Page, text: string): Promise<() => Promise<ReadonlyArray<number>>> => {
+  await page.evaluate(`{
+    globalThis.timesOfText = []
+    let was = false
+    const look = () => {
+      const is = document.body.textContent.includes(${JSON.stringify(text)})
+      if (is && !was) requestAnimationFrame(() => timesOfText.push(Date.now()))
+      was = is
+    }
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true })
+    look()
+  }`)
+  return () => page.evaluate('new Promise((resolve) => requestAnimationFrame(() => resolve(timesOfText)))')
+}
+
 /** The page, or its view, can be scrolled sideways. */
 export const isTooWide = (page: Page): Promise<boolean> =>
   page.evaluate("[...document.querySelectorAll('html, main, footer')].some((box) => box.scrollWidth > box.clientWidth)")

@@ -10,7 +10,7 @@ import test, { type ExecutionContext } from 'ava'
 import type { Browser, Page } from 'playwright-core'
 import { root } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
-import { barriers, closePages, isTooWide, openBrowser, openPage } from '../console/browser.ts'
+import { barriers, closePages, isTooWide, openBrowser, openPage, timesOfText } from '../console/browser.ts'
 
 /** All tests look at the files that one build wrote, behind a server that knows nothing but files. */
 const FILES = join(root, 'packages/console/dist/playground')
@@ -67,6 +67,18 @@ test.serial('a link shows how a zone is lost, and signing goes on', async (t) =>
   await zoneOf(page, 'us-east-1b').getByText('zone killed').waitFor()
   await page.getByText('2 of 3 HSMs answer').waitFor()
   await page.getByText('No call fails.').waitFor()
+  t.deepEqual(errors, [])
+})
+
+/** The aim is three seconds. The figure depends on the machine's load, so it is printed and not judged. */
+test.serial('a visitor without a link sees a zone fail', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page, errors } = await openPage(browser, address)
+  const shown = await timesOfText(page, 'zone killed')
+  await page.getByText('zone killed').waitFor()
+  const [millis = 0] = await shown()
+  t.log(`${Math.round(millis - (await page.evaluate<number>('performance.timeOrigin')))} ms after the page was opened`)
   t.deepEqual(errors, [])
 })
 

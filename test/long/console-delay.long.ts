@@ -1,0 +1,26 @@
+import test from 'ava'
+import { openBrowser, openPage, timesOfText } from '../console/browser.ts'
+import { startProduct } from '../support/product.ts'
+import { requireTool } from '../support/tools.ts'
+
+const ROUNDS = 11
+
+/** The aim is less than 200 ms. The figures depend on the machine's load, so they are printed and not judged. */
+test('the console shows each lost zone, and the test prints how long that took', async (t) => {
+  const path = requireTool(t, 'chromium')
+  if (path === undefined) return
+  const product = await startProduct(t)
+  const { page } = await openPage(await openBrowser(t, path), product.ready.console)
+  const shown = await timesOfText(page, 'zone killed')
+  const began: number[] = []
+  for (let round = 0; round < ROUNDS; round += 1) {
+    await page.getByText('3 of 3 HSMs answer').waitFor()
+    await product.hsmlab('chaos', 'kill-az', 'us-east-1b')
+    await page.getByText('zone killed').waitFor()
+    began.push(((await product.status()).faults[0]?.sinceMicros ?? 0) / 1000)
+    await product.hsmlab('chaos', 'heal')
+  }
+  const delays = (await shown()).map((millis, i) => Math.round(millis - (began[i] ?? 0))).sort((a, b) => a - b)
+  t.log(`from the fault to the screen, in ms: ${delays.join(', ')}`)
+  t.is(delays.length, ROUNDS)
+})
