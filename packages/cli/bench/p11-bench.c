@@ -185,12 +185,8 @@ static void make_pair(ulong_t session, ulong_t type) {
                                { CKA_ID, &id, 1 },
                                type == CKK_EC ? curve : size,
                                { CKA_PUBLIC_EXPONENT, f4, sizeof f4 } };
-  attribute_t for_private[] = { { CKA_TOKEN, &yes, 1 },
-                                { CKA_PRIVATE, &yes, 1 },
-                                { CKA_SENSITIVE, &yes, 1 },
-                                { CKA_SIGN, &yes, 1 },
-                                { CKA_ID, &id, 1 },
-                                { CKA_LABEL, label, sizeof label - 1 } };
+  attribute_t for_private[] = { { CKA_TOKEN, &yes, 1 }, { CKA_PRIVATE, &yes, 1 }, { CKA_SENSITIVE, &yes, 1 },
+                                { CKA_SIGN, &yes, 1 }, { CKA_ID, &id, 1 }, { CKA_LABEL, label, sizeof label - 1 } };
   mechanism_t how = { type == CKK_EC ? CKM_EC_KEY_PAIR_GEN : CKM_RSA_PKCS_KEY_PAIR_GEN, NULL, 0 };
   must("C_GenerateKeyPair", p11->generate_key_pair(session, &how, for_public, type == CKK_EC ? 5 : 6, for_private, 6,
                                                    &public_key, &private_key));
@@ -201,8 +197,7 @@ static void make_secret(ulong_t session, ulong_t type) {
   ulong_t bytes = 32, key;
   attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 },
                                { type == CKK_AES ? CKA_ENCRYPT : CKA_SIGN, &yes, 1 },
-                               { CKA_VALUE_LEN, &bytes, sizeof bytes },
-                               { CKA_LABEL, label, sizeof label - 1 } };
+                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, sizeof label - 1 } };
   mechanism_t how = { type == CKK_AES ? CKM_AES_KEY_GEN : CKM_GENERIC_SECRET_KEY_GEN, NULL, 0 };
   must("C_GenerateKey", p11->generate_key(session, &how, attributes, 4, &key));
 }
@@ -222,10 +217,8 @@ static void fill(long count) {
   load();
   ulong_t session = open_session(), bytes = 32, key;
   char label[] = "filling";
-  attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 },
-                               { CKA_ENCRYPT, &yes, 1 },
-                               { CKA_VALUE_LEN, &bytes, sizeof bytes },
-                               { CKA_LABEL, label, sizeof label - 1 } };
+  attribute_t attributes[] = { { CKA_TOKEN, &yes, 1 }, { CKA_ENCRYPT, &yes, 1 },
+                               { CKA_VALUE_LEN, &bytes, sizeof bytes }, { CKA_LABEL, label, sizeof label - 1 } };
   mechanism_t how = { CKM_AES_KEY_GEN, NULL, 0 };
   uint64_t from = clock_ns(CLOCK_MONOTONIC);
   for (long i = 0; i < count; i++) must("C_GenerateKey", p11->generate_key(session, &how, attributes, 4, &key));
