@@ -206,6 +206,7 @@ services:
       - ${HSMLAB_COMPOSE_DATA}/kms:/data/kms
       - ${HSMLAB_COMPOSE_DATA}/s3:/data/s3
       - ${HSMLAB_COMPOSE_DATA}/ebs:/data/ebs
+      - ${HSMLAB_COMPOSE_DATA}/databases:/data/databases
       - ${HSMLAB_COMPOSE_DATA}/cloudtrail:/data/cloudtrail
       - ${HSMLAB_COMPOSE_DATA}/cloudtrail-events:/data/cloudtrail-events
       - ${HSMLAB_COMPOSE_DATA}/clusters:/data/clusters:ro
