@@ -1,13 +1,16 @@
+import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
+import { promisify } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
 import { losesAndRegains } from '../support/client-place.ts'
 import { agreement, hsmsOf, makeKey, moreSignatures, noneFailed } from '../support/cluster.ts'
 import { type Composition, container, startComposition, ZONES } from '../support/compose/composition.ts'
 import { DEBIAN_IMAGE, importFolder } from '../support/compose/images.ts'
+import { finding } from '../support/findings.ts'
 import { until } from '../support/patience.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { dataOf, USER1 } from '../support/product.ts'
+import { bin, dataOf, USER1 } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { pkcs11ToolSigner, type Signer, wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
@@ -192,3 +195,26 @@ test.serial(
     t.is((await product.hsmlab('audit', 'verify')).status, 0)
   },
 )
+
+type Loss = Readonly<{ pausesMillis: ReadonlyArray<number>; returnsMillis: ReadonlyArray<number>; failed: number }>
+
+const millisText = (values: ReadonlyArray<number>): string => `${values.map(Math.round).join(', ')} ms`
+
+test.serial('bench --docker measures the loss and the return of each zone, and no signature fails', async (t) => {
+  t.timeout(900_000)
+  const product = await startComposition(t)
+  if (product === undefined) return
+  const words = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', product.data]
+  // It may take longer than `run` allows.
+  const { stdout } = await promisify(execFile)(process.execPath, words, { env: product.dockerd.env, timeout: 600_000 })
+  const { zoneLoss, zoneCut } = JSON.parse(stdout) as Readonly<{ zoneLoss: Loss; zoneCut: Loss }>
+  for (const [how, { pausesMillis, returnsMillis, failed }] of Object.entries({
+    killed: zoneLoss,
+    'cut off': zoneCut,
+  })) {
+    const calls = `${millisText(pausesMillis)}; at its return ${millisText(returnsMillis)}`
+    finding(t, `compose: the longest signature while a zone is ${how}: ${calls}`)
+    t.is(returnsMillis.length, ZONES.length)
+    t.is(failed, 0)
+  }
+})
