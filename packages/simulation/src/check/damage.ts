@@ -1,26 +1,40 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { AUDIT_LOG_IDENTITY } from '@hsmlab/audit-sink'
-import { inspectLog, isWellFormed } from '@hsmlab/event-store'
+import { inspectLog, isWellFormed, rollBackStore } from '@hsmlab/event-store'
 import { AUDIT_MAC_KEY } from '../cluster/audit-machine.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { seededDisk } from '../disk/seeded-disk.ts'
+import { type DiskImage, seededDisk } from '../disk/seeded-disk.ts'
 import { numbersFrom } from '../random/dice.ts'
 import type { Violation } from './violation.ts'
+
+const OWNER = { macKey: AUDIT_MAC_KEY, identity: AUDIT_LOG_IDENTITY }
+
+/** P1: an older copy of a log is not taken for the log. Few histories roll one back, so it is done to a copy here. */
+const checkRollBack = async ({ world }: Cluster, sound: DiskImage): Promise<ReadonlyArray<Violation>> => {
+  const disk = seededDisk({ random: numbersFrom(`${world.seed}/roll-back`) })
+  disk.restore(sound)
+  const env = { disk, primitives: world.verifier }
+  await rollBackStore(disk, env, OWNER, Infinity)
+  const found = await inspectLog(env, OWNER)()
+  if (E.isLeft(found) && found.left._tag === 'LogRolledBack') return []
+  const what = E.isRight(found) ? 'nothing' : JSON.stringify(found.left)
+  return [{ promise: 'P1', what: `the audit sink's log was rolled back, but verification found ${what}` }]
+}
 
 /**
  * P6: a changed record is detected and located. One bit in a copy of the audit sink's log is flipped; verification must
  * name that record.
  */
-export const checkDamage = async ({ audit, world }: Cluster): Promise<ReadonlyArray<Violation>> => {
+export const checkDamage = async (cluster: Cluster): Promise<ReadonlyArray<Violation>> => {
+  const { audit, world } = cluster
   const copy = seededDisk({ random: numbersFrom(`${world.seed}/damage`) })
   copy.restore(audit.disk.image())
   const before = copy.stored()
-  const inspect = inspectLog(
-    { disk: copy, primitives: world.verifier },
-    { macKey: AUDIT_MAC_KEY, identity: AUDIT_LOG_IDENTITY },
-  )
+  const inspect = inspectLog({ disk: copy, primitives: world.verifier }, OWNER)
   // While records are written, or after a power loss, the head file may be ahead of the store.
-  if (E.isLeft(await inspect()) || !copy.rot('value')) return []
+  if (E.isLeft(await inspect())) return []
+  const rolledBack = await checkRollBack(cluster, copy.image())
+  if (rolledBack.length > 0 || !copy.rot('value')) return rolledBack
 
   const after = copy.stored()
   const changed = before.findIndex(({ value }, i) => value.some((byte, at) => byte !== after[i]?.value[at]))
