@@ -26,7 +26,7 @@ const ownPayloads = async (data: string): Promise<ReadonlyArray<Uint8Array>> => 
   const payloads: Uint8Array[] = []
   const read = await withLogs(data, async ({ sources }) => {
     for (const source of sources) {
-      if (source.log === 'controller') continue
+      if (!source.log.startsWith('hsm-')) continue
       const read = await source.read(undefined, (_position, payload) => {
         payloads.push(payload.slice())
         return true
