@@ -191,3 +191,16 @@ test('a search goes on over pages without a match, and finds token keys and sess
   t.is(right(await settled(application.findKeys({}))).length, 1102)
   await close()
 })
+
+test('a search ends when its program is gone', async (t) => {
+  const { loggedIn, settled, close } = await realCluster()
+  const [staying, leaving] = [await loggedIn(), await loggedIn()]
+  const template = { CKA_TOKEN: true, CKA_VALUE_LEN: 16 }
+  const make = () => staying.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 })
+  // More than one page.
+  await settled(Promise.all(Array.from({ length: 40 }, make)))
+  const [whole, cut] = await settled(Promise.all([staying.findKeys({}), leaving.findKeys({}), leaving.close()]))
+  t.is(right(whole).length, 40)
+  t.true(E.isLeft(cut))
+  await close()
+})
