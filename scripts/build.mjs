@@ -1,5 +1,6 @@
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -28,9 +29,11 @@ const isPreparing = process.argv.includes('--prepare')
 
 const say = (text) => console.error(`hsmlab: ${text}`)
 
-const run = (...words) => {
-  const { status } = spawnSync(process.execPath, words, { cwd: root, stdio: 'inherit' })
-  if (status !== 0) process.exit(status ?? 1)
+/** Answers whether a script has succeeded. Its failure is that of the build. */
+const run = async (...words) => {
+  const [status] = await once(spawn(process.execPath, words, { cwd: root, stdio: 'inherit' }), 'exit')
+  if (status !== 0) process.exitCode = status ?? 1
+  return status === 0
 }
 
 const sourcesIn = (folder) =>
@@ -60,28 +63,29 @@ const look = () => {
   return { state, isBuilt }
 }
 
-const build = async () => {
-  const { state, isBuilt } = look()
+const buildLibraries = async (isBuilt) => {
   // A compiler for C or Java may have been installed since.
-  const hasLibraries = LIBRARIES.every((path) => existsSync(join(root, path)))
-  if (!isBuilt || !hasLibraries) {
-    run('packages/pkcs11-module/build.mjs')
-    run('packages/jce-provider/build.mjs')
+  if (!isBuilt || !LIBRARIES.every((path) => existsSync(join(root, path)))) {
+    await run('packages/pkcs11-module/build.mjs')
+    await run('packages/jce-provider/build.mjs')
   }
-  if (isBuilt) return
-  rmSync(RECORD, { force: true })
-  say('compiling what has changed; the first time takes about 20 seconds')
-  run(COMPILER, '-b')
-  await bundle(() => say('bundling'))
-  writeFileSync(RECORD, state)
+  if (isPreparing) await run('packages/pkcs11-module/build.mjs', '--ready-made')
+}
+
+const buildTypeScript = async (isBuilt) => {
+  if (!isBuilt) {
+    rmSync(RECORD, { force: true })
+    say('compiling what has changed; the first time takes about 20 seconds')
+    if (!(await run(COMPILER, '-b'))) return
+    await bundle(() => say('bundling'))
+  }
+  if (isPreparing) await run('scripts/bundle-types.mjs')
 }
 
 if (existsSync(COMPILER)) {
-  await build()
-  if (isPreparing) {
-    run('packages/pkcs11-module/build.mjs', '--ready-made')
-    run('scripts/bundle-types.mjs')
-  }
+  const { state, isBuilt } = look()
+  await Promise.all([buildLibraries(isBuilt), buildTypeScript(isBuilt)])
+  if (!isBuilt && process.exitCode === undefined) writeFileSync(RECORD, state)
 } else if (!isPreparing && !look().isBuilt) {
   say('the compiler is not installed. Type: npm ci')
   process.exit(1)
