@@ -2,24 +2,28 @@
 
 const view = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
+/** Numbers pass through this, 8 bytes at a time. A DataView of a new small array would move it out of V8's heap, which takes 1 µs. */
+const word = new Uint8Array(8)
+const wordView = new DataView(word.buffer)
+
 /** The non-negative integer that `bytes` spell. */
 export const bytesToNumber = (bytes: Uint8Array): bigint => {
-  const data = view(bytes)
   const head = bytes.length % 8
   let value = 0n
-  for (let i = 0; i < head; i++) value = (value << 8n) | BigInt(data.getUint8(i))
-  for (let i = head; i < bytes.length; i += 8) value = (value << 64n) | data.getBigUint64(i)
+  for (let at = head === 0 ? 0 : head - 8; at < bytes.length; at += 8) {
+    for (let i = 0; i < 8; i++) word[i] = at + i < 0 ? 0 : (bytes[at + i] ?? 0)
+    value = (value << 64n) | wordView.getBigUint64(0)
+  }
   return value
 }
 
 /** The lowest `length` bytes of `value`. */
 export const numberToBytes = (value: bigint, length: number): Uint8Array => {
   const bytes = new Uint8Array(length)
-  const data = view(bytes)
-  let rest = value
-  let end = length
-  for (; end >= 8; end -= 8, rest >>= 64n) data.setBigUint64(end - 8, BigInt.asUintN(64, rest))
-  for (; end > 0; end--, rest >>= 8n) data.setUint8(end - 1, Number(rest & 0xffn))
+  for (let at = length - 8, rest = value; at > -8; at -= 8, rest >>= 64n) {
+    wordView.setBigUint64(0, rest)
+    for (let i = Math.max(0, -at); i < 8; i++) bytes[at + i] = word[i] ?? 0
+  }
   return bytes
 }
 

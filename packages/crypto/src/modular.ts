@@ -1,15 +1,39 @@
-/** The inverse of `value` (1 to `modulus` − 1, coprime to it) by Euclid's extended algorithm; not constant in time. */
+/** Sums and quotients of numbers with so many bits are exact as doubles. */
+const LEADING_BITS = 48
+
+/** Some steps of Euclid's algorithm as one: (high, low) becomes (a·high + b·low, c·high + d·low). */
+type Steps = readonly [a: bigint, b: bigint, c: bigint, d: bigint]
+
+/** The steps that follow from the leading bits alone, or else one step (Knuth, TAOCP §4.5.2, Algorithm L). */
+const nextSteps = (high: bigint, low: bigint): Steps => {
+  const shift = BigInt(Math.max(0, high.toString(16).length * 4 - LEADING_BITS))
+  let [x, y] = [Number(high >> shift), Number(low >> shift)]
+  let [a, b, c, d] = [1, 0, 0, 1]
+  while (y + c !== 0 && y + d !== 0) {
+    const quotient = Math.floor((x + a) / (y + c))
+    if (quotient !== Math.floor((x + b) / (y + d))) break
+    // Swaps through arrays would take as long as all the rest.
+    const nextC = a - quotient * c
+    const nextD = b - quotient * d
+    const nextY = x - quotient * y
+    a = c
+    b = d
+    x = y
+    c = nextC
+    d = nextD
+    y = nextY
+  }
+  return b === 0 ? [0n, 1n, 1n, -(high / low)] : [BigInt(a), BigInt(b), BigInt(c), BigInt(d)]
+}
+
+/** The inverse of `value` (1 to `modulus` − 1, coprime to it) by Lehmer's form of Euclid's extended algorithm; not constant in time. */
 export const modularInverse = (value: bigint, modulus: bigint): bigint => {
   let [high, low] = [modulus, value]
   let [before, factor] = [0n, 1n]
   while (low !== 0n) {
-    const quotient = high / low
-    const rest = high - quotient * low
-    high = low
-    low = rest
-    const next = before - quotient * factor
-    before = factor
-    factor = next
+    const [a, b, c, d] = nextSteps(high, low)
+    ;[high, low] = [a * high + b * low, c * high + d * low]
+    ;[before, factor] = [a * before + b * factor, c * before + d * factor]
   }
   return before < 0n ? before + modulus : before
 }
