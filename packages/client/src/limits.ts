@@ -59,7 +59,7 @@ export const MOVES_MAX = 32
 /** The most lost sessions during one change. After that the HSM's refusal is final. */
 export const SESSIONS_LOST_MAX = 3
 /** Keys asked for in one `findKeys`. A signature of another program may wait for two such pages. */
-export const FIND_PAGE = 32
+export const FIND_PAGE = 8
 /**
  * The most keys in one search of an HSM. No HSM can hold more (AWS CloudHSM quotas: 16,666), so a longer answer is
  * refused.

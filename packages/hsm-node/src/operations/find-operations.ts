@@ -20,7 +20,7 @@ import type { Session } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
 
 /** The most objects that one `findKeys` looks at. Other requests wait meanwhile, for less than a millisecond. */
-const FIND_LOOKS_MAX = 1_024
+const FIND_LOOKS_MAX = 256
 /** The most keys in one answer that come with their attributes. */
 const FIND_VIEWS_MAX = 256
 /** The most characters of attributes in one answer. Keys with many shares can be large. */
