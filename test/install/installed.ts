@@ -12,8 +12,11 @@ type Packed = Readonly<{ filename: string; size: number; files: ReadonlyArray<Re
 /** The package as people get it. */
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
 
-const must = async (command: string, words: Words, cwd: string, env: NodeJS.ProcessEnv = {}): Promise<Ran> => {
-  const ran = await run(command, words, { cwd, env: { ...process.env, ...env } })
+/** npm may need certificates for its registry, which ava.bundles.config.mjs keeps from other programs. */
+const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
+
+const must = async (command: string, words: Words, cwd: string): Promise<Ran> => {
+  const ran = await run(command, words, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })
   if (ran.status !== 0) throw new Error(`${command} ${words.join(' ')}: ${ran.text}`)
   return ran
 }
