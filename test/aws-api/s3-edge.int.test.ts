@@ -97,6 +97,7 @@ const signedWith = (payload: string): ReadonlyArray<string> => [
 const signed = signedWith('UNSIGNED-PAYLOAD')
 
 test('curl signs what it sends, to buckets in paths and in host names', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   t.regex(
     await curl(...signed, '--upload-file', join(root, 'NOTICE'), `${url}/b/by/../curl`),
     /^HTTP\/1.1 100 [^]*200 OK/,
@@ -106,11 +107,13 @@ test('curl signs what it sends, to buckets in paths and in host names', async (t
 })
 
 test('a bucket in another Region tells where it is', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   const answer = await curl(...signed, `${url}/far/k`)
   t.regex(answer, /^HTTP\/1.1 301 [^]*x-amz-bucket-region: eu-west-1[^]*<Code>PermanentRedirect<\/Code>/)
 })
 
 test('what S3 has and hsmlab has not is refused by name', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   t.regex(await curl('--form', 'key=a', `${url}/b`), /^HTTP\/1.1 501 [^]*<Code>NotImplemented<\/Code>/)
   t.regex(
     await curl(...signed, '--request', 'PATCH', `${url}/b/k`),
@@ -119,6 +122,7 @@ test('what S3 has and hsmlab has not is refused by name', async (t) => {
 })
 
 test('strangers get no object, and are not asked for the body of an upload', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   t.regex(await curl(`${url}/b/signed`), /^HTTP\/1.1 403 [^]*<Code>AccessDenied<\/Code>/)
   const refused = await curl('--header', 'Expect: 100-continue', '--upload-file', join(root, 'NOTICE'), `${url}/b/k`)
   t.regex(refused, /^HTTP\/1.1 403 /)
@@ -126,6 +130,7 @@ test('strangers get no object, and are not asked for the body of an upload', asy
 })
 
 test('a browser learns from the rules of a bucket what pages of other origins may do', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   const ask = (origin: string, method: string): ReadonlyArray<string> => [
     '--request',
     'OPTIONS',
@@ -147,12 +152,14 @@ test('a browser learns from the rules of a bucket what pages of other origins ma
 })
 
 test('an IAM file refuses signatures of version 2 by name', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   const until = Math.floor(Date.now() / 1000) + 60
   const answer = await curl(`${url}/b/signed?AWSAccessKeyId=${KEY.accessKeyId}&Expires=${until}&Signature=AAAA`)
   t.regex(answer, /^HTTP\/1.1 400 [^]*<Code>InvalidRequest<\/Code>[^]*Please use AWS4-HMAC-SHA256/)
 })
 
 test('a body with another hash stores nothing', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   const answer = await curl(...signedWith('0'.repeat(64)), '--upload-file', join(root, 'NOTICE'), `${url}/b/wrong`)
   t.regex(answer, /HTTP\/1.1 400 [^]*<Code>XAmzContentSHA256Mismatch<\/Code>/)
   t.false(objects.has('wrong'))

@@ -36,6 +36,9 @@ const install = async (t: ExecutionContext, { hsmlab }: Product, prefix: string,
   return json(ran)
 }
 
+/** Nothing is installed without the PKCS#11 module, which a C compiler builds. */
+const lacksModule = (t: ExecutionContext): boolean => requireTool(t, 'libhsmlab_pkcs11.so') === undefined
+
 /** A PATH on which only Node is. */
 const onlyNode = async (t: ExecutionContext): Promise<string> => {
   const folder = await makeFolder(t)
@@ -44,6 +47,7 @@ const onlyNode = async (t: ExecutionContext): Promise<string> => {
 }
 
 test.serial('the commands of the folder need only Node, and work from a copy of it', async (t) => {
+  if (lacksModule(t)) return
   const product = await productOfAll()
   const prefix = join(await makeFolder(t), 'image/opt/cloudhsm')
   await install(t, product, prefix)
@@ -75,6 +79,7 @@ test.serial('the commands of the folder need only Node, and work from a copy of 
 })
 
 test.serial('pkcs11-tool signs with the library of the folder', async (t) => {
+  if (lacksModule(t)) return
   const tool = requireTool(t, 'pkcs11-tool')
   if (tool === undefined) return
   const product = await productOfAll()
@@ -113,6 +118,7 @@ _Static_assert(CKM_CLOUDHSM_AES_GCM == (CKM_VENDOR_DEFINED | 0x1087UL), "AES GCM
 })
 
 test.serial('what the user changes and adds stays, and the rest can be removed', async (t) => {
+  if (lacksModule(t)) return
   const product = await productOfAll()
   const above = await makeFolder(t)
   const prefix = join(above, 'opt/cloudhsm')
@@ -148,6 +154,7 @@ test.serial('what the user changes and adds stays, and the rest can be removed',
 test.serial(
   'OpenSSL in an image gets links to the engine and the provider, beside what others have put there',
   async (t) => {
+    if (lacksModule(t)) return
     const image = await makeFolder(t)
     const [engines, modules, older] = [
       'x86_64-linux-gnu/engines-3',
@@ -168,6 +175,7 @@ test.serial(
 )
 
 test.serial('an update removes the files of the version before', async (t) => {
+  if (lacksModule(t)) return
   const product = await productOfAll()
   const prefix = await makeFolder(t)
   await install(t, product, prefix)
@@ -183,6 +191,7 @@ test.serial('an update removes the files of the version before', async (t) => {
 })
 
 test.serial("AWS's own client is not overwritten", async (t) => {
+  if (lacksModule(t)) return
   const product = await productOfAll()
   const prefix = await makeFolder(t)
   await mkdir(join(prefix, 'bin'))
@@ -194,6 +203,7 @@ test.serial("AWS's own client is not overwritten", async (t) => {
 })
 
 test.serial('a file in the way and a full disk are named, and nothing is left behind', async (t) => {
+  if (lacksModule(t)) return
   const product = await productOfAll()
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'file'), '')

@@ -25,6 +25,7 @@ const clientFor = async (t: ExecutionContext): Promise<s3.S3Client> => {
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('base64')
 
 test('aws s3 sends a large file in parts, and curl fetches it by a presigned URL', async (t) => {
+  if (requireTool(t, 'curl') === undefined) return
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   await clientFor(t)

@@ -140,6 +140,7 @@ const finders = {
   /** Debian's browser, which playwright-core drives. */
   chromium: () => onPath('chromium'),
   certtool: () => onPath('certtool'),
+  curl: () => onPath('curl'),
   'docker-compose': findCompose,
   dockerd: () => (process.getuid?.() === 0 ? onPath('dockerd') : undefined),
   /** Reads `.gitlab-ci.yml` by GitLab's own schema. */
