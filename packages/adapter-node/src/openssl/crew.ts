@@ -50,7 +50,8 @@ export const crew = (size: number): Crew => {
     worker.on('message', (reply: HeavyReply) => {
       if (reply === 'ready') member.isReady = true
       else member.pending.shift()?.settle(reply)
-      if (member.pending.length === 0) worker.unref()
+      // While it is being ended, the process has to wait for it: otherwise `close` may never answer.
+      if (member.pending.length === 0 && !isClosed) worker.unref()
       schedule()
     })
     worker.on('error', () => lose(member))

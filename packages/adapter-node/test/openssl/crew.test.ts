@@ -71,3 +71,11 @@ test('a closed engine answers CKR_DEVICE_ERROR to what would need its threads', 
   const result = await engine.sign(opened.right, { type: CKM.CKM_RSA_PKCS, parameter: NO_PARAMETER }, Uint8Array.of(1))
   t.deepEqual(result, { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
 })
+
+test.serial('a crew closes although its threads have just become ready', async (t) => {
+  const threads = crew(2)
+  await Promise.all([threads.run(job(1)), threads.run(job(2))])
+  // Their messages wait while this thread sleeps.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000)
+  await t.notThrowsAsync(threads.close())
+})
