@@ -116,8 +116,11 @@ test('pages of keys fit into frames, and all keys are on them', async (t) => {
   await settled(Promise.all(wanted))
   const found = await settled(raw.json('findKeys', session, { filter: {}, after: 0, limit: 0 }))
   if (found.reply === undefined) return t.fail(found.ckr)
-  t.like(found.reply, { keys: [], more: false })
-  const { handles } = found.reply
+  t.like(found.reply, { keys: [], more: true })
+  const rest = await settled(raw.json('findKeys', session, { filter: {}, after: found.reply.lookedTo ?? 0, limit: 0 }))
+  if (rest.reply === undefined) return t.fail(rest.ckr)
+  t.like(rest.reply, { keys: [], more: false })
+  const handles = [...found.reply.handles, ...rest.reply.handles]
   t.is(new Set(handles).size, 300)
   const seen: number[] = []
   while (seen.length < handles.length) {
