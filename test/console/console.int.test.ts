@@ -317,7 +317,7 @@ longTest.serial(
     await makeKey('after-the-restart')
     await page.getByText('Key after-the-restart made').waitFor()
     await page.getByText('3 of 3 HSMs answer').waitFor()
-    t.pass()
+    t.false(await page.getByText('This is what hsmlab said last.').isVisible())
   },
 )
 
@@ -334,5 +334,5 @@ longTest.serial('more tabs can be open than a browser has connections', async (t
       "Object.defineProperty(document, 'hidden', { value: true }).dispatchEvent(new Event('visibilitychange'))",
     )
   }
-  t.pass()
+  t.is(context.pages().length, 7)
 })
