@@ -16,7 +16,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const COMPILER = join(root, 'node_modules/typescript/bin/tsc')
 /** What was built last: the compiler takes half a second to find that nothing has changed. */
 const RECORD = join(root, 'packages/cli/dist/built-from')
-const COMMAND = join(root, 'packages/cli/dist/bundle/hsmlab.js')
+const COMMAND = join(root, 'packages/cli/dist/bundle/hsmlab.cjs')
 const LIBRARIES = [
   'packages/pkcs11-module/dist/libhsmlab_pkcs11.so',
   'packages/postgres/dist/libhsmlab_postgres.so',

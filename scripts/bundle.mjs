@@ -8,20 +8,21 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Packs what is started, after the compiler: the commands of packages/cli, each service, and the cluster of
+ * Bundles the programs, after the compiler: the commands of packages/cli, each service, and the cluster of
  * packages/testing. Node resolves and compiles some six hundred small modules for one start otherwise, which takes as long
- * as everything that the start is for. All of them share their code in one folder; packages and services have a file
- * that leads there. Nothing is packed again as long as what it was packed from is as it was.
+ * as everything that the start is for. All of them share their code in one folder. A program `NAME.cjs` is started by a
+ * file that leads there through `launch.cjs`. Nothing is packed again while its sources are unchanged.
  */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const BUNDLE = 'packages/cli/dist/bundle'
 const RECORD = join(root, 'packages/cli/dist/bundled-from.json')
-const FOR_REQUIRE = 'packages/testing/dist/bundle/index.cjs'
+const LAUNCH = join(BUNDLE, 'launch.cjs')
+const TESTING = 'packages/testing/dist/src/index.js'
 
 /** What the commands of `hsmlab install-client` consist of: it copies these files. */
 const CLIENT_COMMANDS = [
@@ -37,19 +38,23 @@ const CLIENT_FILES = join(BUNDLE, 'client-files.json')
 const COMMANDS = ['hsmlab', ...CLIENT_COMMANDS]
 const services = readdirSync(join(root, 'services'))
 
-/** Names in the shared folder, and what they are packed from. */
-const entryPoints = {
-  ...Object.fromEntries(COMMANDS.map((command) => [command, `packages/cli/dist/src/${command}.js`])),
-  ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
+const STARTED_BY_PRODUCT = {
   'simulation-worker': 'packages/cli/dist/src/hsmlab/simulation-worker.js',
   'heavy-worker': 'packages/adapter-node/dist/src/openssl/heavy-worker.js',
   'checksum-worker': 'packages/adapter-node/dist/src/files/checksum-worker.js',
   'cluster-process': 'packages/testing/dist/src/cluster-process.js',
-  testing: 'packages/testing/dist/src/index.js',
+}
+
+/** Names in the shared folder, and what they are packed from. */
+const entryPoints = {
+  ...Object.fromEntries(COMMANDS.map((command) => [command, `packages/cli/dist/src/${command}.js`])),
+  ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
+  ...STARTED_BY_PRODUCT,
 }
 
 /** Files that others know, and what they lead to. */
 const leads = {
+  ...Object.fromEntries(Object.keys(STARTED_BY_PRODUCT).map((name) => [join(BUNDLE, `${name}.js`), name])),
   'packages/testing/dist/bundle/cluster-process.js': 'cluster-process',
   ...Object.fromEntries(services.map((service) => [`services/${service}/dist/bundle/main.js`, service])),
 }
@@ -65,32 +70,73 @@ const common = {
   minifyWhitespace: true,
 }
 
-const bundleAll = (build) =>
-  build({
+/** The native part of classic-level is found by the path of one file. That file stays outside. */
+const nativeOutside = {
+  name: 'native-outside',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^\.\/binding$/ }, ({ importer }) =>
+      importer.includes('/classic-level/') ? { path: 'classic-level/binding.js', external: true } : undefined,
+    ),
+}
+
+/** The models of AWS's services are 600 KB of data. V8 reads JSON several times as fast as the same object in code. */
+const modelsAsJson = {
+  name: 'models-as-json',
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /\/model\.js$/ }, async ({ path }) => {
+      if (!readFileSync(path, 'utf8').startsWith('export const MODEL = {')) return undefined
+      const lines = Object.entries(await import(path)).map(
+        ([name, data]) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(data))})`,
+      )
+      return { contents: lines.join('\n') }
+    }),
+}
+
+/** Other files of the bundle would not see a later value of such an export. */
+const refuseChangingExports = ({ inputs }) => {
+  const found = Object.keys(inputs).find((path) => /^export let /m.test(readFileSync(join(root, path), 'latin1')))
+  if (found !== undefined) throw new Error(`${found} has \`export let\`, which scripts/as-commonjs.mjs cannot keep.`)
+}
+
+const bundlePrograms = async (build) => {
+  const { asCommonJs } = await import('./as-commonjs.mjs')
+  const { directImports } = await import('./direct-imports.mjs')
+  const built = await build({
     ...common,
     entryPoints,
     outdir: BUNDLE,
-    // classic-level is native and finds its binary by its own path; pino finds its worker so.
-    external: ['classic-level', 'pino'],
+    outExtension: { '.js': '.cjs' },
+    write: false,
+    plugins: [nativeOutside, modelsAsJson, directImports],
     splitting: true,
     format: 'esm',
     // What libraries have as ES modules too is linked, not wrapped: a third of the time that loading takes.
     mainFields: ['module', 'main'],
     alias: { 'fp-ts/lib': 'fp-ts/es6' },
-    // What CommonJS packages require of Node.
-    banner: { js: "import { createRequire } from 'node:module'\nconst require = createRequire(import.meta.url)" },
   })
+  refuseChangingExports(built.metafile)
+  mkdirSync(join(root, BUNDLE), { recursive: true })
+  for (const { path, text } of built.outputFiles) {
+    writeFileSync(path, asCommonJs(text, basename(path, '.cjs') in entryPoints))
+  }
+  return built
+}
 
-/** For runners that load packages by `require`; what it forks is an ES module. */
-const bundleForRequire = (build) =>
+const bundleLaunch = (build) =>
+  build({ ...common, entryPoints: ['packages/cli/dist/src/launch/launch.js'], outfile: LAUNCH, format: 'cjs' })
+
+/** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
+const bundleTesting = (build) => [
+  build({ ...common, entryPoints: [TESTING], outfile: join(BUNDLE, 'testing.js'), format: 'esm' }),
   build({
     ...common,
-    entryPoints: [entryPoints.testing],
-    outfile: FOR_REQUIRE,
+    entryPoints: [TESTING],
+    outfile: 'packages/testing/dist/bundle/index.cjs',
     format: 'cjs',
     define: { 'import.meta.url': 'hereUrl' },
     banner: { js: "const hereUrl = require('node:url').pathToFileURL(__filename).href" },
-  })
+  }),
+]
 
 const CONSOLE = 'packages/console/src'
 const CONSOLE_FILES = join(BUNDLE, 'console')
@@ -117,17 +163,21 @@ const bundleConsole = (build) =>
   })
 
 const writeLead = ([file, name]) => {
-  const to = relative(dirname(file), join(BUNDLE, `${name}.js`))
+  const to = (path) => `'./${relative(dirname(file), path)}'`
+  const lines = [
+    "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url)",
+    `await require(${to(LAUNCH)}).launch(require.resolve(${to(join(BUNDLE, `${name}.cjs`))}))`,
+  ]
   mkdirSync(dirname(join(root, file)), { recursive: true })
-  writeFileSync(join(root, file), `await import('${to}')\n`)
+  writeFileSync(join(root, file), `${lines.join('\n')}\n`)
 }
 
 const writeClientFiles = ({ outputs }) => {
-  const found = new Set(CLIENT_COMMANDS.map((command) => join(BUNDLE, `${command}.js`)))
+  const found = new Set(CLIENT_COMMANDS.map((command) => join(BUNDLE, `${command}.cjs`)))
   for (const path of found) {
     for (const { path: imported, external } of outputs[path].imports) if (!external) found.add(imported)
   }
-  writeFileSync(join(root, CLIENT_FILES), JSON.stringify([...found].map((path) => relative(BUNDLE, path))))
+  writeFileSync(join(root, CLIENT_FILES), JSON.stringify([LAUNCH, ...found].map((path) => relative(BUNDLE, path))))
 }
 
 /** When a file was written, and its length: a compiler that has nothing to say leaves both alone. */
@@ -159,16 +209,22 @@ export const bundle = async (say) => {
   for (const file of [join(BUNDLE, 'x'), ...Object.keys(leads)]) {
     rmSync(join(root, dirname(file)), { recursive: true, force: true })
   }
-  const built = await Promise.all([bundleAll(build), bundleForRequire(build), bundleConsole(build)])
+  const built = await Promise.all([
+    bundlePrograms(build),
+    bundleLaunch(build),
+    ...bundleTesting(build),
+    bundleConsole(build),
+  ])
   copyFileSync(join(root, CONSOLE_PAGE), join(root, CONSOLE_FILES, 'index.html'))
   Object.entries(leads).forEach(writeLead)
   writeClientFiles(built[0].metafile)
   const files = (kind) => built.flatMap(({ metafile }) => Object.keys(metafile[kind]))
-  // What packages export, and which releases are installed, decides what is packed.
+  // The exports of packages and the installed releases also change the bundles.
   const manifests = ['packages', 'services'].flatMap((folder) =>
     readdirSync(join(root, folder)).map((name) => join(folder, name, 'package.json')),
   )
-  const others = [...manifests, CONSOLE_PAGE, 'package-lock.json', 'scripts/bundle.mjs']
+  const scripts = ['bundle', 'as-commonjs', 'direct-imports'].map((name) => `scripts/${name}.mjs`)
+  const others = [...manifests, CONSOLE_PAGE, 'package-lock.json', ...scripts]
   const inputs = [...files('inputs'), ...others].filter((path) => existsSync(join(root, path)))
   writeFileSync(
     RECORD,

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -25,9 +26,9 @@ const obstacle = (bundle) => {
 
 /** Runs the bundle of a command. Exits with 1 and a message when it cannot start. */
 export const start = async (command) => {
-  const bundle = join(home, 'dist/bundle', `${command}.js`)
+  const bundle = join(home, 'dist/bundle', `${command}.cjs`)
   const why = obstacle(bundle)
-  if (why === undefined) return import(bundle)
+  if (why === undefined) return createRequire(bundle)('./launch.cjs').launch(bundle)
   console.error(`${command}: ${why}`)
   process.exitCode = 1
 }

@@ -83,7 +83,7 @@ const runtimePackages = (): ReadonlySet<string> => {
     found.add(name)
     for (const each of Object.keys(packages[`node_modules/${name}`]?.dependencies ?? {})) visit(each)
   }
-  for (const name of ['classic-level', 'pino']) visit(name)
+  visit('classic-level')
   return found
 }
 
