@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto'
-import { Client } from 'pg'
+import type { Client } from 'pg'
 import type { DatabaseServer } from '@hsmlab/ports'
 import { ADMIN } from './make-files.ts'
 
@@ -15,7 +15,9 @@ export const asAdmin = async <A>(
   password: string,
   run: (client: Client) => Promise<A>,
 ): Promise<A> => {
-  const client = new Client({
+  // Loading pg takes a twentieth of the product's start, and most products never have a database.
+  const pg = await import('pg')
+  const client = new pg.Client({
     host,
     port,
     user: ADMIN,

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import { isIPv6, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import * as TE from 'fp-ts/lib/TaskEither.js'
@@ -25,7 +25,7 @@ export type HttpServer = Readonly<{
   /** `http://127.0.0.1:4580`, without a slash at its end: where programs of this machine reach it. */
   url: string
   port: number
-  /** Answers what is under way, then frees the port. */
+  /** Answers the running requests, then frees the port. */
   close: () => Promise<void>
 }>
 
@@ -169,7 +169,7 @@ const receive =
 /** An address for all addresses is none to connect to (RFC 1122 §3.2.1.3, RFC 4291 §2.5.2). */
 const urlOf = (host: string, port: number): string => {
   if (host === '0.0.0.0') return `http://127.0.0.1:${port}`
-  if (isIPv6(host)) return `http://[${host === '::' ? '::1' : host}]:${port}`
+  if (host.includes(':')) return `http://[${host === '::' ? '::1' : host}]:${port}`
   return `http://${host}:${port}`
 }
 

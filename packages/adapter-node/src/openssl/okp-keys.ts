@@ -20,13 +20,15 @@ const PKCS8_PREFIX: Readonly<Record<Okp, Buffer>> = {
   Ed25519: Buffer.from('302e020100300506032b657004220420', 'hex'),
 }
 
-/** Not as JWK, which is in ten times as fast under OpenSSL 3.0, but needs the public half since Node 24. */
+/** Node 20 reads a JWK ten times as fast as PKCS#8, and ignores its public half. Node 24 needs that half. */
 const privateKeyOf = (curve: Okp, raw: Uint8Array): KeyObject =>
-  createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX[curve], raw]), format: 'der', type: 'pkcs8' })
+  process.versions.node.startsWith('20.')
+    ? createPrivateKey({ key: { kty: 'OKP', crv: curve, d: base64url(raw), x: '' }, format: 'jwk' })
+    : createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX[curve], raw]), format: 'der', type: 'pkcs8' })
 
 /**
  * The key object of 32 raw bytes, made at their first use and kept as long as the bytes are (a private key takes
- * longer to import than to use). Whoever holds them does not change them.
+ * longer to import than to use). The caller must not change the bytes.
  */
 const privateKeys = (curve: Okp) => {
   const known = new WeakMap<Uint8Array, KeyObject>()

@@ -58,14 +58,27 @@ const readParts = (der: Uint8Array): ParsedCertificate => {
   }
 }
 
-/** `undefined`: not the DER of an X.509 certificate, or one with a key that OpenSSL does not know. */
-export const parseCertificate = (der: Uint8Array): ParsedCertificate | undefined => {
+const tryToRead = (der: Uint8Array): ParsedCertificate | undefined => {
   try {
     const parsed = readParts(der)
     return parsed.x509.publicKey.type === 'public' ? parsed : undefined
   } catch {
     return undefined
   }
+}
+
+/** Reading a certificate takes some milliseconds, and every HSM of a cluster shows the same ones to every client. */
+const known = new Map<string, ParsedCertificate>()
+const KNOWN_MAX = 32
+
+/** `undefined`: not the DER of an X.509 certificate, or one with a key that OpenSSL does not know. */
+export const parseCertificate = (der: Uint8Array): ParsedCertificate | undefined => {
+  const key = Buffer.from(der).toString('latin1')
+  const parsed = known.get(key) ?? tryToRead(der)
+  if (parsed === undefined || known.has(key)) return parsed
+  if (known.size === KNOWN_MAX) known.clear()
+  known.set(key, parsed)
+  return parsed
 }
 
 /** The key that a certificate certifies, without a look at the rest of it; `undefined`: not the DER of one. */
