@@ -1,59 +1,43 @@
-import {
-  constants,
-  createPrivateKey,
-  createPublicKey,
-  generateKeyPair,
-  generatePrime,
-  publicEncrypt,
-} from 'node:crypto'
-import { promisify } from 'node:util'
+import { constants, createPrivateKey, createPublicKey, generatePrime, publicEncrypt } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   bytesToNumber,
   type CryptoBackend,
   type CryptoResult,
   failed,
+  fitsExponent,
   modularPower,
   numberToBytes,
   rsaKeyFromPrimes,
-  type RsaKeyPair,
-  rsaParts,
   rsaSpki,
 } from '@hsmlab/crypto'
 import { plain, unlessRefused } from './bytes.ts'
 import type { Crew } from './crew.ts'
 
-/** node:crypto's key generation takes exponents of 32 bits. */
-const GENERATED_EXPONENT_MAX = 0xffff_ffffn
 /** OpenSSL refuses public operations with longer exponents under a modulus of more than 3072 bits. */
 const USED_EXPONENT_BYTES_MAX = 8
 
-const generateKeyPairAsync = promisify(generateKeyPair)
 /** Its two highest bits are set, so that two of them make a modulus of all bits. */
 const generatePrimeAsync = (bits: number): Promise<bigint> =>
   new Promise((resolve, reject) => {
     generatePrime(bits, { bigint: true }, (error, prime) => (error ? reject(error) : resolve(prime)))
   })
 
-const generateUsual = async (modulusLength: number, publicExponent: number): Promise<RsaKeyPair> => {
-  const { privateKey } = await generateKeyPairAsync('rsa', { modulusLength, publicExponent })
-  const pkcs8 = Uint8Array.from(privateKey.export({ format: 'der', type: 'pkcs8' }))
-  const parts = rsaParts(pkcs8)
-  if (parts === undefined) throw new Error('invariant broken: OpenSSL makes RSA keys of two primes')
-  return { pkcs8, modulus: Uint8Array.from(parts.modulus), publicExponent: Uint8Array.from(parts.publicExponent) }
+const primeFor = async (bits: number, exponent: bigint): Promise<bigint> => {
+  for (;;) {
+    const prime = await generatePrimeAsync(bits)
+    if (fitsExponent(prime, exponent)) return prime
+  }
 }
 
-const generateUnusual = async (modulusBits: number, publicExponent: bigint): Promise<RsaKeyPair> => {
-  const [p, q] = await Promise.all([generatePrimeAsync(modulusBits / 2), generatePrimeAsync(modulusBits / 2)])
-  return rsaKeyFromPrimes(p, q, publicExponent) ?? generateUnusual(modulusBits, publicExponent)
-}
-
-/** On Node's thread pool: 2048 bits take a tenth of a second, 4096 about one. */
-const generateRsa: CryptoBackend['generateRsa'] = (modulusBits, publicExponent) => {
+/**
+ * From two random probable primes (FIPS 186-5 §A.1.3), which Node's thread pool finds side by side. OpenSSL's own key generation
+ * takes four times the processor time, and exponents of 32 bits only.
+ */
+const generateRsa: CryptoBackend['generateRsa'] = async (modulusBits, publicExponent) => {
   const exponent = bytesToNumber(publicExponent)
-  return exponent <= GENERATED_EXPONENT_MAX
-    ? generateUsual(modulusBits, Number(exponent))
-    : generateUnusual(modulusBits, exponent)
+  const [p, q] = await Promise.all([primeFor(modulusBits / 2, exponent), primeFor(modulusBits / 2, exponent)])
+  return rsaKeyFromPrimes(p, q, exponent) ?? generateRsa(modulusBits, publicExponent)
 }
 
 const longExponentPower = (modulus: Uint8Array, publicExponent: Uint8Array, block: Uint8Array): CryptoResult => {

@@ -10,6 +10,9 @@ const magnitude = (value: bigint): Uint8Array => withoutLeadingZeros(numberToByt
 const greatestCommonDivisor = (one: bigint, other: bigint): bigint =>
   other === 0n ? one : greatestCommonDivisor(other, one % other)
 
+/** Whether a key with the public exponent `e` can have this prime (FIPS 186-5 §A.1.1). */
+export const fitsExponent = (prime: bigint, e: bigint): boolean => greatestCommonDivisor(e, prime - 1n) === 1n
+
 /**
  * The RSA key of two primes and a public exponent (FIPS 186-5 §A.1.1: d inverts e modulo the least common multiple of
  * p − 1 and q − 1), of 4096 bits at most. `undefined` when the exponent divides into them, or the primes are one.
