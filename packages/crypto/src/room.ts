@@ -1,5 +1,5 @@
 /** Small messages share one allocation: memory of its own costs a message several times what writing it does. */
-const SLAB_SIZE = 64 * 1024
+const SLAB_SIZE = 16 * 1024
 const SHARED_SIZE_MAX = 4 * 1024
 
 /** Zeros to write a message into: `at` is where its first byte stands in `bytes` and in `view`. */
@@ -13,7 +13,7 @@ const ownRoom = (size: number): Room => {
 let slab = ownRoom(SLAB_SIZE)
 let used = 0
 
-/** Room for `size` bytes, which nobody else will get. What is kept for long keeps its neighbours' memory too. */
+/** Room for `size` bytes, which nobody else will get. A buffer that is kept for long also keeps its neighbours' memory. */
 export const roomFor = (size: number): Room => {
   if (size > SHARED_SIZE_MAX) return ownRoom(size)
   if (used + size > SLAB_SIZE) {

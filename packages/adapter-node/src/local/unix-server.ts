@@ -4,12 +4,15 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { listenAt, type ListenFailure, type Listening, type SocketUsers } from './listen.ts'
 import { makeSocketFolder } from './socket-path.ts'
+import { writeAtOnce } from './write-at-once.ts'
 
 /** What a peer that reads nothing may leave unread before its own bytes wait. */
 const UNSENT_BYTES_MAX = 1024 * 1024
 
 const connectionOf = (socket: Socket): ByteConnection => {
-  let corked = false
+  const isPlain = !('encrypted' in socket)
+  /** The messages of this turn of the event loop. */
+  let waiting: Uint8Array[] = []
   let isPausedByReceiver = false
   let isPausedByPeer = false
 
@@ -17,9 +20,17 @@ const connectionOf = (socket: Socket): ByteConnection => {
     if (isPausedByReceiver || isPausedByPeer) socket.pause()
     else socket.resume()
   }
-  const uncork = (): void => {
-    corked = false
-    socket.uncork()
+  const flush = (): void => {
+    const messages = waiting
+    waiting = []
+    const bytes = messages.length > 1 ? Buffer.concat(messages) : messages[0]
+    if (bytes === undefined || !socket.writable) return
+    const written = isPlain ? writeAtOnce(socket, bytes) : 0
+    if (written === bytes.length) return
+    socket.write(bytes.subarray(written))
+    if (socket.writableLength <= UNSENT_BYTES_MAX || isPausedByPeer) return
+    isPausedByPeer = true
+    settle()
   }
   socket.on('drain', () => {
     isPausedByPeer = false
@@ -28,18 +39,12 @@ const connectionOf = (socket: Socket): ByteConnection => {
 
   return {
     send: (bytes) => {
-      if (!socket.writable) return
-      if (!corked) {
-        corked = true
-        socket.cork()
-        process.nextTick(uncork)
-      }
-      socket.write(bytes)
-      if (socket.writableLength <= UNSENT_BYTES_MAX || isPausedByPeer) return
-      isPausedByPeer = true
-      settle()
+      if (waiting.push(bytes) === 1) process.nextTick(flush)
     },
-    close: () => void socket.end(),
+    close: () => {
+      flush()
+      socket.end()
+    },
     pause: () => {
       isPausedByReceiver = true
       settle()

@@ -111,6 +111,22 @@ test('what is sent in one turn leaves together', async (t) => {
   t.is((await nextChunk(socket)).toString(), 'onetwothree')
 })
 
+test('messages keep their order when the socket takes only a part of one', async (t) => {
+  const path = join(await newFolder(t), 'echo.sock')
+  const messages = [3, 700_000, 5, 700_000, 7].map((length, i) => Buffer.alloc(length, i))
+  const sendAll = async (connection: ByteConnection): Promise<void> => {
+    for (const message of messages) {
+      connection.send(message)
+      await new Promise(setImmediate)
+    }
+    connection.close()
+  }
+  await serve(t, path, (connection) => ({ receive: () => void sendAll(connection), closed: () => undefined }))
+  const socket = await dial(t, path)
+  socket.write('go')
+  t.true(Buffer.concat(await socket.toArray()).equals(Buffer.concat(messages)))
+})
+
 test('closing sends what is queued first', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   await serve(t, path, (connection) => ({

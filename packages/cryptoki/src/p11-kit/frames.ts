@@ -88,7 +88,7 @@ export const createFrameReader = (): FrameReader => {
 
   return {
     push: (received, sink, tooLong) => {
-      const chunk = received.subarray(left)
+      const chunk = left === 0 ? received : received.subarray(left)
       left = Math.max(0, left - received.length)
       if (chunk.length === 0) return undefined
       if (filled === 0) {

@@ -1,5 +1,5 @@
 /** Small copies share one allocation: an ArrayBuffer for each would cost three times the copy itself. */
-const SLAB_BYTES = 64 * 1024
+const SLAB_BYTES = 16 * 1024
 const SHARED_BYTES_MAX = 4 * 1024
 
 /** Zeros to write so many bytes into. */
