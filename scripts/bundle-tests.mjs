@@ -4,8 +4,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 
 /**
- * Packs the compiled tests of `npm test` into dist/tests, with what they import in shared files. Each test file runs in a
- * process of its own, which takes a second of processor time to load hundreds of small modules otherwise.
+ * Bundles the compiled tests of `npm test` into dist/tests. ava starts a process for each file, which takes a second of processor
+ * time, and another one to load hundreds of small modules. So the tests of single modules become one file for each package,
+ * a pack. The `.int` and `.sim` tests, and those in test/, keep a process each, and share what they import.
  */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
@@ -14,38 +15,63 @@ const OUT = 'dist/tests'
 /** The compiler leaves the tests behind whose source was removed. */
 const hasSource = (path) => existsSync(join(root, path.replace('dist/', '').replace(/js$/, 'ts')))
 
-const testsIn = (folder) =>
+const filesIn = (folder, ending) =>
   readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith('.test.js'))
+    .filter((entry) => entry.isFile() && entry.name.endsWith(ending))
     .map((entry) => relative(root, join(entry.parentPath, entry.name)))
     .filter(hasSource)
 
-const entryPoints = ['packages', 'services']
+const tests = ['packages', 'services']
   .flatMap((group) => readdirSync(join(root, group)).map((name) => join(group, name, 'dist/test')))
   .filter((folder) => existsSync(join(root, folder)))
   .concat('test/dist')
-  .flatMap(testsIn)
+  .flatMap((folder) => filesIn(folder, '.test.js'))
 
-/** Tests and sources find files beside them by their own address. */
+/** Programs that the tests in test/ start, often many times. */
+const children = filesIn('test/dist', '-child.js')
+
+const isAlone = (path) => path.startsWith('test/') || /\.(int|sim)\.test\.js$/.test(path)
+const packageOf = (path) => path.slice(0, path.indexOf('/dist/'))
+
+/** `packages/kms/all.test.js` imports the package's tests, and ava is scripts/ava-in-packs.mjs there. */
+const packing = {
+  name: 'packing',
+  setup: (bundler) => {
+    const standIn = join(root, 'scripts/ava-in-packs.mjs')
+    bundler.onResolve({ filter: /^ava$/ }, () => ({ path: standIn }))
+    bundler.onResolve({ filter: /^real-ava$/ }, () => ({ path: 'ava', external: true }))
+    bundler.onResolve({ filter: /^pack:/ }, ({ path }) => ({ path: path.slice('pack:'.length), namespace: 'pack' }))
+    bundler.onLoad({ filter: /./, namespace: 'pack' }, ({ path: folder }) => {
+      const files = tests
+        .filter((path) => !isAlone(path) && packageOf(path) === folder)
+        .map((path) => `['${/\/dist\/test\/(.*)\.test\.js$/.exec(path)[1]}', () => import('./${path}')]`)
+      return { contents: `import { runPack } from 'ava'\nawait runPack([${files.join()}])`, resolveDir: root }
+    })
+  },
+}
+
+/** Tests and sources find files beside them by their own address. Only children are taken from the bundle. */
 const keepAddresses = {
   name: 'keep-addresses',
   setup: (bundler) =>
     bundler.onLoad({ filter: /\/dist\/.*\.js$/ }, ({ path }) => {
       const text = readFileSync(path, 'utf8')
       if (!text.includes('import.meta.')) return undefined
+      const bundled = JSON.stringify(pathToFileURL(join(root, OUT, relative(root, path))).href)
       const contents = text
+        .replaceAll(
+          "-child.js', import.meta.url",
+          `-child.js', ${path.includes('/test/dist/') ? bundled : 'import.meta.url'}`,
+        )
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(path).href))
         .replaceAll('import.meta.dirname', JSON.stringify(dirname(path)))
       return { contents, loader: 'js' }
     }),
 }
 
-rmSync(join(root, OUT), { recursive: true, force: true })
-await build({
+const common = {
   absWorkingDir: root,
-  entryPoints,
   outdir: OUT,
-  outbase: '.',
   bundle: true,
   splitting: true,
   platform: 'node',
@@ -54,22 +80,32 @@ await build({
   sourcemap: true,
   sourcesContent: false,
   logLevel: 'warning',
-  // ava knows its tests by its own copy. The others are native, or read files of their own.
-  external: [
-    'ava',
-    '@fast-check/ava',
-    'fast-check',
-    'classic-level',
-    'pino',
-    'playwright-core',
-    'axe-core',
-    'typescript',
-    'esbuild',
-  ],
   mainFields: ['module', 'main'],
   alias: { 'fp-ts/lib': 'fp-ts/es6' },
-  plugins: [keepAddresses],
   banner: {
     js: "import { createRequire as requireOf } from 'node:module'\nconst require = requireOf(import.meta.url)",
   },
-})
+}
+
+/** These are native, or read files of their own. */
+const OUTSIDE = ['fast-check', 'classic-level', 'playwright-core', 'axe-core', 'typescript', 'esbuild']
+
+const packs = new Set(tests.filter((path) => !isAlone(path)).map(packageOf))
+
+rmSync(join(root, OUT), { recursive: true, force: true })
+await Promise.all([
+  build({
+    ...common,
+    entryPoints: [...tests.filter(isAlone), ...children],
+    outbase: '.',
+    // ava knows its tests by its own copy.
+    external: [...OUTSIDE, 'ava', '@fast-check/ava'],
+    plugins: [keepAddresses],
+  }),
+  build({
+    ...common,
+    entryPoints: [...packs].map((folder) => ({ in: `pack:${folder}`, out: `${folder}/all.test` })),
+    external: OUTSIDE,
+    plugins: [packing, keepAddresses],
+  }),
+])

@@ -50,6 +50,10 @@ test.serial('installed in an empty folder, all four commands work, and pkcs11-to
   for (const name of scenarios) t.true(text.includes(name.replace('.yaml', '')), name)
   await place.done('hsmlab', 'down')
   await place.done('hsmlab', 'simulate', '--runs', '2', '--jobs', '2')
+})
+
+longTest.serial('installed, a scenario that was shipped passes', async (t) => {
+  const place = await installInProject(t, tarball.path)
   await place.done('hsmlab', 'chaos', 'run', 'az-outage', '--fresh')
 })
 
@@ -85,7 +89,7 @@ console.log(state, random !== undefined)
 `
 
 test.serial("a project imports and requires 'hsmlab/testing', with its types", async (t) => {
-  const { folder, done, type } = await installInProject(t, tarball.path, '@types/node@20.19.43')
+  const { folder, done, type } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
   const compiler = join(root, 'node_modules/typescript/bin/tsc')
   await writeFile(
     join(folder, 'suite.mts'),

@@ -4,16 +4,30 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA, CKM } from '@hsmlab/pkcs11'
 import { debian13Programs, files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, PIN, type Product, startProduct, type Words } from '../support/product.ts'
+import { ADMIN, PIN, type Product, type Words } from '../support/product.ts'
+import { shareProduct } from '../support/shared-product.ts'
 import { requireTool } from '../support/tools.ts'
 import { connectProgram } from '@hsmlab/scenario/program'
 
 type Bench = Product & Programs
 type Open = (t: ExecutionContext, product: Product) => Programs | undefined
 
+const shared = shareProduct(test)
+
+/** The product of all tests here, without the keys of the earlier ones. */
+const productWithoutKeys = async (): Promise<Product> => {
+  const product = await shared()
+  const program = await connectProgram(product.ready.pkcs11Socket)
+  const session = await program.openSession()
+  await program.login(session, PIN)
+  for (const key of await program.find(session, {})) await program.done('C_DestroyObject', session, key)
+  program.close()
+  return product
+}
+
 const onBench =
   (open: Open, body: (t: ExecutionContext, bench: Bench) => Promise<void>) => async (t: ExecutionContext) => {
-    const product = await startProduct(t)
+    const product = await productWithoutKeys()
     const programs = open(t, product)
     if (programs !== undefined) await body(t, { ...product, ...programs })
   }
@@ -310,7 +324,7 @@ test.serial(
 )
 
 test.serial('session keys end with their session, and no other program sees them', async (t) => {
-  const product = await startProduct(t)
+  const product = await productWithoutKeys()
   const path = product.ready.pkcs11Socket
   const [one, other] = [await connectProgram(path), await connectProgram(path)]
   t.teardown(one.close)
@@ -338,7 +352,7 @@ test.serial('session keys end with their session, and no other program sees them
 })
 
 test.serial('a signature of one long-lived connection verifies, whichever HSM made it', async (t) => {
-  const product = await startProduct(t)
+  const product = await productWithoutKeys()
   const program = await connectProgram(product.ready.pkcs11Socket, 0)
   t.teardown(program.close)
   const session = await program.openSession()

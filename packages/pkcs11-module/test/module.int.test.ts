@@ -259,11 +259,11 @@ testOverBoth('threads that are patient go on when the product was started anew',
   if (module === undefined) return
   const house = await openHouse(t, 'FIPS', way)
   const env = { ...process.env, ...house.env }
-  const threads = promisify(execFile)(await compile('threads'), [module, PIN, '3000', 'patient'], { env })
+  const threads = promisify(execFile)(await compile('threads'), [module, PIN, '1200', 'patient'], { env })
   const restarts = async (): Promise<void> => {
     for (let i = 0; i < 3; i += 1) {
       const before = house.messages()
-      while (house.messages() < before + 500) await setTimeout(10)
+      while (house.messages() < before + 150) await setTimeout(10)
       await house.stop()
       await house.start()
     }

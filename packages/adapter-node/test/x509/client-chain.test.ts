@@ -10,7 +10,8 @@ const test = (title: string, body: (t: ExecutionContext) => void): void =>
 const openssl = opensslFolder()
 anyTest.after.always(() => openssl.close())
 
-const now = (Date.now() + 60_000) * 1000
+/** Later than any certificate of these tests is made. */
+const now = (Date.now() + 3_600_000) * 1000
 const YEAR = 365 * 86_400 * 1_000_000
 const tagOf = (result: E.Either<CertificateRejection, void>) => (E.isLeft(result) ? result.left._tag : 'accepted')
 

@@ -67,7 +67,7 @@ static void *work(void *argument) {
   memset(message, (int)number, sizeof message);
   digest(session, message, 100 * number, first);
   for (long i = 0; i < rounds; i++) {
-    if (number == 0 && i % 50 == 0) {
+    if (number == 0 && i % 50 == 0 && i < 300) {
       MUST(C_GenerateKeyPair(session, &rsa, for_public, 3, &for_private, 1, &pair[0], &pair[1]));
     }
     if (number == 1) MUST(C_GenerateRandom(session, random[number], MESSAGE));

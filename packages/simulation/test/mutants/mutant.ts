@@ -1,5 +1,34 @@
+import { readFile } from 'node:fs/promises'
+import { build, type Plugin } from 'esbuild'
+
 /** A planted bug: replaces `search` in the built `module`. The source stays unchanged. */
 export type Mutant = Readonly<{ name: string; module: string; search: string; replacement: string }>
 
-/** Environment variable with the mutant for its process. */
-export const MUTANT_VARIABLE = 'HSMLAB_SIMULATION_MUTANT'
+const planting = ({ name, module, search, replacement }: Mutant): Plugin => ({
+  name,
+  setup: (bundler) => {
+    let isPlanted = false
+    bundler.onLoad({ filter: new RegExp(`${module.replaceAll('.', '\\.')}$`) }, async ({ path }) => {
+      const source = await readFile(path, 'utf8')
+      isPlanted ||= source.includes(search)
+      return { contents: source.replaceAll(search, replacement) }
+    })
+    const text = `the planted bug "${name}" fits nowhere any more: ${module} does not hold\n${search}`
+    bundler.onEnd(() => ({ errors: isPlanted ? [] : [{ text }] }))
+  },
+})
+
+/** Bundles the script `from` with a planted bug into the file `to`. Rejects if the bug fits nowhere. */
+export const bundleWith = async (mutant: Mutant, from: string, to: string): Promise<void> => {
+  await build({
+    entryPoints: [from],
+    outfile: to,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    mainFields: ['module', 'main'],
+    logLevel: 'silent',
+    plugins: [planting(mutant)],
+    banner: { js: "import { createRequire } from 'node:module'\nconst require = createRequire(process.argv[1])" },
+  })
+}

@@ -1,7 +1,10 @@
 import { execFile } from 'node:child_process'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { type Mutant, MUTANT_VARIABLE } from './mutant.ts'
+import { bundleWith, type Mutant } from './mutant.ts'
 
 const script = (name: string): string => fileURLToPath(new URL(`./${name}.js`, import.meta.url))
 
@@ -12,12 +15,15 @@ const HANG_MILLIS = 30 * 60_000
 
 /** Runs a script with a planted bug in a process of its own. */
 const withMutant = async (mutant: Mutant, name: string, numbers: ReadonlyArray<number>): Promise<unknown> => {
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ['--import', script('register-hook'), script(name), ...numbers.map(String)],
-    { env: { ...process.env, [MUTANT_VARIABLE]: JSON.stringify(mutant) }, timeout: HANG_MILLIS },
-  )
-  return JSON.parse(stdout)
+  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-mutant-'))
+  try {
+    const program = join(folder, `${name}.mjs`)
+    await bundleWith(mutant, script(name), program)
+    const words = [program, ...numbers.map(String)]
+    return JSON.parse((await promisify(execFile)(process.execPath, words, { timeout: HANG_MILLIS })).stdout)
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
 }
 
 /** Runs seeds from `first` until a check notices the planted bug. */
