@@ -1,0 +1,276 @@
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs, promisify } from 'node:util'
+
+/**
+ * Takes the figures of `hsmlab bench` for this checkout and for another built one, side by side. docs/benchmarks.md tells how.
+ * Usage: node scripts/compare-bench.mjs [--products N] OTHER_CHECKOUT [PART ...]
+ */
+
+const ROUNDS = 3
+const MILLIS = 600
+/** The just-in-time compiler needs this long for each kind of call. */
+const WARM_UP_MILLIS = 2500
+
+const { values, positionals } = parseArgs({
+  options: { products: { type: 'string', default: '3' } },
+  allowPositionals: true,
+})
+const [other, ...asked] = positionals
+
+/** The measuring code of a checkout, which starts the product of that checkout. */
+const sideAt = async (root) => {
+  const bench = join(root, 'packages/cli/dist/src/hsmlab/bench')
+  const names = ['targets', 'load', 'heal', 'measure-product', 'measure-large', 'measure-publish', '../control']
+  const modules = await Promise.all(names.map((name) => import(join(bench, `${name}.js`))))
+  const { pkcs11Module } = await import(join(root, 'packages/pkcs11-module/dist/src/index.js'))
+  return Object.assign({ bench, module: pkcs11Module() }, ...modules)
+}
+
+const here = dirname(dirname(fileURLToPath(import.meta.url)))
+const ours = (name) => import(join(here, `packages/cli/dist/src/hsmlab/bench/${name}.js`))
+const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }, { median }] = await Promise.all(
+  ['measure-rates', 'measure-handshakes', 'nginx', 'figures'].map(ours),
+)
+const { findNatsServer, startNatsServer } = await import('@hsmlab/adapter-nats/testing')
+
+const figures = new Map()
+let [sides, load, folder, turns, folders] = [[], undefined, '', 0, 0]
+const newFolder = () => join(folder, String((folders += 1)))
+
+/** `pair`: figures by name, of this checkout and of the other. A name that ends with `/s` is a rate; of the others less is better. */
+const note = ([own, others]) => {
+  for (const name of Object.keys(own)) figures.set(name, [...(figures.get(name) ?? []), [own[name], others[name]]])
+}
+
+/** Runs `measure` for both sides. They take turns in going first. */
+const inTurn = async (measure, subjects = sides) => {
+  const pair = []
+  for (const i of (turns += 1) % 2 === 0 ? [0, 1] : [1, 0]) pair[i] = await measure(subjects[i])
+  return pair
+}
+
+/** Runs `measure` for both sides at the same time. Each gets half of the machine, at the same speed. */
+const atOnce = async (measure, subjects = sides) => {
+  const order = (turns += 1) % 2 === 0 ? [0, 1] : [1, 0]
+  const results = await Promise.all(order.map((i) => measure(subjects[i])))
+  return order.map((i) => results[i])
+}
+
+const withDescendants = (pid) => [
+  pid,
+  ...readdirSync(`/proc/${pid}/task`)
+    .flatMap((task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').split(' ').filter(Boolean))
+    .flatMap(withDescendants),
+]
+
+const CORES = /: (\S+)/.exec(execFileSync('taskset', ['-cp', String(process.pid)], { encoding: 'utf8' }))[1]
+
+/** Runs `measure` with all processes on one core. The cores of a virtual machine differ in speed by half from second to second. */
+const onOneCore = async (measure) => {
+  const allow = (cores) => withDescendants(process.pid).map((pid) => spawnSync('taskset', ['-acp', cores, String(pid)]))
+  allow(String(Number.parseInt(CORES)))
+  try {
+    return await measure()
+  } finally {
+    allow(CORES)
+  }
+}
+
+const withProducts = async (use, wordsOf = () => []) => {
+  const products = await inTurn(async (side) => {
+    const product = await side.startProduct(newFolder(), wordsOf(side))
+    await load.makeKeys(product)
+    return { side, product, own: { ...product, module: side.module } }
+  })
+  try {
+    await atOnce(({ own }) => load.run(own, 'ecdsa', 'threads', 8, 2 * WARM_UP_MILLIS), products)
+    await use(products)
+  } finally {
+    for (const { product } of products) await product.stop()
+  }
+}
+
+const withNats = async (use) => {
+  const servers = await inTurn(() => startNatsServer({ binary: findNatsServer() }))
+  try {
+    await use((side) => servers[sides.indexOf(side)])
+  } finally {
+    for (const server of servers) await server.stop()
+  }
+}
+
+/** p11-kit's client library has no GCM. */
+const rates = async (products, door, title) => {
+  for (const [operation, mode, workers] of ALL_ROWS.filter(([each]) => door === 'own' || each !== 'gcm')) {
+    const name = `${sides[0].NAMES[operation]}, ${workers} ${mode}, ${title} /s`
+    const rate = (millis) => async (each) => ({
+      [name]: (await load.run(each[door], operation, mode, workers, millis)).perSecond,
+    })
+    await atOnce(rate(workers === 1 ? WARM_UP_MILLIS : MILLIS), products)
+    await onOneCore(async () => {
+      for (let round = 0; round < ROUNDS; round += 1) note(await atOnce(rate(MILLIS), products))
+    })
+  }
+}
+
+/** The load generator for two callers: each run waits for the other one, and both run on one core. */
+const loadForTwo = () => {
+  const waiting = []
+  const run = (...words) =>
+    new Promise((resolve) => {
+      waiting.push(async () => resolve(await load.run(...words)))
+      if (waiting.length === 2) void onOneCore(() => Promise.all(waiting.splice(0).map((start) => start())))
+    })
+  return { ...load, run }
+}
+
+const healMillis = (side, product, keys) =>
+  side.withControl(product.data, async (control) => {
+    await control.call('chaosInject', { fault: { fault: 'kill-az', zone: 'us-east-1c' } })
+    await Promise.all(Array.from({ length: 8 }, () => load.fill(product, keys / 8)))
+    const begun = performance.now()
+    await control.call('chaosHeal', {})
+    await side.untilHealed(control)
+    return { _tag: 'Right', right: performance.now() - begun }
+  })
+
+const convergence = (keys) => async () =>
+  note(
+    await inTurn(async (side) => {
+      const product = await side.startProduct(newFolder())
+      const healed = await healMillis(side, product, keys).finally(product.stop)
+      const again = await side.startProduct(product.data)
+      await again.stop()
+      return { [`${keys} keys: HSMs agree, ms`]: healed.right, [`${keys} keys: start, ms`]: again.readyMillis }
+    }),
+  )
+
+/** Each part measures one new product of each side. */
+const PARTS = {
+  start: async () => {
+    for (let round = 0; round < 2 * ROUNDS; round += 1) {
+      const start = async (side) => {
+        const { product, readyMillis } = await side.measureStarts(newFolder(), 1)
+        await product.stop()
+        return { 'first start, ms': readyMillis.first[0], 'later start, ms': readyMillis.again[0] }
+      }
+      note(await inTurn(start))
+    }
+  },
+  module: () => withProducts((products) => rates(products, 'own', 'own module')),
+  'p11-kit': () => withProducts((products) => rates(products, 'product', 'p11-kit')),
+  nats: () =>
+    withNats((serverOf) =>
+      withProducts(
+        (products) => rates(products, 'product', 'NATS'),
+        (side) => ['--nats', serverOf(side).url, '--nats-monitor', serverOf(side).monitor],
+      ),
+    ),
+  'half-load': () =>
+    withProducts(async (products) => {
+      const [, full] = await atOnce(({ own }) => load.run(own, 'ecdsa', 'threads', 8, 1000), products)
+      const half = Math.round(full.perSecond / 2)
+      const latency = async ({ own }) => {
+        const { p50Micros, p99Micros } = await load.run(own, 'ecdsa', 'threads', 8, 1000, half)
+        return { 'half load, p50, µs': p50Micros, 'half load, p99, µs': p99Micros }
+      }
+      for (let round = 0; round < 4 * ROUNDS; round += 1) note(await atOnce(latency, products))
+    }),
+  tls: () =>
+    withProducts(async (products) => {
+      const placeOf = ({ own }) => ({ own: keysInModule({ ...own, env: { HSMLAB_PKCS11_SOCKET: own.socket } }) })
+      const handshakes = async (product) => {
+        const measured = await measureHandshakes(newFolder(), placeOf(product), { rounds: ROUNDS, seconds: 2 })
+        return Object.fromEntries(measured.map(({ key, ownModule }) => [`TLS handshakes, ${key} /s`, ownModule]))
+      }
+      note(await onOneCore(() => atOnce(handshakes, products)))
+    }),
+  zones: () =>
+    withProducts(async (products) => {
+      for (const loss of ['kill-az', 'cut']) {
+        const pause = async ({ side, product }) => {
+          const { pausesMillis } = await side.measureZoneLoss(load, product, side.byChaos(loss), 1, 1200)
+          return { [`longest call, ${loss}, ms`]: pausesMillis[0] }
+        }
+        note(await inTurn(pause, products))
+      }
+    }),
+  memory: () =>
+    withProducts(async (products) => {
+      const memory = async ({ side, product }) => ({
+        'memory of 1,000 keys, KiB': (await side.measureMemory(load, product)) / 1024,
+      })
+      note(await atOnce(memory, products))
+    }),
+  replay: async () => {
+    const data = []
+    await withProducts(async (products) => {
+      for (const { product } of products) await load.fill(product, 100)
+      data.push(...products.map(({ product }) => product.data))
+    })
+    const replay = async ({ bench }, i) => {
+      const code = `const { replaySpeed } = await import('${bench}/replay-speed.js')
+        console.log(JSON.stringify(await replaySpeed('${data[i]}', '${newFolder()}')))`
+      const speed = JSON.parse(
+        (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', code])).stdout,
+      )
+      return Object.fromEntries(['sessions', 'mixed', 'keys'].map((log) => [`replay, ${log} /s`, speed[log]]))
+    }
+    note(await onOneCore(() => Promise.all(sides.map(replay))))
+  },
+  publish: () =>
+    withNats(async (serverOf) => {
+      const publish = async (side) => {
+        const { single, inRuns } = await side.measurePublish([serverOf(side).url], [serverOf(side).monitor], MILLIS)
+        return { 'feed, one by one /s': single, 'feed, in runs /s': inRuns }
+      }
+      for (let round = 0; round < 2 * ROUNDS; round += 1) note(await onOneCore(() => atOnce(publish)))
+    }),
+  large: async () => {
+    const both = loadForTwo()
+    const large = async (side) => {
+      const { addMillis, signaturesPerSecond, residentBytes } = await side.measureLargeCluster(both, newFolder(), 5000)
+      return {
+        '28 HSMs: the last one serves, ms': addMillis,
+        '28 HSMs: signatures /s': signaturesPerSecond,
+        '28 HSMs: memory, KiB': residentBytes / 1024,
+      }
+    }
+    note(await atOnce(large))
+  },
+  keys: convergence(1000),
+  'many-keys': convergence(16_000),
+}
+
+/** Speed of this checkout over the other's: the median of the pairs, and the ranks between which it lies in nine of ten runs. */
+const lineOf = ([name, pairs]) => {
+  const ratios = pairs.map(([own, others]) => (name.endsWith('/s') ? own / others : others / own)).sort((a, b) => a - b)
+  const rank = Math.max(0, Math.round(ratios.length / 2 - 0.82 * Math.sqrt(ratios.length)) - 1)
+  const [own, others] = [0, 1].map((i) => String(Math.round(median(pairs.map((pair) => pair[i])))).padStart(9))
+  const [ratio, low, high] = [median(ratios), ratios[rank], ratios.at(-1 - rank)].map((each) => each.toFixed(2))
+  return `${name.padEnd(46)}${own}${others}${ratio.padStart(8)}  ${low} to ${high}${String(pairs.length).padStart(7)}`
+}
+
+if (other === undefined || asked.some((name) => !(name in PARTS))) {
+  console.error('Usage: node scripts/compare-bench.mjs [--products N] OTHER_CHECKOUT [PART ...]')
+  console.error(`Parts: ${Object.keys(PARTS).join(' ')}`)
+  process.exit(2)
+}
+folder = await mkdtemp(join(tmpdir(), 'hsmlab-compare-'))
+try {
+  sides = await Promise.all([here, resolve(other)].map(sideAt))
+  load = await sides[0].loadGenerator(folder)
+  console.log(`${'A ratio above 1 is better here'.padEnd(46)}     here    other   ratio  90 % range    pairs`)
+  for (const name of asked.length === 0 ? Object.keys(PARTS) : asked) {
+    for (let i = 0; i < Number(values.products); i += 1) await PARTS[name]()
+    for (const figure of figures) console.log(lineOf(figure))
+    figures.clear()
+  }
+} finally {
+  await rm(folder, { recursive: true, force: true })
+}
