@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Writes the types of `hsmlab/testing` into one file: those who install hsmlab have neither its packages nor the
+ * Writes the types of `hsmlab/testing` into one file: an installed hsmlab has neither its packages nor the
  * libraries that these use. It takes some ten seconds, so a file that was made from the same types is left as it is.
  */
 

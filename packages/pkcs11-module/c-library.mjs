@@ -46,7 +46,7 @@ const own = ({ home, name, files, definitions }) => ({
   libraries: ['-ldl'],
 })
 
-/** Before glibc 2.34 these held what is in libc now; musl takes them for itself. */
+/** Before glibc 2.34 these held functions that are in libc now. musl treats them as itself. */
 const OLD_LIBRARIES = ['-Wl,--no-as-needed', '-l:libpthread.so.0', '-l:libdl.so.2']
 
 const readyMade = ({ processor, compiler, options }, { home, name, files, definitions }) => ({

@@ -91,7 +91,7 @@ const UNKNOWN_BACKUP = 'backup-aaaaaaaaaaa'
 const ARN = 'arn:aws:cloudhsm:us-east-1:000000000000:backup'
 const TAGS = [{ Key: 'owner', Value: 'somebody' }]
 
-/** Requests for what is not there: each operation with the least that it needs. */
+/** Requests for missing resources: each operation with its required members only. */
 const NOTHING_THERE: Readonly<Record<string, Input>> = {
   CopyBackupToRegion: { DestinationRegion: 'eu-west-1', BackupId: UNKNOWN_BACKUP },
   CreateCluster: {
@@ -118,7 +118,7 @@ const NOTHING_THERE: Readonly<Record<string, Input>> = {
   UntagResource: { ResourceId: UNKNOWN_CLUSTER, TagKeyList: ['owner'] },
 }
 
-/** What is done with a cluster that has backups, in an order in which each can be done. */
+/** Operations on a cluster that has backups, in an order in which each succeeds. */
 const useBackups = async (ask: Ask, ClusterId: string): Promise<void> => {
   await ask('TagResource', { ResourceId: ClusterId, TagList: TAGS })
   await ask('TagResource', { ResourceId: ClusterId, TagList: [{ Key: 'aws:x', Value: '' }] })

@@ -96,7 +96,7 @@ test.serial(
     await moreSignatures(signers, 20)
     noneFailed(t, signers, 'during the change')
 
-    // What is made now is given up by going back.
+    // The rollback loses the keys that are made now.
     const label = ['--label', 'late', '--key-length-bytes', '32']
     const late = await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', ...label)
     t.is(late.status, 0, late.text)

@@ -67,7 +67,7 @@ const logOf = ({ data }: Home): string => readFileSync(join(data, 'hsmlab.log'),
 
 const hsmsOf = async (home: Home): Promise<ReadonlyArray<HsmStatus>> => (await home.status()).clusters[0]?.hsms ?? []
 
-/** Waits until the product's log names what is wrong with the HSM; the others have every key and make more. */
+/** Waits until the product's log names the HSM's damage. The others have every key and make more. */
 const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
   await until(
     async () => logOf(stopped),
@@ -81,7 +81,7 @@ const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegEx
   await makeKey(t, stopped, 'third')
 }
 
-/** The product starts, names what is wrong with the HSM, goes on with the others, and puts another in its place. */
+/** The product starts, names the HSM's damage, goes on with the others, and puts another in its place. */
 const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
   await up(t, stopped)
   await namesAndServes(t, stopped, said)

@@ -28,7 +28,7 @@ const REFUSED = [
   'a question of no peer was dropped',
   'an answer of no peer was dropped',
   'a log run or head was dropped: no HSM signed it',
-  'a message on the feed carries no run',
+  'dropped a feed message without log records',
 ]
 const SECRETS = /password\d|wrongpass/
 
@@ -164,7 +164,7 @@ const invent = async ({ nats }: Eavesdropper, invented: Invented): Promise<void>
   await nats.flush()
 }
 
-/** What the parts ask each other by themselves, again and again; and what is asked when an HSM comes back. */
+/** The periodic requests between the parts, and the requests when an HSM comes back. */
 const ASKED_ALWAYS = /^hsmlab\.(hsm\.[^.]+\.[^.]+\.(peer|log)|controller\.memberships)$/
 const ASKED_ON_RETURN = [/\.hello$/, /\.handshake$/]
 
@@ -256,7 +256,7 @@ test.serial(
       t.true(refused > 100)
       t.deepEqual(done, [], 'nothing that needs a login')
     }
-    // Whoever may publish may take the feed away: what it carried is asked for.
+    // A publisher may delete the feed. Followers then ask for the missing records.
     const removed = await stranger.nats.request('$JS.API.STREAM.DELETE.hsmlab-feed')
     t.like(removed.json(), { success: true })
 

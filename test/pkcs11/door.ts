@@ -69,7 +69,7 @@ export const openDoor = async (
 
 export type Tools = Readonly<{ pkcs11Tool: string; module: string; openssl: string }>
 
-/** What the tests of this folder need; undefined after saying what is missing. */
+/** The tools that the tests of this folder need. `undefined` after naming a missing one. */
 export const requireTools = (t: ExecutionContext, name: ModuleName): Tools | undefined => {
   const pkcs11Tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, name)

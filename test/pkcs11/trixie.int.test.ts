@@ -88,7 +88,7 @@ inDebian13('AES in CBC, CBC with padding and GCM comes back', async (t, { inside
   const blocks = 'two whole blocks, 32 characters.'
   await comesBack(asUser, blocks.repeat(100), 'AES-CBC', ...block)
   await comesBack(asUser, `${blocks.repeat(100)} and more`, 'AES-CBC-PAD', ...block)
-  // pkcs11-tool cuts what is longer than its buffer into parts, which AES-GCM does not take.
+  // pkcs11-tool cuts input longer than its buffer into parts, which AES-GCM does not take.
   const gcm = ['--iv', '000102030405060708090a0b', '--aad', '00112233', '--tag-bits-len', '128']
   await comesBack(throughP11Kit(inside), 'a message', 'AES-GCM', ...gcm)
 })

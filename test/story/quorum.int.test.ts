@@ -32,7 +32,7 @@ const newPassword = (password: string) =>
 const login = ({ run }: Prompt, username: string, role = 'admin', password = 'password1') =>
   run(`login --username ${username} --role ${role}`, ['Enter password: ', password])
 
-/** Makes a key pair for whoever is logged in, and registers it: the first half of AWS's set-up. */
+/** Makes a key pair for the logged-in user, and registers it: the first half of AWS's set-up. */
 const registerKey = async (t: ExecutionContext, { product, people, prompt }: Bench, username: string, role: string) => {
   const publicKey = await people.keyPair(username)
   const token = product.file(`${username}.registration`)

@@ -11,11 +11,11 @@ type TokenFile = {
   signatures?: Array<Readonly<{ username: string; role: string; signature: string }>>
 }
 
-/** People with a key pair outside the HSM, who sign what is in token files as AWS's pages say: with `openssl pkeyutl`. */
+/** People with a key pair outside the HSM, who sign token files as AWS's pages say: with `openssl pkeyutl`. */
 export type Approvers = Readonly<{
   /** Makes a pair; gives the path of its public half. */
   keyPair: (name: string) => Promise<string>
-  /** Signs each token of the file for whoever wants to register or to log in. */
+  /** Signs each token of the file for a user who wants to register or to log in. */
   signAll: (name: string, path: string) => Promise<void>
   /** Adds a signature of each to the token file of somebody else. */
   approve: (path: string, role: string, ...names: ReadonlyArray<string>) => Promise<void>

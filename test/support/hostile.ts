@@ -71,7 +71,7 @@ const everyCall = (): ReadonlyArray<Buffer> =>
     p11Frame(number + 100, p11Call(number, 'u'.repeat(number % 5), randomBytes(randomInt(64)))),
   )
 
-/** The same in our own module's dialect, whose bodies have no signature; those that join two calls among them. */
+/** The same in our own module's dialect, whose bodies have no signature. Some join two calls. */
 const everyModuleCall = (): ReadonlyArray<Buffer> =>
   [0, 1000].flatMap((first) =>
     Array.from({ length: 100 }, (_, number) =>

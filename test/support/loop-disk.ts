@@ -9,7 +9,7 @@ const run = promisify(execFile)
 export type LoopDisk = Readonly<{
   path: string
   /**
-   * Power is lost and comes back: what was not synced is gone, and the file system is mounted anew. Whoever writes to it
+   * Power is lost and comes back: unsynced data is gone, and the file system is mounted anew. A process that writes to it
    * must have been killed before: a sync during a shutdown may report success falsely.
    */
   cutPower: () => Promise<void>

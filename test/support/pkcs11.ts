@@ -7,7 +7,7 @@ import { inTrixie, type ModuleName, requireTool } from './tools.ts'
 
 type Tool = (...words: Words) => Promise<Ran>
 
-/** Real PKCS#11 programs before a product. What is called here must succeed, or the test fails. */
+/** Real PKCS#11 programs before a product. Each call here must succeed, or the test fails. */
 export type Programs = Readonly<{
   /** `pkcs11-tool --module …`; may fail. */
   tool: Tool

@@ -22,7 +22,7 @@ const labelsOf = async (home: Home): Promise<ReadonlySet<string>> => {
   return new Set(dataOf<KeyList>(listed).matched_keys.map(({ attributes }) => attributes.label))
 }
 
-/** Makes keys, one after the other, until the product is gone; notes the labels of those that were acknowledged. */
+/** Makes keys, one after the other, until the product is gone; notes the labels of the acknowledged keys. */
 const makeKeys = async (home: Home, name: string, acknowledged: string[], isOver: () => boolean): Promise<void> => {
   for (let i = 0; !isOver(); i += 1) {
     const label = `${name}-${i}`

@@ -37,7 +37,7 @@ export const PIN = USER1.pin
 
 type Tool = (...words: Words) => Promise<Ran>
 
-/** Whoever ends what was started for it: a test, or all tests of a file. */
+/** The owner of started processes, which ends them: a test, or all tests of a file. */
 export type Owner = Readonly<{ teardown: (end: () => unknown) => void }>
 
 const credentials = (as: As | undefined): NodeJS.ProcessEnv => ({

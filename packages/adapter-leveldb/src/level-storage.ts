@@ -5,7 +5,7 @@ import { headFile } from './head-file.ts'
 import { levelDisk } from './level-disk.ts'
 
 /**
- * A folder for each device in `directory`: its log and head file, and `device.key`. Whoever copies a device's folder has
+ * A folder for each device in `directory`: its log and head file, and `device.key`. A person who copies a device's folder has
  * the device.
  */
 export const levelStorage = (directory: string): DeviceStorage => {

@@ -16,7 +16,7 @@ import type { NatsStartFailure } from './start-failure.ts'
 /** One connection to one of the servers, and whether it stands at the moment. */
 export type Connection = Readonly<{
   nats: NatsConnection
-  /** What is published while this is false is lost without a word. */
+  /** Messages that are published while this is false are lost without an error. */
   isUp: () => boolean
   /** Calls back each time the connection breaks. */
   onLost: (run: () => void) => Unsubscribe
@@ -150,7 +150,7 @@ const watched = (nats: NatsConnection, logger: Logger): Connection => {
       }),
     close: async () => {
       if (nats.isClosed()) return
-      // Draining sends what is still buffered, but it waits for a server that may be away.
+      // Draining sends the buffered messages, but it waits for a server that may be away.
       let timer: NodeJS.Timeout | undefined
       const late = new Promise((resolve) => {
         timer = setTimeout(resolve, CLOSE_MILLIS_MAX)

@@ -101,7 +101,7 @@ export const laneLog = (logger: Logger, lanes: () => ReadonlyArray<Lane>): (() =
   return () => {
     const open = lanes().filter((lane) => lane.isOpen())
     const now = open.map(({ server }) => server).join(' ')
-    if (now !== before) logger.log('info', 'NATS servers that answer', { servers: now })
+    if (now !== before) logger.log('info', 'the reachable NATS servers have changed', { servers: now })
     before = now
   }
 }

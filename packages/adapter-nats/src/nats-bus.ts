@@ -17,7 +17,7 @@ export type NatsBus = Bus &
     flush: () => Promise<void>
     /** The feed forgets all it has. Rejects where the servers deny it. */
     loseFeed: () => Promise<void>
-    /** Sends what is buffered, and disconnects. */
+    /** Sends the buffered messages, and disconnects. */
     close: () => Promise<void>
   }>
 

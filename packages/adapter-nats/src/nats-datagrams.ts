@@ -2,7 +2,7 @@ import { type Datagrams, type Logger, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
 import type { Connection } from './connection.ts'
 import { ownBytes } from './own-bytes.ts'
 
-/** Messages without an answer on core NATS. What is sent while the connection is down is lost. */
+/** Messages without an answer on core NATS. They are lost while the connection is down. */
 export const natsDatagrams = (
   connection: Connection,
   logger: Logger,
@@ -15,12 +15,15 @@ export const natsDatagrams = (
   listen: (at, receive) => {
     const subscription = connection.nats.subscribe(subjectOf(at), {
       callback: (error, { data }) => {
-        if (error !== null) return logger.log('error', 'NATS refuses to let us listen', { at, error: error.message })
+        if (error !== null) return logger.log('error', 'NATS refused a subscription', { at, error: error.message })
         try {
           receive(ownBytes(data))
         } catch (thrown) {
           // The client reads no further when a callback throws.
-          logger.log('error', 'a receiver threw', { at, error: thrown instanceof Error ? thrown.name : 'unknown' })
+          logger.log('error', 'a message handler failed unexpectedly', {
+            at,
+            error: thrown instanceof Error ? thrown.name : 'unknown',
+          })
         }
       },
     })

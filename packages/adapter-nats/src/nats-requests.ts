@@ -53,7 +53,8 @@ export const natsRequests = (connection: Connection, logger: Logger, subjectOf: 
     serve: (at, answer) => {
       const subscription = nats.subscribe(subjectOf(at), {
         callback: (error, asked) => {
-          if (error !== null) return logger.log('error', 'NATS refuses to let us serve', { at, error: error.message })
+          if (error !== null)
+            return logger.log('error', 'NATS refused a subscription for requests', { at, error: error.message })
           void answerOne(answer, asked)
         },
       })

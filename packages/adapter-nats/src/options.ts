@@ -17,7 +17,7 @@ export type NatsBusOptions = Readonly<{
   monitors?: ReadonlyArray<string>
   /** First word of each subject, and of the stream's name; default `hsmlab`. Buses meet only within one. */
   namespace?: string
-  /** A feed over so many bytes refuses what is published; default: as much as the server has room for. */
+  /** A feed over so many bytes refuses new messages; default: as much as the server has room for. */
   feedBytesMax?: number
   /** Given, the connection is encrypted or fails. */
   tls?: NatsTls

@@ -34,7 +34,7 @@ const apiOf = ({ publishes = [], follows = false, manages = false }: BusRights, 
 
 /**
  * The subjects that a NATS user needs for what it does on the bus, and no others: answers come to an inbox of its own,
- * and it answers only what it was asked. Nobody may delete what is in the feed, and only who manages it the feed itself.
+ * and it answers only what it was asked. No service may delete the feed's messages. Only its manager may delete the feed.
  */
 export const natsPermissions = (rights: BusRights, namespace = NAMESPACE): NatsPermissions => {
   const feed = feedOf(namespace)

@@ -7,7 +7,7 @@ import { connect, StorageType } from 'nats'
 import { describeStartFailure, natsBus, type NatsBusOptions } from '../src/index.ts'
 import { binary, busFor, optionsFor, serverFor } from './support/real-server.ts'
 
-/** Why a bus with `options` does not start, in words for whoever started it. */
+/** Why a bus with `options` does not start, as the user reads it. */
 const refusal = async (t: ExecutionContext, options: NatsBusOptions): Promise<readonly [string, string]> => {
   const opened = await natsBus(options)()
   if (E.isRight(opened)) {

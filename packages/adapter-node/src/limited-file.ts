@@ -8,7 +8,7 @@ const FILE_BYTES_MAX = 10 * (1 << 20)
 /** Files that were put aside: `NAME.1`, the newest, to `NAME.3`. */
 const OLD_FILES_MAX = 3
 
-/** What cannot be written waits for the next line: a full disk must not end whoever logs that it is full. */
+/** Unwritten lines wait for the next line. A full disk must not end the process that logs it. */
 export const lineStream = (destination: string | number) => {
   const stream = pino.destination({ dest: destination, sync: true, mkdir: true, maxLength: WAITING_BYTES_MAX })
   stream.on('error', () => undefined)

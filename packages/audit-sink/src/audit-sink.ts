@@ -65,7 +65,7 @@ export interface AuditSink {
   readonly signedHeads: () => ReadonlyArray<SignedAuditHead>
   /** How often its log was damaged, and made anew. */
   readonly repairs: () => ReadonlyArray<AuditRepair>
-  /** What is missing and cannot come any more: the HSM has left. */
+  /** Missing records that cannot come any more, because the HSM has left. */
   readonly lost: () => ReadonlyArray<AuditGap>
   /** After a repair: when the HSMs have given what they have, or some seconds have passed. Else at once. */
   readonly whenWhole: () => Promise<void>
@@ -84,7 +84,7 @@ const REQUEST_MILLIS = 1000
 const WHOLE_MILLIS = 5000
 /** Runs that one look at an HSM may take: the rest at the next look. */
 const RUNS_MAX = 1000
-/** A start folds no more records than this, and those that come while a snapshot is taken. */
+/** A start folds at most this many records, plus the records that come while a snapshot is taken. */
 const SNAPSHOT_AFTER_RECORDS = 5000
 
 /**

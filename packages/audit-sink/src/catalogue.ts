@@ -34,7 +34,7 @@ export interface AuditCatalogue {
   readonly positionOf: (hsmId: HsmId, sequence: number) => number
   /** Where records stand behind a gap: `from` is the first that is not there without one. */
   readonly behindGaps: (hsmId?: HsmId) => ReadonlyArray<Readonly<{ hsmId: HsmId; from: number; position: number }>>
-  /** What is missing between the records that there are. */
+  /** The gaps between the stored records. */
   readonly gaps: () => ReadonlyArray<AuditGap>
   readonly shelves: () => ReadonlyArray<KnownShelf>
 }
@@ -60,7 +60,7 @@ const addRun = (runs: Run[], run: Run): Run[] => {
 const textBytesOf = (records: ReadonlyArray<ChainedAuditRecord>): number =>
   records.reduce((sum, { record }) => sum + auditText(record).length, 0)
 
-/** Those that have not been taken in again since. */
+/** The records that have not been taken in again since. */
 const stillApart = ({ stream, kept }: Shelf): ReadonlyArray<KeptRun> =>
   kept.filter(({ to }) => to > stream.records).sort((a, b) => a.from - b.from)
 

@@ -28,7 +28,7 @@ export type AuditSinkOptions = Readonly<{
   create: boolean
   /** How often the sink looks for new HSMs, gaps and signed heads, in milliseconds. */
   periodMillis: number
-  /** How a damaged log is replaced by one that is made from what is sound of it. Without it a damaged log is a failure. */
+  /** How a damaged log is replaced by a log of its sound records. Without it a damaged log is a failure. */
   replacement?: DiskReplacement
 }>
 
@@ -63,7 +63,7 @@ const startOn = async (
   return E.right(startAuditSink(env, part))
 }
 
-/** Makes the log anew from what is sound of it; false: that failed, and everything is as it was. */
+/** Makes the log anew from its sound records. False: that failed, and nothing has changed. */
 const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskReplacement, why: string) => {
   const { logger } = env
   const owner = { macKey: options.logMacKey, identity: AUDIT_LOG_IDENTITY }
@@ -73,7 +73,7 @@ const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskRepl
     return false
   }
   const { keptIn, records } = repaired.right
-  logger.log('error', 'the audit log was damaged, and is made anew: HSMs are asked for what is missing', {
+  logger.log('error', 'the audit log was damaged, and is made anew: asking the HSMs for the missing records', {
     why,
     records,
     damaged: auditDamageText(repaired.right),
@@ -98,7 +98,7 @@ const start = async (env: Env, options: AuditSinkOptions, create: boolean, onSto
 /**
  * The audit sink on its log. The first write that fails stops a log; the sink is then started anew on what its disk
  * holds, again and again while that may pass: a disk that was full costs no record, for the HSMs have them all. A log that
- * is damaged, at the start or when it is read, is made anew from what is sound of it.
+ * is damaged, at the start or when it is read, is made anew from its sound records.
  */
 export const openAuditSink = async (
   env: Env,

@@ -9,7 +9,7 @@ import { openEventStore, recordKey, payloadOf } from '@hsmlab/event-store'
 import { realCluster } from '@hsmlab/hsm-node/testing'
 import { LOG_MAC_KEY, recordsOf, sinkOf } from './sink-of.ts'
 
-/** A disk whose content can be replaced; `kept` are those that were. */
+/** A disk whose content can be replaced. `kept` holds the replaced contents. */
 const right = <Result>(result: E.Either<{ readonly _tag: string }, Result>): Result => {
   if (E.isLeft(result)) throw new Error(`unexpected ${JSON.stringify(result.left)}`)
   return result.right

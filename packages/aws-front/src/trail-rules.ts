@@ -29,7 +29,7 @@ export type EndedCall = Readonly<{
 
 /** What CloudTrail shows of a service's calls, as far as it does not follow from AWS's model. */
 export type TrailRules = Readonly<{
-  /** Operations that change nothing, beside those whose names say so: `Decrypt`. */
+  /** Read-only operations whose names do not say so: `Decrypt`. */
   reads?: ReadonlySet<string>
   /** Operations on single objects or blocks. Their records are data events. */
   data?: ReadonlySet<string>

@@ -40,7 +40,7 @@ typedef struct { void *create, *destroy, *lock, *unlock; ulong_t flags; void *re
 typedef struct { ulong_t slot, state, flags, device_error; } session_info_t;
 typedef struct { byte_t *iv; ulong_t iv_length, iv_bits; byte_t *aad; ulong_t aad_length, tag_bits; } gcm_t;
 
-/* PKCS#11 v2.40 §5, in the order of CK_FUNCTION_LIST; what is not called is only counted. */
+/* PKCS#11 v2.40 §5, in the order of CK_FUNCTION_LIST. Unused functions are only counted. */
 typedef struct {
   byte_t version[2];
   ulong_t (*initialize)(initialize_t *);
@@ -309,7 +309,7 @@ static void work(result_t *result) {
   must("first operation", once(session, key, message));
 
   atomic_fetch_add(&board->ready, 1);
-  /* Not oftener: many workers would leave no processor to those that still get ready. */
+  /* Not more often: many polling workers would leave no processor to the starting ones. */
   while (atomic_load(&board->go) == 0) usleep(1000);
   /* Waits end when they are over, not up to 50 microseconds later. */
   prctl(PR_SET_TIMERSLACK, 1);

@@ -13,7 +13,7 @@ const lineOf = (call: string, answer: Answer<unknown>): Line => {
   return { level, text: `${call}: ${_tag}${reason === '' ? '' : `: ${reason}`}` }
 }
 
-/** Tells a program's log of its calls: those that fail as errors, with the reason; all others to who debugs. */
+/** Writes a program's calls to its log: failed calls as errors with their reason, all others at the debug level. */
 export const callLog =
   (log: ClientLog): CallListener =>
   (call, answer) => {

@@ -76,7 +76,7 @@ export interface ClientProxy {
   readonly programLog: () => Promise<ClientLog>
   /** Serves one `cloudhsm-cli`. `guest`: it is on the network. */
   readonly serveCli: (connection: LocalConnection, guest?: Guest) => LocalPeer
-  /** Connects to what is configured, so that the first program finds it connected. */
+  /** Connects to the configured clusters, so that the first program need not wait. */
   readonly warmUp: () => Promise<ReadonlyArray<ClusterClient>>
   /** What came of the requests to each HSM. */
   readonly traffic: () => ProxyTraffic

@@ -248,7 +248,7 @@ export type ApplicationSettings = Readonly<{
   warn?: (text: string) => void
 }>
 
-/** The programs of one kind and user. `count`: how many are connected. `done`, `failed`: their calls, also of those that have ended. */
+/** The programs of one kind and user. `count`: how many are connected. `done`, `failed`: their calls, including calls of ended programs. */
 export type ConnectedApplication = Readonly<{
   name: string
   username?: string

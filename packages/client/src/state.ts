@@ -201,7 +201,7 @@ export type ApplicationState = {
   closed: boolean
 }
 
-/** Calls that were answered, and those that failed, of all programs of one kind and user. */
+/** Answered and failed calls of all programs of one kind and user. */
 export type CallCount = { readonly name: string; readonly username?: string; done: number; failed: number }
 
 export type Cluster = {

@@ -132,7 +132,7 @@ test('an HSM that comes late makes up for one that has left, as soon as it is th
   hsms[0]!.cut = true
   hsms[1]!.cut = true
   await clock.advance(2500)
-  // Asked again and again: what is known is never old.
+  // Asked again and again: the cached answer never gets old.
   const ask = async () => E.isRight(await settled(signWith(application, handle)))
   for (let i = 0; i < 20; i += 1) t.false(await ask())
   late.cut = false

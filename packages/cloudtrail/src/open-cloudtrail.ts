@@ -36,7 +36,7 @@ export type CloudTrailEnv = CloudTrailPorts &
   Readonly<{
     /** Where the records of calls are kept. */
     eventDisk: Disk
-    /** Given: a damaged log of events is made anew from what is sound of it. */
+    /** Given: a damaged log of events is made anew from its sound records. */
     eventReplacement?: DiskReplacement | undefined
     /** The Region's time in microseconds. */
     now: () => number
@@ -91,7 +91,7 @@ export const cloudTrailFold = { empty: emptyState, evolve: evolveTrails, facts: 
 
 type EventsLog = E.Either<OpenFailure | RecordUnreadable, StateLog<undefined, Batch>>
 
-/** A damaged history is no reason not to start: what is sound of it goes on. */
+/** A damaged history is no reason not to start: its sound records are kept. */
 const openEvents = async (
   { eventDisk: disk, eventReplacement: replacement, clock, logger, engine: primitives, now }: CloudTrailEnv,
   options: Readonly<{ macKey: Uint8Array; create: boolean }>,

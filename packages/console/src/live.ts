@@ -66,7 +66,7 @@ export const followFaults = (call: Call): void => {
   })
 }
 
-/** Calls that an HSM has answered, and those that it has not, since its client proxy started. */
+/** Answered and unanswered calls of an HSM since its client proxy started. */
 export const callsOf = ({ traffic }: HsmStatus): Readonly<{ done: number; failed: number }> => ({
   done: traffic?.latencies.reduce((sum, count) => sum + count, 0) ?? 0,
   failed: traffic?.failed ?? 0,

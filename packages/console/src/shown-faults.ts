@@ -15,7 +15,7 @@ export const shownFaults = computed<ReadonlyArray<SomeFault>>(() => {
 export const namesAny = ({ fault }: SomeFault, places: ReadonlyArray<string>): boolean =>
   placesNamedBy(fault).some((place) => places.includes(place))
 
-/** Those that name the HSM or its zone. */
+/** The faults that name the HSM or its zone. */
 export const faultsOf = (hsm: Readonly<{ hsmId: string; availabilityZone: string }>): ReadonlyArray<SomeFault> =>
   shownFaults.value.filter((each) => namesAny(each, [hsm.hsmId, hsm.availabilityZone]))
 

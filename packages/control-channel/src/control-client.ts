@@ -125,7 +125,7 @@ export const controlClient = (
     if (channels.delete(open)) open.unsubscribe()
   }
 
-  /** The next request makes a new channel; what is still under way on this one may yet be answered. */
+  /** The next request makes a new channel. Running requests on this channel may yet be answered. */
   const retire = (open: Open): void => {
     open.retired = true
     if (open.waiting.size === 0) leave(open)

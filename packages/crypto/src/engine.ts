@@ -109,7 +109,7 @@ export interface CryptoEngine extends Primitives {
   readonly generateEc: (curve: CurveName) => EcKeyPair
   /**
    * `modulusBits` 2048 to 4096 in steps of 256; `publicExponent` big-endian, odd, at least 65537 and below
-   * 2²⁵⁶. Rejects when the engine cannot make such a key, as noble for what is not in its pool.
+   * 2²⁵⁶. Rejects when the engine cannot make such a key, as noble does for a key outside its pool.
    */
   readonly generateRsa: (modulusBits: number, publicExponent: Uint8Array) => Promise<RsaKeyPair>
   readonly generateMlDsa: (parameterSet: MlDsaParameterSet) => MlDsaKeyPair
@@ -121,7 +121,7 @@ export interface CryptoEngine extends Primitives {
   /** `CKR_KEY_TYPE_INCONSISTENT` or `CKR_ATTRIBUTE_VALUE_INVALID` for bytes that are no such key. */
   readonly open: (material: KeyMaterial) => Either<CryptoFailure, OpenKey>
   readonly digest: (mechanism: Mechanism, message: Uint8Array) => CryptoResult
-  /** For whoever hashes in its own software what has no limit, as CloudHSM's client library does. */
+  /** For a caller that hashes messages of any length in software, as CloudHSM's client library does. */
   readonly startHash: (hash: HashName) => RunningHash
   readonly sign: (key: OpenKey, mechanism: Mechanism, message: Uint8Array) => CryptoResult | Promise<CryptoResult>
   /** Right(empty) when the signature holds, else `CKR_SIGNATURE_INVALID` or `CKR_SIGNATURE_LEN_RANGE`. */
@@ -137,7 +137,7 @@ export interface CryptoEngine extends Primitives {
   readonly wrap: (key: OpenKey, mechanism: Mechanism, payload: Uint8Array) => CryptoResult | Promise<CryptoResult>
   /**
    * The payload again, for `materialOf`. `CKR_WRAPPED_KEY_INVALID` for all that can be wrong with `wrapped` but its
-   * length (`CKR_WRAPPED_KEY_LEN_RANGE`): whoever finds no key in the payload says the same, or gives an oracle away.
+   * length (`CKR_WRAPPED_KEY_LEN_RANGE`): a caller that finds no key in the payload must answer the same, or it is an oracle.
    */
   readonly unwrap: (key: OpenKey, mechanism: Mechanism, wrapped: Uint8Array) => CryptoResult | Promise<CryptoResult>
   /** The value of a secret key of `lengthBytes` that follows from the base key and the mechanism's parameter. */

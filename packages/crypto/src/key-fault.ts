@@ -89,7 +89,7 @@ const pointFault = (curve: CurveName, point: Uint8Array): string => {
 }
 
 /**
- * Why an HSM takes no key of this class and type from `bytes`, for whoever gave them. To be asked after `materialOf` or
+ * Why an HSM takes no key of this class and type from `bytes`, for the user who gave them. To be asked after `materialOf` or
  * `CryptoEngine.open` said no. Tells sizes and names, nothing of a value.
  */
 export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): string => {

@@ -39,7 +39,7 @@ const pss = (hash: HashName): MechanismParameter => ({
 const MESSAGES = [text(''), text('a message'), new Uint8Array(5_000).fill(7)]
 const CUTS = [0, 1, 5, 3_000, 4_999]
 
-/** The parts of a message; the last one is what is left. */
+/** The parts of a message; the last one is the rest. */
 const partsOf = (message: Uint8Array, cuts: ReadonlyArray<number>): ReadonlyArray<Uint8Array> => {
   const edges = [...cuts.filter((cut) => cut < message.length), message.length]
   return edges.map((edge, i) => message.slice(edges[i - 1] ?? 0, edge))

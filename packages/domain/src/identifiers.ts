@@ -11,7 +11,7 @@ export type BackupId = string & { readonly BackupId: unique symbol }
 export type AvailabilityZone = string & { readonly AvailabilityZone: unique symbol }
 /** Lower case, 1 to 31 letters, digits and underscores; CloudHSM compares user names without regard to case. */
 export type Username = string & { readonly Username: unique symbol }
-/** Made by whoever first sends a command; a retry carries the same one. 1 to 64 characters of `[A-Za-z0-9_-]`. */
+/** Made by the first sender of a command; a retry carries the same one. 1 to 64 characters of `[A-Za-z0-9_-]`. */
 export type CommandId = string & { readonly CommandId: unique symbol }
 /** A key's number on every HSM of its cluster: (lane << 24) | counter. Public half H, private half H + 1. */
 export type KeyHandle = number & { readonly KeyHandle: unique symbol }

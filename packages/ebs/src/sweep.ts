@@ -3,7 +3,7 @@ import type { EbsEvent } from './state/events.ts'
 import type { EbsState } from './state/state.ts'
 
 /**
- * Removes files that neither volume nor snapshot nor host needs. Only what is on the disk counts: a deletion that is not there yet may
+ * Removes files that neither volume nor snapshot nor host needs. Only synced events count: a deletion that is not synced yet may
  * still be undone. After a failed write the files wait for the next call, or for the next start.
  */
 export const sweeper = (

@@ -26,7 +26,7 @@ const listParts = function* (list: ReadonlyArray<Json>): Generator<string> {
   }
 }
 
-/** `canonicalJson` of an object with long lists, part by part: whoever writes it lets others have the thread in between. */
+/** `canonicalJson` of an object with long lists, part by part: the writer can yield the thread between parts. */
 export const canonicalJsonParts = function* (value: { readonly [key: string]: Json | undefined }): Generator<string> {
   let before = '{'
   for (const key of sortedNames(value)) {

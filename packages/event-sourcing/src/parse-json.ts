@@ -1,7 +1,7 @@
 import type { Json } from './canonical-json.ts'
 import { utf8Text } from './utf8.ts'
 
-/** `undefined` for what is not JSON, and for nothing at all: both are for a codec to refuse. */
+/** `undefined` for invalid JSON and for empty input. The codec refuses both. */
 export const parseJson = (text: string | undefined): Json | undefined => {
   if (text === undefined) return undefined
   try {

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { Base64Codec, quickDecoder } from '../src/index.ts'
 
-/** Lower case only, and whoever writes otherwise meant that. */
+/** Lower case only. Other letters are turned into lower case. */
 const Name = new t.Type<string, string>(
   'Name',
   (u): u is string => typeof u === 'string' && u === u.toLowerCase(),

@@ -85,7 +85,7 @@ const describeHeadFile = (what: HeadFileDamaged['what']): string => {
 
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
-/** What happened to `identity`'s log, in one sentence for whoever started it, without its content. */
+/** What happened to `identity`'s log, in one sentence for the user, without its content. */
 export const describeOpenFailure = (failure: OpenFailure, identity: string): string => {
   switch (failure._tag) {
     case 'StoreLocked':

@@ -74,7 +74,7 @@ const partsOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, macKey }
 
 /**
  * Opens `identity`'s log and verifies it: from its newest sound snapshot (or its genesis) to its head, and against the
- * head file. Nothing is repaired: a log that is not what this HSM acknowledged is a failure that names what is wrong.
+ * head file. Nothing is repaired: a log that is not what this HSM acknowledged is a failure that names the damage.
  */
 export const openEventStore =
   (env: HasDisk & HasSha256, options: OpenOptions): TaskEither<OpenFailure, EventStore> =>
@@ -89,7 +89,7 @@ export const openEventStore =
 
 /**
  * Verifies a closed log as `openEventStore` does, and changes nothing: it is no boot, and drops no snapshot. For
- * whoever folds the history again while its owner is not running.
+ * a tool that replays the history while its owner is not running.
  */
 export const inspectLog =
   (

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ByteFiles, HasLogger } from '@hsmlab/ports'
 
 /**
- * Removes the files that a log does not name: writes that a stop has cut off. For whoever has just opened the log. `service`
+ * Removes the files that a log does not name: writes that a stop has cut off. Call it right after opening the log. `service`
  * stands in log lines: `s3`.
  */
 export const removeUnfinished = async (

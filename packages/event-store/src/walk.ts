@@ -7,7 +7,7 @@ import type { Parts } from './parts.ts'
 import type { Head } from './record.ts'
 import { type RecordVerifier, recordVerifier } from './verify.ts'
 
-/** What is wrong with an entry that should hold the next record. */
+/** The flaw of an entry that should hold the next record. */
 const flawOf = ({ key, value }: StoreEntry, verifier: RecordVerifier): LogFlaw | undefined => {
   const position = positionOfKey(key)
   if (position === undefined) return 'malformed'

@@ -51,7 +51,7 @@ export interface Writer {
 }
 
 /**
- * The one writer of a log. At most one batch is under way; what is appended meanwhile shares the next. Each batch
+ * The one writer of a log. At most one batch is under way; records that are appended meanwhile share the next. Each batch
  * brings the head in the store along, then the head file follows, then the appenders are answered. The first write that
  * fails is the last: LevelDB would acknowledge later ones and forget them.
  */

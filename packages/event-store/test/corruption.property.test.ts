@@ -32,7 +32,7 @@ const logBytes = async (batches: ReadonlyArray<ReadonlyArray<string>>, snapshotA
 
 const NO_STATE = { fromSnapshot: () => false, record: () => undefined }
 
-/** What whoever opens the log gets to see: a name of what is wrong, or records and the snapshots that were dropped. */
+/** The result of opening the log: the name of the damage, or records and the snapshots that were dropped. */
 const outcome = async (disk: Disk, fromSnapshot: boolean) => {
   const opened = await open(disk, fromSnapshot ? {} : { replay: NO_STATE })
   if (E.isLeft(opened)) return { failure: opened.left._tag, served: [], dropped: 0 }

@@ -7,7 +7,7 @@ export type End = ReadonlyArray<Place>
 const NOWHERE: End = []
 
 /**
- * Finds the end that serves a subject. Subjects name HSMs and racks; `hsms` tells the HSM of an address. Unknown subjects
+ * Finds the end that serves a subject. Subjects name HSMs and hsm-nodes (`rack`); `hsms` tells the HSM of an address. Unknown subjects
  * and the feed are at no place: only faults between a place and everything else affect them.
  */
 export const directoryOf = (hsms: ReadonlyArray<HsmAddress>): ((at: Subject) => End) => {

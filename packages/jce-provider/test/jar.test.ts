@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { jceProvider } from '../src/index.ts'
 
-/** Of the public classes, those that every program of CloudHSM imports. */
+/** The public classes that every program of CloudHSM imports. */
 const CLASSES = [
   'provider/CloudHsmProvider',
   'provider/attributes/KeyAttributesMap',

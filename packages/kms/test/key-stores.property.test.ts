@@ -11,7 +11,7 @@ import type { CallAws } from '../src/stores/customer-cluster.ts'
 
 const SEED = { seed: 20_261_224, numRuns: 60 }
 
-/** What is wrong with the cluster when KMS connects, and the code that DescribeCustomKeyStores then shows. */
+/** A fault of the cluster when KMS connects, and the code that DescribeCustomKeyStores then shows. */
 const TROUBLE = {
   none: undefined,
   deleted: 'CLUSTER_NOT_FOUND',

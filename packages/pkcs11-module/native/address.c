@@ -113,7 +113,7 @@ static place_t place_from_here(char path[PATH_ROOM]) {
   return find_data_here(data) ? place_of_data(data, path) : NOWHERE;
 }
 
-/* Programs that gained rights do not take paths from whoever starts them. */
+/* Programs that gained rights do not take paths from the user who starts them. */
 static const char *path_in(const char *variable) {
   const char *path = secure_getenv(variable);
   return path == NULL || *path == '\0' ? NULL : path;

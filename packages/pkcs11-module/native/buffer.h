@@ -12,7 +12,7 @@ uint32_t room_of(const void *buffer, CK_ULONG length);
 
 /* Asks for an output. */
 void put_room(call_t *call, const CK_BYTE *buffer, const CK_ULONG *room);
-/* Takes it; false where there is only a length, which is CKR_BUFFER_TOO_SMALL for whoever had a buffer. */
+/* Takes it; false where there is only a length, which is CKR_BUFFER_TOO_SMALL if the caller gave a buffer. */
 bool get_output(call_t *call, CK_BYTE *buffer, CK_ULONG *room);
 
 /* The IV that the HSM made, if it made one, stands behind what it encrypted or wrapped. */

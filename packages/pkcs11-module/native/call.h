@@ -55,7 +55,7 @@ void begin_unnumbered(call_t *call, CK_SESSION_HANDLE session);
 void put_session(call_t *call);
 /* Waits until no other thread is at work on the session's operations. */
 void take_turn(call_t *call, CK_SESSION_HANDLE session);
-/* What is wrong before anything is sent; the first thing counts. */
+/* An error found before anything is sent. The first one counts. */
 void refuse_unless(call_t *call, bool condition, CK_RV code);
 /* Whether there is an answer to read. */
 bool perform(call_t *call);

@@ -41,7 +41,7 @@ size_t count_remotes(const char *path);
  */
 bool read_remote(const char *path, size_t cluster, remote_t *remote);
 
-/* What is wrong with a file for which `read_remote` is false, as the end of a sentence. */
+/* Why `read_remote` was false for a file, as the end of a sentence. */
 const char *why_no_remote(const char *path);
 
 /* The text of the file without its other clusters. All that is left keeps its line. Gives the length as `read_text` does. */

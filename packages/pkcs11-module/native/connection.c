@@ -32,7 +32,7 @@ struct connection {
   bool greeted, reading;
   uint32_t last_code;
   waiter_t *waiting;
-  /* What came and has not been handed out; whoever reads has it for himself. */
+  /* Received bytes that are not handed out yet. Only the reading thread uses them. */
   uint8_t *received;
   size_t from, to, room;
 };

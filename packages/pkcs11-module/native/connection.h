@@ -1,6 +1,6 @@
 /*
  * One socket to the product, for all threads of a process: each sends its request and waits for the answer to it, in
- * whatever order answers come. One of those that wait reads for all.
+ * whatever order answers come. One waiting thread reads for all.
  */
 #ifndef HSMLAB_CONNECTION_H
 #define HSMLAB_CONNECTION_H

@@ -1,4 +1,4 @@
-/* The list of functions, and those that do nothing. */
+/* The list of functions, and the functions that do nothing. */
 #include "pkcs11.h"
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"

@@ -1,6 +1,6 @@
 /*
  * Reads values out of a JSON text that ends with a null byte. A value is the place where it begins; NULL is no value, and
- * leads to no value. What is not JSON has no values either.
+ * leads to no value. Invalid JSON has no values either.
  */
 #ifndef HSMLAB_JSON_H
 #define HSMLAB_JSON_H

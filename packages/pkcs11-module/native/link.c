@@ -158,7 +158,7 @@ CK_RV link_take(size_t cluster, link_t **link) { return take(&lines[cluster], li
 CK_RV link_look(size_t cluster, link_t **link) { return take(&lines[cluster], link, link_count() > 1); }
 
 /*
- * The only thread of the new process: whoever held a lock is not here. The sockets are the parent's. What another thread
+ * The only thread of the new process: threads that held a lock are gone. The sockets are the parent's. What another thread
  * was at work on is in no state to be freed.
  */
 static void in_child(void) {

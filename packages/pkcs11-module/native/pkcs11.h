@@ -118,8 +118,8 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 #define CKM_CLOUDHSM_EDDSA 0x80001057UL
 
 /*
- * All functions, in the order of CK_FUNCTION_LIST: what YES makes of those that CloudHSM's library supports, and what
- * NO makes of the others ("Supported API operations for the PKCS #11 library"). C_SetAttributeValue is for certificates
+ * All functions, in the order of CK_FUNCTION_LIST: YES is applied to the functions that CloudHSM's library supports, and
+ * NO to the others ("Supported API operations for the PKCS #11 library"). C_SetAttributeValue is for certificates
  * there, C_CopyObject is a switch of ours: both are for the other side to answer.
  */
 #define PKCS11_FUNCTIONS(YES, NO)                                                                                      \

@@ -22,7 +22,7 @@ typedef enum { ENCRYPT, DECRYPT, DIGEST, SIGN, VERIFY, KINDS } kind_t;
 typedef enum { IDLE, DEFERRED, ACTIVE, OVER } progress_t;
 
 typedef struct {
-  /* Atomic, because a logout ends the operations of all sessions. Everything else belongs to whoever has the turn. */
+  /* Atomic, because a logout ends the operations of all sessions. Everything else belongs to the thread that has the turn. */
   _Atomic progress_t progress;
   size_t opening_length;
   uint8_t opening[OPENING_MAX];

@@ -56,7 +56,7 @@ void put_rooms(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
   }
 }
 
-/* PKCS#11 v2.40, C_GetAttributeValue: only what is there has a length. Whether it fits. */
+/* PKCS#11 v2.40, C_GetAttributeValue: only an existing attribute has a length. Returns whether it fits. */
 static bool get_attribute(reader_t *reader, CK_ATTRIBUTE *attribute) {
   const uint8_t *value = NULL;
   size_t length = 0;

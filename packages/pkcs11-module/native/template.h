@@ -1,4 +1,4 @@
-/* Attributes that a program passes in, and those that it gets back. */
+/* Attributes that a program passes in or gets back. */
 #ifndef HSMLAB_TEMPLATE_H
 #define HSMLAB_TEMPLATE_H
 

@@ -177,7 +177,7 @@ ssize_t tls_send(tls_t *tls, int socket, const void *bytes, size_t length) {
   return (ssize_t)tls->plain;
 }
 
-/* What is there in the clear: 0 where more has to come first, -1 where nothing will. */
+/* The number of decrypted bytes: 0 where more has to come first, -1 where nothing will. */
 static ssize_t unseal(tls_t *tls, size_t arrived, void *bytes, size_t room) {
   const openssl_t *openssl = tls->openssl;
   pthread_mutex_lock(&tls->lock);

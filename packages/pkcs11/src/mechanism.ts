@@ -9,7 +9,7 @@ export type CounterKdfField =
 
 /**
  * A mechanism parameter, decoded: the `CK_…_PARAMS` structures of PKCS#11 v2.40 §2 and v3.0 by name. Hash, MGF, KDF and
- * PRF fields hold `CKM_`, `CKG_` and `CKD_` values, lengths are in bytes but for those that say bits.
+ * PRF fields hold `CKM_`, `CKG_` and `CKD_` values, lengths are in bytes unless their names say bits.
  */
 export type MechanismParameter =
   | Readonly<{ _tag: 'none' }>

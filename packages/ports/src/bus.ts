@@ -45,11 +45,11 @@ export type FeedFailure = Tagged<'FeedUnavailable', { cause?: unknown }> | Tagge
 export type FeedEntry = Readonly<{ from: number; to: number; message: Uint8Array }>
 
 /**
- * Published runs of a log. At least once, in order of publication, and it may lose all it has: whoever follows it
- * checks positions, and asks the owner of the log for what is missing.
+ * Published runs of a log. At least once, in order of publication, and it may lose all it has: a follower
+ * checks positions, and asks the owner of the log for missing records.
  */
 export interface Feed {
-  /** Whether the feed outlives those who publish: then they publish again, when they start, what it lacks. */
+  /** Whether the feed outlives its publishers. If so, a publisher republishes the missing records when it starts. */
   readonly lasting: boolean
   /** Kept by the feed when it answers. Publishing the same run again changes nothing. */
   readonly publish: (stream: Subject, entry: FeedEntry) => TaskEither<FeedFailure, void>

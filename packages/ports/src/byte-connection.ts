@@ -1,8 +1,8 @@
 /** One connection of a stream socket, as the one who serves it sees it. */
 export interface ByteConnection {
-  /** Sends in order; what is sent in one turn of the event loop leaves together. After `close` it does nothing. */
+  /** Sends in order. Bytes of one turn of the event loop leave together. After `close` it does nothing. */
   readonly send: (bytes: Uint8Array) => void
-  /** Sends what is queued, then closes. */
+  /** Sends the queued bytes, then closes. */
   readonly close: () => void
   /** Nothing more is received until `resume`. */
   readonly pause: () => void
@@ -13,7 +13,7 @@ export interface ByteConnection {
 export interface ByteReceiver {
   /** The chunk belongs to the receiver, and is no subclass of Uint8Array. Where the peer's chunks end says nothing. */
   readonly receive: (chunk: Uint8Array) => void
-  /** The connection is gone, whoever ended it. Called once. */
+  /** The connection is gone, by either side. Called once. */
   readonly closed: () => void
 }
 

@@ -21,7 +21,7 @@ export interface ReadableFile {
 }
 
 /**
- * Files for bytes that are too many for a log. A file counts for nothing until a log names it: whoever opens the log removes the
+ * Files for bytes that are too many for a log. A file counts for nothing until a log names it: the log's owner removes the
  * files that it does not name.
  */
 export interface ByteFiles {

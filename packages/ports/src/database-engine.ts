@@ -1,7 +1,7 @@
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { Either } from 'fp-ts/lib/Either.js'
 
-/** `message` names the cause, and the cure where there is one. It is for whoever made the database. */
+/** `message` names the cause, and the cure where there is one. The owner of the database reads it. */
 export type DatabaseFailure = Tagged<'DatabaseFailed', { message: string }>
 type Answer<A> = Promise<Either<DatabaseFailure, A>>
 
@@ -69,7 +69,7 @@ export interface DatabaseEngine {
   readonly remove: (id: string) => Promise<void>
   /** Removes the files of all servers but those for which `isNamed` answers true. Answers how many there were. */
   readonly removeUnnamed: (isNamed: (id: string) => boolean) => Promise<number>
-  /** Gives up what is being fetched. Servers are left to whoever started them. */
+  /** Cancels a running download. The caller stops the servers that it started. */
   readonly close: () => void
 }
 

@@ -17,7 +17,7 @@ export type KeyRange = Readonly<{ from: Uint8Array; to: Uint8Array; reverse?: bo
 
 export type StoreEntry = Readonly<{ key: Uint8Array; value: Uint8Array }>
 
-/** An ordered store of bytes. It keeps bytes, not promises: whoever reads checks what comes back. */
+/** An ordered store of bytes. It keeps bytes, not promises: the reader must check them. */
 export interface KeyValueStore {
   /** All of `operations` or none, on the disk (synced) when it answers. */
   readonly batch: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreFailure, void>

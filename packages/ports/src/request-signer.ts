@@ -1,4 +1,4 @@
-/** An HTTP request to an AWS API, and the key that signs it. `headers` are exactly those that the signature covers. */
+/** An HTTP request to an AWS API, and the key that signs it. `headers` are exactly the headers that the signature covers. */
 export type SignedRequest = Readonly<{
   method: string
   path: string

@@ -1,6 +1,6 @@
 /*
  * libc's functions on descriptors, for postgres to call in their place: files of the data folder are encrypted on their way to the
- * disk, and all else passes unchanged. Names that begin with two underscores are those that compilers put in under
+ * disk, and all else passes unchanged. Names that begin with two underscores are the names that compilers use under
  * _FORTIFY_SOURCE.
  */
 #define _GNU_SOURCE

@@ -41,7 +41,7 @@ export const makeFolder = async (path: string): Promise<void> => {
 }
 
 /**
- * Copies what is below `inner` of a data folder. `skips` is asked for paths in the data folder. A file that postgres removes
+ * Copies the files below `inner` of a data folder. `skips` is asked for paths in the data folder. A file that postgres removes
  * meanwhile is passed over.
  */
 export const copyFiles = async (

@@ -45,7 +45,7 @@ const versionIn = async (folder: string): Promise<string | undefined> => {
 export const newestFirst = (a: Installation, b: Installation): number =>
   b.version.localeCompare(a.version, 'en', { numeric: true })
 
-/** What is installed in one of these folders, newest first. */
+/** The installations in these folders, newest first. */
 export const installationsIn = async (folders: ReadonlyArray<string>): Promise<ReadonlyArray<Installation>> => {
   const found = await Promise.all(
     folders.filter(isComplete).map(async (folder) => ({ folder, version: await versionIn(folder) })),

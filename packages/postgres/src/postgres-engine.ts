@@ -24,7 +24,7 @@ const tried = async <A>(run: () => Answer<A>): Answer<A> => {
   }
 }
 
-/** What is fetched where the customer names no version. */
+/** The version that is fetched where the customer names no version. */
 const FETCHED_MAJOR = 18
 
 /** Servers of PostgreSQL, each with its files in a subfolder of `root`. `secret`: 32 bytes that stay the same for this folder. */

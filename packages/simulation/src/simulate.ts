@@ -41,7 +41,7 @@ export type SimulationReport = Readonly<{
   failures: ReadonlyArray<SimulationFailure>
   /** The signal or too many failures ended the run early. */
   stopped: boolean
-  /** Sums over all runs, without those that shorten failures. */
+  /** Sums over all runs, except the runs that shorten failures. */
   commands: number
   faults: number
   steps: number

@@ -26,7 +26,7 @@ export const checkpointText = ({ origin, size, root }: Checkpoint): string => `$
 /** A checkpoint, and the note that it came in. */
 export type NotedCheckpoint = Readonly<{ checkpoint: Checkpoint; note: SignedNote }>
 
-/** Left: what is wrong with its form. Signatures are not verified. Lines after the third are left to others. */
+/** Left: the error in its form. Signatures are not verified. Lines after the third are left to others. */
 export const parseCheckpoint = (source: string): E.Either<string, NotedCheckpoint> => {
   const note = parseNote(source)
   if (E.isLeft(note)) return note

@@ -4,7 +4,7 @@ import { concat } from './bytes.ts'
 /** SHA-256, of 32 bytes. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
-/** What is hashed begins with its kind, so that no entry passes for a node. */
+/** The hashed input begins with its kind, so that no entry passes for a node. */
 const LEAF = Uint8Array.of(0)
 const NODE = Uint8Array.of(1)
 
@@ -69,7 +69,7 @@ export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array>): Merkl
       : [...path(index, middle, to), hashOf(from, middle)]
   }
 
-  /** `isKnown`: whoever checks the proof has the older tree's root, and it is this subtree's hash. */
+  /** `isKnown`: the verifier has the older tree's root, and it is this subtree's hash. */
   const consistency = (older: number, from: number, to: number, isKnown: boolean): ReadonlyArray<Uint8Array> => {
     if (older === to) return isKnown ? [] : [hashOf(from, to)]
     const middle = from + splitOf(to - from)

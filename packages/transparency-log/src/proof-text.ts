@@ -44,7 +44,7 @@ const after = (word: string, line: string | undefined): string | undefined =>
 /** Whether a text begins as a proof does. */
 export const isProof = (source: string): boolean => source.startsWith(`${INCLUSION}\n`) || /^old \d+\n/.test(source)
 
-/** Left: what is wrong with its form. Nothing is verified. */
+/** Left: the error in its form. Nothing is verified. */
 export const parseProof = (source: string): E.Either<string, ParsedProof> => {
   const end = source.indexOf('\n\n')
   const head = end < 0 ? E.left('it ends before its checkpoint') : parseCheckpoint(source.slice(end + 2))

@@ -57,7 +57,7 @@ export const signNote = (sha256: Sha256, text: string, key: NoteKey, sign: Sign)
   signatures: [{ name: key.name, bytes: concat([keyIdOf(sha256, key), sign(utf8Bytes(text))]) }],
 })
 
-/** Left: what is wrong with its form. Signatures are not verified. */
+/** Left: the error in its form. Signatures are not verified. */
 export const parseNote = (source: string): E.Either<string, SignedNote> => {
   // eslint-disable-next-line no-control-regex
   if (/[\u0000-\u0009\u000b-\u001f]/u.test(source)) return E.left('it has control characters')

@@ -10,7 +10,7 @@ import java.util.Random;
 import javax.crypto.KeyGenerator;
 import javax.crypto.SecretKey;
 
-/** Runs all checks of CloudHSM's provider against a cluster that is not in FIPS mode. Prints those that fail, and their number. */
+/** Runs all checks of CloudHSM's provider against a cluster that is not in FIPS mode. Prints the failed checks, and their number. */
 public class Checks {
   static final String HSM = CloudHsmProvider.PROVIDER_NAME;
   static final String[] HASHES = {"SHA1", "SHA224", "SHA256", "SHA384", "SHA512"};

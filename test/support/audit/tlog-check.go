@@ -2,7 +2,7 @@
 //
 //	tlog-check record KEY PROOF           a record is in the log
 //	tlog-check growth KEY OLD PROOF       the log has only grown since the checkpoint OLD
-//	tlog-check folder KEY FOLDER          tiles and entries are those that the checkpoint speaks of
+//	tlog-check folder KEY FOLDER          tiles and entries agree with the checkpoint
 //	tlog-check version                    the release of Go that built it
 package main
 

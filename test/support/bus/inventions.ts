@@ -42,7 +42,7 @@ export type Known = Readonly<{
   memberships: Buffer
 }>
 
-/** What may be published at a subject, and what may be answered to whoever asks there. */
+/** Messages that may be published at a subject, and answers to requests there. */
 export type Invention = Readonly<{
   at: string
   says?: ReadonlyArray<Uint8Array>

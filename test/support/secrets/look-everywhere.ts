@@ -253,7 +253,7 @@ export const looksEverywhere = async (
   const size = everywhere.reduce((sum, { bytes }) => sum + bytes.length, 0)
   t.log(`${unique.length} secrets, ${disk.length} files, ${heard().length} messages, ${Math.round(size / 1e6)} MB`)
   t.deepEqual(findSecrets(unique, everywhere), [])
-  // Whoever copies an HSM's folder with its device.key has the HSM: that file stands for tamper-protected memory.
+  // A person who copies an HSM's folder with its device.key has the HSM: that file stands for tamper-protected memory.
   const isDeviceKey = (name: string): boolean => name.endsWith('/device.key')
   t.deepEqual(
     findSecrets(

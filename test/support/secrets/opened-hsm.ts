@@ -10,7 +10,7 @@ import { decodeKeyMaterial, type KeyMaterial, openMaskedObject } from '@hsmlab/c
 import { blankHsm, decodeHsmFact, evolveHsm, type HsmIdentity, type HsmState, type KeyRecord } from '@hsmlab/domain/hsm'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 
-/** What an HSM keeps to itself, taken out of a stopped one by whoever holds its device key. */
+/** What an HSM keeps to itself, read from a stopped one with its device key. */
 export type OpenedHsm = Readonly<{
   hsmId: string
   deviceKeys: Readonly<{ macKey: Buffer; sealingKey: Buffer }>
@@ -55,7 +55,7 @@ export const sealingKeyOf = async (data: string, zone: string, hsmId: string): P
   return sealingKey === undefined ? undefined : Buffer.from(sealingKey)
 }
 
-/** Opens the HSMs of all zones in a data folder that nobody runs, but those that were zeroised. */
+/** Opens the HSMs of all zones in a data folder that is not in use, except zeroised HSMs. */
 export const openHsms = async (data: string): Promise<ReadonlyArray<OpenedHsm>> => {
   const engine = opensslEngine()
   const open = async (zone: string, hsmId: string): Promise<OpenedHsm | undefined> => {

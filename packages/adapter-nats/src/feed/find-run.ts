@@ -20,7 +20,7 @@ const messageFrom = async (
 
 /**
  * The stream sequence at which the run that reaches `position` stands, or would stand, found in some twenty reads.
- * Where runs were published out of order it may point too far: whoever starts there and misses its position starts at 1.
+ * Where runs were published out of order it may point too far: a follower that starts there and misses its position starts at 1.
  */
 export const sequenceOf = async (
   manager: JetStreamManager,

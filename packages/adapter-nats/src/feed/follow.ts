@@ -32,7 +32,7 @@ export type Following = Readonly<{
 const RECENT_RUNS_MAX = 1000
 
 /**
- * Tells a run that came before. Its content counts too: whoever may publish could otherwise claim positions and so keep
+ * Tells a run that came before. Its content counts too: a publisher could otherwise claim positions and so keep
  * the true run from its followers. It is kept among the last ones only; older ones come again, at least once.
  */
 const recentRuns = (): ((run: Run, message: Uint8Array) => boolean) => {
@@ -92,7 +92,8 @@ export const followRuns = (following: Following, subject: string, from: number, 
   const take = async ({ seq, headers, data }: JsMsg): Promise<void> => {
     if (cursor !== undefined) cursor = { ...cursor, sequence: seq }
     const run = readRun(headers)
-    if (run === undefined) return logger.log('warn', 'a message on the feed carries no run', { subject, sequence: seq })
+    if (run === undefined)
+      return logger.log('warn', 'dropped a feed message without log records', { subject, sequence: seq })
     if (run.to < from || hadBefore(run, data)) return
     try {
       await receive({ ...run, message: ownBytes(data) })
@@ -149,7 +150,7 @@ export const followRuns = (following: Following, subject: string, from: number, 
       try {
         await followOnce()
       } catch (cause) {
-        logger.log('debug', 'following the feed starts again', {
+        logger.log('debug', 'following the feed again', {
           subject,
           error: cause instanceof Error ? cause.message : String(cause),
         })

@@ -24,7 +24,7 @@ export const serverFor = async (
   return server
 }
 
-/** What is left to look at without a server: that its absence is told by name. */
+/** Without a server, a test only checks that its absence is reported. */
 export const startsNowhere = async (t: ExecutionContext): Promise<void> => {
   const nobody = { servers: ['nats://127.0.0.1:1'], name: 'test', logger: memoryLogger(), connectWithinMillis: 100 }
   t.is(tagOf(await natsBus(nobody)()), 'NatsUnreachable')

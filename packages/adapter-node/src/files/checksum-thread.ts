@@ -28,7 +28,7 @@ const workerFile = (): URL =>
   new URL(import.meta.url.endsWith('.ts') ? './checksum-worker.ts' : './checksum-worker.js', import.meta.url)
 
 /**
- * Computes checksums in a thread of its own. The first call starts it and is refused, as are those that come before it is ready.
+ * Computes checksums in a thread of its own. The first call starts it. Calls are refused until it is ready.
  */
 export const checksumThread = (): ChecksumThread => {
   const streams = new Map<number, Stream>()

@@ -33,10 +33,10 @@ const viaZlib = (): RunningChecksum => {
   }
 }
 
-/** Each hasher has a memory of its own and takes half a millisecond to make, so those that have ended are used again. */
+/** Each hasher has a memory of its own and takes half a millisecond to make, so finished hashers are used again. */
 const SPARE_MAX = 8
 
-/** Computes checksums: by OpenSSL, by zlib, and in WebAssembly those that neither has. */
+/** Computes checksums: by OpenSSL, by zlib, and the remaining algorithms in WebAssembly. */
 export const nodeChecksums = (): StartChecksum => {
   const spare = new Map<HasherKind, IHasher[]>()
   const isHasherKind = (kind: ChecksumKind): kind is HasherKind => kind in HASHERS

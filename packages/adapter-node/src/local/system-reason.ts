@@ -38,7 +38,7 @@ const messageOf = (cause: unknown): string => {
   return '_tag' in cause ? String(cause._tag) : 'unknown error'
 }
 
-/** Why something failed, for people: `the disk is full (ENOSPC)`; what is not the system's is told in its own words. */
+/** Why something failed, for people: `the disk is full (ENOSPC)`. Other errors keep their own message. */
 export const systemReason = (cause: unknown): string => {
   const error = systemErrorIn(cause)
   if (error === undefined) return messageOf(cause)

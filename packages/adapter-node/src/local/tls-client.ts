@@ -37,7 +37,7 @@ export const connectToNetwork = <Peer extends LocalPeer>(
   new Promise((resolve) => {
     const shown = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
     const asked = clusterId === undefined ? {} : { servername: clusterId }
-    // `isOfCustomer` judges the certificate: Node refuses those that a server has issued.
+    // `isOfCustomer` judges the certificate: Node refuses certificates that a server has issued.
     const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...shown, ...asked })
     const fail = (why: string): void => {
       socket.destroy()

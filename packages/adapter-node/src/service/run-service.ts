@@ -23,12 +23,12 @@ export const runService = async (
     // What it had opened by then, such as a connection that is made again for ever, would keep it running.
     process.exit(1)
   }
-  // Whoever started this process and waits for it is told over the channel between them, if there is one.
+  // Tell the parent process over the IPC channel, if there is one.
   process.send?.({ endpoint: started.right.endpoint })
   const ended = process.connected ? once(process, 'disconnect') : new Promise(() => undefined)
   await Promise.race([once(process, 'SIGTERM'), once(process, 'SIGINT'), ended])
   await started.right.stop()
-  // Whoever waits for the end of the channel keeps it open, and the channel the process.
+  // The listener for `disconnect` keeps the channel open, and the channel keeps the process alive.
   if (process.connected) process.disconnect()
   return 0
 }

@@ -82,7 +82,7 @@ export const checkChain = (chain: Chain, nowMicros: number): Verdict => {
   const { leaf, issuers } = chain
   const all = [leaf, ...issuers]
   return firstFinding([
-    // Keys first: OpenSSL itself will not verify with some of those that CloudHSM refuses, and would say less.
+    // Keys first: OpenSSL itself will not verify with some keys that CloudHSM refuses, and would say less.
     ...issuers.map((issuer) => () => checkCaKey(issuer)),
     () => checkLinks(chain),
     ...all.map((certificate) => () => checkSignatureAlgorithm(certificate)),

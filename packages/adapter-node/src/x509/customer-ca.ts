@@ -38,7 +38,7 @@ export const createCustomerCa = (nowMicros: number): Root => {
 const subjectOf = (der: Uint8Array): Name =>
   AsnConvert.parse(der, CertificationRequest).certificationRequestInfo.subject
 
-/** Certifies the key and the name of a CSR, PEM in and out; `undefined` for what is no CSR. */
+/** Certifies the key and the name of a CSR, PEM in and out; `undefined` for a text that is no CSR. */
 export const signClusterCsr = (ca: Root, clusterCsr: string, nowMicros: number): string | undefined => {
   const [request] = pemBlocks(clusterCsr, 'CERTIFICATE REQUEST')
   const subjectKey = request === undefined ? undefined : publicKeyOfRequest(request)

@@ -15,7 +15,7 @@ export type Authorization = Readonly<{
   signature: string
 }>
 
-/** As every SDK writes it. Another one is read part by part, so that the answer can say what is wrong. */
+/** As every SDK writes it. Another one is read part by part, so that the answer can name the error. */
 const USUAL =
   /^AWS4-HMAC-SHA256 Credential=(?<key>[^/,\s]+)\/(?<date>\d{8})\/(?<region>[a-z\d-]+)\/(?<service>[a-z\d-]+)\/aws4_request, ?SignedHeaders=(?<headers>[a-z\d;_.-]+), ?Signature=(?<signature>[\da-f]{64})$/
 

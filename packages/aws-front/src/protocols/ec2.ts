@@ -8,7 +8,7 @@ const XML = 'text/xml;charset=UTF-8'
 const CREDENTIALS = 'AWS was not able to validate the provided access credentials'
 const NOT_ALLOWED = 'You are not authorized to perform this operation.'
 
-/** "Error codes for the Amazon EC2 API": those that do not come with 400. */
+/** "Error codes for the Amazon EC2 API": the codes whose status is not 400. */
 const STATUS: Readonly<Record<string, number>> = {
   AuthFailure: 401,
   DryRunOperation: 412,

@@ -54,7 +54,7 @@ const routeOf = (name: string, { path: whole, input }: OperationModel, shapes: S
 
 const known = new WeakMap<ServiceModel['operations'], ReadonlyMap<string, ReadonlyArray<Route>>>()
 
-/** Operations by their methods, those that ask for most before others. S3 has over a hundred. */
+/** Operations by their methods, the most specific first. S3 has over a hundred. */
 const routesOf = ({ operations, shapes }: ServiceModel): ReadonlyMap<string, ReadonlyArray<Route>> => {
   const found = known.get(operations)
   if (found !== undefined) return found

@@ -29,7 +29,7 @@ const queryOf = (text: string, write: (part: string) => string): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join('&')
 
-/** A place encodes each part of a path; slashes stay, also those that are encoded in a name. */
+/** A place encodes each part of a path. Slashes stay, also encoded slashes in a name. */
 const pathsOf = (path: string): ReadonlyArray<string> => {
   const parts = path.split('/').map(again).join('/')
   return path === parts ? [path] : [parts, path]

@@ -68,7 +68,7 @@ const readTrailers = async (reader: ByteReader): Promise<ReadonlyMap<string, str
 
 /**
  * Decodes a body of `aws-chunked` while it arrives ("Transferring Payload in Multiple Chunks", "Including Trailing Headers").
- * Chunks may have any size. They are handed on before their signature is checked: whoever stores them waits for the end.
+ * Chunks may have any size. They are handed on before their signature is checked: a caller that stores them must wait for the end.
  */
 export const chunkedBody = (
   source: AsyncIterable<Uint8Array>,

@@ -83,7 +83,7 @@ const inQuery = (query: Parameters, { headers }: HttpHead): Read => {
   if (!TIME.test(time)) return wrongQuery("X-Amz-Date must be in the ISO8601 Long Format \"yyyyMMdd'T'HHmmss'Z'\"")
   const problem = expiryProblem(expires)
   if (problem !== undefined) return wrongQuery(problem)
-  // The same parts as in a header, so that one function says what is wrong with them.
+  // The same parts as in a header, so that one function checks both.
   const header = `${ALGORITHM} Credential=${given('X-Amz-Credential')}, SignedHeaders=${given('X-Amz-SignedHeaders')}, Signature=${given('X-Amz-Signature')}`
   const read = readAuthorization(header, 's3')
   if (E.isLeft(read)) return wrongQuery(read.left.message)

@@ -21,7 +21,7 @@ export const modifyBackupAttributes: Run<'ModifyBackupAttributes'> = async (cont
   return answered(await controller.modifyBackupAttributes(accountRegion, request)(), withBackup)
 }
 
-/** The answer does not name the copy: whoever wants it looks for `sourceBackupIds` in its Region. */
+/** The answer does not name the copy: a client looks for `sourceBackupIds` in its Region. */
 export const copyBackupToRegion: Run<'CopyBackupToRegion'> = async (controller, accountRegion, input) => {
   const tags = readTags(input.TagList)
   if (E.isLeft(tags)) return tags

@@ -16,7 +16,7 @@ const isReserved = (key: string): boolean => key.toLowerCase().startsWith('aws:'
 export const describeTags = (tags: ReadonlyArray<Tag>): ReadonlyArray<AwsTag> =>
   tags.map(({ key, value }) => ({ Key: key, Value: value }))
 
-/** Keys of a TagKeyList, by the same rules as those that are set. */
+/** Keys of a TagKeyList, by the same rules as the keys of new tags. */
 export const readTagKeys = (keys: ReadonlyArray<string>): E.Either<AwsError, ReadonlyArray<string>> => {
   if (keys.some(isReserved)) return refused(RESERVED)
   return keys.every((key) => ALLOWED.test(key)) ? E.right(keys) : refused(SIGNS)

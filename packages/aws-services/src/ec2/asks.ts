@@ -24,7 +24,7 @@ const FURTHER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   DetachInternetGateway: { VpcId: 'vpc' },
 }
 
-/** Resources that an action creates beside those that its request names. */
+/** Resources that an action creates without naming them in its request. */
 const CREATED: Readonly<Record<string, string>> = { CreateVpcPeeringConnection: 'vpc-peering-connection' }
 
 /** All that IAM is asked about a request: each resource that it names, and the tags that it sets. */

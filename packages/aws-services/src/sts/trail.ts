@@ -1,7 +1,7 @@
 import { type EndedCall, longDate, type TrailObject, type TrailRules, type TrailView } from '@hsmlab/aws-front'
 import type { AssumeRoleWithWebIdentityResponse } from './model.ts'
 
-/** The session that was issued, without its secrets: so its later calls can be traced to whoever asked for it. */
+/** The session that was issued, without its secrets: so its later calls can be traced to the caller that asked for it. */
 const issued = (output: EndedCall['output']): TrailObject | null => {
   if (output === undefined) return null
   const { Credentials, AssumedRoleUser: role } = output as AssumeRoleWithWebIdentityResponse

@@ -65,7 +65,7 @@ export const noteFailure = (request: Call, why: string): void => {
   request.visit = undefined
 }
 
-/** Ends the notes that began here. Whoever serves the program ends the others, and tells of refusals. */
+/** Ends the notes that began here. The door that serves the program ends the other notes, and reports refusals. */
 export const noteResult = ({ notes, application }: Call, result: E.Either<ClientFailure, unknown>): void => {
   if (notes === undefined || notes.name !== undefined || E.isLeft(result)) return
   application.cluster.env.notebook?.end(notes, undefined)

@@ -73,7 +73,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
     keep(samples, key, { all, usual: usualOf(all, known?.usual) ?? call }, KINDS_MAX)
   }
 
-  /** Adds the steps to the trace of the call, for those who export traces. */
+  /** Adds the steps to the trace of the call, if traces are exported. */
   const trace = (call: EndedCall): void => {
     const { atMicros, notes } = call
     if (notes.trace === undefined) return

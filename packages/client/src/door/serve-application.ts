@@ -91,7 +91,7 @@ const noted = async (notebook: CallNotebook, name: string, run: () => Promise<An
   return answer
 }
 
-/** Shows each request of the tool to those who watch. */
+/** Shows each request of the tool to the watchers. */
 const watched = (
   handlers: LocalHandlers<ClientMethods>,
   { tracer, notebook }: CallWatchers,

@@ -20,7 +20,7 @@ export type ScriptedClusterOptions = Readonly<{
   seed?: number
   settings?: Partial<ClusterSettings>
   network?: LossRates
-  /** Sees what is sealed, in the very buffer. */
+  /** Sees the plaintext, in the buffer that is sealed. */
   onSeal?: (plaintext: Uint8Array) => void
   /** Before the client connects. */
   prepare?: (hsms: ReadonlyArray<ScriptedHsm>) => void

@@ -62,9 +62,9 @@ export interface ScriptedHsm {
   staticKeySigner: (statement: Uint8Array) => Uint8Array
   /** Off the network, both ways; it goes on living. */
   cut: boolean
-  /** What is sent to it does not arrive; what it sends does. */
+  /** Messages to it are lost. Its own messages arrive. */
   deaf: boolean
-  /** Its frames are lost both ways; whoever asks it is answered. */
+  /** Its frames are lost both ways. Requests to it are answered. */
   muted: boolean
   /** Called when somebody asks for a hello. */
   onHello: () => void

@@ -153,7 +153,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     for (const { requestId, operation, session, body } of requests) {
       if (operation === BEAT_ROW_OPERATION) continue
       const name = operationOf(operation)?.name ?? 'unknown'
-      // The bodies that carry passwords are wiped by whoever sends and by whoever receives them.
+      // The bodies that carry passwords are wiped by the sender and by the receiver.
       const request = { requestId, operation, session, body: body.slice() }
       const known = from.seen.get(requestId)
       if (known === undefined) hsm.asked.push({ ...request, name })

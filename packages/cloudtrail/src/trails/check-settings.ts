@@ -12,7 +12,7 @@ export type Wish = Omit<UpdateTrailRequest, 'Name'>
 const PREFIX_LENGTH_MAX = 200
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/
 
-/** What AWS has and hsmlab does not. Terraform sends empty texts for what is not there. */
+/** Settings that AWS has and hsmlab lacks. Terraform sends empty texts for unset ones. */
 const refusalOfExtras = (wish: Wish): Outcome<void> => {
   if (wish.IsOrganizationTrail === true) {
     return refuse('OrganizationsNotInUseException', 'hsmlab has no organizations: a trail is for one account.')
@@ -40,7 +40,7 @@ const keyArnOf = async ({ callService }: CloudTrail, call: Call, keyId: string):
     : refuse('KmsKeyDisabledException', `${key.Arn} is ${key.KeyState}. CloudTrail needs an enabled key.`)
 }
 
-/** The settings that a request asks for, on top of those that there are. */
+/** The settings that a request asks for, on top of the current ones. */
 export const settingsOf = async (
   cloudtrail: CloudTrail,
   call: Call,

@@ -37,7 +37,7 @@ export type AuditReading = Readonly<{ isNew: boolean; unread: number }>
 
 /** The audit log of all HSMs, the newest records first. It is read while somebody looks at it. */
 export interface AuditLog {
-  /** Reads what is new, and some older records if the last page wanted them. */
+  /** Reads the new records, and some older records if the last page wanted them. */
   readonly readOn: () => Promise<AuditReading>
   readonly page: (query: AuditQuery) => AuditPage
 }

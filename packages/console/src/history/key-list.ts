@@ -68,7 +68,7 @@ const rowOf = ({ handle, named, hsmIds, isPartly }: Entry): KeyRow => {
   return { id: reference(handle), handle, ...words, hsmIds, isDeleted: hsmIds.length === 0, isPartly }
 }
 
-/** Finds and sorts keys for the page, which gets only those that it shows. */
+/** Finds and sorts keys for the page, which gets only the keys that it shows. */
 export interface KeyList {
   /** Remembers when a key was made, and its name for the time after its deletion. */
   readonly see: (fact: HsmFact) => void

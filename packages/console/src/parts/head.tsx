@@ -3,7 +3,7 @@ import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { Command } from './command.tsx'
 
-/** How a view begins: what is the case, in a sentence, and the command that says the same. */
+/** How a view begins: the state in one sentence, and the command that says the same. */
 export const Head = ({
   title,
   command,

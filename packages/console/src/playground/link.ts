@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Fault, faultKind, faultWords, isFaultName, readFault, valueFromWord } from '@hsmlab/protocol/local'
 
-/** What is done to the simulated cluster. `atMillis`: a whole number, in simulated time since the cluster was ready. */
+/** An action on the simulated cluster. `atMillis`: a whole number, in simulated time since the cluster was ready. */
 export type Action = Readonly<{ atMillis: number }> &
   (Readonly<{ fault: Fault; forMillis?: number }> | Readonly<{ heal: string }>)
 
@@ -39,7 +39,7 @@ const readWords = ([name = '', ...words]: ReadonlyArray<string>): E.Either<strin
   return readFault(given)
 }
 
-/** Reads `1s kill-az us-east-1a --for 20s` or `8.5s heal us-east-1a`. Left: what is wrong with it. */
+/** Reads `1s kill-az us-east-1a --for 20s` or `8.5s heal us-east-1a`. Left: the error message. */
 export const readAction = (text: string): E.Either<string, Action> => {
   const [at, ...words] = text.trim().split(/\s+/)
   const atMillis = readMillis(at)

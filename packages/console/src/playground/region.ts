@@ -53,7 +53,7 @@ export const openRegion = async ({ link, onAction, onProblem, ...part }: RegionP
   const asked: Array<() => void> = []
   let count = planned.length
 
-  /** Waits until the time stops, and notes what is done then. False: the link is full. */
+  /** Waits until the time stops, and notes the action at that time. False: the link is full. */
   const noted = (actionAt: (atMillis: number) => Action): Promise<boolean> =>
     new Promise((resolve) => {
       asked.push(() => {

@@ -23,7 +23,7 @@ const LOOK_MILLIS = 1000
 /** The list asks for its rows again before more records are read. */
 const BETWEEN_PARTS_MILLIS = 100
 
-/** Reads the log while somebody looks at it: what is new once a second, and older records as far as the list needs them. */
+/** Reads the log while somebody looks at it: new records once a second, and older records as far as the list needs them. */
 const watchAudit = (ask: Ask): (() => void) => {
   let isWatched = true
   const look = async (): Promise<void> => {

@@ -6,7 +6,7 @@ import { Line } from '../parts/why.tsx'
 import { endText, shownFaults } from '../shown-faults.ts'
 import { isLive } from '../time.ts'
 
-/** What is broken on purpose at the moment that is shown, with its end. */
+/** The injected faults at the shown moment, each with its end. */
 export const Faults = ({ call }: Readonly<{ call: Call }>): JSX.Element => (
   <section>
     <h2>Faults on purpose</h2>

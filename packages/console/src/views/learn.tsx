@@ -108,7 +108,7 @@ const ShownExercise = ({ shown, call }: Readonly<{ shown: Progress; call: Call }
 
 /** Exercises that tick themselves off beside the running cluster. */
 export const Learn = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element | undefined => {
-  /** What is open while the address names no exercise: it stays when its last step is done. */
+  /** The exercise that is open while the address names no exercise: it stays when its last step is done. */
   const opened = useSignal('')
   const first = progress.value.find((each) => stateOf(each, false) !== 'done') ?? progress.value[0]
   const isKnown = shownDeeds.value.length > 0

@@ -11,7 +11,7 @@ import { type Identified, ListFrame, type ListWords } from './list-frame.tsx'
 /** Rows that one page has. Those beside the ones that can be seen are there when somebody scrolls. */
 const ROWS = 200
 
-/** A list of any length that a worker keeps: the page has only the rows around those that can be seen. */
+/** A list of any length that a worker keeps: the page has only the visible rows and their neighbours. */
 export const PageList = <Row extends Identified, Kind extends string, More>({
   ask,
   page,

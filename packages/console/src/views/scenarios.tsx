@@ -86,7 +86,7 @@ const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
   )
 }
 
-/** Experiments with a report: what an application sees while something breaks. */
+/** Scenarios with a report: what an application sees while something breaks. */
 export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => void listScenarios(call), [connection.value])
   const run = lastRun.value

@@ -20,7 +20,7 @@ const curveOfAlgorithm = (algorithm: Uint8Array): CurveName | undefined => {
 export const ecSpki = (curve: CurveName, point: Uint8Array): Uint8Array =>
   subjectPublicKeyInfo({ algorithm: algorithmOf(curve), key: point })
 
-/** ECPrivateKey (RFC 5915 §3) without the public key, which whoever reads it computes. */
+/** ECPrivateKey (RFC 5915 §3) without the public key, which the reader computes. */
 export const ecSec1 = (curve: CurveName, scalar: Uint8Array): Uint8Array =>
   der(
     DER.sequence,

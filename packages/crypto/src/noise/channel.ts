@@ -12,7 +12,7 @@ export const FRAME_OVERHEAD_BYTES = COUNTER_BYTES + TAG_BYTES
 /**
  * Both directions of an established channel, over datagrams that may be lost, doubled, late or invented. A frame is
  * its counter in 8 bytes, then the sealed plaintext. Counters only grow; gaps are losses. A frame that is late, doubled
- * or forged opens to `undefined` and changes nothing: whoever receives it drops it.
+ * or forged opens to `undefined` and changes nothing: the receiver drops it.
  */
 export interface Channel {
   /** `before`: so many bytes stay free in front of the frame, for a header that the caller writes. */

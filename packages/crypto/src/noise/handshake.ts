@@ -24,7 +24,7 @@ export type HandshakeResult = Readonly<{
   receiveKey: Uint8Array
   /** The same on both sides and on no other channel: what to bind logins and signatures to (§11.2). */
   handshakeHash: Uint8Array
-  /** The other side's static key, where it has one; whoever needs an identity compares it. */
+  /** The other side's static key, where it has one. A caller that needs an identity compares it. */
   remoteStatic: Uint8Array | undefined
 }>
 

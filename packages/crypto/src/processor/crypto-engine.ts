@@ -28,7 +28,7 @@ const KEY_TYPES = {
 
 const ML_DSA_SEED_BYTES = 32
 
-/** The row of a mechanism that can do what is wanted and has the right kind of parameter. */
+/** The row of a mechanism that has the wanted function and has the right kind of parameter. */
 const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<CryptoFailure, MechanismFacts> => {
   const facts = mechanismFacts(mechanism.type)
   if (!facts?.functions.includes(wanted)) return failed('CKR_MECHANISM_INVALID')

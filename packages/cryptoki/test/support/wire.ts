@@ -12,7 +12,7 @@ export type Wire = Readonly<{
   logger: MemoryLogger
 }>
 
-/** Serves a peer that is not there: what is sent is kept, and handed to `onSend`. */
+/** Serves a peer that is not there: sent bytes are kept, and handed to `onSend`. */
 export const serve = (open: () => CryptokiConnection, onSend: (bytes: Uint8Array) => void = () => undefined): Wire => {
   const sent: Uint8Array[] = []
   const state = { closed: false, paused: false }

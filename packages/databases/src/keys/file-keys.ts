@@ -22,5 +22,5 @@ export interface FileKeys {
   readonly release: (seal: Pick<Seal, 'grantId' | 'keyArn'>, owner: Owner) => Promise<void>
 }
 
-/** For a snapshot, which has no grant: whoever restores it asks KMS in their own name. */
+/** For a snapshot, which has no grant: KMS is asked in the name of the caller that restores it. */
 export const withoutGrant = ({ grantId: _grantId, ...seal }: Seal): Seal => seal

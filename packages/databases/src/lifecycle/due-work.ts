@@ -56,7 +56,7 @@ const allDue = (fleet: Fleet): ReadonlyArray<Due> => {
 export interface DatabasesDueWork {
   /** The date of the next piece, in microseconds. */
   readonly nextDue: () => number | undefined
-  /** Does what is due by the Region's time, and answers one sentence for each piece. */
+  /** Does the work that is due by the Region's time, and answers one sentence for each piece. */
   readonly run: () => Promise<ReadonlyArray<string>>
 }
 

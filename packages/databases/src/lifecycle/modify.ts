@@ -10,7 +10,7 @@ import { migrate } from './migrate.ts'
 import { begin, checkCondition, type Conditions } from './steps.ts'
 import { type Address, withAddress } from './with-address.ts'
 
-/** What is `undefined` stays as it is. */
+/** A member that is `undefined` does not change. */
 export type Modification = Readonly<{
   from: Conditions
   settings: Pick<DatabaseEventOf<'InstanceModified'>, 'backupDays' | 'class' | 'shown' | 'storageGib' | 'subnetGroup'>

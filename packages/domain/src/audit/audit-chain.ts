@@ -23,7 +23,7 @@ export const emptyAuditHead = (hsmId: HsmId): AuditHead => ({
   hash: bytesToHex(pureSha256(utf8Bytes(`hsmlab audit chain 1\n${hsmId}\n`))),
 })
 
-/** Whoever has a crypto engine at hand has it hash: that takes a fraction of the time. */
+/** A caller with a crypto engine lets it hash, which is much faster. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
 /** SHA-256 over the previous hash (as 64 hex digits), a line end, and the record's canonical JSON. */

@@ -3,7 +3,7 @@ import type { HsmId } from '../identifiers.ts'
 import { longestIncreasing } from './longest-increasing.ts'
 import { auditHash, type AuditHead, type ChainedAuditRecord, emptyAuditHead, type Sha256 } from './audit-chain.ts'
 
-/** What is wrong with an audit log. Sequence numbers are those of CloudHSM's `Sequence No`; ranges are inclusive. */
+/** A finding in an audit log. Sequence numbers are those of CloudHSM's `Sequence No`; ranges are inclusive. */
 export type AuditFinding =
   /** The record is not the one that was chained. */
   | Tagged<'RecordChanged', { sequence: number }>

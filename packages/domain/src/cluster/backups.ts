@@ -11,7 +11,7 @@ export const findBackup = (plane: ControlPlane, backupId: BackupId): ClusterBack
 export const backupsOf = (plane: ControlPlane, { account, region }: M.AccountRegion): ReadonlyArray<ClusterBackup> =>
   allBackups(plane).filter((backup) => backup.account === account && backup.region === region)
 
-/** Backups of other accounts that could be shared with this one: those that are pending deletion cannot. */
+/** Backups of other accounts that could be shared with this one. Backups that are pending deletion are left out. */
 export const foreignBackups = (
   plane: ControlPlane,
   { account, region }: M.AccountRegion,

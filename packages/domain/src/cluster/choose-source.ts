@@ -25,7 +25,7 @@ const findSource = (command: CreateCluster, plane: ControlPlane): E.Either<M.Clu
   const owner = source?.owner ?? { account, region }
   const known = findBackup(plane, backupId)
   const backup = known?.account === owner.account && known.region === owner.region ? known : undefined
-  // Whoever may not use another account's backup does not learn whether there is one.
+  // A caller that may not use another account's backup does not learn whether it exists.
   if (owner.account !== account && !mayUse(command, backup)) return E.left({ _tag: 'BackupAccessDenied', backupId })
   const isHere = backup?.region === region && backup.state !== 'DELETED'
   if (!isHere) return E.left({ _tag: 'BackupNotFound', backupId })

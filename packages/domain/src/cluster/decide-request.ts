@@ -9,7 +9,7 @@ import { isChangingForward } from './type-change.ts'
 
 type RequestOf<Type extends M.ClusterRequest['type']> = Extract<M.ClusterRequest, { type: Type }>
 
-/** The handler has verified the certificates; what is left is whether the cluster waits for them. */
+/** The handler has verified the certificates. This checks whether the cluster waits for them. */
 const initialize = (command: RequestOf<'InitializeCluster'>, plane: ControlPlane): Decision => {
   const { at, clusterId, certificate, trustAnchor } = command
   const found = findCluster(plane, command)

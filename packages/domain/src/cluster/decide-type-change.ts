@@ -27,7 +27,7 @@ const preconditionMissing = (command: ChangeHsmType, cluster: Cluster): M.Cluste
   if (successor !== hsmType) return { _tag: 'HsmTypeChangeUnsupported', from: cluster.hsmType, to: hsmType }
   const count = hsmsOf(cluster).length
   if (count > CHANGING_HSMS_MAX) return { _tag: 'HsmCountForbids', clusterId, count, limit: CHANGING_HSMS_MAX }
-  // Whoever activated the cluster was a client.
+  // Only a client can have activated the cluster.
   const isUnused = !isInUse && at - cluster.since > UNUSED_DAYS_MAX * DAY_MICROS
   return isUnused ? { _tag: 'ClusterUnused', clusterId, days: UNUSED_DAYS_MAX } : undefined
 }

@@ -5,7 +5,7 @@ import { withoutTags, withTags } from './tags.ts'
 
 type EventOf<Type extends BackupEvent['type']> = Extract<BackupEvent, { type: Type }>
 
-/** Deleted backups are remembered so long, by those who ask for them. */
+/** Deleted backups can be described for so long. */
 const DELETED_KEPT_MICROS = 24 * 3_600_000_000
 
 const withoutForgotten = (backups: ReadonlyArray<ClusterBackup>, at: number): ReadonlyArray<ClusterBackup> =>

@@ -134,7 +134,7 @@ const ownsKeys = (state: HsmState, username: Username): boolean => {
 const isLastAdmin = (state: HsmState, username: Username): boolean =>
   ![...state.users.values()].some((other) => other.role === 'admin' && other.username !== username)
 
-/** Refused for the user itself, for whoever owns keys, and for the last admin ("Delete HSM users"). */
+/** Refused for the user itself, for an owner of keys, and for the last admin ("Delete HSM users"). */
 export const decideDeleteUser = (
   state: HsmState,
   caller: Caller,

@@ -198,7 +198,7 @@ export type HsmFact = Fact<HsmEvent>
 export type HsmRejection = Readonly<{ _tag: CkrName; hsmReturn: number; message: string }>
 
 /**
- * A refusal can be a fact too: what is appended does not depend on what is answered. `uses` is the approval that the
+ * A refusal can be a fact too: the events do not depend on the reply. `uses` is the approval that the
  * caller has no longer once this has happened.
  */
 export type HsmDecision<Reply> = Readonly<{

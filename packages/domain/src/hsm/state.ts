@@ -24,7 +24,7 @@ export type CommandOutcome = Readonly<{ type: string; handles: ReadonlyArray<num
 
 /**
  * The durable state of one HSM: a fold over its log. The maps are private to the fold, which changes them in place;
- * whoever reads the state must not.
+ * readers of the state must not.
  */
 export type HsmState = {
   identity: HsmIdentity | undefined
@@ -168,7 +168,7 @@ export const isForAuditOnly = (event: HsmEvent): event is Extract<HsmEvent, { ty
   Object.hasOwn(FOR_AUDIT, event.type)
 
 /**
- * Applies one fact in place. Total: what is on the log is applied, never questioned. The result is `state` itself.
+ * Applies one fact in place. Total: a fact on the log is applied, never questioned. The result is `state` itself.
  */
 export const evolveHsm = (state: HsmState, { event }: HsmFact): HsmState => {
   if (isForAuditOnly(event)) return state

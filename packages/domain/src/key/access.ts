@@ -15,7 +15,7 @@ export type GuardedKey = Readonly<{
 export type KeyUser = Readonly<{ username: string; role: string }> | undefined
 
 /**
- * What is asked for. `extract` is to be wrapped by another key, `copy` to make another key of the same value, `read` to
+ * The requested use of a key. `extract` is to be wrapped by another key, `copy` to make another key of the same value, `read` to
  * show attributes, `modify` to change attributes or shares.
  */
 export type KeyFunction =

@@ -92,7 +92,7 @@ const TEMPLATES = { CKA_WRAP_TEMPLATE: TemplateTextCodec, CKA_UNWRAP_TEMPLATE: T
 const BESIDE = { quorum: KeyQuorum }
 
 /**
- * What is fixed when a key is made and sealed with it as associated data. `CKA_MODULUS`, `CKA_PUBLIC_EXPONENT` and
+ * Attributes that are fixed when a key is made, and sealed with it as associated data. `CKA_MODULUS`, `CKA_PUBLIC_EXPONENT` and
  * `CKA_EC_POINT` (the DER OCTET STRING, PKCS#11 v2.40 §2.3.3) stand on both halves of a pair: the HSM needs them;
  * which half shows them is the client's table.
  */

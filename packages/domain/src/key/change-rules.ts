@@ -20,7 +20,7 @@ const finalText = (name: MutableAttributeName, value: boolean): string => {
 }
 
 /**
- * Why the attributes of this key do not change so, whoever asks; `undefined`: they do. CKR_ATTRIBUTE_READ_ONLY for what
+ * Why the attributes of this key do not change so, for any user; `undefined`: they do. CKR_ATTRIBUTE_READ_ONLY for what
  * has come to its final value, else as for the template of a new key of its kind. `CKA_TRUSTED` fits secret and public
  * keys ("Supported attributes by template", PKCS #11 library).
  */

@@ -2,7 +2,7 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import type { FixedAttributes, KeyTemplate, MutableAttributes } from './attributes.ts'
 import type { KeyKind } from './template-rules.ts'
 
-/** All attributes of a key but those that its value gives: point, modulus, check value. */
+/** All attributes of a key except the derived ones: point, modulus, check value. */
 export type NewKey = Readonly<{ fixed: FixedAttributes; mutable: MutableAttributes }>
 
 /** What a key's attributes say of the time before it had any. */

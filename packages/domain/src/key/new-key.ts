@@ -69,7 +69,7 @@ export const newKeyPair = (
   const privateKind: KeyKind = { keyClass: 'CKO_PRIVATE_KEY', keyType }
   const refusal = templateRefusal(publicTemplate, publicKind) ?? templateRefusal(privateTemplate, privateKind)
   if (refusal !== undefined) return E.left(refusal)
-  // ML-DSA keys, and those that come from outside, may say otherwise; the value of a private key is shown to nobody either way.
+  // ML-DSA keys, and imported keys, may say otherwise; the value of a private key is shown to nobody either way.
   if (keyType !== 'CKK_CLOUDHSM_ML_DSA' && privateTemplate.CKA_SENSITIVE === false) {
     return refused(
       'CKR_ATTRIBUTE_VALUE_INVALID',

@@ -22,7 +22,7 @@ export const USAGE_FLAGS: ReadonlyArray<UsageFlag> = [
   'CKA_DERIVE',
 ]
 
-/** What is about to be made: one half of a pair or a secret key, of one type. */
+/** The new key: one half of a pair or a secret key, of one type. */
 export type KeyKind = Readonly<{ keyClass: KeyClass; keyType: KeyType }>
 
 /** No mechanism encrypts with such keys; CloudHSM CLI's page on them sets the flag all the same. */

@@ -12,7 +12,7 @@ export type GroupRule = Readonly<{
   /** Missing where the protocol has no ports, and for all protocols. */
   fromPort?: number | undefined
   toPort?: number | undefined
-  /** A CIDR block, or the id of a security group: whoever is in it. IPv6 blocks are kept, but no address here is in one. */
+  /** A CIDR block, or the id of a security group: all its members. IPv6 blocks are kept, but no address here is in one. */
   peer: string
   description?: string | undefined
   /** Set by events of their own. */

@@ -121,7 +121,7 @@ export const isSharedWith = ({ shares }: Networks, resourceArn: string, account:
       principals.some((principal) => namesAccount(principal, account)),
   )
 
-/** Subnets that a Region can use: its own, and those that other accounts share with it (Amazon VPC: "Share your VPC"). */
+/** Subnets that a Region can use: its own, and subnets that other accounts share with it (Amazon VPC: "Share your VPC"). */
 export const usableSubnets = (networks: Networks, accountRegion: AccountRegion): ReadonlyArray<OwnedSubnet> =>
   Object.values(networks.subnets).filter(
     (subnet) =>

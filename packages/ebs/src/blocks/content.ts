@@ -14,7 +14,7 @@ const BLOCKS_PER_EVENT = 1000
 /** A volume or snapshot whose blocks are copied. */
 export type Source = Readonly<{ id: string; blocks: Blocks; seal?: Seal | undefined }>
 
-/** `blocksOf`: the source, where its blocks can be shared. `blocks`: those that were encrypted anew. */
+/** `blocksOf`: the source, where its blocks can be shared. `blocks`: the blocks that were encrypted anew. */
 export type Content = Readonly<{ seal?: Seal; blocksOf?: string; blocks: ReadonlyArray<Block> }>
 
 /** Blocks as records of the log. */

@@ -7,7 +7,7 @@ import type { Block } from '../state/events.ts'
 import type { EbsState, Volume } from '../state/state.ts'
 import { missingVolume } from '../volumes/find-volume.ts'
 
-/** The disk that an instance has in a volume, for whoever stands in for the machine. All errors are those of EC2. */
+/** The disk that an instance has in a volume, for the program that stands in for the machine. All errors are those of EC2. */
 export interface Disk {
   /** Bytes of the volume in all. */
   readonly size: (volumeId: string) => Outcome<number>

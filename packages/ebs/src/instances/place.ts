@@ -18,7 +18,7 @@ const given = (text: string | undefined): string | undefined => (text === '' ? u
 
 const filter = (Name: string, ...Values: ReadonlyArray<string>): aws.Filter => ({ Name, Values })
 
-/** The subnet and security groups of a new instance: those that are named, else the defaults of the zone and the VPC. */
+/** The subnet and security groups of a new instance: as named, else the defaults of the zone and the VPC. */
 export const placeOf = async (network: Network, input: In<'RunInstances'>, call: Call): Promise<Outcome<Place>> => {
   const [card] = input.NetworkInterfaces ?? []
   const wanted = given(input.SubnetId) ?? given(card?.SubnetId)

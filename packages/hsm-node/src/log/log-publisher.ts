@@ -102,7 +102,8 @@ export const publishLog = (env: HsmEnv, part: LogPublisherPart): LogPublisher =>
   const publish = async (run: LogRun): Promise<boolean> => {
     const entry = { from: run.from, to: run.from + run.records.length - 1, message: encodeLogRun(run) }
     const published = await bus.publish(stream, entry)()
-    if (E.isLeft(published)) logger.log('warn', 'the feed took no log run', { hsmId, why: published.left._tag })
+    if (E.isLeft(published))
+      logger.log('warn', 'log records could not be published to the feed', { hsmId, why: published.left._tag })
     return E.isRight(published)
   }
 

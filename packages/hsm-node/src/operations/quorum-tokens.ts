@@ -12,7 +12,7 @@ export type QuorumToken = Readonly<{
   key: number
   record: Base64
   approvals: number
-  /** Those who have signed it. */
+  /** The users who have signed it. */
   approvers: ReadonlyArray<Username>
   isApproved: boolean
   /** Monotonic time in milliseconds. */

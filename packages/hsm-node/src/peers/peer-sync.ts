@@ -89,7 +89,7 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
     const decision = insertRecord(part, entry, bySync('peer'))
     const committed = await log.commit(decision)
     if (E.isRight(committed)) return true
-    logger.log('warn', 'a copy from a peer was not taken', { hsmId, peer, why: committed.left.message })
+    logger.log('warn', 'a key copy from a peer could not be stored', { hsmId, peer, why: committed.left.message })
     return E.isLeft(decision.reply)
   }
 
@@ -188,7 +188,7 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
     try {
       if (peer !== undefined) await freshRound(peer)
     } catch (cause) {
-      logger.log('error', 'a round with a peer failed unexpectedly', { hsmId, cause: String(cause) })
+      logger.log('error', 'comparing keys with a peer failed unexpectedly', { hsmId, cause: String(cause) })
     }
     if (!closed) cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
   }

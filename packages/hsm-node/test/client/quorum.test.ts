@@ -35,7 +35,7 @@ const enrol = async (cluster: RealCluster, signer: Signer, role: Role): Promise<
   return application
 }
 
-/** A cluster where two of three admins must approve what is done with users. */
+/** A cluster where two of three admins must approve changes to users. */
 const guardedCluster = async () => {
   const cluster = await realCluster()
   const { admin, settled } = cluster

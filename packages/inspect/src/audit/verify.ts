@@ -6,7 +6,7 @@ import type { Answer } from '../problem.ts'
 import { type AuditVerdict, isSound, judgeAudit } from './judge.ts'
 import { keptAudit } from './kept-audit.ts'
 
-/** The result for a log of the region. `damage`: what is wrong with it. `unread`: why it cannot be read at the moment. */
+/** The result for a log of the region. `damage`: the damage that was found. `unread`: why it cannot be read at the moment. */
 export type LogVerdict = Readonly<{ records: number; damage?: string; unread?: string }>
 
 /**

@@ -9,7 +9,7 @@ type Call = LocalClient<ControlMethods>['call']
 
 type KeptLog = { readonly payloads: Uint8Array[]; readonly verifier: ReturnType<typeof recordVerifier> }
 
-/** The logs of the product, read once and then only what is new. */
+/** The logs of the product, read whole once, and then only their new records. */
 export interface KeptLogs {
   /**
    * Reads what has come since. `see` gets each new record. Resolves to the logs that have other records than before: what was seen of

@@ -26,7 +26,7 @@ import { trustedKeys, type TrustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
 
-/** `keysFrom`: the file beside the checked ones that the keys were taken from. Whoever made those may have made it, too. */
+/** `keysFrom`: the file beside the checked ones that the keys were taken from. It may be forged together with them. */
 export type CheckReport = Readonly<{ sound: boolean; checked: ReadonlyArray<Checked>; keysFrom?: string }>
 
 type Read =

@@ -88,7 +88,7 @@ const publish = async (folder: string, { sign, publicKey }: LogKey, log: SoundLo
     const checkpoint = noteText(signNote(sha256, text, key, sign))
     for (const { path, content } of tilesSince(tree, entries, before.right)) await write(folder, path, content)
     await write(folder, `checkpoint.${tree.size}`, checkpoint)
-    // Whoever reads the folder meanwhile finds all that the checkpoint speaks of.
+    // A concurrent reader of the folder finds every entry that the checkpoint covers.
     await write(folder, 'checkpoint', checkpoint)
     return E.right(checkpoint)
   })

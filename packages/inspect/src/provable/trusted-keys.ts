@@ -31,7 +31,7 @@ const readKeys = async (path: string): Answer<ReadonlyMap<string, NoteKey>> => {
     : E.right(keys)
 }
 
-/** The key that `given` is or the keys of the file that it names; else those of the file `keys` beside what is checked. */
+/** `given` is a key or a file of keys. The default is the file `keys` beside the checked files. */
 export const trustedKeys = async (given: string | undefined, paths: ReadonlyArray<string>): Answer<TrustedKeys> => {
   const own = given === undefined ? undefined : keysIn(given)
   if (own !== undefined) return E.right({ keys: own })

@@ -18,7 +18,7 @@ export type HsmLogPart = Readonly<{
 
 /** Reads the log of one HSM over the product's door. Of a long log it has the present at once, and the past bit by bit. */
 export interface HsmLogReader {
-  /** Reads what is new up to `length`. False: the log has other records than before, and needs a new reader. */
+  /** Reads the new records up to `length`. False: the log has other records than before, and needs a new reader. */
   readonly readNew: (length: number) => Promise<boolean>
   /** Reads some of the past. False as above. */
   readonly readPast: () => Promise<boolean>

@@ -30,7 +30,7 @@ export type KeptMoment = Readonly<{
 
 /** The history of a running product, read once and kept. */
 export interface KeptHistory {
-  /** Reads what is new. */
+  /** Reads the new records. */
   readonly update: () => Promise<HistoryUpdate>
   /** Reads some of the past. False: all of it is known. */
   readonly readPast: () => Promise<boolean>

@@ -137,7 +137,7 @@ export const attach = async (
   return E.right({ groupId, interfaces })
 }
 
-/** What is gone already is no fault. */
+/** A resource that is gone already is no error. */
 export const detach = async (
   callAws: CallAws,
   accountRegion: AccountRegion,

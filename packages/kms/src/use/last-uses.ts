@@ -10,7 +10,7 @@ export interface LastUses {
   readonly note: (arn: string, use: LastUse) => void
   /** `undefined`: not since the last uses were written down. */
   readonly of: (arn: string) => LastUse | undefined
-  /** Writes down what is not yet on the log. */
+  /** Writes down the uses that are not yet on the log. */
   readonly flush: () => Promise<void>
 }
 

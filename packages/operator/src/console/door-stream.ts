@@ -1,7 +1,7 @@
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { LocalConnection } from '@hsmlab/protocol/local'
 
-/** An answer in lines: what is sent on `connection` comes out of `body`, at the pace of its reader. */
+/** An answer in lines: bytes that are sent on `connection` come out of `body`, at the pace of its reader. */
 export type DoorStream = Readonly<{
   connection: LocalConnection
   body: AsyncIterable<Uint8Array>

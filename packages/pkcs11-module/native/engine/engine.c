@@ -1,6 +1,6 @@
 /*
  * The OpenSSL Dynamic Engine of CloudHSM. OpenSSL reads the file of a key by itself, and asks the engine to sign with each RSA
- * and EC key. Those that are references to keys in the HSMs sign there.
+ * and EC key. References to keys in the HSMs sign there.
  */
 #include <stddef.h>
 

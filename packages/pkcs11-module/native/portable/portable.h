@@ -27,7 +27,7 @@ __asm__(".symver dlsym, dlsym@" SINCE_EVER);
 __asm__(".symver pthread_once, pthread_once@" SINCE_EVER);
 __asm__(".symver pthread_condattr_setclock, pthread_condattr_setclock@" SINCE_CLOCKS);
 
-/* glibc has pthread_atfork only for static linking, and musl has what is below it not at all. */
+/* glibc has pthread_atfork only for static linking, and musl lacks the function below it. */
 typedef void (*fork_handler)(void);
 extern int __register_atfork(fork_handler prepare, fork_handler parent, fork_handler child, void *library)
     __attribute__((weak));

@@ -83,7 +83,7 @@ static void teardown(void *context) {
 }
 
 /*
- * OpenSSL takes an algorithm from the provider that it asked first, and may sort providers by name. Whoever names no provider is
+ * OpenSSL takes an algorithm from the provider that it asked first, and may sort providers by name. A program that names no provider is
  * to get OpenSSL's own, so it asks that one now. After `-provider cloudhsm -provider default` it is not loaded yet.
  */
 static void let_default_be_first(const OSSL_CORE_HANDLE *core, get_libctx_t *get_libctx) {

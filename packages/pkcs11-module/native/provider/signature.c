@@ -10,7 +10,7 @@
 typedef struct {
   const provider_t *provider;
   pkey_t *key;
-  /* `parameters` is part of it. NULL: what is signed comes as a digest. */
+  /* `parameters` is part of it. NULL: the message comes as a digest. */
   EVP_MD_CTX *verifier;
   EVP_PKEY_CTX *parameters;
   /* Of the message so far, when it is signed. */

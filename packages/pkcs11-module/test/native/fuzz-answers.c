@@ -129,7 +129,7 @@ static CK_RV call_object(uint32_t number) {
   }
 }
 
-/* What a call gives is one of these shapes; the functions that are not here share the code of those that are. */
+/* Each call's result has one of these shapes. The other functions share their code. */
 static const uint32_t NUMBERS[] = {
   GET_INFO, GET_SLOT_LIST, GET_SLOT_INFO, GET_TOKEN_INFO, GET_MECHANISM_LIST, GET_MECHANISM_INFO, GET_SESSION_INFO,
   FIND_OBJECTS, GET_ATTRIBUTE_VALUE, ENCRYPT_INIT, DIGEST_WHOLE, SIGN_FINAL, VERIFY_WHOLE, GENERATE_RANDOM,

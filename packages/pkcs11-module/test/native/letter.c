@@ -1,5 +1,5 @@
 /*
- * Calls that ask for a length, and calls that are wrong: what they answer, and what is left after them, as PKCS#11 v2.40 §5
+ * Calls that ask for a length, and calls that are wrong: their answers, and the state after them, as PKCS#11 v2.40 §5
  * says it. A line for each: its name, then `ok` or what went wrong.
  *
  *   letter MODULE PIN
@@ -58,7 +58,7 @@ typedef struct {
   begin_t begin;
   CK_MECHANISM *mechanism;
   CK_OBJECT_HANDLE key;
-  /* Those that give bytes, and those that only take some. */
+  /* Functions that give bytes, and functions that only take some. */
   whole_t whole, update;
   final_t finish;
   part_t part;

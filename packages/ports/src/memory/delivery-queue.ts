@@ -4,7 +4,7 @@ import type { Clock } from '../clock.ts'
 const DELIVERIES_IN_A_ROW_MAX = 256
 const MILLIS_BETWEEN_TURNS = 2
 
-/** Runs what is put in, in order, never before `put` has returned. What throws harms nobody else. */
+/** Runs tasks in order, never before `put` has returned. A task that throws does not affect the others. */
 export type DeliveryQueue = Readonly<{ put: (deliver: () => void) => void }>
 
 /**

@@ -15,7 +15,7 @@ const visitInRuns = <Entry>(
   }
 }
 
-/** A disk without faults that lives as long as the process: what is closed can be opened again. */
+/** A disk without faults that lives as long as the process: a closed store can be opened again. */
 export const memoryDisk = (): Disk => {
   let kept: OrderedBytes | undefined
   let cell: Uint8Array | undefined

@@ -66,7 +66,7 @@ const followStream = (
       try {
         await receive({ ...entry, message: copy(entry.message) })
       } catch {
-        // Its own fault: whoever follows finds what it missed by its positions.
+        // The follower failed. It finds the missed runs by their positions.
       }
     }
     busy = false

@@ -32,7 +32,7 @@ export const seededWords = (seed: number | string): (() => number) => {
 }
 
 /**
- * The same bytes for the same seed: for simulations and tests, and nothing else. Whoever has seen some of them can
+ * The same bytes for the same seed: for simulations and tests, and nothing else. An attacker who has seen some of them can
  * compute the others.
  */
 export const seededRandom = (seed: number | string): Random => {

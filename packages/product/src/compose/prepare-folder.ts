@@ -43,7 +43,7 @@ const linkSockets = async (root: string, folder: string): Promise<void> => {
 
 /**
  * Makes whatever the composition needs before its first start and nobody may know: the CA and certificates of the NATS
- * servers, an nkey for each service, and the servers' configuration, which allows each its own subjects. What is there
+ * servers, an nkey for each service, and the servers' configuration, which allows each its own subjects. A file that is there
  * already stays.
  */
 export const prepareComposeFolder = async (folder: string, owner: Owner): Promise<void> => {

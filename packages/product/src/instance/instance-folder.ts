@@ -79,7 +79,7 @@ const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
   return found.some(({ length }) => length > 0)
 }
 
-/** Writes the files whose content is another now: those of new parts first, then those that name them. */
+/** Writes the changed files: first the files of new parts, then the files that name those parts. */
 const updateKeys = async (
   paths: InstancePaths,
   keys: ReadonlyMap<Part, PartKeys>,
@@ -185,7 +185,7 @@ export const openInstance = async (
 ): Promise<E.Either<InstanceFailure, Instance>> => {
   const opened = await openKeys(...asked)
   if (E.isLeft(opened)) return opened
-  // Racks that start side by side would each make roots of their own.
+  // hsm-nodes that start side by side would each make roots of their own.
   const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())()
   return E.isLeft(roots) ? roots : opened
 }

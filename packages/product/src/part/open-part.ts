@@ -58,7 +58,7 @@ export type PartHost = Readonly<{
   /** Whether no start has made the log in a folder yet. */
   isLogToMake: (logFolder: string) => boolean
   options: PartOptions
-  /** What is wrong on purpose when it starts. */
+  /** The injected faults when it starts. */
   faults: FaultState
   /** Path of one of the part's `sockets`. */
   socketAt: (variable: string) => string

@@ -58,7 +58,7 @@ export type Part = Readonly<{
   /** It connects to the NATS server of each zone, and sends each message through the receiver's zone. */
   isZoned?: boolean
 
-  /** Reads those of its options that a process is told by its environment. Left: what is wrong with them. */
+  /** Reads the options of a process from its environment. Left: the error message. */
   read?: (environment: Environment) => Either<string, PartOptions> | Promise<Either<string, PartOptions>>
   /** Starts it in this process. */
   open: (host: PartHost) => Promise<Either<StartFailure, OpenPart>>

@@ -46,7 +46,7 @@ export interface ServiceProcess {
 const mainOf = (service: string): string => findAbove(import.meta.url, `services/${service}/dist/bundle/main.js`)
 
 const STOP_MILLIS_MAX = 10_000
-/** What is kept of standard error, to say why a service did not start. */
+/** How much of standard error is kept, to say why a service did not start. */
 const COMPLAINT_SIZE_MAX = 4096
 /** Between two attempts to bring back what died. */
 const REVIVE_MILLIS = 1000

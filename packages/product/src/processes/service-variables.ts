@@ -85,6 +85,6 @@ export const serviceVariables = (options: ProcessesOptions, instance: Instance, 
   }
 }
 
-/** What is wrong on purpose now, for a process that starts. */
+/** The injected faults now, for a process that starts. */
 export const faultVariables = (chaos: Chaos | undefined): Variables =>
   chaos === undefined ? {} : { HSMLAB_FAULTS: JSON.stringify(FaultState.encode(chaos.state())) }

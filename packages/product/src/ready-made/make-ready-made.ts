@@ -232,7 +232,7 @@ const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: Descri
 
 /**
  * Makes the ready-made cluster by the very steps that a customer takes: AWS API, a CA, activation, users. Each step
- * looks at what is there, so a start that was cut short is taken up where it stopped; once made, nothing is made again.
+ * looks at the current state, so a start that was cut short is taken up where it stopped; once made, nothing is made again.
  * `undefined`: this instance has clusters that somebody else made.
  */
 export const makeReadyMade = async (parts: ReadyMadeParts): Step<ReadyMade | undefined> => {

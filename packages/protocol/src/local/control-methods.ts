@@ -135,7 +135,7 @@ export type ReadyMadeLogin = t.TypeOf<typeof ReadyMadeLogin>
 export const ClusterLogins = t.strict({ clusterId: ClusterIdCodec, logins: t.readonlyArray(ReadyMadeLogin) })
 export type ClusterLogins = t.TypeOf<typeof ClusterLogins>
 
-/** A quorum token that is valid on an HSM. `approvers`: those who have signed it. */
+/** A quorum token that is valid on an HSM. `approvers`: the users who have signed it. */
 export const HeldToken = t.intersection([TokenView, t.strict({ approvers: t.readonlyArray(UsernameCodec) })])
 export type HeldToken = t.TypeOf<typeof HeldToken>
 

@@ -17,7 +17,7 @@ export const Metric = t.strict({
 export type Metric = t.TypeOf<typeof Metric>
 
 export const METRIC_METHODS = {
-  /** What is measured now: by one service, or at `control.sock` by all. Without figures of the processes. */
+  /** The current metrics of one service, or at `control.sock` of all. Without figures of the processes. */
   metrics: { params: t.strict({}), result: t.strict({ metrics: t.readonlyArray(Metric) }) },
 } as const
 export type MetricMethods = typeof METRIC_METHODS

@@ -48,7 +48,7 @@ const abort = async (s3: S3, { uploadId }: Upload): Promise<boolean> => {
 
 const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`
 
-/** Removes what is due in one bucket. Locked versions stay until the next day. */
+/** Removes the expired objects of one bucket. Locked versions stay until the next day. */
 const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => {
   const { name: Bucket } = bucket
   const now = s3.now()
@@ -69,7 +69,7 @@ const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => 
 export interface LifecycleWork {
   /** The date of the next removal, in microseconds; `undefined`: none is planned. Looks at all objects of buckets with rules. */
   readonly nextDue: () => number | undefined
-  /** Removes what is due. Answers one sentence for each bucket. */
+  /** Removes expired objects. Answers one sentence for each bucket. */
   readonly run: () => Promise<ReadonlyArray<string>>
   /** Looks every midnight from now on. */
   readonly start: () => void

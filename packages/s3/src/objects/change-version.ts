@@ -30,7 +30,7 @@ export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVers
 
 type Place = Readonly<{ bucket: string; key: string; versionId?: string }>
 
-/** Changes what is said of a version. `next` decides on the newest state. */
+/** Changes the metadata of a version. `next` decides on the newest state. */
 export const changeVersion = (
   s3: S3,
   asked: Asked,

@@ -8,7 +8,7 @@ const RANGE = /^bytes=(\d*)-(\d*)$/
 
 /**
  * The part of an object that a header such as `bytes=0-99` or `bytes=-5` names; `undefined`: all of it. S3 answers one range;
- * several, and what is no range, it passes over.
+ * several, and an invalid range, it passes over.
  */
 export const rangeIn = (header: string | undefined, size: number): Outcome<ByteRange | undefined> => {
   const [, first = '', last = ''] = RANGE.exec(header ?? '') ?? []

@@ -20,7 +20,7 @@ const withoutHints = (s3: S3, input: Input, { caller }: Call, outcome: Outcome<u
 
 /**
  * The same rows, judged as S3 judges them: permissions can have conditions about the request, objects get no ACL that lets others
- * in, and a missing object is no secret only to those who may list the bucket.
+ * in, and a missing object is revealed only to callers that may list the bucket.
  */
 export const judgedRows = <Table extends object>(s3: S3, table: Table): Table =>
   Object.fromEntries(

@@ -79,7 +79,7 @@ const hsmReports = ({ sights, contents, endedAt }: Evidence, bucketMillis: numbe
 }
 
 /**
- * Shows the keys or users that the scenario names, and those that are missing on some HSMs. The others are only
+ * Shows the keys or users that the scenario names, and any that are missing on some HSMs. The others are only
  * counted.
  */
 const tally = (all: ReadonlyArray<Whereabouts>, hsms: number, named: ReadonlySet<string>): Tally => {

@@ -71,7 +71,7 @@ const nodeAt = (root: Node, path: ReadonlyArray<string>): Node => {
     const next: Node | undefined =
       type === 'array' ? children[Number(step)] : children.find(({ children: [name] = [] }) => name?.value === step)
     if (next === undefined) return node
-    // A member begins with its name: what is wrong with either is found there.
+    // A member begins with its name: errors in name or value are reported there.
     node = next.children?.[1] !== undefined && next.type === 'property' ? next.children[1] : next
   }
   return node

@@ -21,7 +21,7 @@ const planOf = async (prefix: string, file: TreeFile, record: TreeRecord | undef
   return { file, step: file.isSettings || known !== undefined ? 'kept' : 'foreign' }
 }
 
-/** What was installed before, and what is about to be. */
+/** The files of the earlier installation, and of this one. */
 const nextRecord = (
   before: TreeRecord | undefined,
   plans: ReadonlyArray<Plan>,

@@ -10,7 +10,7 @@ const CURES: Readonly<Record<string, string>> = {
   EDQUOT: 'Make room, or choose a folder on another disk with --prefix.',
 }
 
-/** Why the tree could not be changed, and the cure. What is no system error is a defect, and thrown again. */
+/** Why the tree could not be changed, and the cure. Any error but a system error is a defect, and is thrown again. */
 export const treeProblem = (prefix: string, what: string, cause: unknown): Problem => {
   if (!isSystemError(cause)) throw cause
   const message = `The client could not be ${what} ${prefix}: ${systemComplaint(cause)}. ${CURES[cause.code] ?? OTHER_FOLDER}`

@@ -48,7 +48,7 @@ export type WycheproofOptions = Readonly<{
   names?: ReadonlyArray<string>
   /** How much of a long file is checked; all, unless said otherwise. */
   share?: WycheproofShare
-  /** For whoever keeps a record, of files that are checked whole. */
+  /** For a caller that records the results of files that are checked whole. */
   counted?: (t: Assertions, name: string, count: WycheproofCount) => void
 }>
 

@@ -4,7 +4,7 @@ import * as ciphers from './cipher-checks.ts'
 import * as derivations from './derivation-checks.ts'
 import * as signatures from './signature-checks.ts'
 
-/** What is done with a file. `rest`: why some of its tests, or all, are none that CloudHSM could take part in. */
+/** How a file is checked. `rest`: why some or all of its tests do not apply to CloudHSM. */
 export type WycheproofPlan = Readonly<{ check: Check | undefined; rest: string }>
 
 const checked = (check: Check, names: string, rest = ''): ReadonlyArray<readonly [string, WycheproofPlan]> =>

@@ -114,7 +114,7 @@ final class Connection {
     }
   }
 
-  /** Whoever waits for an answer gets none. */
+  /** Waiting calls get no answer. */
   void close() {
     broken = true;
     writer.shutdown();

@@ -15,7 +15,7 @@ final class CipherFailures {
     return failure;
   }
 
-  /** Returns what is unchecked, and throws the rest. */
+  /** Returns an unchecked exception, and throws a checked one. */
   static RuntimeException ofData(HsmException cause, CipherScheme scheme) throws IllegalBlockSizeException, BadPaddingException {
     if (cause.code == Code.DATA_LEN_RANGE || cause.code == Code.ENCRYPTED_DATA_LEN_RANGE) {
       throw because(new IllegalBlockSizeException(cause.getMessage()), cause);

@@ -6,7 +6,7 @@ import hsmlab.client.Mechanism;
 import hsmlab.client.Session;
 import java.io.ByteArrayOutputStream;
 
-/** What is signed or verified: all in one call, or in parts where it is long. A long one has a session until its end. */
+/** The message to sign or verify: all in one call, or in parts where it is long. A long one has a session until its end. */
 final class SignedData {
   private static final int PART = 256 * 1024;
 
