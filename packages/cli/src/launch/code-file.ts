@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, isAbsolute, join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { threadId } from 'node:worker_threads'
 import { crc32 } from 'node:zlib'
@@ -45,7 +45,7 @@ const nearestExisting = (path: string): string => (existsSync(path) ? path : nea
 const ownFolder = (environment: NodeJS.ProcessEnv): string | undefined => {
   const user = process.geteuid?.()
   const folder = join(environment['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'hsmlab', 'code')
-  if (statSync(nearestExisting(folder)).uid !== user) return undefined
+  if (!isAbsolute(folder) || statSync(nearestExisting(folder)).uid !== user) return undefined
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   return (lstatSync(folder).mode & 0o077) === 0 ? folder : undefined
 }
