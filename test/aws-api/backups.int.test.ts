@@ -204,7 +204,7 @@ longTest.serial(
   },
 )
 
-test.serial('retention is seen at work in a minute: daily backups, pending deletion, and gone', async (t) => {
+longTest.serial('retention is seen at work in a minute: daily backups, pending deletion, and gone', async (t) => {
   const product = await startConsole(t, '--backup-day', '300ms')
   if (product === undefined) return
   const { aws } = product

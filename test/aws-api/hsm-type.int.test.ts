@@ -62,7 +62,7 @@ const writer = async ({ ready }: Bench, isOver: () => boolean) => {
   return outcomes
 }
 
-test.serial(
+longTest.serial(
   'programs sign throughout while the AWS CLI changes hsm1.medium to hsm2m.medium, and go back within a day',
   onBench(async (t, bench) => {
     const { cloudhsmCli, describe } = bench

@@ -140,7 +140,7 @@ const MAKE_PAIR =
   'key generate-asymmetric-pair ec --curve secp256r1 --public-label steady --private-label steady --public-attributes verify=true --private-attributes sign=true'
 const asUser1 = (line: string) => product.cloudhsmCli(USER1, ...line.split(' '))
 
-test.serial('an exercise ticks itself off, by mouse and by commands', async (t) => {
+longTest.serial('an exercise ticks itself off, by mouse and by commands', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   await asUser1(MAKE_PAIR)
@@ -218,7 +218,7 @@ test.serial('a page of another origin learns nothing and changes nothing', async
   t.is((await product.hsmlab('status')).status, 0, 'the product still runs')
 })
 
-test.serial('a scenario starts from the page, and its report opens in place', async (t) => {
+longTest.serial('a scenario starts from the page, and its report opens in place', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, product.ready.console)
@@ -235,7 +235,7 @@ test.serial('a scenario starts from the page, and its report opens in place', as
   t.deepEqual(errors, [])
 })
 
-test.serial('every view can be used with a keyboard, a screen reader and weak eyes, wide and narrow', async (t) => {
+longTest.serial('every view can be used with a keyboard, a screen reader and weak eyes, wide and narrow', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   for (const sizes of [{}, { scheme: 'dark', width: 390, height: 844 }] as const) {

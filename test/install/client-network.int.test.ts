@@ -1,6 +1,7 @@
 import { copyFile, mkdir, readFile, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { ownAddress } from '../support/network.ts'
 import { dataOf, PIN, type Product, startProduct, USER1, type Words } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
@@ -97,7 +98,7 @@ test.serial('a program writes why its calls fail into the log of its settings', 
   t.regex(await readFile(log, 'utf8'), /ERROR \S+ port 2223: Connection refused/)
 })
 
-test.serial('a hand-written file that CLOUDHSM_CONFIG_FILENAME names holds for all programs', async (t) => {
+longTest.serial('a hand-written file that CLOUDHSM_CONFIG_FILENAME names holds for all programs', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
   const product = await startProduct(t, '--listen', address)

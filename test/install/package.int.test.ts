@@ -88,7 +88,7 @@ await cluster.stop()
 console.log(state, random !== undefined)
 `
 
-test.serial("a project imports and requires 'hsmlab/testing', with its types", async (t) => {
+longTest.serial("a project imports and requires 'hsmlab/testing', with its types", async (t) => {
   const { folder, done, type } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
   const compiler = join(root, 'node_modules/typescript/bin/tsc')
   await writeFile(

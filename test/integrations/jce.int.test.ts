@@ -1,6 +1,7 @@
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { registerProvider } from '../support/java-security.ts'
 import { ownAddress } from '../support/network.ts'
 import { followPage } from '../support/page.ts'
@@ -39,7 +40,7 @@ test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', as
   ])
 })
 
-test.serial("keytool, jarsigner and a TLS server use a key store of CloudHSM, as in AWS's guide", async (t) => {
+longTest.serial("keytool, jarsigner and a TLS server use a key store of CloudHSM, as in AWS's guide", async (t) => {
   const home = await product()
   const tools = ['cloudhsm-jce.jar', 'keytool', 'jarsigner'] as const
   if (!(await followPage(t, home, 'cloudhsm-java', { tools }))) return

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import * as kms from '@aws-sdk/client-kms'
 import { startCluster } from '@hsmlab/testing'
 import test from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { makeHome, startProduct, up } from '../support/product.ts'
 import { checkedClient } from './clients.ts'
 
@@ -63,7 +64,7 @@ test('fixtures are there after every start, and a second start changes nothing',
   t.is(Buffer.from(opened.Plaintext ?? []).toString(), 'hello')
 })
 
-test('another product opens what the same fixtures sealed; so does a cluster of @hsmlab/testing', async (t) => {
+longTest('another product opens what the same fixtures sealed; so does a cluster of @hsmlab/testing', async (t) => {
   const home = await makeHome(t)
   const path = home.file('fixtures.json')
   await writeFile(

@@ -4,6 +4,7 @@ import * as kms from '@aws-sdk/client-kms'
 import { harmLevelLog } from '@hsmlab/adapter-leveldb'
 import test, { type ExecutionContext } from 'ava'
 import { readServiceModel, type ServiceModel } from '../aws-api/service-model.ts'
+import { longTest } from '../support/long-test.ts'
 import { until } from '../support/patience.ts'
 import { ADMIN, type Home, makeHome, type Running, up } from '../support/product.ts'
 import { requireTool } from '../support/tools.ts'
@@ -171,7 +172,7 @@ test('alias/hsmlab works at once, also after kill -9, and while the controller i
   t.is(made?.KeyMetadata?.KeyState, 'Enabled')
 })
 
-test('replay tells of KMS: now, at a moment, and of one key; audit verify names a damaged log', async (t) => {
+longTest('replay tells of KMS: now, at a moment, and of one key; audit verify names a damaged log', async (t) => {
   const lab = await start(t)
   const { client, home } = lab
   const { KeyMetadata } = await client.send(new kms.CreateKeyCommand({ Description: 'orders' }))

@@ -2,6 +2,7 @@ import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import test, { type ExecutionContext } from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { until } from '../support/patience.ts'
 import { PIN, type Product } from '../support/product.ts'
 import { killGroup, launch, run } from '../support/run.ts'
@@ -78,7 +79,7 @@ test.serial('nginx serves TLS through the provider while an HSM dies', async (t)
   t.is((await home.hsmlab('chaos', 'heal')).status, 0)
 })
 
-test.serial('HAProxy serves TLS with several threads through the provider', async (t) => {
+longTest.serial('HAProxy serves TLS with several threads through the provider', async (t) => {
   const found = await providerHere(t)
   const haproxy = requireTool(t, 'haproxy')
   if (found === undefined || haproxy === undefined) return

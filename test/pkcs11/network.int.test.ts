@@ -136,7 +136,7 @@ test.serial('before there is a cluster, programs cannot connect, and the log say
 
 const ofBoth = ownAddress()
 
-test.serial(
+longTest.serial(
   'of several clusters a program gets the one that its settings name',
   onBench(
     async (t, bench) => {

@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
 import test, { type ExecutionContext } from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
@@ -93,7 +94,7 @@ const opensWhole = async (t: ExecutionContext, words: Words): Promise<void> => {
 
 test.serial('the data folder of 0.1.0 opens with its users, keys, backups and history', (t) => opensWhole(t, []))
 
-test.serial('the data folder of 0.1.0 opens in processes over NATS', async (t) => {
+longTest.serial('the data folder of 0.1.0 opens in processes over NATS', async (t) => {
   const server = await startNats(t)
   if (server !== undefined) await opensWhole(t, overNats(server))
 })

@@ -57,7 +57,7 @@ test.serial(
   },
 )
 
-test.serial('one HSM after the other is killed and healed under load, and no signature fails', async (t) => {
+longTest.serial('one HSM after the other is killed and healed under load, and no signature fails', async (t) => {
   const product = await startProduct(t)
   const signers = await wireSigners(t, product, 4)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))

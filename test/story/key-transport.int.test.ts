@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { ADMIN, type As, dataOf, type Product, USER1 } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
@@ -97,7 +98,7 @@ test.serial('keys pass between the HSMs and openssl under RFC 3394, RFC 5649 and
   }
 })
 
-test.serial('a private key made by openssl comes in under RSA-AES, signs, and goes back', async (t) => {
+longTest.serial('a private key made by openssl comes in under RSA-AES, signs, and goes back', async (t) => {
   const b = await bench(t)
   if (b === undefined) return
   const { cli, openssl, product } = b

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { type Approvers, approversIn } from '../support/approvers.ts'
 import { hsmsOf, replaceHsm } from '../support/cluster.ts'
 import { until } from '../support/patience.ts'
@@ -178,7 +179,7 @@ test.serial(
   }),
 )
 
-test.serial(
+longTest.serial(
   'a key that two must approve signs, wraps and changes hands only with the signatures of both',
   onBench(async (t, bench) => {
     const { product, people, prompt } = bench

@@ -235,7 +235,7 @@ longTest.serial('whoever holds the keys of the audit sink cannot alter the audit
   t.is((await untouched.hsmlab('audit', 'verify')).status, 0)
 })
 
-test.serial('audit tail follows what happens until the product ends', async (t) => {
+longTest.serial('audit tail follows what happens until the product ends', async (t) => {
   const product = await startProduct(t)
   const tail: Words = ['audit', 'tail', '-n', '0', '--json']
   const following = product.hsmlab(...tail)

@@ -100,27 +100,30 @@ timeline:
   - { at: 1s, fault: kill-az, zone: zone-1 }
 `
 
-test.serial('Ctrl-C heals what a scenario did to a running product, whose other programs see its keys', async (t) => {
-  const product = await startProduct(t)
-  const programs = systemPrograms(t, product)
-  if (programs === undefined) return
-  await writeFile(product.file('scenario.yaml'), INTERRUPTED)
-  const words = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
-  const running = launch(process.execPath, [bin('hsmlab'), ...words], { cwd: product.folder })
-  running.stdout.resume()
-  running.stderr.resume()
-  const exited = once(running, 'exit')
-  const chaos = async () => (await product.status()).clusters[0]?.hsms.map((hsm) => hsm.chaos)
-  await until(chaos, (all) => all?.includes('az-killed') === true)
-  running.kill('SIGINT')
-  t.is((await exited)[0], 130)
-  t.deepEqual(await chaos(), ['none', 'none', 'none'])
-  const report = JSON.parse(await readFile(product.file('interrupted.json'), 'utf8')) as Report
-  t.is(report.verdict, 'interrupted')
-  t.regex((await programs.asUser('--list-objects')).text, /label: +interrupted-\w+-made-by-scenario/)
-})
+longTest.serial(
+  'Ctrl-C heals what a scenario did to a running product, whose other programs see its keys',
+  async (t) => {
+    const product = await startProduct(t)
+    const programs = systemPrograms(t, product)
+    if (programs === undefined) return
+    await writeFile(product.file('scenario.yaml'), INTERRUPTED)
+    const words = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
+    const running = launch(process.execPath, [bin('hsmlab'), ...words], { cwd: product.folder })
+    running.stdout.resume()
+    running.stderr.resume()
+    const exited = once(running, 'exit')
+    const chaos = async () => (await product.status()).clusters[0]?.hsms.map((hsm) => hsm.chaos)
+    await until(chaos, (all) => all?.includes('az-killed') === true)
+    running.kill('SIGINT')
+    t.is((await exited)[0], 130)
+    t.deepEqual(await chaos(), ['none', 'none', 'none'])
+    const report = JSON.parse(await readFile(product.file('interrupted.json'), 'utf8')) as Report
+    t.is(report.verdict, 'interrupted')
+    t.regex((await programs.asUser('--list-objects')).text, /label: +interrupted-\w+-made-by-scenario/)
+  },
+)
 
-test.serial('a scenario whose process is killed leaves no fault behind', async (t) => {
+longTest.serial('a scenario whose process is killed leaves no fault behind', async (t) => {
   const product = await startProduct(t)
   await writeFile(product.file('scenario.yaml'), INTERRUPTED)
   const words = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]

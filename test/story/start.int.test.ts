@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import test from 'ava'
 import { isRunning } from '@hsmlab/adapter-node/local'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
+import { longTest } from '../support/long-test.ts'
 import { until } from '../support/patience.ts'
 import { ADMIN, bin, dataOf, makeHome, startProduct, up, USER1 } from '../support/product.ts'
 import { killGroup, launch } from '../support/run.ts'
@@ -139,7 +140,7 @@ test.serial('after kill -9 the next start has every key and user that was acknow
 /** What the making of the ready-made cluster leaves in the data folder, in this order. */
 const MILESTONES = ['keys', 'hsm/us-east-1a', 'customerCA.crt', 'clusters', 'hsm/us-east-1b', 'hsm/us-east-1c']
 
-test.serial('kill -9 at any point of the first start is made good by the next one', async (t) => {
+longTest.serial('kill -9 at any point of the first start is made good by the next one', async (t) => {
   const home = await makeHome(t)
   for (const milestone of MILESTONES) {
     const child = launch(process.execPath, [bin('hsmlab'), 'up', '--data', home.data, '--port', '0'])

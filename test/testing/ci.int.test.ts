@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import test from 'ava'
+import { longTest } from '../support/long-test.ts'
 import { makeMachine, temporaryFolder } from '../support/ci/machine.ts'
 import { gitlabJob, pageFiles, workflowJob } from '../support/ci/page-files.ts'
 import { type Machine, runGitlabJob, runWorkflowJob } from '../support/ci/run-job.ts'
@@ -41,7 +42,7 @@ test("the GitLab files of the page are right by GitLab's schema", async (t) => {
   }
 })
 
-test('jobs that start hsmlab by npx make a key', async (t) => {
+longTest('jobs that start hsmlab by npx make a key', async (t) => {
   const busybox = requireTool(t, 'busybox')
   const tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, 'libhsmlab_pkcs11.so')

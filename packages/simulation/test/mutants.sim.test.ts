@@ -2,11 +2,11 @@ import test from 'ava'
 import { noticed } from './mutants/noticed.ts'
 import { PLANTED_BUGS, SEEDS_MAX } from './mutants/planted-bugs.ts'
 
-/** `npm run test:long` looks for all of them, `npm test` for two that break each promise. */
+/** `npm run test:long` looks for all of them, `npm test` for one that breaks each promise. */
 const looked =
   process.env['HSMLAB_LONG'] === undefined
     ? PLANTED_BUGS.filter(
-        (bug, i) => PLANTED_BUGS.slice(0, i).filter(({ promise }) => promise === bug.promise).length < 2,
+        (bug, i) => PLANTED_BUGS.slice(0, i).filter(({ promise }) => promise === bug.promise).length === 0,
       )
     : PLANTED_BUGS
 

@@ -1,7 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '@hsmlab/scenario/program'
-import { longTest } from '../support/long-test.ts'
 import { agreement, hsmsOf, moreSignatures, noneFailed, replaceHsm, succeeds } from '../support/cluster.ts'
 import { until } from '../support/patience.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
@@ -42,7 +41,7 @@ test.serial('one PKCS#11 session outlives every HSM that it ever spoke with', as
   t.log(`${tls.count()} handshakes over one session, longest ${Math.round(tls.longestMillis())} ms`)
 })
 
-longTest.serial(
+test.serial(
   'with all HSMs gone a session waits ten seconds, fails by name, and signs again when they are back',
   async (t) => {
     const product = await startProduct(t)
