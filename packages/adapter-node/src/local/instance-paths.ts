@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path'
+import type { LogOfRegion } from '@hsmlab/protocol/local'
 
 /** Where everything of one product instance lies. Removing the folder is a factory reset. */
 export const instancePaths = (dataDirectory: string) => {
@@ -12,14 +13,7 @@ export const instancePaths = (dataDirectory: string) => {
     hsmsIn: (availabilityZone: string) => join(root, 'hsm', availabilityZone),
     hsms: join(root, 'hsm'),
     audit: join(root, 'audit'),
-    kms: join(root, 'kms'),
-    s3: join(root, 's3'),
-    ebs: join(root, 'ebs'),
-    /** Of RDS and Redshift. */
-    databases: join(root, 'databases'),
-    cloudtrail: join(root, 'cloudtrail'),
-    /** Records of AWS calls. */
-    cloudTrailEvents: join(root, 'cloudtrail-events'),
+    regionLog: (log: LogOfRegion) => join(root, log),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
     /** Keys of one service of the product. */

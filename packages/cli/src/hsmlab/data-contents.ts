@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readdir, rm, rmdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { LOGS_OF_REGION } from '@hsmlab/protocol/local'
 
 /** The product's own folders in a data folder, with the depth of the folders in them that containers mount. */
 const FOLDERS: ReadonlyMap<string, number> = new Map([
@@ -12,14 +13,9 @@ const FOLDERS: ReadonlyMap<string, number> = new Map([
   ['hsm', 2],
   ['jetstream', 2],
   ['keys', 0],
-  ['kms', 1],
   ['keys.draft', 0],
-  ['s3', 1],
-  ['ebs', 1],
-  ['databases', 1],
-  ['cloudtrail', 1],
-  ['cloudtrail-events', 1],
   ['log', 0],
+  ...LOGS_OF_REGION.map((log) => [log, 1] as const),
 ])
 
 /** Folders that may also hold files of the user, with a pattern for the files of our tools. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditRepair } from '@hsmlab/protocol/local'
+import { type AuditRepair, type LogOfRegion, LOGS_OF_REGION } from '@hsmlab/protocol/local'
 import type { LogSource } from '../logs/log-source.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
@@ -13,23 +13,11 @@ export type LogVerdict = Readonly<{ records: number; damage?: string; unread?: s
  * `sound`: nothing is missing, altered or forged on any HSM or in the logs of the region. `repairs`: when the audit log was damaged and
  * rebuilt.
  */
-export type AuditReport = Readonly<{
-  sound: boolean
-  hsms: ReadonlyArray<AuditVerdict>
-  /** Data folders of earlier versions lack some of these logs. */
-  kms?: LogVerdict
-  s3?: LogVerdict
-  ebs?: LogVerdict
-  /** Of RDS and Redshift. */
-  databases?: LogVerdict
-  cloudtrail?: LogVerdict
-  /** The records of AWS calls. */
-  'cloudtrail-events'?: LogVerdict
-  repairs: ReadonlyArray<AuditRepair>
-}>
+export type AuditReport = Judged &
+  Readonly<{ sound: boolean; hsms: ReadonlyArray<AuditVerdict>; repairs: ReadonlyArray<AuditRepair> }>
 
-const JUDGED = ['kms', 's3', 'ebs', 'databases', 'cloudtrail', 'cloudtrail-events'] as const
-type Judged = Pick<AuditReport, (typeof JUDGED)[number]>
+/** Data folders of earlier versions lack some of these logs. */
+type Judged = Readonly<Partial<Record<LogOfRegion, LogVerdict>>>
 
 /** Other problems may pass: a disk that is full, a service that is starting. */
 const DAMAGE = /Damaged$|^Log(RolledBack|Missing|Foreign)$/
@@ -49,7 +37,7 @@ const judge = async ({ read }: LogSource): Promise<LogVerdict> => {
 const judgeRegion = async (dataDirectory: string): Promise<Judged> => {
   const judged = await withAllLogs(dataDirectory, async ({ sources }) => {
     const verdicts: Array<readonly [string, LogVerdict]> = []
-    for (const name of JUDGED) {
+    for (const name of LOGS_OF_REGION) {
       const source = sources.find(({ log }) => log === name)
       if (source !== undefined) verdicts.push([name, await judge(source)])
     }

@@ -103,13 +103,13 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): Answer<
   const homes = await hsmHomes(paths.hsms)
   const sources = [...homes].map(([hsmId, { disk }]) => source(hsmId, disk))
   // Folders of earlier versions lack some.
-  const ofRegion = REGION_LOG_NAMES.filter((log) => existsSync(paths[log]))
+  const ofRegion = REGION_LOG_NAMES.filter((log) => existsSync(paths.regionLog(log)))
   return E.right({
     isRunning: false,
     sources: [
       source('controller', levelDisk(paths.controller)),
-      ...ofRegion.map((log) => source(log, levelDisk(paths[log]))),
-      ...(existsSync(paths.cloudTrailEvents) ? [source(EVENTS_LOG, levelDisk(paths.cloudTrailEvents))] : []),
+      ...ofRegion.map((log) => source(log, levelDisk(paths.regionLog(log)))),
+      ...(existsSync(paths.regionLog(EVENTS_LOG)) ? [source(EVENTS_LOG, levelDisk(paths.regionLog(EVENTS_LOG)))] : []),
       ...sources,
     ],
   })

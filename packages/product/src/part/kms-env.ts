@@ -62,7 +62,7 @@ export const kmsEnv = ({ host, faulty, controllerKey, side, callService, tellEve
   return {
     ...env,
     clock: faulty.ports.clock,
-    disk: faulty.disk(levelDisk(paths.kms)),
+    disk: faulty.disk(levelDisk(paths.regionLog('kms'))),
     callAws: callerOf(env, callService),
     tellEvent,
     openClient: clientOpener(env, faulty.ports, controllerKey),

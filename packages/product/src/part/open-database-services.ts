@@ -40,8 +40,8 @@ export const openDatabaseServices = async ({
     {
       ...env,
       clock: faulty.ports.clock,
-      disk: faulty.disk(levelDisk(paths.databases)),
-      databases: postgresEngine(env, join(paths.databases, 'files'), secret),
+      disk: faulty.disk(levelDisk(paths.regionLog('databases'))),
+      databases: postgresEngine(env, join(paths.regionLog('databases'), 'files'), secret),
       now,
       callService,
       watchService,

@@ -32,8 +32,8 @@ export const openVolumes = async ({
     {
       ...env,
       clock: faulty.ports.clock,
-      disk: faulty.disk(levelDisk(paths.ebs)),
-      files: nodeByteFiles(join(paths.ebs, 'blocks')),
+      disk: faulty.disk(levelDisk(paths.regionLog('ebs'))),
+      files: nodeByteFiles(join(paths.regionLog('ebs'), 'blocks')),
       diskCipher: opensslDiskCipher(),
       now,
       callService,

@@ -31,6 +31,7 @@ import {
   HEALTH_METHODS,
   KMS_KEY_METHODS,
   LOG_METHODS,
+  LOGS_OF_REGION,
   RegionKeys,
   VOLUME_METHODS,
 } from '@hsmlab/protocol/local'
@@ -106,8 +107,8 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     {
       ...env,
       clock: faulty.ports.clock,
-      disk: faulty.disk(levelDisk(paths.s3)),
-      files: nodeByteFiles(join(paths.s3, 'objects')),
+      disk: faulty.disk(levelDisk(paths.regionLog('s3'))),
+      files: nodeByteFiles(join(paths.regionLog('s3'), 'objects')),
       startChecksum: nodeChecksums(),
       startAside: checksums.startAside,
       now: kms.right.dueWork.now,
@@ -263,7 +264,7 @@ export const region: Part = {
   keyFile: 'region',
   secrets: ['logMacKey', 'rootKey'],
   knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
-  logFolders: ['kms', 's3', 'ebs', 'cloudtrail', 'cloudtrail-events', 'databases'],
+  logFolders: LOGS_OF_REGION,
   sockets: { HSMLAB_AUDIT_SOCKET: 'audit-reader.sock', HSMLAB_AWS_SOCKET: 'aws.sock' },
   hasEndpoint: true,
   hasMetricsAtEndpoint: true,

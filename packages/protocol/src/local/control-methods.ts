@@ -9,6 +9,7 @@ import { AuditGap, AuditRepair } from './audit-repair.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
+import { type LogOfRegion, LOGS_OF_REGION } from './region-log-names.ts'
 import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
@@ -22,17 +23,10 @@ export const LOG_EVENT_BYTES_MAX = 500_000
 /** Bytes of state in one event of `liveState`. */
 export const STATE_EVENT_BYTES_MAX = 500_000
 
-/** A log of the product: an HSM's, by its id, or the controller's. */
-export const LogName = t.union([
-  HsmIdCodec,
-  t.literal('controller'),
-  t.literal('kms'),
-  t.literal('s3'),
-  t.literal('ebs'),
-  t.literal('databases'),
-  t.literal('cloudtrail'),
-  t.literal('cloudtrail-events'),
-])
+const RegionLogName = t.keyof(Object.fromEntries(LOGS_OF_REGION.map((log) => [log, null])) as Record<LogOfRegion, null>)
+
+/** A log of the product: an HSM's, by its id, the controller's, or one of the region. */
+export const LogName = t.union([HsmIdCodec, t.literal('controller'), RegionLogName])
 export type LogName = t.TypeOf<typeof LogName>
 
 /**

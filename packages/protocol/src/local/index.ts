@@ -77,6 +77,7 @@ export type {
   ParamsOf,
   ResultOf,
 } from './method.ts'
+export { type LogOfRegion, LOGS_OF_REGION } from './region-log-names.ts'
 export { isServiceName, type ServiceName, serviceNames } from './service-names.ts'
 export { SignedAuditHead } from './signed-audit-head.ts'
 export { AuditSinkKeys, ClientProxyKeys, ControllerKeys, HsmNodeKeys, KeyPair, RegionKeys } from './service-keys.ts'

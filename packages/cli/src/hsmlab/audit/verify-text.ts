@@ -1,6 +1,6 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { type AuditReport, type AuditVerdict, isSound, type LogVerdict } from '@hsmlab/inspect'
-import { auditDamageText, type AuditRepair } from '@hsmlab/protocol/local'
+import { auditDamageText, type AuditRepair, LOGS_OF_REGION } from '@hsmlab/protocol/local'
 
 const verdictText = (verdict: AuditVerdict): string => {
   const { hsmId, records, signedUpTo, forgedHeads, findings } = verdict
@@ -15,8 +15,6 @@ const logText = (log: string, { records, damage, unread }: LogVerdict): string =
   return damage === undefined ? `${log}  ${records} records: complete and unaltered` : `${log}  NOT SOUND\n  ${damage}`
 }
 
-const LOGS = ['kms', 's3', 'ebs', 'databases', 'cloudtrail', 'cloudtrail-events'] as const
-
 const repairText = (repair: AuditRepair): string => {
   const { atMicros, why, keptIn } = repair
   const at = new Date(Math.floor(atMicros / 1000)).toISOString()
@@ -30,6 +28,6 @@ const repairText = (repair: AuditRepair): string => {
 /** The result for each HSM and for each log of the region, then past repairs of the audit log. */
 export const auditReportText = ({ hsms, repairs, ...report }: AuditReport): string => {
   const found = hsms.length === 0 ? ['There are no audit records yet.'] : hsms.map(verdictText)
-  const logs = LOGS.flatMap((log) => (report[log] === undefined ? [] : [logText(log, report[log])]))
+  const logs = LOGS_OF_REGION.flatMap((log) => (report[log] === undefined ? [] : [logText(log, report[log])]))
   return [...found, ...logs, ...repairs.map(repairText)].join('\n')
 }
