@@ -18,7 +18,7 @@ RUN if [ ! -d node_modules ]; then \
       fi; \
       npm ci && npm run build && node packages/pkcs11-module/build.mjs --ready-made && npm prune --omit=dev; \
     fi
-# What runs is bundled; only native and worker packages are looked up at run time. Of the PKCS#11 modules the one is taken
+# What runs is bundled; only the native part of classic-level is looked up at run time. Of the PKCS#11 modules the one is taken
 # that loads in other containers too, where there is one.
 RUN mkdir -p /app/bin /app/packages/cli/dist /app/packages/pkcs11-module/dist \
     && cp -R package.json scripts/healthcheck.mjs scripts/docker-entrypoint.sh chaos node_modules /app/ \
