@@ -54,7 +54,7 @@ const inTurn = async (measure, subjects = sides) => {
   return pair
 }
 
-/** Runs `measure` for both sides at the same time. Each gets half of the machine, at the same speed. */
+/** Runs `measure` for both sides at the same time. They take turns in starting first. */
 const atOnce = async (measure, subjects = sides) => {
   const order = (turns += 1) % 2 === 0 ? [0, 1] : [1, 0]
   const results = await Promise.all(order.map((i) => measure(subjects[i])))

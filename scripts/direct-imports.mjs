@@ -33,7 +33,7 @@ const originOf = (file, name) => {
 }
 
 /** The text of a compiled file with direct imports. Its lines keep their numbers. */
-export const withDirectImports = (text, path) =>
+const withDirectImports = (text, path) =>
   text.replaceAll(/^import \{([^}\n]+)\} from ["'](@hsmlab\/[^"']+)["'];/gm, (_, list, specifier) =>
     list
       .split(',')
@@ -47,9 +47,9 @@ export const withDirectImports = (text, path) =>
   )
 
 /** Matches the paths of our compiled files. */
-export const COMPILED = /\/(packages\/[^/]+|services\/[^/]+|test)\/dist\/.*\.js$/
+const COMPILED = /\/(packages|services)\/[^/]+\/dist\/.*\.js$/
 
-/** The same as a plugin of esbuild. */
+/** The plugin for esbuild. */
 export const directImports = {
   name: 'direct-imports',
   setup: (bundler) =>
