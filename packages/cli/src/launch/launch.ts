@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { Script } from 'node:vm'
 import { crc32 } from 'node:zlib'
 import { type CodeFile, codeFile, type KeptCode } from './code-file.ts'
+import { keepTicksFast } from './keep-ticks-fast.ts'
 
 /** A product has started by then, and V8 still has the code that only a start needs. */
 const KEEP_AFTER_MILLIS = 5000
@@ -71,6 +72,7 @@ export const launch = async (path: string): Promise<void> => {
   const require = (specifier: string): unknown =>
     specifier.startsWith('./') ? load(specifier.slice(2)) : outside(specifier)
 
+  keepTicksFast()
   if (file !== undefined) keepCode(file, loaded, () => isLacking)
   await load(basename(path))
 }
