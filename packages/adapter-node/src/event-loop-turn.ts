@@ -1,3 +1,5 @@
+import type { UVMetrics } from 'node:perf_hooks'
+
 /** Resolves in the next turn of the event loop, when every promise that could be settled has been. */
 export const eventLoopTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve))
 
@@ -9,3 +11,22 @@ export const eventLoopTurn = (): Promise<void> => new Promise((resolve) => void 
 export const promisesSettled = (): Promise<void> =>
   new Promise((resolve) => void resolved.then(() => process.nextTick(resolve)))
 const resolved = Promise.resolve()
+
+/** `undefined` in Node 21 and before 22.8, which do not count. */
+const turnsSoFar = (): number | undefined => (performance.nodeTiming.uvMetricsInfo as UVMetrics | undefined)?.loopCount
+
+/**
+ * Makes a function that calls back after a turn of the event loop, or in a microtask if the loop has turned since the last
+ * callback. No timer or socket starves then, and a needless turn would delay an answer.
+ */
+export const turnWhenStuck = (): ((run: () => void) => void) => {
+  let turns = turnsSoFar()
+  return (run) => {
+    const runNow = (): void => {
+      turns = turnsSoFar()
+      run()
+    }
+    if (turnsSoFar() === turns) setImmediate(runNow)
+    else void resolved.then(runNow)
+  }
+}

@@ -1,6 +1,6 @@
 export { systemClock } from './clock.ts'
 export { gzipCompression } from './compression.ts'
-export { eventLoopTurn, promisesSettled } from './event-loop-turn.ts'
+export { eventLoopTurn, promisesSettled, turnWhenStuck } from './event-loop-turn.ts'
 export { nodeByteFiles } from './files/byte-files.ts'
 export { checksumThread } from './files/checksum-thread.ts'
 export { nodeChecksums } from './files/checksums.ts'

@@ -2,7 +2,7 @@ import type { Clock } from '../clock.ts'
 
 /** After so many deliveries, or so much time, the event loop gets its turn. Otherwise timers and sockets starve. */
 const DELIVERIES_IN_A_ROW_MAX = 256
-const MILLIS_BETWEEN_TURNS = 2
+const MILLIS_BETWEEN_TURNS = 1
 
 /** Runs tasks in order, never before `put` has returned. A task that throws does not affect the others. */
 export type DeliveryQueue = Readonly<{ put: (deliver: () => void) => void }>

@@ -18,7 +18,7 @@ export type MemoryBusOptions = Readonly<{
   /** Measures the time-outs of requests. */
   clock: Clock
   /**
-   * Lets the event loop turn, then calls back: `setImmediate` in a product. Without it deliveries are microtasks only,
+   * Lets the event loop turn, then calls back, as `setImmediate` does. Without it deliveries are microtasks only,
    * and two sides that answer each other for ever keep timers and sockets waiting.
    */
   turn?: (run: () => void) => void

@@ -107,7 +107,7 @@ test('two sides that answer each other for ever let the event loop turn', async 
   t.true(messages > 100)
 })
 
-test('messages that cause each other let the event loop turn every two milliseconds', async (t) => {
+test('messages that cause each other let the event loop turn every millisecond', async (t) => {
   let now = 0
   const clock = { ...virtualClock(), monotonicMillis: () => now }
   const bus = memoryBus({ clock, turn: (run) => void setImmediate(run) })

@@ -5,6 +5,7 @@ import {
   processMetrics,
   systemClock,
   systemRandom,
+  turnWhenStuck,
 } from '@hsmlab/adapter-node'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import { memoryBus } from '@hsmlab/ports/memory'
@@ -45,7 +46,7 @@ export const openParts = async (
 ): Promise<E.Either<StartFailure, OpenParts>> => {
   const { paths, keys, logsToMake } = instance
   const clock = systemClock
-  const bus = memoryBus({ clock, turn: setImmediate, feedRetention: FEED_RETENTION })
+  const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
   const open = new Map<Part, OpenPart>()
   const sources: MetricSource[] = [processMetrics()]
   const common = {
