@@ -3,15 +3,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { listenAt, type ListenFailure, type Listening, type SocketUsers } from './listen.ts'
+import { readAtOnce, writeAtOnce } from './past-the-stream.ts'
 import { makeSocketFolder } from './socket-path.ts'
-import { writeAtOnce } from './write-at-once.ts'
 
 /** What a peer that reads nothing may leave unread before its own bytes wait. */
 const UNSENT_BYTES_MAX = 1024 * 1024
 
+const resolved = Promise.resolve()
+
+const isPlain = (socket: Socket): boolean => !('encrypted' in socket)
+
 const connectionOf = (socket: Socket): ByteConnection => {
-  const isPlain = !('encrypted' in socket)
-  /** The messages of this turn of the event loop. */
+  const write = isPlain(socket) ? writeAtOnce : () => 0
+  /** The messages that leave together in the next microtask. */
   let waiting: Uint8Array[] = []
   let isPausedByReceiver = false
   let isPausedByPeer = false
@@ -25,7 +29,7 @@ const connectionOf = (socket: Socket): ByteConnection => {
     waiting = []
     const bytes = messages.length > 1 ? Buffer.concat(messages) : messages[0]
     if (bytes === undefined || !socket.writable) return
-    const written = isPlain ? writeAtOnce(socket, bytes) : 0
+    const written = write(socket, bytes)
     if (written === bytes.length) return
     socket.write(bytes.subarray(written))
     if (socket.writableLength <= UNSENT_BYTES_MAX || isPausedByPeer) return
@@ -39,7 +43,7 @@ const connectionOf = (socket: Socket): ByteConnection => {
 
   return {
     send: (bytes) => {
-      if (waiting.push(bytes) === 1) process.nextTick(flush)
+      if (waiting.push(bytes) === 1) void resolved.then(flush)
     },
     close: () => {
       flush()
@@ -60,9 +64,12 @@ const connectionOf = (socket: Socket): ByteConnection => {
 const plain = (chunk: Buffer): Uint8Array => new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)
 
 /** Serves one connected stream socket. */
-export const serveSocket = (socket: Socket, serve: ByteServer): void => {
+export const serveSocket = (accepted: Socket, serve: ByteServer): void => {
+  const receive = (chunk: Uint8Array): void => receiver.receive(chunk)
+  const socket =
+    (isPlain(accepted) ? readAtOnce(accepted, receive) : undefined) ??
+    accepted.on('data', (chunk: Buffer) => receive(plain(chunk)))
   const receiver = serve(connectionOf(socket))
-  socket.on('data', (chunk: Buffer) => receiver.receive(plain(chunk)))
   socket.on('error', () => socket.destroy()) // EPIPE, ECONNRESET: `close` follows, and is what the receiver hears of.
   socket.on('close', () => receiver.closed())
 }

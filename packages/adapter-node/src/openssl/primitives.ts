@@ -34,11 +34,12 @@ export const opensslPrimitives = (): Primitives => ({
   hkdfSha256: (inputKey, salt, info, length) => new Uint8Array(hkdfSync('sha256', inputKey, salt, info, length)),
   aesGcm: (key) => {
     const keyObject = createSecretKey(key)
+    const algorithm = `aes-${(key.length * 8) as 128 | 192 | 256}-gcm` as const
     const { gcmSeal, gcmOpen } = opensslGcm(keyObject, key.length)
     return {
       seal: (nonce, associatedData, plaintext) => gcmSeal(nonce, associatedData, TAG_BYTES, plaintext),
       sealInPieces: (nonce, associatedData, plaintext) => {
-        const cipher = createCipheriv(`aes-${(key.length * 8) as 128 | 192 | 256}-gcm`, keyObject, nonce)
+        const cipher = createCipheriv(algorithm, keyObject, nonce)
         cipher.setAAD(associatedData)
         const ciphertext = cipher.update(plaintext)
         cipher.final()

@@ -72,6 +72,44 @@ test('a chunk is a plain array, whose slices are copies', async (t) => {
   t.is(Object.getPrototypeOf(await chunk), Uint8Array.prototype)
 })
 
+test('a chunk keeps its bytes when others are read', async (t) => {
+  const path = join(await newFolder(t), 'echo.sock')
+  const chunks: Uint8Array[] = []
+  await serve(t, path, (connection) => ({
+    receive: (chunk) => connection.send(Uint8Array.of(chunks.push(chunk))),
+    closed: () => undefined,
+  }))
+  const texts = ['first', 'second', 'x'.repeat(5000), 'last']
+  for (const text of texts) {
+    const socket = await dial(t, path)
+    socket.write(text)
+    await nextChunk(socket)
+  }
+  t.deepEqual(
+    chunks.map((chunk) => Buffer.from(chunk).toString()),
+    texts,
+  )
+})
+
+test('closing the server ends its connections, also a paused one', async (t) => {
+  const path = join(await newFolder(t), 'echo.sock')
+  let closes = 0
+  const listening = await serveUnixSocket(path, (connection) => ({
+    receive: (chunk) => {
+      connection.send(chunk)
+      connection.pause()
+    },
+    closed: () => void (closes += 1),
+  }))()
+  if (E.isLeft(listening)) return t.fail(listening.left._tag)
+  const socket = await dial(t, path)
+  socket.write('ping')
+  await nextChunk(socket)
+  await Promise.all([listening.right.close(), ended(socket)])
+  await settle(t)
+  t.is(closes, 1)
+})
+
 test('a socket that a dead owner left behind is replaced', async (t) => {
   const path = join(await newFolder(t), 'stale.sock')
   const dead = createServer()
