@@ -22,5 +22,5 @@ export const roomFor = (size: number): Room => {
   }
   const at = used
   used += size
-  return { ...slab, at }
+  return { bytes: slab.bytes, view: slab.view, at }
 }

@@ -37,13 +37,15 @@ export const channel = (
 
   const seal: Channel['seal'] = (plaintext, associatedData = NO_DATA, before = 0) => {
     const counter = next++
-    const sealed = sending.seal(counter, associatedData, plaintext)
-    const size = before + COUNTER_BYTES + sealed.length
-    const { bytes, view, at } = roomFor(size)
+    const { bytes, view, at } = roomFor(before + FRAME_OVERHEAD_BYTES + plaintext.length)
     view.setUint32(at + before, Math.floor(counter / 2 ** 32))
     view.setUint32(at + before + 4, counter >>> 0)
-    bytes.set(sealed, at + before + COUNTER_BYTES)
-    return bytes.subarray(at, at + size)
+    let end = at + before + COUNTER_BYTES
+    for (const piece of sending.sealInPieces(counter, associatedData, plaintext)) {
+      bytes.set(piece, end)
+      end += piece.length
+    }
+    return bytes.subarray(at, end)
   }
 
   const open: Channel['open'] = (frame, associatedData = NO_DATA) => {

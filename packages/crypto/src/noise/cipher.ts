@@ -4,6 +4,12 @@ import type { AesGcm, Primitives } from '../engine.ts'
 export interface TransportCipher {
   /** `counter` a safe integer that this key never sealed under before. */
   readonly seal: (counter: number, associatedData: Uint8Array, plaintext: Uint8Array) => Uint8Array
+  /** The same in pieces, which saves a copy. */
+  readonly sealInPieces: (
+    counter: number,
+    associatedData: Uint8Array,
+    plaintext: Uint8Array,
+  ) => ReadonlyArray<Uint8Array>
   /** `undefined`: it was not sealed so. */
   readonly open: (counter: number, associatedData: Uint8Array, ciphertext: Uint8Array) => Uint8Array | undefined
 }
@@ -23,6 +29,10 @@ export const transportCipher = (primitives: Primitives, key: Uint8Array): Transp
   }
   return {
     seal: (counter, associatedData, plaintext) => aead.seal(nonceOf(counter), associatedData, plaintext),
+    sealInPieces: (counter, associatedData, plaintext) =>
+      aead.sealInPieces?.(nonceOf(counter), associatedData, plaintext) ?? [
+        aead.seal(nonceOf(counter), associatedData, plaintext),
+      ],
     open: (counter, associatedData, ciphertext) => aead.open(nonceOf(counter), associatedData, ciphertext),
   }
 }
