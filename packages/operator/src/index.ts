@@ -1,4 +1,5 @@
 export { type Console, type ConsoleFile, openConsole } from './console/console-handler.ts'
+export { clusterLogins } from './cluster-logins.ts'
 export { controlHandlers } from './control-handlers.ts'
 export { type Chaos, startChaos } from './faults/fault-control.ts'
 export { localStateLogs } from './local-state-logs.ts'

@@ -55,7 +55,18 @@ export const checkPassword = async (
   return opened === undefined ? false : isPassword(engine, opened, password)
 }
 
-/** The result that a login with this password would have. It counts no attempt and writes no event. */
+/** The last published password that was compared with a record. A change of the user makes a new record. */
+const compared = new WeakMap<UserRecord, Readonly<{ password: string; holds: Promise<boolean> }>>()
+
+const checkPublished = (core: Needs, user: UserRecord, password: string): Promise<boolean> => {
+  const known = compared.get(user)
+  if (known?.password === password) return known.holds
+  const holds = checkPassword(core, user, utf8Bytes(password))
+  compared.set(user, { password, holds })
+  return holds
+}
+
+/** The result that a login with a published password would have. It counts no attempt and writes no event. */
 export const loginState = async (
   core: Needs,
   user: UserRecord | undefined,
@@ -63,7 +74,7 @@ export const loginState = async (
   password: string,
 ): Promise<LoginState> => {
   if (user === undefined || user.role !== role) return 'missing'
-  if (!(await checkPassword(core, user, utf8Bytes(password)))) return 'changed'
+  if (!(await checkPublished(core, user, password))) return 'changed'
   if (isLocked(user)) return 'locked'
   return user.signer?.mfa === true ? 'second-factor' : 'holds'
 }

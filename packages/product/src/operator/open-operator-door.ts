@@ -6,7 +6,7 @@ import type { Primitives } from '@hsmlab/crypto'
 import { cloudTrailActions } from '@hsmlab/cloudtrail'
 import { ebsActions } from '@hsmlab/ebs'
 import { kmsActions } from '@hsmlab/kms'
-import { type Chaos, controlHandlers, type ServiceHandle, startChaos } from '@hsmlab/operator'
+import { type Chaos, clusterLogins, controlHandlers, type ServiceHandle, startChaos } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
 import { CONTROL_METHODS, type InstanceFile, serveLocal, type WayToRun } from '@hsmlab/protocol/local'
 import { rdsActions, redshiftActions } from '@hsmlab/databases'
@@ -65,6 +65,8 @@ export const openOperatorDoor = async (part: OperatorDoorPart): Promise<E.Either
     ],
   })
   part.onChaos?.(chaos)
+  // The start ends by printing these logins. The HSMs hash the passwords meanwhile, and remember the results.
+  clusterLogins(shown.controller, shown.hsmNodes, READY_MADE_LOGINS).catch(() => undefined)
   let served: ServedConsole | undefined
   const handlers = controlHandlers({
     engine,
