@@ -17,7 +17,7 @@ import {
   type Fixtures,
   readFixtures,
   type StartFailure,
-  startEmbedded,
+  type startEmbedded,
   startProcesses,
 } from '@hsmlab/product'
 import { DEFAULT_CONSOLE_PORT, DOOR_ADDRESS_EXPECTED, readDoorAddress } from '@hsmlab/product/facts'
@@ -97,7 +97,9 @@ const startWatched = async (
   { environment, otlpUrl, logLevel = 'info' }: UpOptions,
 ): ReturnType<typeof startEmbedded> => {
   const tracer = await openTracer({ service: 'hsmlab', environment, otlpUrl, logger: part.logger, logLevel })
-  const started = await startEmbedded({ ...part, logger: tracedLogger(part.logger, tracer), tracer })
+  // Loaded only here, so that a run with --nats keeps no compiled code in which the embedded start is missing.
+  const embedded = await import('@hsmlab/product/embedded')
+  const started = await embedded.startEmbedded({ ...part, logger: tracedLogger(part.logger, tracer), tracer })
   if (E.isLeft(started) || tracer === undefined) return started
   const stop = async (): Promise<void> => {
     await started.right.stop()
