@@ -30,7 +30,7 @@ export const bucketOf = (handle: KeyHandle): number => {
  */
 export const leafOf = (entry: KeyEntry): Uint8Array => fromBase64(entry.mac)
 
-const EMPTY_BUCKET: Bucket = { count: 0, sum: new Uint8Array(LEAF_SIZE) }
+export const EMPTY_BUCKET: Bucket = { count: 0, sum: new Uint8Array(LEAF_SIZE) }
 
 export const emptyDigest = (): KeyDigest => ({ buckets: Array.from({ length: BUCKET_COUNT }, () => EMPTY_BUCKET) })
 

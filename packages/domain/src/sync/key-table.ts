@@ -1,6 +1,15 @@
 import type { ObjectAttributes } from '../certificate/certificate-attributes.ts'
 import type { KeyHandle } from '../identifiers.ts'
-import { addLeaf, type Bucket, BUCKET_COUNT, bucketOf, type KeyDigest, LEAF_SIZE, leafOf } from './digest.ts'
+import {
+  addLeaf,
+  type Bucket,
+  BUCKET_COUNT,
+  bucketOf,
+  EMPTY_BUCKET,
+  type KeyDigest,
+  LEAF_SIZE,
+  leafOf,
+} from './digest.ts'
 import type { KeyEntry } from './entry.ts'
 import { keyIndex } from './key-index.ts'
 
@@ -24,7 +33,8 @@ export interface MutableKeyTable extends KeyTable {
 }
 
 export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
-  const buckets = Array.from({ length: BUCKET_COUNT }, () => new Map<KeyHandle, KeyEntry>())
+  /** A bucket is made for its first entry: 256 empty ones and their sums take 130 KiB. */
+  const buckets = Array.from<Map<KeyHandle, KeyEntry> | undefined>({ length: BUCKET_COUNT })
   const sums = new Uint8Array(BUCKET_COUNT * LEAF_SIZE)
   const totalSum = new Uint8Array(LEAF_SIZE)
   /** Buckets as they were told last, unless they have changed since. */
@@ -38,7 +48,9 @@ export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
     told.set(index, bucket)
     return bucket
   }
-  const currentDigest = (): KeyDigest => ({ buckets: buckets.map(({ size }, index) => tell(index, size)) })
+  const currentDigest = (): KeyDigest => ({
+    buckets: buckets.map((bucket, index) => (bucket === undefined ? EMPTY_BUCKET : tell(index, bucket.size))),
+  })
   const change = (index: number, entry: KeyEntry, sign: 1 | -1): void => {
     const leaf = leafOf(entry)
     addLeaf(sums, index * LEAF_SIZE, leaf, sign)
@@ -54,16 +66,17 @@ export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
     candidates: searched.candidates,
     put: (entry) => {
       const index = bucketOf(entry.handle)
-      const before = buckets[index]?.get(entry.handle)
+      const bucket = (buckets[index] ??= new Map<KeyHandle, KeyEntry>())
+      const before = bucket.get(entry.handle)
       if (before !== undefined) change(index, before, -1)
       change(index, entry, 1)
-      buckets[index]?.set(entry.handle, entry)
+      bucket.set(entry.handle, entry)
       searched.replace(before, entry)
       told.delete(index)
       digest = undefined
     },
     clear: () => {
-      for (const bucket of buckets) bucket.clear()
+      buckets.fill(undefined)
       searched.clear()
       sums.fill(0)
       totalSum.fill(0)
