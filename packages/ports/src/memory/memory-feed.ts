@@ -7,7 +7,7 @@ import {
   type Subject,
   type Unsubscribe,
 } from '../bus.ts'
-import type { Copying } from './copying.ts'
+import { type Copying, copying } from './copying.ts'
 import type { DeliveryQueue } from './delivery-queue.ts'
 
 /** The oldest entries of a stream are dropped past either limit. `lasting`: as if it stood outside this process. */
@@ -86,6 +86,8 @@ const tooLong: FeedFailure = { _tag: 'FeedUnavailable', cause: `an entry holds a
 /** Runs of logs, kept in this process within `retention`.  */
 export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy: Copying): MemoryFeed => {
   const streams = new Map<Subject, Stream>()
+  /** Kept entries share memory only with each other. Beside passing messages each would hold a whole slab. */
+  const copyToKeep = copying()
   const streamOf = (name: Subject): Stream => {
     const stream = streams.get(name) ?? emptyStream()
     streams.set(name, stream)
@@ -97,7 +99,7 @@ export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy:
       if (entry.message.length > MESSAGE_BYTES_MAX) return Promise.resolve(E.left(tooLong))
       const stream = streamOf(name)
       if (!isKept(stream, entry)) {
-        keep(stream, entry, retention, copy)
+        keep(stream, entry, retention, copyToKeep)
         for (const wake of stream.wake) wake()
       }
       return Promise.resolve(E.right(undefined))
