@@ -38,9 +38,19 @@ const iterate = async (
   }
 }
 
+/** A chained batch is atomic too. With an array, Node 20 makes 800 bytes of lasting garbage for each operation. */
+const writeBatch = async (database: Database, operations: Parameters<KeyValueStore['batch']>[0]): Promise<void> => {
+  const batch = database.batch()
+  for (const operation of operations) {
+    if (operation.type === 'put') batch.put(operation.key, operation.value)
+    else batch.del(operation.key)
+  }
+  await batch.write({ sync: true })
+}
+
 /** An open LevelDB as a `KeyValueStore`; `close` also ends what `release` ends. */
 export const levelStore = (database: Database, release: () => Promise<void>): KeyValueStore => ({
-  batch: (operations) => TE.tryCatch(() => database.batch([...operations], { sync: true }), storeFailure),
+  batch: (operations) => TE.tryCatch(() => writeBatch(database, operations), storeFailure),
   get: (key) => async () => {
     try {
       const value: Uint8Array | undefined = await database.get(key)
