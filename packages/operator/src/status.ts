@@ -33,19 +33,12 @@ const hsmStatus = (
       ? 'killed'
       : 'none'
   const description = all.get(shown.hsmId)
-  const seen = traffic === undefined ? {} : { traffic }
-  if (description === undefined) return { ...shown, chaos, ...seen }
+  // In Node 20, `{ ...shown, chaos }` makes a new hidden class for each object, and only a full collection frees those.
+  const seen = Object.assign({}, shown, { chaos } as const, traffic === undefined ? {} : { traffic })
+  if (description === undefined) return seen
   const { position, keys, digest, served } = description
-  return {
-    ...shown,
-    chaos,
-    position,
-    keys,
-    lag: lagOf(description, all),
-    digest: bytesToHex(fromBase64(digest)),
-    ...(served === undefined ? {} : { served }),
-    ...seen,
-  }
+  const own = { position, keys, lag: lagOf(description, all), digest: bytesToHex(fromBase64(digest)) }
+  return Object.assign(seen, own, served === undefined ? {} : { served })
 }
 
 /** Number of token keys that only one zone has. */
