@@ -29,4 +29,4 @@ export { readServiceKeys, type ServiceKeysFailure } from './service-keys-file.ts
 export { type ClusterSource, keepCustomerCas } from './keep-customer-cas.ts'
 export { isSystemError, systemComplaint, type SystemError, systemReason } from './system-reason.ts'
 export { usableFolder } from './usable-folder.ts'
-export { MEMORY_ENVIRONMENT } from './memory-environment.ts'
+export { MEMORY_ENVIRONMENT, SERVICE_MEMORY_ENVIRONMENT } from './memory-environment.ts'

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { findAbove, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
+import { findAbove, SERVICE_MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
 import type { Logger } from '@hsmlab/ports'
 
 export type ServiceProcessPart = Readonly<{
@@ -87,8 +87,8 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     const started = fork(mainOf(part.service), [], {
       // Only its very first start may make logs: later a missing one is a failure.
       env: {
-        ...MEMORY_ENVIRONMENT,
         ...process.env,
+        ...SERVICE_MEMORY_ENVIRONMENT,
         ...part.environment(),
         ...(wasReady ? { HSMLAB_NEW: '' } : {}),
       },
