@@ -1,10 +1,11 @@
-import { execFile, execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
+import { json } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { parseArgs, promisify } from 'node:util'
+import { parseArgs } from 'node:util'
 
 /**
  * Takes the figures of `hsmlab bench` for this checkout and for another built one, side by side. docs/benchmarks.md tells how.
@@ -12,9 +13,11 @@ import { parseArgs, promisify } from 'node:util'
  */
 
 const ROUNDS = 3
-const MILLIS = 600
+const MILLIS = 1000
 /** The just-in-time compiler needs this long for each kind of call. */
-const WARM_UP_MILLIS = 2500
+const WARM_UP_MILLIS = 2000
+/** Over NATS four processes have to compile, and each sees fewer calls. */
+const NATS_WARM_UP_MILLIS = 20_000
 
 const { values, positionals } = parseArgs({
   options: { products: { type: 'string', default: '3' } },
@@ -81,14 +84,14 @@ const onOneCore = async (measure) => {
   }
 }
 
-const withProducts = async (use, wordsOf = () => []) => {
+const withProducts = async (use, wordsOf = () => [], warmUpMillis = 2 * WARM_UP_MILLIS) => {
   const products = await inTurn(async (side) => {
     const product = await side.startProduct(newFolder(), wordsOf(side))
     await load.makeKeys(product)
     return { side, product, own: { ...product, module: side.module } }
   })
   try {
-    await atOnce(({ own }) => load.run(own, 'ecdsa', 'threads', 8, 2 * WARM_UP_MILLIS), products)
+    await atOnce(({ own }) => load.run(own, 'ecdsa', 'threads', 8, warmUpMillis), products)
     await use(products)
   } finally {
     for (const { product } of products) await product.stop()
@@ -111,7 +114,7 @@ const rates = async (products, door, title) => {
     const rate = (millis) => async (each) => ({
       [name]: (await load.run(each[door], operation, mode, workers, millis)).perSecond,
     })
-    await atOnce(rate(workers === 1 ? WARM_UP_MILLIS : MILLIS), products)
+    await atOnce(rate(WARM_UP_MILLIS), products)
     await onOneCore(async () => {
       for (let round = 0; round < ROUNDS; round += 1) note(await atOnce(rate(MILLIS), products))
     })
@@ -129,6 +132,12 @@ const loadForTwo = () => {
   return { ...load, run }
 }
 
+const startOn = async (side, data) => {
+  const product = await side.startProduct(data)
+  await product.stop()
+  return product
+}
+
 const healMillis = (side, product, keys) =>
   side.withControl(product.data, async (control) => {
     await control.call('chaosInject', { fault: { fault: 'kill-az', zone: 'us-east-1c' } })
@@ -144,22 +153,50 @@ const convergence = (keys) => async () =>
     await inTurn(async (side) => {
       const product = await side.startProduct(newFolder())
       const healed = await healMillis(side, product, keys).finally(product.stop)
-      const again = await side.startProduct(product.data)
-      await again.stop()
+      const again = await startOn(side, product.data)
       return { [`${keys} keys: HSMs agree, ms`]: healed.right, [`${keys} keys: start, ms`]: again.readyMillis }
     }),
   )
 
+/**
+ * A program that measures the replay of one side. Its clock is its processor time, and it looks there only together with the
+ * other side, so that both replay the same log at the same time.
+ */
+const REPLAY_IN_STEP = `
+  import { readSync, writeSync } from 'node:fs'
+  const [bench, data, folder] = process.argv.slice(1)
+  const { replaySpeed } = await import(bench + '/replay-speed.js')
+  performance.now = () => {
+    writeSync(3, '.')
+    readSync(3, Buffer.alloc(1))
+    const { user, system } = process.cpuUsage()
+    return (user + system) / 1000
+  }
+  console.log(JSON.stringify(await replaySpeed(data, folder)))`
+
+const replaySpeeds = async (dataFolders) => {
+  const children = sides.map(({ bench }, i) =>
+    spawn(process.execPath, ['--input-type=module', '-e', REPLAY_IN_STEP, bench, dataFolders[i], newFolder()], {
+      stdio: ['ignore', 'pipe', 'inherit', 'pipe'],
+    }),
+  )
+  const [one, two] = children.map(({ stdio }) => stdio[3].on('error', () => undefined))
+  one.pipe(two).pipe(one)
+  const speeds = await Promise.all(children.map(({ stdout }) => json(stdout)))
+  return speeds.map((speed) =>
+    Object.fromEntries(['sessions', 'mixed', 'keys'].map((log) => [`replay, ${log} /s`, speed[log]])),
+  )
+}
+
 /** Each part measures one new product of each side. */
 const PARTS = {
   start: async () => {
+    const millis = (name, products) => products.map(({ readyMillis }) => ({ [name]: readyMillis }))
     for (let round = 0; round < 2 * ROUNDS; round += 1) {
-      const start = async (side) => {
-        const { product, readyMillis } = await side.measureStarts(newFolder(), 1)
-        await product.stop()
-        return { 'first start, ms': readyMillis.first[0], 'later start, ms': readyMillis.again[0] }
-      }
-      note(await inTurn(start))
+      const first = await inTurn((side) => startOn(side, newFolder()))
+      note(millis('first start, ms', first))
+      const again = () => inTurn((side) => startOn(side, first[sides.indexOf(side)].data))
+      for (let i = 0; i < 2; i += 1) note(millis('later start, ms', await again()))
     }
   },
   module: () => withProducts((products) => rates(products, 'own', 'own module')),
@@ -169,6 +206,7 @@ const PARTS = {
       withProducts(
         (products) => rates(products, 'product', 'NATS'),
         (side) => ['--nats', serverOf(side).url, '--nats-monitor', serverOf(side).monitor],
+        NATS_WARM_UP_MILLIS,
       ),
     ),
   'half-load': () =>
@@ -213,15 +251,7 @@ const PARTS = {
       for (const { product } of products) await load.fill(product, 100)
       data.push(...products.map(({ product }) => product.data))
     })
-    const replay = async ({ bench }, i) => {
-      const code = `const { replaySpeed } = await import('${bench}/replay-speed.js')
-        console.log(JSON.stringify(await replaySpeed('${data[i]}', '${newFolder()}')))`
-      const speed = JSON.parse(
-        (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', code])).stdout,
-      )
-      return Object.fromEntries(['sessions', 'mixed', 'keys'].map((log) => [`replay, ${log} /s`, speed[log]]))
-    }
-    note(await onOneCore(() => Promise.all(sides.map(replay))))
+    note(await onOneCore(() => replaySpeeds(data)))
   },
   publish: () =>
     withNats(async (serverOf) => {
