@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { setTimeout as after } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
@@ -12,6 +13,7 @@ import { parseArgs } from 'node:util'
  * Usage: node scripts/compare-bench.mjs [--products N] OTHER_CHECKOUT [PART ...]
  */
 
+const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 const ROUNDS = 3
 const MILLIS = 1000
 /** The just-in-time compiler needs this long for each kind of call. */
@@ -36,8 +38,8 @@ const sideAt = async (root) => {
 
 const here = dirname(dirname(fileURLToPath(import.meta.url)))
 const ours = (name) => import(join(here, `packages/cli/dist/src/hsmlab/bench/${name}.js`))
-const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }, { median }] = await Promise.all(
-  ['measure-rates', 'measure-handshakes', 'nginx', 'figures'].map(ours),
+const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }] = await Promise.all(
+  ['measure-rates', 'measure-handshakes', 'nginx'].map(ours),
 )
 const { findNatsServer, startNatsServer } = await import('@hsmlab/adapter-nats/testing')
 
@@ -138,25 +140,55 @@ const startOn = async (side, data) => {
   return product
 }
 
-const healMillis = (side, product, keys) =>
-  side.withControl(product.data, async (control) => {
-    await control.call('chaosInject', { fault: { fault: 'kill-az', zone: 'us-east-1c' } })
-    await Promise.all(Array.from({ length: 8 }, () => load.fill(product, keys / 8)))
-    const begun = performance.now()
-    await control.call('chaosHeal', {})
-    await side.untilHealed(control)
-    return { _tag: 'Right', right: performance.now() - begun }
-  })
+const tell = ({ side, product }, method, input) =>
+  side.withControl(product.data, (control) => control.call(method, input))
 
-const convergence = (keys) => async () =>
-  note(
-    await inTurn(async (side) => {
-      const product = await side.startProduct(newFolder())
-      const healed = await healMillis(side, product, keys).finally(product.stop)
-      const again = await startOn(side, product.data)
-      return { [`${keys} keys: HSMs agree, ms`]: healed.right, [`${keys} keys: start, ms`]: again.readyMillis }
-    }),
-  )
+/** Gives the lost zone back on both sides. The side that is done first signs, so that the other does not get the whole core. */
+const healMillis = (products) => {
+  let healing = products.length
+  return atOnce(async ({ side, product }) => {
+    const begun = performance.now()
+    await side.withControl(product.data, async (control) => {
+      await control.call('chaosHeal', {})
+      await side.untilHealed(control)
+      return { _tag: 'Right' }
+    })
+    const millis = performance.now() - begun
+    healing -= 1
+    while (healing > 0) await load.run(product, 'ecdsa', 'threads', 8, MILLIS)
+    return millis
+  }, products)
+}
+
+/** One thread signs while `zone` is lost. Nobody signs while it returns: each new login would leave the HSMs behind each other. */
+const longestCall =
+  (loss, zone) =>
+  ({ side, product }) =>
+    side.withControl(product.data, async (control) => {
+      const { take, giveBack } = side.byChaos(loss)(control)
+      const signing = load.run(product, 'ecdsa', 'threads', 1, 1200)
+      await after(700)
+      await take(zone)
+      const { longestMicros } = await signing
+      await giveBack(zone)
+      await side.untilHealed(control)
+      return { [`longest call, ${loss}, ms`]: longestMicros / 1000 }
+    })
+
+const convergence = (keys) => async () => {
+  const data = []
+  await withProducts(async (products) => {
+    await atOnce(async (each) => {
+      await tell(each, 'chaosInject', { fault: { fault: 'kill-az', zone: 'us-east-1c' } })
+      await Promise.all(Array.from({ length: 8 }, () => load.fill(each.product, keys / 8)))
+    }, products)
+    const healed = await onOneCore(() => healMillis(products))
+    note(healed.map((millis) => ({ [`${keys} keys: HSMs agree, ms`]: millis })))
+    data.push(...products.map(({ product }) => product.data))
+  })
+  const again = await inTurn((side) => startOn(side, data[sides.indexOf(side)]))
+  note(again.map(({ readyMillis }) => ({ [`${keys} keys: start, ms`]: readyMillis })))
+}
 
 /**
  * A program that measures the replay of one side. Its clock is its processor time, and it looks there only together with the
@@ -231,11 +263,7 @@ const PARTS = {
   zones: () =>
     withProducts(async (products) => {
       for (const loss of ['kill-az', 'cut']) {
-        const pause = async ({ side, product }) => {
-          const { pausesMillis } = await side.measureZoneLoss(load, product, side.byChaos(loss), 1, 1200)
-          return { [`longest call, ${loss}, ms`]: pausesMillis[0] }
-        }
-        note(await inTurn(pause, products))
+        for (let i = 0; i < 3 * ROUNDS; i += 1) note(await atOnce(longestCall(loss, ZONES[i % ZONES.length]), products))
       }
     }),
   memory: () =>
@@ -275,6 +303,11 @@ const PARTS = {
   },
   keys: convergence(1000),
   'many-keys': convergence(16_000),
+}
+
+const median = (numbers) => {
+  const sorted = numbers.toSorted((a, b) => a - b)
+  return (sorted[Math.floor((sorted.length - 1) / 2)] + sorted[Math.ceil((sorted.length - 1) / 2)]) / 2
 }
 
 /** Speed of this checkout over the other's: the median of the pairs, and the ranks between which it lies in nine of ten runs. */
