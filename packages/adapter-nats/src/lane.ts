@@ -17,13 +17,13 @@ export interface Lane {
 /** How often a server is asked whether it is there, in milliseconds, and how many times it may leave that unanswered. */
 const PROBE_MILLIS = 100
 const UNANSWERED_MAX = 3
-/** An only server is asked less often: there is no other way to take, and the questions are a fifth of an idle service's work. */
+/** A single server is probed less often: there is no other server to switch to. */
 const PROBE_ONLY_SERVER_MILLIS = 500
 const RETRY_MILLIS = 500
 
 /**
  * Opens a lane, and keeps it open for ever. `first` resolves when the first attempt has come to its end. A silent
- * server is noticed within half a second, an only server within three. A pause of this process counts as no silence.
+ * server is noticed within half a second, a single server within three. A pause of this process counts as no silence.
  */
 export const openLane = (
   options: NatsBusOptions,

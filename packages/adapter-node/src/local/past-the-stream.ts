@@ -3,7 +3,7 @@ import { Socket, type SocketConstructorOpts } from 'node:net'
 import { copying } from '@hsmlab/ports/memory'
 
 /**
- * Reading and writing past Node's stream, for sockets without TLS: the stream takes a third of an empty PKCS#11 call. Both need
+ * Reading and writing past Node's stream, for sockets without TLS: the stream takes a fifth of an empty PKCS#11 call. Both need
  * the handle of a socket, which is private to Node. Where it is missing, the stream does the work.
  */
 

@@ -66,6 +66,7 @@ export const openOperatorDoor = async (part: OperatorDoorPart): Promise<E.Either
   })
   part.onChaos?.(chaos)
   // The start ends by printing these logins. The HSMs hash the passwords meanwhile, and remember the results.
+  // A failure loses nothing: this only warms the results, and the start asks again.
   clusterLogins(shown.controller, shown.hsmNodes, READY_MADE_LOGINS).catch(() => undefined)
   let served: ServedConsole | undefined
   const handlers = controlHandlers({
