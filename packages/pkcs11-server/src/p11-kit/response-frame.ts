@@ -55,14 +55,16 @@ export const errorFrame = (
   code: number,
   dialect: Dialect,
   returnValue: Parameters<typeof ckrValue>[0],
-  reason = '',
+  told = '',
   logLine = '',
+  reason = '',
 ): Uint8Array => {
   begin(writer, code, dialect, ERROR_CALL, ERROR_TEXT)
   writer.u64(ckrValue(returnValue))
   // Modules of earlier releases ignore it.
-  if (dialect.ofModule && reason + logLine !== '') writer.string(utf8Bytes(reason))
-  if (dialect.ofModule && logLine !== '') writer.string(utf8Bytes(logLine))
+  if (dialect.ofModule && told + logLine + reason !== '') {
+    for (const text of [told, logLine, reason]) writer.string(utf8Bytes(text))
+  }
   return finish(writer)
 }
 
@@ -91,7 +93,9 @@ export const responseFrame = (
   isWatched = false,
 ): Uint8Array => {
   const result = readable(dialect, served, answer)
-  if (E.isLeft(result)) return errorFrame(writer, code, dialect, result.left._tag, reasonOf(result.left), logLine)
+  if (E.isLeft(result)) {
+    return errorFrame(writer, code, dialect, result.left._tag, reasonOf(result.left), logLine, result.left.message)
+  }
   const { number, responseText, writeResponse } = served.call
   begin(writer, code, dialect, isWatched ? number + WATCHED : number, responseText)
   writeResponse(writer, result.right)
