@@ -182,7 +182,7 @@ const hashed = (hash: HashName): ReadonlyArray<MechanismFacts> => {
     row(spelling.pss, { ...pss, hash }),
     row(hmac, {
       algorithm: 'hmac',
-      keyTypes: ['CKK_GENERIC_SECRET'],
+      keyTypes: ['CKK_GENERIC_SECRET', 'CKK_AES'],
       sizes: GENERIC,
       functions: SIGNING,
       hash,

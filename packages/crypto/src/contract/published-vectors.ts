@@ -113,6 +113,13 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
       t.is(await hexOf(engine.sign(key, { type, parameter: NO_PARAMETER }, message)), mac)
   })
 
+  test(`${name}: an AES key computes the HMAC of RFC 2202, case 1 with its key padded`, async (t) => {
+    // HMAC pads a key with zeros, so these 24 bytes are the same key as the RFC's 20.
+    const key = openKey(engine, { _tag: 'secret', keyType: 'CKK_AES', value: hex(`${'0b'.repeat(20)}00000000`) })
+    const mac = engine.sign(key, { type: CKM.CKM_SHA_1_HMAC, parameter: NO_PARAMETER }, utf8ToBytes('Hi There'))
+    t.is(await hexOf(mac), 'b617318655057264e28bc0b6fb378c8ef146be00')
+  })
+
   for (const { title, type, parameter, ciphertext } of MODES) {
     test(`${name}: AES-256 ${title} is that of SP 800-38A`, async (t) => {
       const key = openKey(engine, { _tag: 'secret', keyType: 'CKK_AES', value: hex(AES_256) })

@@ -27,7 +27,7 @@ export interface MacKey {
   readonly close: () => void
 }
 
-/** What a backend does with an AES key. Lengths were checked; nothing here pads. HMAC is for the counter KDF. */
+/** What a backend does with an AES key. Lengths were checked; nothing here pads. */
 export interface AesKey extends BlockCipherKey, MacKey {
   /** Any length; the whole of the 16-byte block counts. */
   readonly ctr: (counterBlock: Uint8Array, bytes: Uint8Array) => Uint8Array

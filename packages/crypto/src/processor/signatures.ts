@@ -12,7 +12,8 @@ import { signRsa, verifyRsa } from './rsa-signatures.ts'
 /** HMAC or CMAC over a message; `undefined` when the key is not for this mechanism. */
 const macOf = (handle: Handle, facts: MechanismFacts, message: Uint8Array): Uint8Array | undefined => {
   if (handle._tag === 'aes' && facts.algorithm === 'aes-cmac') return handle.key.cmac(message)
-  return handle._tag === 'mac' && facts.hash !== undefined ? handle.key.mac(facts.hash, message) : undefined
+  if (handle._tag !== 'mac' && handle._tag !== 'aes') return undefined
+  return facts.algorithm === 'hmac' && facts.hash !== undefined ? handle.key.mac(facts.hash, message) : undefined
 }
 
 /** FIPS 204 table 2. */
