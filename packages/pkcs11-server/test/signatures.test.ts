@@ -245,7 +245,7 @@ test('a key signs only when CKA_SIGN is true', async (t) => {
     ),
   )
   t.is(await code(p11.C_SignInit(session, plain(CKM.CKM_ECDSA), privateKey)), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
-  t.is(await code(p11.C_SignInit(session, plain(CKM.CKM_SHA256_HMAC), key)), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
+  t.is(await code(p11.C_SignInit(session, plain(CKM.CKM_ECDSA), key)), 'CKR_KEY_TYPE_INCONSISTENT')
 })
 
 test('one operation of a kind is active at a time, until it ends or is cancelled', async (t) => {
