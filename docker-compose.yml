@@ -291,6 +291,7 @@ services:
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
       HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
       HSMLAB_VERSION: 0.3.0
+      HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:
       - ${HSMLAB_COMPOSE_DATA}:/data

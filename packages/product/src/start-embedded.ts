@@ -6,8 +6,6 @@ import type { ClusterClient } from '@hsmlab/client'
 import type { Logger, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
-import type { Fixtures } from './fixtures/fixtures-file.ts'
-import { makeFixtures } from './fixtures/make-fixtures.ts'
 import { instanceFileOf } from './instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './instance/instance-folder.ts'
 import { instanceSockets, type SocketFolders } from './instance/instance-sockets.ts'
@@ -18,26 +16,24 @@ import { openParts } from './part/open-parts.ts'
 import type { PartOptions } from './part/open-part.ts'
 import { allShown } from './part/shown.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
-import { makeReadyMade, type ReadyMade } from './ready-made/make-ready-made.ts'
+import type { ReadyMade } from './ready-made/make-ready-made.ts'
+import { type SetUp, setUp } from './set-up.ts'
 import type { StartFailure } from './start-failure.ts'
 import { DEFAULT_ZONES, zonesWith } from './zones.ts'
 
 export type EmbeddedOptions = Omit<PartOptions, 'ownKey' | 'isShared'> &
   SocketFolders &
+  SetUp &
   Readonly<{
     dataDirectory: string
     /** TCP port of the AWS endpoint; 0 for any. */
     port: number
     /** Left out: there is no console. */
     console?: ConsolePort | undefined
-    /** Without the ready-made cluster. */
-    empty: boolean
     logger: Logger
     /** Given: sees what PKCS#11 programs, `cloudhsm-cli` and AWS clients call, step by step. */
     tracer?: Tracer | undefined
     version: string
-    /** Users and keys that are to be there. */
-    fixtures?: Fixtures | undefined
     /** Further Regions in which HSMs can stand. One that was there once stays. */
     regions?: ReadonlyArray<string> | undefined
   }>
@@ -133,21 +129,17 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
 
-  const made = options.empty
-    ? E.right(undefined)
-    : await makeReadyMade({
-        clock: systemClock,
-        dataDirectory: root,
-        endpoint,
-        clientSocket: file.clientSocket,
-        zones: DEFAULT_ZONES,
-        key: ownKey,
-        onChange: all.find(({ onChange }) => onChange !== undefined)?.onChange,
-      })
+  const parts = {
+    clock: systemClock,
+    dataDirectory: root,
+    endpoint,
+    clientSocket: file.clientSocket,
+    zones: DEFAULT_ZONES,
+    key: ownKey,
+    onChange: all.find(({ onChange }) => onChange !== undefined)?.onChange,
+  }
+  const made = await setUp(options, parts, shown)
   if (E.isLeft(made)) return abandon(closers, made.left)
-  const places = { clientSocket: file.clientSocket, shown, isEmpty: options.empty }
-  const fixed = await makeFixtures(options.fixtures, places)
-  if (E.isLeft(fixed)) return abandon(closers, fixed.left)
   const clients = async (): Promise<ReadonlyArray<ClusterClient>> =>
     (await Promise.all(all.map(async (part) => (await part.clients?.()) ?? []))).flat()
   // Clients would wait in vain for a controller whose log is damaged.

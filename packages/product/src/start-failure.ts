@@ -7,7 +7,8 @@ import type { Tagged } from '@hsmlab/event-sourcing'
 import type { StateLogFailed } from '@hsmlab/region'
 import type { FixturesFailed } from './fixtures/make-fixtures.ts'
 import type { InstanceFailure } from './instance/instance-folder.ts'
-import type { ReadyMadeFailure } from './ready-made/make-ready-made.ts'
+import type { OtherMode, ReadyMadeFailure } from './ready-made/make-ready-made.ts'
+import type { SwitchesFailed } from './switches/write-switches.ts'
 
 /** Why the product did not start. */
 export type StartFailure =
@@ -16,6 +17,8 @@ export type StartFailure =
   | InstanceFailure
   | RootsUnavailable
   | ReadyMadeFailure
+  | OtherMode
+  | SwitchesFailed
   | FixturesFailed
   | Tagged<'ControllerFailed', { cause: ControllerOpenFailure }>
   | AuditSinkOpenFailure
@@ -85,6 +88,10 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return `The hardware roots in ${failure.folder} cannot be used: ${systemReason(failure.cause)}.`
     case 'ReadyMadeFailed':
       return `The ready-made cluster could not be made: ${failure.step}: ${failure.why}`
+    case 'OtherMode':
+      return `The data folder ${dataDirectory} has ${failure.clusterId} in ${failure.mode} mode, and a cluster cannot change its mode. For one in ${failure.wanted} mode, choose another folder with --data, or remove all clusters and keys with: hsmlab reset`
+    case 'SwitchesFailed':
+      return `The switches of the clients could not be set: ${failure.why}`
     case 'FixturesFailed':
       return `Of the fixtures, ${failure.what} could not be made: ${failure.why}`
     case 'ControllerFailed':

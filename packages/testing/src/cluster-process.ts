@@ -18,16 +18,22 @@ const say = (answer: Answer): void => {
 
 const [, , folder = '', given = '{}'] = process.argv
 
-const start = async (): Promise<E.Either<string, Readonly<{ product: Embedded | EmbeddedHere; data: string }>>> => {
+const start = async (): Promise<
+  E.Either<string, Readonly<{ product: Embedded | EmbeddedHere; data: string; keyAvailabilityCheck: boolean }>>
+> => {
   // The other variables of `hsmlab up` name addresses and folders, which two clusters cannot share.
-  const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'] }
+  const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'], HSMLAB_MODE: process.env['HSMLAB_MODE'] }
   const options = await readOptions(JSON.parse(given) as ClusterOptions, folder, environment)
   if (E.isLeft(options)) return options
   await mkdir(folder, { mode: 0o700 })
   const begun = await startHere(options.right)
   return E.isLeft(begun)
     ? E.left(begun.left.message)
-    : E.right({ product: begun.right, data: options.right.dataDirectory })
+    : E.right({
+        product: begun.right,
+        data: options.right.dataDirectory,
+        keyAvailabilityCheck: options.right.switches?.keyAvailabilityCheck !== false,
+      })
 }
 /** The test process may have ended while this module was loading. Then nothing is started. */
 const starting = process.connected ? start() : undefined
@@ -51,7 +57,7 @@ if (E.isLeft(started)) {
   say({ type: 'failed', why: started.left })
   endOnce()
 } else {
-  const { product, data } = started.right
+  const { product, data, keyAvailabilityCheck } = started.right
   const { instance } = product
   const control = serviceClient(instance.controlSocket, CONTROL_METHODS)
   const status = await control.call('status', {})
@@ -65,7 +71,7 @@ if (E.isLeft(started)) {
     }
     const [cluster] = await product.clients()
     if (cluster === undefined) return E.left({ code: 'NoCluster', message: 'There is no cluster.' })
-    return E.right(applications.push(cluster.openApplication('tests', { keyAvailabilityCheck: true, strict })) - 1)
+    return E.right(applications.push(cluster.openApplication('tests', { keyAvailabilityCheck, strict })) - 1)
   }
 
   const forwardClock = async (params: { millis: number }): Promise<Result> => {

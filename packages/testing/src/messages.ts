@@ -17,6 +17,18 @@ export type ClusterOptions = Readonly<{
   from?: string
   /** Without the ready-made cluster. */
   empty?: boolean
+  /** Of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS. */
+  mode?: 'FIPS' | 'NON_FIPS'
+  /** From here to `defaultRetryMode`: switches of the configure tools (docs/commands.md). */
+  certificateStorage?: boolean
+  copyObject?: boolean
+  ecdhWithoutKdf?: boolean
+  ecdsaWithWeakHashFunction?: boolean
+  aesKeyWrapMapping?: 'off' | 'no-pad' | 'pkcs5-pad' | 'zero-pad'
+  clearKeyExtractionInSoftware?: boolean
+  keyAvailabilityCheck?: boolean
+  nonPrivateKeys?: boolean
+  defaultRetryMode?: 'standard' | 'off'
   /** Limits each HSM to the rates that AWS publishes for this type, such as `hsm2m.medium`. */
   capacity?: string
   timeScale?: 'real'

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
 import { describeStartFailure } from '@hsmlab/product'
 import { startComposeOperator } from '@hsmlab/product/compose'
+import { MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -17,6 +18,9 @@ export const startOperatorService = async (environment: Environment): Promise<E.
   }
   const [folder = '', hostFolder = '', controllerUrl = '', endpoint = '', version = ''] = values
   const empty = environment['HSMLAB_EMPTY'] === 'true'
+  const { HSMLAB_MODE: named = '' } = environment
+  const mode = readMode(named)
+  if (named !== '' && mode === undefined) return E.left(`HSMLAB_MODE: ${named}. ${MODE_EXPECTED}`)
   const consoleUrl = environment['HSMLAB_CONSOLE_URL'] || undefined
   const started = await startComposeOperator({
     folder,
@@ -25,6 +29,7 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     endpoint,
     consoleUrl,
     empty,
+    mode,
     strict: environment['HSMLAB_STRICT'] === 'true',
     version,
   })

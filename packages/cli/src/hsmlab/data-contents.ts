@@ -25,8 +25,8 @@ const FOLDERS: ReadonlyMap<string, number> = new Map([
 
 /** Folders that may also hold files of the user, with a pattern for the files of our tools. */
 const SHARED_FOLDERS: ReadonlyMap<string, RegExp> = new Map([
-  ['etc', /^cloudhsm-(cli|pkcs11)\.cfg/],
-  ['run', /^cloudhsm-(cli|pkcs11)\.log/],
+  ['etc', /^cloudhsm-(cli|pkcs11|jce|dyn|openssl-provider)\.cfg/],
+  ['run', /^cloudhsm-(cli|pkcs11|jce|dyn|openssl-provider)\.log/],
 ])
 
 /** `reset` holds this file while it clears the folder, so that no product starts meanwhile. */

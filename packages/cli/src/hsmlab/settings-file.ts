@@ -11,6 +11,10 @@ export type Setting = Readonly<{ option: Option; value: unknown; words: Readonly
 
 const nameOf = (option: Option): string => option.long?.replace(/^--/, '') ?? ''
 
+/** `--no-NAME` for `--NAME`, and the other way round. */
+export const oppositeOf = (option: Option, options: ReadonlyArray<Option>): Option | undefined =>
+  options.find((each) => each.attributeName() === option.attributeName() && each.negate !== option.negate)
+
 /** Whether the option can be repeated. */
 const collects = ({ defaultValue }: Option): boolean => Array.isArray(defaultValue)
 
@@ -35,12 +39,19 @@ const parsed = (option: Option, text: string, before: unknown): E.Either<string,
   }
 }
 
-const settingOf = (option: Option, node: unknown, folder: string): E.Either<string, Setting | undefined> => {
+/** False gives the opposite option, `--no-NAME` for `--NAME`, where there is one. */
+const flagSetting = (
+  option: Option,
+  node: unknown,
+  options: ReadonlyArray<Option>,
+): E.Either<string, Setting | undefined> => {
+  if (!isScalar(node) || typeof node.value !== 'boolean') return E.left('True or false.')
+  const meant = node.value ? option : oppositeOf(option, options)
+  return E.right(meant && { option: meant, value: !meant.negate, words: [`--${nameOf(meant)}`] })
+}
+
+const valueSetting = (option: Option, node: unknown, folder: string): E.Either<string, Setting> => {
   const flag = `--${nameOf(option)}`
-  if (option.isBoolean()) {
-    if (!isScalar(node) || typeof node.value !== 'boolean') return E.left('True or false.')
-    return E.right(node.value ? { option, value: true, words: [flag] } : undefined)
-  }
   const nodes = isSeq(node) && collects(option) ? node.items : [node]
   let value: unknown = option.defaultValue
   const words: string[] = []
@@ -53,6 +64,15 @@ const settingOf = (option: Option, node: unknown, folder: string): E.Either<stri
     words.push(`${flag}=${text}`)
   }
   return E.right({ option, value, words })
+}
+
+/** The configure tools spell a switch with `enable-` or `disable-`, and their files with underscores. */
+const nearest = (name: string, names: ReadonlyArray<string>): string | undefined => {
+  const plain = name
+    .replaceAll('_', '-')
+    .replace(/^enable-/, '')
+    .replace(/^disable-/, 'no-')
+  return names.includes(plain) ? plain : closest(name, names)
 }
 
 /**
@@ -80,10 +100,11 @@ export const readSettings = (
     const name = String(isScalar(key) ? key.value : key)
     const option = options.find((each) => nameOf(each) === name)
     if (option === undefined) {
-      const near = closest(name, options.map(nameOf))
+      const near = nearest(name, options.map(nameOf))
       return complain(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
     }
-    const setting = settingOf(option, value, dirname(file))
+    const isFlag = option.isBoolean() || option.negate
+    const setting = isFlag ? flagSetting(option, value, options) : valueSetting(option, value, dirname(file))
     if (E.isLeft(setting)) complain(position, `${name}: ${setting.left}`)
     else if (setting.right !== undefined) settings.push(setting.right)
   }

@@ -15,16 +15,18 @@ export type Started = Readonly<{
   logins: ReadonlyArray<ClusterLogins>
   /** Ids of the clusters that were chosen with `configure-pkcs11` and `configure-cli`. */
   configured: Readonly<Record<'pkcs11' | 'cli', ReadonlyArray<string>>>
+  /** The clients' switches that are not at their default, as options of `up`. */
+  switches: ReadonlyArray<string>
   /** Id of the ready-made cluster, if there is one. */
   readyMade: string | undefined
   readyMillis: number
   dataDirectory: string
 }>
 
-const clusterText = ({ clusterId, state, hsms }: ClusterStatus): string => {
+const clusterText = ({ clusterId, state, mode, hsms }: ClusterStatus): string => {
   const zones = [...new Set(hsms.map(({ availabilityZone }) => availabilityZone))].sort().join(', ')
   const count = hsms.length === 1 ? '1 HSM' : `${hsms.length} HSMs`
-  return `${clusterId}  ${state}  ${hsms.length === 0 ? 'no HSM' : `${count} in ${zones}`}`
+  return `${clusterId}  ${state}  ${mode === 'FIPS' ? '' : `${mode}  `}${hsms.length === 0 ? 'no HSM' : `${count} in ${zones}`}`
 }
 
 const clusterRows = (started: Started): ReadonlyArray<ReadonlyArray<string>> =>
@@ -49,10 +51,15 @@ const notEmpty = ({ status: { clusters }, dataDirectory }: Started): string => {
 }
 
 /** How `up` was called. */
-type Invocation = Readonly<{ empty: boolean | undefined; settingsFile: string | undefined; environment: Environment }>
+type Invocation = Readonly<{
+  empty: boolean | undefined
+  mode: string | undefined
+  settingsFile: string | undefined
+  environment: Environment
+}>
 
 /** The text of `up` when the product is ready. Its commands can be pasted into a shell. */
-export const startText = (started: Started, { empty = false, settingsFile, environment }: Invocation): string => {
+export const startText = (started: Started, { empty = false, mode, settingsFile, environment }: Invocation): string => {
   const { instance, status, readyMillis, dataDirectory } = started
   const module = moduleForPrograms()
   const facts = [
@@ -64,13 +71,16 @@ export const startText = (started: Started, { empty = false, settingsFile, envir
     ['Module', module ?? 'p11-kit-client.so (install p11-kit-modules)'],
     ...clusterRows(started),
     ...choiceRows(started),
+    ...(started.switches.length === 0 ? [] : [['Switches', started.switches.join(' ')]]),
     ['Data', dataDirectory],
     ...(settingsFile === undefined ? [] : [['Settings', settingsFile]]),
   ]
   const first = empty && status.clusters.length > 0 ? notEmpty(started) : ''
+  const unused =
+    empty && mode !== undefined ? `--empty makes no cluster, so give --mode ${mode} to create-cluster.\n` : ''
   const title = `hsmlab ${status.version} is ready (pid ${instance.pid}, ${Math.round(readyMillis)} ms)`
   const next = nextCommands(started, module ?? 'p11-kit-client.so', npmPrograms(environment))
-  return [`${first}${title}`, textTable(facts, '  '), ...lossTexts(status), `Try:\n${next}`].join('\n\n')
+  return [`${first}${unused}${title}`, textTable(facts, '  '), ...lossTexts(status), `Try:\n${next}`].join('\n\n')
 }
 
 /** The same as JSON. */

@@ -3,13 +3,28 @@ import * as E from 'fp-ts/lib/Either.js'
 import { clientFiles, readFileIfAny, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { configurationOf } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
+import { CLIENT_SWITCHES } from '@hsmlab/product/facts'
 import type { Problem } from './outcome.ts'
+import { switchFlag } from './program/switch-options.ts'
 import type { Started } from './start-text.ts'
 
 /** Ids of the clusters in the configuration of a client tool. */
 const configuredFor = async (dataDirectory: string, tool: ClientTool): Promise<ReadonlyArray<string>> => {
   const configuration = await configurationOf(clientFiles(dataDirectory), tool)
   return configuration?.clusters.flatMap(({ cluster }) => cluster.cluster_id ?? []) ?? []
+}
+
+/** The switches that the settings of any client have away from their default, as options of `up`. */
+const switchesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
+  const tools = new Set(CLIENT_SWITCHES.flatMap((each) => each.tools))
+  const files = await Promise.all([...tools].map((tool) => configurationOf(clientFiles(dataDirectory), tool)))
+  const clusters = files.flatMap((file) => file?.clusters ?? [])
+  return CLIENT_SWITCHES.flatMap(({ name, setting, isInverse = false, choices }) => {
+    const values = clusters.map(({ cluster }) => cluster.options?.[setting])
+    const value = values.find((each) => each !== undefined && each !== (choices?.[0] ?? false))
+    if (value === undefined) return []
+    return [`--${isInverse ? 'no-' : ''}${switchFlag(name)}${value === true ? '' : `=${value}`}`]
+  })
 }
 
 /** The id of the ready-made cluster, from a file in the data folder. */
@@ -33,6 +48,7 @@ export const startedOn = async (dataDirectory: string, readyMillis: number): Pro
       status: status.right,
       logins: E.isRight(logins) ? logins.right.clusters : [],
       configured: { pkcs11, cli },
+      switches: await switchesIn(dataDirectory),
       readyMade: await readyMadeOn(dataDirectory),
       readyMillis,
       dataDirectory,

@@ -9,7 +9,7 @@ import {
   withBackupDay,
 } from '@hsmlab/controller'
 import type { Iam } from '@hsmlab/aws-front'
-import type { ClientPlace } from '@hsmlab/domain/cluster'
+import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
 import {
   type ConsolePort,
   describeStartFailure,
@@ -21,10 +21,13 @@ import {
   startProcesses,
 } from '@hsmlab/product'
 import {
+  type ClientSwitches,
   DEFAULT_CONSOLE_PORT,
   LISTEN_ADDRESS_EXPECTED,
+  MODE_EXPECTED,
   ORIGIN_EXPECTED,
   readListenAddress,
+  readMode,
   readOrigins,
 } from '@hsmlab/product/facts'
 import type { Logger, LogLevel } from '@hsmlab/ports'
@@ -50,6 +53,10 @@ export type UpOptions = Readonly<{
   /** Where PKCS#11 programs on the network connect. The default is `HSMLAB_LISTEN`, else nowhere. */
   listen?: string | undefined
   empty: boolean
+  /** Of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS for a new cluster. */
+  mode?: ClusterMode | undefined
+  /** Are written into the settings of the clients. */
+  switches?: ClientSwitches
   /** Does what AWS does where hsmlab is more lenient. The default is `HSMLAB_STRICT`. */
   strict?: boolean | undefined
   /** State changes take as long as on AWS. */
@@ -138,11 +145,17 @@ const consolePort = ({ console: asked = true, environment }: UpOptions): Console
   return asked === true ? { host, port: DEFAULT_CONSOLE_PORT, isChosen: false } : { host, port: asked, isChosen: true }
 }
 
-/** Programs reach no HSM from a wrong subnet or group, and the ready-made cluster cannot be made then. */
-const placeHint = ({ _tag }: StartFailure, clientPlace: ClientPlace | undefined): string =>
-  _tag === 'ReadyMadeFailed' && clientPlace !== undefined
-    ? ` Its programs are in ${clientPlace.subnetId}: check that this subnet exists and has their address, and that its routes and their security groups lead to the HSMs.`
-    : ''
+/** The cause of a failed start, with what the options add to it. */
+const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateFile }: UpOptions): string => {
+  if (failure._tag === 'OtherMode' && stateFile !== undefined) {
+    return `${stateFile} has a cluster in ${failure.mode} mode, and a cluster cannot change its mode. Leave out the mode, or save a state that was started with --mode ${failure.wanted}.`
+  }
+  const text = describeStartFailure(failure, dataDirectory)
+  // Programs reach no HSM from a wrong subnet or group, and the ready-made cluster cannot be made then.
+  return failure._tag === 'ReadyMadeFailed' && clientPlace !== undefined
+    ? `${text} Its programs are in ${clientPlace.subnetId}: check that this subnet exists and has their address, and that its routes and their security groups lead to the HSMs.`
+    : text
+}
 
 /** Starts the product in this process, or with NATS servers as child processes. */
 export const startHere = async (options: UpOptions): Promise<E.Either<Problem, Embedded>> => {
@@ -182,6 +195,11 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (strict !== 'true' && strict !== 'false') {
     return E.left({ code: 'StrictInvalid', message: `HSMLAB_STRICT: ${strict}. Set it to true or false.` })
   }
+  const { HSMLAB_MODE: namedMode = '' } = environment
+  const mode = options.mode ?? readMode(namedMode)
+  if (namedMode !== '' && mode === undefined) {
+    return E.left({ code: 'ModeInvalid', message: `HSMLAB_MODE: ${namedMode}. ${MODE_EXPECTED}` })
+  }
   if (options.stateFile !== undefined) {
     const { restore } = await import('./state/restore.ts')
     const problem = await restore({ file: options.stateFile, dataDirectory, isTemporary: options.isTemporary === true })
@@ -195,6 +213,8 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     allowedOrigins,
     console: consolePort(options),
     empty,
+    mode,
+    switches: options.switches,
     strict: options.strict ?? strict === 'true',
     capacity,
     mlDsaInFips,
@@ -233,8 +253,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
           options,
         )
   if (E.isRight(started)) return started
-  const message = `${describeStartFailure(started.left, dataDirectory)}${placeHint(started.left, clientPlace)}`
-  return E.left({ code: started.left._tag, message })
+  return E.left({ code: started.left._tag, message: failureText(started.left, options) })
 }
 
 /** Waits for a signal or `hsmlab down`, then stops the product. */

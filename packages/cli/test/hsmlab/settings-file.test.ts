@@ -9,6 +9,9 @@ import { wholeNumber } from '../../src/hsmlab/program/context.ts'
 const OPTIONS = new Command()
   .option('--port <N>', '', wholeNumber(0, 65_535), 4580)
   .option('--empty', '')
+  .option('--copy-object', '')
+  .option('--no-copy-object', '')
+  .option('--no-console', '')
   .option('--iam <FILE>', '')
   .option('--client-account <N>', '')
   .option('--nats <URL>', '', (text, before: ReadonlyArray<string>) => [...before, text], [])
@@ -48,6 +51,14 @@ log-level: debug
   )
   t.deepEqual(read(''), E.right([]))
   t.deepEqual(read('empty: false'), E.right([]))
+})
+
+test('false gives the opposite option, and the spelling of the configure tools is pointed out', (t) => {
+  t.like(read('copy-object: false'), { right: [{ value: false, words: ['--no-copy-object'] }] })
+  t.like(read('no-copy-object: false'), { right: [{ value: true, words: ['--copy-object'] }] })
+  t.like(read('no-console: true'), { right: [{ value: false, words: ['--no-console'] }] })
+  t.regex(problems('enable_copy_object: true'), /did you mean copy-object\?/)
+  t.regex(problems('disable-copy-object: true'), /did you mean no-copy-object\?/)
 })
 
 test('whatever is wrong is named with its line, and what was probably meant', (t) => {

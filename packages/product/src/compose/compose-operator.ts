@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, pinoLogger, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { serviceClient, takePidFile } from '@hsmlab/adapter-node/local'
+import type { ClusterMode } from '@hsmlab/domain/cluster'
 import { sleep } from '@hsmlab/ports'
 import { HEALTH_METHODS } from '@hsmlab/protocol/local'
 import { clearUnfinished, type Instance, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
@@ -54,6 +55,8 @@ export type ComposeOptions = Readonly<{
   /** Where the host has published the port of the console. Without it there is no console. */
   consoleUrl?: string | undefined
   empty: boolean
+  /** Of the ready-made cluster. */
+  mode?: ClusterMode | undefined
   strict: boolean
   version: string
 }>
@@ -109,6 +112,7 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     },
     version: options.version,
     empty: options.empty,
+    mode: options.mode,
     strict: options.strict,
     stop: 'This product runs in containers: stop it with docker compose down.',
   })

@@ -10,12 +10,11 @@ import type { OwnKey } from '@hsmlab/aws-front'
 import { remoteFaults, type ServiceHandle, type ServicePower } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
 import { FAULT_METHODS, HEALTH_METHODS } from '@hsmlab/protocol/local'
-import type { Fixtures } from '../fixtures/fixtures-file.ts'
-import { makeFixtures } from '../fixtures/make-fixtures.ts'
 import type { Part, RemoteService } from '../part/part.ts'
 import { allShown } from '../part/shown.ts'
 import { READY_MADE } from '../ready-made/facts.ts'
-import { makeReadyMade, type ReadyMade } from '../ready-made/make-ready-made.ts'
+import type { ReadyMade } from '../ready-made/make-ready-made.ts'
+import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { openOperatorServer, type OperatorServerPart } from './open-operator-server.ts'
 
@@ -28,14 +27,12 @@ export type RemotePart = Readonly<{
 }>
 
 export type OperatorOptions = Omit<OperatorServerPart, 'engine' | 'shown' | 'services' | 'metrics' | 'hasIam'> &
+  SetUp &
   Readonly<{
     parts: ReadonlyArray<RemotePart>
     /** Where `cloudhsm-cli` is served, and the AWS API, as this process sees them. */
     clientSocket: string
     endpoint: string
-    /** Without the ready-made cluster. */
-    empty: boolean
-    fixtures?: Fixtures | undefined
     /** Where IAM is on: the key by which the endpoint knows the product itself. */
     ownKey?: OwnKey | undefined
   }>
@@ -89,25 +86,16 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     await server.right.close()
     await engine.close()
   }
-  const made = options.empty
-    ? E.right(undefined)
-    : await makeReadyMade({
-        clock: systemClock,
-        dataDirectory: root,
-        endpoint: options.endpoint,
-        clientSocket: options.clientSocket,
-        zones: parts.flatMap(({ part: { zone } }) => (zone?.startsWith(READY_MADE.region) === true ? [zone] : [])),
-        key: ownKey,
-      })
-  const places = { clientSocket: options.clientSocket, shown, isEmpty: options.empty }
+  const { endpoint, clientSocket } = options
+  const zones = parts.flatMap(({ part: { zone } }) => (zone?.startsWith(READY_MADE.region) === true ? [zone] : []))
+  const made = await setUp(
+    options,
+    { clock: systemClock, dataDirectory: root, endpoint, clientSocket, zones, key: ownKey },
+    shown,
+  )
   if (E.isLeft(made)) {
     await close()
     return made
-  }
-  const fixed = await makeFixtures(options.fixtures, places)
-  if (E.isLeft(fixed)) {
-    await close()
-    return fixed
   }
   await writeInstanceFile(root, file)
   return E.right({ readyMade: made.right, close })

@@ -140,6 +140,8 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     version: options.version,
     strict: options.strict,
     empty: options.empty,
+    mode: options.mode,
+    switches: options.switches,
     fixtures: options.fixtures,
     ownKey,
     stop: requestStop,

@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import type { OwnKey } from '@hsmlab/aws-front'
+import type { ClusterMode } from '@hsmlab/domain/cluster'
 import { READY_MADE } from './facts.ts'
 
 const ANSWER_MILLIS_MAX = 10_000
@@ -26,6 +27,7 @@ const Hsm = t.exact(t.partial({ HsmId: t.string, AvailabilityZone: t.string, Sta
 export const DescribedCluster = t.strict({
   ClusterId: t.string,
   State: t.string,
+  Mode: t.string,
   SubnetMapping: t.record(t.string, t.string),
   Hsms: t.readonlyArray(Hsm),
   Certificates: t.exact(t.partial({ ClusterCsr: t.string })),
@@ -49,7 +51,7 @@ export interface AwsApiClient {
     input: object,
   ) => Promise<E.Either<AwsRefusal, Readonly<Record<string, unknown>>>>
   readonly describeClusters: () => Promise<E.Either<string, ReadonlyArray<DescribedCluster>>>
-  readonly createCluster: (subnetIds: ReadonlyArray<string>) => Promise<E.Either<string, string>>
+  readonly createCluster: (subnetIds: ReadonlyArray<string>, mode?: ClusterMode) => Promise<E.Either<string, string>>
   readonly createHsm: (clusterId: string, availabilityZone: string) => Promise<E.Either<string, unknown>>
   readonly deleteHsm: (clusterId: string, hsmId: string) => Promise<E.Either<string, unknown>>
   readonly initializeCluster: (
@@ -132,8 +134,8 @@ export const awsApiClient = (endpoint: string, key?: OwnKey): AwsApiClient => {
       const described = await call('DescribeClusters', {}, Described)
       return E.isLeft(described) ? described : E.right(described.right.Clusters)
     },
-    createCluster: async (subnetIds) => {
-      const input = { HsmType: READY_MADE.hsmType, Mode: READY_MADE.mode, SubnetIds: subnetIds }
+    createCluster: async (subnetIds, mode = READY_MADE.mode) => {
+      const input = { HsmType: READY_MADE.hsmType, Mode: mode, SubnetIds: subnetIds }
       const created = await call('CreateCluster', input, Created)
       return E.isLeft(created) ? created : E.right(created.right.Cluster.ClusterId)
     },

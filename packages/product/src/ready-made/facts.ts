@@ -1,11 +1,14 @@
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../part/allowed-origins.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../part/listen-address.ts'
+export { CLIENT_SWITCHES, type ClientSwitches, type SwitchName } from '../switches/client-switches.ts'
+export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
 
 /** What the ready-made cluster has, and `hsmlab up` prints. */
 export const READY_MADE = {
   region: 'us-east-1',
   account: '000000000000',
   hsmType: 'hsm2m.medium',
+  /** Unless another one is asked for. */
   mode: 'FIPS',
   admin: { username: 'admin', password: 'password1' },
   cryptoUser: { username: 'user1', password: 'password1' },

@@ -4,7 +4,7 @@ import { createCustomerCa, signClusterCsr } from '@hsmlab/adapter-node'
 import { connectToUnixSocket, readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { OwnKey } from '@hsmlab/aws-front'
 import type { AvailabilityZone, Username } from '@hsmlab/domain'
-import { defaultVpc } from '@hsmlab/domain/cluster'
+import { type ClusterMode, defaultVpc } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep, type Unsubscribe } from '@hsmlab/ports'
 import { CLIENT_METHODS, type ClientMethods, type LocalClient, localClient } from '@hsmlab/protocol/local'
@@ -34,11 +34,14 @@ export type ReadyMadeParts = Readonly<{
 /** The ready-made cluster could not be made; `step` says how far it had come. */
 export type ReadyMadeFailure = Readonly<{ _tag: 'ReadyMadeFailed'; step: string; why: string }>
 
+/** The data folder has a cluster, and it is not in the mode that is `wanted`. */
+export type OtherMode = Readonly<{ _tag: 'OtherMode'; clusterId: string; mode: string; wanted: ClusterMode }>
+
 /** `isNew`: this start made it. */
 export type ReadyMade = Readonly<{ clusterId: string; isNew: boolean }>
 
 type Step<A> = Promise<E.Either<ReadyMadeFailure, A>>
-type Working = ReadyMadeParts & Readonly<{ api: AwsApiClient }>
+type Working = ReadyMadeParts & Readonly<{ api: AwsApiClient; mode?: ClusterMode | undefined }>
 
 const failed = (step: string, why: string): E.Either<ReadyMadeFailure, never> =>
   E.left({ _tag: 'ReadyMadeFailed', step, why })
@@ -103,7 +106,13 @@ const existingOrNew = async (parts: Working): Step<DescribedCluster> => {
   if (existing !== undefined) return E.right(existing)
   const accountRegion = { account: READY_MADE.account, region: READY_MADE.region }
   const { subnets } = defaultVpc(accountRegion, parts.zones)
-  const created = await taken(step, parts.api.createCluster(subnets.map(({ subnetId }) => subnetId)))
+  const created = await taken(
+    step,
+    parts.api.createCluster(
+      subnets.map(({ subnetId }) => subnetId),
+      parts.mode,
+    ),
+  )
   return E.isLeft(created) ? created : waitFor(parts, created.right, step, ({ State }) => State === 'UNINITIALIZED')
 }
 
@@ -231,13 +240,30 @@ const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: Descri
   tool.close()
 }
 
+/** The ready-made cluster has to be in the wanted mode. Without that cluster, one of the others has to. */
+const otherMode = (
+  clusters: ReadonlyArray<DescribedCluster>,
+  readyMadeId: string | undefined,
+  wanted: ClusterMode,
+): OtherMode | undefined => {
+  const living = clusters.filter(({ State }) => !State.startsWith('DELETE'))
+  const meant =
+    living.find(({ ClusterId }) => ClusterId === readyMadeId) ?? living.find(({ Mode }) => Mode === wanted) ?? living[0]
+  return meant === undefined || meant.Mode === wanted
+    ? undefined
+    : { _tag: 'OtherMode', clusterId: meant.ClusterId, mode: meant.Mode, wanted }
+}
+
 /**
  * Makes the ready-made cluster by the very steps that a customer takes: AWS API, a CA, activation, users. Each step
  * looks at the current state, so a start that was cut short is taken up where it stopped; once made, nothing is made again.
  * `undefined`: this instance has clusters that somebody else made.
  */
-export const makeReadyMade = async (parts: ReadyMadeParts): Step<ReadyMade | undefined> => {
-  const working: Working = { ...parts, api: awsApiClient(parts.endpoint, parts.key) }
+export const makeReadyMade = async (
+  parts: ReadyMadeParts,
+  mode?: ClusterMode,
+): Promise<E.Either<ReadyMadeFailure | OtherMode, ReadyMade | undefined>> => {
+  const working: Working = { ...parts, mode, api: awsApiClient(parts.endpoint, parts.key) }
   const marker = join(parts.dataDirectory, 'ready-made')
   const before = await readFileIfAny(marker)
   const clusters = await taken('look at the clusters', working.api.describeClusters())
@@ -247,9 +273,12 @@ export const makeReadyMade = async (parts: ReadyMadeParts): Step<ReadyMade | und
     return E.isLeft(refused) && refused.left.code === 'ServiceUnavailable' ? E.right(undefined) : clusters
   }
   const [existing] = clusters.right
-  if (before?.startsWith('made ') === true) {
+  const madeId = before?.startsWith('made ') === true ? before.slice(5).trim() : undefined
+  const other = mode === undefined ? undefined : otherMode(clusters.right, madeId, mode)
+  if (other !== undefined) return E.left(other)
+  if (madeId !== undefined) {
     if (existing !== undefined) await untilConnected(working, existing)
-    return E.right({ clusterId: before.slice(5).trim(), isNew: false })
+    return E.right({ clusterId: madeId, isNew: false })
   }
   if (existing !== undefined && before === undefined) return E.right(undefined)
   await writeSecretFile(marker, 'begun\n')

@@ -6,6 +6,7 @@ import type { Environment } from '../../shared/data-directory.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { addUpCommand } from '../program/lifecycle-commands.ts'
 import { addPrivateOptions, privateOptionsOf } from '../program/private-options.ts'
+import { oppositeOf } from '../settings-file.ts'
 import type { UpOptions } from '../up.ts'
 
 export { startHere } from '../up.ts'
@@ -26,12 +27,22 @@ const commandForCode = (): Command => {
 }
 
 /** The options of `hsmlab up` that code can give, in camel case. */
-export const optionNames = (): ReadonlyArray<string> => commandForCode().options.map((option) => option.attributeName())
+export const optionNames = (): ReadonlyArray<string> => [
+  ...new Set(commandForCode().options.map((option) => option.attributeName())),
+]
 
 /** One option as command-line arguments. Left: what is expected instead. */
-const argumentsOf = (option: Option, value: unknown): E.Either<string, ReadonlyArray<string>> => {
+const argumentsOf = (
+  option: Option,
+  value: unknown,
+  options: ReadonlyArray<Option>,
+): E.Either<string, ReadonlyArray<string>> => {
   const { long = '' } = option
-  if (option.isBoolean()) return typeof value === 'boolean' ? E.right(value ? [long] : []) : E.left('true or false')
+  if (option.isBoolean()) {
+    if (typeof value !== 'boolean') return E.left('true or false')
+    const flag = value ? long : oppositeOf(option, options)?.long
+    return E.right(flag === undefined ? [] : [flag])
+  }
   const isList = Array.isArray(option.defaultValue)
   const values: ReadonlyArray<unknown> = isList && Array.isArray(value) ? value : [value]
   return values.every((each) => typeof each === 'string' || typeof each === 'number')
@@ -59,7 +70,7 @@ export const readOptions = async (
   for (const [name, value] of Object.entries(given)) {
     const option = command.options.find((each) => each.attributeName() === name)
     if (option === undefined) return E.left(unknownOption(name, optionNames()))
-    const more = argumentsOf(option, value)
+    const more = argumentsOf(option, value, command.options)
     if (E.isLeft(more)) return E.left(`the option ${name} must be ${more.left}`)
     typed.push(...more.right)
   }

@@ -1,9 +1,10 @@
-import { type Command, InvalidArgumentError } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import { isIP } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 import { type Colour, colourFor } from '../../shared/colour.ts'
 import { dataDirectory, type Environment } from '../../shared/data-directory.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem } from '../outcome.ts'
@@ -148,3 +149,11 @@ export const regionArgument = (text: string, before: ReadonlyArray<string>): Rea
   if (REGION.test(text)) return [...before, text]
   throw new InvalidArgumentError('A Region, such as eu-west-1.')
 }
+
+/** `--mode`: the mode of a cluster. */
+export const modeOption = (description: string): Option =>
+  new Option('--mode <MODE>', description).choices(CLUSTER_MODES).argParser((text) => {
+    const mode = readMode(text)
+    if (mode !== undefined) return mode
+    throw new InvalidArgumentError(MODE_EXPECTED)
+  })

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  type ClientSwitches,
   DEFAULT_PORT,
   LISTEN_ADDRESS_EXPECTED,
   ORIGIN_EXPECTED,
@@ -15,13 +16,14 @@ import { down } from '../down.ts'
 import { env } from '../env.ts'
 import { openConsole } from '../open-console.ts'
 import { ENV_FORMATS, type EnvFormat } from '../env-format.ts'
-import { CLUSTER_GROUP, type ClientPlace, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
+import { CLUSTER_GROUP, type ClientPlace, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
 import type { Problem } from '../outcome.ts'
 import { type Started, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
 import { status } from '../status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import type { UpOptions } from '../up.ts'
+import { switchesOf, switchOptions } from './switch-options.ts'
 import { type Settled, withSettings } from './with-settings.ts'
 import {
   addressArgument,
@@ -30,6 +32,7 @@ import {
   type Context,
   durationArgument,
   httpUrlArgument,
+  modeOption,
   regionArgument,
   textArgument,
   urlArgument,
@@ -39,8 +42,10 @@ import {
 const DAY_MILLIS = 86_400_000
 
 export type Up = Common &
+  ClientSwitches &
   Readonly<{
     empty?: true
+    mode?: ClusterMode
     detach?: true
     host?: string
     allowOrigin: ReadonlyArray<string>
@@ -72,7 +77,12 @@ export type Up = Common &
   }>
 
 const announce = (context: Context, started: E.Either<Problem, Started>, options: Up, { file }: Settled): void => {
-  const invocation = { empty: options.empty, settingsFile: file, environment: context.io.environment }
+  const invocation = {
+    empty: options.empty,
+    mode: options.mode,
+    settingsFile: file,
+    environment: context.io.environment,
+  }
   if (E.isLeft(started)) context.fail(started.left, options)
   else if (options.json === true) context.print(`${JSON.stringify(startedJson(started.right), undefined, 2)}\n`)
   else context.print(`${startText(started.right, invocation)}\n`)
@@ -123,6 +133,8 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     port,
     console: options.console && options.consolePort,
     empty,
+    mode: options.mode,
+    switches: switchesOf(options),
     realTime: timeScale === 'real',
     capacity,
     strict: options.strict,
@@ -185,10 +197,10 @@ Other shells:
   hsmlab env --format fish | source
   hsmlab env --format powershell | Out-String | Invoke-Expression`
 
-/** Adds `up` with its options, without an action. */
-export const addUpCommand = (program: Command): Command =>
+const upCommand = (program: Command): Command =>
   commandUnder(program, 'up', 'Start hsmlab; Ctrl-C stops it')
     .option('--empty', 'do not create the ready-made cluster')
+    .addOption(modeOption('mode of the ready-made cluster; NON_FIPS allows more mechanisms [HSMLAB_MODE, else FIPS]'))
     .option('--detach', 'run in the background; stop it with: hsmlab down')
     .option('--port <N>', 'TCP port of the AWS endpoint; 0 chooses a free one', wholeNumber(0, 65_535), DEFAULT_PORT)
     .option(
@@ -268,6 +280,10 @@ export const addUpCommand = (program: Command): Command =>
       'file with these options, such as "port: 4590" [hsmlab.yaml here]; the command line overrides it',
     )
     .option('--no-config', 'do not read hsmlab.yaml')
+
+/** Adds `up` with its options, without an action. */
+export const addUpCommand = (program: Command): Command =>
+  switchOptions().reduce((up, option) => up.addOption(option), upCommand(program))
 
 /** `up`, `open`, `down`, `status` and `env`. */
 export const addLifecycleCommands = (program: Command, context: Context): void => {

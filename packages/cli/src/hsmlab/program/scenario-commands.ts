@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { told } from '../outcome.ts'
-import { commandUnder, type Common, type Context, durationArgument, wholeNumber } from './context.ts'
+import { commandUnder, type Common, type Context, durationArgument, modeOption, wholeNumber } from './context.ts'
 
 type Run = Common &
   Readonly<{
@@ -10,6 +10,7 @@ type Run = Common &
     timeout?: number
     from?: string
     fixtures?: string
+    mode?: string
     seed: number
     report: string
     html?: string
@@ -56,6 +57,7 @@ export const addScenarioCommands = (chaos: Command, { tell, data, io, words }: C
     )
     .option('--from <FILE>', 'start that product on a state that hsmlab save wrote')
     .option('--fixtures <FILE>', 'give that product the users and keys of this file')
+    .addOption(modeOption("mode of that product's cluster [FIPS]"))
     .option('--strict', 'fail calls where AWS does [for your own program]')
     .option('--no-strict', 'be as lenient as hsmlab is by default')
     .option(
@@ -77,7 +79,7 @@ export const addScenarioCommands = (chaos: Command, { tell, data, io, words }: C
       const [program, ...rest] = behind.length < all.length ? behind : []
       const command = program === undefined ? undefined : ([program, ...rest] as const)
       const { fresh, strict, timeout, seed, report, html, jsonReport, junit, fromConsole = false } = options
-      const upWords = (['from', 'fixtures'] as const).flatMap((name) =>
+      const upWords = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
         options[name] === undefined ? [] : [`--${name}=${options[name]}`],
       )
       const run = {

@@ -12,6 +12,8 @@ type Clusters = Pick<
   'cluster' | 'createCluster' | 'createHsm' | 'deleteHsm' | 'deleteCluster' | 'restoreCluster'
 >
 
+type Backup = Readonly<{ BackupId: string; CreateTimestamp: number; Mode: string }>
+
 const TIMEOUT_MILLIS = 60_000
 const POLL_MILLIS = 100
 
@@ -54,15 +56,12 @@ export const awsClusters = (
     return E.isLeft(cluster) ? cluster : byAws(use(cluster.right.ClusterId))
   }
 
-  const newestBackup = async (before: Date): Answer<string> => {
+  const newestBackup = async (before: Date): Answer<Backup> => {
     const listed = await api.ask('cloudhsm', 'DescribeBackups', { Filters: { states: ['READY'] } })
     if (E.isLeft(listed)) return listed
-    type Backup = Readonly<{ BackupId: string; CreateTimestamp: number }>
     const backups = listed.right['Backups'] as ReadonlyArray<Backup>
     const backup = backups.find(({ CreateTimestamp }) => CreateTimestamp * 1000 < before.getTime())
-    return backup === undefined
-      ? refused(`There is no backup from before ${before.toISOString()}`)
-      : E.right(backup.BackupId)
+    return backup === undefined ? refused(`There is no backup from before ${before.toISOString()}`) : E.right(backup)
   }
 
   return {
@@ -92,8 +91,8 @@ export const awsClusters = (
     restoreCluster: async (before) => {
       const backup = await newestBackup(before)
       if (E.isLeft(backup)) return backup
-      const { hsmType: HsmType, mode: Mode } = READY_MADE
-      const input = { HsmType, Mode, SubnetIds: subnetIds, SourceBackupId: backup.right }
+      const { BackupId: SourceBackupId, Mode } = backup.right
+      const input = { HsmType: READY_MADE.hsmType, Mode, SubnetIds: subnetIds, SourceBackupId }
       const created = await api.ask('cloudhsm', 'CreateCluster', input)
       if (E.isLeft(created)) return created
       const active = await until('the new cluster', ({ State }) => State === 'ACTIVE')

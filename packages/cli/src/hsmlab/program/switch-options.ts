@@ -1,0 +1,22 @@
+import { Option } from 'commander'
+import { CLIENT_SWITCHES, type ClientSwitches } from '@hsmlab/product/facts'
+
+/** The name of a switch on the command line and in the settings file. */
+export const switchFlag = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+
+const HEADING = 'Switches of the configure tools, which the data folder keeps; --no-NAME and --NAME undo each other:'
+
+/** Options for the switches of the clients. Each has both forms, and the help shows the one that is not the default. */
+export const switchOptions = (): ReadonlyArray<Option> =>
+  CLIENT_SWITCHES.flatMap(({ name, summary, choices, isInverse = false }) => {
+    const flag = switchFlag(name)
+    if (choices !== undefined) return [new Option(`--${flag} <VALUE>`, summary).choices(choices)]
+    return [
+      new Option(`--${flag}`, summary).hideHelp(isInverse),
+      new Option(`--no-${flag}`, summary).hideHelp(!isInverse),
+    ]
+  }).map((option) => option.helpGroup(HEADING))
+
+/** The switches among the options of a command. */
+export const switchesOf = (options: ClientSwitches): ClientSwitches =>
+  Object.fromEntries(CLIENT_SWITCHES.map(({ name }) => [name, options[name]]))
