@@ -21,7 +21,7 @@ jobs:
           init-shell: none
       # A test clones the checkout, which belongs to another user.
       - run: git config --global --add safe.directory '*'
-      - run: scripts/install-test-tools
+      - run: scripts/install-test-tools --long
       - run: npm ci
       - run: npm run test:long -- --jobs 3
       - uses: actions/upload-artifact@v4
