@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
 import { PROGRAMS_ON_PATH } from './on-path.ts'
+import type { Enter } from './own-network.ts'
 import type { Product } from './product.ts'
 import { read } from './repository.ts'
 import { killGroup, launch } from './run.ts'
@@ -23,11 +24,11 @@ const stepOf = (text: string): Step => {
   return { command: lines.slice(0, length).join('\n'), shown: lines.slice(length) }
 }
 
+const stepsOf = (block: string): ReadonlyArray<Step> => block.split(/^\$ /m).slice(1).map(stepOf)
+
 /** The commands of a page, in order. */
 const readSteps = (page: string): ReadonlyArray<Step> =>
-  [...page.matchAll(/^```console\n(.*?)^```$/gms)].flatMap(([, block = '']) =>
-    block.split(/^\$ /m).slice(1).map(stepOf),
-  )
+  [...page.matchAll(/^```console\n(.*?)^```$/gms)].flatMap(([, block = '']) => stepsOf(block))
 
 /** `…` stands for anything. */
 const patternOf = (shown: string): RegExp =>
@@ -64,6 +65,10 @@ export type PageOptions = Readonly<{
   ports?: ReadonlyArray<number>
   /** What the reader's shell has that the test's has not. */
   preparation?: string
+  /** The test's own commands and their output, written as on a page. They follow the page's, in the same shell. */
+  checks?: string
+  /** The network in which the product runs, if it is not the test's. */
+  enter?: Enter
   /** Longer than that it does not take. */
   millisMax?: number
 }>
@@ -101,6 +106,8 @@ const followText = async (
     tools = [],
     ports = [],
     preparation = '',
+    checks = '',
+    enter = (command, args) => [command, args],
     millisMax = PAGE_MILLIS_MAX,
   }: PageOptions,
 ): Promise<boolean> => {
@@ -108,12 +115,13 @@ const followText = async (
   if (path === undefined || !hasTools(t, 'bash', ...tools)) return false
   let page = text.replaceAll('$HSMLAB_PKCS11_MODULE', path)
   for (const port of ports) page = page.replaceAll(String(port), String(await freePort()))
-  const steps = readSteps(page)
-  t.true(steps.length > 0, `${name} has no commands`)
+  const ofPage = readSteps(page)
+  t.true(ofPage.length > 0, `${name} has no commands`)
+  const steps = [...ofPage, ...stepsOf(checks)]
   const folder = join(data, `page-${name}`)
   await mkdir(folder)
   await writeFile(join(folder, '.script'), scriptOf(steps, preparation))
-  const shell = launch(toolOf(t, 'bash'), ['.script'], { cwd: folder, env })
+  const shell = launch(...enter(toolOf(t, 'bash'), ['.script']), { cwd: folder, env })
   const end = (): void => killGroup(shell)
   t.teardown(end)
   const late = setTimeout(end, millisMax)

@@ -127,6 +127,12 @@ const debianPostgres = (): string | undefined => {
 const findTlogCheck = (): string | undefined =>
   [join(TOOLS_FOLDER, 'bin', 'tlog-check')].find((path) => existsSync(path))
 
+/** Where `scripts/install-test-tools --long` puts the applications of conda-forge. */
+export const APPLICATIONS = join(TOOLS_FOLDER, 'applications/bin')
+
+const inApplications = (command: string) => (): string | undefined =>
+  [join(APPLICATIONS, command)].find((path) => existsSync(path)) ?? onPath(command)
+
 const finders = {
   /** The rules of GitHub Actions, as a module. */
   actionlint: inCi('actionlint/node.mjs'),
@@ -143,6 +149,7 @@ const finders = {
   /** Debian's browser, which playwright-core drives. */
   chromium: () => onPath('chromium'),
   certtool: () => onPath('certtool'),
+  cosign: inApplications('cosign'),
   curl: () => onPath('curl'),
   'docker-compose': () => onPath('docker-compose'),
   dockerd: () => (process.getuid?.() === 0 ? onPath('dockerd') : undefined),
@@ -155,6 +162,7 @@ const finders = {
   jest: inRunners('jest/bin/jest.js'),
   junit5: () => ['/usr/share/java/junit-platform-console.jar'].find((file) => existsSync(file)),
   keytool: () => onPath('keytool'),
+  knotd: inSbin('knotd'),
   'nats-server': findNatsServer,
   nginx: inSbin('nginx'),
   /** A C compiler. */
@@ -185,12 +193,14 @@ const finders = {
   'pytest with PyKCS11': findPytest,
   python3: () => onPath('python3'),
   p11tool: () => onPath('p11tool'),
+  restic: inApplications('restic'),
   /** Network namespaces are made by root. */
   root: () => (process.getuid?.() === 0 ? '/' : undefined),
   /** A pseudo terminal for a command. */
   script: () => onPath('script'),
   'softhsm2-util': () => onPath('softhsm2-util'),
   'libsofthsm2.so': () => inLibraries('softhsm/libsofthsm2.so'),
+  sops: inApplications('sops'),
   'ssh-agent': () => onPath('ssh-agent'),
   sshd: inSbin('sshd'),
   /** Validates OpenAPI descriptions. */
@@ -199,9 +209,11 @@ const finders = {
   testcontainers: inTools('examples/node_modules/testcontainers'),
   /** Checks transparency logs with the packages of Go's makers. */
   'tlog-check': findTlogCheck,
+  tofu: inApplications('tofu'),
   /** The library of Tomcat 9 that starts it. The others lie beside it. */
   tomcat: () => ['/usr/share/java/tomcat9-catalina.jar'].find((file) => existsSync(file)),
   "terraform's AWS provider": findAwsProvider,
+  vault: inApplications('vault'),
   vitest: inRunners('vitest/vitest.mjs'),
   /** The folder of a Debian 13 root, for `inTrixie`. */
   trixie: findTrixie,
@@ -209,21 +221,29 @@ const finders = {
 
 /** Commands that are found on the PATH by their name. */
 const COMMANDS = [
+  'aapt',
+  'apksigner',
   'bash',
   'debootstrap',
   'docker',
   'env',
   'git',
+  'gnupg-pkcs11-scd',
+  'gpg',
   'jar',
   'java',
   'javac',
+  'kdig',
   'ldd',
+  'ldns-verify-zone',
   'losetup',
   'mkfs.ext4',
   'mount',
   'nsenter',
   'objdump',
   'perl',
+  'sbsign',
+  'sqv',
   'tar',
   'umount',
   'unshare',

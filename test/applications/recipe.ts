@@ -1,0 +1,67 @@
+import { leaveOut } from '@hsmlab/ports/programs'
+import type { ExecutionContext } from 'ava'
+import { ownNetwork } from '../support/own-network.ts'
+import { followSection } from '../support/page.ts'
+import { startProductIn, type Words } from '../support/product.ts'
+import { read } from '../support/repository.ts'
+import { APPLICATIONS, findTool, hasTools, type ToolName, toolOf } from '../support/tools.ts'
+
+const RECIPE_MILLIS_MAX = 300_000
+
+/** A section of a page in docs/integrations. */
+export type Recipe = Readonly<{
+  page: string
+  heading: string
+  /** Programs that `scripts/install-test-tools` installs only with `--long`. */
+  applications: ReadonlyArray<ToolName>
+  /** The other programs that the section and the checks use. */
+  tools?: ReadonlyArray<ToolName>
+  /** A line of shell that ends what leaves the shell's process group. */
+  cleanUp?: string
+  /** As in `PageOptions`. */
+  checks?: string
+}>
+
+/** The kernel counts the connections and packets for which it has no route: here, all that are not for the loopback. */
+const NO_OTHER_HOST = `
+$ unrouted() { awk '$1 == "Ip:" { for (i = 2; i <= NF; i++) if (name[i] == "OutNoRoutes") print $i; else name[i] = $i }' /proc/net/snmp; }
+$ echo "tries to reach another host: $(unrouted)"
+tries to reach another host: 0`
+
+/** The options with which a section tells its reader to start hsmlab. */
+const optionsOf = (path: string, heading: string): Words => {
+  const section =
+    read(path)
+      .split('\n## ')
+      .find((text) => text.startsWith(`${heading}\n`)) ?? ''
+  return /`hsmlab up --detach ([^`]+)`/.exec(section)?.[1]?.split(' ') ?? []
+}
+
+/**
+ * Follows a recipe, and then its checks, with a product of its own. Both run in a network that has only a loopback, so
+ * the recipe's ports are free and no program reaches another host. A program that tries fails the test.
+ */
+export const followRecipe = async (
+  t: ExecutionContext,
+  { page, heading, applications, tools = [], cleanUp = '', checks = '' }: Recipe,
+): Promise<void> => {
+  const missing = applications.find((name) => findTool(name) === undefined)
+  if (missing !== undefined) {
+    return leaveOut(t, `${missing} is not installed: run scripts/install-test-tools --long as root`, true)
+  }
+  if (!hasTools(t, 'root', 'busybox', ...tools)) return
+  const path = `docs/integrations/${page}.md`
+  const enter = await ownNetwork(t, toolOf(t, 'busybox'))
+  const product = await startProductIn(enter, t, ...optionsOf(path, heading))
+  const preparation = [
+    `export HOME=$PWD PATH='${APPLICATIONS}':"$PATH":/usr/sbin`,
+    tools.includes('aws') ? `aws() { command '${toolOf(t, 'aws')}' "$@"; }` : '',
+    `trap '${cleanUp}' EXIT`,
+  ].join('\n')
+  await followSection(t, product, path, heading, {
+    enter,
+    preparation,
+    checks: `${checks}${NO_OTHER_HOST}`,
+    millisMax: RECIPE_MILLIS_MAX,
+  })
+}
