@@ -34,6 +34,7 @@ test('GnuPG signs and decrypts with a key in the HSMs, and Sequoia verifies the 
     cleanUp: 'gpgconf --kill all',
     checks: `
 $ gpg --export > releases.pgp && sqv --keyring releases.pgp release.sig release
+$ ! gpg --encrypt --recipient unknown@example.test --output unknown.gpg release
 $ gpg --card-status && gpg --detach-sign --output before.sig release${deleteKey('label=releases')}
 $ ! gpg --detach-sign --output after.sig release
 gpg: signing failed: …`,
