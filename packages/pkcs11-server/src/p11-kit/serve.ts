@@ -4,7 +4,7 @@ import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from
 import { type Answer, refuse, type Reply } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { watchedConnection } from '../watched-connection.ts'
-import type { CallName } from './calls.ts'
+import { CALLS, type CallName } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
 import { createFrameReader } from './frames.ts'
 import { programNotes } from './note-calls.ts'
@@ -91,7 +91,7 @@ const serveClient = (
 
   const run = (code: number, request: Request): void => {
     const { served } = request
-    const isGreeting = served.name === 'C_Initialize'
+    const isGreeting = served.call === CALLS.C_Initialize
     if (isGreeting) knowsWatched = dialect.ofModule && request.values[1] === 1
     const isWatched = knowsWatched && !isGreeting && watch?.isOn() === true
     const notes = program?.begin(served.name)

@@ -4,6 +4,7 @@ import { type Call, CALLS, type CallName } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
 import { HANDLERS } from './handlers.ts'
 import { joinedCalls } from './joined-calls.ts'
+import { readReport, REPORT } from './reported-refusal.ts'
 import type { WireReader } from './wire-reader.ts'
 
 export type Handler = (connection: CryptokiConnection, ...values: ReadonlyArray<unknown>) => Reply<unknown>
@@ -40,6 +41,7 @@ const decodeRequest = (
   const number = reader.u32()
   const length = dialect.ofModule ? undefined : reader.u32()
   if (reader.failed()) return 'malformed'
+  if (number === REPORT && dialect.ofModule) return readReport(reader)
   const served = BY_NUMBER.get(number)
   if (served === undefined) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
   const { requestText } = served.call
