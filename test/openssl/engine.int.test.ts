@@ -88,7 +88,11 @@ test.serial('the engine says why it cannot sign, and tries a wrong password once
   t.regex(await failing({ CLOUDHSM_PIN: 'user1:wrong-word' }), /The user or password in CLOUDHSM_PIN is wrong/)
   t.regex(await failing({ CLOUDHSM_PIN: 'password1' }), /CLOUDHSM_PIN has no user/)
   t.regex(await failing({ CLOUDHSM_PIN: `${PIN}\r` }), /CLOUDHSM_PIN ends with a carriage return/)
-  t.regex(await failing({ HSMLAB_DATA: home.file('nowhere') }), /No HSM answers/)
+  t.regex(await failing({ HSMLAB_DATA: home.file('nowhere') }), /No HSM answers: no hsmlab answers/)
+  const small = await run(toolOf(t, 'openssl'), ['genrsa', '-engine', 'cloudhsm', '1024'], {
+    env: { ...process.env, ...env },
+  })
+  t.regex(small.text, /CloudHSM::cannot generate a key.*no RSA key of 1024 bits.*2048/)
 })
 
 test.serial(

@@ -65,6 +65,29 @@ test.serial('OpenSSL 3.0 signs with keys in the HSMs through the provider of the
   t.notRegex(leaked.text, /PRIVATE KEY/)
 })
 
+test.serial("what the provider refuses is in OpenSSL's error queue, with the cure", async (t) => {
+  const found = await providerHere(t)
+  if (found === undefined) return
+  const { home, env } = found
+  const pss = ['-sigopt', 'rsa_padding_mode:pss', '-sigopt', 'rsa_mgf1_md:sha3-256']
+  const refusals = [
+    [['pkeyutl', '-decrypt', '-inkey', 'rsa.key', '-in', 'letter'], /only signs. Decrypt with the engine/],
+    [['pkeyutl', '-encrypt', '-inkey', 'rsa.key', '-in', 'letter'], /only signs. Encrypt with the public key/],
+    [['pkeyutl', '-derive', '-inkey', 'ec.key', '-peerkey', 'ec.pub'], /only signs. Agree on secrets with/],
+    [['genpkey', '-algorithm', 'RSA', '-propquery', 'provider=cloudhsm'], /makes no keys. Make one with: cloudhsm-cli/],
+    [['dgst', '-sha3-256', '-sign', 'rsa.key', 'letter'], /signs SHA-1 and SHA-2 digests only/],
+    [['dgst', '-sha256', '-sign', 'rsa.key', ...pss, 'letter'], /PSS needs SHA-1 or SHA-2/],
+  ] as const
+  for (const [words, reason] of refusals) {
+    const { status, text } = await run(toolOf(t, 'openssl'), words, {
+      cwd: home.folder,
+      env: { ...process.env, ...env },
+    })
+    t.not(status, 0)
+    t.regex(text, reason)
+  }
+})
+
 test.serial('nginx serves TLS through the provider while an HSM dies', async (t) => {
   const found = await providerHere(t)
   const nginx = requireTool(t, 'nginx')

@@ -186,6 +186,11 @@ static atomic_bool is_remote;
 
 bool is_product_remote(void) { return atomic_load(&is_remote); }
 
+bool is_product_here(void) {
+  char path[PATH_ROOM];
+  return find_place(path) == SOCKET;
+}
+
 size_t count_clusters(void) {
   char path[PATH_ROOM];
   return find_place(path) == NETWORK ? count_remotes(path) : 1;

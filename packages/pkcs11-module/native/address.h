@@ -21,6 +21,9 @@ bool connect_to_product(size_t cluster, wire_t *wire);
 /* The settings file of this program, if there is one that the product does not read by itself. */
 bool find_own_settings(char path[PATH_ROOM]);
 
+/* Whether `connect_to_product` would lead to a socket of this host. */
+bool is_product_here(void);
+
 /* Loads what a connection over the network needs. To be called without a lock. */
 void prepare_to_connect(void);
 /* Whether the last look for the product led to the network. Its reasons have then been told. */

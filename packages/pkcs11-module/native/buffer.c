@@ -4,9 +4,11 @@
 
 #include "mechanism.h"
 
-void put_input(call_t *call, const CK_BYTE *bytes, CK_ULONG length) {
-  refuse_unless(call, bytes != NULL || length == 0, CKR_ARGUMENTS_BAD);
-  refuse_unless(call, length <= BODY_MAX, CKR_DATA_LEN_RANGE);
+void put_input(call_t *call, const char *what, const CK_BYTE *bytes, CK_ULONG length) {
+  refuse_unless(call, bytes != NULL || length == 0, CKR_ARGUMENTS_BAD, "The pointer to %s is null, but the length is %lu",
+                what, length);
+  refuse_unless(call, length <= BODY_MAX, CKR_DATA_LEN_RANGE,
+                "The length of %s is %lu bytes, and one call carries at most %d", what, length, BODY_MAX);
   put_u8(&call->request, 1);
   put_string(&call->request, bytes, call->code == CKR_OK ? length : 0);
 }
@@ -18,7 +20,7 @@ uint32_t room_of(const void *buffer, CK_ULONG length) {
 }
 
 void put_room(call_t *call, const CK_BYTE *buffer, const CK_ULONG *room) {
-  refuse_unless(call, room != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(call, room, "the length of the output");
   put_u32(&call->request, room == NULL ? 0 : room_of(buffer, *room));
 }
 

@@ -4,7 +4,8 @@
 
 #include "call.h"
 
-void put_input(call_t *call, const CK_BYTE *bytes, CK_ULONG length);
+/* `what` names the bytes in a reason, such as "the input". */
+void put_input(call_t *call, const char *what, const CK_BYTE *bytes, CK_ULONG length);
 
 /* Room as it travels: a null pointer asks for the length, which an empty buffer does not. */
 #define EMPTY_BUFFER 0xffffffffU

@@ -17,6 +17,15 @@
 
 static const uint8_t NOTHING[1];
 
+#define NAME_OF(name, arguments) #name,
+static const char *const NAMES[] = { PKCS11_FUNCTIONS(NAME_OF, NAME_OF) };
+
+/* Calls are numbered in the order of that list, but without C_GetFunctionList, and with C_InitPIN and C_SetPIN later. */
+static const char *name_of(uint32_t number) {
+  if (number < GET_SLOT_LIST) return NAMES[number - 1];
+  return NAMES[number >= OPEN_SESSION && number <= GET_SESSION_INFO ? number + 2 : number];
+}
+
 static void start(call_t *call) {
   memset(call, 0, offsetof(call_t, request));
   message_start(&call->request);
@@ -37,12 +46,14 @@ void begin(call_t *call, uint32_t number) {
     end(call);
     begin_in_cluster(call, number, cluster);
   }
+  call->function = number;
 }
 
 /* Several clusters have a slot each, in their order. The other side of each connection counts its slots from 1. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
   size_t cluster = link_count() > 1 && slot >= 1 && slot <= link_count() ? slot - 1 : 0;
   start(call);
+  call->function = number;
   call->code = link_take(cluster, &call->link);
   put_u32(&call->request, number);
   put_u64(&call->request, slot - cluster);
@@ -62,7 +73,9 @@ void begin_unnumbered(call_t *call, CK_SESSION_HANDLE session) {
   size_t cluster = sessions_cluster(session);
   call->code = link_take(cluster < link_count() ? cluster : 0, &call->link);
   if (call->link != NULL) call->session = sessions_find(call->link->sessions, session);
-  refuse_unless(call, call->session != NULL, CKR_SESSION_HANDLE_INVALID);
+  refuse_unless(call, call->session != NULL, CKR_SESSION_HANDLE_INVALID,
+                "This process has no session %lu: it was closed, or never opened. A child process opens its own sessions",
+                session);
   if (call->code == CKR_OK) call->code = resume_session(call->link, call->session);
 }
 
@@ -78,17 +91,18 @@ void take_turn(call_t *call, CK_SESSION_HANDLE session) {
   /* Meanwhile it may have been closed, and another one opened in its place. */
   if (atomic_load(&call->session->handle) == session) return;
   call->session = NULL;
-  refuse_unless(call, false, CKR_SESSION_HANDLE_INVALID);
+  refuse_unless(call, false, CKR_SESSION_HANDLE_INVALID, "Another thread has closed session %lu", session);
 }
 
 void begin_in_session(call_t *call, uint32_t number, CK_SESSION_HANDLE session) {
   begin_unnumbered(call, session);
+  call->function = number;
   put_u32(&call->request, number);
   put_session(call);
 }
 
-void refuse_unless(call_t *call, bool condition, CK_RV code) {
-  if (call->code == CKR_OK && !condition) call->code = code;
+void refuse_null(call_t *call, const void *pointer, const char *what) {
+  refuse_unless(call, pointer != NULL, CKR_ARGUMENTS_BAD, "The pointer that is to receive %s is null", what);
 }
 
 /* Puts the call onto a new connection. */
@@ -110,18 +124,28 @@ static CK_RV move(call_t *call) {
 
 /* What was never sent is sent on a new connection. */
 static CK_RV exchange(call_t *call) {
-  outcome_t outcome = UNSENT;
-  for (int attempt = 0; attempt < 2 && outcome == UNSENT; attempt++) {
-    CK_RV code = attempt == 0 ? CKR_OK : call->bound ? CKR_DEVICE_ERROR : move(call);
+  outcome_t outcome = connection_exchange(call->link->connection, &call->request, &call->received, ANSWER_SECONDS_MAX);
+  if (outcome == UNSENT && !call->bound) {
+    CK_RV code = move(call);
     if (code != CKR_OK) return code;
     outcome = connection_exchange(call->link->connection, &call->request, &call->received, ANSWER_SECONDS_MAX);
   }
-  return outcome == ANSWERED ? CKR_OK : CKR_DEVICE_ERROR;
+  if (outcome == ANSWERED) return CKR_OK;
+  if (connection_is_broken(call->link->connection)) {
+    return refusal(CKR_DEVICE_ERROR, "The connection to hsmlab ended during the call. See whether it runs: hsmlab status");
+  }
+  return refusal(CKR_DEVICE_ERROR, "hsmlab did not answer within %d s. See what it does: hsmlab status", ANSWER_SECONDS_MAX);
+}
+
+static void expect_form(call_t *call, bool is_proper) {
+  refuse_unless(call, is_proper, CKR_DEVICE_ERROR,
+                "The answer of hsmlab cannot be read. Use the library of the hsmlab that runs: hsmlab install-client");
 }
 
 bool perform(call_t *call) {
-  refuse_unless(call, !call->request.failed, CKR_HOST_MEMORY);
-  refuse_unless(call, call->request.length <= FRAME_HEADER + BODY_MAX, CKR_DATA_LEN_RANGE);
+  refuse_unless(call, !call->request.failed, CKR_HOST_MEMORY, "The program has no memory for the request");
+  refuse_unless(call, call->request.length <= FRAME_HEADER + BODY_MAX, CKR_DATA_LEN_RANGE,
+                "The call has %zu bytes, and one call carries at most %d", call->request.length - FRAME_HEADER, BODY_MAX);
   if (call->code != CKR_OK) return false;
   call->sent = true;
   call->code = exchange(call);
@@ -132,27 +156,26 @@ bool perform(call_t *call) {
   if (number & WATCHED) atomic_fetch_add(&call->link->changes, 1);
   number &= ~WATCHED;
   if (number == 0) {
-    /* An error: its return value, and perhaps why. */
+    /* An error: its return value, and why. */
     CK_RV code = get_u64(&call->answer);
     call->answered = code != CKR_OK && !call->answer.malformed;
-    call->code = call->answered ? code : CKR_DEVICE_ERROR;
+    if (call->answered) call->code = code;
     if (call->answered) tell_reason(&call->answer);
   } else {
     call->answered = number == get_u32(&request);
-    if (call->answered) log_success(number);
-    else call->code = CKR_DEVICE_ERROR;
+    if (call->answered) log_success(name_of(number % JOINED));
   }
+  expect_form(call, call->answered);
   return call->code == CKR_OK;
 }
 
 CK_RV end(call_t *call) {
-  bool whole = !call->answer.malformed && call->answer.at == call->answer.end;
-  refuse_unless(call, whole, CKR_DEVICE_ERROR);
+  expect_form(call, !call->answer.malformed && call->answer.at == call->answer.end);
   if (call->turn != NULL) pthread_mutex_unlock(call->turn);
   if (call->link != NULL) link_return(call->link);
   message_end(&call->request);
   message_end(&call->received);
-  return call->code;
+  return call->code == CKR_OK || call->function == 0 ? call->code : reported(name_of(call->function), call->code);
 }
 
 CK_RV perform_and_end(call_t *call) {

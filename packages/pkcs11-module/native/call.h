@@ -5,6 +5,7 @@
 #include "link.h"
 #include "message.h"
 #include "pkcs11.h"
+#include "refusal.h"
 #include "session.h"
 
 /* The numbers of p11-kit's RPC protocol. An operation's steps follow its beginning. */
@@ -21,12 +22,16 @@ enum {
   VERIFY_INIT = 48, VERIFY_WHOLE = 49, VERIFY_UPDATE = 50, VERIFY_FINAL = 51,
   GENERATE_KEY = 58, GENERATE_KEY_PAIR = 59, WRAP_KEY = 60, UNWRAP_KEY = 61, DERIVE_KEY = 62, GENERATE_RANDOM = 64,
   /* Added to a step's number: the request of its operation's beginning stands before its own. */
-  JOINED = 1000
+  JOINED = 1000,
+  /* No call, but the report of one that the module has refused. */
+  REPORT = 2000
 };
 
 /* Values are put into `request` between a `begin` and `perform`, and taken from `answer` before `end`. */
 typedef struct {
   CK_RV code;
+  /* Of the function that the program called. 0: the module makes this call for itself, and reports no refusal of it. */
+  uint32_t function;
   /* Whether the other side may have seen the call, and whether `code` is its word. */
   bool sent, answered;
   link_t *link;
@@ -43,10 +48,11 @@ typedef struct {
 
 /* For any cluster that answers. */
 void begin(call_t *call, uint32_t number);
+/* A call of the module's own. */
 void begin_in_cluster(call_t *call, uint32_t number, size_t cluster);
 /* The slot's number on the other side is the first value; gives that number. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot);
-/* On a link that the caller has. */
+/* A call of the module's own, on a link that the caller has. */
 void begin_on(call_t *call, link_t *link, uint32_t number);
 /* The session's number is the first value. */
 void begin_in_session(call_t *call, uint32_t number, CK_SESSION_HANDLE session);
@@ -55,11 +61,16 @@ void begin_unnumbered(call_t *call, CK_SESSION_HANDLE session);
 void put_session(call_t *call);
 /* Waits until no other thread is at work on the session's operations. */
 void take_turn(call_t *call, CK_SESSION_HANDLE session);
-/* An error found before anything is sent. The first one counts. */
-void refuse_unless(call_t *call, bool condition, CK_RV code);
+/* An error that the module finds, with its reason as for `refusal`. The first one counts. */
+#define refuse_unless(call, condition, value, ...)                                                                     \
+  do {                                                                                                                 \
+    if ((call)->code == CKR_OK && !(condition)) (call)->code = keep_refusal(value, #value, __VA_ARGS__);               \
+  } while (0)
+/* For a pointer that the function writes to. `what` is what it would write. */
+void refuse_null(call_t *call, const void *pointer, const char *what);
 /* Whether there is an answer to read. */
 bool perform(call_t *call);
-/* Ends the call. An answer that was not as it must be is CKR_DEVICE_ERROR. */
+/* Ends the call, and reports what the module refused. An answer that was not as it must be is CKR_DEVICE_ERROR. */
 CK_RV end(call_t *call);
 
 /* For calls that do nothing but answer. */

@@ -6,16 +6,20 @@
 #include "info.h"
 #include "resume.h"
 
-CK_RV C_Initialize(void *arguments) {
-  const CK_C_INITIALIZE_ARGS *given = arguments;
-  if (given != NULL) {
-    int functions = (given->CreateMutex != NULL) + (given->DestroyMutex != NULL) + (given->LockMutex != NULL) +
-                    (given->UnlockMutex != NULL);
-    if (given->pReserved != NULL || functions % 4 != 0) return CKR_ARGUMENTS_BAD;
-    /* Locks of the program's own making would have to be used; these are the system's. */
-    if (functions == 4 && (given->flags & CKF_OS_LOCKING_OK) == 0) return CKR_CANT_LOCK;
+static CK_RV check_arguments(const CK_C_INITIALIZE_ARGS *given) {
+  int functions = (given->CreateMutex != NULL) + (given->DestroyMutex != NULL) + (given->LockMutex != NULL) +
+                  (given->UnlockMutex != NULL);
+  if (given->pReserved != NULL) return refusal(CKR_ARGUMENTS_BAD, "pReserved of CK_C_INITIALIZE_ARGS must be null");
+  if (functions % 4 != 0) {
+    return refusal(CKR_ARGUMENTS_BAD, "CK_C_INITIALIZE_ARGS has %d of the 4 mutex functions. Give all or none", functions);
   }
-  return link_initialize();
+  if (functions == 0 || (given->flags & CKF_OS_LOCKING_OK) != 0) return CKR_OK;
+  return refusal(CKR_CANT_LOCK, "The library uses the system's locks, not the program's. Set CKF_OS_LOCKING_OK in the flags");
+}
+
+CK_RV C_Initialize(void *arguments) {
+  CK_RV code = arguments == NULL ? CKR_OK : check_arguments(arguments);
+  return reported(__func__, code == CKR_OK ? link_initialize() : code);
 }
 
 static void finalize_there(size_t cluster) {
@@ -24,12 +28,15 @@ static void finalize_there(size_t cluster) {
   perform_and_end(&call);
 }
 
-CK_RV C_Finalize(void *reserved) { return reserved != NULL ? CKR_ARGUMENTS_BAD : link_finalize(finalize_there); }
+CK_RV C_Finalize(void *reserved) {
+  if (reserved != NULL) return reported(__func__, refusal(CKR_ARGUMENTS_BAD, "The argument pReserved must be null"));
+  return reported(__func__, link_finalize(finalize_there));
+}
 
 CK_RV C_GetInfo(CK_INFO *info) {
   call_t call;
   begin(&call, GET_INFO);
-  refuse_unless(&call, info != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, info, "the CK_INFO");
   if (perform(&call)) {
     info->cryptokiVersion = get_version(&call.answer);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
@@ -45,12 +52,13 @@ CK_RV C_OpenSession(CK_SLOT_ID slot, CK_FLAGS flags, void *application, CK_NOTIF
   /* There is nothing to notify of: a token is always there, and no call gives way to another. */
   (void)application, (void)notify;
   CK_SLOT_ID there = begin_on_slot(&call, OPEN_SESSION, slot);
-  refuse_unless(&call, session != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, session, "the session's handle");
   if (call.code == CKR_OK) call.code = resume_slot(call.link, there);
   put_u64(&call.request, flags);
   if (perform(&call)) {
     *session = sessions_add(call.link->sessions, there, flags, get_u64(&call.answer), call.link->serial);
-    refuse_unless(&call, *session != 0, CKR_SESSION_COUNT);
+    refuse_unless(&call, *session != 0, CKR_SESSION_COUNT,
+                  "A program can have %d sessions, in at most %d slots. Close some with C_CloseSession", SESSIONS_MAX, SLOTS_MAX);
   }
   return end(&call);
 }
@@ -75,7 +83,7 @@ CK_RV C_CloseAllSessions(CK_SLOT_ID slot) {
 CK_RV C_GetSessionInfo(CK_SESSION_HANDLE session, CK_SESSION_INFO *info) {
   call_t call;
   begin_in_session(&call, GET_SESSION_INFO, session);
-  refuse_unless(&call, info != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, info, "the CK_SESSION_INFO");
   if (perform(&call)) {
     info->slotID = get_u64(&call.answer) + call.link->cluster;
     info->state = get_u64(&call.answer);
@@ -89,7 +97,9 @@ CK_RV C_Login(CK_SESSION_HANDLE session, CK_USER_TYPE user, CK_UTF8CHAR *pin, CK
   call_t call;
   begin_in_session(&call, LOGIN, session);
   put_u64(&call.request, user);
-  put_input(&call, pin, pin_length);
+  refuse_unless(&call, pin != NULL, CKR_ARGUMENTS_BAD,
+                "The pointer to the PIN is null, and CloudHSM has no protected authentication path. Give USER:PASSWORD");
+  put_input(&call, "the PIN", pin, pin_length);
   if (perform(&call)) {
     sessions_log_in(call.link->sessions, call.session->slot, user, pin, pin_length);
     atomic_fetch_add(&call.link->changes, 1);

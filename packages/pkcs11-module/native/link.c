@@ -1,6 +1,7 @@
 #define _GNU_SOURCE
 #include "link.h"
 
+#include <errno.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -35,6 +36,8 @@ static uint8_t object_seed[16];
 
 /* All threads that use a cluster wait while one connects. */
 enum { GREETING_SECONDS_MAX = 10 };
+/* A refused call waits so long for the product to note it. */
+enum { REPORT_SECONDS_MAX = 1 };
 
 /* A search in vain is not repeated for so many times as long as it took. */
 enum { PAUSE_FACTOR = 5 };
@@ -126,24 +129,36 @@ static int64_t now_nanos(void) {
 /* With the lock of the line. */
 static CK_RV connect_line(line_t *line) {
   int64_t begin = now_nanos();
+  keep_reason("", 0);
   link_t *next = link_new((size_t)(line - lines), line->current);
   if (next == NULL) {
     int64_t end = now_nanos();
     line->look_again_at_nanos = end + (end - begin) * PAUSE_FACTOR;
-    return CKR_DEVICE_ERROR;
+    const char *why = *last_reason() != '\0' ? last_reason() : "it does not answer. See whether it runs: hsmlab status";
+    return refusal(CKR_DEVICE_ERROR, "There is no connection to hsmlab: %s", why);
   }
   drop_current(line);
   line->current = next;
   return CKR_OK;
 }
 
+static CK_RV check_initialized(void) {
+  if (atomic_load(&initialized)) return CKR_OK;
+  return refusal(CKR_CRYPTOKI_NOT_INITIALIZED, "C_Initialize was not called, or has failed, or C_Finalize was called since");
+}
+
+static CK_RV reconnect(line_t *line, bool backs_off) {
+  if (!backs_off || now_nanos() >= line->look_again_at_nanos) return connect_line(line);
+  return refusal(CKR_DEVICE_ERROR, "The cluster did not answer a moment ago, and is not asked again so soon");
+}
+
 static CK_RV take(line_t *line, link_t **link, bool backs_off) {
   *link = NULL;
   pthread_mutex_lock(&line->lock);
-  CK_RV code = atomic_load(&initialized) ? CKR_OK : CKR_CRYPTOKI_NOT_INITIALIZED;
+  CK_RV code = check_initialized();
   if (code == CKR_OK) {
     bool connected = line->current != NULL && !connection_is_broken(line->current->connection);
-    if (!connected) code = backs_off && now_nanos() < line->look_again_at_nanos ? CKR_DEVICE_ERROR : connect_line(line);
+    if (!connected) code = reconnect(line, backs_off);
     *link = line->current;
     if (*link != NULL) link_share(*link);
   }
@@ -175,16 +190,15 @@ static void in_child(void) {
 static void watch_forks(void) { pthread_atfork(NULL, NULL, in_child); }
 
 /* Programs begin while one cluster answers. The others have told their reasons, and are looked for again. */
-static CK_RV connect_all(void) {
-  CK_RV code = CKR_DEVICE_ERROR;
+static bool connect_all(void) {
+  bool connected = false;
   atomic_store(&line_count, count_clusters());
-  if (getrandom(object_seed, sizeof object_seed, 0) < 0) return code;
   for (line_t *line = lines; line < lines + link_count(); line++) {
     pthread_mutex_lock(&line->lock);
-    if (line->current != NULL || connect_line(line) == CKR_OK) code = CKR_OK;
+    if (line->current != NULL || connect_line(line) == CKR_OK) connected = true;
     pthread_mutex_unlock(&line->lock);
   }
-  return code;
+  return connected;
 }
 
 static bool is_any_connected(void) {
@@ -197,35 +211,95 @@ static bool is_any_connected(void) {
   return connected;
 }
 
-CK_RV link_initialize(void) {
+static atomic_bool is_log_open;
+
+static void open_log(void) {
   static pthread_once_t once = PTHREAD_ONCE_INIT;
   pthread_once(&once, watch_forks);
-  prepare_to_connect();
   char settings[PATH_ROOM];
+  pthread_mutex_lock(&lock);
   log_open(find_own_settings(settings) ? settings : NULL);
+  atomic_store(&is_log_open, true);
+  pthread_mutex_unlock(&lock);
+}
+
+void link_open_log(void) {
+  if (!atomic_load(&is_log_open)) open_log();
+}
+
+/* CKR_GENERAL_ERROR is what C_Initialize of AWS's library says when no HSM answers. */
+static CK_RV begin_links(void) {
+  if (getrandom(object_seed, sizeof object_seed, 0) < 0) {
+    return refusal(CKR_GENERAL_ERROR, "The system gives no random bytes: %s", strerror(errno));
+  }
+  if (connect_all()) return CKR_OK;
+  if (!is_product_remote()) tell_no_product();
+  return refusal(CKR_GENERAL_ERROR, "%s", last_reason());
+}
+
+CK_RV link_initialize(void) {
+  prepare_to_connect();
+  open_log();
   pthread_mutex_lock(&lock);
   CK_RV code = atomic_load(&initialized) && !inherited ? CKR_CRYPTOKI_ALREADY_INITIALIZED : CKR_OK;
-  if (code == CKR_OK && !is_any_connected()) code = connect_all();
+  if (code == CKR_OK && !is_any_connected()) code = begin_links();
   if (code == CKR_OK) {
     atomic_store(&initialized, true);
     inherited = false;
   }
   pthread_mutex_unlock(&lock);
-  if (code == CKR_DEVICE_ERROR && !is_product_remote()) tell_no_product();
-  /* What C_Initialize of AWS's library says when no HSM answers. */
-  return code == CKR_DEVICE_ERROR ? CKR_GENERAL_ERROR : code;
+  return code;
 }
 
-static bool is_begun(line_t *line) {
+/* The link of a line, shared; NULL where it is not connected. */
+static link_t *share_connected(line_t *line) {
   pthread_mutex_lock(&line->lock);
-  bool begun = line->current != NULL && !connection_is_broken(line->current->connection);
+  link_t *link = line->current != NULL && !connection_is_broken(line->current->connection) ? line->current : NULL;
+  if (link != NULL) link_share(link);
   pthread_mutex_unlock(&line->lock);
-  return begun;
+  return link;
+}
+
+/* The answer is of no interest. An older product says that it has no such call. */
+static void send_report(connection_t *connection, const char *function, CK_RV code, const char *reason) {
+  message_t request, answer;
+  message_start(&request);
+  message_start(&answer);
+  put_bytes(&request, (uint8_t[FRAME_HEADER]){ 0 }, FRAME_HEADER);
+  put_u32(&request, REPORT);
+  put_string(&request, function, strlen(function));
+  put_u64(&request, code);
+  put_string(&request, reason, strlen(reason));
+  if (!request.failed) connection_exchange(connection, &request, &answer, REPORT_SECONDS_MAX);
+  message_end(&request);
+  message_end(&answer);
+}
+
+void link_report(const char *function, CK_RV code, const char *reason) {
+  link_t *link = NULL;
+  for (size_t cluster = 0; cluster < link_count() && link == NULL; cluster++) link = share_connected(&lines[cluster]);
+  if (link != NULL) {
+    send_report(link->connection, function, code, reason);
+    link_return(link);
+    return;
+  }
+  /* A search on the network could keep the program waiting for seconds. */
+  wire_t wire;
+  connection_t *connection = is_product_here() && connect_to_product(0, &wire) ? connection_open(wire) : NULL;
+  if (connection == NULL) return;
+  send_report(connection, function, code, reason);
+  connection_free(connection);
 }
 
 CK_RV link_finalize(void (*end_there)(size_t cluster)) {
-  if (!atomic_load(&initialized)) return CKR_CRYPTOKI_NOT_INITIALIZED;
-  for (size_t cluster = 0; cluster < link_count(); cluster++) if (is_begun(&lines[cluster])) end_there(cluster);
+  CK_RV code = check_initialized();
+  if (code != CKR_OK) return code;
+  for (size_t cluster = 0; cluster < link_count(); cluster++) {
+    link_t *link = share_connected(&lines[cluster]);
+    if (link == NULL) continue;
+    link_return(link);
+    end_there(cluster);
+  }
   pthread_mutex_lock(&lock);
   atomic_store(&initialized, false);
   inherited = false;

@@ -37,6 +37,11 @@ CK_RV link_look(size_t cluster, link_t **link);
 void link_share(link_t *link);
 void link_return(link_t *link);
 
+/* Opens the log, unless C_Initialize has: a call may be refused before it. */
+void link_open_log(void);
+/* Tells the product of a call that the module has refused, if there is a connection or the product is on this host. */
+void link_report(const char *function, CK_RV code, const char *reason);
+
 CK_RV link_initialize(void);
 /* `end_there` tells the other side of each; it is not called where nothing was begun. */
 CK_RV link_finalize(void (*end_there)(size_t cluster));

@@ -100,26 +100,9 @@ void log_line(const char *level, const char *text, size_t length) {
   errno = before;
 }
 
-/* By their numbers in p11-kit's RPC protocol. */
-static const char *const NAMES[] = {
-  [2] = "Finalize", [3] = "GetInfo", [4] = "GetSlotList", [5] = "GetSlotInfo", [6] = "GetTokenInfo",
-  [7] = "GetMechanismList", [8] = "GetMechanismInfo", [10] = "OpenSession", [11] = "CloseSession",
-  [12] = "CloseAllSessions", [13] = "GetSessionInfo", [18] = "Login", [19] = "Logout", [20] = "CreateObject",
-  [21] = "CopyObject", [22] = "DestroyObject", [24] = "GetAttributeValue", [25] = "SetAttributeValue",
-  [26] = "FindObjectsInit", [27] = "FindObjects", [28] = "FindObjectsFinal", [29] = "EncryptInit", [30] = "Encrypt",
-  [31] = "EncryptUpdate", [32] = "EncryptFinal", [33] = "DecryptInit", [34] = "Decrypt", [35] = "DecryptUpdate",
-  [36] = "DecryptFinal", [37] = "DigestInit", [38] = "Digest", [39] = "DigestUpdate", [41] = "DigestFinal",
-  [42] = "SignInit", [43] = "Sign", [44] = "SignUpdate", [45] = "SignFinal", [48] = "VerifyInit", [49] = "Verify",
-  [50] = "VerifyUpdate", [51] = "VerifyFinal", [58] = "GenerateKey", [59] = "GenerateKeyPair", [60] = "WrapKey",
-  [61] = "UnwrapKey", [62] = "DeriveKey", [64] = "GenerateRandom",
-};
-
-void log_success(uint32_t number) {
+void log_success(const char *function) {
   if (!is_open || least < DEBUG) return;
-  /* An operation's beginning may have come with it. */
-  number %= 1000;
-  const char *name = number < sizeof NAMES / sizeof *NAMES ? NAMES[number] : NULL;
-  char text[40];
-  int length = snprintf(text, sizeof text, "C_%s: CKR_OK", name == NULL ? "?" : name);
+  char text[48];
+  int length = snprintf(text, sizeof text, "%.32s: CKR_OK", function);
   log_line("debug", text, (size_t)length);
 }

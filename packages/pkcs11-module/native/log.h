@@ -4,7 +4,6 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 /* Reads `logging` of a settings file; NULL: there is no log. To be called before other threads call anything. */
 void log_open(const char *settings);
@@ -12,7 +11,7 @@ void log_open(const char *settings);
 /* Writes a line with the time before it. `level` is that of `log_level`, such as "error". */
 void log_line(const char *level, const char *text, size_t length);
 
-/* At level debug: a call by its number on the wire that was CKR_OK. */
-void log_success(uint32_t number);
+/* At level debug: a call that was CKR_OK. */
+void log_success(const char *function);
 
 #endif

@@ -11,10 +11,8 @@ typedef enum { COUNTER, DKM_LENGTH, BYTES } field_t;
 
 /* Writes values, and takes the fingerprint of what it writes. */
 typedef struct {
-  message_t *message;
+  call_t *call;
   uint64_t fingerprint;
-  /* A null pointer had a length, or bytes were more than a call can have. */
-  bool incomplete;
 } writer_t;
 
 uint64_t mix(uint64_t fingerprint, uint64_t value) {
@@ -23,21 +21,23 @@ uint64_t mix(uint64_t fingerprint, uint64_t value) {
 }
 
 static void put_number(writer_t *writer, CK_ULONG value) {
-  put_u64(writer->message, value);
+  put_u64(&writer->call->request, value);
   writer->fingerprint = mix(writer->fingerprint, value);
 }
 
 static void put_form(writer_t *writer, uint8_t form) {
-  put_u8(writer->message, form);
+  put_u8(&writer->call->request, form);
   writer->fingerprint = mix(writer->fingerprint, form);
 }
 
-static void put_data(writer_t *writer, const void *bytes, CK_ULONG length) {
-  if ((bytes == NULL && length > 0) || length > BODY_MAX) {
-    writer->incomplete = true;
-    length = 0;
-  }
-  put_string(writer->message, bytes, length);
+/* `member` names the pointer in a reason. */
+static void put_data(writer_t *writer, const char *member, const void *bytes, CK_ULONG length) {
+  refuse_unless(writer->call, bytes != NULL || length == 0, CKR_MECHANISM_PARAM_INVALID,
+                "%s of the mechanism is null, but its length is %lu", member, length);
+  refuse_unless(writer->call, length <= BODY_MAX, CKR_MECHANISM_PARAM_INVALID,
+                "%s of the mechanism has a length of %lu, and one call carries at most %d bytes", member, length, BODY_MAX);
+  if (writer->call->code != CKR_OK) return;
+  put_string(&writer->call->request, bytes, length);
   writer->fingerprint = mix(writer->fingerprint, length);
 }
 
@@ -51,12 +51,12 @@ static void put_oaep(writer_t *writer, const CK_RSA_PKCS_OAEP_PARAMS *parameter)
   put_number(writer, parameter->hashAlg);
   put_number(writer, parameter->mgf);
   put_number(writer, parameter->source);
-  put_data(writer, parameter->pSourceData, parameter->ulSourceDataLen);
+  put_data(writer, "pSourceData", parameter->pSourceData, parameter->ulSourceDataLen);
 }
 
 static void put_ctr(writer_t *writer, const CK_AES_CTR_PARAMS *parameter) {
   put_number(writer, parameter->ulCounterBits);
-  put_data(writer, parameter->cb, sizeof parameter->cb);
+  put_data(writer, "cb", parameter->cb, sizeof parameter->cb);
 }
 
 static bool is_zero(const CK_BYTE *bytes, CK_ULONG length) {
@@ -81,46 +81,51 @@ static bool asks_for_iv(const CK_GCM_PARAMS *parameter) {
 
 static void put_gcm(writer_t *writer, const CK_MECHANISM *mechanism) {
   CK_GCM_PARAMS parameter = gcm_of(mechanism);
-  put_data(writer, parameter.pIv, parameter.ulIvLen);
+  put_data(writer, "pIv", parameter.pIv, parameter.ulIvLen);
   /* Zeros ask for an IV. */
   writer->fingerprint = mix(writer->fingerprint, asks_for_iv(&parameter));
   put_number(writer, parameter.ulIvBits);
-  put_data(writer, parameter.pAAD, parameter.ulAADLen);
+  put_data(writer, "pAAD", parameter.pAAD, parameter.ulAADLen);
   put_number(writer, parameter.ulTagBits);
 }
 
 static void put_ecdh(writer_t *writer, const CK_ECDH1_DERIVE_PARAMS *parameter) {
   put_number(writer, parameter->kdf);
-  put_data(writer, parameter->pSharedData, parameter->ulSharedDataLen);
-  put_data(writer, parameter->pPublicData, parameter->ulPublicDataLen);
+  put_data(writer, "pSharedData", parameter->pSharedData, parameter->ulSharedDataLen);
+  put_data(writer, "pPublicData", parameter->pPublicData, parameter->ulPublicDataLen);
 }
 
 static void put_eddsa(writer_t *writer, const CK_EDDSA_PARAMS *parameter) {
   put_form(writer, parameter->phFlag);
-  put_data(writer, parameter->pContextData, parameter->ulContextDataLen);
+  put_data(writer, "pContextData", parameter->pContextData, parameter->ulContextDataLen);
+}
+
+/* Whether a data parameter points to a structure, of CloudHSM's size or of the standard's. */
+static bool has_format(writer_t *writer, const CK_PRF_DATA_PARAM *given, const char *name, size_t size, size_t other_size) {
+  refuse_unless(writer->call, given->pValue != NULL, CKR_MECHANISM_PARAM_INVALID,
+                "pValue of the data parameter of type %lu is null. Give a %s", given->type, name);
+  refuse_unless(writer->call, given->ulValueLen == size || given->ulValueLen == other_size, CKR_MECHANISM_PARAM_INVALID,
+                "ulValueLen of the data parameter of type %lu is %lu. Give the size of a %s", given->type, given->ulValueLen, name);
+  return writer->call->code == CKR_OK;
 }
 
 static void put_counter_field(writer_t *writer, const CK_PRF_DATA_PARAM *given) {
+  const CK_CLOUDHSM_SP800_108_COUNTER_FORMAT *short_format = given->pValue;
+  CK_SP800_108_COUNTER_FORMAT format = { 0 };
+  if (!has_format(writer, given, "CK_SP800_108_COUNTER_FORMAT", sizeof *short_format, sizeof format)) return;
+  if (given->ulValueLen == sizeof format) memcpy(&format, given->pValue, sizeof format);
+  else format.ulWidthInBits = short_format->ulWidthInBits;
   put_form(writer, COUNTER);
-  if (given->pValue != NULL && given->ulValueLen == sizeof(CK_SP800_108_COUNTER_FORMAT)) {
-    const CK_SP800_108_COUNTER_FORMAT *format = given->pValue;
-    put_number(writer, format->ulWidthInBits);
-    put_form(writer, format->bLittleEndian);
-  } else {
-    const CK_CLOUDHSM_SP800_108_COUNTER_FORMAT *format = given->pValue;
-    put_number(writer, format != NULL && given->ulValueLen == sizeof *format ? format->ulWidthInBits : 0);
-    put_form(writer, 0);
-  }
+  put_number(writer, format.ulWidthInBits);
+  put_form(writer, format.bLittleEndian);
 }
 
 static void put_dkm_length_field(writer_t *writer, const CK_PRF_DATA_PARAM *given) {
-  CK_SP800_108_DKM_LENGTH_FORMAT format = { 0 };
-  if (given->pValue != NULL && given->ulValueLen == sizeof format) {
-    memcpy(&format, given->pValue, sizeof format);
-  } else if (given->pValue != NULL && given->ulValueLen == sizeof(CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT)) {
-    const CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT *short_format = given->pValue;
-    format = (CK_SP800_108_DKM_LENGTH_FORMAT){ short_format->dkmLengthMethod, 0, short_format->ulWidthInBits };
-  }
+  const CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT *short_format = given->pValue;
+  CK_SP800_108_DKM_LENGTH_FORMAT format;
+  if (!has_format(writer, given, "CK_SP800_108_DKM_LENGTH_FORMAT", sizeof *short_format, sizeof format)) return;
+  if (given->ulValueLen == sizeof format) memcpy(&format, given->pValue, sizeof format);
+  else format = (CK_SP800_108_DKM_LENGTH_FORMAT){ short_format->dkmLengthMethod, 0, short_format->ulWidthInBits };
   put_form(writer, DKM_LENGTH);
   put_number(writer, format.dkmLengthMethod);
   put_number(writer, format.ulWidthInBits);
@@ -131,7 +136,7 @@ static void put_dkm_length_field(writer_t *writer, const CK_PRF_DATA_PARAM *give
 static const field_t STANDARD_FIELDS[] = { COUNTER, COUNTER, DKM_LENGTH, BYTES };
 static const field_t CLOUDHSM_FIELDS[] = { COUNTER, DKM_LENGTH, BYTES, COUNTER, BYTES, BYTES, DKM_LENGTH, BYTES };
 
-/* More than the other side reads. */
+/* As many as the other side reads. */
 enum { FIELDS_MAX = 64 };
 
 static void put_counter_kdf(writer_t *writer, const CK_MECHANISM *mechanism) {
@@ -141,22 +146,29 @@ static void put_counter_kdf(writer_t *writer, const CK_MECHANISM *mechanism) {
   const field_t *fields = standard ? STANDARD_FIELDS : CLOUDHSM_FIELDS;
   CK_ULONG types = standard ? sizeof STANDARD_FIELDS / sizeof *fields : sizeof CLOUDHSM_FIELDS / sizeof *fields;
   CK_ULONG count = parameter->ulNumberOfDataParams;
-  if ((parameter->pDataParams == NULL && count > 0) || count > FIELDS_MAX) {
-    writer->incomplete = true;
-    count = 0;
-  }
+  call_t *call = writer->call;
+  refuse_unless(call, parameter->pDataParams != NULL || count == 0, CKR_MECHANISM_PARAM_INVALID,
+                "pDataParams of the mechanism is null, but ulNumberOfDataParams is %lu", count);
+  refuse_unless(call, count <= FIELDS_MAX, CKR_MECHANISM_PARAM_INVALID, "ulNumberOfDataParams is %lu, and the limit is %d",
+                count, FIELDS_MAX);
+  refuse_unless(call, !standard || ((const CK_SP800_108_KDF_PARAMS *)mechanism->pParameter)->ulAdditionalDerivedKeys == 0,
+                CKR_MECHANISM_PARAM_INVALID, "CloudHSM derives one key in a call. Set ulAdditionalDerivedKeys to 0");
   put_number(writer, parameter->prfType);
-  put_u32(writer->message, (uint32_t)count);
-  for (CK_ULONG i = 0; i < count && !writer->message->failed; i++) {
+  put_u32(&call->request, (uint32_t)count);
+  for (CK_ULONG i = 0; i < count && call->code == CKR_OK && !call->request.failed; i++) {
     const CK_PRF_DATA_PARAM *given = &parameter->pDataParams[i];
-    field_t field = given->type >= 1 && given->type <= types ? fields[given->type - 1] : BYTES;
+    refuse_unless(call, given->type >= 1 && given->type <= types, CKR_MECHANISM_PARAM_INVALID,
+                  "A data parameter has the type %lu. Use CK_SP800_108_ITERATION_VARIABLE, CK_SP800_108_DKM_LENGTH or "
+                  "CK_SP800_108_BYTE_ARRAY", given->type);
+    if (call->code != CKR_OK) return;
+    field_t field = fields[given->type - 1];
     if (field == COUNTER) {
       put_counter_field(writer, given);
     } else if (field == DKM_LENGTH) {
       put_dkm_length_field(writer, given);
     } else {
       put_form(writer, BYTES);
-      put_data(writer, given->pValue, given->ulValueLen);
+      put_data(writer, "pValue of a data parameter", given->pValue, given->ulValueLen);
     }
   }
 }
@@ -199,10 +211,9 @@ static form_t form_of(const CK_MECHANISM *mechanism) {
 
 static void put_parameter(writer_t *writer, const CK_MECHANISM *mechanism, form_t form) {
   const CK_RSA_AES_KEY_WRAP_PARAMS *wrap = mechanism->pParameter;
-  static const CK_RSA_PKCS_OAEP_PARAMS no_oaep;
   switch (form) {
     case NONE: break;
-    case IV: put_data(writer, mechanism->pParameter, mechanism->ulParameterLen); break;
+    case IV: put_data(writer, "pParameter", mechanism->pParameter, mechanism->ulParameterLen); break;
     case PSS: put_pss(writer, mechanism->pParameter); break;
     case OAEP: put_oaep(writer, mechanism->pParameter); break;
     case CTR: put_ctr(writer, mechanism->pParameter); break;
@@ -212,7 +223,9 @@ static void put_parameter(writer_t *writer, const CK_MECHANISM *mechanism, form_
     case COUNTER_KDF: put_counter_kdf(writer, mechanism); break;
     case RSA_AES_WRAP:
       put_number(writer, wrap->ulAESKeyBits);
-      put_oaep(writer, wrap->pOAEPParams == NULL ? &no_oaep : wrap->pOAEPParams);
+      refuse_unless(writer->call, wrap->pOAEPParams != NULL, CKR_MECHANISM_PARAM_INVALID,
+                    "pOAEPParams of the mechanism is null. Give a CK_RSA_PKCS_OAEP_PARAMS");
+      if (wrap->pOAEPParams != NULL) put_oaep(writer, wrap->pOAEPParams);
       break;
   }
 }
@@ -224,12 +237,13 @@ uint64_t put_mechanism(call_t *call, const CK_MECHANISM *mechanism) {
   }
   /* No mechanism has a number above 32 bits; the highest of those is none either. */
   uint32_t type = mechanism->mechanism < NULL_MECHANISM ? (uint32_t)mechanism->mechanism : NULL_MECHANISM - 1;
-  writer_t writer = { &call->request, mix(1, type), mechanism->pParameter == NULL && mechanism->ulParameterLen > 0 };
+  writer_t writer = { call, mix(1, type) };
+  refuse_unless(call, mechanism->pParameter != NULL || mechanism->ulParameterLen == 0, CKR_MECHANISM_PARAM_INVALID,
+                "pParameter of the mechanism is null, but its length is %lu", mechanism->ulParameterLen);
   put_u32(&call->request, type);
   form_t form = form_of(mechanism);
   put_form(&writer, (uint8_t)form);
   put_parameter(&writer, mechanism, form);
-  refuse_unless(call, !writer.incomplete, CKR_MECHANISM_PARAM_INVALID);
   return writer.fingerprint;
 }
 

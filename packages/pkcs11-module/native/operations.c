@@ -16,8 +16,10 @@ static operation_t *operation_of(call_t *call, kind_t kind) {
   return call->session == NULL ? NULL : &call->session->operations[kind];
 }
 
+typedef enum { ACCEPTED, REFUSED, UNKNOWN } verdict_t;
+
 /* Tells the other side of a beginning, and gives what it says; NULL ends what it has of the kind. */
-static CK_RV tell(CK_SESSION_HANDLE session, uint32_t number, const uint8_t *opening, size_t length) {
+static verdict_t tell(CK_SESSION_HANDLE session, uint32_t number, const uint8_t *opening, size_t length) {
   call_t call;
   begin_unnumbered(&call, session);
   put_u32(&call.request, number);
@@ -28,18 +30,16 @@ static CK_RV tell(CK_SESSION_HANDLE session, uint32_t number, const uint8_t *ope
   perform(&call);
   bool answered = call.answered;
   CK_RV code = end(&call);
-  return answered || code == CKR_OK ? code : CKR_DEVICE_ERROR;
+  return code == CKR_OK ? ACCEPTED : answered && code != CKR_DEVICE_ERROR ? REFUSED : UNKNOWN;
 }
 
 /* Before a beginning: the other side, which judges it, hears what it does not know yet of the operation before. */
 static void catch_up(operation_t *operation, CK_SESSION_HANDLE session, uint32_t number) {
   if (operation->progress == DEFERRED) {
-    CK_RV code = tell(session, number, operation->opening, operation->opening_length);
-    atomic_store(&operation->progress, code == CKR_OK ? ACTIVE : OVER);
+    verdict_t verdict = tell(session, number, operation->opening, operation->opening_length);
+    atomic_store(&operation->progress, verdict == ACCEPTED ? ACTIVE : OVER);
   }
-  if (operation->progress == OVER && tell(session, number, NULL, 0) != CKR_DEVICE_ERROR) {
-    atomic_store(&operation->progress, IDLE);
-  }
+  if (operation->progress == OVER && tell(session, number, NULL, 0) != UNKNOWN) atomic_store(&operation->progress, IDLE);
 }
 
 /* Keeps the beginning back. */
@@ -66,7 +66,11 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
   uint64_t fingerprint = put_mechanism(&call, mechanism);
   if (key != NULL) put_u64(&call.request, *key);
   operation_t *operation = operation_of(&call, kind);
-  if (operation == NULL || call.code != CKR_OK) return end(&call);
+  if (operation == NULL) return end(&call);
+  /* Without a mechanism it ends the operation (PKCS#11 v3.0 §5.8). */
+  refuse_unless(&call, mechanism != NULL || operation->progress == ACTIVE || operation->progress == DEFERRED, CKR_ARGUMENTS_BAD,
+                "The pointer to the mechanism is null, and there is no operation to end");
+  if (call.code != CKR_OK) return end(&call);
 
   size_t length = call.request.length - opening;
   fingerprint = mix(mix(fingerprint, key == NULL ? 0 : *key), atomic_load(&call.link->changes) * KINDS + kind);
@@ -89,9 +93,11 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
 /* A step of an operation; what was deferred goes before it. */
 static void begin_step(call_t *call, kind_t kind, uint32_t number, CK_SESSION_HANDLE session) {
   begin_unnumbered(call, session);
+  call->function = number;
   take_turn(call, session);
   operation_t *operation = operation_of(call, kind);
-  refuse_unless(call, operation == NULL || operation->progress != OVER, CKR_OPERATION_NOT_INITIALIZED);
+  refuse_unless(call, operation == NULL || operation->progress != OVER, CKR_OPERATION_NOT_INITIALIZED,
+                "An earlier call has failed, which ends the operation. Begin it again with its Init function");
   bool deferred = operation != NULL && operation->progress == DEFERRED;
   put_u32(&call->request, deferred ? JOINED + number : number);
   if (deferred) {
@@ -129,7 +135,7 @@ static CK_RV transform(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, 
                        CK_BYTE *output, CK_ULONG *room, progress_t after) {
   call_t call;
   begin_step(&call, kind, number, session);
-  put_input(&call, input, length);
+  put_input(&call, "the input", input, length);
   return finish_output(&call, kind, output, room, after);
 }
 
@@ -144,7 +150,7 @@ static CK_RV feed(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, const
                   progress_t after) {
   call_t call;
   begin_step(&call, kind, number, session);
-  put_input(&call, input, length);
+  put_input(&call, number == VERIFY_FINAL ? "the signature" : "the input", input, length);
   perform(&call);
   return end_step(&call, kind, after);
 }
@@ -167,7 +173,7 @@ CK_RV C_Encrypt(CK_SESSION_HANDLE session, CK_BYTE *input, CK_ULONG length, CK_B
   call_t call;
   progress_t after = IDLE;
   begin_step(&call, ENCRYPT, ENCRYPT_WHOLE, session);
-  put_input(&call, input, length);
+  put_input(&call, "the input", input, length);
   put_room(&call, output, room);
   if (perform(&call)) {
     if (!get_output(&call, output, room)) after = ACTIVE;
@@ -240,8 +246,8 @@ CK_RV C_Verify(CK_SESSION_HANDLE session, CK_BYTE *input, CK_ULONG length, CK_BY
                CK_ULONG signature_length) {
   call_t call;
   begin_step(&call, VERIFY, VERIFY_WHOLE, session);
-  put_input(&call, input, length);
-  put_input(&call, signature, signature_length);
+  put_input(&call, "the input", input, length);
+  put_input(&call, "the signature", signature, signature_length);
   perform(&call);
   return end_step(&call, VERIFY, IDLE);
 }

@@ -8,9 +8,10 @@
 
 #include "component.h"
 #include "log.h"
+#include "refusal.h"
 
 /* Programs that try again and again would fill their log with the same lines, one for each cluster. */
-enum { TEXT_MAX = 500, AGAIN_SECONDS = 10, KEPT = 8 };
+enum { TEXT_MAX = REASON_ROOM - 1, AGAIN_SECONDS = 10, KEPT = 8 };
 
 typedef struct {
   char text[TEXT_MAX + 1];
@@ -46,38 +47,24 @@ static void print(const char *text, size_t length) {
   if (!again) fprintf(stderr, LIBRARY ": %s\n", line);
 }
 
-/* Not one for each thread: glibc has those in a library that musl lacks. */
-static char last[TEXT_MAX + 1];
-static atomic_flag last_busy = ATOMIC_FLAG_INIT;
-
-static void keep(const char *text, size_t length) {
-  if (length > TEXT_MAX) length = TEXT_MAX;
-  if (atomic_flag_test_and_set(&last_busy)) return;
-  memcpy(last, text, length);
-  last[length] = '\0';
-  atomic_flag_clear(&last_busy);
-}
-
-void take_told(char *text, size_t room) {
-  *text = '\0';
-  if (atomic_flag_test_and_set(&last_busy)) return;
-  snprintf(text, room, "%s", last);
-  *last = '\0';
-  atomic_flag_clear(&last_busy);
-}
-
 void tell(const char *text, size_t length) {
-  keep(text, length);
+  if (is_reporting()) return;
+  keep_reason(text, length);
   print(text, length);
   log_line("error", text, length);
 }
 
 void tell_reason(reader_t *answer) {
-  const uint8_t *text;
-  size_t length;
-  if (answer->at != answer->end && get_string(answer, &text, &length)) {
-    keep((const char *)text, length);
-    print((const char *)text, length);
+  static const char none[] = "hsmlab gave no reason. A newer version of it does";
+  enum { FOR_TERMINAL, FOR_LOG, REASON, TEXTS };
+  keep_reason(none, sizeof none - 1);
+  /* Older products send no REASON: the last text that they have stands for it. */
+  for (int place = 0; place < TEXTS && answer->at != answer->end; place++) {
+    const uint8_t *text;
+    size_t length;
+    if (!get_string(answer, &text, &length) || length == 0) continue;
+    keep_reason((const char *)text, length);
+    if (place == FOR_TERMINAL) print((const char *)text, length);
+    if (place == FOR_LOG) log_line("error", (const char *)text, length);
   }
-  if (answer->at != answer->end && get_string(answer, &text, &length)) log_line("error", (const char *)text, length);
 }

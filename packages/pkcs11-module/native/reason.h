@@ -4,11 +4,9 @@
 
 #include "message.h"
 
-/* Writes a line to standard error, unless it was just written, and to the log. */
+/* Writes a line to standard error, unless it was just written, and to the log. It is then `last_reason()`. */
 void tell(const char *text, size_t length);
-/* What was told last, and is forgotten now; empty when there was nothing. */
-void take_told(char *text, size_t room);
-/* What stands behind the return value of an answer, if anything does: a reason for standard error, a line for the log. */
+/* What stands behind the return value of an answer: a text for standard error, a line for the log, and `last_reason()`. */
 void tell_reason(reader_t *answer);
 
 #endif

@@ -30,7 +30,7 @@ static CK_RV log_in_again(link_t *link, slot_t *slot, CK_SESSION_HANDLE remote) 
   begin_on(&call, link, LOGIN);
   put_u64(&call.request, remote);
   put_u64(&call.request, slot->user);
-  put_input(&call, slot->pin, slot->pin_length);
+  put_input(&call, "the PIN", slot->pin, slot->pin_length);
   CK_RV code = perform_and_end(&call);
   if (code != CKR_PIN_INCORRECT && code != CKR_PIN_LOCKED) return code == CKR_USER_ALREADY_LOGGED_IN ? CKR_OK : code;
   explicit_bzero(slot->pin, sizeof slot->pin);
@@ -76,7 +76,8 @@ static CK_RV resume_locked(link_t *link, slot_t *slot) {
 /* Whatever keeps the product from it just after its start will pass. */
 static CK_RV unlocked(link_t *link, CK_RV code) {
   pthread_mutex_unlock(&link->sessions->lock);
-  return code == CKR_OK ? CKR_OK : CKR_DEVICE_ERROR;
+  if (code == CKR_OK) return code;
+  return refusal(CKR_DEVICE_ERROR, "The sessions are not open again on the new connection to hsmlab: %s", last_reason());
 }
 
 CK_RV resume_session(link_t *link, session_t *session) {

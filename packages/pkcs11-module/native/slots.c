@@ -8,7 +8,7 @@
 
 /* The list where it fits, else how long it is. */
 static CK_RV get_list(call_t *call, CK_ULONG *list, CK_ULONG *count) {
-  refuse_unless(call, count != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(call, count, "the length of the list");
   CK_ULONG room = list == NULL || count == NULL ? 0 : *count;
   put_u32(&call->request, room > UINT32_MAX ? UINT32_MAX : (uint32_t)room);
   if (perform(call)) {
@@ -60,17 +60,18 @@ CK_RV C_GetSlotList(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
   if (clusters == 1 || count == NULL) return get_slots(token_present, list, count);
   CK_ULONG room = *count, all = 0;
   /* One that answers is enough. */
-  CK_RV code = CKR_DEVICE_ERROR;
+  bool answered = false;
   for (size_t cluster = 0; cluster < clusters; cluster++) {
     bool found;
     CK_RV own = find_slot(cluster, &found);
-    if (own == CKR_CRYPTOKI_NOT_INITIALIZED) return own;
-    if (own == CKR_OK) code = CKR_OK;
+    if (own == CKR_CRYPTOKI_NOT_INITIALIZED) return reported(__func__, own);
+    if (own == CKR_OK) answered = true;
     if (found && list != NULL && all < room) list[all] = cluster + 1;
     if (found) all++;
   }
-  if (code == CKR_OK) *count = all;
-  return code == CKR_OK && list != NULL && all > room ? CKR_BUFFER_TOO_SMALL : code;
+  if (!answered) return reported(__func__, refusal(CKR_DEVICE_ERROR, "No cluster answers. The last one: %s", last_reason()));
+  *count = all;
+  return list != NULL && all > room ? CKR_BUFFER_TOO_SMALL : CKR_OK;
 }
 
 CK_RV C_GetMechanismList(CK_SLOT_ID slot, CK_MECHANISM_TYPE *list, CK_ULONG *count) {
@@ -82,7 +83,7 @@ CK_RV C_GetMechanismList(CK_SLOT_ID slot, CK_MECHANISM_TYPE *list, CK_ULONG *cou
 CK_RV C_GetSlotInfo(CK_SLOT_ID slot, CK_SLOT_INFO *info) {
   call_t call;
   begin_on_slot(&call, GET_SLOT_INFO, slot);
-  refuse_unless(&call, info != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, info, "the CK_SLOT_INFO");
   if (perform(&call)) {
     get_text(&call.answer, info->slotDescription, sizeof info->slotDescription);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
@@ -103,7 +104,7 @@ static void name_token(CK_UTF8CHAR label[32], CK_SLOT_ID slot) {
 CK_RV C_GetTokenInfo(CK_SLOT_ID slot, CK_TOKEN_INFO *info) {
   call_t call;
   begin_on_slot(&call, GET_TOKEN_INFO, slot);
-  refuse_unless(&call, info != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, info, "the CK_TOKEN_INFO");
   if (perform(&call)) {
     CK_ULONG *numbers[] = { &info->flags, &info->ulMaxSessionCount, &info->ulSessionCount, &info->ulMaxRwSessionCount,
                             &info->ulRwSessionCount, &info->ulMaxPinLen, &info->ulMinPinLen, &info->ulTotalPublicMemory,
@@ -124,7 +125,7 @@ CK_RV C_GetTokenInfo(CK_SLOT_ID slot, CK_TOKEN_INFO *info) {
 CK_RV C_GetMechanismInfo(CK_SLOT_ID slot, CK_MECHANISM_TYPE type, CK_MECHANISM_INFO *info) {
   call_t call;
   begin_on_slot(&call, GET_MECHANISM_INFO, slot);
-  refuse_unless(&call, info != NULL, CKR_ARGUMENTS_BAD);
+  refuse_null(&call, info, "the CK_MECHANISM_INFO");
   put_u64(&call.request, type);
   if (perform(&call)) {
     info->ulMinKeySize = get_u64(&call.answer);

@@ -4,10 +4,8 @@
 
 #include "buffer.h"
 
-/* Deeper than the other side reads. */
-enum { DEPTH_MAX = 9 };
-/* As many as it reads. */
-enum { ATTRIBUTES_MAX = 4096 };
+/* As deep and as many as the other side reads. */
+enum { DEPTH_MAX = 8, ATTRIBUTES_MAX = 4096 };
 
 static uint32_t type_of(const CK_ATTRIBUTE *attribute) {
   return attribute->type > UINT32_MAX ? UINT32_MAX : (uint32_t)attribute->type;
@@ -17,37 +15,51 @@ static bool is_template(CK_ATTRIBUTE_TYPE type) {
   return type == CKA_WRAP_TEMPLATE || type == CKA_UNWRAP_TEMPLATE || type == CKA_DERIVE_TEMPLATE;
 }
 
-/* How many attributes there are to read. More than the other side reads is no count, but something else. */
-static uint32_t put_count(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count, CK_RV otherwise) {
-  bool readable = count <= ATTRIBUTES_MAX && (template != NULL || count == 0);
-  refuse_unless(call, readable, otherwise);
-  put_u32(&call->request, readable ? (uint32_t)count : 0);
-  return readable ? (uint32_t)count : 0;
+/* How many attributes there are to read: none of a call that is refused. */
+static uint32_t put_count(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
+  refuse_unless(call, template != NULL || count == 0, CKR_ARGUMENTS_BAD,
+                "The pointer to a template is null, but its count is %lu", count);
+  refuse_unless(call, count <= ATTRIBUTES_MAX, CKR_ARGUMENTS_BAD, "A template has a count of %lu, and the limit is %d", count,
+                ATTRIBUTES_MAX);
+  if (call->code != CKR_OK) return 0;
+  put_u32(&call->request, (uint32_t)count);
+  return (uint32_t)count;
 }
 
-static void put_attributes(call_t *call, const CK_ATTRIBUTE *template, uint32_t count, int depth) {
+static void check_value(call_t *call, const CK_ATTRIBUTE *attribute, int depth) {
+  const CK_ULONG type = attribute->type, length = attribute->ulValueLen;
+  refuse_unless(call, attribute->pValue != NULL || length == 0, CKR_ATTRIBUTE_VALUE_INVALID,
+                "pValue of attribute 0x%lx is null, but its ulValueLen is %lu", type, length);
+  refuse_unless(call, length <= BODY_MAX, CKR_ATTRIBUTE_VALUE_INVALID,
+                "ulValueLen of attribute 0x%lx is %lu, and one call carries at most %d bytes", type, length, BODY_MAX);
+  if (!is_template(type)) return;
+  refuse_unless(call, length % sizeof *attribute == 0 && length / sizeof *attribute <= ATTRIBUTES_MAX,
+                CKR_ATTRIBUTE_VALUE_INVALID,
+                "Attribute 0x%lx is a template, and its ulValueLen is %lu. Give the size in bytes of at most %d CK_ATTRIBUTE",
+                type, length, ATTRIBUTES_MAX);
+  refuse_unless(call, depth < DEPTH_MAX, CKR_ATTRIBUTE_VALUE_INVALID,
+                "Attribute 0x%lx nests templates more than %d deep", type, DEPTH_MAX);
+}
+
+static void put_attributes(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG given, int depth) {
   message_t *message = &call->request;
+  uint32_t count = put_count(call, template, given);
   for (uint32_t i = 0; i < count && !message->failed; i++) {
     const CK_ATTRIBUTE *each = &template[i];
-    bool whole = each->ulValueLen <= BODY_MAX && (each->pValue != NULL || each->ulValueLen == 0);
-    CK_ULONG length = whole ? each->ulValueLen : 0, inner = length / sizeof(CK_ATTRIBUTE);
-    bool nested = is_template(each->type);
-    refuse_unless(call, whole && (!nested || length % sizeof(CK_ATTRIBUTE) == 0), CKR_ATTRIBUTE_VALUE_INVALID);
+    check_value(call, each, depth);
+    if (call->code != CKR_OK) return;
     put_u32(message, type_of(each));
     put_u8(message, 1);
-    put_u32(message, (uint32_t)length);
-    if (!nested) put_string(message, each->pValue, length);
-    else if (depth == DEPTH_MAX) put_u32(message, 0);
-    else put_attributes(call, each->pValue, put_count(call, each->pValue, inner, CKR_ATTRIBUTE_VALUE_INVALID), depth + 1);
+    put_u32(message, (uint32_t)each->ulValueLen);
+    if (is_template(each->type)) put_attributes(call, each->pValue, each->ulValueLen / sizeof *each, depth + 1);
+    else put_string(message, each->pValue, each->ulValueLen);
   }
 }
 
-void put_template(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
-  put_attributes(call, template, put_count(call, template, count, CKR_ARGUMENTS_BAD), 1);
-}
+void put_template(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) { put_attributes(call, template, count, 1); }
 
 void put_rooms(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
-  uint32_t asked = put_count(call, template, count, CKR_ARGUMENTS_BAD);
+  uint32_t asked = put_count(call, template, count);
   for (uint32_t i = 0; i < asked && !call->request.failed; i++) {
     uint32_t room = room_of(template[i].pValue, template[i].ulValueLen);
     put_u32(&call->request, type_of(&template[i]));

@@ -126,10 +126,11 @@ testInHouse(
 )
 
 testInHouse(
-  'a search that is asked without a buffer finds nothing yet, and goes on',
+  "a search without a buffer is refused, but not the call of AWS's sample, and goes on after both",
   async (t, { program, session }) => {
     const key = await program.done('aes', session)
     await program.done('search', session)
+    for (const room of [0, 1, 3]) t.is(await program.code('find', session, room), 'CKR_ARGUMENTS_BAD')
     t.deepEqual(await program.say('find', session, 2), ['0', '0x0'])
     t.deepEqual(await program.say('find', session, 1, 'buffer'), ['1', key, '0x0'])
   },

@@ -1,4 +1,4 @@
-import { copyFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
@@ -17,14 +17,11 @@ import { CKM } from '@hsmlab/pkcs11'
 import { execute, leaveOut, requireProgram } from '@hsmlab/ports/programs'
 import { opensslEngine, opensslProvider } from '../src/index.ts'
 import { type House, openHouse } from './support/house.ts'
-import { compile, makeFolder, native, requireModule, sources } from './support/native.ts'
+import { compile, keySources, makeFolder, requireModule, sources } from './support/native.ts'
 
 /** The libraries for OpenSSL under valgrind and the sanitizers. */
 
 const PIN = 'user1:password1'
-const KEY_SOURCES = readdirSync(join(native, 'keys'))
-  .filter((name) => name.endsWith('.c') && name !== 'library.c')
-  .map((name) => join(native, 'keys', name))
 
 const pem = (label: string, der: Uint8Array): string =>
   `-----BEGIN ${label}-----\n${(toBase64(der).match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${label}-----\n`
@@ -50,7 +47,7 @@ for (const sanitizer of ['thread', 'address,undefined']) {
     if (setarch === undefined || requireModule(t) === undefined) return
     const house = await openHouse(t)
     const { reference } = await makeKey(t, house, ecParams('secp256r1'))
-    const options = ['-O1', `-fsanitize=${sanitizer}`, '-DPKCS11_VISIBILITY="hidden"', ...sources, ...KEY_SOURCES]
+    const options = ['-O1', `-fsanitize=${sanitizer}`, '-DPKCS11_VISIBILITY="hidden"', ...sources, ...keySources]
     const program = await compile('references', ...options)
     const check = Buffer.from(reference.checkValue ?? []).toString('hex')
     // Some kernels place memory where the sanitizer of threads does not expect it.

@@ -39,7 +39,8 @@ static ECDSA_SIG *sign(const unsigned char *digest, int length, const BIGNUM *ki
 static int agree(unsigned char **secret, size_t *length, const EC_POINT *peer, const EC_KEY *ec) {
   reference_t key;
   if (!is_reference(libcrypto.EC_KEY_get0_private_key(ec), &key)) return agree_in_software(secret, length, peer, ec);
-  fail(NOT_SUPPORTED, "The engine signs with EC keys of the HSMs, and does not agree on secrets");
+  fail(NOT_SUPPORTED, refused("C_DeriveKey", CKR_MECHANISM_INVALID,
+                              "The engine signs with EC keys of the HSMs, and does not agree on secrets. Use the PKCS#11 library"));
   return 0;
 }
 

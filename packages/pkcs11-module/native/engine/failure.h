@@ -6,7 +6,7 @@ typedef enum { CANNOT_SIGN = 100, CANNOT_DECRYPT, NOT_SUPPORTED, CANNOT_GENERATE
 
 void failures_load(void);
 void failures_unload(void);
-/* `why` is a sentence. */
+/* `why` comes from `refused` or from keys/, so it is in the log. */
 void fail(failure_t failure, const char *why);
 
 #endif

@@ -22,8 +22,14 @@ int rsa_generate(RSA *rsa, int bits, BIGNUM *exponent, void *callback) {
   reference_t made;
   char problem[PROBLEM_ROOM];
   (void)callback;
-  if (bits <= 0 || bits > BITS_MAX || bits % 8 != 0 || libcrypto.BN_num_bits(exponent) > 8 * EXPONENT_MAX) {
-    fail(NOT_SUPPORTED, "CloudHSM makes RSA keys of 2048 to 4096 bits");
+  if (bits <= 0 || bits > BITS_MAX || bits % 8 != 0) {
+    fail(NOT_SUPPORTED, refused("C_GenerateKeyPair", CKR_KEY_SIZE_RANGE,
+                                "CloudHSM makes RSA keys of 2048 to 4096 bits in steps of 256, not of %d bits", bits));
+    return 0;
+  }
+  if (libcrypto.BN_num_bits(exponent) > 8 * EXPONENT_MAX) {
+    fail(NOT_SUPPORTED, refused("C_GenerateKeyPair", CKR_ATTRIBUTE_VALUE_INVALID,
+                                "The public exponent has more than %d bits. Use 65537", 8 * EXPONENT_MAX));
     return 0;
   }
   size_t exponent_length = (size_t)libcrypto.BN_bn2bin(exponent, exponent_bytes);

@@ -25,7 +25,7 @@ static int sign(int length, const unsigned char *input, unsigned char *output, R
     return libcrypto.RSA_meth_get_priv_enc(libcrypto.RSA_PKCS1_OpenSSL())(length, input, output, rsa, padding);
   }
   if (padding != RSA_PKCS1_PADDING && padding != RSA_NO_PADDING) {
-    fail(NOT_SUPPORTED, "The engine pads signatures by PKCS#1 v1.5 or PSS only");
+    fail(NOT_SUPPORTED, refused("C_Sign", CKR_MECHANISM_INVALID, "The engine pads signatures by PKCS#1 v1.5 or PSS only"));
     return -1;
   }
   CK_MECHANISM mechanism = { padding == RSA_PKCS1_PADDING ? CKM_RSA_PKCS : CKM_RSA_X_509, NULL, 0 };
@@ -44,14 +44,18 @@ static int decrypt(int length, const unsigned char *input, unsigned char *output
   if (!is_in_hsm(rsa, &key)) {
     return libcrypto.RSA_meth_get_priv_dec(libcrypto.RSA_PKCS1_OpenSSL())(length, input, output, rsa, padding);
   }
-  if ((padding != RSA_PKCS1_PADDING && padding != RSA_NO_PADDING) || size > sizeof block) {
-    fail(NOT_SUPPORTED, "The engine does not decrypt with this padding");
+  if (padding != RSA_PKCS1_PADDING && padding != RSA_NO_PADDING) {
+    fail(NOT_SUPPORTED, refused("C_Decrypt", CKR_MECHANISM_INVALID,
+                                "The engine does not remove the padding with OpenSSL's number %d. Use PKCS#1 v1.5 or none", padding));
     return -1;
   }
   CK_MECHANISM mechanism = { CKM_RSA_X_509, NULL, 0 };
-  size_t written = hsm_work(HSM_DECRYPT, &key, &mechanism, input, (size_t)length, block, size, problem);
+  size_t written = hsm_work(HSM_DECRYPT, &key, &mechanism, input, (size_t)length, block, sizeof block, problem);
   if (written != size) {
-    fail(CANNOT_DECRYPT, written == 0 ? problem : "The HSMs returned a block of another length");
+    explicit_bzero(block, written);
+    fail(CANNOT_DECRYPT, written == 0 ? problem : refused("C_Decrypt", CKR_KEY_SIZE_RANGE,
+                                                          "The key in the HSMs has another size than its file says. Write the "
+                                                          "file again with: cloudhsm-cli key generate-file"));
     return -1;
   }
   int result = (int)size;

@@ -2,8 +2,6 @@
 
 #include <stdio.h>
 
-#include "../reason.h"
-
 #define CKM_RSA_X9_31_KEY_PAIR_GEN 0xaUL
 #define CKA_TOKEN 0x1UL
 #define CKA_CHECK_VALUE 0x90UL
@@ -41,9 +39,10 @@ bool hsm_generate_rsa(unsigned long bits, const uint8_t *exponent, size_t expone
   CK_SESSION_HANDLE session = hsm_take_session(problem);
   if (session == 0) return false;
   CK_RV code = generate(session, bits, exponent, exponent_length, modulus, made);
+  if (code != CKR_OK) {
+    snprintf(problem, PROBLEM_ROOM, "The HSMs made no RSA key of %lu bits (PKCS#11 return value 0x%lx): %s", bits, code,
+             last_reason());
+  }
   hsm_return_session(session, code);
-  char why[PROBLEM_ROOM / 2];
-  take_told(why, sizeof why);
-  if (code != CKR_OK) snprintf(problem, PROBLEM_ROOM, "The HSMs made no RSA key of %lu bits (PKCS#11 return value 0x%lx) %s", bits, code, why);
   return code == CKR_OK;
 }

@@ -5,16 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "../reason.h"
 #include "login.h"
 
 enum { IDLE_MAX = 1024, KNOWN_MAX = 64 };
 #define CKO_PRIVATE_KEY 3UL
 #define CKA_CLASS 0x0UL
 #define CKA_CHECK_VALUE 0x90UL
-#define CKR_KEY_HANDLE_INVALID 0x60UL
-#define CKR_OBJECT_HANDLE_INVALID 0x82UL
-#define CKR_USER_NOT_LOGGED_IN 0x101UL
 
 typedef struct {
   reference_t reference;
@@ -86,12 +82,19 @@ static CK_RV look_for(CK_SESSION_HANDLE session, const reference_t *key, CK_OBJE
   CK_ATTRIBUTE template[] = { { CKA_CLASS, &class, sizeof class },
                               { CKA_HSMLAB_KEY_REFERENCE, &handle, sizeof handle },
                               { CKA_CHECK_VALUE, (void *)key->check, CHECK_BYTES } };
+  char reason[REASON_ROOM] = "";
   CK_RV code = C_FindObjectsInit(session, template, memcmp(key->check, no_check, CHECK_BYTES) == 0 ? 2 : 3);
   if (code != CKR_OK) return code;
   code = C_FindObjects(session, object, 1, &count);
+  if (code != CKR_OK) strcpy(reason, last_reason());
   C_FindObjectsFinal(session);
+  if (code != CKR_OK) keep_reason(reason, strlen(reason));
   if (code != CKR_OK) return code;
-  if (count == 0) return CKR_KEY_HANDLE_INVALID;
+  if (count == 0) {
+    return refusal(CKR_KEY_HANDLE_INVALID,
+                   "The user in CLOUDHSM_PIN has no private key 0x%016lx. If the cluster is new, write the file again with: "
+                   "cloudhsm-cli key generate-file", handle);
+  }
   remember(key, *object);
   return CKR_OK;
 }
@@ -110,31 +113,28 @@ static CK_RV perform(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, task_t 
   task->written = task->room;
   CK_RV code = signs ? C_SignInit(session, task->mechanism, object) : C_DecryptInit(session, task->mechanism, object);
   if (code != CKR_OK) return code;
-  return signs ? C_Sign(session, task->input, task->length, task->output, &task->written)
-               : C_Decrypt(session, task->input, task->length, task->output, &task->written);
+  code = (signs ? C_Sign : C_Decrypt)(session, task->input, task->length, task->output, &task->written);
+  if (code != CKR_BUFFER_TOO_SMALL) return code;
+  /* The operation would stay active for the session's next user. */
+  (signs ? C_SignInit : C_DecryptInit)(session, NULL, 0);
+  return refusal(CKR_BUFFER_TOO_SMALL, "The output has %lu bytes, and the program gave room for %lu", task->written, task->room);
 }
 
 static bool is_gone(CK_RV code) { return code == CKR_KEY_HANDLE_INVALID || code == CKR_OBJECT_HANDLE_INVALID; }
 
 /* `object` is what the key had last. It may have another one now, so a refused one is looked for again. */
 static CK_RV perform_with(CK_SESSION_HANDLE session, const reference_t *key, CK_OBJECT_HANDLE object, task_t *task) {
-  CK_RV code = object == 0 ? CKR_KEY_HANDLE_INVALID : perform(session, object, task);
-  if (!is_gone(code)) return code;
-  code = look_for(session, key, &object);
+  if (object != 0) {
+    CK_RV code = perform(session, object, task);
+    if (!is_gone(code)) return code;
+  }
+  CK_RV code = look_for(session, key, &object);
   return code == CKR_OK ? perform(session, object, task) : code;
 }
 
 static void explain(CK_RV code, const reference_t *key, char problem[PROBLEM_ROOM]) {
-  char why[PROBLEM_ROOM / 2];
-  unsigned long long handle = key->handle;
-  take_told(why, sizeof why);
-  if (is_gone(code)) {
-    snprintf(problem, PROBLEM_ROOM,
-             "The user in CLOUDHSM_PIN has no private key 0x%016llx. If the cluster is new, write the file again with: "
-             "cloudhsm-cli key generate-file", handle);
-  } else {
-    snprintf(problem, PROBLEM_ROOM, "The HSMs did not use key 0x%016llx (PKCS#11 return value 0x%lx) %s", handle, code, why);
-  }
+  snprintf(problem, PROBLEM_ROOM, "The HSMs did not use key 0x%016llx (PKCS#11 return value 0x%lx): %s",
+           (unsigned long long)key->handle, code, last_reason());
 }
 
 size_t hsm_work(work_t work, const reference_t *key, CK_MECHANISM *mechanism, const uint8_t *input, size_t length,
@@ -143,16 +143,14 @@ size_t hsm_work(work_t work, const reference_t *key, CK_MECHANISM *mechanism, co
   task_t task = { work, mechanism, (CK_BYTE *)input, length, output, room, 0 };
   CK_SESSION_HANDLE session;
   CK_OBJECT_HANDLE object;
-  take_told(problem, PROBLEM_ROOM); /* Of an earlier call. */
   take(key, &session, &object);
   if (session == 0 && !login_open(&session, problem)) return 0;
   CK_RV code = perform_with(session, key, object, &task);
   bool logged_in = code != CKR_USER_NOT_LOGGED_IN || login_again(session, problem);
   if (code == CKR_USER_NOT_LOGGED_IN && logged_in) code = perform_with(session, key, 0, &task);
+  if (code != CKR_OK && logged_in) explain(reported(work == HSM_SIGN ? "C_Sign" : "C_Decrypt", code), key, problem);
   hsm_return_session(session, code);
-  if (code == CKR_OK) return task.written;
-  if (logged_in) explain(code, key, problem);
-  return 0;
+  return code == CKR_OK ? task.written : 0;
 }
 
 CK_SESSION_HANDLE hsm_take_session(char problem[PROBLEM_ROOM]) {
@@ -160,7 +158,6 @@ CK_SESSION_HANDLE hsm_take_session(char problem[PROBLEM_ROOM]) {
   CK_SESSION_HANDLE session;
   CK_OBJECT_HANDLE object;
   prepare();
-  take_told(problem, PROBLEM_ROOM); /* Of an earlier call. */
   take(&none, &session, &object);
   return session != 0 || login_open(&session, problem) ? session : 0;
 }

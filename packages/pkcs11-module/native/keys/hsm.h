@@ -5,10 +5,10 @@
 #ifndef HSMLAB_HSM_H
 #define HSMLAB_HSM_H
 
-#include "../pkcs11.h"
+#include "../refusal.h"
 #include "reference.h"
 
-enum { PROBLEM_ROOM = 700 };
+enum { PROBLEM_ROOM = REASON_ROOM };
 
 /* hsmlab's own: the handle that a key has in the HSMs. */
 #define CKA_HSMLAB_KEY_REFERENCE 0x80485302UL

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "../reason.h"
-
 enum { SLOTS_ROOM = 64 };
 #define CKF_RW_SESSION 0x2UL
 #define CKF_SERIAL_SESSION 0x4UL
@@ -19,11 +17,9 @@ static CK_SLOT_ID slot;
 /* HSMs lock a user out after several wrong passwords, so a process tries one only once. */
 static bool is_refused;
 
-static bool fail(char problem[PROBLEM_ROOM], const char *what, CK_RV code) {
-  char why[PROBLEM_ROOM / 2];
-  take_told(why, sizeof why);
-  if (*why != '\0') snprintf(problem, PROBLEM_ROOM, "%s: %s", what, why);
-  else snprintf(problem, PROBLEM_ROOM, "%s (PKCS#11 return value 0x%lx)", what, code);
+/* After a call that has failed. */
+static bool fail(char problem[PROBLEM_ROOM], const char *what) {
+  snprintf(problem, PROBLEM_ROOM, "%s: %s", what, last_reason());
   return false;
 }
 
@@ -42,10 +38,10 @@ static bool open_library(char problem[PROBLEM_ROOM]) {
   CK_SLOT_ID slots[SLOTS_ROOM];
   CK_ULONG count = SLOTS_ROOM;
   CK_RV code = C_Initialize(NULL);
-  if (code != CKR_OK && code != CKR_CRYPTOKI_ALREADY_INITIALIZED) return fail(problem, "No HSM answers", code);
+  if (code != CKR_OK && code != CKR_CRYPTOKI_ALREADY_INITIALIZED) return fail(problem, "No HSM answers");
   code = C_GetSlotList(1, slots, &count);
-  if (code != CKR_OK) return fail(problem, "No HSM answers", code);
-  if (count == 0) return say(problem, "There is no active cluster");
+  if (code != CKR_OK) return fail(problem, "No HSM answers");
+  if (count == 0) return fail(problem, "There is no active cluster");
   slot = slots[0];
   is_open = true;
   return true;
@@ -53,17 +49,25 @@ static bool open_library(char problem[PROBLEM_ROOM]) {
 
 static bool log_in(CK_SESSION_HANDLE session, char problem[PROBLEM_ROOM]) {
   const char *pin = find_pin();
-  if (pin == NULL || *pin == '\0')
-    return say(problem, "CLOUDHSM_PIN is not set. Set it to USER:PASSWORD. nginx also needs: env CLOUDHSM_PIN;");
-  if (strchr(pin, ':') == NULL) return say(problem, "CLOUDHSM_PIN has no user. Set it to USER:PASSWORD");
-  if (is_refused) return say(problem, "The HSMs refused CLOUDHSM_PIN. Correct it and restart the program");
+  if (pin == NULL || *pin == '\0') {
+    return say(problem, refused("C_Login", CKR_ARGUMENTS_BAD,
+                                "CLOUDHSM_PIN is not set. Set it to USER:PASSWORD. nginx also needs: env CLOUDHSM_PIN;"));
+  }
+  if (strchr(pin, ':') == NULL) {
+    return say(problem, refused("C_Login", CKR_PIN_INCORRECT, "CLOUDHSM_PIN has no user. Set it to USER:PASSWORD"));
+  }
+  if (is_refused) {
+    return say(problem, refused("C_Login", CKR_PIN_INCORRECT, "The HSMs refused CLOUDHSM_PIN. Correct it and restart the program"));
+  }
   CK_RV code = C_Login(session, CKU_USER, (CK_UTF8CHAR *)pin, strlen(pin));
   is_refused = code == CKR_PIN_INCORRECT || code == CKR_PIN_LOCKED;
-  if (code == CKR_PIN_LOCKED) return say(problem, "The user in CLOUDHSM_PIN is locked out");
-  if (code == CKR_PIN_INCORRECT && pin[strlen(pin) - 1] == '\r')
-    return say(problem, "CLOUDHSM_PIN ends with a carriage return. Save the file that sets it with the line ends of Unix");
-  if (code == CKR_PIN_INCORRECT) return say(problem, "The user or password in CLOUDHSM_PIN is wrong, or the user is no crypto user");
-  if (code != CKR_OK && code != CKR_USER_ALREADY_LOGGED_IN) return fail(problem, "The login failed", code);
+  if (code == CKR_PIN_LOCKED) return fail(problem, "The user in CLOUDHSM_PIN is locked out");
+  if (code == CKR_PIN_INCORRECT && pin[strlen(pin) - 1] == '\r') {
+    return say(problem, refused("C_Login", CKR_PIN_INCORRECT,
+                                "CLOUDHSM_PIN ends with a carriage return. Save the file that sets it with the line ends of Unix"));
+  }
+  if (code == CKR_PIN_INCORRECT) return fail(problem, "The user or password in CLOUDHSM_PIN is wrong, or the user is no crypto user");
+  if (code != CKR_OK && code != CKR_USER_ALREADY_LOGGED_IN) return fail(problem, "The login failed");
   is_logged_in = true;
   return true;
 }
@@ -71,7 +75,7 @@ static bool log_in(CK_SESSION_HANDLE session, char problem[PROBLEM_ROOM]) {
 static bool open_locked(CK_SESSION_HANDLE *session, char problem[PROBLEM_ROOM]) {
   if (!is_open && !open_library(problem)) return false;
   CK_RV code = C_OpenSession(slot, CKF_RW_SESSION | CKF_SERIAL_SESSION, NULL, NULL, session);
-  if (code != CKR_OK) return fail(problem, "No session could be opened", code);
+  if (code != CKR_OK) return fail(problem, "No session could be opened");
   if (is_logged_in || log_in(*session, problem)) return true;
   C_CloseSession(*session);
   return false;

@@ -24,6 +24,10 @@
 __asm__(".symver dladdr, dladdr@" SINCE_EVER);
 __asm__(".symver dlopen, dlopen@" SINCE_EVER);
 __asm__(".symver dlsym, dlsym@" SINCE_EVER);
+__asm__(".symver pthread_getspecific, pthread_getspecific@" SINCE_EVER);
+__asm__(".symver pthread_setspecific, pthread_setspecific@" SINCE_EVER);
+__asm__(".symver pthread_key_create, pthread_key_create@" SINCE_EVER);
+__asm__(".symver pthread_key_delete, pthread_key_delete@" SINCE_EVER);
 __asm__(".symver pthread_once, pthread_once@" SINCE_EVER);
 __asm__(".symver pthread_condattr_setclock, pthread_condattr_setclock@" SINCE_CLOCKS);
 

@@ -88,7 +88,11 @@ static const OSSL_PARAM *gettable(void *provider) {
 /* In exports and imports. */
 static const OSSL_PARAM *types(int selection) { return selection == 0 ? NULL : gettable(NULL); }
 
-static const char *name_for_ec(int operation) { return operation == OP_SIGNATURE ? "ECDSA" : NULL; }
+static const char *name_for_rsa(int operation) { return operation == OP_ASYM_CIPHER ? UNSUPPORTED_NAME : "RSA"; }
+
+static const char *name_for_ec(int operation) {
+  return operation == OP_SIGNATURE ? "ECDSA" : operation == OP_KEYEXCH ? UNSUPPORTED_NAME : NULL;
+}
 
 #define KEY_FUNCTIONS(kind, name, ...)                                                                   \
   static int import_##kind(void *key, int selection, const OSSL_PARAM params[]) {                        \
@@ -99,10 +103,11 @@ static const char *name_for_ec(int operation) { return operation == OP_SIGNATURE
     FUNCTION(KEYMGMT_DUP, dup), FUNCTION(KEYMGMT_HAS, has), FUNCTION(KEYMGMT_MATCH, match),              \
     FUNCTION(KEYMGMT_GET_PARAMS, get_params), FUNCTION(KEYMGMT_GETTABLE_PARAMS, gettable),               \
     FUNCTION(KEYMGMT_EXPORT, export), FUNCTION(KEYMGMT_EXPORT_TYPES, types),                             \
+    FUNCTION(KEYMGMT_GEN_INIT, no_generation),                                                           \
     FUNCTION(KEYMGMT_IMPORT, import_##kind), FUNCTION(KEYMGMT_IMPORT_TYPES, types), __VA_ARGS__ FUNCTIONS_END \
   };
 
-KEY_FUNCTIONS(rsa, "RSA")
+KEY_FUNCTIONS(rsa, "RSA", FUNCTION(KEYMGMT_QUERY_OPERATION_NAME, name_for_rsa), )
 KEY_FUNCTIONS(ec, "EC", FUNCTION(KEYMGMT_QUERY_OPERATION_NAME, name_for_ec), )
 KEY_FUNCTIONS(ed25519, "ED25519")
 KEY_FUNCTIONS(ml_dsa_44, "ML-DSA-44")

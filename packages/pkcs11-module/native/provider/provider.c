@@ -10,7 +10,7 @@
 /* As scripts for AWS's provider find them. */
 static const char NAME[] = "AWS CloudHSM OpenSSL Provider", VERSION[] = "5.18.1", BUILD[] = "hsmlab";
 
-enum { CANNOT_SIGN = 1 };
+enum { CANNOT_SIGN = 1, NOT_SUPPORTED };
 
 typedef void new_error_t(const OSSL_CORE_HANDLE *core);
 typedef void set_error_t(const OSSL_CORE_HANDLE *core, uint32_t reason, const char *format, va_list arguments);
@@ -20,6 +20,7 @@ static new_error_t *new_error;
 static set_error_t *set_error;
 
 static void add_error(const provider_t *provider, uint32_t reason, const char *format, ...) {
+  if (new_error == NULL || set_error == NULL) return;
   va_list arguments;
   va_start(arguments, format);
   new_error(provider->core);
@@ -28,12 +29,19 @@ static void add_error(const provider_t *provider, uint32_t reason, const char *f
 }
 
 int fail(const provider_t *provider, const char *why) {
-  if (new_error != NULL && set_error != NULL) add_error(provider, CANNOT_SIGN, "%s", why);
+  add_error(provider, CANNOT_SIGN, "%s", why);
+  return 0;
+}
+
+int fail_unsupported(const provider_t *provider, const char *why) {
+  add_error(provider, NOT_SUPPORTED, "%s", why);
   return 0;
 }
 
 static const OSSL_ITEM *reason_strings(void *provider) {
-  static const OSSL_ITEM reasons[] = { { CANNOT_SIGN, "CloudHSM cannot sign" }, { 0, NULL } };
+  static const OSSL_ITEM reasons[] = { { CANNOT_SIGN, "CloudHSM cannot sign" },
+                                       { NOT_SUPPORTED, "not supported by CloudHSM" },
+                                       { 0, NULL } };
   (void)provider;
   return reasons;
 }
@@ -72,6 +80,8 @@ static const OSSL_ALGORITHM *query(void *provider, int operation, int *no_cache)
   *no_cache = 0;
   if (operation == OP_KEYMGMT) return key_algorithms;
   if (operation == OP_SIGNATURE) return signature_algorithms;
+  if (operation == OP_ASYM_CIPHER) return cipher_algorithms;
+  if (operation == OP_KEYEXCH) return exchange_algorithms;
   return operation == OP_DECODER ? decoder_algorithms : NULL;
 }
 

@@ -12,8 +12,6 @@ typedef struct {
   OSSL_LIB_CTX *software;
 } provider_t;
 
-
-
 /* A key of the HSMs, or the public key of somebody else. It does not change once it is made. */
 typedef struct {
   _Atomic unsigned users;
@@ -27,12 +25,18 @@ pkey_t *key_new(const provider_t *provider);
 void key_share(pkey_t *key);
 void key_free(pkey_t *key);
 
-/* Adds an error to OpenSSL's queue; gives 0. */
+/* Both add an error to OpenSSL's queue, and give 0. `why` comes from `refused` or from keys/, so it is in the log. */
 int fail(const provider_t *provider, const char *why);
+int fail_unsupported(const provider_t *provider, const char *why);
 
-extern const OSSL_ALGORITHM key_algorithms[], signature_algorithms[], decoder_algorithms[];
+/* Refuses to begin the generation of a key. */
+void *no_generation(void *provider);
+
+extern const OSSL_ALGORITHM key_algorithms[], signature_algorithms[], decoder_algorithms[], cipher_algorithms[],
+    exchange_algorithms[];
 
 #define PROPERTIES "provider=cloudhsm"
+#define UNSUPPORTED_NAME "CLOUDHSM-UNSUPPORTED"
 #define RSA_NAMES "RSA:rsaEncryption:1.2.840.113549.1.1.1"
 #define EC_NAMES "EC:id-ecPublicKey:1.2.840.10045.2.1"
 #define ED25519_NAMES "ED25519:1.3.101.112"

@@ -34,7 +34,7 @@ static const hash_t HASHES[] = {
 };
 enum { HASH_COUNT = sizeof HASHES / sizeof *HASHES };
 
-static size_t refuse(char problem[PROBLEM_ROOM], const char *why) {
+static size_t say(char problem[PROBLEM_ROOM], const char *why) {
   snprintf(problem, PROBLEM_ROOM, "%s", why);
   return 0;
 }
@@ -76,8 +76,13 @@ static size_t sign_rsa(const pkey_t *key, EVP_PKEY_CTX *parameters, const unsign
   unsigned char info[DIGEST_INFO_MAX];
   const hash_t *hash = find_hash(key, parameters, "digest", &is_hashed);
   int padding = number_of(parameters, "pad-mode", RSA_PKCS1_PADDING);
-  if (is_hashed && hash == NULL) return refuse(problem, "CloudHSM signs SHA-1 and SHA-2 digests only");
-  if (hash != NULL && length != hash->length) return refuse(problem, "The digest has the wrong length");
+  if (is_hashed && hash == NULL) {
+    return say(problem, refused("C_Sign", CKR_MECHANISM_INVALID, "CloudHSM signs SHA-1 and SHA-2 digests only"));
+  }
+  if (hash != NULL && length != hash->length) {
+    return say(problem, refused("C_Sign", CKR_DATA_LEN_RANGE, "The input has %zu bytes, and a digest of %s has %zu", length,
+                                hash->name, hash->length));
+  }
   if (padding == RSA_PKCS1_PADDING) {
     CK_MECHANISM mechanism = { CKM_RSA_PKCS, NULL, 0 };
     if (hash == NULL) return hsm_work(HSM_SIGN, &key->reference, &mechanism, input, length, signature, room, problem);
@@ -85,14 +90,20 @@ static size_t sign_rsa(const pkey_t *key, EVP_PKEY_CTX *parameters, const unsign
     memcpy(info + hash->prefix_length, input, length);
     return hsm_work(HSM_SIGN, &key->reference, &mechanism, info, hash->prefix_length + length, signature, room, problem);
   }
-  if (padding == RSA_PKCS1_PSS_PADDING && hash != NULL && hash->mechanism != 0) {
+  if (padding == RSA_PKCS1_PSS_PADDING) {
     const hash_t *mask = find_hash(key, parameters, "mgf1-digest", &has_own_mgf);
-    CK_RSA_PKCS_PSS_PARAMS options = { hash->mechanism, (mask == NULL ? hash : mask)->mgf,
-                                       (CK_ULONG)salt_length(key, parameters, hash) };
+    if (!has_own_mgf) mask = hash;
+    if (hash == NULL || hash->mechanism == 0 || mask == NULL || mask->mgf == 0) {
+      return say(problem, refused("C_Sign", CKR_MECHANISM_PARAM_INVALID,
+                                  "PSS needs SHA-1 or SHA-2 on CloudHSM, as its digest and as that of MGF1"));
+    }
+    CK_RSA_PKCS_PSS_PARAMS options = { hash->mechanism, mask->mgf, (CK_ULONG)salt_length(key, parameters, hash) };
     CK_MECHANISM mechanism = { CKM_RSA_PKCS_PSS, &options, sizeof options };
     return hsm_work(HSM_SIGN, &key->reference, &mechanism, input, length, signature, room, problem);
   }
-  if (padding != RSA_NO_PADDING) return refuse(problem, "CloudHSM pads signatures by PKCS#1 v1.5 or PSS only");
+  if (padding != RSA_NO_PADDING) {
+    return say(problem, refused("C_Sign", CKR_MECHANISM_INVALID, "CloudHSM pads signatures by PKCS#1 v1.5 or PSS only"));
+  }
   CK_MECHANISM mechanism = { CKM_RSA_X_509, NULL, 0 };
   return hsm_work(HSM_SIGN, &key->reference, &mechanism, input, length, signature, room, problem);
 }
@@ -123,7 +134,8 @@ static size_t sign_ec(const pkey_t *key, const unsigned char *input, size_t leng
   size_t written = hsm_work(HSM_SIGN, &key->reference, &mechanism, input, used, halves, sizeof halves, problem);
   if (written == 0) return 0;
   size_t encoded = encode(halves, written, signature, room);
-  return encoded == 0 ? refuse(problem, "There is no room for the signature") : encoded;
+  if (encoded != 0) return encoded;
+  return say(problem, refused("C_Sign", CKR_ARGUMENTS_BAD, "The program gave room for %zu bytes, and the signature is longer", room));
 }
 
 bool signs_messages(const pkey_t *key) {

@@ -74,6 +74,16 @@ static void *dup_context(void *context) {
   return NULL;
 }
 
+static bool has_private_key(const signature_t *signature) {
+  return signature->key->is_in_hsm ||
+         fail(signature->provider, refused("C_SignInit", CKR_KEY_TYPE_INCONSISTENT, "This is a public key, which does not sign"));
+}
+
+static int fail_not_begun(const signature_t *signature) {
+  return fail(signature->provider, refused("C_Sign", CKR_OPERATION_NOT_INITIALIZED,
+                                           "The signature was not begun, or its beginning has failed"));
+}
+
 /* Without a key it is the one of the time before. */
 static bool begin(signature_t *signature, pkey_t *key) {
   reset(signature);
@@ -82,7 +92,8 @@ static bool begin(signature_t *signature, pkey_t *key) {
     key_free(signature->key);
     signature->key = key;
   }
-  return signature->key != NULL && signature->key->public != NULL;
+  return (signature->key != NULL && signature->key->public != NULL) ||
+         fail(signature->provider, refused("C_SignInit", CKR_KEY_HANDLE_INVALID, "The program gave no key, or an empty one"));
 }
 
 static int verify_init(void *context, void *key, const OSSL_PARAM params[]) {
@@ -94,9 +105,7 @@ static int verify_init(void *context, void *key, const OSSL_PARAM params[]) {
 }
 
 static int sign_init(void *context, void *key, const OSSL_PARAM params[]) {
-  signature_t *signature = context;
-  if (!verify_init(context, key, params)) return 0;
-  return signature->key->is_in_hsm || fail(signature->provider, "This is a public key, which does not sign");
+  return verify_init(context, key, params) && has_private_key(context);
 }
 
 static int verify(void *context, const unsigned char *made, size_t made_length, const unsigned char *input, size_t length) {
@@ -108,12 +117,14 @@ static int sign(void *context, unsigned char *output, size_t *written, size_t ro
                 size_t length) {
   signature_t *signature = context;
   char problem[PROBLEM_ROOM];
-  if (signature->parameters == NULL) return 0;
+  if (signature->parameters == NULL) return fail_not_begun(signature);
   if (output == NULL) {
     *written = (size_t)libcrypto.EVP_PKEY_get_size(signature->key->public);
     return 1;
   }
-  if (signature->has_context) return fail(signature->provider, "CloudHSM signs without a context string");
+  if (signature->has_context) {
+    return fail(signature->provider, refused("C_Sign", CKR_MECHANISM_PARAM_INVALID, "CloudHSM signs without a context string"));
+  }
   *written = sign_in_hsm(signature->key, signature->parameters, input, length, output, room, problem);
   return *written != 0 || fail(signature->provider, problem);
 }
@@ -154,22 +165,21 @@ static bool begin_digest(signature_t *signature) {
 
 static int digest_sign_init(void *context, const char *digest, void *key, const OSSL_PARAM params[]) {
   signature_t *signature = context;
-  if (!digest_verify_init(context, digest, key, params)) return 0;
-  if (!signature->key->is_in_hsm) return fail(signature->provider, "This is a public key, which does not sign");
+  if (!digest_verify_init(context, digest, key, params) || !has_private_key(signature)) return 0;
   note_context(signature, params);
   return signs_messages(signature->key) || begin_digest(signature);
 }
 
 static int digest_sign_update(void *context, const unsigned char *input, size_t length) {
   signature_t *signature = context;
-  return signature->digest != NULL && libcrypto.EVP_DigestUpdate(signature->digest, input, length);
+  return signature->digest == NULL ? fail_not_begun(signature) : libcrypto.EVP_DigestUpdate(signature->digest, input, length);
 }
 
 static int digest_sign_final(void *context, unsigned char *output, size_t *written, size_t room) {
   signature_t *signature = context;
   unsigned char digest[EVP_MAX_MD_SIZE];
   unsigned length = 0;
-  if (signature->digest == NULL) return 0;
+  if (signature->digest == NULL) return fail_not_begun(signature);
   if (output != NULL && !libcrypto.EVP_DigestFinal_ex(signature->digest, digest, &length)) return 0;
   return sign(context, output, written, room, digest, length);
 }

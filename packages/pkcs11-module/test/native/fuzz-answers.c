@@ -51,6 +51,8 @@ bool find_own_settings(char path[PATH_ROOM]) { return path == NULL; }
 
 bool is_product_remote(void) { return false; }
 
+bool is_product_here(void) { return true; }
+
 static void answer_bytes(const uint8_t *bytes, size_t length) {
   if (length > 0 && write(other_end, bytes, length) != (ssize_t)length) abort();
 }

@@ -7,7 +7,7 @@ import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { type Listening, serveTls, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import type { ClusterMode } from '@hsmlab/crypto'
 import { DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
-import { servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
+import { type CallListener, servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import { type SoftCluster, softCluster } from '@hsmlab/pkcs11-server/soft-token'
 import type { ByteServer } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
@@ -34,7 +34,28 @@ export type House = Readonly<{
   stop: () => Promise<void>
   /** Whether it leaves unanswered what it hears. */
   ignore: (all: boolean) => void
+  /** The refused calls so far, as `C_Name: CKR_CODE: reason`. */
+  refusals: ReadonlyArray<string>
+  /** From now on each refusal leaves with this return value and these texts, as that of another product would. */
+  refuseWith: (make: () => WireRefusal) => void
 }>
+
+type WireRefusal = Readonly<{ code: number; texts: ReadonlyArray<string> }>
+
+const u32 = (value: number): Buffer => Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
+
+/** A frame has 12 bytes before its body, and the body of a refusal begins with the number 0. */
+const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array => {
+  if (frame.length < 16 || Buffer.from(frame).readUInt32BE(12) !== 0) return frame
+  const { code, texts } = make()
+  const body = Buffer.concat([
+    u32(0),
+    u32(0),
+    u32(code),
+    ...texts.flatMap((text) => [u32(text.length), Buffer.from(text)]),
+  ])
+  return Buffer.concat([frame.subarray(0, 8), u32(body.length), body])
+}
 
 type Transport = Readonly<{ env: House['env']; open: (serve: ByteServer) => Promise<E.Either<unknown, Listening>> }>
 
@@ -75,13 +96,20 @@ export const openHouse = async (
   const users: Record<string, string> = { user1: 'password1' }
   const cluster = softCluster({ engine, randomBytes: systemRandom.bytes, users, mode, clusterId: 'cluster-a' })
   const counts = { messages: 0, connections: 0 }
+  const refusals: string[] = []
+  const listener: CallListener = (call, answer) => {
+    if (E.isLeft(answer)) refusals.push(`${call}: ${answer.left._tag}: ${answer.left.message ?? ''}`)
+  }
+  let otherRefusal: (() => WireRefusal) | undefined
   let isIgnoring = false
   let listening: Listening | undefined
 
   const counted =
     (serve: ByteServer): ByteServer =>
     (peer) => {
-      const receiver = serve(peer)
+      const send = (frame: Uint8Array) =>
+        peer.send(otherRefusal === undefined ? frame : replaceRefusal(frame, otherRefusal))
+      const receiver = serve({ ...peer, send })
       counts.connections += 1
       const receive: typeof receiver.receive = (chunk) => {
         counts.messages += 1
@@ -93,7 +121,7 @@ export const openHouse = async (
     const logger = memoryLogger()
     const cryptoki = openCryptoki({ engine, random: systemRandom, logger })
     const open = () => cryptoki.openConnection({ clients: [cluster], settings: DEFAULT_SETTINGS })
-    const opened = await transport.open(counted(servePkcs11(open, logger)))
+    const opened = await transport.open(counted(servePkcs11(open, logger, {}, listener)))
     if (E.isLeft(opened)) throw new Error(`the server does not listen: ${JSON.stringify(opened.left)}`)
     listening = opened.right
   }
@@ -117,6 +145,10 @@ export const openHouse = async (
     stop,
     ignore: (all) => {
       isIgnoring = all
+    },
+    refusals,
+    refuseWith: (make) => {
+      otherRefusal = make
     },
   }
 }

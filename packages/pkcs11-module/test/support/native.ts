@@ -55,6 +55,11 @@ export const sources = readdirSync(native)
   .filter((name) => name.endsWith('.c'))
   .map((name) => join(native, name))
 
+/** What engine and provider share, without the search for libcrypto. */
+export const keySources = readdirSync(join(native, 'keys'))
+  .filter((name) => name.endsWith('.c') && name !== 'library.c')
+  .map((name) => join(native, 'keys', name))
+
 /** A module that waits for a second, not for a minute. */
 export const compileModuleWithShortTimeout = (): Promise<string> =>
   cc('short-timeout.so', '-fPIC', '-shared', '-DANSWER_SECONDS_MAX=1', ...sources)

@@ -1,0 +1,94 @@
+#include "refusal.h"
+
+#include <pthread.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "link.h"
+#include "log.h"
+
+typedef struct {
+  char reason[REASON_ROOM];
+  /* Of a refusal that is not reported yet; else CKR_OK. */
+  CK_RV code;
+  const char *name;
+  bool is_reporting;
+} failure_t;
+
+/* Not _Thread_local: glibc has those in a library that musl lacks. */
+static pthread_key_t key;
+static bool has_key;
+
+/* A thread may end after this library is unloaded, so the function that cleans up is libc's. */
+__attribute__((constructor)) static void make_key(void) { has_key = pthread_key_create(&key, free) == 0; }
+
+/* A process has few keys, and some programs load a module again and again. */
+__attribute__((destructor)) static void delete_key(void) {
+  if (!has_key) return;
+  free(pthread_getspecific(key));
+  pthread_setspecific(key, NULL);
+  pthread_key_delete(key);
+}
+
+/* Made at the thread's first failure; NULL without memory. */
+static failure_t *own_failure(void) {
+  if (!has_key) return NULL;
+  failure_t *failure = pthread_getspecific(key);
+  if (failure != NULL) return failure;
+  failure = calloc(1, sizeof *failure);
+  if (failure == NULL || pthread_setspecific(key, failure) == 0) return failure;
+  free(failure);
+  return NULL;
+}
+
+void keep_reason(const char *text, size_t length) {
+  failure_t *failure = own_failure();
+  if (failure == NULL) return;
+  if (length >= REASON_ROOM) length = REASON_ROOM - 1;
+  /* Programs print it: no byte of an answer moves the cursor of a terminal. */
+  for (size_t i = 0; i < length; i++) failure->reason[i] = (unsigned char)text[i] < ' ' || text[i] == 0x7f ? ' ' : text[i];
+  failure->reason[length] = '\0';
+  failure->code = CKR_OK;
+}
+
+const char *last_reason(void) {
+  const failure_t *failure = own_failure();
+  return failure == NULL ? "The program is out of memory" : failure->reason;
+}
+
+bool is_reporting(void) {
+  const failure_t *failure = own_failure();
+  return failure != NULL && failure->is_reporting;
+}
+
+CK_RV keep_refusal(CK_RV code, const char *name, const char *format, ...) {
+  failure_t *failure = own_failure();
+  if (failure == NULL) return code;
+  char reason[REASON_ROOM];
+  va_list arguments;
+  va_start(arguments, format);
+  vsnprintf(reason, sizeof reason, format, arguments);
+  va_end(arguments);
+  keep_reason(reason, strlen(reason));
+  failure->code = code;
+  failure->name = name;
+  return code;
+}
+
+CK_RV reported(const char *function, CK_RV code) {
+  failure_t *failure = code == CKR_OK ? NULL : own_failure();
+  if (failure == NULL || failure->code != code) return code;
+  failure->code = CKR_OK;
+  char line[REASON_ROOM + 100];
+  snprintf(line, sizeof line, "%.32s: %.48s: %s", function, failure->name, failure->reason);
+  link_open_log();
+  log_line("error", line, strlen(line));
+  /* These two say that the product cannot be reached. */
+  if (code == CKR_DEVICE_ERROR || code == CKR_GENERAL_ERROR) return code;
+  failure->is_reporting = true;
+  link_report(function, code, failure->reason);
+  failure->is_reporting = false;
+  return code;
+}

@@ -1,0 +1,79 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { CKM, CKR } from '@hsmlab/pkcs11'
+import { execute } from '@hsmlab/ports/programs'
+import { type House, openHouse } from './support/house.ts'
+import { compile, keySources, makeFolder, requireModule, sources } from './support/native.ts'
+import { startProgram } from './support/script.ts'
+
+const PIN = 'user1:password1'
+const THREADS = 8
+
+/** The lines of native/reasons.c. */
+const failInThreads = async (house: House, rounds: number): Promise<ReadonlyArray<string>> => {
+  const program = await compile('reasons', ...sources, ...keySources)
+  const env = { ...process.env, ...house.env, CLOUDHSM_PIN: PIN }
+  return (await execute(program, [String(rounds)], { env })).stdout.trim().split('\n')
+}
+
+const isOfProduct = (line: string): boolean => line.startsWith('0 ')
+
+test('each thread of engine and provider gets the whole reason of its own call', async (t) => {
+  if (requireModule(t) === undefined) return
+  const house = await openHouse(t)
+  let code = 0x8000_0000
+  house.refuseWith(() => ({ code: (code += 1), texts: ['', '', `0x${code.toString(16)}${'.'.repeat(800)}cure`] }))
+  const lines = await failInThreads(house, 20)
+  t.is(lines.length, THREADS * 20 * 2)
+  for (const line of lines) {
+    t.regex(line, isOfProduct(line) ? /value (0x\w+)\): \1\.{800}cure$/ : /^(0x\w+) .* has no private key \1\. /)
+  }
+})
+
+test('the reason of a product that sends fewer texts is its last text, and never that of an earlier call', async (t) => {
+  if (requireModule(t) === undefined) return
+  const house = await openHouse(t)
+  const olderWays = [
+    [['', 'the line for the log'], /\): the line for the log$/],
+    [['the text for the terminal'], /\): the text for the terminal$/],
+    [[], /\): hsmlab gave no reason/],
+  ] as const
+  for (const [texts, reason] of olderWays) {
+    house.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts }))
+    const lines = (await failInThreads(house, 1)).filter(isOfProduct)
+    t.is(lines.length, THREADS)
+    for (const line of lines) t.regex(line, reason)
+  }
+})
+
+/** Settings of a program's own that name a log, and its lines without their times. */
+const makeLog = (t: ExecutionContext): Readonly<{ settings: string; lines: () => ReadonlyArray<string> }> => {
+  const folder = makeFolder(t)
+  const [settings, file] = [join(folder, 'cloudhsm-pkcs11.cfg'), join(folder, 'log')]
+  writeFileSync(settings, JSON.stringify({ logging: { log_type: 'file', log_file: file } }))
+  return { settings, lines: () => readFileSync(file, 'utf8').match(/(?<= ERROR )C_.*/g) ?? [] }
+}
+
+test('what the module refuses is in its log and known to the product, also before C_Initialize', async (t) => {
+  const module = requireModule(t)
+  if (module === undefined) return
+  const house = await openHouse(t)
+  const log = makeLog(t)
+  const program = await startProgram(t, module, { ...house.env, CLOUDHSM_CONFIG_FILENAME: log.settings })
+  t.is(await program.code('slots'), 'CKR_CRYPTOKI_NOT_INITIALIZED')
+  await program.done('initialize')
+  const session = await program.done('open', 1)
+  t.is(await program.code('random', 7, 8), 'CKR_SESSION_HANDLE_INVALID')
+  await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
+  t.is(await program.code('whole', 'digest', session, '00', 1), 'CKR_BUFFER_TOO_SMALL')
+  t.is(await program.code('initialize'), 'CKR_CRYPTOKI_ALREADY_INITIALIZED')
+  t.deepEqual(log.lines(), [
+    'C_GetSlotList: CKR_CRYPTOKI_NOT_INITIALIZED: C_Initialize was not called, or has failed, or C_Finalize was called since',
+    'C_GenerateRandom: CKR_SESSION_HANDLE_INVALID: This process has no session 7: it was closed, or never opened. A child process opens its own sessions',
+  ])
+  t.deepEqual(house.refusals, log.lines())
+  await house.stop()
+  t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
+  t.regex(log.lines().at(-1) ?? '', /^C_GetSessionInfo: CKR_DEVICE_ERROR: .*connection to hsmlab/)
+})
