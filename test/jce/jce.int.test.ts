@@ -1,11 +1,13 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
+import { JCE_VERSION } from '@hsmlab/jce-provider'
 import { ownAddress } from '../support/network.ts'
-import { PIN } from '../support/product.ts'
+import { type Home, PIN } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
-import { requireTool, toolOf } from '../support/tools.ts'
+import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
 const product = shareProduct(test, '--listen', address)
@@ -34,4 +36,46 @@ test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', as
     'found by its attributes: true',
     'agreed: true',
   ])
+})
+
+const KEYS = { rsa: 'rsa:2048', pss: 'rsa-pss', ec: 'ec -pkeyopt group:P-384', ed25519: 'ed25519' } as const
+
+/** Files with certificates in DER. Java does not know the algorithm of `unknown`, as it knows no ML-DSA before version 24. */
+const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Promise<ReadonlyArray<string>> => {
+  for (const [name, key] of Object.entries(KEYS)) {
+    const words = `req -x509 -subj /CN=one -noenc -keyout key -outform DER -out ${name} -newkey ${key}`
+    t.like(await run(toolOf(t, 'openssl'), words.split(' '), { cwd: folder }), { status: 0 })
+  }
+  const ed25519 = (await readFile(file('ed25519'))).toString('hex')
+  await writeFile(file('unknown'), ed25519.replaceAll('06032b6570', '06032b6501'), 'hex')
+  return [...Object.keys(KEYS), 'unknown']
+}
+
+test.serial('the installed jar does what programs expect of CloudHSM, and says why it refuses', async (t) => {
+  if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
+  const home = await product()
+  const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))
+  const jars = [version, JCE_VERSION].map((each) => `cloudhsm-jce-${each}.jar`)
+  t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
+  const certificates = await makeCertificates(t, home)
+  const words = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
+  const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const { status, text } = await run(toolOf(t, 'java'), words, { cwd: home.folder, env })
+  t.is(status, 0, text)
+  for (const line of [
+    /^HMAC: true$/m,
+    /^the IV of the HSM: noon$/m,
+    ...certificates.map((name) => new RegExp(`^${name} is copied: true$`, 'm')),
+    /^the given IV: AEADBadTagException: .*ignores a given one/m,
+    /^half a block: IllegalBlockSizeException: .*use PKCS5Padding/m,
+    /^SIGN is false: SignatureException: .*An attempt has been made to use a key .*CKR_KEY_FUNCTION_NOT_PERMITTED/m,
+    /^no value: InvalidKeySpecException: .*Attributes being specified are incomplete: /m,
+    /^DESede: InternalException: .*CKR_FUNCTION_FAILED/m,
+    /^a wrong password: FailedLoginException: Incorrect credentials are passed for this operation: .*\(.+\)$/m,
+  ]) {
+    t.regex(text, line)
+  }
+  const log = await readFile(home.file('client/run/cloudhsm-jce.log'), 'utf8')
+  t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
+  t.false(log.includes('not the password'))
 })

@@ -1,11 +1,29 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientSettings, type ConfiguredCluster, librarySettings, readClientConfiguration } from '@hsmlab/client'
+import {
+  clientSettings,
+  type ConfiguredCluster,
+  librarySettings,
+  readClientConfiguration,
+  unnamedCluster,
+} from '@hsmlab/client'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasClientFiles } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
 
-/** The bytes of a settings file that a program has brought along. */
+/** The bytes of a settings file that a program has brought along. A library adds its tool and the path, each after a zero. */
 export type OwnSettings = Uint8Array
+
+type Origin = Readonly<{ bytes: Uint8Array; isOfJava: boolean; name: string }>
+
+const originOf = (own: OwnSettings, tool: ClientTool): Origin => {
+  const second = own.lastIndexOf(0)
+  const first = second < 1 ? -1 : own.lastIndexOf(0, second - 1)
+  const path = readText(own.subarray(second + 1))
+  if (first < 0 || E.isLeft(path)) return { bytes: own, isOfJava: false, name: `cloudhsm-${tool}.cfg` }
+  const isOfJava = own.subarray(first + 1, second).join() === utf8Bytes('jce').join()
+  return { bytes: own.subarray(0, first), isOfJava, name: path.right }
+}
 
 const clusterOf = async (
   env: HasClientFiles,
@@ -32,12 +50,15 @@ export const withOwnSettings = async (
   present: ReadonlyArray<ConfiguredClient>,
   own: OwnSettings,
 ): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
-  const text = readText(own)
+  const { bytes, isOfJava, name } = originOf(own, tool)
+  const text = readText(bytes)
   const read = E.isLeft(text) ? text : readClientConfiguration(text.right)
   if (E.isLeft(read)) {
-    return E.mapLeft((problem: FileProblem) => problemText(`cloudhsm-${tool}.cfg`, [problem]))(read)
+    return E.mapLeft((problem: FileProblem) => problemText(name, [problem]))(read)
   }
-  const { clusters } = read.right.configuration
+  const { clusters: all } = read.right.configuration
+  // The jar uses one cluster, and its key store copies session keys to keep them.
+  const clusters = isOfJava ? [all[0] ?? unnamedCluster('')] : all
   if (clusters.length === 0) return E.right(present)
   const clients: ConfiguredClient[] = []
   for (const configured of clusters) {
@@ -45,7 +66,7 @@ export const withOwnSettings = async (
     if (E.isLeft(client)) return client
     if (client.right === undefined) continue
     const { retryMode } = clientSettings(configured, '')
-    const library = librarySettings(configured.cluster.options)
+    const library = librarySettings({ ...configured.cluster.options, ...(isOfJava && { enable_copy_object: true }) })
     clients.push({ settings: { ...client.right.settings, retryMode }, library })
   }
   return E.right(clients)

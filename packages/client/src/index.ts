@@ -10,6 +10,7 @@ export {
   initialConfiguration,
   librarySettings,
   serversOf,
+  SETTINGS,
   unnamedCluster,
 } from './configuration.ts'
 export { type ReadConfiguration, readClientConfiguration } from './read-configuration.ts'

@@ -59,21 +59,13 @@ static bool names_servers(const char *configuration) {
 }
 
 /* The addresses in a product's own folder are those of its HSMs, where nothing listens. */
-static bool is_product(const char *data) { return exists_in(data, "keys") || exists_in(data, "instance.json"); }
-
-static place_t place_of_configuration(const char *named, char path[PATH_ROOM]) {
-  char data[PATH_ROOM];
-  if (realpath(named, path) == NULL) return NOWHERE;
-  strcpy(data, path);
-  if (to_parent(data) && to_parent(data) && is_product(data)) return place_of_product(data, path);
-  return names_servers(path) ? NETWORK : NOWHERE;
+static bool is_product(const char *data) {
+  return exists_in(data, "keys") || exists_in(data, "instance.json") || exists_in(data, "pkcs11.sock");
 }
 
-static place_t place_of_data(const char *data, char path[PATH_ROOM]) {
-  char configuration[PATH_ROOM];
-  place_t place = place_of_product(data, path);
-  if (place != NOWHERE || !join(configuration, data, "etc/" SETTINGS_NAME)) return place;
-  return place_of_configuration(configuration, path);
+/* The data folder in which a settings file lies. Links lead there too. */
+static bool find_product_of(const char *settings, char data[PATH_ROOM]) {
+  return realpath(settings, data) != NULL && to_parent(data) && to_parent(data) && is_product(data);
 }
 
 /* AWS's library lies in `lib`, its configuration in the `etc` beside that. */
@@ -93,11 +85,6 @@ static bool configuration_beside_module(char configuration[PATH_ROOM]) {
   return realpath(module.dli_fname, library) != NULL && configuration_beside(library, configuration);
 }
 
-static place_t place_beside_module(char path[PATH_ROOM]) {
-  char configuration[PATH_ROOM];
-  return configuration_beside_module(configuration) ? place_of_configuration(configuration, path) : NOWHERE;
-}
-
 /* `.hsmlab` in the working folder or a parent. */
 static bool find_data_here(char data[PATH_ROOM]) {
   char folder[PATH_ROOM];
@@ -108,11 +95,6 @@ static bool find_data_here(char data[PATH_ROOM]) {
   return false;
 }
 
-static place_t place_from_here(char path[PATH_ROOM]) {
-  char data[PATH_ROOM];
-  return find_data_here(data) ? place_of_data(data, path) : NOWHERE;
-}
-
 /* Programs that gained rights do not take paths from the user who starts them. */
 static const char *path_in(const char *variable, char expanded[PATH_ROOM]) {
   const char *path = secure_getenv(variable);
@@ -120,34 +102,62 @@ static const char *path_in(const char *variable, char expanded[PATH_ROOM]) {
   return with_home(path, expanded) ? expanded : path;
 }
 
+static bool is_data_named(void) {
+  char path[PATH_ROOM];
+  return path_in("HSMLAB_DATA", path) != NULL;
+}
+
+static bool copy(char path[PATH_ROOM], const char *from) {
+  return strlen(from) < PATH_ROOM && strcpy(path, from) != NULL;
+}
+
+static bool find_data(char data[PATH_ROOM]) {
+  char expanded[PATH_ROOM];
+  const char *named = path_in("HSMLAB_DATA", expanded);
+  return named == NULL ? find_data_here(data) : copy(data, named);
+}
+
+/* The path of a file without links and `..` in its folders. The file may be a link, as those of Kubernetes are. */
+static bool settle(char path[PATH_ROOM], const char *file) {
+  char folder[PATH_ROOM], real[PATH_ROOM];
+  const char *slash = strrchr(file, '/'), *name = slash == NULL ? file : slash + 1;
+  snprintf(folder, sizeof folder, "%.*s.", (int)(name - file), file);
+  return realpath(folder, real) == NULL ? copy(path, file) : join(path, real, name);
+}
+
+/* docs/client.md has the rule. A file that is named need not exist. */
+static bool find_settings(char path[PATH_ROOM]) {
+  char other[PATH_ROOM], in_data[PATH_ROOM];
+  const char *named = path_in("CLOUDHSM_CONFIG_FILENAME", other);
+  if (named != NULL) return settle(path, named);
+  bool is_in_data = find_data(other) && join(in_data, other, "etc/" SETTINGS_NAME) && access(in_data, R_OK) == 0;
+  bool is_installed = configuration_beside_module(other) && access(other, F_OK) == 0 && settle(path, other);
+  if (is_installed && !(is_in_data && is_data_named() && is_unconfigured(path))) return true;
+  return is_in_data && settle(path, in_data);
+}
+
 static place_t find_place(char path[PATH_ROOM]) {
-  char named[PATH_ROOM];
+  char named[PATH_ROOM], data[PATH_ROOM], beside[PATH_ROOM];
+  bool has_settings = find_settings(path);
+  if (has_settings && access(path, R_OK) != 0) return NOWHERE;
   const char *socket = path_in("HSMLAB_PKCS11_SOCKET", named);
-  if (socket != NULL) return strlen(socket) < PATH_ROOM && strcpy(path, socket) != NULL ? SOCKET : NOWHERE;
-  const char *data = path_in("HSMLAB_DATA", named);
-  if (data != NULL) return place_of_data(data, path);
-  const char *configuration = path_in("CLOUDHSM_CONFIG_FILENAME", named);
-  if (configuration != NULL) return place_of_configuration(configuration, path);
-  place_t place = place_beside_module(path);
-  return place != NOWHERE ? place : place_from_here(path);
+  if (socket != NULL) return copy(path, socket) ? SOCKET : NOWHERE;
+  bool has_data = find_data(data);
+  /* A folder with settings and no product is that of a client on another host. */
+  bool is_chosen = has_data && is_data_named() && (is_product(data) || !exists_in(data, "etc/" SETTINGS_NAME));
+  if (!is_chosen && has_settings) {
+    if (find_product_of(path, beside)) return place_of_product(beside, path);
+    if (names_servers(path)) return NETWORK;
+  }
+  return has_data ? place_of_product(data, path) : NOWHERE;
 }
 
-/* The product applies the settings of PKCS#11 programs in its folder by itself. It does not know which library calls it. */
-static bool find_settings_in_data(char path[PATH_ROOM]) {
-  char data[PATH_ROOM];
-  const char *named = path_in("HSMLAB_DATA", path);
-  if (strcmp(COMPONENT, "pkcs11") == 0 || (named == NULL ? !find_data_here(data) : realpath(named, data) == NULL)) return false;
-  return join(path, data, "etc/" SETTINGS_NAME) && access(path, R_OK) == 0;
-}
-
+/* The product applies cloudhsm-pkcs11.cfg of its folder by itself, because programs with p11-kit's library send nothing. */
 bool find_own_settings(char path[PATH_ROOM]) {
-  char named[PATH_ROOM], folder[PATH_ROOM];
-  if (find_place(path) == NETWORK || find_settings_in_data(path)) return true;
-  const char *configuration = path_in("CLOUDHSM_CONFIG_FILENAME", named);
-  if (configuration == NULL && configuration_beside_module(named)) configuration = named;
-  if (configuration == NULL || realpath(configuration, path) == NULL) return false;
-  strcpy(folder, path);
-  return !to_parent(folder) || !to_parent(folder) || !is_product(folder);
+  char data[PATH_ROOM], real[PATH_ROOM], of_product[PATH_ROOM];
+  if (!find_settings(path) || realpath(path, real) == NULL) return false;
+  if (strcmp(COMPONENT, "pkcs11") != 0 || !find_product_of(path, data)) return true;
+  return !join(of_product, data, "etc/" SETTINGS_NAME) || strcmp(of_product, real) != 0;
 }
 
 /* What `errno` says of a path. */
@@ -215,10 +225,10 @@ void prepare_to_connect(void) {
 void tell_no_product(void) {
   static const char nobody[] = "no hsmlab answers; is it up, and HSMLAB_DATA set?";
   char path[PATH_ROOM], text[PATH_ROOM + 200];
-  if (path_in("HSMLAB_PKCS11_SOCKET", path) != NULL || path_in("HSMLAB_DATA", path) != NULL) return tell(nobody, sizeof nobody - 1);
-  const char *named = path_in("CLOUDHSM_CONFIG_FILENAME", path);
-  if (named != NULL && access(named, R_OK) != 0) return tell_problem(named);
-  if (!find_own_settings(path)) return tell(nobody, sizeof nobody - 1);
+  bool has_settings = find_settings(path);
+  if (has_settings && access(path, R_OK) != 0) return tell_problem(path);
+  bool is_local = path_in("HSMLAB_PKCS11_SOCKET", text) != NULL || find_data(text);
+  if (is_local || !has_settings || find_product_of(path, text)) return tell(nobody, sizeof nobody - 1);
   int length = snprintf(text, sizeof text, "%s %s. Set a server with: " CONFIGURE_TOOL " -a ADDRESS", path, why_no_remote(path));
   tell(text, (size_t)length);
 }

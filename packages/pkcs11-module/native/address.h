@@ -10,11 +10,8 @@
 size_t count_clusters(void);
 
 /*
- * Connects `wire`, whose calls then wait for a second at most. It leads to the socket that HSMLAB_PKCS11_SOCKET names, or
- * to what the first of these says: the data folder HSMLAB_DATA; the configuration CLOUDHSM_CONFIG_FILENAME; the
- * cloudhsm-pkcs11.cfg that this module finds as AWS's does; `.hsmlab` here or in a parent.
- * The folder of a product leads to its socket. Another folder leads to the network, to the servers of `cluster` in
- * its configuration.
+ * Connects `wire`, whose calls then wait for a second at most. It leads to the product's socket, or to the servers of `cluster`
+ * in the settings: docs/client.md has the rule.
  */
 bool connect_to_product(size_t cluster, wire_t *wire);
 

@@ -59,6 +59,15 @@ static void resolve(const char *configuration, const char *path, char resolved[P
   if (length >= PATH_ROOM) *resolved = '\0';
 }
 
+bool is_unconfigured(const char *path) {
+  enum { INSTALLED_MAX = 1024 };
+  char original[PATH_ROOM];
+  unsigned char found[INSTALLED_MAX], installed[INSTALLED_MAX];
+  resolve(path, "lib/hsmlab/unconfigured.cfg", original);
+  size_t length = read_file(original, installed, sizeof installed);
+  return length > 0 && read_file(path, found, sizeof found) == length && memcmp(found, installed, length) == 0;
+}
+
 static void read_path(const char *configuration, const char *value, const char *otherwise, char resolved[PATH_ROOM]) {
   char named[PATH_ROOM], path[PATH_ROOM];
   if (json_text(value, named, sizeof named)) resolve(configuration, with_home(named, path) ? path : named, resolved);
@@ -119,8 +128,11 @@ bool read_remote(const char *path, size_t index, remote_t *remote) {
 
 const char *why_no_remote(const char *path) {
   char *text = malloc(CONFIGURATION_MAX);
-  char first = text == NULL || read_text(path, text, CONFIGURATION_MAX) == 0 ? '\0' : *json_start(text);
+  const char *start = text == NULL || read_text(path, text, CONFIGURATION_MAX) == 0 ? "" : json_start(text);
+  char first = *start;
+  bool is_whole = json_end(start) != NULL;
   free(text);
+  if (first == '{' && !is_whole) return "is not JSON: a bracket or a quotation mark is missing";
   return first == '{' ? "names no server" : first == '\0' ? "is empty" : "is not JSON, which begins with { and has no comments";
 }
 

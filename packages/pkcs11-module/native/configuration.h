@@ -35,6 +35,9 @@ size_t read_file(const char *path, unsigned char *bytes, size_t room);
 /* The text of a file in UTF-8, at most `room` - 1 bytes, and a null byte; gives its length: 0 where there is none. */
 size_t read_text(const char *path, char *text, size_t room);
 
+/* Whether the settings of an installed client are still those that `hsmlab install-client` wrote. */
+bool is_unconfigured(const char *path);
+
 /* How many clusters the file has, CLUSTERS_MAX at most; 1 where it has none. */
 size_t count_remotes(const char *path);
 

@@ -12,6 +12,7 @@
 
 #include "address.h"
 #include "call.h"
+#include "component.h"
 #include "log.h"
 #include "reason.h"
 
@@ -48,17 +49,20 @@ static const char HANDSHAKE[] = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1";
 /* More than any file of settings has. */
 enum { SETTINGS_MAX = 256 * 1024 };
 
-/* The seed, and behind it the program's own settings: the options in them are the product's to heed. */
+/* The seed, and behind it the program's own settings, whose options the product heeds, and whose they are. */
 static void put_seed_and_settings(message_t *request, size_t cluster) {
   char path[PATH_ROOM], *settings = malloc(SETTINGS_MAX);
-  size_t length = 0;
+  static const char whose[] = "\0" COMPONENT;
+  size_t length = 0, origin = 0;
   if (settings != NULL && find_own_settings(path)) {
     length = link_count() == 1 ? read_text(path, settings, SETTINGS_MAX)
                                : read_settings_of(path, cluster, settings, SETTINGS_MAX);
+    origin = sizeof whose + strlen(path);
   }
-  put_u32(request, (uint32_t)(sizeof object_seed + length));
+  put_u32(request, (uint32_t)(sizeof object_seed + length + origin));
   put_bytes(request, object_seed, sizeof object_seed);
   put_bytes(request, settings, length);
+  if (origin > 0) put_bytes(request, whose, sizeof whose), put_bytes(request, path, strlen(path));
   free(settings);
 }
 

@@ -64,9 +64,20 @@ static void put_away(time_t now) {
   if (link(logging.file, old) == 0) unlink(logging.file);
 }
 
+static void make_folders(void) {
+  char folder[PATH_ROOM];
+  for (const char *slash = logging.file; *slash != '\0' && (slash = strchr(slash + 1, '/')) != NULL;) {
+    snprintf(folder, sizeof folder, "%.*s", (int)(slash - logging.file), logging.file);
+    if (mkdir(folder, 0755) != 0 && errno != EEXIST) return;
+  }
+}
+
+/* A pipe that nobody reads is refused, and does not stop the program. */
+static int open_file(void) { return open(logging.file, O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0644); }
+
 static bool append(const char *line, size_t length) {
-  /* A pipe that nobody reads is refused, and does not stop the program. */
-  int file = open(logging.file, O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0644);
+  int file = open_file();
+  if (file < 0 && errno == ENOENT) make_folders(), file = open_file();
   if (file < 0) return false;
   bool written = write(file, line, length) == (ssize_t)length;
   int why = errno;

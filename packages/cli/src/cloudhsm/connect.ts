@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   connectToInstance,
@@ -17,7 +18,7 @@ import {
   type LocalError,
 } from '@hsmlab/protocol/local'
 import { dataDirectory, type Environment } from '../shared/data-directory.ts'
-import { type OwnSettings, readOwnSettings } from './own-settings.ts'
+import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
 type Connected = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
 
@@ -112,16 +113,20 @@ export const connectToProduct = async (
   warn: (text: string) => void,
   clusterId?: string,
 ): Connected => {
-  const read = await readOwnSettings(environment)
+  const file = findSettings(environment)
+  const read = await readOwnSettings(file)
   if (E.isLeft(read)) return refuse(read.left)
   const own = read.right
-  const directory = dataDirectory(undefined, environment)
-  const isNamed = (environment['HSMLAB_DATA'] ?? '') !== '' && own?.folder !== directory
-  const chosen = isNamed || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
+  const data = dataDirectory(undefined, environment)
+  const local = isDataChosen(environment) ? data : file?.product
+  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
   if (E.isLeft(chosen)) return refuse(chosen.left)
+  if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
+    return refuse(`${own.path} names no server. Set one with: configure-cli -a ADDRESS`)
+  }
   const client =
     own === undefined || chosen.right === undefined
-      ? await connectToInstance(directory, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
+      ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
       : await overNetwork(own, chosen.right.remote, warn)
   return E.isLeft(client) || own === undefined ? client : configured(client.right, chosen.right?.text ?? own.text)
 }

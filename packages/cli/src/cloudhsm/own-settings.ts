@@ -1,49 +1,73 @@
-import { existsSync, realpathSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { clientConfigurationPath, namedPath, readNamedFile } from '@hsmlab/adapter-node/local'
 import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
 import { problemText } from '@hsmlab/user-files'
-import { clientHome } from '../shared/client-home.ts'
+import { clientHome, UNCONFIGURED_PATH } from '../shared/client-home.ts'
 import { dataDirectory, type Environment } from '../shared/data-directory.ts'
 
-/** The settings of `cloudhsm-cli` outside the data folder of a product, which reads its own by itself. */
-export type OwnSettings = Readonly<{
+/** The settings file of `cloudhsm-cli`. One that is named need not exist. */
+export type SettingsFile = Readonly<{
   path: string
-  /** Relative paths in the file count from here. */
+  /** Relative paths in the file count from here: the folder above `etc`. */
   folder: string
-  text: string
-  configuration: ClientConfiguration
+  /** The data folder in which the file lies. Links lead there too. */
+  product: string | undefined
 }>
 
-/** The folder above `etc`. */
-const folderOf = (path: string): string => dirname(dirname(path))
+/** Settings that the product does not read by itself. */
+export type OwnSettings = SettingsFile & Readonly<{ text: string; configuration: ClientConfiguration }>
 
 /** The folder has, or had, a product. The addresses in its settings are those of its HSMs, where nothing listens. */
 const isOfProduct = (folder: string): boolean =>
-  existsSync(join(folder, 'keys')) || existsSync(join(folder, 'instance.json'))
+  ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))
 
-/** In the order of the PKCS#11 module: the named file, that of an installed client, that of the data folder. */
+const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
+
+/** Whether `HSMLAB_DATA` decides where the product is. A folder with settings alone is that of a client on another host. */
+export const isDataChosen = (environment: Environment): boolean => {
+  const data = dataDirectory(undefined, environment)
+  return isDataNamed(environment) && (isOfProduct(data) || !existsSync(clientConfigurationPath(data, 'cli')))
+}
+
+const isUnconfigured = (path: string, prefix: string): boolean => {
+  try {
+    return readFileSync(path).equals(readFileSync(join(prefix, UNCONFIGURED_PATH)))
+  } catch {
+    return false
+  }
+}
+
 const settingsPath = (environment: Environment): string | undefined => {
   const { CLOUDHSM_CONFIG_FILENAME: named = '' } = environment
   if (named !== '') return namedPath(named)
+  const inData = [clientConfigurationPath(dataDirectory(undefined, environment), 'cli')].find(existsSync)
   const home = clientHome(environment)
-  const path = home.isInstalled
-    ? home.configurationFile('cli')
-    : clientConfigurationPath(dataDirectory(undefined, environment), 'cli')
-  return existsSync(path) ? path : undefined
+  const installed = home.configurationFile('cli')
+  if (!home.isInstalled || !existsSync(installed)) return inData
+  return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
+}
+
+/** Finds the file by the rule of all clients (docs/client.md). */
+export const findSettings = (environment: Environment): SettingsFile | undefined => {
+  const path = settingsPath(environment)
+  if (path === undefined) return undefined
+  if (!existsSync(path)) return { path, folder: dirname(dirname(path)), product: undefined }
+  const product = [dirname(dirname(realpathSync(path)))].find(isOfProduct)
+  return { path, folder: dirname(realpathSync(dirname(path))), product }
 }
 
 /** `undefined`: there are none, or the product reads them. Left: why the file cannot be used. */
-export const readOwnSettings = async (environment: Environment): Promise<E.Either<string, OwnSettings | undefined>> => {
-  const path = settingsPath(environment)
-  if (path === undefined) return E.right(undefined)
-  // The folder `etc` may be a link to that of a data folder.
-  if (existsSync(path) && isOfProduct(folderOf(realpathSync(path)))) return E.right(undefined)
+export const readOwnSettings = async (
+  file: SettingsFile | undefined,
+): Promise<E.Either<string, OwnSettings | undefined>> => {
+  if (file === undefined) return E.right(undefined)
+  const { path, folder, product } = file
+  if (product !== undefined && realpathSync(path) === clientConfigurationPath(product, 'cli')) return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return text
-  const folder = folderOf(path)
   const read = readClientConfiguration(text.right, join(folder, 'etc/customerCA.crt'))
   if (E.isLeft(read)) return E.left(problemText(path, [read.left]))
-  return E.right({ path, folder, text: text.right, configuration: read.right.configuration })
+  return E.right({ ...file, text: text.right, configuration: read.right.configuration })
 }

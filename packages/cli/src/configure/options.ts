@@ -67,7 +67,7 @@ const logging = (tool: Tool): ReadonlyArray<CliOption> => [
   {
     name: 'log-type',
     value: 'TYPE',
-    summary: `Log to a file, or to ${tool === 'cli' ? 'the terminal' : "hsmlab's own log (see hsmlab logs)"}`,
+    summary: `Log to a file, or to standard error${tool === 'pkcs11' ? "; settings in a data folder: to hsmlab's own log" : ''}`,
     choices: ['file', 'term'],
   },
 ]

@@ -16,6 +16,9 @@ import { dataDirectory, type Environment } from './data-directory.ts'
 /** The record of `hsmlab install-client`. It lies beside the `package.json` of the commands that were installed. */
 export const RECORD_NAME = 'installed.json'
 
+/** Below the prefix: the settings as they are installed. The clients compare theirs with it. */
+export const UNCONFIGURED_PATH = 'lib/hsmlab/unconfigured.cfg'
+
 /** The folder whose `etc` holds the settings of PKCS#11 programs and `cloudhsm-cli`. */
 export interface ClientHome {
   readonly folder: string

@@ -3,7 +3,7 @@ import { clientConfigurationPath, readNamedFileIfAny } from '@hsmlab/adapter-nod
 import { readClientConfiguration } from '@hsmlab/client'
 import { problemText } from '@hsmlab/user-files'
 
-const TOOLS = ['pkcs11', 'cli'] as const
+const TOOLS = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider'] as const
 
 const problemOf = async (path: string): Promise<string | undefined> => {
   const text = await readNamedFileIfAny(path)
@@ -15,7 +15,7 @@ const problemOf = async (path: string): Promise<string | undefined> => {
 }
 
 /**
- * Mistakes in the settings of PKCS#11 programs and `cloudhsm-cli`. A PKCS#11 program only shows no slots, without a
+ * Mistakes in the settings of the clients in a data folder. A PKCS#11 program only shows no slots, without a
  * reason.
  */
 export const settingsProblems = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {

@@ -4,8 +4,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findAbove } from '@hsmlab/adapter-node/local'
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
-import { jceProvider } from '@hsmlab/jce-provider'
+import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
 import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@hsmlab/pkcs11-module'
+import { UNCONFIGURED_PATH } from '../../shared/client-home.ts'
 import { packageVersion } from '../../shared/version.ts'
 import type { Problem } from '../outcome.ts'
 
@@ -49,15 +50,19 @@ import('../${PROGRAM_FOLDER}/bin/start.mjs').then(({ start }) => start('${comman
  * The file as AWS's packages install it. It names no paths: `etc/customerCA.crt` and `run` beside it are the defaults, so
  * the tree may be copied into an image.
  */
-const settingsOf = (tool: ClientTool): TreeFile => {
+const unconfigured = (): string => {
   const servers = [{ hostname: HOSTNAME_PLACEHOLDER, port: HSM_PORT, enable: true }]
   const settings = {
     clusters: [{ type: 'hsm1', cluster: { servers, options: { disable_key_availability_check: false } } }],
     logging: { log_type: 'file', log_level: 'info', log_interval: 'daily' },
   }
-  const content = Buffer.from(`${JSON.stringify(settings, undefined, 2)}\n`)
-  return { path: `etc/cloudhsm-${tool}.cfg`, content, mode: 0o644, isSettings: true }
+  return `${JSON.stringify(settings, undefined, 2)}\n`
 }
+
+const settingsOf = (tool: ClientTool): TreeFile => ({
+  ...program(`etc/cloudhsm-${tool}.cfg`, unconfigured()),
+  isSettings: true,
+})
 
 const NO_MODULE =
   'there is no PKCS#11 module that loads on this machine. Install a C compiler (Debian: apt-get install gcc libc6-dev) and hsmlab again.'
@@ -78,10 +83,12 @@ const opensslLibraries = (): ReadonlyArray<readonly [to: string, from: string]> 
   ]
 }
 
-/** Programs find the jar by `java/*` or `cloudhsm-jce-*.jar`. There is none where no JDK has built it. */
+/** A pom.xml names the jar by the version of AWS's client, a script may by hsmlab's. There is none where no JDK has built it. */
 const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
   const jar = jceProvider()
-  return jar === undefined ? [] : [[`java/cloudhsm-jce-${packageVersion()}.jar`, jar]]
+  return jar === undefined
+    ? []
+    : [JCE_VERSION, packageVersion()].map((version) => [`java/cloudhsm-jce-${version}.jar`, jar] as const)
 }
 
 /** All files of the tree. Left: the package lacks a part. */
@@ -104,6 +111,7 @@ export const treeFiles = async (): Promise<E.Either<Problem, ReadonlyArray<TreeF
   const manifest = { name: 'hsmlab-client', version: packageVersion(), private: true, type: 'module' }
   return E.right([
     ...TOOLS.map(settingsOf),
+    program(UNCONFIGURED_PATH, unconfigured()),
     program(`${PROGRAM_FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`),
     ...(await Promise.all(copies.map(async ([to, from]) => program(to, await readFile(from))))),
     // Last: a command that is there works.

@@ -20,9 +20,7 @@ public final class Answer {
     try {
       if (answer.u32() != 0) return answer;
       long code = answer.u64();
-      String reason = answer.bytes.hasRemaining() ? answer.text() : "";
-      String line = answer.bytes.hasRemaining() ? answer.text() : "";
-      throw new HsmException(code, reason, line);
+      throw new HsmException(code, answer.textIfAny(), answer.textIfAny(), answer.textIfAny());
     } catch (BufferUnderflowException cause) {
       throw new HsmException(Code.DEVICE_ERROR, "the answer of hsmlab is incomplete");
     }
@@ -55,9 +53,13 @@ public final class Answer {
     return value == null ? "" : new String(value, StandardCharsets.UTF_8);
   }
 
+  private String textIfAny() {
+    return bytes.hasRemaining() ? text() : "";
+  }
+
   /** Output bytes. The room in the request was enough for them. */
   public byte[] output() {
-    if (u8() == 0) throw new HsmException(Code.BUFFER_TOO_SMALL, "");
+    if (u8() == 0) throw new HsmException(Code.BUFFER_TOO_SMALL, "The output is too long. This is a defect in hsmlab.");
     byte[] value = string();
     return value == null ? new byte[0] : value;
   }

@@ -1,11 +1,14 @@
 package hsmlab.client;
 
+import java.util.Locale;
+
 /** The calls of p11-kit's RPC protocol that this client makes, with their numbers. */
 public enum Call {
   INITIALIZE(1),
   FINALIZE(2),
   GET_INFO(3),
   GET_SLOT_LIST(4),
+  GET_SLOT_INFO(5),
   OPEN_SESSION(10),
   GET_SESSION_INFO(13),
   LOGIN(18),
@@ -39,5 +42,12 @@ public enum Call {
 
   Call(int number) {
     this.number = number;
+  }
+
+  /** The name in PKCS#11, such as C_GetInfo. */
+  String function() {
+    StringBuilder function = new StringBuilder("C_");
+    for (String word : name().split("_")) function.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+    return function.toString();
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -24,6 +25,9 @@ final class Connection {
   private static final int BODY_MAX = 16 * 1024 * 1024;
   /** An HSM under load makes a large RSA key in less. */
   private static final int ANSWER_SECONDS_MAX = 60;
+  /** The words of CloudHSM's provider. */
+  private static final String LOST =
+      "The underlying Provider connection was lost: Communication with the device was lost during the execution of the function.";
 
   private final Wire wire;
   private final Log log;
@@ -53,18 +57,18 @@ final class Connection {
   /** Sends a request, and waits for its answer even if the thread is interrupted. */
   Answer exchange(Request request) {
     byte[] body = request.body();
-    if (body.length > BODY_MAX) throw new HsmException(Code.DATA_LEN_RANGE, "one call carries at most 16 MiB");
+    if (body.length > BODY_MAX) throw refusal(request, Code.DATA_LEN_RANGE, "One call carries at most 16 MiB. Give less data at once.");
     int code = lastCode.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     waiting.put(code, answer);
     byte[] frame = ByteBuffer.allocate(HEADER_SIZE + body.length).putInt(code).putInt(0).putInt(body.length).put(body).array();
-    int call = ByteBuffer.wrap(body).getInt();
-    if (call == Call.LOGOUT.number) hasLogin = false;
+    if (request.call == Call.LOGOUT) hasLogin = false;
     send(frame);
     try {
       Answer given = Answer.of(answer.join());
-      if (call == Call.LOGIN.number) hasLogin = true;
+      if (request.call == Call.LOGIN) hasLogin = true;
+      log.success(request.call);
       return given;
     } catch (HsmException refused) {
       log.error(refused.logLine);
@@ -72,10 +76,17 @@ final class Connection {
       if (refused.code == Code.SESSION_HANDLE_INVALID || (refused.code == Code.USER_NOT_LOGGED_IN && hasLogin)) close();
       throw refused;
     } catch (CompletionException cause) {
-      throw new HsmException(Code.DEVICE_ERROR, "Communication with the device was lost during the execution of the function.");
+      boolean isLate = cause.getCause() instanceof TimeoutException;
+      String why = isLate ? "hsmlab gave no answer within " + ANSWER_SECONDS_MAX + " s" : "hsmlab has stopped, or cannot be reached";
+      throw refusal(request, Code.DEVICE_ERROR, LOST + " " + why + ". Try again, and see: hsmlab status");
     } finally {
       waiting.remove(code);
     }
+  }
+
+  private HsmException refusal(Request request, long code, String reason) {
+    log.error(request.call.function() + ": " + reason);
+    return new HsmException(code, reason);
   }
 
   private void send(byte[] frame) {

@@ -1,12 +1,14 @@
 package hsmlab.client;
 
+import static hsmlab.client.Pkcs11.*;
+
 /** A hash function: its name in Java, and its numbers in PKCS#11. */
 public enum Hash {
-  SHA1("SHA-1", 0x220, 1, 20),
-  SHA224("SHA-224", 0x255, 5, 28),
-  SHA256("SHA-256", 0x250, 2, 32),
-  SHA384("SHA-384", 0x260, 3, 48),
-  SHA512("SHA-512", 0x270, 4, 64);
+  SHA1("SHA-1", CKM_SHA_1, CKG_MGF1_SHA1, 20),
+  SHA224("SHA-224", CKM_SHA224, CKG_MGF1_SHA224, 28),
+  SHA256("SHA-256", CKM_SHA256, CKG_MGF1_SHA256, 32),
+  SHA384("SHA-384", CKM_SHA384, CKG_MGF1_SHA384, 48),
+  SHA512("SHA-512", CKM_SHA512, CKG_MGF1_SHA512, 64);
 
   public final String javaName;
   public final long mechanism;

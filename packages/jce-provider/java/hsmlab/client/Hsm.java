@@ -49,7 +49,7 @@ public final class Hsm {
     try {
       connectNow();
     } catch (IOException failure) {
-      place.settings().log().error(failure.getMessage());
+      log().error(failure.getMessage());
       throw failure;
     } finally {
       CONNECTING.set(false);
@@ -58,12 +58,12 @@ public final class Hsm {
 
   /** What fails here is tried again at the next call. */
   private void connectNow() throws IOException {
-    Connection next = new Connection(place.open(), place.settings().log());
+    Connection next = new Connection(place.open(), log());
     try {
       greet(next);
       isStrict = saysStrict(next);
       long[] slots = next.exchange(new Request(Call.GET_SLOT_LIST).u8(1).u32(SLOTS_MAX)).list();
-      if (slots.length == 0) throw new IOException("hsmlab has no active cluster for these settings");
+      if (slots.length == 0) throw new IOException(whyNoSlot(next));
       Session session = open(next, slots[0]);
       hasOldHandles = connection != null;
       if (pin != null) logInAgain(session);
@@ -74,6 +74,17 @@ public final class Hsm {
     } catch (IOException | HsmException failure) {
       next.close();
       throw failure;
+    }
+  }
+
+  /** There is no slot 0, and the refusal says why there is none at all. */
+  private static String whyNoSlot(Connection next) {
+    String none = "hsmlab has no active cluster for these settings.";
+    try {
+      next.exchange(new Request(Call.GET_SLOT_INFO).u64(0));
+      return none;
+    } catch (HsmException refused) {
+      return none + " " + refused.reason;
     }
   }
 
@@ -116,6 +127,16 @@ public final class Hsm {
     return connection != null && !connection.isBroken();
   }
 
+  public Log log() {
+    return place.settings().log();
+  }
+
+  /** Writes a refusal that the provider has decided by itself to the log. The connection writes those of the HSMs. */
+  public <T extends Exception> T logged(T refusal) {
+    log().error(refusal.getClass().getSimpleName() + ": " + refusal.getMessage());
+    return refusal;
+  }
+
   /** Whether an option of the settings is on. */
   public boolean has(String option) {
     return place.settings().has(option);
@@ -131,7 +152,7 @@ public final class Hsm {
     Session session = anySession();
     if (!isStrict || !hasOldHandles) return session;
     giveBack(session);
-    throw new HsmException(Code.USER_NOT_LOGGED_IN, "The login has ended with the connection.");
+    throw logged(new HsmException(Code.USER_NOT_LOGGED_IN, "With --strict, a login ends with the connection."));
   }
 
   private synchronized Session anySession() {

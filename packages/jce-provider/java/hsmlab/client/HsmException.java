@@ -7,16 +7,26 @@ public final class HsmException extends RuntimeException {
   /** PKCS#11's return value, such as `Code.PIN_INCORRECT`. */
   public final long code;
 
+  /** The cause and its cure, without the name of the call; may be empty. */
+  public final String reason;
+
   /** For the log of the program; empty where nothing is to be logged. */
   final String logLine;
 
-  HsmException(long code, String reason, String logLine) {
-    super(!reason.isEmpty() ? reason : !logLine.isEmpty() ? logLine : "PKCS#11 return value 0x" + Long.toHexString(code));
+  /** @param told what the other libraries write to standard error, often a text of CloudHSM's own */
+  HsmException(long code, String told, String logLine, String reason) {
+    super(messageOf(code, told.isEmpty() ? logLine : told, reason));
     this.code = code;
+    this.reason = reason.isEmpty() ? told : reason;
     this.logLine = logLine;
   }
 
   public HsmException(long code, String reason) {
-    this(code, reason, "");
+    this(code, "", "", reason);
+  }
+
+  private static String messageOf(long code, String first, String reason) {
+    if (first.isEmpty() && reason.isEmpty()) return "PKCS#11 return value 0x" + Long.toHexString(code);
+    return reason.contains(first) ? reason : first.contains(reason) ? first : first + " " + reason;
   }
 }

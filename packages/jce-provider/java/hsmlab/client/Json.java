@@ -32,13 +32,20 @@ final class Json {
     return object;
   }
 
+  /** The message begins with the number of the line. */
   private IOException wrong() {
-    return new IOException("no JSON at character " + (at + 1));
+    long line = 1 + text.substring(0, Math.min(at, text.length())).chars().filter(letter -> letter == '\n').count();
+    return new IOException(line + ": this is not JSON. Look for a missing or surplus comma, bracket or quotation mark");
+  }
+
+  /** Web pages and chats leave characters that look like a space, or like nothing. */
+  private static boolean isBlank(char letter) {
+    return letter <= ' ' || Character.isSpaceChar(letter) || Character.getType(letter) == Character.FORMAT;
   }
 
   /** The next character that is no space; 0 at the end. */
   private char peek() {
-    while (at < text.length() && (text.charAt(at) <= ' ' || text.charAt(at) == '\ufeff')) at++;
+    while (at < text.length() && isBlank(text.charAt(at))) at++;
     return at < text.length() ? text.charAt(at) : 0;
   }
 

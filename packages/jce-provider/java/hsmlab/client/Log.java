@@ -9,24 +9,42 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The log that the settings name: a line for each call that failed, with its reason. A new file begins each day or hour (UTC). */
-final class Log {
+public final class Log {
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  /** The most severe first. */
+  enum Level {
+    ERROR, WARN, INFO, DEBUG, TRACE;
+
+    static Level named(String name) {
+      for (Level level : values()) if (level.name().equalsIgnoreCase(name)) return level;
+      return INFO;
+    }
+  }
+
   private final Path file;
   private final boolean isTerminal;
+  private final Level least;
   private final DateTimeFormatter period;
-  private boolean hasComplained;
+  private final Set<String> hints = ConcurrentHashMap.newKeySet();
+  private boolean complains;
 
   /**
    * @param file `null` for no log
+   * @param isNamed the settings name the file, so their author is told if it cannot be written
    * @param interval `never`, `hourly` or `daily`
    */
-  Log(Path file, boolean isTerminal, String interval) {
+  Log(Path file, boolean isNamed, boolean isTerminal, Level least, String interval) {
     this.file = file;
     this.isTerminal = isTerminal;
-    String pattern = interval.equalsIgnoreCase("hourly") ? "yyyy-MM-dd-HH" : "yyyy-MM-dd";
-    period = interval.equalsIgnoreCase("never") ? null : DateTimeFormatter.ofPattern(pattern).withZone(ZoneOffset.UTC);
+    this.least = least;
+    complains = isNamed;
+    String pattern = interval.equals("hourly") ? "yyyy-MM-dd-HH" : "yyyy-MM-dd";
+    period = interval.equals("never") ? null : DateTimeFormatter.ofPattern(pattern).withZone(ZoneOffset.UTC);
   }
 
   /** A file of an earlier day or hour gets that as its ending. */
@@ -41,20 +59,39 @@ final class Log {
     }
   }
 
-  synchronized void error(String text) {
-    if (file == null || text.isEmpty()) return;
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    String line = now + " ERROR " + text.replaceAll("\\p{Cntrl}", " ") + "\n";
-    try {
-      if (isTerminal) {
-        System.err.print(line);
-      } else {
-        putAway(now);
-        Files.write(file, line.getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-      }
-    } catch (IOException cause) {
-      if (!hasComplained) System.err.println("cloudhsm-jce: the log file cannot be written: " + cause);
-      hasComplained = true;
+  private boolean takes(Level level) {
+    return level.compareTo(least) <= 0 && (file != null || isTerminal);
+  }
+
+  private synchronized void write(Level level, String text) {
+    if (!takes(level) || text.isEmpty()) return;
+    Instant now = Instant.now();
+    String line = TIME.format(now) + " " + level + " " + text.replaceAll("\\p{Cntrl}", " ") + "\n";
+    if (isTerminal) {
+      System.err.print(line);
+      return;
     }
+    try {
+      Path folder = file.toAbsolutePath().getParent();
+      if (folder != null && !Files.isDirectory(folder)) Files.createDirectories(folder);
+      putAway(now);
+      Files.write(file, line.getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException cause) {
+      if (complains) System.err.println("cloudhsm-jce: the log file " + file + " cannot be written: " + cause);
+      complains = false;
+    }
+  }
+
+  void error(String text) {
+    write(Level.ERROR, text);
+  }
+
+  void success(Call call) {
+    if (takes(Level.DEBUG)) write(Level.DEBUG, call.function() + ": CKR_OK");
+  }
+
+  /** Says once why something may surprise, although nothing has failed. `text` is a constant. */
+  public void hint(String text) {
+    if (hints.add(text)) write(Level.INFO, text);
   }
 }

@@ -47,7 +47,7 @@ public record Mechanism(long type, byte[] parameter) {
   }
 
   private static byte[] oaep(Hash hash, Hash mgf, byte[] label) {
-    byte[] fields = numbers(hash.mechanism, mgf.mgf, 1);
+    byte[] fields = numbers(hash.mechanism, mgf.mgf, Pkcs11.CKZ_DATA_SPECIFIED);
     byte[] source = string(label);
     byte[] all = Arrays.copyOf(fields, fields.length + source.length);
     System.arraycopy(source, 0, all, fields.length, source.length);

@@ -14,7 +14,7 @@ public final class Network implements Place {
   @Override
   public Wire open() throws IOException {
     List<Settings.Server> servers = settings.servers();
-    IOException last = new IOException("The settings name no server. Set one with: configure-jce -a ADDRESS");
+    IOException last = new IOException(settings.name() + " names no server. Set one with: configure-jce -a ADDRESS");
     for (Settings.Server server : servers) {
       // What CloudHSM's provider says before it is configured.
       if (server.name().contains("%%")) {

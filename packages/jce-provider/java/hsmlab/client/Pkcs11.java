@@ -1,6 +1,6 @@
 package hsmlab.client;
 
-/** The numbers of PKCS#11 and of CloudHSM's vendor header that this client uses. */
+/** The numbers of PKCS#11 and of CloudHSM's vendor header that this client uses. A test compares them with the product's. */
 public final class Pkcs11 {
   public static final long CKS_RW_USER_FUNCTIONS = 3;
   public static final long CKU_USER = 1;
@@ -82,6 +82,47 @@ public final class Pkcs11 {
   public static final long CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD = 0x80002109L;
   public static final long CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD = 0x8000210aL;
   public static final long CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD = 0x8000216fL;
+  public static final long CKM_SHA_1 = 0x220;
+  public static final long CKM_SHA224 = 0x255;
+  public static final long CKM_SHA256 = 0x250;
+  public static final long CKM_SHA384 = 0x260;
+  public static final long CKM_SHA512 = 0x270;
+  public static final long CKM_SHA_1_HMAC = 0x221;
+  public static final long CKM_SHA224_HMAC = 0x256;
+  public static final long CKM_SHA256_HMAC = 0x251;
+  public static final long CKM_SHA384_HMAC = 0x261;
+  public static final long CKM_SHA512_HMAC = 0x271;
+  public static final long CKM_SHA1_RSA_PKCS = 6;
+  public static final long CKM_SHA224_RSA_PKCS = 0x46;
+  public static final long CKM_SHA256_RSA_PKCS = 0x40;
+  public static final long CKM_SHA384_RSA_PKCS = 0x41;
+  public static final long CKM_SHA512_RSA_PKCS = 0x42;
+  public static final long CKM_SHA1_RSA_PKCS_PSS = 0xe;
+  public static final long CKM_SHA224_RSA_PKCS_PSS = 0x47;
+  public static final long CKM_SHA256_RSA_PKCS_PSS = 0x43;
+  public static final long CKM_SHA384_RSA_PKCS_PSS = 0x44;
+  public static final long CKM_SHA512_RSA_PKCS_PSS = 0x45;
+  public static final long CKM_ECDSA_SHA1 = 0x1042;
+  public static final long CKM_ECDSA_SHA224 = 0x1043;
+  public static final long CKM_ECDSA_SHA256 = 0x1044;
+  public static final long CKM_ECDSA_SHA384 = 0x1045;
+  public static final long CKM_ECDSA_SHA512 = 0x1046;
+
+  public static final long CKG_MGF1_SHA1 = 1;
+  public static final long CKG_MGF1_SHA224 = 5;
+  public static final long CKG_MGF1_SHA256 = 2;
+  public static final long CKG_MGF1_SHA384 = 3;
+  public static final long CKG_MGF1_SHA512 = 4;
+  public static final long CKD_SHA1_KDF = 2;
+  public static final long CKD_SHA224_KDF = 5;
+  public static final long CKD_SHA256_KDF = 6;
+  public static final long CKD_SHA384_KDF = 7;
+  public static final long CKD_SHA512_KDF = 8;
+  public static final long CKD_NULL = 1;
+  public static final long CKZ_DATA_SPECIFIED = 1;
+  public static final long CKP_CLOUDHSM_ML_DSA_44 = 1;
+  public static final long CKP_CLOUDHSM_ML_DSA_65 = 2;
+  public static final long CKP_CLOUDHSM_ML_DSA_87 = 3;
 
   private Pkcs11() {}
 }

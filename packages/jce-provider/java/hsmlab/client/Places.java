@@ -5,9 +5,11 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds the product as the other client libraries do: the first of these that is set or exists. */
+/** Finds the settings and the product by the rule of all clients (docs/client.md). */
 public final class Places {
-  static final String SETTINGS_NAME = "cloudhsm-jce.cfg";
+  private static final String SETTINGS = "etc/cloudhsm-jce.cfg";
+  /** The settings as `hsmlab install-client` writes them. */
+  private static final String UNCONFIGURED = "lib/hsmlab/unconfigured.cfg";
   private static final Path AWS_FOLDER = Path.of("/opt/cloudhsm");
 
   private Places() {}
@@ -18,43 +20,60 @@ public final class Places {
   }
 
   public static Place find() throws IOException {
+    Path named = variable("HSMLAB_DATA");
+    Path data = named == null ? nearestData() : named;
+    Path file = settingsFile(data, named != null);
+    Settings settings = file == null ? Settings.none() : Settings.read(file);
     Path socket = variable("HSMLAB_PKCS11_SOCKET");
-    if (socket != null) return Product.at(socket);
-    Path data = variable("HSMLAB_DATA");
-    if (data != null) return inData(data);
-    Path named = variable("CLOUDHSM_CONFIG_FILENAME");
-    if (named != null) return ofSettings(named);
-    Path beside = besideJar();
-    if (beside != null && Files.exists(beside)) return ofSettings(beside);
-    for (Path folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
-      if (Files.exists(folder.resolve(".hsmlab"))) return inData(folder.resolve(".hsmlab"));
+    if (socket != null) return new Product(socket, settings);
+    // A folder with settings and no product is that of a client on another host.
+    if (named != null && (Product.has(named) || !Files.exists(named.resolve(SETTINGS)))) return Product.in(named, settings);
+    if (file != null) {
+      // The addresses in a product's own folder are those of its HSMs, where nothing listens.
+      Path folder = file.toRealPath().getParent().getParent();
+      if (folder != null && Product.has(folder)) return Product.in(folder, settings);
+      if (data == null || !settings.servers().isEmpty()) return new Network(settings);
     }
-    Path installed = AWS_FOLDER.resolve("etc").resolve(SETTINGS_NAME);
-    if (Files.exists(installed)) return ofSettings(installed);
-    throw new IOException("no hsmlab answers; is it up, and HSMLAB_DATA set?");
+    if (data == null) throw new IOException("no hsmlab answers; is it up, and HSMLAB_DATA set?");
+    return Product.in(data, settings);
+  }
+
+  private static Path nearestData() {
+    for (Path folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
+      if (Files.exists(folder.resolve(".hsmlab"))) return folder.resolve(".hsmlab");
+    }
+    return null;
+  }
+
+  /** `null`: there is none. A file that is named need not exist. */
+  private static Path settingsFile(Path data, boolean isDataNamed) {
+    Path named = variable("CLOUDHSM_CONFIG_FILENAME");
+    if (named != null) return named;
+    Path inData = data != null && Files.isReadable(data.resolve(SETTINGS)) ? data.resolve(SETTINGS) : null;
+    Path prefix = aboveJar();
+    boolean isInstalled = prefix != null && Files.exists(prefix.resolve(SETTINGS));
+    if (isInstalled && !(inData != null && isDataNamed && isUnconfigured(prefix))) return prefix.resolve(SETTINGS);
+    if (inData != null) return inData;
+    // Maven copies the jar out of its folder. The settings of AWS's own client are not for a product on this host.
+    boolean isMeant = data == null || (isDataNamed && Files.exists(AWS_FOLDER.resolve(UNCONFIGURED)));
+    return isMeant && Files.exists(AWS_FOLDER.resolve(SETTINGS)) ? AWS_FOLDER.resolve(SETTINGS) : null;
+  }
+
+  private static boolean isUnconfigured(Path prefix) {
+    try {
+      return Files.mismatch(prefix.resolve(SETTINGS), prefix.resolve(UNCONFIGURED)) < 0;
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   /** The jar lies in `java`, its settings in the `etc` beside that. */
-  private static Path besideJar() {
+  private static Path aboveJar() {
     try {
       Path jar = Path.of(Places.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      Path home = jar.toRealPath().getParent().getParent();
-      return home == null ? null : home.resolve("etc").resolve(SETTINGS_NAME);
+      return jar.toRealPath().getParent().getParent();
     } catch (URISyntaxException | IOException | RuntimeException unknown) {
       return null;
     }
-  }
-
-  private static Place inData(Path data) throws IOException {
-    Path settings = data.resolve("etc").resolve(SETTINGS_NAME);
-    return Product.has(data) || !Files.exists(settings) ? Product.in(data) : ofSettings(settings);
-  }
-
-  /** The addresses in a product's own folder are those of its HSMs, where nothing listens. */
-  private static Place ofSettings(Path settings) throws IOException {
-    if (!Files.exists(settings)) throw new IOException("The settings file " + settings + " does not exist");
-    Path folder = settings.toRealPath().getParent().getParent();
-    if (folder != null && Product.has(folder)) return Product.in(folder);
-    return new Network(Settings.read(settings));
   }
 }

@@ -3,32 +3,27 @@ package hsmlab.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The product on this machine, found by its data folder or its socket. */
 final class Product implements Place {
   private final Path socket;
   private final Settings settings;
 
-  private Product(Path socket, Settings settings) {
+  Product(Path socket, Settings settings) {
     this.socket = socket;
     this.settings = settings;
   }
 
-  static Product at(Path socket) {
-    return new Product(socket, Settings.none());
-  }
-
   /** Whether a folder is that of a product, running or not. */
   static boolean has(Path data) {
-    return Files.exists(data.resolve("keys")) || Files.exists(data.resolve("instance.json"));
+    return Stream.of("keys", "instance.json", "pkcs11.sock").anyMatch(name -> Files.exists(data.resolve(name)));
   }
 
   /** `instance.json` names the socket: it is not in the folder when its path is too long. */
-  static Product in(Path data) throws IOException {
+  static Product in(Path data, Settings settings) throws IOException {
     Path instance = data.resolve("instance.json");
     Object named = Files.exists(instance) ? Json.member(Json.read(Files.readString(instance)), "pkcs11Socket") : null;
-    Path own = data.resolve("etc").resolve(Places.SETTINGS_NAME);
-    Settings settings = Files.isReadable(own) ? Settings.read(own) : Settings.none();
     return new Product(named instanceof String path ? Path.of(path) : data.resolve("pkcs11.sock"), settings);
   }
 

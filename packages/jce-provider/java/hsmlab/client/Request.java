@@ -12,8 +12,10 @@ public final class Request {
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);
+  final Call call;
 
   public Request(Call call) {
+    this.call = call;
     u32(call.number);
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The content of `cloudhsm-jce.cfg`: the cluster and its options. */
@@ -16,25 +17,28 @@ public final class Settings {
   /** A server of the cluster. */
   public record Server(String name, int port) {}
 
+  /** `null`: the program has made the settings, or has none. */
+  private final Path file;
+  private final String text;
   /** From here relative paths count: the folder above that of the file. */
   private final Path home;
   private final Map<String, Object> root;
   private final Map<String, Object> cluster;
+  private Log log;
 
-  private Settings(Path home, Object read) {
+  private Settings(Path file, String text, Path home, Object read) {
+    this.file = file;
+    this.text = text;
     this.home = home;
     root = objectOf(read);
-    Object clusters = root.get("clusters");
-    Object first = clusters instanceof List<?> list && !list.isEmpty() ? list.get(0) : null;
+    Object first = root.get("clusters") instanceof List<?> list && !list.isEmpty() ? list.get(0) : null;
     cluster = objectOf(Json.member(first, "cluster"));
-    Map<String, Object> entry = objectOf(first);
-    entry.put("cluster", cluster);
-    root.put("clusters", List.of(entry));
+    root.put("clusters", List.of(Map.of("cluster", cluster)));
   }
 
   /** The settings without a file. */
   static Settings none() {
-    return new Settings(Path.of(""), null);
+    return new Settings(null, null, Path.of(""), null);
   }
 
   /** Settings that the program has made itself. `ca`, `id`: `null` for none. */
@@ -57,12 +61,19 @@ public final class Settings {
 
   static Settings read(Path file) throws IOException {
     String text = UserFiles.text(UserFiles.bytes(file));
-    Path home = file.toRealPath().getParent().getParent();
+    // The file itself may be a link, as those of Kubernetes are.
+    Path home = file.toAbsolutePath().getParent().toRealPath().getParent();
     try {
-      return new Settings(home == null ? Path.of("/") : home, Json.read(text));
+      // A file that was copied out of a web page may have its code fence.
+      return new Settings(file, text, home == null ? Path.of("/") : home, Json.read(text.replaceAll("(?m)^[ \\t]*```.*", "")));
     } catch (IOException cause) {
-      throw new IOException(file + ": " + cause.getMessage(), cause);
+      throw new IOException("The settings of the client cannot be used: " + file + ":" + cause.getMessage(), cause);
     }
+  }
+
+  /** For messages. */
+  String name() {
+    return file == null ? "CloudHsmProviderConfig" : file.toString();
   }
 
   private static Map<String, Object> objectOf(Object value) {
@@ -83,7 +94,7 @@ public final class Settings {
     List<Server> servers = new ArrayList<>();
     for (Object each : cluster.get("servers") instanceof List<?> list ? list : List.of()) {
       Object port = Json.member(each, "port");
-      boolean isOff = "false".equals(String.valueOf(Json.member(each, "enable")));
+      boolean isOff = "false".equalsIgnoreCase(String.valueOf(Json.member(each, "enable")));
       if (isOff || !(Json.member(each, "hostname") instanceof String name)) continue;
       servers.add(new Server(name, portOf(port)));
     }
@@ -106,25 +117,26 @@ public final class Settings {
   }
 
   private String logging(String name, String otherwise) {
-    return Json.member(root, "logging", name) instanceof String text ? text : otherwise;
+    if (!(Json.member(root, "logging", name) instanceof String value)) return otherwise;
+    return name.equals("log_file") ? value : value.trim().toLowerCase(Locale.ROOT);
   }
 
-  /** Programs without settings of their own have no log. */
-  Log log() {
-    String file = logging("log_file", root.containsKey("logging") ? "run/cloudhsm-jce.log" : null);
-    boolean isTerminal = logging("log_type", "file").equalsIgnoreCase("term");
-    return new Log(file == null ? null : home.resolve(UserFiles.path(file)), isTerminal, logging("log_interval", "daily"));
+  /** Without a settings file there is a log only where the program names one. */
+  synchronized Log log() {
+    if (log != null) return log;
+    String named = logging("log_file", null);
+    Path path = named != null ? home.resolve(UserFiles.path(named)) : file != null ? home.resolve("run/cloudhsm-jce.log") : null;
+    boolean isTerminal = logging("log_type", "file").equals("term");
+    log = new Log(path, named != null, isTerminal, Log.Level.named(logging("log_level", "info")), logging("log_interval", "daily"));
+    return log;
   }
 
   boolean has(String option) {
-    return "true".equalsIgnoreCase(String.valueOf(Json.member(cluster, "options", option)));
+    return "true".equalsIgnoreCase(String.valueOf(Json.member(cluster, "options", option)).trim());
   }
 
-  /** The text for the product, which heeds the options. Key stores copy session keys to keep them. */
+  /** The product heeds the options, and names the file and the line of a mistake. */
   byte[] forProduct() {
-    Map<String, Object> options = objectOf(cluster.get("options"));
-    options.put("enable_copy_object", true);
-    cluster.put("options", options);
-    return Json.write(root).getBytes(StandardCharsets.UTF_8);
+    return ((text == null ? Json.write(root) : text) + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -22,7 +22,6 @@ import javax.crypto.ShortBufferException;
 
 /** ECDH in the HSMs. The agreed secret becomes a key there. */
 final class Agreement extends KeyAgreementSpi {
-  static final long CKD_NULL = 1;
   private static final int AES_BYTES = 32;
 
   private final Hsm hsm;
@@ -41,7 +40,8 @@ final class Agreement extends KeyAgreementSpi {
   @Override
   protected void engineInit(Key given, SecureRandom random) throws InvalidKeyException {
     if (!(given instanceof Keys.EcPrivate own) || own.hsm != hsm) {
-      throw new InvalidKeyException("The key is no private EC key of these HSMs");
+      throw hsm.logged(
+          new InvalidKeyException("The key is no private EC key of these HSMs. Make it there, or import it with a KeyFactory."));
     }
     key = own;
     other = null;
@@ -59,20 +59,22 @@ final class Agreement extends KeyAgreementSpi {
       attributes = kdfSpec.getKeyAttributesMap();
       sharedInfo = kdfSpec.getSharedInfo();
     } else if (spec != null) {
-      throw new InvalidAlgorithmParameterException("The key agreement takes a KeyAttributesMap or an EcdhWithX963KdfParamSpec");
+      throw hsm.logged(new InvalidAlgorithmParameterException("The key agreement takes a KeyAttributesMap or an EcdhWithX963KdfParamSpec"));
     }
   }
 
   @Override
   protected Key engineDoPhase(Key given, boolean isLast) throws InvalidKeyException {
-    if (key == null) throw new IllegalStateException("Call init first");
-    if (!isLast || !(given instanceof ECPublicKey point)) throw new InvalidKeyException("The other key is no public EC key");
+    if (key == null) throw hsm.logged(new IllegalStateException("Call init first"));
+    if (!isLast || !(given instanceof ECPublicKey point)) {
+      throw hsm.logged(new InvalidKeyException("ECDH has one phase: call doPhase(ECPublicKey, true)"));
+    }
     other = point;
     return null;
   }
 
   private HsmKey derive(Kind kind, String algorithm, int size) {
-    if (other == null) throw new IllegalStateException("Call doPhase first");
+    if (other == null) throw hsm.logged(new IllegalStateException("Call doPhase first"));
     Template template = Attributes.ofNew(kind, attributes);
     if (!template.containsKey(CKA_VALUE_LEN)) template.set(CKA_VALUE_LEN, (long) size);
     byte[] point = Curves.encode(other.getW(), other.getParams());
@@ -86,13 +88,15 @@ final class Agreement extends KeyAgreementSpi {
 
   @Override
   protected SecretKey engineGenerateSecret(String algorithm) throws NoSuchAlgorithmException, InvalidKeyException {
-    return (SecretKey) derive(Algorithms.kindOf(algorithm, Cipher.SECRET_KEY), algorithm, AES_BYTES);
+    return (SecretKey) derive(Algorithms.kindOf(hsm, algorithm, Cipher.SECRET_KEY), algorithm, AES_BYTES);
   }
 
   /** The raw secret: a number of the curve's field. */
   @Override
   protected byte[] engineGenerateSecret() {
-    if (kdf != CKD_NULL) throw new UnsupportedOperationException("The secret stays in the HSMs. Name the algorithm of its key.");
+    if (kdf != CKD_NULL) {
+      throw hsm.logged(new UnsupportedOperationException("The secret stays in the HSMs. Name the algorithm of its key."));
+    }
     HsmKey secret = derive(Kind.GENERIC_SECRET, "GenericSecret", Curves.fieldSize(key.getParams()));
     try {
       return Extraction.extract(secret);
@@ -104,7 +108,9 @@ final class Agreement extends KeyAgreementSpi {
   @Override
   protected int engineGenerateSecret(byte[] output, int from) throws ShortBufferException {
     byte[] secret = engineGenerateSecret();
-    if (output.length - from < secret.length) throw new ShortBufferException();
+    if (output.length - from < secret.length) {
+      throw hsm.logged(new ShortBufferException("The secret needs a buffer of " + secret.length + " bytes"));
+    }
     System.arraycopy(secret, 0, output, from, secret.length);
     return secret.length;
   }

@@ -20,10 +20,10 @@ public final class Algorithms {
     void add(String type, String name, Function<Hsm, Object> make);
   }
 
-  private static final long[] HMAC = {0x221, 0x256, 0x251, 0x261, 0x271};
+  private static final long[] HMAC = {CKM_SHA_1_HMAC, CKM_SHA224_HMAC, CKM_SHA256_HMAC, CKM_SHA384_HMAC, CKM_SHA512_HMAC};
   private static final int CMAC_SIZE = 16;
-  /** CKD_SHA1_KDF and its siblings, in the order of `Hash`. */
-  private static final long[] X963 = {2, 5, 6, 7, 8};
+  /** In the order of `Hash`. */
+  private static final long[] X963 = {CKD_SHA1_KDF, CKD_SHA224_KDF, CKD_SHA256_KDF, CKD_SHA384_KDF, CKD_SHA512_KDF};
 
   private Algorithms() {}
 
@@ -42,7 +42,7 @@ public final class Algorithms {
       registry.add("MessageDigest", hash.javaName, hsm -> new HsmDigest(hash.javaName));
       registry.add("KeyAgreement", "ECDHwithX963" + hash + "KDF", hsm -> new Agreement(hsm, X963[hash.ordinal()]));
     }
-    registry.add("KeyAgreement", "ECDH", hsm -> new Agreement(hsm, Agreement.CKD_NULL));
+    registry.add("KeyAgreement", "ECDH", hsm -> new Agreement(hsm, CKD_NULL));
     registry.add("KeyStore", "CloudHSM", HsmKeyStore::new);
   }
 
@@ -122,8 +122,10 @@ public final class Algorithms {
   }
 
   /** The kind of an unwrapped key. `type`: `Cipher.SECRET_KEY` or another of its constants. */
-  static Kind kindOf(String algorithm, int type) throws NoSuchAlgorithmException, InvalidKeyException {
-    if (type == Cipher.PUBLIC_KEY) throw new InvalidKeyException("The HSMs unwrap secret and private keys only");
+  static Kind kindOf(Hsm hsm, String algorithm, int type) throws NoSuchAlgorithmException, InvalidKeyException {
+    if (type == Cipher.PUBLIC_KEY) {
+      throw hsm.logged(new InvalidKeyException("The HSMs unwrap no public keys. Import it with a KeyFactory."));
+    }
     boolean isPrivate = type == Cipher.PRIVATE_KEY;
     return switch (algorithm.toUpperCase(Locale.ROOT)) {
       case "AES" -> Kind.AES;
@@ -133,7 +135,7 @@ public final class Algorithms {
       case "ED25519", "EDDSA" -> Kind.ED25519_PRIVATE;
       case "ML-DSA" -> Kind.MLDSA_PRIVATE;
       default -> {
-        if (isPrivate) throw new NoSuchAlgorithmException("The HSMs have no private keys for " + algorithm);
+        if (isPrivate) throw hsm.logged(new NoSuchAlgorithmException("Private keys are RSA, EC, Ed25519 or ML-DSA, not " + algorithm));
         yield Kind.GENERIC_SECRET;
       }
     };

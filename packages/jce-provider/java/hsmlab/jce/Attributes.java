@@ -19,6 +19,8 @@ import java.util.Map;
 
 /** Turns the attributes of CloudHSM's provider into those of PKCS#11. */
 final class Attributes {
+  /** In the order of `MldsaAlgorithm`. */
+  private static final long[] PARAMETER_SETS = {CKP_CLOUDHSM_ML_DSA_44, CKP_CLOUDHSM_ML_DSA_65, CKP_CLOUDHSM_ML_DSA_87};
   private static final Map<KeyAttribute, Long> TYPES = new EnumMap<>(KeyAttribute.class);
 
   static {
@@ -97,7 +99,7 @@ final class Attributes {
     } else if (value instanceof Integer number) {
       template.set(type, (long) number);
     } else if (value instanceof MldsaAlgorithm algorithm) {
-      template.set(type, algorithm.ordinal() + 1L);
+      template.set(type, PARAMETER_SETS[algorithm.ordinal()]);
     } else if (value instanceof String text) {
       template.set(type, text);
     } else {

@@ -1,28 +1,40 @@
 package hsmlab.jce;
 
 import com.amazonaws.cloudhsm.jce.provider.attributes.EcParams;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.EdECPublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.RSAPrivateCrtKeySpec;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The file of a key store: a PKCS#12 file with the certificates of keys, and with trusted ones. Java writes the names in it in small
- * letters, so they are in hexadecimal, as in the files of CloudHSM. The keys themselves are in the HSMs: their entries have the
- * private number 1.
+ * letters, so they are in hexadecimal, as in the files of CloudHSM. The keys themselves are in the HSMs: their entries have a
+ * placeholder. Programs read and copy the entries with Java's own key store.
  */
 final class CertificateFile {
   final Map<String, Certificate[]> chains = new TreeMap<>();
@@ -51,15 +63,47 @@ final class CertificateFile {
         Certificate[] chain = file.getCertificateChain(name);
         if (chain != null) chains.put(aliasOf(name), chain);
         else if (file.isCertificateEntry(name)) trusted.put(aliasOf(name), file.getCertificate(name));
+        else loadPacked(file, name, password);
       }
     } catch (KeyStoreException cause) {
       throw new IOException(cause);
     }
   }
 
-  /** Java does not compare it with the certificate, so one serves for all algorithms. */
-  private static PrivateKey placeholder() throws GeneralSecurityException {
-    return Software.keyFactory("EC").generatePrivate(new ECPrivateKeySpec(BigInteger.ONE, Curves.decode(EcParams.EC_CURVE_PRIME256)));
+  /** Other secret entries are passed over. */
+  private void loadPacked(KeyStore file, String name, char[] password) throws KeyStoreException, NoSuchAlgorithmException {
+    try {
+      byte[] packed = file.getKey(name, password == null ? new char[0] : password).getEncoded();
+      var chain = CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(packed));
+      if (!chain.isEmpty()) chains.put(aliasOf(name), chain.toArray(new Certificate[0]));
+    } catch (UnrecoverableKeyException | CertificateException other) {
+      // It is not of this provider.
+    }
+  }
+
+  /** Java reads an entry only if its key has the algorithm of its certificate. `null`: this Java has no such keys. */
+  private static PrivateKey placeholder(PublicKey key) throws GeneralSecurityException {
+    BigInteger one = BigInteger.ONE;
+    if (key instanceof RSAPublicKey rsa) {
+      var numbers = new RSAPrivateCrtKeySpec(rsa.getModulus(), rsa.getPublicExponent(), one, one, one, one, one, one);
+      return KeyFactory.getInstance(key.getAlgorithm(), "SunRsaSign").generatePrivate(numbers);
+    }
+    if (key instanceof ECPublicKey) {
+      return Software.keyFactory("EC").generatePrivate(new ECPrivateKeySpec(one, Curves.decode(EcParams.EC_CURVE_PRIME256)));
+    }
+    try {
+      String provider = key instanceof EdECPublicKey ? "SunEC" : "SUN";
+      return KeyPairGenerator.getInstance(key.getAlgorithm(), provider).generateKeyPair().getPrivate();
+    } catch (NoSuchAlgorithmException unknown) {
+      return null;
+    }
+  }
+
+  /** Before version 24, Java reads no ML-DSA key. It reads a secret entry with any bytes, so that holds the certificates. */
+  private static SecretKeySpec packed(Certificate[] chain) throws CertificateException {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (Certificate each : chain) all.writeBytes(each.getEncoded());
+    return new SecretKeySpec(all.toByteArray(), "HmacSHA256");
   }
 
   void store(OutputStream out, char[] password) throws IOException, NoSuchAlgorithmException, CertificateException {
@@ -68,7 +112,10 @@ final class CertificateFile {
       KeyStore file = KeyStore.getInstance("PKCS12");
       file.load(null, null);
       for (Map.Entry<String, Certificate[]> entry : chains.entrySet()) {
-        file.setKeyEntry(nameOf(entry.getKey()), placeholder(), given, entry.getValue());
+        Certificate[] chain = entry.getValue();
+        PrivateKey key = placeholder(chain[0].getPublicKey());
+        if (key == null) file.setKeyEntry(nameOf(entry.getKey()), packed(chain), given, null);
+        else file.setKeyEntry(nameOf(entry.getKey()), key, given, chain);
       }
       for (Map.Entry<String, Certificate> entry : trusted.entrySet()) {
         file.setCertificateEntry(nameOf(entry.getKey()), entry.getValue());

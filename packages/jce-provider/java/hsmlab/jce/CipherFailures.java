@@ -21,8 +21,8 @@ final class CipherFailures {
       throw because(new IllegalBlockSizeException(cause.getMessage()), cause);
     }
     if (cause.code == Code.ENCRYPTED_DATA_INVALID || cause.code == Code.DATA_INVALID) {
-      boolean hasTag = scheme.mode() == CipherScheme.Mode.GCM;
-      throw because(hasTag ? new AEADBadTagException(cause.getMessage()) : new BadPaddingException(cause.getMessage()), cause);
+      if (scheme.mode() != CipherScheme.Mode.GCM) throw because(new BadPaddingException(cause.getMessage()), cause);
+      throw because(new AEADBadTagException(cause.getMessage() + " (" + CipherParameters.IV_OF_HSM + ")"), cause);
     }
     return Failures.of(cause);
   }

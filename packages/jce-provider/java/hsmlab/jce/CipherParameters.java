@@ -1,6 +1,7 @@
 package hsmlab.jce;
 
 import hsmlab.client.Hash;
+import hsmlab.client.Hsm;
 import hsmlab.client.Mechanism;
 import java.io.ByteArrayOutputStream;
 import java.security.AlgorithmParameters;
@@ -17,11 +18,13 @@ import javax.crypto.spec.PSource;
 
 /** What a cipher knows besides its key: the IV, the tag, the padding OAEP. */
 final class CipherParameters {
+  static final String IV_OF_HSM = "AES-GCM encrypts with an IV of the HSM, and ignores a given one. Decrypt with getIV() after doFinal.";
   private static final int GCM_IV_SIZE = 12;
   private static final int TAG_BITS = 128;
   private static final int COUNTER_BITS = 128;
   private static final int WRAPPING_KEY_BITS = 256;
 
+  private final Hsm hsm;
   private final CipherScheme scheme;
   private final ByteArrayOutputStream aad = new ByteArrayOutputStream();
   private byte[] iv;
@@ -29,12 +32,13 @@ final class CipherParameters {
   private boolean isIvOfHsm;
   private OAEPParameterSpec oaep;
 
-  CipherParameters(CipherScheme scheme) {
+  CipherParameters(Hsm hsm, CipherScheme scheme) {
+    this.hsm = hsm;
     this.scheme = scheme;
   }
 
-  private static InvalidAlgorithmParameterException refuse(String why) {
-    return new InvalidAlgorithmParameterException(why);
+  private InvalidAlgorithmParameterException refuse(String why) {
+    return hsm.logged(new InvalidAlgorithmParameterException(why));
   }
 
   void set(AlgorithmParameterSpec spec, boolean isSealing, SecureRandom random) throws InvalidAlgorithmParameterException {
@@ -61,15 +65,15 @@ final class CipherParameters {
     if (iv.length != scheme.blockSize()) throw refuse("The IV has " + iv.length + " bytes instead of " + scheme.blockSize());
   }
 
-  /** The HSMs make the IV of what they seal. */
+  /** The HSMs make the IV of what they seal, and ignore a given one, as CloudHSM does. */
   private void setGcm(AlgorithmParameterSpec spec, boolean isSealing) throws InvalidAlgorithmParameterException {
     if (spec != null && !(spec instanceof GCMParameterSpec)) throw refuse("This cipher takes a GCMParameterSpec");
     GCMParameterSpec given = (GCMParameterSpec) spec;
     boolean hasIv = given != null && given.getIV().length > 0;
-    if (isSealing && hasIv) throw refuse("The HSM makes the IV. Read it with getIV().");
+    if (isSealing && hasIv) hsm.log().hint(IV_OF_HSM);
     if (!isSealing && !hasIv) throw refuse("The IV is missing: give it in a GCMParameterSpec");
     tagBits = given == null ? TAG_BITS : given.getTLen();
-    iv = hasIv ? given.getIV() : null;
+    iv = isSealing ? null : given.getIV();
     isIvOfHsm = isSealing;
   }
 
@@ -79,7 +83,7 @@ final class CipherParameters {
     MGF1ParameterSpec mask = new MGF1ParameterSpec(name);
     oaep = spec != null ? (OAEPParameterSpec) spec : new OAEPParameterSpec(name, "MGF1", mask, PSource.PSpecified.DEFAULT);
     boolean isKnown = Hash.named(oaep.getDigestAlgorithm()) != null && mgf() != null;
-    if (!isKnown) throw refuse("The HSMs do not have this hash function");
+    if (!isKnown) throw refuse("OAEP takes SHA-1, SHA-224, SHA-256, SHA-384 or SHA-512, also in MGF1");
   }
 
   private Hash mgf() {
@@ -87,7 +91,9 @@ final class CipherParameters {
   }
 
   void addAad(byte[] bytes, int from, int length) {
-    if (scheme.mode() != CipherScheme.Mode.GCM) throw new UnsupportedOperationException("This cipher takes no additional data");
+    if (scheme.mode() != CipherScheme.Mode.GCM) {
+      throw hsm.logged(new UnsupportedOperationException("Only AES/GCM/NoPadding takes additional data"));
+    }
     aad.write(bytes, from, length);
   }
 
@@ -166,7 +172,7 @@ final class CipherParameters {
     try {
       return encoded.getParameterSpec(type);
     } catch (InvalidParameterSpecException cause) {
-      throw new InvalidAlgorithmParameterException(cause);
+      throw refuse("This cipher takes the parameters " + encodedName() + ", not " + encoded.getAlgorithm());
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 
 /** Elliptic curves and their points, in Java's form and in that of PKCS#11. */
 final class Curves {
+  static final String KNOWN = "They have secp224r1, secp256r1, secp256k1, secp384r1 and secp521r1.";
   private static final int UNCOMPRESSED = 4;
   private static final int OCTET_STRING = 4;
   /** Of the curves of the HSMs, in bytes. */
@@ -53,7 +54,7 @@ final class Curves {
       parameters.init(curve);
       return parameters.getEncoded();
     } catch (GeneralSecurityException | IOException cause) {
-      throw new IllegalArgumentException("The HSMs do not have this curve", cause);
+      throw new IllegalArgumentException("The HSMs do not have this curve. " + KNOWN, cause);
     }
   }
 

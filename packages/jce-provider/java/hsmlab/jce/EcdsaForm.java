@@ -6,6 +6,8 @@ import java.util.Arrays;
 
 /** An ECDSA signature: two numbers, which PKCS#11 puts behind each other and Java into a DER sequence. */
 final class EcdsaForm {
+  private static final String NOT_DER = "The signature is not in DER. Java takes r and s in a sequence, not one after the other.";
+
   private EcdsaForm() {}
 
   static byte[] toDer(byte[] plain) {
@@ -19,7 +21,7 @@ final class EcdsaForm {
     boolean isThere = at + 1 < der.length && der[at] == tag;
     if (isThere && der[at + 1] >= 0) return at + 2;
     if (isThere && der[at + 1] == (byte) 0x81 && at + 2 < der.length) return at + 3;
-    throw new SignatureException("The signature is not in DER");
+    throw new SignatureException(NOT_DER);
   }
 
   /** @param size the length of each number in bytes */
@@ -29,12 +31,12 @@ final class EcdsaForm {
     for (int i = 0; i < 2; i++) {
       int from = read(der, at, Der.INTEGER);
       at = from + (der[from - 1] & 0xff);
-      if (at > der.length || at == from) throw new SignatureException("The signature is not in DER");
+      if (at > der.length || at == from) throw new SignatureException(NOT_DER);
       BigInteger number = Numbers.of(Arrays.copyOfRange(der, from, at));
       if (number.bitLength() > 8 * size) throw new SignatureException("The signature is too long for this key");
       System.arraycopy(Numbers.padded(number, size), 0, plain, i * size, size);
     }
-    if (at != der.length) throw new SignatureException("The signature is not in DER");
+    if (at != der.length) throw new SignatureException(NOT_DER);
     return plain;
   }
 }

@@ -17,7 +17,11 @@ import javax.crypto.spec.SecretKeySpec;
  * extractable: the HSMs wrap it under an AES key that this program has made.
  */
 final class Extraction {
+  static final String STAYS =
+      "The key stays in the HSMs. Its value needs: configure-jce --enable-clear-key-extraction-in-software,"
+          + " and a key with EXTRACTABLE and without WRAP_WITH_TRUSTED.";
   private static final String OPTION = "enable_clear_key_extraction_in_software";
+  private static final String ENCODED_IS_NULL = "getEncoded() is null. " + STAYS;
   private static final int KEY_SIZE = 32;
   private static final int IV_SIZE = 12;
   private static final int TAG_BITS = 128;
@@ -30,7 +34,9 @@ final class Extraction {
 
   /** The value of a secret key, or a private key in PKCS#8; `null`: it stays in the HSMs. */
   static byte[] valueOf(HsmKey key) {
-    return isAllowed(key) ? extract(key) : null;
+    if (isAllowed(key)) return extract(key);
+    key.hsm.log().hint(ENCODED_IS_NULL);
+    return null;
   }
 
   /** The same, whatever the settings are. */

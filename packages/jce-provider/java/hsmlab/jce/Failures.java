@@ -1,17 +1,24 @@
 package hsmlab.jce;
 
+import com.amazonaws.cloudhsm.jce.jni.exception.AttributeException;
 import com.amazonaws.cloudhsm.jce.jni.exception.AuthenticationException;
 import com.amazonaws.cloudhsm.jce.jni.exception.AuthenticationExceptionCause;
 import com.amazonaws.cloudhsm.jce.jni.exception.InternalException;
+import com.amazonaws.cloudhsm.jce.jni.exception.KeyUsageException;
 import com.amazonaws.cloudhsm.jce.jni.exception.ProviderException;
 import hsmlab.client.Code;
 import hsmlab.client.Hsm;
 import hsmlab.client.HsmException;
 import hsmlab.client.Session;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Turns what the HSMs answer into the exceptions of CloudHSM's provider. */
 final class Failures {
+  private static final String HOW_TO_LOG_IN = "Set HSM_USER and HSM_PASSWORD, or call login.";
+  private static final String WRONG_USAGE =
+      "An attempt has been made to use a key for a cryptographic purpose that the key's attributes are not set to allow it to do.";
+
   private Failures() {}
 
   private static ProviderException unauthenticated(String why) {
@@ -19,15 +26,24 @@ final class Failures {
   }
 
   static ProviderException notLoggedIn() {
-    return unauthenticated("Set HSM_USER and HSM_PASSWORD, or call login.");
+    return unauthenticated(HOW_TO_LOG_IN);
   }
 
+  /** A text of the provider, and after it the reason that the HSMs gave. */
+  static String withReason(String text, HsmException cause) {
+    return cause.reason.isEmpty() ? text : text + " (" + cause.reason + ")";
+  }
+
+  /** The texts of `KeyUsageException` and `AttributeException` begin as in CloudHSM's provider. */
   private static ProviderException named(HsmException cause) {
-    if (cause.code == Code.USER_NOT_LOGGED_IN) return notLoggedIn();
-    if (cause.code == Code.PIN_INCORRECT) return unauthenticated("The user name or the password is wrong.");
-    if (cause.code == Code.PIN_LOCKED) return unauthenticated("The user is locked.");
+    String message = cause.getMessage();
+    if (cause.code == Code.USER_NOT_LOGGED_IN) return unauthenticated(withReason(HOW_TO_LOG_IN, cause));
+    if (cause.code == Code.PIN_INCORRECT) return unauthenticated(withReason("The user name or the password is wrong.", cause));
+    if (cause.code == Code.PIN_LOCKED) return unauthenticated(withReason("The user is locked.", cause));
+    if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED) return new KeyUsageException(WRONG_USAGE + " " + message);
+    if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
-    return isLost ? new ProviderException(cause.getMessage()) : new InternalException(cause.getMessage());
+    return isLost ? new ProviderException(message) : new InternalException(message);
   }
 
   static ProviderException of(HsmException cause) {
@@ -36,9 +52,14 @@ final class Failures {
     return failure;
   }
 
-  /** Whether the HSMs refused what they were given. */
-  static boolean isOfData(HsmException cause) {
-    return named(cause) instanceof InternalException;
+  /**
+   * For a refusal of what the HSMs were given: the checked exception that `make` makes, whose message begins with `what`. Throws all
+   * others, such as a lost connection.
+   */
+  static <T extends Exception> T checked(HsmException cause, String what, BiFunction<String, Throwable, T> make) {
+    ProviderException failure = of(cause);
+    if (!(failure instanceof InternalException)) throw failure;
+    return make.apply(what + ": " + failure.getMessage(), failure);
   }
 
   /** Runs one operation in a session. */

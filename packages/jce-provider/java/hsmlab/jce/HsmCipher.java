@@ -43,7 +43,7 @@ final class HsmCipher extends CipherSpi {
   HsmCipher(Hsm hsm, CipherScheme scheme) {
     this.hsm = hsm;
     this.scheme = scheme;
-    parameters = new CipherParameters(scheme);
+    parameters = new CipherParameters(hsm, scheme);
   }
 
   private boolean isSealing() {
@@ -69,11 +69,13 @@ final class HsmCipher extends CipherSpi {
   protected void engineInit(int wanted, Key given, AlgorithmParameterSpec spec, SecureRandom random)
       throws InvalidKeyException, InvalidAlgorithmParameterException {
     if (!(given instanceof HsmKey own) || own.hsm != hsm) {
-      throw new InvalidKeyException("The key is not in these HSMs. Import it with a KeyFactory or SecretKeyFactory.");
+      throw hsm.logged(new InvalidKeyException("The key is not in these HSMs. Import it with a KeyFactory or SecretKeyFactory."));
     }
-    if (own.kind.type != scheme.keyType()) throw new InvalidKeyException("The cipher takes no " + own.kind.type + " keys");
+    if (own.kind.type != scheme.keyType()) {
+      throw hsm.logged(new InvalidKeyException("The cipher takes " + scheme.keyType() + " keys, not " + own.kind.type));
+    }
     if (scheme.pads() && (wanted == Cipher.WRAP_MODE || wanted == Cipher.UNWRAP_MODE)) {
-      throw new UnsupportedOperationException("This cipher does not wrap or unwrap keys");
+      throw hsm.logged(new UnsupportedOperationException("This cipher does not wrap or unwrap keys. Use AESWrap/ECB/PKCS5Padding."));
     }
     operation = wanted;
     key = own;
@@ -95,6 +97,10 @@ final class HsmCipher extends CipherSpi {
     Sealed sealed = hsm.call(session -> session.encrypt(mechanism, key.handle, input));
     parameters.sealed(sealed.iv());
     return sealed.bytes();
+  }
+
+  private ShortBufferException shortBuffer() {
+    return hsm.logged(new ShortBufferException("The buffer is too short for the output. getOutputSize tells its length."));
   }
 
   private static byte[] slice(byte[] bytes, int from, int length) {
@@ -123,7 +129,7 @@ final class HsmCipher extends CipherSpi {
 
   @Override
   protected int engineUpdate(byte[] bytes, int from, int length, byte[] output, int at) throws ShortBufferException {
-    if (blocks != null && output.length - at < blocks.updateSize(length)) throw new ShortBufferException();
+    if (blocks != null && output.length - at < blocks.updateSize(length)) throw shortBuffer();
     byte[] result = engineUpdate(bytes, from, length);
     System.arraycopy(result, 0, output, at, result.length);
     return result.length;
@@ -140,6 +146,9 @@ final class HsmCipher extends CipherSpi {
       return isShort ? null : result;
     } catch (HsmException cause) {
       throw CipherFailures.ofData(cause, scheme);
+    } catch (IllegalBlockSizeException | BadPaddingException refusal) {
+      hsm.logged(refusal);
+      throw refusal;
     } finally {
       if (!isShort) restart();
     }
@@ -154,7 +163,7 @@ final class HsmCipher extends CipherSpi {
   protected int engineDoFinal(byte[] bytes, int from, int length, byte[] output, int at)
       throws ShortBufferException, IllegalBlockSizeException, BadPaddingException {
     byte[] result = finish(slice(bytes, from, length), output.length - at);
-    if (result == null) throw new ShortBufferException();
+    if (result == null) throw shortBuffer();
     System.arraycopy(result, 0, output, at, result.length);
     return result.length;
   }
@@ -162,7 +171,7 @@ final class HsmCipher extends CipherSpi {
   @Override
   protected byte[] engineWrap(Key given) throws InvalidKeyException {
     if (!(given instanceof HsmKey payload) || payload.hsm != hsm) {
-      throw new InvalidKeyException("The key to wrap is not in these HSMs");
+      throw hsm.logged(new InvalidKeyException("The key to wrap is not in these HSMs. Import it with a KeyFactory or SecretKeyFactory."));
     }
     Mechanism mechanism = parameters.mechanism();
     Sealed sealed = Failures.guarded(hsm, session -> session.wrapKey(mechanism, key.handle, payload.handle));
@@ -172,14 +181,16 @@ final class HsmCipher extends CipherSpi {
 
   /** The HSMs do not unwrap in CBC mode. They decrypt the key, and it is imported. */
   private Key unwrapCbc(byte[] wrapped, Kind kind, Template template, String algorithm) throws InvalidKeyException {
-    if (!key.has(CKA_UNWRAP)) throw new InvalidKeyException("The key does not have the attribute UNWRAP");
-    if (kind.objectClass != CKO_SECRET_KEY) throw new InvalidKeyException("This cipher unwraps secret keys only");
+    if (!key.has(CKA_UNWRAP)) throw hsm.logged(new InvalidKeyException("The key may not unwrap. Make it with the attribute UNWRAP."));
+    if (kind.objectClass != CKO_SECRET_KEY) {
+      throw hsm.logged(new InvalidKeyException("This cipher unwraps secret keys only. Use AESWrap/ECB/PKCS5Padding."));
+    }
     return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped)), algorithm);
   }
 
   @Override
   protected Key engineUnwrap(byte[] wrapped, String algorithm, int type) throws InvalidKeyException, NoSuchAlgorithmException {
-    Kind kind = Algorithms.kindOf(algorithm, type);
+    Kind kind = Algorithms.kindOf(hsm, algorithm, type);
     Template template = Attributes.ofNew(kind, ofUnwrapped);
     template.remove(CKA_VALUE_LEN);
     Mechanism mechanism = parameters.mechanism();
@@ -188,8 +199,7 @@ final class HsmCipher extends CipherSpi {
       long handle = hsm.call(session -> session.unwrapKey(mechanism, key.handle, wrapped, template));
       return Keys.of(hsm, handle, kind, algorithm);
     } catch (HsmException cause) {
-      if (!Failures.isOfData(cause)) throw Failures.of(cause);
-      throw new InvalidKeyException("The key cannot be unwrapped: " + cause.getMessage(), cause);
+      throw Failures.checked(cause, "The key cannot be unwrapped", InvalidKeyException::new);
     }
   }
 
@@ -221,18 +231,18 @@ final class HsmCipher extends CipherSpi {
   @Override
   protected int engineGetKeySize(Key given) throws InvalidKeyException {
     if (given instanceof RSAKey rsa) return rsa.getModulus().bitLength();
-    if (!(given instanceof HsmKey own)) throw new InvalidKeyException("The key is not in these HSMs");
+    if (!(given instanceof HsmKey own)) throw hsm.logged(new InvalidKeyException("The key is not in these HSMs. Import it first."));
     byte[] length = own.attribute(CKA_VALUE_LEN);
     return length == null ? 168 : BigInteger.valueOf(Template.number(length)).intValue() * 8;
   }
 
   @Override
   protected void engineSetMode(String mode) throws NoSuchAlgorithmException {
-    throw new NoSuchAlgorithmException("Name the whole transformation");
+    throw hsm.logged(new NoSuchAlgorithmException("Name the whole transformation, such as AES/GCM/NoPadding"));
   }
 
   @Override
   protected void engineSetPadding(String padding) {
-    throw new UnsupportedOperationException("Name the whole transformation");
+    throw hsm.logged(new UnsupportedOperationException("Name the whole transformation, such as AES/GCM/NoPadding"));
   }
 }

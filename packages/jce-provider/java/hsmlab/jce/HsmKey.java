@@ -80,7 +80,7 @@ abstract class HsmKey implements Key, Destroyable {
   }
 
   private void writeObject(ObjectOutputStream ignored) throws NotSerializableException {
-    throw new NotSerializableException("a key in the HSMs");
+    throw hsm.logged(new NotSerializableException("A key stays in the HSMs. Keep its label, and find it with a KeyStore."));
   }
 
   @Override

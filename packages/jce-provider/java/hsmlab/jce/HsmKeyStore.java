@@ -46,7 +46,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
 
   /** A search without a login finds nothing, so a program would take its keys for lost. */
   private void requireLogin() {
-    if (!hsm.isLoggedIn()) throw Failures.notLoggedIn();
+    if (!hsm.isLoggedIn()) throw hsm.logged(Failures.notLoggedIn());
   }
 
   private List<Key> find(Template wanted) {
@@ -67,7 +67,15 @@ public final class HsmKeyStore extends KeyStoreSpi {
   public List<Key> getKeys(KeySpec wanted) throws InvalidKeySpecException {
     if (wanted instanceof KeyAttributesMap map) return find(Attributes.wanted(map));
     if (wanted instanceof KeyReferenceSpec one) return find(new Template().set(CKA_HSMLAB_KEY_REFERENCE, one.getKeyReference()));
-    throw new InvalidKeySpecException("Look for keys with a KeyAttributesMap or a KeyReferenceSpec");
+    throw hsm.logged(new InvalidKeySpecException("Look for keys with a KeyAttributesMap or a KeyReferenceSpec"));
+  }
+
+  /** The only key with these attributes, or with this reference; `null`: there is none. */
+  public Key getKey(KeySpec wanted) throws InvalidKeySpecException {
+    List<Key> keys = getKeys(wanted);
+    if (keys.size() < 2) return keys.isEmpty() ? null : keys.get(0);
+    String cure = ". Add attributes, such as OBJECT_CLASS, or call getKeys.";
+    throw hsm.logged(new InvalidKeySpecException("KeyStore should return only one key, and found " + keys.size() + cure));
   }
 
   @Override
@@ -75,7 +83,8 @@ public final class HsmKeyStore extends KeyStoreSpi {
     if (set.containsKey(alias)) return set.get(alias);
     List<Key> keys = labelled(alias);
     if (keys.size() > 1) {
-      throw new UnrecoverableKeyException("KeyStore should return only one key for the provided alias " + alias);
+      String why = ". " + keys.size() + " keys have this label. Give each its own, or search with KeyStoreWithAttributes.";
+      throw hsm.logged(new UnrecoverableKeyException("KeyStore should return only one key for the provided alias " + alias + why));
     }
     return keys.isEmpty() ? null : keys.get(0);
   }
@@ -102,8 +111,13 @@ public final class HsmKeyStore extends KeyStoreSpi {
   @Override
   public void engineSetKeyEntry(String alias, Key key, char[] password, Certificate[] chain) throws KeyStoreException {
     boolean isPrivate = key instanceof PrivateKey;
-    if (isPrivate && (chain == null || chain.length == 0)) throw new KeyStoreException("A private key needs a certificate chain");
-    if (isInUse(alias, key)) throw new KeyStoreException("The alias " + alias + " is in use");
+    if (isPrivate && (chain == null || chain.length == 0)) {
+      throw hsm.logged(new KeyStoreException("A private key needs a certificate chain"));
+    }
+    if (isInUse(alias, key)) {
+      throw hsm.logged(
+          new KeyStoreException("The alias " + alias + " is in use. Choose another one, or destroy() the key with this label."));
+    }
     try {
       set.put(alias, Import.of(hsm, key, alias));
     } catch (InvalidKeyException cause) {
@@ -121,12 +135,14 @@ public final class HsmKeyStore extends KeyStoreSpi {
 
   @Override
   public void engineSetKeyEntry(String alias, byte[] key, Certificate[] chain) throws KeyStoreException {
-    throw new KeyStoreException("The HSMs take no protected keys. Give the key itself.");
+    throw hsm.logged(new KeyStoreException("The HSMs take no protected keys. Give the key itself."));
   }
 
   @Override
   public void engineSetCertificateEntry(String alias, Certificate certificate) throws KeyStoreException {
-    if (engineIsKeyEntry(alias)) throw new KeyStoreException("The alias " + alias + " is that of a key");
+    if (engineIsKeyEntry(alias)) {
+      throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a key. Give its chain to setKeyEntry."));
+    }
     file.trusted.put(alias, certificate);
   }
 
@@ -138,7 +154,8 @@ public final class HsmKeyStore extends KeyStoreSpi {
       file.chains.remove(alias);
       return;
     }
-    throw new KeyStoreException("The store deletes certificates only. Delete a key with destroy(), or with cloudhsm-cli key delete.");
+    throw hsm.logged(
+        new KeyStoreException("The store deletes certificates only. Delete a key with destroy(), or with cloudhsm-cli key delete."));
   }
 
   @Override

@@ -38,7 +38,7 @@ final class HsmMac extends MacSpi {
 
   @Override
   protected void engineInit(Key given, AlgorithmParameterSpec spec) throws InvalidKeyException, InvalidAlgorithmParameterException {
-    if (spec != null) throw new InvalidAlgorithmParameterException("This Mac takes no parameters");
+    if (spec != null) throw hsm.logged(new InvalidAlgorithmParameterException("This Mac takes no parameters"));
     data.reset();
     software = null;
     if (given instanceof Keys.Secret own && own.hsm == hsm) key = own;
@@ -46,13 +46,13 @@ final class HsmMac extends MacSpi {
   }
 
   private Mac ofJava(Key given) throws InvalidKeyException {
-    if (given instanceof HsmKey) throw new InvalidKeyException("The key is no secret key of these HSMs");
+    if (given instanceof HsmKey) throw hsm.logged(new InvalidKeyException("A Mac takes a secret key of this provider's HSMs"));
     try {
       Mac mac = Mac.getInstance(algorithm, "SunJCE");
       mac.init(given);
       return mac;
     } catch (NoSuchAlgorithmException | NoSuchProviderException cause) {
-      throw new InvalidKeyException("The key is not in these HSMs. Import it with a SecretKeyFactory.", cause);
+      throw hsm.logged(new InvalidKeyException("The key is not in these HSMs. Import it with a SecretKeyFactory.", cause));
     }
   }
 

@@ -40,7 +40,7 @@ final class HsmSignature extends SignatureSpi {
 
   private void init(HsmKey own, boolean verifies) throws InvalidKeyException {
     if (own.hsm != hsm || own.kind != scheme.kind(verifies)) {
-      throw new InvalidKeyException("The signature takes a key " + scheme.kind(verifies) + " of these HSMs, not " + own.kind);
+      throw hsm.logged(new InvalidKeyException("The signature takes a key " + scheme.kind(verifies) + " of these HSMs, not " + own.kind));
     }
     data.abandon();
     forget();
@@ -64,7 +64,9 @@ final class HsmSignature extends SignatureSpi {
 
   @Override
   protected void engineInitSign(PrivateKey given) throws InvalidKeyException {
-    if (!(given instanceof HsmKey own)) throw new InvalidKeyException("The key is not in these HSMs. Import it with a KeyFactory.");
+    if (!(given instanceof HsmKey own)) {
+      throw hsm.logged(new InvalidKeyException("The key is not in these HSMs. Import it with a KeyFactory."));
+    }
     init(own, false);
   }
 
@@ -74,8 +76,8 @@ final class HsmSignature extends SignatureSpi {
       init(own, true);
       return;
     }
-    if (Import.kindOf(given) != scheme.kind(true)) {
-      throw new InvalidKeyException("The key is of another kind: " + given.getAlgorithm());
+    if (Import.kindOf(hsm, given) != scheme.kind(true)) {
+      throw hsm.logged(new InvalidKeyException("The signature takes a key " + scheme.kind(true) + ", not " + given.getAlgorithm()));
     }
     init(Import.of(hsm, given, null), true);
     foreign = given;
@@ -89,9 +91,9 @@ final class HsmSignature extends SignatureSpi {
     } catch (InvalidKeyException cause) {
       throw new SignatureException(cause.getMessage(), cause);
     }
-    if (key == null) throw new SignatureException("Call initSign or initVerify first");
+    if (key == null) throw hsm.logged(new SignatureException("Call initSign or initVerify first"));
     if (scheme.family() == Family.PSS && pss == null) {
-      throw new SignatureException("RSASSA-PSS needs its parameters: call setParameter with a PSSParameterSpec");
+      throw hsm.logged(new SignatureException("RSASSA-PSS needs its parameters: call setParameter with a PSSParameterSpec"));
     }
     data.begin(scheme.mechanism(pss), key.handle, isVerified, scheme.hasParts());
     isBegun = true;
@@ -119,14 +121,17 @@ final class HsmSignature extends SignatureSpi {
       byte[] signature = data.sign();
       return scheme.family() == Family.ECDSA ? EcdsaForm.toDer(signature) : signature;
     } catch (HsmException cause) {
-      if (!Failures.isOfData(cause)) throw Failures.of(cause);
-      throw new SignatureException("The HSMs refuse to sign: " + cause.getMessage(), cause);
+      throw Failures.checked(cause, "The HSMs refuse to sign", SignatureException::new);
     }
   }
 
   private byte[] plain(byte[] signature) throws SignatureException {
     if (scheme.family() != Family.ECDSA) return signature;
-    return EcdsaForm.fromDer(signature, Curves.fieldSize(((ECKey) (Key) key).getParams()));
+    try {
+      return EcdsaForm.fromDer(signature, Curves.fieldSize(((ECKey) (Key) key).getParams()));
+    } catch (SignatureException refusal) {
+      throw hsm.logged(refusal);
+    }
   }
 
   @Override
@@ -148,14 +153,15 @@ final class HsmSignature extends SignatureSpi {
   protected void engineSetParameter(AlgorithmParameterSpec given) throws InvalidAlgorithmParameterException {
     if (given == null && scheme.family() != Family.PSS) return;
     if (!(given instanceof PSSParameterSpec parameters) || scheme.family() != Family.PSS) {
-      throw new InvalidAlgorithmParameterException("This signature takes no such parameters");
+      throw hsm.logged(new InvalidAlgorithmParameterException("Only PSS signatures take parameters, in a PSSParameterSpec"));
     }
     Hash digest = Hash.named(parameters.getDigestAlgorithm());
     if (digest == null || SignatureScheme.mgfOf(parameters) == null) {
-      throw new InvalidAlgorithmParameterException("The HSMs do not have this hash function");
+      throw hsm.logged(new InvalidAlgorithmParameterException("PSS takes SHA-1, SHA-224, SHA-256, SHA-384 or SHA-512, also in MGF1"));
     }
     if (scheme.hash() != null && digest != scheme.hash()) {
-      throw new InvalidAlgorithmParameterException("The signature hashes with " + scheme.hash().javaName);
+      throw hsm.logged(
+          new InvalidAlgorithmParameterException("The signature hashes with " + scheme.hash().javaName + ". For others use RSASSA-PSS."));
     }
     pss = parameters;
     isBegun = false;
@@ -176,12 +182,12 @@ final class HsmSignature extends SignatureSpi {
   @Override
   @Deprecated
   protected void engineSetParameter(String name, Object value) {
-    throw new UnsupportedOperationException();
+    throw hsm.logged(new UnsupportedOperationException("Parameters have no names here. Use a PSSParameterSpec."));
   }
 
   @Override
   @Deprecated
   protected Object engineGetParameter(String name) {
-    throw new UnsupportedOperationException();
+    throw hsm.logged(new UnsupportedOperationException("Parameters have no names here. Use a PSSParameterSpec."));
   }
 }

@@ -20,6 +20,9 @@ import javax.crypto.SecretKey;
 
 /** Puts keys of other providers into the HSMs, as session keys unless `template` says otherwise. */
 final class Import {
+  static final String UNREADABLE =
+      "The key's value is not readable, so it cannot be imported. Wrap it with its provider, and unwrap it here.";
+
   private Import() {}
 
   /** The same key as Java's own providers have it. Keys of others need not have Java's interfaces. */
@@ -34,11 +37,11 @@ final class Import {
   }
 
   /** The kind that a key has in the HSMs. */
-  static Kind kindOf(Key given) throws InvalidKeyException {
+  static Kind kindOf(Hsm hsm, Key given) throws InvalidKeyException {
     if (given instanceof HsmKey own) return own.kind;
     Key key = readable(given);
     if (key instanceof EdECKey edwards && !edwards.getParams().getName().equalsIgnoreCase("Ed25519")) {
-      throw new InvalidKeyException("The HSMs do not have the curve " + edwards.getParams().getName());
+      throw hsm.logged(new InvalidKeyException("The HSMs do not have the curve " + edwards.getParams().getName() + ". Use Ed25519."));
     }
     if (key instanceof RSAPrivateCrtKey) return Kind.RSA_PRIVATE;
     if (key instanceof RSAPublicKey) return Kind.RSA_PUBLIC;
@@ -46,17 +49,23 @@ final class Import {
     if (key instanceof ECPublicKey) return Kind.EC_PUBLIC;
     if (key instanceof EdECPrivateKey) return Kind.ED25519_PRIVATE;
     if (key instanceof EdECPublicKey) return Kind.ED25519_PUBLIC;
-    if (!(key instanceof SecretKey)) throw new InvalidKeyException("The HSMs take no such key: " + key.getAlgorithm());
+    if (!(key instanceof SecretKey)) {
+      throw hsm.logged(
+          new InvalidKeyException("The HSMs import secret keys, RSA keys with their primes, EC and Ed25519, not: " + key.getAlgorithm()));
+    }
     return key.getAlgorithm().equalsIgnoreCase("AES")
         ? Kind.AES
         : key.getAlgorithm().equalsIgnoreCase("DESede") ? Kind.DESEDE : Kind.GENERIC_SECRET;
   }
 
   /** Adds the attributes that hold the key itself. */
-  static void addValue(Template template, Key given) throws InvalidKeyException {
+  static void addValue(Hsm hsm, Template template, Key given) throws InvalidKeyException {
     Key key = readable(given);
     boolean isHidden = key instanceof HsmKey && key.getEncoded() == null;
-    if (isHidden) throw new InvalidKeyException("The key belongs to another provider, and stays in its HSMs");
+    if (isHidden) {
+      throw hsm.logged(
+          new InvalidKeyException("The key belongs to another provider, and stays in its HSMs. Wrap it there, and unwrap it here."));
+    }
     if (key instanceof RSAPrivateCrtKey rsa) {
       template.set(CKA_MODULUS, Numbers.unsigned(rsa.getModulus()));
       template.set(CKA_PUBLIC_EXPONENT, Numbers.unsigned(rsa.getPublicExponent()));
@@ -77,13 +86,13 @@ final class Import {
       template.set(CKA_EC_POINT, Curves.octetString(Curves.encode(ec.getW(), ec.getParams())));
     } else if (key instanceof EdECPrivateKey ed) {
       template.set(CKA_EC_PARAMS, Kind.ED25519);
-      template.set(CKA_VALUE, ed.getBytes().orElseThrow(() -> new InvalidKeyException("The key's value is not readable")));
+      template.set(CKA_VALUE, ed.getBytes().orElseThrow(() -> hsm.logged(new InvalidKeyException(UNREADABLE))));
     } else if (key instanceof EdECPublicKey) {
       template.set(CKA_EC_PARAMS, Kind.ED25519);
       template.set(CKA_EC_POINT, key.getEncoded());
     } else {
       byte[] value = key.getEncoded();
-      if (value == null) throw new InvalidKeyException("The key's value is not readable, so it cannot be imported");
+      if (value == null) throw hsm.logged(new InvalidKeyException(UNREADABLE));
       template.set(CKA_VALUE, value);
     }
   }
@@ -96,17 +105,16 @@ final class Import {
     try {
       return Keys.of(hsm, hsm.call(session -> session.createObject(template)), kind, algorithm);
     } catch (HsmException cause) {
-      if (Failures.isOfData(cause)) throw new InvalidKeyException("The HSMs refuse the key: " + cause.getMessage(), cause);
-      throw Failures.of(cause);
+      throw Failures.checked(cause, "The HSMs refuse the key", InvalidKeyException::new);
     }
   }
 
   static HsmKey of(Hsm hsm, Key key, String label) throws InvalidKeyException {
     if (key instanceof HsmKey own && own.hsm == hsm) return own;
-    Kind kind = kindOf(key);
+    Kind kind = kindOf(hsm, key);
     Template template = kind.defaults();
     if (label != null) template.set(CKA_LABEL, label);
-    addValue(template, key);
+    addValue(hsm, template, key);
     return create(hsm, kind, template, key.getAlgorithm());
   }
 }

@@ -17,6 +17,10 @@ import javax.security.auth.login.LoginException;
 
 /** The ways to log in: system properties, the environment, and the login of the program. */
 public final class Login {
+  /** The words of CloudHSM's provider, with its spelling. */
+  private static final String INCORRECT = "Incorrect credentials are passed for this operation: Incorrect authentication credentials.";
+  private static final String EXPLICIT = "Explict login unavailable using system credentials.";
+
   private final Hsm hsm;
   private final boolean isImplicit;
   private CallbackHandler handler;
@@ -54,11 +58,11 @@ public final class Login {
   private static LoginException because(HsmException cause) {
     LoginException failure =
         cause.code == Code.USER_ALREADY_LOGGED_IN
-            ? new AccountAlreadyLoggedInException("The provider is already logged in.")
+            ? new AccountAlreadyLoggedInException(Failures.withReason("The provider is already logged in. Call logout first.", cause))
             : cause.code == Code.PIN_LOCKED
-                ? new AccountLockedException("The user is locked.")
+                ? new AccountLockedException(Failures.withReason("The user is locked.", cause))
                 : cause.code == Code.PIN_INCORRECT
-                    ? new FailedLoginException("The user name or the password is wrong.")
+                    ? new FailedLoginException(Failures.withReason(INCORRECT + " The user name or the password is wrong.", cause))
                     : new LoginException(cause.getMessage());
     failure.initCause(cause);
     return failure;
@@ -66,17 +70,16 @@ public final class Login {
 
   public void login(CallbackHandler given) throws LoginException {
     CallbackHandler asked = given == null ? handler : given;
-    // The spelling is that of CloudHSM's provider.
-    if (isImplicit) throw new IllegalStateException("Explict login unavailable using system credentials.");
-    if (asked == null) throw new LoginException("The login needs a CallbackHandler");
+    if (isImplicit) throw hsm.logged(new IllegalStateException(EXPLICIT + " Unset HSM_USER and HSM_PASSWORD, or do not call login."));
+    if (asked == null) throw hsm.logged(new LoginException("The login needs a CallbackHandler"));
     login(new String(ask(asked)));
   }
 
   /** Handlers know one of two callbacks, and pass over the other or refuse it. */
-  private static char[] ask(CallbackHandler asked) throws LoginException {
+  private char[] ask(CallbackHandler asked) throws LoginException {
     PasswordCallback password = new PasswordCallback("user:password", false);
     AuthenticationStrategyCallback strategy = new AuthenticationStrategyCallback();
-    LoginException failure = new FailedLoginException("The handler gave no user:password");
+    LoginException failure = new FailedLoginException("The handler gave no user:password. Set it on the PasswordCallback.");
     for (Callback each : new Callback[] {password, strategy}) {
       try {
         asked.handle(new Callback[] {each});
@@ -86,7 +89,7 @@ public final class Login {
       if (password.getPassword() != null) return password.getPassword();
       if (strategy.getAuthenticationStrategy() != null) return strategy.getAuthenticationStrategy().pin();
     }
-    throw failure;
+    throw hsm.logged(failure);
   }
 
   public void logout() throws LoginException {

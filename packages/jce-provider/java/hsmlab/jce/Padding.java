@@ -18,7 +18,7 @@ final class Padding {
     int count = padded.length == 0 ? 0 : padded[padded.length - 1];
     boolean isGood = count >= 1 && count <= blockSize && count <= padded.length;
     for (int i = 1; isGood && i <= count; i++) isGood = padded[padded.length - i] == count;
-    if (!isGood) throw new BadPaddingException("The decrypted data has no padding");
+    if (!isGood) throw new BadPaddingException("The decrypted data has no padding. Is it whole, and are key and IV the right ones?");
     return Arrays.copyOf(padded, padded.length - count);
   }
 }

@@ -60,7 +60,7 @@ final class PairGenerator extends KeyPairGeneratorSpi {
       case RSA_PUBLIC -> setRsa(bits, RSAKeyGenParameterSpec.F4);
       case EC_PUBLIC -> setCurve("secp" + bits + "r1");
       case ED25519_PUBLIC -> {}
-      default -> throw new InvalidParameterException("The keys take a KeyPairAttributesMap with MLDSA_ALGORITHM");
+      default -> throw hsm.logged(new InvalidParameterException("The keys take a KeyPairAttributesMap with MLDSA_ALGORITHM"));
     }
   }
 
@@ -74,7 +74,7 @@ final class PairGenerator extends KeyPairGeneratorSpi {
       parameters.init(new ECGenParameterSpec(name));
       ofPublic.set(CKA_EC_PARAMS, Curves.encode(parameters.getParameterSpec(ECParameterSpec.class)));
     } catch (GeneralSecurityException cause) {
-      throw new InvalidParameterException("The HSMs have no curve " + name);
+      throw hsm.logged(new InvalidParameterException("The HSMs have no curve " + name + ". " + Curves.KNOWN));
     }
   }
 
@@ -90,7 +90,7 @@ final class PairGenerator extends KeyPairGeneratorSpi {
     } else if (publicKind == Kind.EC_PUBLIC && given instanceof ECParameterSpec curve) {
       ofPublic.set(CKA_EC_PARAMS, Curves.encode(curve));
     } else {
-      throw new InvalidAlgorithmParameterException("The keys of the HSMs take a KeyPairAttributesMap");
+      throw hsm.logged(new InvalidAlgorithmParameterException("The keys of the HSMs take a KeyPairAttributesMap"));
     }
   }
 
@@ -108,7 +108,7 @@ final class PairGenerator extends KeyPairGeneratorSpi {
 
   private void require(long type, String name) throws InvalidAlgorithmParameterException {
     if (ofPublic.containsKey(type)) return;
-    throw new InvalidAlgorithmParameterException("The attribute " + name + " of the public key is missing");
+    throw hsm.logged(new InvalidAlgorithmParameterException("The attribute " + name + " of the public key is missing"));
   }
 
   private Mechanism mechanism() {
@@ -123,7 +123,7 @@ final class PairGenerator extends KeyPairGeneratorSpi {
   @Override
   public KeyPair generateKeyPair() {
     if (publicKind == Kind.MLDSA_PUBLIC && !ofPublic.containsKey(CKA_CLOUDHSM_PARAMETER_SET)) {
-      throw new InvalidParameterException("Initialize the generator with a KeyPairAttributesMap that has MLDSA_ALGORITHM");
+      throw hsm.logged(new InvalidParameterException("Initialize the generator with a KeyPairAttributesMap that has MLDSA_ALGORITHM"));
     }
     long[] handles = Failures.guarded(hsm, session -> session.generateKeyPair(mechanism(), ofPublic, ofPrivate));
     HsmKey publicKey = Keys.of(hsm, handles[0], publicKind, publicKind.type.name());

@@ -34,12 +34,14 @@ final class PairKeyFactory extends KeyFactorySpi {
     Key make() throws GeneralSecurityException;
   }
 
-  private static Key made(Maker maker) throws InvalidKeySpecException {
+  private Key made(Maker maker) throws InvalidKeySpecException {
     try {
       return maker.make();
     } catch (InvalidKeySpecException cause) {
-      throw cause;
-    } catch (GeneralSecurityException | IllegalArgumentException cause) {
+      throw hsm.logged(cause);
+    } catch (IllegalArgumentException cause) {
+      throw hsm.logged(new InvalidKeySpecException(cause.getMessage(), cause));
+    } catch (GeneralSecurityException cause) {
       throw new InvalidKeySpecException(cause.getMessage(), cause);
     }
   }
@@ -53,7 +55,9 @@ final class PairKeyFactory extends KeyFactorySpi {
   }
 
   private void require(Key key, Kind... kinds) throws InvalidKeyException {
-    if (!List.of(kinds).contains(Import.kindOf(key))) throw new InvalidKeyException("This is no such key for " + algorithm);
+    if (!List.of(kinds).contains(Import.kindOf(hsm, key))) {
+      throw hsm.logged(new InvalidKeyException("This takes a key " + List.of(kinds) + ", not " + Import.kindOf(hsm, key)));
+    }
   }
 
   private Key ofAttributes(Kind kind, KeyAttributesMap map) throws InvalidKeyException {
@@ -63,7 +67,7 @@ final class PairKeyFactory extends KeyFactorySpi {
     if (whole != null) {
       require(whole, kind);
       template.remove(CKA_VALUE);
-      Import.addValue(template, whole);
+      Import.addValue(hsm, template, whole);
     }
     return Import.create(hsm, kind, template, algorithm);
   }
@@ -82,7 +86,7 @@ final class PairKeyFactory extends KeyFactorySpi {
 
   @Override
   protected <T extends KeySpec> T engineGetKeySpec(Key key, Class<T> type) throws InvalidKeySpecException {
-    if (key instanceof PrivateKey && key.getEncoded() == null) throw new InvalidKeySpecException("The private key stays in the HSMs");
+    if (key instanceof PrivateKey && key.getEncoded() == null) throw hsm.logged(new InvalidKeySpecException(Extraction.STAYS));
     try {
       // Java's own provider takes the key by its encoded form.
       return Software.keyFactory(algorithm).getKeySpec(Software.keyFactory(algorithm).translateKey(key), type);

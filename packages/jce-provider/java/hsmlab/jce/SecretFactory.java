@@ -39,12 +39,12 @@ final class SecretFactory extends SecretKeyFactorySpi {
     } catch (InvalidKeyException cause) {
       throw new InvalidKeySpecException(cause.getMessage(), cause);
     }
-    throw new InvalidKeySpecException("The HSMs take a KeyAttributesMap, a SecretKeySpec or an AesCmacKdfParameterSpec");
+    throw hsm.logged(new InvalidKeySpecException("The HSMs take a KeyAttributesMap, a SecretKeySpec or an AesCmacKdfParameterSpec"));
   }
 
   private SecretKey derive(AesCmacKdfParameterSpec spec) throws InvalidKeyException {
     if (!(spec.getBaseKey() instanceof HsmKey base) || base.hsm != hsm) {
-      throw new InvalidKeyException("The base key is not in these HSMs");
+      throw hsm.logged(new InvalidKeyException("The base key is not in these HSMs. Import it with translateKey."));
     }
     AesCmacKdfFixedInputData data = spec.getInputData();
     Mechanism mechanism =
@@ -53,16 +53,15 @@ final class SecretFactory extends SecretKeyFactorySpi {
     try {
       return Derivation.derive(base, mechanism, kind, template, algorithm);
     } catch (HsmException cause) {
-      if (Failures.isOfData(cause)) throw new InvalidKeyException("The HSMs refuse the derivation: " + cause.getMessage(), cause);
-      throw Failures.of(cause);
+      throw Failures.checked(cause, "The HSMs refuse the derivation", InvalidKeyException::new);
     }
   }
 
   @Override
   protected KeySpec engineGetKeySpec(SecretKey key, Class<?> type) throws InvalidKeySpecException {
     byte[] value = key.getEncoded();
-    if (value == null) throw new InvalidKeySpecException("The key stays in the HSMs");
-    if (!type.isAssignableFrom(SecretKeySpec.class)) throw new InvalidKeySpecException("Ask for a SecretKeySpec");
+    if (value == null) throw hsm.logged(new InvalidKeySpecException(Extraction.STAYS));
+    if (!type.isAssignableFrom(SecretKeySpec.class)) throw hsm.logged(new InvalidKeySpecException("Ask for a SecretKeySpec"));
     return new SecretKeySpec(value, key.getAlgorithm());
   }
 
@@ -70,7 +69,7 @@ final class SecretFactory extends SecretKeyFactorySpi {
   protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
     if (key instanceof HsmKey own && own.hsm == hsm) return key;
     byte[] value = key.getEncoded();
-    if (value == null) throw new InvalidKeyException("The key's value is not readable, so it cannot be imported");
+    if (value == null) throw hsm.logged(new InvalidKeyException(Import.UNREADABLE));
     return (SecretKey) Import.create(hsm, kind, kind.defaults().set(CKA_VALUE, value), algorithm);
   }
 }

@@ -45,7 +45,7 @@ final class SecretKeyGenerator extends KeyGeneratorSpi {
   @Override
   protected void engineInit(AlgorithmParameterSpec given, SecureRandom random) throws InvalidAlgorithmParameterException {
     if (!(given instanceof KeyAttributesMap map)) {
-      throw new InvalidAlgorithmParameterException("The keys of the HSMs take a KeyAttributesMap");
+      throw hsm.logged(new InvalidAlgorithmParameterException("The keys of the HSMs take a KeyAttributesMap"));
     }
     template = Attributes.ofNew(kind, map);
     if (!template.containsKey(CKA_VALUE_LEN)) withSize(template, defaultBits);

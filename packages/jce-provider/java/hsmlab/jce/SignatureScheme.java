@@ -13,9 +13,11 @@ record SignatureScheme(Family family, Hash hash) {
   enum Family { RSA, PSS, ECDSA, ED25519, ED25519_PH, MLDSA, MLDSA_EXTERNAL_MU }
 
   /** The mechanisms that hash, in the order of `Hash`. */
-  private static final long[] RSA = {0x6, 0x46, 0x40, 0x41, 0x42};
-  private static final long[] PSS = {0xe, 0x47, 0x43, 0x44, 0x45};
-  private static final long[] ECDSA = {0x1042, 0x1043, 0x1044, 0x1045, 0x1046};
+  private static final long[] RSA = {CKM_SHA1_RSA_PKCS, CKM_SHA224_RSA_PKCS, CKM_SHA256_RSA_PKCS, CKM_SHA384_RSA_PKCS, CKM_SHA512_RSA_PKCS};
+  private static final long[] PSS = {
+    CKM_SHA1_RSA_PKCS_PSS, CKM_SHA224_RSA_PKCS_PSS, CKM_SHA256_RSA_PKCS_PSS, CKM_SHA384_RSA_PKCS_PSS, CKM_SHA512_RSA_PKCS_PSS
+  };
+  private static final long[] ECDSA = {CKM_ECDSA_SHA1, CKM_ECDSA_SHA224, CKM_ECDSA_SHA256, CKM_ECDSA_SHA384, CKM_ECDSA_SHA512};
 
   Kind kind(boolean verifies) {
     return switch (family) {

@@ -41,7 +41,8 @@ public class CloudHsmProvider extends AuthProvider {
 
   private static Place defaultPlace() throws IOException, ProviderInitializationException {
     if (ofDefault == null || !ofDefault.isStrict()) return Places.find();
-    throw new ProviderInitializationException("HSM connection is already initialized. Use the first provider: Security.getProvider(\"CloudHSM\").");
+    String cure = "Use the first provider: Security.getProvider(\"CloudHSM\").";
+    throw ofDefault.logged(new ProviderInitializationException("HSM connection is already initialized. " + cure));
   }
 
   /** Connects to the cluster of `config`. The provider has the cluster's name. */

@@ -43,14 +43,12 @@ public class KeyStoreWithAttributes extends KeyStore {
     } catch (NoSuchAlgorithmException cause) {
       throw new KeyStoreException(cause);
     }
-    throw new KeyStoreException(type + " not found");
+    throw new KeyStoreException(type + " not found. Name a CloudHsmProvider that was added, and the type CloudHSM.");
   }
 
   /** The only key with these attributes, or with this reference; `null`: there is none. */
   public Key getKey(KeySpec wanted) throws InvalidKeySpecException {
-    List<Key> keys = store.getKeys(wanted);
-    if (keys.size() > 1) throw new InvalidKeySpecException("KeyStore should return only one key, and found " + keys.size());
-    return keys.isEmpty() ? null : keys.get(0);
+    return store.getKey(wanted);
   }
 
   /** Programs that were compiled for earlier releases call this one. */

@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.jni.exception;
 
-/** The HSMs answered with an error that the program did not cause. */
+/** The HSMs refused an operation. */
 public class InternalException extends ProviderException {
   private static final long serialVersionUID = 1;
 

@@ -1,0 +1,113 @@
+/** The rule of docs/client.md, case by case. Every client runs each, over the socket and over the network. */
+
+export type Way = 'socket' | 'network'
+
+/** The folder of a settings file: the installed client, the data folder, or that of `CLOUDHSM_CONFIG_FILENAME`. */
+export type Where = 'installed' | 'data' | 'named'
+
+/** The cluster has one HSM, so a client signs only if the file that it reads has `signs`. */
+export type Settings = Readonly<{
+  signs?: true
+  hasNoServer?: true
+  logging?: Readonly<Record<string, string>>
+  /** What a person does to the text. */
+  saved?: (text: string) => string | Buffer
+}>
+
+export type Case = Readonly<{
+  title: string
+  /** The installed file is otherwise as it was installed. `missing`: the variable names it, and it is not there. */
+  files: Readonly<Partial<Record<Where, Settings | 'missing'>>>
+  /** Over the socket, `.hsmlab` in the working folder leads to the product, and not `HSMLAB_DATA`. */
+  isDataNearby?: true
+  /** The installed client has a log of 31 January 2026. */
+  hasOldLog?: true
+  /** `signs`, or what the failing client says. */
+  outcome: Readonly<Record<Way, 'signs' | RegExp>>
+  /** On standard error, whatever the outcome. */
+  says?: RegExp
+  /** By their paths from `Where` on. `TOOL` is the client's name in its files. */
+  logs?: Readonly<Record<string, RegExp | 'absent'>>
+}>
+
+const both = (outcome: 'signs' | RegExp): Case['outcome'] => ({ socket: outcome, network: outcome })
+
+const ONE_HSM = /available on at least 2 HSMs/
+const REFUSED = /^\S+\.\d{3}Z ERROR .*available on at least 2 HSMs/m
+const DONE = /^\S+\.\d{3}Z DEBUG .*: (CKR_OK|done)$/m
+const LOG = 'installed/run/cloudhsm-TOOL.log'
+
+export const CASES: ReadonlyArray<Case> = [
+  {
+    title: 'the options of the installed file hold, and not those of the data folder',
+    files: { installed: { signs: true, logging: { log_level: 'error' } }, data: {} },
+    outcome: both('signs'),
+    logs: { [LOG]: 'absent' },
+  },
+  {
+    title: 'a refusal is in the log beside the installed file, which begins anew each day',
+    files: { installed: {} },
+    hasOldLog: true,
+    outcome: both(ONE_HSM),
+    logs: { [LOG]: REFUSED, [`${LOG}.2026-01-31`]: /^old\n$/ },
+  },
+  {
+    title: 'an installed file that nobody has changed gives way to that of HSMLAB_DATA',
+    files: { data: { signs: true, logging: { log_level: 'debug' } } },
+    outcome: both('signs'),
+    logs: { 'data/run/cloudhsm-TOOL.log': DONE, [LOG]: 'absent' },
+  },
+  {
+    title: 'a client that is not configured needs HSMLAB_DATA',
+    files: {},
+    outcome: { socket: ONE_HSM, network: /Config key hostname has invalid value %%HSM_IP_ADDRESS%%.*configure-\S+ -a/ },
+    logs: { [LOG]: /Z ERROR / },
+  },
+  {
+    title: 'CLOUDHSM_CONFIG_FILENAME comes first, also as Windows saves it, and paths count from above its folder',
+    files: {
+      installed: {},
+      named: {
+        signs: true,
+        logging: { log_file: 'new/folder/TOOL.log', log_level: 'DEBUG' },
+        saved: (text) => Buffer.from(`\u{feff}${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
+      },
+    },
+    outcome: both('signs'),
+    logs: { 'named/new/folder/TOOL.log': DONE, [LOG]: 'absent' },
+  },
+  {
+    title: 'a named file that is missing is an error',
+    files: { installed: { signs: true }, named: 'missing' },
+    outcome: both(/named\/etc\/cloudhsm-\S+\.cfg:? (does not exist|(there is )?no such file)/i),
+  },
+  {
+    title: 'a file that is not JSON is named',
+    files: { installed: { signs: true, saved: (text) => text.slice(0, 30) } },
+    outcome: both(/installed\/etc\/cloudhsm-\S+\.cfg(:\d+: | is not JSON)/),
+  },
+  {
+    title: 'a wrong value is named with its file and line',
+    files: { installed: { signs: true, logging: { log_level: 'loud' } } },
+    outcome: both(/installed\/etc\/cloudhsm-\S+\.cfg:3: .*debug or trace/),
+  },
+  {
+    title: 'a file without a server leads to the nearest data folder',
+    files: { named: { signs: true, hasNoServer: true } },
+    isDataNearby: true,
+    outcome: { socket: 'signs', network: /named\/etc\/cloudhsm-\S+\.cfg names no server\. Set .* configure-\S+ -a/ },
+  },
+  {
+    title: 'the log type term writes to standard error',
+    files: { installed: { logging: { log_type: 'term' } } },
+    outcome: both(ONE_HSM),
+    says: /ERROR .*available on at least 2 HSMs/,
+    logs: { [LOG]: 'absent' },
+  },
+  {
+    title: 'a log file that cannot be written is named, and the program goes on',
+    files: { installed: { signs: true, logging: { log_file: 'etc', log_level: 'debug' } } },
+    outcome: both('signs'),
+    says: /the log file \S+installed\/etc cannot be written/,
+  },
+]

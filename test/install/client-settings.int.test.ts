@@ -1,0 +1,163 @@
+import { existsSync } from 'node:fs'
+import { copyFile, mkdir, readFile, rm, symlink, utimes, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { HOSTNAME_PLACEHOLDER } from '@hsmlab/client'
+import type { ClientTool } from '@hsmlab/ports'
+import { ownProgram } from '@hsmlab/ports/programs'
+import { makeReference } from '../openssl/keys.ts'
+import { ownAddress } from '../support/network.ts'
+import { PIN, type Product, USER1 } from '../support/product.ts'
+import { sendRaw, signedFor } from '../support/raw-aws.ts'
+import { root } from '../support/repository.ts'
+import { type CommandLine, run } from '../support/run.ts'
+import { shareProduct } from '../support/shared-product.ts'
+import { hasTools, type ToolName, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+import { type Case, CASES, type Settings, type Way, type Where } from './client-settings-cases.ts'
+
+const address = ownAddress()
+const product = shareProduct(test, '--listen', address)
+
+/** `signs`: a command that signs with the only key, in the product's home. */
+type Client = Readonly<{
+  tool: ClientTool
+  needs: ReadonlyArray<ToolName>
+  signs: (t: ExecutionContext, file: Product['file']) => CommandLine | Promise<CommandLine>
+}>
+
+const openssl =
+  (options: string): Client['signs'] =>
+  (t, file) => [toolOf(t, 'openssl'), 'dgst', ...options.split(' '), '-sha256', '-hex', '-sign', file('ec.key')]
+
+const java: Client['signs'] = async (t, file) => {
+  const classPath = ['-cp', `${file('classes')}:${file('installed/java/*')}`]
+  if (!existsSync(file('classes'))) {
+    await run(toolOf(t, 'javac'), [...classPath, '-d', file('classes'), join(root, 'test/install/SignOnce.java')])
+  }
+  return [toolOf(t, 'java'), '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', ...classPath, 'SignOnce']
+}
+
+const CLIENTS: ReadonlyArray<Client> = [
+  {
+    tool: 'pkcs11',
+    needs: ['pkcs11-tool'],
+    signs: (t, file) => [
+      toolOf(t, 'pkcs11-tool'),
+      '--module',
+      file('installed/lib/libcloudhsm_pkcs11.so'),
+      ...`--login --pin ${PIN} --sign --mechanism ECDSA-SHA256 --output-file signature`.split(' '),
+    ],
+  },
+  { tool: 'dyn', needs: ['openssl', 'libcloudhsm_openssl_engine.so'], signs: openssl('-engine cloudhsm') },
+  {
+    tool: 'openssl-provider',
+    needs: ['openssl', 'libcloudhsm_openssl_provider.so'],
+    signs: openssl('-provider cloudhsm -provider default'),
+  },
+  { tool: 'jce', needs: ['cloudhsm-jce.jar'], signs: java },
+  {
+    tool: 'cli',
+    needs: [],
+    signs: (_, file) => [
+      ownProgram(file('installed/bin/cloudhsm-cli')),
+      ...'crypto sign ecdsa --hash-function sha256 --data AAAA --key-filter attr.class=private-key'.split(' '),
+    ],
+  },
+]
+
+/** An installed client, and a key in a cluster that has one HSM left. */
+const prepare = async (t: ExecutionContext): Promise<Product> => {
+  const home = await product()
+  t.is((await home.hsmlab('install-client', '--prefix', home.file('installed'))).status, 0)
+  await makeReference(t, home, 'ec', 'ec')
+  const [cluster] = (await home.status()).clusters
+  const headers = {
+    ...signedFor('cloudhsm'),
+    'content-type': 'application/x-amz-json-1.1',
+    'x-amz-target': 'BaldrApiService.DeleteHsm',
+  }
+  for (const { hsmId } of cluster?.hsms.slice(1) ?? []) {
+    const body = JSON.stringify({ ClusterId: cluster?.clusterId, HsmId: hsmId })
+    t.like(await sendRaw(home.ready.endpoint, { method: 'POST', path: '/', headers, body }), { status: 200 })
+  }
+  await until(home.status, ({ clusters }) => clusters[0]?.hsms.length === 1)
+  return home
+}
+let prepared: Promise<Product> | undefined
+
+/** Over the socket the address is of no use. `logging` comes first, so that its lines are known. */
+const textOf = ({ data }: Product, way: Way, tool: ClientTool, settings: Settings): string | Buffer => {
+  const { signs = false, hasNoServer, logging, saved = String } = settings
+  const servers = hasNoServer ? [] : [{ hostname: way === 'network' ? address : HOSTNAME_PLACEHOLDER }]
+  const options = { disable_key_availability_check: signs }
+  const cluster = { hsm_ca_file: join(data, 'customerCA.crt'), servers, options }
+  return saved(JSON.stringify({ logging, clusters: [{ cluster }] }, undefined, 2).replace('TOOL', tool))
+}
+
+/** On another host, a data folder has settings and no product. */
+const pathOf = (home: Product, way: Way, tool: ClientTool, path: string): string =>
+  home.file((way === 'network' ? path.replace(/^data/, 'remote') : path).replace('TOOL', tool))
+
+/** Lays out the files of a case, without those of the one before. Resolves to the variables of the client. */
+const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Promise<NodeJS.ProcessEnv> => {
+  const at = (path: string): string => pathOf(home, way, tool, path)
+  const fileIn = (where: string): string => at(`${where}/etc/cloudhsm-TOOL.cfg`)
+  for (const old of ['named', 'remote', 'data/etc', 'data/run', 'installed/run', 'work']) {
+    await rm(home.file(old), { recursive: true, force: true })
+  }
+  for (const folder of ['installed/run', 'work']) await mkdir(home.file(folder))
+  await copyFile(home.file('installed/lib/hsmlab/unconfigured.cfg'), fileIn('installed'))
+  for (const where of ['installed', 'data', 'named'] satisfies Where[]) {
+    const settings = one.files[where]
+    if (settings === undefined || settings === 'missing') continue
+    await mkdir(dirname(fileIn(where)), { recursive: true })
+    await writeFile(fileIn(where), textOf(home, way, tool, settings))
+  }
+  if (one.hasOldLog) {
+    await writeFile(at('installed/run/cloudhsm-TOOL.log'), 'old\n')
+    await utimes(at('installed/run/cloudhsm-TOOL.log'), new Date(), new Date('2026-01-31T12:00:00Z'))
+  }
+  if (way === 'socket' && one.isDataNearby) await symlink(home.data, home.file('work/.hsmlab'))
+  const isDataNamed = way === 'socket' ? !one.isDataNearby : 'data' in one.files
+  return {
+    PATH: process.env['PATH'],
+    OPENSSL_ENGINES: at('installed/engines'),
+    OPENSSL_MODULES: at('installed/lib'),
+    CLOUDHSM_ROLE: USER1.role,
+    CLOUDHSM_PIN: PIN,
+    HSM_USER: 'user1',
+    HSM_PASSWORD: 'password1',
+    ...(isDataNamed && { HSMLAB_DATA: at('data') }),
+    ...('named' in one.files && { CLOUDHSM_CONFIG_FILENAME: fileIn('named') }),
+  }
+}
+
+const check = async (t: ExecutionContext, home: Product, way: Way, { tool, signs }: Client, one: Case) => {
+  const env = await layOut(home, way, tool, one)
+  const [command, ...words] = await signs(t, home.file)
+  const { status, stderr, text } = await run(command, words, { cwd: home.file('work'), env, input: 'a letter' })
+  const outcome = one.outcome[way]
+  const told = `${one.title}\n${text}`
+  t.is(status === 0, outcome === 'signs', told)
+  if (outcome !== 'signs') t.regex(text, outcome, one.title)
+  if (one.says !== undefined) t.regex(stderr, one.says, one.title)
+  for (const [path, expected] of Object.entries(one.logs ?? {})) {
+    const log = await readFile(pathOf(home, way, tool, path), 'utf8').catch(() => 'absent')
+    if (expected === 'absent') t.is(log, expected, told)
+    else t.regex(log, expected, told)
+  }
+}
+
+for (const client of CLIENTS) {
+  for (const way of ['socket', 'network'] as const) {
+    test.serial(
+      `the client of configure-${client.tool} follows the rule for settings and logs over the ${way}`,
+      async (t) => {
+        if (!hasTools(t, ...client.needs)) return
+        const home = await (prepared ??= prepare(t))
+        for (const one of CASES) await check(t, home, way, client, one)
+      },
+    )
+  }
+}
