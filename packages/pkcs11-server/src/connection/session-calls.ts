@@ -53,7 +53,7 @@ export const inTurn = <A>(token: Token, run: () => Promise<A>): Promise<A> => {
 }
 
 /** The user type of an explicit login of the JCE provider under `--strict`. It ends with the connection to the cluster. */
-const CKU_EXPLICIT_USER = 0x8048_5301
+export const CKU_EXPLICIT_USER = 0x8048_5301
 
 const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promise<Answer<void>> => {
   if (token.application.loggedIn() !== undefined) return refuse('CKR_USER_ALREADY_LOGGED_IN')

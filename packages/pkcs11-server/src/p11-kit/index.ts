@@ -2,3 +2,10 @@ export type { CallName, RequestOf, ResponseOf } from './calls.ts'
 export { createP11KitClient, type P11KitClient } from './client.ts'
 export type { Generation } from './dialect.ts'
 export { type CallListener, servePkcs11 } from './serve.ts'
+
+// The jar has these numbers too. A test compares them.
+export { CKU_EXPLICIT_USER } from '../connection/session-calls.ts'
+export { CALLS, HANDSHAKE } from './calls.ts'
+export { MODULE_GENERATION } from './dialect.ts'
+export { FIRST_JOINED } from './joined-calls.ts'
+export { FIELD_TAGS, FORMS } from './module-mechanism.ts'

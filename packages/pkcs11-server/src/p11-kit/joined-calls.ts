@@ -4,7 +4,7 @@ import type { CallName } from './calls.ts'
 import type { Handler, ServedCall } from './served-calls.ts'
 
 /** Above the numbers of p11-kit. */
-const FIRST_JOINED = 1_000
+export const FIRST_JOINED = 1_000
 
 const KINDS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 

@@ -45,7 +45,7 @@ const eddsa = form(
 
 const FIELDS_MAX = 64
 /** The kinds of fields of the counter KDF. The first byte of a field is its index here. */
-const FIELD_TAGS: ReadonlyArray<CounterKdfField['_tag']> = ['counter', 'dkm-length', 'bytes']
+export const FIELD_TAGS: ReadonlyArray<CounterKdfField['_tag']> = ['counter', 'dkm-length', 'bytes']
 
 const readField = (reader: WireReader): CounterKdfField => {
   const tag = FIELD_TAGS[reader.u8()]
@@ -81,7 +81,7 @@ const counterKdf = form(
 )
 
 /** The kinds of parameters from our own module, by their index in this list. The first is a null pointer. */
-const FORMS: ReadonlyArray<readonly [Parameter['_tag'], ParameterForm]> = [
+export const FORMS: ReadonlyArray<readonly [Parameter['_tag'], ParameterForm]> = [
   ['none', { read: () => NO_PARAMETER, write: () => undefined }],
   ['iv', iv],
   ['pss', pss],
