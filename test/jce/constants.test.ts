@@ -57,6 +57,7 @@ test('no other class has a number of PKCS#11', (t) => {
 
 test("each call has the product's number", (t) => {
   const numbers = new Map(Object.entries(wire.CALLS).map(([name, { number }]) => [name.slice(2).toUpperCase(), number]))
+  numbers.set('REPORT', wire.REPORT)
   const calls = [...sourceOf('Call').matchAll(/^ {2}([A-Z_]+)\((\d+)\)/gm)]
   t.true(calls.length > 0)
   for (const [, name = '', number] of calls)
@@ -73,6 +74,11 @@ test("the greeting and the forms of parameters are the product's", (t) => {
   )
   const { COUNTER_FIELD, BYTES_FIELD } = constantsOf('Mechanism')
   t.deepEqual([wire.FIELD_TAGS[numberOf(COUNTER_FIELD)], wire.FIELD_TAGS[numberOf(BYTES_FIELD)]], ['counter', 'bytes'])
+  const { SERVICES, OTHER_SERVICE } = constantsOf('Reports')
+  t.deepEqual<unknown, unknown>(
+    [...`${SERVICES} ${OTHER_SERVICE}`.matchAll(/"(\w+)"/g)].map(([, name]) => name),
+    wire.JAVA_SERVICES,
+  )
 })
 
 test("the port, the names of settings and the version in the jar's name are the product's", (t) => {

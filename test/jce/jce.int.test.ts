@@ -57,6 +57,7 @@ test.serial('the installed jar does what programs expect of CloudHSM, and says w
   const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))
   const jars = [version, JCE_VERSION].map((each) => `cloudhsm-jce-${each}.jar`)
   t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
+  await home.configure('configure-pkcs11', '--log-file', home.file('product.log'))
   const certificates = await makeCertificates(t, home)
   const words = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
   const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
@@ -78,4 +79,6 @@ test.serial('the installed jar does what programs expect of CloudHSM, and says w
   const log = await readFile(home.file('client/run/cloudhsm-jce.log'), 'utf8')
   t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
   t.false(log.includes('not the password'))
+  const heard = await readFile(home.file('product.log'), 'utf8')
+  t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the product hears of them too')
 })

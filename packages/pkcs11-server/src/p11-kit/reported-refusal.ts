@@ -6,12 +6,25 @@ import { ckrName } from './return-value.ts'
 import type { Request } from './served-calls.ts'
 import type { WireReader } from './wire-reader.ts'
 
-/** The number under which our own module reports a call that it has refused by itself. */
+/** The number under which our own module or jar reports a call that it has refused by itself. */
 export const REPORT = 2_000
 
 const REASON_BYTES_MAX = 1_024
 /** The functions of PKCS#11 that p11-kit's protocol has no call for. */
 const UNNUMBERED: ReadonlyArray<string> = ['C_GetFunctionList', 'C_GetFunctionStatus', 'C_CancelFunction']
+/** The jar names the class of Java that the program has called. */
+export const JAVA_SERVICES: ReadonlyArray<string> = [
+  'Cipher',
+  'Mac',
+  'Signature',
+  'KeyAgreement',
+  'KeyStore',
+  'KeyFactory',
+  'SecretKeyFactory',
+  'KeyGenerator',
+  'KeyPairGenerator',
+  'Provider',
+]
 
 /**
  * Reads the name of a function, its return value and the reason. The request is a call of that function which is refused so:
@@ -22,7 +35,7 @@ export const readReport = (reader: WireReader): Request | 'malformed' => {
   const _tag = ckrName(reader.u64())
   const bytes = reader.string() ?? EMPTY
   const reason = bytes.length > REASON_BYTES_MAX ? '' : (utf8Text(bytes) ?? '')
-  const isFunction = Object.hasOwn(CALLS, name) || UNNUMBERED.includes(name)
+  const isFunction = Object.hasOwn(CALLS, name) || UNNUMBERED.includes(name) || JAVA_SERVICES.includes(name)
   if (!reader.finished() || !isFunction || _tag === 'CKR_OK' || reason === '') return 'malformed'
   const handler = () => E.left({ _tag, message: reason.replaceAll(/\p{Cc}/gu, ' ') })
   return { served: { name: name as CallName, call: { ...CALLS.C_Finalize, number: REPORT }, handler }, values: [] }

@@ -36,7 +36,9 @@ public enum Call {
   WRAP_KEY(60),
   UNWRAP_KEY(61),
   DERIVE_KEY(62),
-  GENERATE_RANDOM(64);
+  GENERATE_RANDOM(64),
+  /** hsmlab's own: tells of a refusal that the client has decided. */
+  REPORT(2000);
 
   final int number;
 

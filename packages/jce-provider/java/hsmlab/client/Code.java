@@ -3,6 +3,7 @@ package hsmlab.client;
 /** Return values of PKCS#11 that this client tells apart. */
 public final class Code {
   public static final long OK = 0;
+  public static final long ARGUMENTS_BAD = 7;
   public static final long DEVICE_ERROR = 0x30;
   public static final long DEVICE_REMOVED = 0x32;
   public static final long ENCRYPTED_DATA_INVALID = 0x40;

@@ -71,7 +71,7 @@ final class Connection {
       log.success(request.call);
       return given;
     } catch (HsmException refused) {
-      log.error(refused.logLine);
+      if (request.call != Call.REPORT) log.error(refused.logLine);
       // The product has lost the sessions or the login. The next call begins anew, as after any loss of the connection.
       if (refused.code == Code.SESSION_HANDLE_INVALID || (refused.code == Code.USER_NOT_LOGGED_IN && hasLogin)) close();
       throw refused;

@@ -24,7 +24,8 @@ public final class Hsm {
   private final byte[] seed = new byte[SEED_SIZE];
   private final Place place;
   private final Deque<Session> free = new ArrayDeque<>();
-  private Connection connection;
+  private final Reports reports = new Reports();
+  private volatile Connection connection;
   private long slot;
   private boolean isStrict;
   /** The login for a new connection. */
@@ -131,9 +132,12 @@ public final class Hsm {
     return place.settings().log();
   }
 
-  /** Writes a refusal that the provider has decided by itself to the log. The connection writes those of the HSMs. */
+  /** Logs a refusal that the provider has decided by itself, and tells the product. The connection logs those of the HSMs. */
   public <T extends Exception> T logged(T refusal) {
-    log().error(refusal.getClass().getSimpleName() + ": " + refusal.getMessage());
+    String reason = refusal.getClass().getSimpleName() + ": " + refusal.getMessage();
+    log().error(reason);
+    Connection current = connection;
+    if (current != null && !current.isBroken()) reports.send(current, refusal, reason);
     return refusal;
   }
 

@@ -1,0 +1,49 @@
+package hsmlab.client;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/** Tells the product of the refusals that the provider decides by itself, so that `hsmlab why` has them. */
+final class Reports {
+  /** The classes of Java that the product takes in the place of a function of PKCS#11. */
+  private static final List<String> SERVICES =
+      List.of("Cipher", "Mac", "Signature", "KeyAgreement", "KeyStore",
+          "KeyFactory", "SecretKeyFactory", "KeyGenerator", "KeyPairGenerator");
+  private static final String OTHER_SERVICE = "Provider";
+  /** The product takes 1,024 bytes. */
+  private static final int CHARACTERS_MAX = 340;
+  /** Java offers a provider the keys of all others, again and again. */
+  private static final Duration AGAIN_AFTER = Duration.ofSeconds(10);
+
+  private String last = "";
+  private long lastNanos;
+
+  private static String serviceOf(Exception refusal) {
+    for (StackTraceElement call : refusal.getStackTrace()) {
+      String name = call.getClassName().replaceAll("^(?:java\\.security|javax\\.crypto)\\.(\\w+).*", "$1");
+      if (SERVICES.contains(name)) return name;
+    }
+    return OTHER_SERVICE;
+  }
+
+  private synchronized boolean isRepeated(String reason) {
+    long now = System.nanoTime();
+    if (reason.equals(last) && now - lastNanos < AGAIN_AFTER.toNanos()) return true;
+    last = reason;
+    lastNanos = now;
+    return false;
+  }
+
+  /** Waits for the product, because the program may end with this exception. */
+  void send(Connection connection, Exception refusal, String reason) {
+    if (isRepeated(reason)) return;
+    byte[] service = serviceOf(refusal).getBytes(StandardCharsets.UTF_8);
+    byte[] text = reason.substring(0, Math.min(reason.length(), CHARACTERS_MAX)).getBytes(StandardCharsets.UTF_8);
+    try {
+      connection.exchange(new Request(Call.REPORT).string(service).u64(Code.ARGUMENTS_BAD).string(text));
+    } catch (HsmException answer) {
+      // The product answers with the refusal.
+    }
+  }
+}
