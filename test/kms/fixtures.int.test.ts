@@ -1,8 +1,10 @@
 import { generateKeyPairSync, verify } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import * as kms from '@aws-sdk/client-kms'
+import * as s3 from '@aws-sdk/client-s3'
 import test from 'ava'
-import { makeHome, up } from '../support/product.ts'
+import { systemPrograms } from '../support/pkcs11.ts'
+import { makeHome, up, USER1 } from '../support/product.ts'
 import { checkedClient } from './clients.ts'
 
 const ID = '11112222-3333-4444-5555-666677778888'
@@ -69,4 +71,70 @@ test('an error in the fixtures file is reported with its line', async (t) => {
   const { status, text } = await home.hsmlab('up', '--port', '0', '--fixtures', path)
   t.not(status, 0)
   t.regex(text, /fixtures\.yaml:3: users\.0\.pasword: there is no such member; did you mean password\?/)
+})
+
+const WITHOUT_IDS = `keys:
+  - { label: wrap }
+  - { label: mac, type: generic-secret }
+  - { label: web, type: rsa }
+  - { label: signer, id: '0a', type: ec }
+kms:
+  - { alias: alias/drawn, origin: AWS_CLOUDHSM }
+  - { alias: alias/fixed, origin: AWS_CLOUDHSM, material: ${MATERIAL.toString('base64')} }
+  - { spec: HMAC_256 }
+buckets:
+  - plain
+  - { name: invoices, kmsKey: alias/drawn, versioning: true }
+`
+
+test('keys without material and ids, keys in the key store and buckets are made once', async (t) => {
+  const [home, elsewhere] = [await makeHome(t), await makeHome(t)]
+  const path = home.file('fixtures.yaml')
+  await writeFile(path, WITHOUT_IDS)
+  const made = async () => {
+    const replayed = await home.asked<Readonly<Record<'kms' | 's3', Readonly<{ records: number }>>>>('replay')
+    const { clusters } = await home.status()
+    return [
+      replayed.kms.records,
+      replayed.s3.records,
+      Math.max(...(clusters[0]?.hsms ?? []).map(({ keys = 0 }) => keys)),
+    ]
+  }
+  const first = await up(t, home, '--fixtures', path)
+  const before = await made()
+  await first.stop()
+  const second = await up(t, home, '--fixtures', path)
+  t.deepEqual(await made(), before)
+  t.regex((await home.cloudhsmCli(USER1, 'key', 'list')).text, /"total_key_count": 6/)
+
+  const { endpoint } = second.ready
+  const credentials = { accessKeyId: '000000000000', secretAccessKey: 'any' }
+  const storage = new s3.S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
+  const client = checkedClient(t, endpoint, undefined)
+  const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/drawn' }))
+  t.is(KeyMetadata?.Origin, 'AWS_CLOUDHSM')
+  const put = await storage.send(new s3.PutObjectCommand({ Bucket: 'invoices', Key: 'a', Body: 'text' }))
+  t.is(put.SSEKMSKeyId, KeyMetadata?.Arn)
+  t.truthy(put.VersionId)
+  t.is((await storage.send(new s3.ListBucketsCommand({}))).Buckets?.length, 2)
+
+  const { CiphertextBlob } = await client.send(
+    new kms.EncryptCommand({ KeyId: 'alias/fixed', Plaintext: Buffer.from('hello') }),
+  )
+  const other = checkedClient(t, (await up(t, elsewhere, '--fixtures', path)).ready.endpoint, undefined)
+  const opened = await other.send(new kms.DecryptCommand({ CiphertextBlob }))
+  t.is(Buffer.from(opened.Plaintext ?? []).toString(), 'hello')
+
+  const programs = systemPrograms(t, { ...home, ...second }, 'libhsmlab_pkcs11.so')
+  if (programs === undefined) return
+  const signing = ['--sign', '--id', '0a', '--mechanism', 'ECDSA-SHA256', '--signature-format', 'openssl']
+  await programs.asUser(...signing, '--input-file', path, '--output-file', 'signature')
+  await programs.openssl('dgst', '-sha256', '-verify', await programs.exportKey('0a'), '-signature', 'signature', path)
+})
+
+test('material of the wrong length is told what its spec takes', async (t) => {
+  const home = await makeHome(t)
+  await writeFile(home.file('short.yaml'), `kms: [{ alias: alias/short, material: ${'ab'.repeat(16)} }]`)
+  const { text } = await home.hsmlab('up', '--empty', '--port', '0', '--no-console', '--fixtures', 'short.yaml')
+  t.regex(text, /alias\/short could not be made: .* takes 32 bytes .* The material is 16 bytes in hexadecimal/)
 })

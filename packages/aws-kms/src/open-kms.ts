@@ -6,7 +6,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { warnOfStoredPolicies } from './access/check-policy.ts'
 import { isManagedAlias } from './aliases/aws-aliases.ts'
 import { makeManagedKey } from './aliases/managed-keys.ts'
-import { makeReadyMadeKey, READY_MADE_ALIAS, type ReadyMadeEnv } from './aliases/ready-made-key.ts'
+import { makeReadyMadeKey, READY_MADE_ALIAS } from './aliases/ready-made-key.ts'
 import { kmsDueTasks } from './due/due-work.ts'
 import { type GivenKey, makeGivenKey } from './keys/make-given-key.ts'
 import { change, decided, type Kms } from './kms.ts'
@@ -15,6 +15,7 @@ import { openVault } from './material/vault.ts'
 import { withRequestQuotas, withStoreQuota } from './request-quotas.ts'
 import { kmsService } from './service.ts'
 import { keyStores, type StoresEnv } from './stores/key-stores.ts'
+import type { ReadyMadeEnv } from './stores/ready-made-store.ts'
 import { lastUses } from './use/last-uses.ts'
 
 export type KmsEnv = ServiceEnv & StoresEnv & ReadyMadeEnv & Partial<Pick<Kms, 'recordEvent'>>
@@ -71,7 +72,7 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
   return E.right({
     services: [strict ? withRequestQuotas(service, admits) : service],
     due: kmsDueTasks(kms),
-    makeKey: (key) => makeGivenKey(kms, key),
+    makeKey: (key) => makeGivenKey(kms, env, key),
     start: kms.stores.resume,
     close: async () => {
       await kms.uses.flush()

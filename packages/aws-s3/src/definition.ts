@@ -1,5 +1,5 @@
-import type { RunningService, ServiceDefinition } from '@hsmlab/aws-kit'
-import type { S3Env } from './open-s3.ts'
+import type { ServiceDefinition } from '@hsmlab/aws-kit'
+import type { RunningS3, S3Env } from './open-s3.ts'
 import { canonicalS3 } from './state/canonical.ts'
 import { type S3Event, s3Facts } from './state/events.ts'
 import { evolveS3 } from './state/evolve.ts'
@@ -9,7 +9,7 @@ type S3Summary = Readonly<{
   buckets: ReadonlyArray<Readonly<Record<'name' | 'owner' | 'region', string>> & Readonly<{ keys: number }>>
 }>
 
-export type S3Definition = ServiceDefinition<S3State, S3Event, S3Env, RunningService, 's3', S3Summary>
+export type S3Definition = ServiceDefinition<S3State, S3Event, S3Env, RunningS3, 's3', S3Summary>
 
 export const S3: S3Definition = {
   name: 's3',

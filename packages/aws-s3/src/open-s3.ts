@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ServiceModel } from '@hsmlab/aws-front'
+import type { Outcome, ServiceModel } from '@hsmlab/aws-front'
 import type { HasCallService, Opening, RunningService, ServiceEnv } from '@hsmlab/aws-kit'
 import { removeUnfinished } from '@hsmlab/event-store'
 import type { HasByteFiles, HasChecksums } from '@hsmlab/ports'
+import { type GivenBucket, makeGivenBucket } from './buckets/make-given-bucket.ts'
 import { objectFiles } from './bytes/object-files.ts'
 import { dataKeys } from './encryption/data-keys.ts'
 import { lifecycleTasks } from './lifecycle/lifecycle-work.ts'
@@ -14,9 +15,15 @@ import { namedFiles } from './state/state.ts'
 
 export type S3Env = ServiceEnv & HasCallService & HasChecksums & HasByteFiles
 
+export type RunningS3 = RunningService &
+  Readonly<{
+    /** For fixtures of tests. */
+    makeBucket: (bucket: GivenBucket) => Promise<Outcome<void>>
+  }>
+
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
-export const open = async (env: S3Env, log: S3['log']): Opening<RunningService> => {
+export const open = async (env: S3Env, log: S3['log']): Opening<RunningS3> => {
   const { rootKey, now, callService, strict = false } = env
   const files = objectFiles(env)
   const s3: S3 = {
@@ -31,6 +38,7 @@ export const open = async (env: S3Env, log: S3['log']): Opening<RunningService> 
   return E.right({
     services: [s3Service(s3)],
     due: lifecycleTasks(s3),
+    makeBucket: (bucket) => makeGivenBucket(s3, bucket),
     removeUnnamed: () => {
       const named = namedFiles(log.state())
       return removeUnfinished(env, 's3', (id) => named.has(id))

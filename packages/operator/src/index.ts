@@ -22,7 +22,7 @@ export type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
-  KmsKeyMaker,
+  FixtureMaker,
   LogOwner,
   ProxyHandle,
   ScenarioRunner,

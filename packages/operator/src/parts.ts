@@ -13,6 +13,7 @@ import type {
   CallMethods,
   Fault,
   FaultState,
+  GivenBucket,
   GivenKmsKey,
   HeldToken,
   LocalError,
@@ -123,9 +124,10 @@ export interface DueWorkHandle {
   readonly forwardTo: (atMicros: number) => Answer<ReadonlyArray<string>>
 }
 
-/** Makes KMS keys with given ids, for fixtures of tests. */
-export interface KmsKeyMaker {
-  readonly makeKmsKey: (key: GivenKmsKey) => Answer<void>
+/** Makes the KMS keys and buckets of fixtures that are missing. */
+export interface FixtureMaker {
+  readonly makeKmsKey: (key: GivenKmsKey) => Answer<object>
+  readonly makeBucket: (bucket: GivenBucket) => Answer<object>
 }
 
 /** Runs the scenarios that come with hsmlab. */

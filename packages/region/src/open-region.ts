@@ -5,14 +5,16 @@ import {
   type BegunCall,
   type CallRecord,
   type FrontEnv,
+  type Outcome,
   type Service,
   serviceCalls,
   type Sessions,
 } from '@hsmlab/aws-front'
 import { KMS } from '@hsmlab/aws-kms'
+import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
-import { type AwsCallReader, type KmsKeyMaker, localStateLogs, type LogOwner } from '@hsmlab/operator'
+import { type AwsCallReader, type FixtureMaker, localStateLogs, type LogOwner } from '@hsmlab/operator'
 import type { ByteFiles, DueWork, HttpHandler, HttpIncoming, Logger, MayTrace, MetricSource } from '@hsmlab/ports'
 import { awsCallMetrics } from './aws-call-metrics.ts'
 import type { ControllerSide } from './controller-side.ts'
@@ -60,7 +62,7 @@ export type Region = Readonly<{
   serve: (serving: Serving) => HttpHandler<HttpIncoming>
   dueWork: DueWork
   logs: LogOwner
-  kmsKeys: KmsKeyMaker
+  fixtures: FixtureMaker
   awsCalls: AwsCallReader
   /** The disks of EC2 instances. */
   disk: Disk
@@ -84,6 +86,12 @@ const merged = (services: ReadonlyArray<Service>): ReadonlyArray<Service> => {
 const without = (service: Service, others: ReadonlyArray<Service>): Service => {
   const { rows = {} } = others.find(({ model }) => model.serviceId === service.model.serviceId) ?? {}
   return { ...service, rows: { ...service.rows, ...rows } }
+}
+
+/** An outcome of an AWS service, for the operator. */
+const answerOf = async (outcome: Promise<Outcome<void>>): ReturnType<FixtureMaker['makeBucket']> => {
+  const made = await outcome
+  return E.isLeft(made) ? E.left({ code: made.left.code, message: made.left.message }) : E.right({})
 }
 
 /** Opens the services of the Region on their logs. One whose log is damaged refuses its calls, and the others run. */
@@ -128,8 +136,9 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   )
   apis = merged([...controller.services, ...own])
   const [kmsLog, kms, ebs, cloudtrail] = [services.logOf(KMS), services.running(KMS), services.running(EBS), trail()]
+  const s3 = services.running(S3)
   invariant(
-    kmsLog !== undefined && kms !== undefined && ebs !== undefined && cloudtrail !== undefined,
+    kmsLog !== undefined && kms !== undefined && s3 !== undefined && ebs !== undefined && cloudtrail !== undefined,
     'the list has them',
   )
   const logHealth = () => ({
@@ -145,11 +154,9 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     dueWork: regionDueWork(now, kmsLog, all),
     logs: localStateLogs(shownLogs(services)),
-    kmsKeys: {
-      makeKmsKey: async (key) => {
-        const made = await kms.makeKey(key)
-        return E.isLeft(made) ? E.left({ code: made.left.code, message: made.left.message }) : E.right(undefined)
-      },
+    fixtures: {
+      makeKmsKey: (key) => answerOf(kms.makeKey(key)),
+      makeBucket: (bucket) => answerOf(s3.makeBucket(bucket)),
     },
     awsCalls: {
       logStatus: async () => E.right(logStatus(services)),

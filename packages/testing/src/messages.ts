@@ -5,7 +5,7 @@ type Several = string | ReadonlyArray<string>
 export type ClusterOptions = Readonly<{
   /** Does what AWS does where hsmlab is more lenient: calls on a lost HSM fail. The default is `HSMLAB_STRICT`. */
   strict?: boolean
-  /** Path of a file with HSM users, HSM keys and KMS keys that are to be there (docs/testing.md). */
+  /** Path of a file with HSM users, HSM keys, KMS keys and buckets that are to be there (docs/fixtures.md). */
   fixtures?: string
   /** Path of a file with IAM users and policies. Signatures are then verified. */
   iam?: string

@@ -1,62 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type Caller, type Outcome } from '@hsmlab/aws-front'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { createKeyRow } from '../keys/create-key.ts'
 import { aliasArn } from '../keys/find-key.ts'
 import { change, decided, type Kms } from '../kms.ts'
-import { refuse } from '../refusals.ts'
-import type { OpenClient } from '../stores/key-stores.ts'
-import { drawPassword, KMS_USER } from '../stores/kmsuser.ts'
-import { connectStore, createStore, type StoreRowsEnv } from '../stores/store-rows.ts'
+import { type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
 import { aliasPointed } from './alias-pointed.ts'
 
 /** The alias that works after a start without any preparation. */
 export const READY_MADE_ALIAS = 'alias/hsmlab'
-const STORE_NAME = 'hsmlab'
-
-/** The cluster that `hsmlab up` makes, and its admin. */
-export type ReadyMadeCluster = Readonly<{
-  accountRegion: AccountRegion
-  clusterId: string
-  trustAnchor: string
-  admin: Readonly<{ username: string; password: string }>
-}>
-
-export type ReadyMadeEnv = StoreRowsEnv &
-  Readonly<{
-    openClient: OpenClient
-    /** `undefined`: there is none. */
-    readyMade: () => Promise<ReadyMadeCluster | undefined>
-  }>
-
-const cannot = (why: string) =>
-  refuse('KMSInvalidStateException', `The key of ${READY_MADE_ALIAS} cannot be made: ${why} See docs/kms.md.`)
-
-/** Makes `kmsuser`, or gives it this password. */
-const makeUser = async (
-  { openClient }: ReadyMadeEnv,
-  { clusterId, trustAnchor, admin }: ReadyMadeCluster,
-  password: string,
-): Promise<Outcome<void>> => {
-  const client = openClient({ clusterId, trustAnchor }, [])
-  const application = client.openApplication('AWS KMS set-up', { keyAvailabilityCheck: false })
-  try {
-    const entered = await application.login('admin', admin.username, utf8Bytes(admin.password))
-    if (E.isLeft(entered)) {
-      return cannot(`the admin of the ready-made cluster has another password now. Make a key store of your own.`)
-    }
-    const users = await application.listUsers()
-    const exists = E.isRight(users) && users.right.some(({ username }) => username === KMS_USER)
-    const done = exists
-      ? await application.changePassword(KMS_USER, 'crypto-user', utf8Bytes(password))
-      : await application.createUser(KMS_USER, 'crypto-user', utf8Bytes(password))
-    return E.isLeft(done) ? cannot(done.left.message) : E.right(undefined)
-  } finally {
-    await application.close()
-    await client.close()
-  }
-}
 
 const callerIn = ({ account, region }: AccountRegion): Caller => ({
   accountRegion: { account, region },
@@ -65,45 +17,17 @@ const callerIn = ({ account, region }: AccountRegion): Caller => ({
   refusalOf: () => undefined,
 })
 
-/** A connected key store of this alias's own, in the ready-made cluster. */
-const openStore = async (kms: Kms, env: ReadyMadeEnv, cluster: ReadyMadeCluster): Promise<Outcome<string>> => {
-  const { accountRegion, clusterId, trustAnchor } = cluster
-  const before = [...kms.log.state().stores.values()].find((store) => store.clusterId === clusterId)
-  if (before !== undefined && before.name !== STORE_NAME) {
-    return cannot(
-      `the ready-made cluster has the key store ${before.storeId}, and takes only one. Make a key there, and an alias for it.`,
-    )
-  }
-  if (before?.connection === 'CONNECTED') return E.right(before.storeId)
-  if (before !== undefined) return cannot(`its key store ${before.storeId} is ${before.connection}.`)
-  const password = drawPassword(kms.env.random)
-  const user = await makeUser(env, cluster, password)
-  if (E.isLeft(user)) return user
-  const made = await createStore(kms, env, accountRegion, {
-    CustomKeyStoreName: STORE_NAME,
-    CloudHsmClusterId: clusterId,
-    KeyStorePassword: password,
-    TrustAnchorCertificate: trustAnchor,
-  })
-  if (E.isLeft(made)) return made
-  const { CustomKeyStoreId: storeId = '' } = made.right
-  const begun = await connectStore(kms, env, accountRegion, storeId)
-  if (E.isLeft(begun)) return begun
-  await begun.right.finished
-  const store = kms.log.state().stores.get(storeId)
-  return store?.connection === 'CONNECTED'
-    ? E.right(storeId)
-    : cannot(`its key store ${storeId} is ${store?.connection ?? 'gone'} (${store?.errorCode ?? 'no error'}).`)
-}
-
 /** Makes the key of `alias/hsmlab` in the HSMs of the ready-made cluster, when the alias is first used. */
 export const makeReadyMadeKey = async (kms: Kms, env: ReadyMadeEnv, asked: AccountRegion): Promise<Outcome<void>> => {
   const cluster = await env.readyMade()
   const isThere = cluster?.accountRegion.account === asked.account && cluster.accountRegion.region === asked.region
   // Elsewhere the alias is one like any other.
   if (cluster === undefined || !isThere) return E.right(undefined)
-  const storeId = await openStore(kms, env, cluster)
-  if (E.isLeft(storeId)) return storeId
+  const storeId = await readyMadeStore(kms, env, cluster)
+  if (E.isLeft(storeId)) {
+    const message = `The key of ${READY_MADE_ALIAS} cannot be made: ${storeId.left.message} See docs/kms.md.`
+    return E.left({ ...storeId.left, message })
+  }
   const call: Call = { caller: callerIn(asked), requestId: 'alias/hsmlab' }
   const input = {
     Origin: 'AWS_CLOUDHSM',

@@ -19,7 +19,6 @@ const TAG_BITS = 128
 const templateOf = (arn: string, id: Base64): KeyTemplate => ({
   CKA_CLASS: 'CKO_SECRET_KEY',
   CKA_KEY_TYPE: 'CKK_AES',
-  CKA_VALUE_LEN: KEY_BYTES,
   CKA_LABEL: toBase64(utf8Bytes(arn)),
   CKA_ID: id,
   CKA_TOKEN: true,
@@ -70,13 +69,21 @@ const refusalOf = ({ _tag, hsmReturn }: ClientFailure): E.Either<HsmRefusal, nev
 const answered = <A>(result: E.Either<ClientFailure, A>): E.Either<HsmRefusal, A> =>
   E.isLeft(result) ? refusalOf(result.left) : result
 
+/** `value`: of a key of fixtures. The HSM generates all others. */
 export const makeBackingKey = async (
   application: Application,
   arn: string,
   idBytes: Uint8Array,
+  value?: Uint8Array,
 ): Promise<E.Either<ClientFailure, Pick<Backing, 'backingId' | 'handle'>>> => {
   const template = templateOf(arn, toBase64(idBytes))
-  const key = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 })
+  const key =
+    value === undefined
+      ? await application.generateKey(
+          { ...template, CKA_VALUE_LEN: KEY_BYTES },
+          { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 },
+        )
+      : await application.createKey(template, value, { tag: 0 })
   return E.isLeft(key) ? key : E.right({ backingId: bytesToHex(idBytes), handle: key.right.handle })
 }
 

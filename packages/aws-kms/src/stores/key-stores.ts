@@ -37,7 +37,12 @@ export interface KeyStores {
   readonly open: (key: KmsKey, associatedData: Uint8Array, sealed: Uint8Array) => Promise<Outcome<Uint8Array>>
   readonly random: (key: KmsKey, count: number) => Promise<Outcome<Uint8Array>>
   readonly randomOf: (store: KeyStore, count: number) => Promise<Outcome<Uint8Array>>
-  readonly makeBackingKey: (accountRegion: AccountRegion, storeId: string, arn: string) => Promise<Outcome<Backing>>
+  readonly makeBackingKey: (
+    accountRegion: AccountRegion,
+    storeId: string,
+    arn: string,
+    value?: Uint8Array,
+  ) => Promise<Outcome<Backing>>
   /** False: the key may still be in the HSMs. */
   readonly destroyBackingKey: (key: KmsKey) => Promise<boolean>
   /** Connects a store that is CONNECTING; resolves when it is CONNECTED or FAILED. */
@@ -179,7 +184,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       if (E.isRight(bytes)) return bytes
       return '_tag' in bytes.left ? cannotReach : E.left(bytes.left)
     },
-    makeBackingKey: async ({ account, region }, storeId, arn) => {
+    makeBackingKey: async ({ account, region }, storeId, arn, value) => {
       const store = storeNow(storeId)
       if (store?.account !== account || store.region !== region) {
         return refuse('CustomKeyStoreNotFoundException', `Custom key store ${storeId} does not exist.`)
@@ -197,7 +202,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       }
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
       const made = await inStore(store, async (application) => {
-        const key = await makeBackingKey(application, arn, idBytes)
+        const key = await makeBackingKey(application, arn, idBytes, value)
         return E.isLeft(key) ? cannotReach : key
       })
       if (E.isLeft(made)) return '_tag' in made.left ? cannotReach : E.left(made.left)

@@ -6,7 +6,7 @@ import { changes, reads, removes } from '../settings/setting-row.ts'
 import type { Bucket } from '../state/state.ts'
 
 /** New buckets take no keys of clients ("Blocking or unblocking SSE-C for a general purpose bucket", Amazon S3 User Guide). */
-const DEFAULT_RULE: ServerSideEncryptionRule = {
+export const DEFAULT_RULE: ServerSideEncryptionRule = {
   ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'AES256' },
   BucketKeyEnabled: false,
   BlockedEncryptionTypes: { EncryptionType: ['SSE-C'] },

@@ -88,7 +88,7 @@ export type UpOptions = Readonly<{
   isTemporary?: boolean
   /** File with IAM users and policies. */
   iamFile?: string | undefined
-  /** File with users and keys that are to be there. */
+  /** File with users, keys and buckets that are to be there. */
   fixturesFile?: string | undefined
   /** Subnet, security groups and account of the programs that use keys. Without it they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
@@ -103,11 +103,17 @@ const readIam = async (path: string | undefined): Promise<E.Either<Problem, Iam 
   return E.mapLeft((message: string) => ({ code: 'IamFileMalformed', message }))(readIamFile(text.right, path))
 }
 
-const readFixturesFile = async (path: string | undefined): Promise<E.Either<Problem, Fixtures | undefined>> => {
+const readFixturesFile = async (
+  path: string | undefined,
+  iam: Iam | undefined,
+): Promise<E.Either<Problem, Fixtures | undefined>> => {
   if (path === undefined) return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return E.left({ code: 'FixturesUnreadable', message: text.left })
-  return E.mapLeft((message: string) => ({ code: 'FixturesMalformed', message }))(readFixtures(text.right, path))
+  const accounts = iam && [...new Set(iam.people.map(({ account }) => account))]
+  return E.mapLeft((message: string) => ({ code: 'FixturesMalformed', message }))(
+    readFixtures(text.right, path, accounts),
+  )
 }
 
 const loggers = new Map<string, Logger>()
@@ -177,7 +183,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (folder !== undefined) return E.left(folder)
   const iam = await readIam(iamFile)
   if (E.isLeft(iam)) return iam
-  const fixtures = await readFixturesFile(options.fixturesFile)
+  const fixtures = await readFixturesFile(options.fixturesFile, iam.right)
   if (E.isLeft(fixtures)) return fixtures
   const sharedFolder = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder

@@ -3,8 +3,8 @@ import type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  FixtureMaker,
   HsmNodeHandle,
-  KmsKeyMaker,
   LogOwner,
   ProxyHandle,
   VolumeDisks,
@@ -17,7 +17,7 @@ export type Shown = Readonly<{
   controller: ControllerHandle
   audit: AuditHandle
   proxy: ProxyHandle
-  kmsKeys: KmsKeyMaker
+  fixtures: FixtureMaker
   awsCalls: AwsCallReader
   volumes: VolumeDisks
   /** Owners of logs beside the controller and the HSMs. */
@@ -40,7 +40,7 @@ export const allShown = (each: ReadonlyArray<Partial<Shown>>): Shown => {
     controller: last('controller'),
     audit: last('audit'),
     proxy: last('proxy'),
-    kmsKeys: last('kmsKeys'),
+    fixtures: last('fixtures'),
     awsCalls: last('awsCalls'),
     volumes: last('volumes'),
     logOwners: each.flatMap(({ logOwners = [] }) => logOwners),

@@ -30,9 +30,8 @@ import {
   DUE_WORK_METHODS,
   FAULT_METHODS,
   type FaultState,
-  type GivenKmsKey,
+  FIXTURE_METHODS,
   HEALTH_METHODS,
-  KMS_KEY_METHODS,
   type LocalClient,
   LOG_METHODS,
   LOG_STATUS_METHODS,
@@ -93,7 +92,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     await checksums.close()
     return opened
   }
-  const { logs, kmsKeys, awsCalls, metrics } = opened.right
+  const { logs, fixtures, awsCalls, metrics } = opened.right
 
   /** The AWS API, and `/metrics`, on the port that people chose. */
   const serve: OpenPart['serve'] = async () => {
@@ -116,7 +115,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   const volumes = volumeDisks(opened.right.disk)
   const dueWork = localDueWork('region', opened.right.dueWork)
   return E.right({
-    shows: { dueWork: [dueWork], logOwners: [logs], kmsKeys, awsCalls, volumes, recorders: [recorder] },
+    shows: { dueWork: [dueWork], logOwners: [logs], fixtures, awsCalls, volumes, recorders: [recorder] },
     setFaults,
     metrics,
     servers: (isConnected) => {
@@ -128,7 +127,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...awsCalls,
         ...volumes,
         ...recorder,
-        makeKmsKey: async (key: GivenKmsKey) => E.map(() => ({}))(await kmsKeys.makeKmsKey(key)),
+        ...fixtures,
       }
       return [serverAt('HSMLAB_SOCKET', OPERATOR_METHODS, handlers)]
     },
@@ -146,7 +145,7 @@ const OPERATOR_METHODS = {
   ...HEALTH_METHODS,
   ...DUE_WORK_METHODS,
   ...LOG_METHODS,
-  ...KMS_KEY_METHODS,
+  ...FIXTURE_METHODS,
   ...AWS_CALL_METHODS,
   ...LOG_STATUS_METHODS,
   ...VOLUME_METHODS,
@@ -215,11 +214,9 @@ export const region: Part = {
       readVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('readVolume', params),
       writeVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('writeVolume', params),
     },
-    kmsKeys: {
-      makeKmsKey: async (key) => {
-        const made = await client(KMS_KEY_METHODS, RESTART_MILLIS).call('makeKmsKey', key)
-        return E.isLeft(made) ? made : E.right(undefined)
-      },
+    fixtures: {
+      makeKmsKey: (key) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeKmsKey', key),
+      makeBucket: (bucket) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeBucket', bucket),
     },
   }),
 }

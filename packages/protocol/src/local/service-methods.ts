@@ -35,15 +35,27 @@ export const GivenKmsKey = struct(
     account: t.string,
     region: t.string,
     keyId: t.string,
+    isKnownByAlias: t.boolean,
     aliases: t.readonlyArray(t.string),
     spec: t.string,
     description: t.string,
+    isInStore: t.boolean,
   },
   { usage: t.string, material: Base64Codec },
 )
 export type GivenKmsKey = t.TypeOf<typeof GivenKmsKey>
 
-export const KMS_KEY_METHODS = { makeKmsKey: { params: GivenKmsKey, result: Nothing } } as const
+/** A bucket, and the KMS key of its default encryption. */
+export const GivenBucket = struct(
+  { name: t.string, account: t.string, region: t.string, versioning: t.boolean },
+  { kmsKey: t.string },
+)
+export type GivenBucket = t.TypeOf<typeof GivenBucket>
+
+export const FIXTURE_METHODS = {
+  makeKmsKey: { params: GivenKmsKey, result: Nothing },
+  makeBucket: { params: GivenBucket, result: Nothing },
+} as const
 
 /** The address of an HSM. */
 export const HsmAddress = t.strict({

@@ -270,7 +270,7 @@ const upCommand = (program: Command): Command =>
     .option('--region <REGION>', 'a Region for HSMs besides us-east-1; repeat for each Region', regionArgument, [])
     .option('--from <FILE>', 'start on a copy of the state that hsmlab save wrote to this file')
     .option('--iam <FILE>', 'verify signatures, and apply the IAM users and policies in this file')
-    .option('--fixtures <FILE>', 'make the HSM users, HSM keys and KMS keys of this file, if they are missing')
+    .option('--fixtures <FILE>', 'make the HSM users, HSM keys, KMS keys and buckets of this file, if they are missing')
     .option('--client-subnet <ID>', 'subnet of the programs that use keys [they reach all HSMs]', subnetId)
     .option('--client-address <IP>', 'their address in that subnet [its last one]', clientAddress)
     .option('--client-group <ID>', "security group of these programs; repeat for each [the cluster's]", groupIds, [])
