@@ -24,6 +24,7 @@ test.serial(
       () => hsmsOf(home),
       (shown) => shown.some(({ state }) => state === 'DEGRADED'),
     )
+    t.regex((await home.hsmlab('status')).text, /hsm-\w+: .*The disk that holds hsm-\w+'s log is full/)
     // What it holds is not known of an HSM that cannot run.
     for (const { state, digest, keys } of hsms) t.true(state === 'ACTIVE' || (digest ?? keys) === undefined)
 

@@ -18,7 +18,8 @@ const certificatesOf = ({ phase, source, identity, certificate, hsms }: Cluster)
   if (phase === 'INITIALIZED' || phase === 'ACTIVE' || source !== undefined) {
     return certificate === undefined ? {} : { ClusterCertificate: certificate }
   }
-  if (identity === undefined || hsms[identity.hsmId]?.state === 'CREATE_IN_PROGRESS') return {}
+  const first = identity && hsms[identity.hsmId]
+  if (identity === undefined || first?.state === 'CREATE_IN_PROGRESS' || first?.creationFailed === true) return {}
   const { clusterCsr, hsmCertificate, awsHardwareCertificate, manufacturerHardwareCertificate } = identity.certificates
   return {
     ClusterCsr: clusterCsr,

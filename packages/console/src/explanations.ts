@@ -18,7 +18,7 @@ const EXPLANATIONS = {
   hsm: {
     ACTIVE: 'It answers, and takes its part of the calls.',
     CREATE_IN_PROGRESS: 'It gets users and keys from a backup of another HSM.',
-    DEGRADED: 'It has not answered for some seconds.',
+    DEGRADED: 'It does not answer, cannot write, or could not be made. hsmlab status says which.',
     DELETE_IN_PROGRESS: 'It is being removed from the cluster.',
     'no answer': 'It is ACTIVE, but does not answer at the moment.',
     killed: 'Somebody took its power away on purpose. Its log stays.',

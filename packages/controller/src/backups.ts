@@ -99,8 +99,9 @@ export const describeBackupFailure = (failure: BackupFailure): string => {
     case 'StoreLocked':
     case 'StoreMissing':
     case 'StoreDamaged':
-    case 'StoreFull':
     case 'StoreUnavailable':
       return `The vault cannot be read or written (${failure._tag}).`
+    case 'StoreFull':
+      return "The disk that holds the controller's backups is full."
   }
 }

@@ -52,6 +52,8 @@ export type ControllerSettings = Readonly<{
   silenceMillis: number
   /** After this silence an HSM that is being deleted does not hand over, if other HSMs have its keys. */
   giveUpMillis: number
+  /** A new HSM that something hinders for this long is DEGRADED. */
+  hindranceMillisMax: number
   /** After this silence an HSM is replaced. Undefined: never. A broken HSM is replaced at once. */
   replaceAfterMillis: number | undefined
   /** Pauses between attempts at a step: the first one, and the longest while it makes progress or is refused. */
@@ -77,6 +79,7 @@ export const DEFAULT_CONTROLLER_SETTINGS: ControllerSettings = {
   pollMillis: 1000,
   silenceMillis: 3000,
   giveUpMillis: 30_000,
+  hindranceMillisMax: 40_000,
   replaceAfterMillis: undefined,
   retryMillis: { first: 20, mostWaiting: 100, most: 5000 },
   commandMillis: 10_000,
@@ -98,6 +101,7 @@ export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
     changeHsmType: 30 * MINUTE,
   },
   typeChangeMillisMax: 120 * MINUTE,
+  hindranceMillisMax: 10 * MINUTE,
   replaceAfterMillis: 10 * MINUTE,
 }
 

@@ -108,6 +108,8 @@ export interface Controller extends BackupRequests {
   /** Backups that are made, expire or are deleted at a date, and state changes that take their time. */
   readonly dueWork: DueWork
 
+  /** A cluster of `state` as `clusters` lists it. */
+  readonly shown: (cluster: Cluster) => Cluster
   /** The state on the disk, and the length of its log. */
   readonly state: () => Readonly<{ plane: ControlPlane; position: number }>
   /** The controller's log, read-only. */

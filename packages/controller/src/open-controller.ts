@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
-import { allClusters, type Cluster, clustersOf, neededBackups, hsmsOf } from '@hsmlab/domain/cluster'
+import { allClusters, type Cluster, clustersOf, neededBackups } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
@@ -14,6 +14,7 @@ import { type ControllerLog, type ControllerOpenFailure, openControllerLog } fro
 import { controllerDueWork } from './due-work.ts'
 import { controllerNetworks } from './networks.ts'
 import { plan } from './plan.ts'
+import { withHindrances } from './hindrances.ts'
 import { connectHsmNodes } from './hsm-nodes.ts'
 import { controllerRequests } from './requests.ts'
 import { sightings } from './sightings.ts'
@@ -46,16 +47,7 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
   }
   const watch = watchHsmNodes(env, { log, hsmNodes, sightings: seen, settings, onSight: changed })
 
-  /** Adds to each HSM that is not created yet the reason why its creation waits. */
-  const withHindrances = (cluster: Cluster): Cluster => {
-    const coming = hsmsOf(cluster).filter(({ state }) => state === 'CREATE_IN_PROGRESS')
-    const told = coming.flatMap((hsm) => {
-      const [own, common] = [hsm.hsmId, cluster.clusterId].map((id) => seen.hindered(id, settings.silenceMillis))
-      const stateMessage = own ?? common
-      return stateMessage === undefined ? [] : [[hsm.hsmId, { ...hsm, stateMessage }] as const]
-    })
-    return told.length === 0 ? cluster : { ...cluster, hsms: { ...cluster.hsms, ...Object.fromEntries(told) } }
-  }
+  const shown = (cluster: Cluster): Cluster => withHindrances(cluster, { sight, settings })
 
   const memberships = (): ClusterMemberships => ({
     memberships: allClusters(log.durable().plane)
@@ -104,8 +96,9 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
       const since = log.now() - settings.deletedShownMillis * 1000
       return clustersOf(log.durable().plane, accountRegion)
         .filter((cluster) => cluster.phase !== 'DELETED' || cluster.since >= since)
-        .map(withHindrances)
+        .map(shown)
     },
+    shown,
     showsTransitions: settings.showsTransitions,
     dueWork: controllerDueWork(env, { log, settings, plan: planNow, planAgain: runner.planAgain, onChange }),
     state: log.durable,

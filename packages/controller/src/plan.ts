@@ -12,6 +12,7 @@ import {
   targetType,
 } from '@hsmlab/domain/cluster'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
+import { whyNotMade } from './hindrances.ts'
 import { backupSteps, type BackupStep, isBackupDue } from './plan-backups.ts'
 import { type PlanContext, remaining, stepOn } from './plan-context.ts'
 import { typeChangeSteps } from './plan-type-change.ts'
@@ -32,7 +33,10 @@ export type Step = (
   | Readonly<{ kind: 'provision' } & OfHsm>
   | Readonly<{ kind: 'takeBackup' } & OfHsm>
   | Readonly<{ kind: 'restore'; backupId: BackupId } & OfHsm>
+  /** The new HSM needs a backup, and no HSM is well enough to give one. */
+  | Readonly<{ kind: 'awaitSource' } & OfHsm>
   | Readonly<{ kind: 'admit' } & OfHsm>
+  | Readonly<{ kind: 'failCreation'; reason: string } & OfHsm>
   | Readonly<{ kind: 'pushMembership' } & OfHsm>
   /** `mayGiveUp`: the step may fail, because other HSMs have the same keys. */
   | Readonly<{ kind: 'handOver'; mayGiveUp: boolean } & OfHsm>
@@ -85,7 +89,11 @@ const contentStep = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
     return [{ kind: 'restore', ...stepOn(cluster, hsm), backupId: from.backupId }]
   }
   const source = backupSource(cluster, context, hsm.hsmId)
-  return source === undefined ? [] : [{ kind: 'takeBackup', ...stepOn(cluster, source) }]
+  return [
+    source === undefined
+      ? { kind: 'awaitSource', ...stepOn(cluster, hsm) }
+      : { kind: 'takeBackup', ...stepOn(cluster, source) },
+  ]
 }
 
 /**
@@ -104,6 +112,8 @@ const isItsTurn = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext)
 }
 
 const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  const reason = hsm.isReplacement ? undefined : whyNotMade(hsm, context)
+  if (reason !== undefined) return [{ kind: 'failCreation', ...stepOn(cluster, hsm), reason }]
   if (isBroken(context.sight(hsm.hsmId))) {
     // The pause limits replacements when every new HSM breaks.
     const waitMillis = remaining(context, hsm.since, context.settings.silenceMillis)
@@ -116,11 +126,11 @@ const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
   return [{ kind: 'admit', ...stepOn(cluster, hsm), waitMillis }]
 }
 
-/** The HSM is broken, or silent for so long that its deletion no longer waits for a hand-over. */
+/** The HSM has no content, is broken, or is silent for so long that its deletion no longer waits for it. */
 const isLost = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
   const sighting = context.sight(hsm.hsmId)
   const isSilent = sighting.silentMillis > context.settings.giveUpMillis
-  return isBroken(sighting) || (isSilent && othersHaveContent(cluster, hsm, context))
+  return !hasContent(hsm) || isBroken(sighting) || (isSilent && othersHaveContent(cluster, hsm, context))
 }
 
 const leavingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
@@ -140,7 +150,7 @@ const mustBeReplaced = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanCon
   const others = hsmsOf(cluster).filter(({ hsmId }) => hsmId !== hsm.hsmId)
   if (others.some(({ state }) => state === 'CREATE_IN_PROGRESS')) return false
   if (mayGiveWay(cluster, hsm)) return true
-  if (hsm.state !== 'DEGRADED') return false
+  if (hsm.state !== 'DEGRADED' || hsm.creationFailed) return false
   const { replaceAfterMillis = Infinity } = settings
   const sighting = sight(hsm.hsmId)
   return isBroken(sighting) || sighting.missedMillis > replaceAfterMillis
@@ -150,6 +160,8 @@ const hsmSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArr
   if (mustBeReplaced(cluster, hsm, context)) return [{ kind: 'replace', ...stepOn(cluster, hsm) }]
   if (hsm.state === 'CREATE_IN_PROGRESS') return comingSteps(cluster, hsm, context)
   if (hsm.state === 'DELETE_IN_PROGRESS') return leavingSteps(cluster, hsm, context)
+  // An HSM that failed on its way in must learn that it is no member. One that never had content serves nobody.
+  if (hsm.creationFailed && hsm.restoredFrom === undefined) return []
   const isBehind = context.sight(hsm.hsmId).membershipVersion !== cluster.membership.version
   return isBehind ? [{ kind: 'pushMembership', ...stepOn(cluster, hsm) }] : []
 }

@@ -1,4 +1,4 @@
-import type { ClusterId, HsmId } from '@hsmlab/domain'
+import type { HsmId } from '@hsmlab/domain'
 import type { Clock } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 
@@ -12,6 +12,8 @@ export type Sighting = Readonly<{
   missedMillis: number
   /** Failed backups since the last good one. */
   troubles: number
+  /** Why its next step does not succeed, and for how long none has. */
+  hindrance: Readonly<{ why: string; millis: number }> | undefined
 }>
 
 export interface Sightings {
@@ -21,10 +23,8 @@ export interface Sightings {
   readonly hearHsmNode: () => void
   readonly hasMembership: (hsmId: HsmId, version: number) => void
   readonly backup: (hsmId: HsmId, succeeded: boolean) => void
-  /** Notes why a step for an HSM or a cluster is delayed. `undefined`: it is no longer delayed. */
-  readonly hinder: (id: HsmId | ClusterId, why: string | undefined) => void
-  /** The reason of a delay that has lasted for at least `millis`. */
-  readonly hindered: (id: HsmId | ClusterId, millis: number) => string | undefined
+  /** Notes why a step for an HSM is delayed. `undefined`: it is no longer delayed. */
+  readonly hinder: (hsmId: HsmId, why: string | undefined) => void
 }
 
 type Kept = {
@@ -32,6 +32,7 @@ type Kept = {
   membershipVersion: number | undefined
   heardAt: number
   troubles: number
+  hindrance?: Readonly<{ why: string; since: number }> | undefined
 }
 
 /** After this many polls without an answer the hsm-nodes count as unheard. */
@@ -53,21 +54,18 @@ export const sightings = (clock: Clock, pollMillis: number): Sightings => {
     kept.set(hsmId, fresh)
     return fresh
   }
-  const hindrances = new Map<string, Readonly<{ why: string; since: number }>>()
   return {
-    hinder: (id, why) => {
-      if (why === undefined) hindrances.delete(id)
-      else hindrances.set(id, { why, since: hindrances.get(id)?.since ?? clock.monotonicMillis() })
-    },
-    hindered: (id, millis) => {
-      const found = hindrances.get(id)
-      return found !== undefined && clock.monotonicMillis() - found.since >= millis ? found.why : undefined
+    hinder: (hsmId, why) => {
+      const entry = keptOf(hsmId)
+      entry.hindrance =
+        why === undefined ? undefined : { why, since: entry.hindrance?.since ?? clock.monotonicMillis() }
     },
     of: (hsmId) => {
-      const { description, membershipVersion, heardAt, troubles } = keptOf(hsmId)
+      const { description, membershipVersion, heardAt, troubles, hindrance: noted } = keptOf(hsmId)
       const silentMillis = clock.monotonicMillis() - Math.max(heardAt, startedAt)
       const missedMillis = Math.max(hsmNodeHeardAt - Math.max(heardAt, hearingSince), 0)
-      return { description, membershipVersion, silentMillis, missedMillis, troubles }
+      const hindrance = noted && { why: noted.why, millis: clock.monotonicMillis() - noted.since }
+      return { description, membershipVersion, silentMillis, missedMillis, troubles, hindrance }
     },
     describe: (description) => {
       const entry = keptOf(description.hsmId)

@@ -1,14 +1,24 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import { type Cluster, type ClusterCommand, type ClusterReport, type Hsm, typeOfHsm } from '@hsmlab/domain/cluster'
+import {
+  type Cluster,
+  type ClusterCommand,
+  type ClusterReport,
+  hasContent,
+  type Hsm,
+  typeOfHsm,
+} from '@hsmlab/domain/cluster'
+import { logProblem } from '@hsmlab/event-store'
 import type { CommandId, HsmId } from '@hsmlab/domain'
 import type { ControlRefusal } from '@hsmlab/protocol'
 import type { ControlFailure } from '@hsmlab/control-channel'
 import { backupStepExecutor, forgetUnneeded } from './backup-steps.ts'
 import { type BackupFailure, describeBackupFailure, restoreBackup, takeBackup } from './backups.ts'
 import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import { CONTROLLER_LOG } from './controller-fold.ts'
 import type { ControllerLog } from './controller-log.ts'
 import { drawBackupId, drawHsmId, drawLane } from './draw-ids.ts'
+import { STATE_MESSAGE_LENGTH_MAX } from './hindrances.ts'
 import type { Step } from './plan.ts'
 import type { HsmNodes } from './hsm-nodes.ts'
 import { salvage } from './salvage.ts'
@@ -18,8 +28,10 @@ import type { StepOutcome } from './step-runner.ts'
 import { turnstile } from './turnstile.ts'
 import type { Vault } from './vault.ts'
 
-/** API Reference: Cluster, `StateMessage`. */
-const STATE_MESSAGE_LENGTH_MAX = 300
+const NO_CERTIFICATES = 'The first HSM sent no certificates.'
+const NO_SOURCE = 'It needs a backup of another HSM of its cluster, and none of them is ACTIVE.'
+const NOT_EXPECTED = 'The other HSMs of its cluster have not confirmed that it joins.'
+const NOT_JOINED = 'It cannot reach the other HSMs of its cluster, to compare its keys with theirs.'
 
 type StepOf<Kind extends Step['kind']> = Extract<Step, { kind: Kind }>
 type HsmStep = Extract<Step, { hsmId: HsmId }>
@@ -60,10 +72,20 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
     logger.log('warn', why, { step: step.kind, clusterId: step.clusterId, hsmId: 'hsmId' in step ? step.hsmId : '' })
     return 'later'
   }
-  /** The HSM or cluster whose creation a failed step delays. A backup may be for any HSM of its cluster. */
-  const subjectIdOf = (step: Step) => ('hsmId' in step && step.kind !== 'takeBackup' ? step.hsmId : step.clusterId)
+  /** The HSMs that wait for a step. A backup is for all new HSMs of its cluster that have no content yet. */
+  const waitingFor = (step: Step): ReadonlyArray<HsmId> => {
+    if (step.kind !== 'takeBackup') return 'hsmId' in step ? [step.hsmId] : []
+    const { hsms = {} } = log.durable().plane.clusters[step.clusterId] ?? {}
+    return Object.values<Hsm>(hsms)
+      .filter((hsm) => hsm.state === 'CREATE_IN_PROGRESS' && hsm.serialNumber !== undefined && !hasContent(hsm))
+      .map(({ hsmId }) => hsmId)
+  }
+  const hinder = (step: Step, why: string | undefined, outcome: StepOutcome = 'later'): StepOutcome => {
+    for (const hsmId of waitingFor(step)) sightings.hinder(hsmId, why)
+    return outcome
+  }
   const refusedBy = (step: Step, failure: BackupFailure | ControlFailure): StepOutcome => {
-    sightings.hinder(subjectIdOf(step), describeBackupFailure(failure).slice(0, STATE_MESSAGE_LENGTH_MAX))
+    hinder(step, describeBackupFailure(failure))
     // A silent hsm-node is asked again and again: a line each time would fill the log.
     if (failure._tag === 'HsmNodeUnreachable') return 'later'
     if (failure._tag === 'ControlRefused' && failure.refusal.code === 'unready') return 'soon'
@@ -103,7 +125,7 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
     if (E.isLeft(provisioned)) return refusedBy(step, provisioned.left)
     const { serialNumber, identityKey, certificates } = provisioned.right
     if (hsm.origin === 'first' && certificates === undefined)
-      return postpone(step, 'The first HSM sent no certificates.')
+      return hinder(step, NO_CERTIFICATES, postpone(step, NO_CERTIFICATES))
     const { hsmId } = hsm
     return submit({ ...reportOf('RecordHsmProvisioning', step), hsmId, serialNumber, identityKey, certificates })
   }
@@ -156,16 +178,16 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
   /** A new HSM becomes ACTIVE when it has its membership and has compared its keys with its peers. */
   const admit = async (step: StepOf<'admit'>, { cluster, hsm }: Subject): Promise<StepOutcome> => {
     const { hsmId } = hsm
-    if (!isExpected(cluster)) return 'soon'
+    if (!isExpected(cluster)) return hinder(step, NOT_EXPECTED, 'soon')
     const installed = await installMembership(step, cluster)
     if (E.isLeft(installed)) return refusedBy(step, installed.left)
     const described = await hsmNodes.ask(step.zone, 'describeHsm', { hsmId })
     if (E.isLeft(described)) return refusedBy(step, described.left)
     sightings.describe(described.right)
-    const { condition } = described.right
+    const { condition, reason = NOT_JOINED } = described.right
     const isReady =
       hsm.origin === 'first' ? condition === 'provisioned' || condition === 'serving' : condition === 'serving'
-    return isReady ? submit({ ...reportOf('CompleteHsmCreation', step), hsmId }) : 'soon'
+    return isReady ? submit({ ...reportOf('CompleteHsmCreation', step), hsmId }) : hinder(step, reason, 'soon')
   }
 
   const pushMembership = async (step: HsmStep, { cluster }: Subject): Promise<StepOutcome> => {
@@ -196,8 +218,10 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
   }
 
   /** The storage of an HSM that did not answer is cleared when its hsm-node answers again. */
-  const decommission = async (step: StepOf<'decommission'>): Promise<StepOutcome> => {
+  const decommission = async (step: StepOf<'decommission'>, { hsm }: Subject): Promise<StepOutcome> => {
     const { hsmId } = step
+    // It may have served clients unseen, so `clearRemains` saves its keys first.
+    if (hsm.creationFailed) return submit({ ...reportOf('CompleteHsmDeletion', step), hsmId })
     const ended = await hsmNodes.ask(step.zone, 'decommissionHsm', { commandId: commandId(step), hsmId })
     if (E.isLeft(ended) && !step.mayGiveUp) return refusedBy(step, ended.left)
     const deleted = await submit({ ...reportOf('CompleteHsmDeletion', step), hsmId })
@@ -246,6 +270,10 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
         return backUp(step)
       case 'restore':
         return restore(step, subject)
+      case 'awaitSource':
+        return hinder(step, NO_SOURCE)
+      case 'failCreation':
+        return submit({ ...reportOf('FailHsmCreation', step), hsmId: step.hsmId, reason: step.reason })
       case 'admit':
         return admit(step, subject)
       case 'pushMembership':
@@ -255,7 +283,7 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
       case 'dismiss':
         return submit({ ...reportOf('DismissHsm', step), hsmId: step.hsmId })
       case 'decommission':
-        return decommission(step)
+        return decommission(step, subject)
       case 'replace':
         return replace(step)
     }
@@ -263,7 +291,10 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
 
   return async (step) => {
     const outcome = await execute(step)
-    if (outcome === 'done') sightings.hinder(subjectIdOf(step), undefined)
-    return outcome
+    if (outcome === 'done') return hinder(step, undefined, outcome)
+    const trouble = log.trouble()
+    return trouble?.kind === 'not-writable'
+      ? hinder(step, logProblem(trouble, CONTROLLER_LOG.name, CONTROLLER_LOG.title).message, outcome)
+      : outcome
   }
 }

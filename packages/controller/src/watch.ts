@@ -23,11 +23,12 @@ const whyUnwell = ({ description, silentMillis }: Sighting, { silenceMillis }: C
 /** Changes in an HSM's condition that the log does not have yet. */
 const reportsOn = (
   cluster: Cluster,
-  { hsmId, state }: Hsm,
+  { hsmId, state, creationFailed }: Hsm,
   sighting: Sighting,
   settings: ControllerSettings,
   at: number,
 ): ReadonlyArray<ClusterReport> => {
+  if (creationFailed) return []
   const { clusterId, phase } = cluster
   const { description } = sighting
   const reports: ClusterReport[] = []

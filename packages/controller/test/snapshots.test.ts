@@ -32,5 +32,5 @@ test('a start from a snapshot after any record gives the same state as a replay'
 test('the version of snapshots is raised when they change', (t) => {
   const texts = states((plane) => plane).map((plane) => stringify(plane))
   const digest = createHash('sha256').update(texts.join('\n')).digest('hex')
-  t.deepEqual([version, digest], [1, '2bfad504a934f440f6138c0547308a0307845937aa92b59f5e824bd99aa1784f'])
+  t.deepEqual([version, digest], [2, '15a7f2c4550bdc43a3e3f79db10e7c11bd0f62235bbf4870e71ce97bcb16b499'])
 })

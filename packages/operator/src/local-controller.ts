@@ -13,9 +13,10 @@ const shown =
     hsmType: cluster.hsmType,
     mode: cluster.mode,
     availabilityZones: cluster.subnets.map(({ availabilityZone }) => availabilityZone),
-    hsms: hsmsOf(cluster).map(({ hsmId, state, place }) => ({
+    hsms: hsmsOf(cluster).map(({ hsmId, state, stateMessage, place }) => ({
       hsmId,
       state,
+      ...(stateMessage !== undefined && { stateMessage }),
       availabilityZone: place.availabilityZone,
       eniIp: place.eniIp,
     })),
@@ -26,7 +27,11 @@ export const localController = (controller: Controller, loseFeed: () => Promise<
   clusters: async () => {
     const { plane, position } = controller.state()
     const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
-    return { position, clusters: clusters.map(shown(controller)), problems: controller.problems() }
+    return {
+      position,
+      clusters: clusters.map(controller.shown).map(shown(controller)),
+      problems: controller.problems(),
+    }
   },
   logs: async () => [{ log: 'controller', length: controller.store.durableHead().revision }],
   readLog: (_log, from, to, visit) => readStore(controller.store, from, to, visit),

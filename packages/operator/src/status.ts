@@ -94,6 +94,12 @@ export const clustersStatus = async (
   const { hsms, programs } = await proxy.traffic()
   const traffic = new Map(hsms.map((seen) => [seen.hsmId, seen.traffic]))
   const all = new Map(descriptions.filter(runs).map((description) => [description.hsmId, description]))
+  // An hsm-node knows at once why an HSM has stopped. The controller's log is behind, or on the same full disk.
+  const reasons = new Map(descriptions.map(({ hsmId, reason }) => [hsmId, reason]))
+  const withReason = (hsm: ShownHsm): ShownHsm => {
+    const stateMessage = reasons.get(hsm.hsmId)
+    return stateMessage === undefined || hsm.stateMessage?.includes(stateMessage) ? hsm : { ...hsm, stateMessage }
+  }
   const inOneZone = await Promise.all(clusters.map((cluster) => keysInOneZone(cluster, hsmNodes, all)))
   return {
     controllerPosition: position,
@@ -103,7 +109,7 @@ export const clustersStatus = async (
     keysInOneZone: inOneZone.reduce((sum, count) => sum + count, 0),
     clusters: clusters.map((cluster) => ({
       ...cluster,
-      hsms: cluster.hsms.map((hsm) => hsmStatus(hsm, all, traffic.get(hsm.hsmId), killed)),
+      hsms: cluster.hsms.map((hsm) => hsmStatus(withReason(hsm), all, traffic.get(hsm.hsmId), killed)),
     })),
   }
 }

@@ -48,7 +48,10 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
     return rowsOfZone.length === 0 ? [[zone, '-', '-', colour.faint('no HSM'), '-', '-', '-', '-']] : rowsOfZone
   })
   const table = textTable([HEADER.map(colour.faint), ...rows], '  ')
-  return hsms.length === 0 ? `${title}\n${table}` : `${title}\n${table}\n  ${agreement(cluster, colour)}`
+  const messages = hsms.flatMap(({ hsmId, stateMessage }) =>
+    stateMessage === undefined ? [] : [`  ${hsmId}: ${colour.bad(stateMessage)}`],
+  )
+  return [title, table, ...(hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]), ...messages].join('\n')
 }
 
 const duration = (millis: number): string => {

@@ -23,6 +23,7 @@ const decide =
       case 'RecordHsmProvisioning':
       case 'RecordRestore':
       case 'CompleteHsmCreation':
+      case 'FailHsmCreation':
       case 'CompleteInitialization':
       case 'FailInitialization':
       case 'RecordActivation':

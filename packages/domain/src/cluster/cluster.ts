@@ -14,6 +14,10 @@ export type Hsm = Readonly<{
   since: number
   stateMessage?: string | undefined
   origin: M.HsmOrigin
+  /** It came in the place of another one. No customer has asked for it. */
+  isReplacement?: true | undefined
+  /** Its creation was given up. It is no member, and can only be deleted. */
+  creationFailed?: true | undefined
   /** How many backups the cluster had when it came: the one for it must be a later one, where any HSM has content. */
   backupsBefore: number
   serialNumber?: string | undefined
@@ -26,6 +30,9 @@ export type Hsm = Readonly<{
   hsmType?: string | undefined
   incarnation?: number | undefined
 }>
+
+/** AWS's `StateMessage` of an HSM that could not be made (aws-samples/aws-cloudhsm-cloudformation-template, issue 17). */
+export const CREATION_FAILED = 'HSM creation failed. Please delete this HSM and try again.'
 
 /** An HSM that is deleted or replaced; its hsm-node may still have something of it. */
 export type GoneHsm = Readonly<{
@@ -117,9 +124,9 @@ const byCreation =
 export const hsmsOf = (cluster: Cluster): ReadonlyArray<Hsm> =>
   Object.values(cluster.hsms).sort(byCreation(({ hsmId }) => hsmId))
 
-/** It has users and keys: those of a new cluster, or those of a backup. */
-export const hasContent = ({ origin, serialNumber, restoredFrom }: Hsm): boolean =>
-  restoredFrom !== undefined || (origin === 'first' && serialNumber !== undefined)
+/** It has users and keys that the cluster relies on: those of a new cluster, or those of a backup. */
+export const hasContent = ({ origin, serialNumber, restoredFrom, creationFailed }: Hsm): boolean =>
+  creationFailed !== true && (restoredFrom !== undefined || (origin === 'first' && serialNumber !== undefined))
 
 /**
  * The state as DescribeClusters prints it. AWS does not say what UPDATE_IN_PROGRESS and DEGRADED stand for; here: HSMs of

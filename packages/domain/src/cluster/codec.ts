@@ -114,6 +114,8 @@ export const CLUSTER_EVENTS = {
   HsmDeleted: t.strict(OfHsm),
   /** Its hsm-node has destroyed what was left of it. */
   HsmDecommissioned: t.strict(OfHsm),
+  /** It is DEGRADED until it is deleted. */
+  HsmCreationFailed: t.strict({ ...OfHsm, reason: t.string }),
   HsmDegraded: t.strict({ ...OfHsm, reason: t.string }),
   HsmRecovered: t.strict(OfHsm),
   /** The network interface passes on; the old identity is fenced. `hsmType`: the new one is of this type. */

@@ -44,6 +44,20 @@ const restored = (
   return facts(at, { type: 'HsmRestored', clusterId, hsmId, backupId }, membershipWith(cluster, hsmId))
 }
 
+/** A replacement does not fail, because no customer would delete it and try again. */
+const failed = (
+  { at, clusterId, hsmId, reason }: ReportOf<'FailHsmCreation'>,
+  cluster: Cluster,
+  hsm: Hsm,
+): Decision => {
+  if (hsm.state !== 'CREATE_IN_PROGRESS' || hsm.isReplacement === true) return nothingNew
+  const event: M.ClusterEvent = { type: 'HsmCreationFailed', clusterId, hsmId, reason }
+  return isMember(cluster, hsmId) ? facts(at, event, membershipWithout(cluster, hsmId)) : facts(at, event)
+}
+
+/** DEGRADED after it was ACTIVE: it may recover, or be replaced. */
+const isUnwell = ({ state, creationFailed }: Hsm): boolean => state === 'DEGRADED' && creationFailed !== true
+
 const dismissed = ({ at, hsmId }: ReportOf<'DismissHsm'>, cluster: Cluster, hsm: Hsm): Decision => {
   if (hsm.state !== 'DELETE_IN_PROGRESS' || !isMember(cluster, hsmId)) return nothingNew
   return facts(at, membershipWithout(cluster, hsmId))
@@ -54,7 +68,7 @@ const replaced = (report: ReportOf<'ReplaceHsm'>, plane: ControlPlane, cluster: 
   const { at, clusterId, hsmId, replacementId, lane } = report
   // What breaks on its way takes nothing with it that others do not have.
   const isComing = hsm.state === 'CREATE_IN_PROGRESS'
-  const mayGo = hsm.state === 'DEGRADED' || isComing || mayGiveWay(cluster, hsm)
+  const mayGo = isUnwell(hsm) || isComing || mayGiveWay(cluster, hsm)
   if (!mayGo || isIdTaken(plane, replacementId) || isLaneTaken(plane, cluster, lane)) return nothingNew
   const others = hsmsOf(cluster).filter((other) => other.hsmId !== hsmId)
   if (!isComing && others.some(({ state }) => state === 'CREATE_IN_PROGRESS')) return nothingNew
@@ -96,6 +110,8 @@ const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): 
       const isReady = hsm.state === 'CREATE_IN_PROGRESS' && hasContent(hsm) && isMember(cluster, hsmId)
       return isReady ? facts(at, { type: 'HsmCreated', clusterId, hsmId }) : nothingNew
     }
+    case 'FailHsmCreation':
+      return failed(report, cluster, hsm)
     case 'RecordActivation':
       return cluster.phase === 'INITIALIZED' ? facts(at, { type: 'ClusterActivated', clusterId, hsmId }) : nothingNew
     case 'RecordHandOver': {
@@ -113,7 +129,7 @@ const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): 
       return hsm.state === 'ACTIVE' ? facts(at, { type: 'HsmDegraded', clusterId, hsmId, reason }) : nothingNew
     }
     case 'ReportHsmRecovered':
-      return hsm.state === 'DEGRADED' ? facts(at, { type: 'HsmRecovered', clusterId, hsmId }) : nothingNew
+      return isUnwell(hsm) ? facts(at, { type: 'HsmRecovered', clusterId, hsmId }) : nothingNew
     case 'ReplaceHsm':
       return replaced(report, plane, cluster, hsm)
   }

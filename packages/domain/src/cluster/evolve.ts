@@ -35,7 +35,7 @@ const started = (event: EventOf<'ClusterCreationStarted'>, at: number): Cluster 
   backupDue: false,
 })
 
-type Coming = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType'>
+type Coming = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType' | 'isReplacement'>
 
 const freshHsm = ({ backupsTaken, incarnation }: Cluster, coming: Coming, at: number): Hsm => ({
   ...coming,
@@ -94,7 +94,7 @@ const replaced = (cluster: Cluster, event: EventOf<'HsmReplacementStarted'>, at:
   const old = cluster.hsms[event.hsmId]
   if (old === undefined) return cluster
   const { replacementId: hsmId, lane, origin, hsmType = old.hsmType } = event
-  const fresh = freshHsm(cluster, { hsmId, place: old.place, lane, origin, hsmType }, at)
+  const fresh = freshHsm(cluster, { hsmId, place: old.place, lane, origin, hsmType, isReplacement: true }, at)
   return withHsm({ ...withoutHsm(cluster, event.hsmId), lanes: [...cluster.lanes, lane] }, fresh)
 }
 
@@ -151,6 +151,13 @@ const change = (cluster: Cluster, event: ClusterChange, at: number): Cluster => 
       return { ...cluster, membership: { version: event.version, members: event.members } }
     case 'HsmCreated':
       return hsmChanged(created(cluster, event.hsmId, at), at)
+    case 'HsmCreationFailed':
+      return changeHsm(cluster, event.hsmId, {
+        state: 'DEGRADED',
+        since: at,
+        stateMessage: event.reason,
+        creationFailed: true,
+      })
     case 'HsmRecovered':
       return changeHsm(cluster, event.hsmId, { state: 'ACTIVE', since: at, stateMessage: undefined })
     case 'ClusterInitializationStarted': {

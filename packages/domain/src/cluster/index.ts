@@ -15,6 +15,7 @@ export {
   type Cluster,
   type ClusterBackup,
   clustersOf,
+  CREATION_FAILED,
   type ControlPlane,
   emptyControlPlane,
   hasContent,

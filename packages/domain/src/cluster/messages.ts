@@ -124,6 +124,7 @@ export type ClusterReport =
   | Message<'DismissHsm', Moment & OfHsm>
   | Message<'CompleteHsmDeletion', Moment & OfHsm>
   | Message<'RecordDecommission', Moment & OfHsm>
+  | Message<'FailHsmCreation', Moment & OfHsm & { reason: string }>
   | Message<'ReportHsmDegraded', Moment & OfHsm & { reason: string }>
   | Message<'ReportHsmRecovered', Moment & OfHsm>
   | Message<'ReplaceHsm', Moment & OfHsm & { replacementId: HsmId; lane: number }>

@@ -51,6 +51,7 @@ const hsmReports = [
   'RecordHsmProvisioning',
   'RecordRestore',
   'CompleteHsmCreation',
+  'FailHsmCreation',
   'RecordActivation',
   'RecordBackup',
   'RecordHandOver',

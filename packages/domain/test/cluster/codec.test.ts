@@ -18,7 +18,7 @@ test('a log that version 1 wrote is read as it was meant', (t) => {
 
 test('the golden log holds every type of event', (t) => {
   const types = new Set(lines.map((line) => String((JSON.parse(line) as { type: unknown }).type)))
-  t.is(types.size, 36)
+  t.is(types.size, 37)
 })
 
 test('today writes what version 1 wrote', (t) => {

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { canonicalHsmState, type HsmIdentity, type HsmPhase, inLimitedWrite, rootDigest } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type DeviceHome, inTime } from '@hsmlab/ports'
+import { type DeviceHome, inTime, type StoreFailure } from '@hsmlab/ports'
 import type { ControlNotification, HsmCondition, HsmDescription, Member, SessionRequest } from '@hsmlab/protocol'
 import { type Addresses, zoneAddresses } from '../node/addresses.ts'
 import { withinCapacity } from './capacity.ts'
@@ -37,7 +37,7 @@ export type RunningHsmPart = Readonly<{
   deviceKeys: DeviceKeys
   sealer: Sealer
   /** Called when the log can no longer be written. The owner stops this HSM and opens it again. */
-  failed: () => void
+  failed: (why: StoreFailure) => void
   notify: (what: ControlNotification['what']) => void
   /** The addresses of the zone. Default: this HSM alone uses them. */
   addresses?: Addresses
@@ -140,7 +140,7 @@ export const runHsm = (env: HsmEnv, part: RunningHsmPart): Hsm => {
     },
     failed: ({ _tag: why }) => logger.log('warn', 'a snapshot could not be kept', { hsmId, why }),
   })
-  const endStopped = store.onStopped(() => part.failed())
+  const endStopped = store.onStopped(part.failed)
   const endCommitted = store.onCommitted(() => {
     const phase = log.durablePhase()
     if (lastPhase === 'INITIALIZED' && phase === 'ACTIVE') part.notify('activated')

@@ -113,14 +113,14 @@ export const hsmSlots = (
     const silent = slots.get(hsmId)?.running?.crash()
     void inTurn(hsmId, async (slot) => {
       await silent
-      await recover(slot, hsmId)
+      await recover(slot, hsmId, { _tag: 'SelfTestFailed' })
     })
   }
 
   const opened = async ({ random }: Slot, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, RunningHsm>> => {
     if (!random.isSound()) return E.left({ _tag: 'SelfTestFailed' })
     return openHsm({ ...envOf(hsmId), random }, storage.home(hsmId), hsmId, {
-      failed: () => void inTurn(hsmId, (failed) => recover(failed, hsmId)),
+      failed: (why) => void inTurn(hsmId, (failed) => recover(failed, hsmId, why)),
       notify: (what) => notify({ hsmId, what }),
       addresses,
     })
@@ -157,7 +157,7 @@ export const hsmSlots = (
   /**
    * Opens an HSM again after a failed write or an alarm of its generator. The opening shows whether it can continue.
    */
-  const recover = async (slot: Slot, hsmId: HsmId): Promise<void> => {
+  const recover = async (slot: Slot, hsmId: HsmId, why: HsmOpenFailure): Promise<void> => {
     // The HSM was switched off in the meantime.
     if (slot.running === undefined) return
     await crashNow(slot)
@@ -167,7 +167,10 @@ export const hsmSlots = (
       slot.failures = 1
       await open(slot, hsmId)
     } else {
-      slot.trouble = { condition: 'stopped', reason: `${hsmId} failed again and again.` }
+      slot.trouble = {
+        condition: 'stopped',
+        reason: `${hsmId} failed again and again. ${describeHsmFailure(why, hsmId)}`,
+      }
       retryLater(slot, hsmId)
     }
     notify({ hsmId, what: slot.running === undefined ? 'failed' : 'returned' })

@@ -59,6 +59,8 @@ const onController = ({ event }: ControlFact): What | undefined => {
     case 'HsmDegraded':
     case 'HsmRecovered':
       return { _tag: event.type, hsmId: event.hsmId }
+    case 'HsmCreationFailed':
+      return { _tag: 'HsmDegraded', hsmId: event.hsmId }
     case 'HsmReplacementStarted':
       return { _tag: 'HsmReplaced', hsmId: event.hsmId }
     default:

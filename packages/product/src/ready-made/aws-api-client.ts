@@ -21,7 +21,7 @@ const authorization = (service: AwsServiceName): string =>
     `Signature=${'0'.repeat(64)}`,
   ].join(', ')
 
-const Hsm = t.exact(t.partial({ HsmId: t.string, AvailabilityZone: t.string, State: t.string }))
+const Hsm = t.exact(t.partial({ HsmId: t.string, AvailabilityZone: t.string, State: t.string, StateMessage: t.string }))
 
 /** What DescribeClusters tells, as far as it is needed here. */
 export const DescribedCluster = t.strict({

@@ -4,7 +4,7 @@ import { createCustomerCa, signClusterCsr } from '@hsmlab/adapter-node'
 import { connectToUnixSocket, readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { OwnKey } from '@hsmlab/aws-front'
 import type { AvailabilityZone, Username } from '@hsmlab/domain'
-import { type ClusterMode, defaultVpc } from '@hsmlab/domain/cluster'
+import { type ClusterMode, CREATION_FAILED, defaultVpc } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep, type Unsubscribe } from '@hsmlab/ports'
 import { CLIENT_METHODS, type ClientMethods, type LocalClient, localClient } from '@hsmlab/protocol/local'
@@ -63,7 +63,10 @@ const nextChange = ({ clock, onChange }: ReadyMadeParts): Promise<void> =>
     const cancel = clock.after(onChange === undefined ? POLL_MILLIS : TOLD_POLL_MILLIS, settle)
   })
 
-/** Resolves as soon as the cluster is as `wanted`. */
+const failedHsms = ({ Hsms }: DescribedCluster): DescribedCluster['Hsms'] =>
+  Hsms.filter(({ StateMessage = '' }) => StateMessage.startsWith(CREATION_FAILED))
+
+/** Resolves as soon as the cluster is as `wanted`, or an HSM of it could not be made. */
 const waitFor = async (
   working: Working,
   clusterId: string,
@@ -78,6 +81,8 @@ const waitFor = async (
     if (E.isLeft(described)) return described
     const cluster = described.right.find(({ ClusterId }) => ClusterId === clusterId)
     if (cluster !== undefined && wanted(cluster)) return E.right(cluster)
+    const [{ StateMessage: why } = {}] = cluster === undefined ? [] : failedHsms(cluster)
+    if (why !== undefined) return failed(step, `${why.slice(CREATION_FAILED.length + 1)} The next start tries again.`)
     await changed
   }
   return failed(step, 'it took too long')
@@ -114,6 +119,18 @@ const existingOrNew = async (parts: Working): Step<DescribedCluster> => {
     ),
   )
   return E.isLeft(created) ? created : waitFor(parts, created.right, step, ({ State }) => State === 'UNINITIALIZED')
+}
+
+/** Deletes the HSMs that an earlier start could not make. */
+const withoutFailedHsms = async (parts: Working, cluster: DescribedCluster): Step<DescribedCluster> => {
+  const step = 'delete the HSMs that could not be made'
+  const ids = failedHsms(cluster).map(({ HsmId = '' }) => HsmId)
+  if (ids.length === 0) return E.right(cluster)
+  for (const hsmId of ids) {
+    const deleted = await taken(step, parts.api.deleteHsm(cluster.ClusterId, hsmId))
+    if (E.isLeft(deleted)) return deleted
+  }
+  return waitFor(parts, cluster.ClusterId, step, ({ Hsms }) => Hsms.every(({ HsmId = '' }) => !ids.includes(HsmId)))
 }
 
 const firstHsm = async (parts: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
@@ -210,6 +227,7 @@ const addHsms = async (parts: Working, { ClusterId, Hsms }: DescribedCluster): S
 
 const everyStep = async (working: Working): Step<DescribedCluster> => {
   let step = await existingOrNew(working)
+  if (E.isRight(step)) step = await withoutFailedHsms(working, step.right)
   const isUninitialized = (): boolean => E.isRight(step) && step.right.State === 'UNINITIALIZED'
   if (E.isRight(step) && isUninitialized()) step = await firstHsm(working, step.right)
   if (E.isRight(step) && isUninitialized()) step = await initialize(working, step.right)

@@ -45,6 +45,8 @@ export const HsmStatus = t.intersection([
     chaos: t.union([t.literal('none'), t.literal('killed'), t.literal('az-killed')]),
   }),
   optional({
+    /** Why it is not well, or not made yet. */
+    stateMessage: t.string,
     position: t.number,
     keys: t.number,
     lag: t.number,

@@ -112,7 +112,7 @@ const ShownCluster = t.strict({
   hsmType: t.string,
   mode: t.string,
   availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
-  hsms: t.readonlyArray(t.strict({ ...HsmAddress.type.props, state: t.string })),
+  hsms: t.readonlyArray(struct({ ...HsmAddress.type.props, state: t.string }, { stateMessage: t.string })),
 })
 export type ShownCluster = t.TypeOf<typeof ShownCluster>
 

@@ -1,0 +1,35 @@
+import { type Cluster, CREATION_FAILED, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
+import type { PlanContext } from './plan-context.ts'
+
+type Context = Pick<PlanContext, 'sight' | 'settings'>
+
+/** API Reference: Cluster, `StateMessage`. */
+export const STATE_MESSAGE_LENGTH_MAX = 300
+
+const REPLACEMENT_WAITS = 'This HSM replaces another one. It cannot be made yet, and is tried again.'
+
+/** The `StateMessage` of a new HSM that has been hindered for too long. `undefined`: it has not. */
+export const whyNotMade = ({ hsmId, isReplacement }: Hsm, { sight, settings }: Context): string | undefined => {
+  const { hindrance } = sight(hsmId)
+  if (hindrance === undefined || hindrance.millis < settings.hindranceMillisMax) return undefined
+  return `${isReplacement ? REPLACEMENT_WAITS : CREATION_FAILED} ${hindrance.why}`.slice(0, STATE_MESSAGE_LENGTH_MAX)
+}
+
+const shownHsm = (hsm: Hsm, context: Context): Hsm => {
+  const { hindrance } = context.sight(hsm.hsmId)
+  if (hsm.state !== 'CREATE_IN_PROGRESS' || hindrance === undefined) return hsm
+  const stateMessage = whyNotMade(hsm, context)
+  if (stateMessage !== undefined) return { ...hsm, state: 'DEGRADED', stateMessage }
+  return hindrance.millis < context.settings.silenceMillis
+    ? hsm
+    : { ...hsm, stateMessage: hindrance.why.slice(0, STATE_MESSAGE_LENGTH_MAX) }
+}
+
+/**
+ * The cluster as customers see it: each new HSM says why its creation waits. One that waits too long is DEGRADED, also where
+ * the log does not say so: it is a replacement, or the log cannot be written.
+ */
+export const withHindrances = (cluster: Cluster, context: Context): Cluster => ({
+  ...cluster,
+  hsms: Object.fromEntries(hsmsOf(cluster).map((hsm) => [hsm.hsmId, shownHsm(hsm, context)])),
+})
