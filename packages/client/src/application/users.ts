@@ -178,7 +178,7 @@ export const activate = async (application: ApplicationState, password: Uint8Arr
   const users = await listUsers(application)
   if (E.isLeft(users)) return users
   if (!users.right.some(({ role }) => role === 'unactivated-admin')) {
-    return E.left(failure('CKR_FUNCTION_FAILED', 'The cluster has been activated already.'))
+    return E.left(failure('CKR_FUNCTION_FAILED', 'Cluster has already been activated'))
   }
   const account = { username: ADMIN, role: 'admin', password } as const
   const kind = { operation: 'changePassword', changedAt: changeTime(application.cluster) } as const
