@@ -63,7 +63,7 @@ test.serial('the commands of the folder need only Node, and work from a copy of 
   const made = await cli(user, 'key', 'generate-symmetric', 'aes', '--label', 'tree', '--key-length-bytes', '32')
   t.like(dataOf(made), { key: { attributes: { label: 'tree' } } })
 
-  const configured = await run(ownProgram(join(copy, 'bin/configure-pkcs11')), ['-a', '10.0.1.10'], { cwd: '/', env })
+  const configured = await run(ownProgram(join(copy, 'bin/configure-pkcs11')), ['-a', '127.0.0.1'], { cwd: '/', env })
   t.is(configured.status, 0, configured.text)
   const settings: unknown = JSON.parse(await readFile(join(copy, 'etc/cloudhsm-pkcs11.cfg'), 'utf8'))
   t.like(settings, {
@@ -72,7 +72,7 @@ test.serial('the commands of the folder need only Node, and work from a copy of 
         type: 'hsm1',
         cluster: {
           hsm_ca_file: join(copy, 'etc/customerCA.crt'),
-          servers: [{ hostname: '10.0.1.10', port: 2223, enable: true }],
+          servers: [{ hostname: '127.0.0.1', port: 2223, enable: true }],
         },
       },
     ],

@@ -5,7 +5,7 @@ import { clientConfigurationPath, namedPath, readNamedFile } from '@hsmlab/adapt
 import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
 import { problemText } from '@hsmlab/user-files'
 import { clientHome, UNCONFIGURED_PATH } from '../shared/client-home.ts'
-import { dataDirectory, type Environment } from '../shared/data-directory.ts'
+import { dataDirectory, type Environment, isOfProduct } from '../shared/data-directory.ts'
 
 /** The settings file of `cloudhsm-cli`. One that is named need not exist. */
 export type SettingsFile = Readonly<{
@@ -18,10 +18,6 @@ export type SettingsFile = Readonly<{
 
 /** Settings that the product does not read by itself. */
 export type OwnSettings = SettingsFile & Readonly<{ text: string; configuration: ClientConfiguration }>
-
-/** The folder has, or had, a product. The addresses in its settings are those of its HSMs, where nothing listens. */
-const isOfProduct = (folder: string): boolean =>
-  ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))
 
 const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
 

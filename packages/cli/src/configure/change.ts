@@ -12,6 +12,8 @@ import {
 /** The requested changes. Missing members stay unchanged. */
 export type ConfigurationChange = Readonly<{
   addresses?: ReadonlyArray<string>
+  /** Of the addresses, if it is not CloudHSM's. */
+  port?: number
   clusterId?: ClusterId
   hsmType?: string
   hsmCaFile?: string
@@ -29,7 +31,7 @@ const changedCluster = (configured: ConfiguredCluster, change: ConfigurationChan
     ...(change.hsmCaFile === undefined ? {} : { hsm_ca_file: change.hsmCaFile }),
     ...(change.addresses === undefined
       ? {}
-      : { servers: change.addresses.map((hostname) => ({ hostname, port: HSM_PORT, enable: true })) }),
+      : { servers: change.addresses.map((hostname) => ({ hostname, port: change.port ?? HSM_PORT, enable: true })) }),
     ...(change.clusterId === undefined ? {} : { cluster_id: change.clusterId }),
     ...(change.clientCertPath === undefined ? {} : { client_cert_path: change.clientCertPath }),
     ...(change.clientKeyPath === undefined ? {} : { client_key_path: change.clientKeyPath }),

@@ -1,16 +1,17 @@
 import { existsSync } from 'node:fs'
 import type { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { readInstanceFile, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
+import { clientFiles, readInstanceFile, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
 import {
   ClientConfiguration,
   initialConfiguration,
   type ReadConfiguration,
   readClientConfiguration,
 } from '@hsmlab/client'
+import type { InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { type ClientHome, clientHome } from '../shared/client-home.ts'
-import { dataDirectory, type Environment } from '../shared/data-directory.ts'
+import { dataDirectory, type Environment, isOfProduct } from '../shared/data-directory.ts'
 import { textOf } from '../shared/syntax/given.ts'
 import { parseCommand } from '../shared/syntax/parse-command.ts'
 import type { CliArguments } from '../shared/syntax/syntax.ts'
@@ -19,7 +20,8 @@ import { addCluster, changeConfiguration, type ConfigurationChange, isUnnamed, r
 import { changeOf } from './change-of.ts'
 import { configureSyntax, hasSeveralClusters, type Tool } from './options.ts'
 import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
-import { firstClusterBeside, resolveCluster } from './resolve-cluster.ts'
+import { reach, type Surroundings } from './reach.ts'
+import { firstClusterBeside } from './resolve-cluster.ts'
 
 export type ConfigureIo = Readonly<{ environment: Environment; output: Writable; errors: Writable }>
 
@@ -38,12 +40,11 @@ const currentConfiguration = async (home: ClientHome, tool: Tool): Attempt<ReadC
 /** The endpoint accepts these credentials while IAM is switched off. */
 const ANY_KEY = 'hsmlab'
 
-const endpointOf = async (
-  data: string,
+const endpointOf = (
+  instance: InstanceFile | undefined,
   environment: Environment,
   given: CliArguments,
-): Promise<AwsEndpoint | undefined> => {
-  const instance = await readInstanceFile(data)
+): AwsEndpoint | undefined => {
   const url = textOf(given, 'endpoint') ?? environment['AWS_ENDPOINT_URL'] ?? instance?.endpoint
   if (url === undefined || !URL.canParse(url)) return undefined
   const region = textOf(given, 'region') ?? environment['AWS_REGION'] ?? instance?.region ?? 'us-east-1'
@@ -56,39 +57,53 @@ const endpointOf = async (
   return { url, region, credentials }
 }
 
-/**
- * Adds the addresses of a cluster that was given only by its id. Nothing listens at those of simulated HSMs: an installed
- * client connects to the host of the endpoint.
- */
-const withAddresses = async (
-  endpoint: AwsEndpoint | undefined,
-  change: ConfigurationChange,
-  isInstalled: boolean,
-): Attempt<ConfigurationChange> => {
-  if (change.clusterId === undefined || change.addresses !== undefined) return E.right(change)
-  if (endpoint === undefined) {
-    return E.left(
-      'There is no AWS endpoint to ask. Start hsmlab (hsmlab up), or name an endpoint with --endpoint http://…',
-    )
+const surroundingsOf = async (
+  home: ClientHome,
+  environment: Environment,
+  given: CliArguments,
+): Promise<Surroundings> => {
+  const data = dataDirectory(undefined, environment)
+  const instance = await readInstanceFile(data)
+  const endpoint = endpointOf(instance, environment, given)
+  const named = textOf(given, 'endpoint')
+  const isMeant =
+    instance !== undefined &&
+    (named === undefined || (URL.canParse(named) && new URL(named).origin === instance.endpoint))
+  return {
+    endpoint,
+    local: isMeant ? { dataDirectory: data, instance } : undefined,
+    isOutside: home.isInstalled || !isOfProduct(data),
   }
-  const resolved = await resolveCluster(endpoint, change.clusterId)
-  if (E.isLeft(resolved)) return resolved
-  const host = new URL(endpoint.url).hostname.replaceAll(/^\[|\]$/g, '')
-  const addresses = isInstalled ? [host] : resolved.right.addresses
-  return E.right({ ...change, addresses, hsmType: resolved.right.hsmType })
 }
 
-/** The id of the cluster that programs use without a configuration. `undefined`: there is none, or it is unknown. */
+/** The cluster that programs use without a configuration. `undefined`: there is none, or it is unknown. */
 const presentBeside = async (
-  endpoint: AwsEndpoint | undefined,
+  surroundings: Surroundings,
   { clusterId: added }: ConfigurationChange,
-  isInstalled: boolean,
 ): Promise<ConfigurationChange | undefined> => {
+  const { endpoint } = surroundings
   if (endpoint === undefined || added === undefined) return undefined
   const clusterId = await firstClusterBeside(endpoint, added)
   if (clusterId === undefined) return undefined
-  const present = await withAddresses(endpoint, { clusterId, options: {}, logging: {} }, isInstalled)
-  return E.isRight(present) ? present.right : undefined
+  const present = await reach({ clusterId, options: {}, logging: {} }, surroundings)
+  return E.isRight(present) ? present.right.change : undefined
+}
+
+/** A client that has no CA certificate yet gets that of its cluster, if the product is on this machine. */
+const copyCertificate = async (
+  home: ClientHome,
+  path: string,
+  { local, isOutside }: Surroundings,
+  { clusterId, hsmCaFile }: ConfigurationChange,
+): Attempt<void> => {
+  const isNeeded =
+    isOutside && local !== undefined && clusterId !== undefined && hsmCaFile === undefined && !existsSync(path)
+  const certificate = isNeeded
+    ? await clientFiles(local.dataDirectory)
+        .customerCa(clusterId)
+        .catch(() => undefined)
+    : undefined
+  return certificate === undefined ? E.right(undefined) : home.write(path, certificate)
 }
 
 type Verb = keyof ReturnType<typeof configureSyntax>
@@ -98,31 +113,32 @@ const configured = async (
   tool: Tool,
   given: CliArguments,
   environment: Environment,
-): Attempt<ReadConfiguration> => {
+): Attempt<ReadConfiguration & Readonly<{ note: string | undefined }>> => {
   const home = clientHome(environment)
+  const surroundings = await surroundingsOf(home, environment, given)
   const { hsmCaFile } = home.defaultPaths(tool)
   const current = await currentConfiguration(home, tool)
   if (E.isLeft(current)) return current
-  const asked = changeOf(given, home.isInstalled)
+  const asked = changeOf(given, surroundings.isOutside)
   if (E.isLeft(asked)) return asked
   if (asked.right.hsmCaFile !== undefined && !existsSync(asked.right.hsmCaFile)) {
     return E.left(`The file ${asked.right.hsmCaFile} does not exist`)
   }
-  const apply = async (): Attempt<ClientConfiguration> => {
-    if (verb === 'remove') return removeCluster(current.right.configuration, asked.right.clusterId ?? '')
-    const endpoint = await endpointOf(dataDirectory(undefined, environment), environment, given)
-    const change = await withAddresses(endpoint, asked.right, home.isInstalled)
-    if (E.isLeft(change)) return change
-    const { configuration } = current.right
-    if (verb === 'change') return changeConfiguration(configuration, change.right, hsmCaFile)
-    const present = configuration.clusters.some(isUnnamed)
-      ? await presentBeside(endpoint, change.right, home.isInstalled)
-      : undefined
-    return addCluster(configuration, change.right, hsmCaFile, present)
-  }
-  const configuration = await apply()
-  if (E.isLeft(configuration)) return configuration
-  return E.right({ configuration: configuration.right, unknown: current.right.unknown })
+  const { configuration, unknown } = current.right
+  const told = (note?: string) => E.map((changed: ClientConfiguration) => ({ configuration: changed, unknown, note }))
+  if (verb === 'remove') return told()(removeCluster(configuration, asked.right.clusterId ?? ''))
+  const reached = await reach(asked.right, surroundings)
+  if (E.isLeft(reached)) return reached
+  const { change, note } = reached.right
+  const present =
+    verb === 'add' && configuration.clusters.some(isUnnamed) ? await presentBeside(surroundings, change) : undefined
+  const changed =
+    verb === 'add'
+      ? addCluster(configuration, change, hsmCaFile, present)
+      : changeConfiguration(configuration, change, hsmCaFile)
+  const copied =
+    E.isRight(changed) && verb === 'change' ? await copyCertificate(home, hsmCaFile, surroundings, change) : changed
+  return E.isLeft(copied) ? copied : told(note)(changed)
 }
 
 const parsedBy = (tool: Tool, words: ReadonlyArray<string>) => {
@@ -160,7 +176,7 @@ export const runConfigure = async (
   }
   const home = clientHome(environment)
   const path = home.configurationFile(tool)
-  const { unknown } = result.right
+  const { unknown, note } = result.right
   if (unknown.length > 0) errors.write(`${problemText(path, unknown).replaceAll(/^/gm, 'warning: ')}\n`)
   const text = JSON.stringify(ClientConfiguration.encode(result.right.configuration), undefined, 2)
   const written = await home.write(path, `${text}\n`)
@@ -169,5 +185,6 @@ export const runConfigure = async (
     return 1
   }
   output.write(`Wrote ${path}\n`)
+  if (note !== undefined) errors.write(`note: ${note}\n`)
   return 0
 }

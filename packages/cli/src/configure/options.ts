@@ -123,7 +123,7 @@ const ADDRESSES: CliOption = {
   name: 'addresses',
   short: 'a',
   value: 'IP',
-  summary: 'Addresses of HSMs of the cluster',
+  summary: "Addresses of HSMs of the cluster, or that of hsmlab's --listen",
   many: 'some',
 }
 

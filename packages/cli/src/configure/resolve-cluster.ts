@@ -19,15 +19,30 @@ const Described = t.strict({
   ),
 })
 
-/** The oldest active cluster except the given one. Programs use it without a configuration. */
-export const firstClusterBeside = async (endpoint: AwsEndpoint, added: ClusterId): Promise<ClusterId | undefined> => {
+/** All clusters of an endpoint; none if it does not answer. */
+const describeAll = async (endpoint: AwsEndpoint): Promise<t.TypeOf<typeof Described>['Clusters']> => {
   const described = Described.decode(
     E.getOrElse((): unknown => undefined)(await postSigned(endpoint, 'DescribeClusters', {})),
   )
-  if (E.isLeft(described)) return undefined
-  const [first] = described.right.Clusters.filter(
-    ({ ClusterId, State }) => ClusterId !== added && State === 'ACTIVE',
-  ).toSorted((one, other) => (one.CreateTimestamp ?? 0) - (other.CreateTimestamp ?? 0))
+  return E.isLeft(described) ? [] : described.right.Clusters
+}
+
+/** An HSM's address and its cluster. */
+export type PlacedHsm = Readonly<{ address: string; clusterId: ClusterId }>
+
+/** The HSMs that an endpoint lists. */
+export const hsmsAt = async (endpoint: AwsEndpoint): Promise<ReadonlyArray<PlacedHsm>> =>
+  (await describeAll(endpoint)).flatMap(({ ClusterId: clusterId, Hsms }) =>
+    Hsms.flatMap(({ EniIp: address }) =>
+      address !== undefined && ClusterIdCodec.is(clusterId) ? [{ address, clusterId }] : [],
+    ),
+  )
+
+/** The oldest active cluster except the given one. Programs use it without a configuration. */
+export const firstClusterBeside = async (endpoint: AwsEndpoint, added: ClusterId): Promise<ClusterId | undefined> => {
+  const [first] = (await describeAll(endpoint))
+    .filter(({ ClusterId, State }) => ClusterId !== added && State === 'ACTIVE')
+    .toSorted((one, other) => (one.CreateTimestamp ?? 0) - (other.CreateTimestamp ?? 0))
   const clusterId = ClusterIdCodec.decode(first?.ClusterId)
   return E.isRight(clusterId) ? clusterId.right : undefined
 }

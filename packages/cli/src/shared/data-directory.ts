@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { namedPath, nearestDataDirectory } from '@hsmlab/adapter-node/local'
 
 export type Environment = Readonly<Record<string, string | undefined>>
@@ -7,3 +9,7 @@ export const dataDirectory = (given: string | undefined, environment: Environmen
   const named = given ?? environment['HSMLAB_DATA']
   return named === undefined || named === '' ? nearestDataDirectory(process.cwd()) : namedPath(named)
 }
+
+/** The folder has, or had, a product. The addresses in its settings are those of its HSMs, where nothing listens. */
+export const isOfProduct = (folder: string): boolean =>
+  ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))

@@ -8,6 +8,8 @@ import type { Tool } from '../../src/configure/options.ts'
 import { temporaryFolder } from '../support/instance.ts'
 
 const run = async (data: string, tool: Tool, line: string, environment: Readonly<Record<string, string>> = {}) => {
+  // The settings are those of a data folder that has had a product.
+  mkdirSync(join(data, 'keys'), { recursive: true })
   let said = ''
   const sink = new Writable({
     write: (chunk: Buffer, _, done) => {

@@ -1,0 +1,120 @@
+import { isIP } from 'node:net'
+import { networkInterfaces } from 'node:os'
+import * as E from 'fp-ts/lib/Either.js'
+import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
+import { withControl } from '@hsmlab/adapter-node/local'
+import { readListenAddress } from '@hsmlab/product/facts'
+import type { InstanceFile } from '@hsmlab/protocol/local'
+import type { ConfigurationChange } from './change.ts'
+import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
+
+/** What a configure tool knows of the product. */
+export type Surroundings = Readonly<{
+  endpoint: AwsEndpoint | undefined
+  /** The product of the data folder, if it runs and no other one is named. */
+  local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
+  /** The settings lie outside a product's data folder, so their client opens a connection to the addresses. */
+  isOutside: boolean
+}>
+
+/** A change with addresses that work, and what the person has to know about them. */
+export type Reached = Readonly<{ change: ConfigurationChange; note?: string }>
+
+const SIMULATED = 'Nothing listens at the addresses of simulated HSMs'
+
+const isOfThisMachine = (address: string): boolean =>
+  address.startsWith('127.') ||
+  Object.values(networkInterfaces()).some((own) => own?.some((one) => one.address === address))
+
+const hostOf = (url: string): string => new URL(url).hostname.replaceAll(/^\[|\]$/g, '')
+
+/** The product's own socket tells the HSMs of all accounts, and needs no credentials. */
+const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArray<PlacedHsm>> => {
+  const status = local && (await withControl(local.dataDirectory, (control) => control.call('status', {})))
+  if (status === undefined || E.isLeft(status)) return endpoint === undefined ? [] : hsmsAt(endpoint)
+  return status.right.clusters.flatMap(({ clusterId, hsms }) =>
+    hsms.map(({ eniIp }) => ({ address: eniIp, clusterId })),
+  )
+}
+
+/** Names the product's listener in place of HSMs. Without one, the client falls back to the socket in the data folder. */
+const throughProduct = (change: ConfigurationChange, url: string, { local }: Surroundings): Reached => {
+  if (local === undefined) {
+    const note = `${SIMULATED}, so the file names ${hostOf(url)}, the host of the AWS endpoint. hsmlab must run there with --listen.`
+    return { change: { ...change, addresses: [hostOf(url)] }, note }
+  }
+  const listener = readListenAddress(local.instance.network ?? '')
+  if (listener === undefined) {
+    const note = `${SIMULATED}, so the file names no server. Programs reach the cluster with HSMLAB_DATA=${local.dataDirectory}. For other users and hosts, start hsmlab with --listen ADDRESS, and run this command again.`
+    return { change: { ...change, addresses: [] }, note }
+  }
+  const host = ['0.0.0.0', '::'].includes(listener.host) ? hostOf(url) : listener.host
+  const note = `${SIMULATED}, so the file names ${host}, where hsmlab listens (--listen).`
+  return { change: { ...change, addresses: [host], port: listener.port }, note }
+}
+
+const byClusterId = async (
+  change: ConfigurationChange & Required<Pick<ConfigurationChange, 'clusterId'>>,
+  surroundings: Surroundings,
+): Promise<E.Either<string, Reached>> => {
+  const { endpoint, isOutside } = surroundings
+  if (endpoint === undefined) {
+    return E.left(
+      'There is no AWS endpoint to ask. Start hsmlab (hsmlab up), or name an endpoint with --endpoint http://…',
+    )
+  }
+  const resolved = await resolveCluster(endpoint, change.clusterId)
+  if (E.isLeft(resolved)) return resolved
+  const whole = { ...change, ...resolved.right }
+  return E.right(isOutside ? throughProduct(whole, endpoint.url, surroundings) : { change: whole })
+}
+
+/** For addresses that are of no known HSM. */
+const doubtOf = (
+  addresses: ReadonlyArray<string>,
+  hsms: ReadonlyArray<PlacedHsm>,
+  surroundings: Surroundings,
+): string | undefined => {
+  const { endpoint, isOutside } = surroundings
+  if (!isOutside) {
+    const known = hsms.map(({ address }) => address).join(', ')
+    return known === ''
+      ? undefined
+      : `No HSM has the address ${addresses.join(' or ')}. Settings in a data folder name HSMs: ${known}`
+  }
+  const doubtful = addresses.find(
+    (one) => isIP(one) !== 0 && !isOfThisMachine(one) && (endpoint === undefined || one !== hostOf(endpoint.url)),
+  )
+  return (
+    doubtful &&
+    `${SIMULATED}. If ${doubtful} is an EniIp, name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint.`
+  )
+}
+
+/**
+ * Gives a change the addresses by which its client reaches the cluster that it names by id, or by the addresses of HSMs. It
+ * asks the product, and connects to none of the given addresses. Left: why there is no such cluster.
+ */
+export const reach = async (
+  change: ConfigurationChange,
+  surroundings: Surroundings,
+): Promise<E.Either<string, Reached>> => {
+  const { addresses, clusterId: named } = change
+  const { endpoint, isOutside } = surroundings
+  if (addresses === undefined)
+    return named === undefined ? E.right({ change }) : byClusterId({ ...change, clusterId: named }, surroundings)
+  const hsms = await knownHsms(surroundings)
+  // Clusters in different VPCs may have the same addresses.
+  const ids = [...new Set(hsms.flatMap(({ address, clusterId }) => (addresses.includes(address) ? [clusterId] : [])))]
+  const [found] = ids
+  if (found === undefined || endpoint === undefined) {
+    const note = doubtOf(addresses, hsms, surroundings)
+    return E.right({ change, ...(note !== undefined && { note }) })
+  }
+  if (named !== undefined && !ids.includes(named))
+    return E.left(`${addresses.join(', ')} is an HSM of ${found}, not of ${named}`)
+  if (!isOutside) return E.right({ change })
+  if (named === undefined && ids.length > 1)
+    return E.left(`The addresses are in several clusters. Add --cluster-id with one of ${ids.join(', ')}`)
+  return E.right(throughProduct({ ...change, clusterId: named ?? found }, endpoint.url, surroundings))
+}

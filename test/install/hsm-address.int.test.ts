@@ -1,0 +1,73 @@
+import { readFile } from 'node:fs/promises'
+import test, { type ExecutionContext } from 'ava'
+import { NODE, ownProgram } from '@hsmlab/ports/programs'
+import { freePorts } from '../support/free-ports.ts'
+import { bin, type Product, startProduct, type Words } from '../support/product.ts'
+import { type Ran, run } from '../support/run.ts'
+
+type Cluster = Readonly<{ servers: ReadonlyArray<object>; cluster_id?: string }>
+
+const { PATH } = process.env
+
+const clusterIn = async (path: string): Promise<Cluster | undefined> =>
+  (JSON.parse(await readFile(path, 'utf8')) as Readonly<{ clusters: ReadonlyArray<Readonly<{ cluster: Cluster }>> }>)
+    .clusters[0]?.cluster
+
+/** An installed client, and the address of an HSM. Its programs know only the variables that they are given. */
+const installed = async (t: ExecutionContext, product: Product) => {
+  t.is((await product.hsmlab('install-client', '--prefix', product.file('client'))).status, 0)
+  const [cluster] = (await product.status()).clusters
+  return {
+    clusterId: cluster?.clusterId,
+    address: cluster?.hsms[0]?.eniIp ?? '',
+    written: (tool: string) => clusterIn(product.file(`client/etc/cloudhsm-${tool}.cfg`)),
+    program: (name: string, env: NodeJS.ProcessEnv, ...words: Words): Promise<Ran> =>
+      run(ownProgram(product.file(`client/bin/${name}`)), words, { cwd: product.folder, env: { PATH, ...env } }),
+  }
+}
+
+test.serial(
+  "an HSM's address leads every installed tool to the listener, with the cluster's certificate",
+  async (t) => {
+    const [port] = await freePorts(1)
+    const product = await startProduct(t, '--listen', `127.0.0.1:${port}`)
+    const { clusterId, address, written, program } = await installed(t, product)
+    const expected = { cluster_id: clusterId, servers: [{ hostname: '127.0.0.1', port, enable: true }] }
+    for (const tool of ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider']) {
+      const configured = await program(`configure-${tool}`, { HSMLAB_DATA: product.data }, '-a', address)
+      t.regex(configured.text, /so the file names 127\.0\.0\.1/)
+      t.like(await written(tool), expected)
+    }
+    // The client runs only if its file no longer names the simulated address.
+    if (!t.deepEqual((await written('cli'))?.servers, expected.servers)) return
+    t.regex((await program('cloudhsm-cli', {}, 'user', 'list')).text, /"username": "user1"/)
+  },
+)
+
+test.serial(
+  "without a listener an HSM's address leads to the data folder, or the tool says what to name",
+  async (t) => {
+    const product = await startProduct(t)
+    const { address, written, program } = await installed(t, product)
+    const here = { HSMLAB_DATA: product.data }
+    t.regex((await program('configure-cli', here, '-a', address)).text, /HSMLAB_DATA=\S+.*--listen ADDRESS/)
+    if (!t.deepEqual((await written('cli'))?.servers, [])) return
+    const again = await program('cloudhsm-cli', here, 'cluster', 'activate', '--password', 'password1')
+    t.deepEqual(JSON.parse(again.stdout.toString()), { error_code: 1, data: 'Cluster has already been activated' })
+
+    t.regex(
+      (await program('configure-dyn', {}, '-a', address)).text,
+      /is an EniIp, name the address of hsmlab's --listen/,
+    )
+    const other = await program('configure-cli', here, '-a', address, '--cluster-id', 'cluster-aaaaaaaaaaa')
+    t.regex(other.text, /is an HSM of cluster-\w+, not of cluster-aaaaaaaaaaa/)
+    t.regex((await product.configure('configure-cli', '-a', '127.0.0.1')).text, /No HSM has the address 127\.0\.0\.1/)
+
+    const elsewhere = { PATH, HSMLAB_DATA: product.file('elsewhere'), AWS_ENDPOINT_URL: product.ready.endpoint }
+    t.regex(
+      (await run(NODE, [bin('configure-pkcs11'), '-a', address], { env: elsewhere })).text,
+      /the host of the AWS endpoint/,
+    )
+    t.like(await clusterIn(product.file('elsewhere/etc/cloudhsm-pkcs11.cfg')), { servers: [{ hostname: '127.0.0.1' }] })
+  },
+)
