@@ -30,7 +30,7 @@ const isolated: Fault = (lab) => {
   const { hsms } = lab.hsmNode(zoneB)
   const set = hsms.set.bind(hsms)
   hsms.set = (hsmId, hsm) =>
-    set(hsmId, Object.defineProperty(hsm, 'condition', { get: () => 'joining', set: () => undefined }))
+    set(hsmId, Object.defineProperty(hsm, 'condition', { get: () => 'joining', set: () => {} }))
   return () => (hsms.set = set)
 }
 
