@@ -1,7 +1,8 @@
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import * as kms from '@aws-sdk/client-kms'
 import { startCluster } from '@hsmlab/testing'
 import test from 'ava'
+import { startOverNats } from '../support/nats.ts'
 import { makeHome, startProduct } from '../support/product.ts'
 import { checkedClient } from './clients.ts'
 
@@ -22,4 +23,17 @@ test('two products with the same fixtures decrypt the ciphertexts of each other'
   const sealed = await from?.send(new kms.EncryptCommand({ KeyId: 'alias/orders', Plaintext: Buffer.from('hello') }))
   const opened = await to?.send(new kms.DecryptCommand({ CiphertextBlob: sealed?.CiphertextBlob }))
   t.is(Buffer.from(opened?.Plaintext ?? []).toString(), 'hello')
+})
+
+test('over NATS a start has its mode, its switches, its keys in the key store and its buckets', async (t) => {
+  const path = (await makeHome(t)).file('fixtures.yaml')
+  await writeFile(path, '{ kms: [{ alias: alias/orders, origin: AWS_CLOUDHSM }], buckets: [uploads] }')
+  const product = await startOverNats(t, '--mode', 'NON_FIPS', '--copy-object', '--fixtures', path)
+  if (product === undefined) return
+  t.like(await product.status(), { clusters: [{ mode: 'NON_FIPS' }] })
+  t.regex(await readFile(product.file('data/etc/cloudhsm-pkcs11.cfg'), 'utf8'), /"enable_copy_object": true/)
+  t.like(await product.asked('replay'), { s3: { buckets: [{ name: 'uploads' }] } })
+  const client = checkedClient(t, product.ready.endpoint, undefined)
+  const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/orders' }))
+  t.is(KeyMetadata?.Origin, 'AWS_CLOUDHSM')
 })

@@ -1,6 +1,6 @@
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../part/allowed-origins.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../part/listen-address.ts'
-export { CLIENT_SWITCHES, type ClientSwitches, type SwitchName } from '../switches/client-switches.ts'
+export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'
 export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
 
 /** What the ready-made cluster has, and `hsmlab up` prints. */
