@@ -48,7 +48,7 @@ test.serial(
   "without a listener an HSM's address leads to the data folder, or the tool says what to name",
   async (t) => {
     const product = await startProduct(t)
-    const { address, written, program } = await installed(t, product)
+    const { clusterId, address, written, program } = await installed(t, product)
     const here = { HSMLAB_DATA: product.data }
     t.regex((await program('configure-cli', here, '-a', address)).text, /HSMLAB_DATA=\S+.*--listen ADDRESS/)
     if (!t.deepEqual((await written('cli'))?.servers, [])) return
@@ -62,6 +62,9 @@ test.serial(
     const other = await program('configure-cli', here, '-a', address, '--cluster-id', 'cluster-aaaaaaaaaaa')
     t.regex(other.text, /is an HSM of cluster-\w+, not of cluster-aaaaaaaaaaa/)
     t.regex((await product.configure('configure-cli', '-a', '127.0.0.1')).text, /No HSM has the address 127\.0\.0\.1/)
+
+    await run(NODE, [bin('configure-jce'), '-a', address], { env: here })
+    t.like(await clusterIn(product.file('data/etc/cloudhsm-jce.cfg')), { cluster_id: clusterId })
 
     const elsewhere = { PATH, HSMLAB_DATA: product.file('elsewhere'), AWS_ENDPOINT_URL: product.ready.endpoint }
     t.regex(

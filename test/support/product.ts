@@ -12,7 +12,7 @@ import { killGroup, launch, type Ran, run } from './run.ts'
 const READY_MILLIS_MAX = 180_000
 
 /** Path of one of the commands that the repository ships. */
-export const bin = (name: 'hsmlab' | 'cloudhsm-cli' | 'configure-cli' | 'configure-pkcs11'): string =>
+export const bin = (name: 'hsmlab' | 'cloudhsm-cli' | `configure-${'cli' | 'pkcs11' | 'jce'}`): string =>
   join(root, 'packages/cli/bin', `${name}.mjs`)
 
 /** What `hsmlab up --json` tells. */

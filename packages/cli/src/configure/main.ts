@@ -58,6 +58,7 @@ const endpointOf = (
 }
 
 const surroundingsOf = async (
+  tool: Tool,
   home: ClientHome,
   environment: Environment,
   given: CliArguments,
@@ -73,6 +74,7 @@ const surroundingsOf = async (
     endpoint,
     local: isMeant ? { dataDirectory: data, instance } : undefined,
     isOutside: home.isInstalled || !isOfProduct(data),
+    followsAddresses: hasSeveralClusters(tool),
   }
 }
 
@@ -115,7 +117,7 @@ const configured = async (
   environment: Environment,
 ): Attempt<ReadConfiguration & Readonly<{ note: string | undefined }>> => {
   const home = clientHome(environment)
-  const surroundings = await surroundingsOf(home, environment, given)
+  const surroundings = await surroundingsOf(tool, home, environment, given)
   const { hsmCaFile } = home.defaultPaths(tool)
   const current = await currentConfiguration(home, tool)
   if (E.isLeft(current)) return current

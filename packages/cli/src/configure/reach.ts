@@ -15,6 +15,8 @@ export type Surroundings = Readonly<{
   local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
   /** The settings lie outside a product's data folder, so their client opens a connection to the addresses. */
   isOutside: boolean
+  /** In a data folder the client finds its cluster by the addresses. Other clients go by the id alone there. */
+  followsAddresses: boolean
 }>
 
 /** A change with addresses that work, and what the person has to know about them. */
@@ -113,8 +115,9 @@ export const reach = async (
   }
   if (named !== undefined && !ids.includes(named))
     return E.left(`${addresses.join(', ')} is an HSM of ${found}, not of ${named}`)
-  if (!isOutside) return E.right({ change })
+  if (!isOutside && surroundings.followsAddresses) return E.right({ change })
   if (named === undefined && ids.length > 1)
     return E.left(`The addresses are in several clusters. Add --cluster-id with one of ${ids.join(', ')}`)
-  return E.right(throughProduct({ ...change, clusterId: named ?? found }, endpoint.url, surroundings))
+  const whole = { ...change, clusterId: named ?? found }
+  return E.right(isOutside ? throughProduct(whole, endpoint.url, surroundings) : { change: whole })
 }
