@@ -44,7 +44,7 @@ test('two run at once beside a settings file, each with its own output and exit 
     ['0', '42'].map((code) => home.hsmlab('run', '--', NODE, '-e', script, code, '--json')),
   )
   t.like(both, [{ status: 0 }, { status: 42 }])
-  for (const { text } of both) t.regex(text, /^200 --json http:\/\/127\.0\.0\.1:\d{5}\n$/)
+  for (const { stdout } of both) t.regex(stdout.toString(), /^200 --json http:\/\/127\.0\.0\.1:\d{5}\n$/)
   t.deepEqual(await home.leftBehind(), [])
   await t.throwsAsync(readFile(home.file('kept')), { code: 'ENOENT' })
 })
