@@ -24,7 +24,9 @@ const clusterImage = async () => {
 const pageWith = ({ outputs }) => {
   const named = (name) => Object.entries(outputs).find(([path]) => path.endsWith(`/${name}`))?.[1]
   const importsOf = (name) =>
-    (named(name)?.imports ?? []).flatMap(({ path }) => [basename(path), ...importsOf(basename(path))])
+    (named(name)?.imports ?? [])
+      .filter(({ external }) => external !== true)
+      .flatMap(({ path }) => [basename(path), ...importsOf(basename(path))])
   const links = [...new Set(importsOf('main.js'))].map((name) => `<link rel="modulepreload" href="${name}" />\n  `)
   const page = readFileSync(join(root, SOURCE, 'playground/index.html'), 'utf8')
   return page.replace('</head>', `  ${links.join('  ')}</head>`)
