@@ -37,6 +37,9 @@ export const nobleGenerateEc = (curve: CurveName, random: RandomBytes): EcKeyPai
 export const nobleEcPoint = (curve: CurveName, scalar: Uint8Array): Uint8Array =>
   NOBLE[curve].getPublicKey(scalar, false)
 
+/** Only these bytes of a digest count (FIPS 186-5 §6.4.1), and noble refuses a very long one. */
+const leftmost = (curve: CurveName, digest: Uint8Array): Uint8Array => digest.subarray(0, CURVES[curve].bytes)
+
 /** Deterministic nonces (RFC 6979), hedged with 32 bytes of `random` (its §3.6): the same seed, the same signature. */
 export const nobleEcPrivateKey = (
   curve: CurveName,
@@ -46,7 +49,9 @@ export const nobleEcPrivateKey = (
 ): EcPrivateKey => {
   const secret = Uint8Array.from(scalar)
   const signDigest: EcPrivateKey['signDigest'] = (digest) =>
-    E.right(NOBLE[curve].sign(digest, secret, { prehash: false, lowS: false, extraEntropy: random(32) }))
+    E.right(
+      NOBLE[curve].sign(leftmost(curve, digest), secret, { prehash: false, lowS: false, extraEntropy: random(32) }),
+    )
   return {
     signDigest,
     signMessage: (name, message) => signDigest(hash(name, message)),
@@ -57,7 +62,7 @@ export const nobleEcPrivateKey = (
 
 const holds = (curve: CurveName, point: Uint8Array, digest: Uint8Array, signature: Uint8Array): boolean => {
   try {
-    return NOBLE[curve].verify(signature, digest, point, { prehash: false, lowS: false })
+    return NOBLE[curve].verify(signature, leftmost(curve, digest), point, { prehash: false, lowS: false })
   } catch {
     return false
   }
