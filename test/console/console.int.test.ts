@@ -94,7 +94,7 @@ test.serial('the keyboard breaks and heals an HSM, and goes back to a Region wit
   t.deepEqual(errors, [])
 })
 
-test.serial('a refused login is counted in the metrics, in the page and in the terminal', async (t) => {
+test.serial('a refused login is counted in the metrics, and listed with its cure', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, product.ready.console)
@@ -105,6 +105,12 @@ test.serial('a refused login is counted in the metrics, in the page and in the t
   const { text } = await product.hsmlab('metrics')
   t.regex(text, /^hsmlab_calls_refused_total\{call="cloudhsm-cli login",code="CKR_PIN_INCORRECT"\} 1$/m)
   t.regex(text, /^hsmlab_aws_requests_total\{service="CloudHSM V2",operation="DescribeClusters",error=""\} \d+$/m)
+  await page.getByRole('link', { name: 'Refusals' }).click()
+  await page.getByRole('button', { name: 'login' }).click()
+  await page
+    .getByRole('region', { name: 'Reason' })
+    .getByText(/^Check the password/)
+    .waitFor()
   t.deepEqual(errors, [])
 })
 

@@ -71,7 +71,7 @@ test.serial('the installed jar does what programs expect of CloudHSM, and says w
     /^half a block: IllegalBlockSizeException: .*use PKCS5Padding/m,
     /^SIGN is false: SignatureException: .*An attempt has been made to use a key .*CKR_KEY_FUNCTION_NOT_PERMITTED/m,
     /^no value: InvalidKeySpecException: .*Attributes being specified are incomplete: /m,
-    /^DESede: InternalException: .*CKR_FUNCTION_FAILED/m,
+    /^DESede: InternalException: .*FIPS mode.*--mode NON_FIPS/m,
     /^a wrong password: FailedLoginException: Incorrect credentials are passed for this operation: .*\(.+\)$/m,
   ]) {
     t.regex(text, line)

@@ -82,6 +82,7 @@ test.serial('the description is valid OpenAPI, and every operation does what it 
   const { id } = await call('injectFault', { fault: 'kill-az', zone: 'us-east-1a', forMillis: 600_000 })
   await call('injectFault', { fault: 'latency', places: ['us-east-1b'], millis: 1 })
   await call('injectFault', { fault: 'lose-login' })
+  t.like(await call('listRefusals'), { silent: [] })
   t.like(await call('getStatus'), { faults: [{ id, text: 'kill-az us-east-1a' }] })
   t.like(await call('heal', undefined, String(id)), { healed: [{ id }] })
   t.like(await call('healAll'), { healed: [{ fault: { fault: 'latency' } }] })
@@ -139,6 +140,6 @@ test.serial('HSMLAB_CONSOLE_HOST puts the API at another address, where the cons
     console.log(new URL(url).hostname, await statusOf('/v1/status'), await statusOf('/'))`,
   )
   const options = { cwd: folder, env: { ...process.env, HSMLAB_CONSOLE_HOST: address } }
-  const { text } = await run(NODE, [bin('hsmlab'), 'run', '--empty', '--', NODE, 'ask.mjs'], options)
-  t.is(text, `${address} 200 421\n`)
+  const { stdout, text } = await run(NODE, [bin('hsmlab'), 'run', '--empty', '--', NODE, 'ask.mjs'], options)
+  t.is(stdout.toString(), `${address} 200 421\n`, text)
 })

@@ -18,7 +18,10 @@ test.serial('a PKCS#11 program that fails leaves the reason in the log file that
 
   await logIn('user1:not-the-password')
   const told = await readFile(log, 'utf8')
-  t.regex(told, /^\S+Z ERROR C_Login: CKR_PIN_INCORRECT: RET_USER_LOGIN_FAILURE \(HSM code 163\)\n$/)
+  t.regex(
+    told,
+    /^\S+Z ERROR C_Login: CKR_PIN_INCORRECT: RET_USER_LOGIN_FAILURE \(HSM code 163\)\. Check the password.*\n$/,
+  )
 
   await product.configure('configure-pkcs11', '--log-level', 'debug', '--log-rotation', 'never')
   await logIn('user1:not-the-password')
@@ -45,7 +48,7 @@ test.serial('cloudhsm-cli writes the log file of configure-cli, also when no pro
   await product.stop()
   await product.cloudhsmCli(undefined, 'user', 'list')
   const lines = (await readFile(log, 'utf8')).split('\n')
-  t.regex(lines[0] ?? '', /Z ERROR key list: RET_USER_LOGIN_FAILURE$/)
+  t.regex(lines[0] ?? '', /Z ERROR key list: RET_USER_LOGIN_FAILURE\. Check the password/)
   t.regex(lines[1] ?? '', /Z ERROR user list: hsmlab is not running on /)
   t.false(lines.join().includes('not-the-password'))
 })

@@ -6,6 +6,7 @@ import { errorOfException } from './last-catch.ts'
 import type { Input } from './protocols/protocol.ts'
 import { finishCall, type RecordEnv } from './record.ts'
 import { type Call, isRefusal, type Outcome, type Service } from './service.ts'
+import { tellRefusal } from './tell-refusal.ts'
 
 export type CallsEnv = RecordEnv &
   Readonly<{
@@ -58,7 +59,7 @@ export const runCall = async (
     const { caller, via, requestId, trailers } = call
     for (const ask of asks) {
       const refusal = caller.refusalOf(via === undefined ? ask : { calledVia: via, ...ask })
-      if (refusal !== undefined) return refused(awsError(denied, refusal), asks)
+      if (refusal !== undefined) return refused({ code: denied, ...refusal }, asks)
     }
     if (input['DryRun'] === true && !runsDry) return refused(dryRunOf(service), asks)
     const fault = strike && (await suffer(strike))
@@ -91,5 +92,7 @@ export const serviceCalls =
     const ran = await runCall(env, service, operation, input, call, watched?.before)
     await finishCall(env, { service, operation, input, ...call, ...ran })
     const lost = watched?.after && (await suffer(watched.after))
-    return lost === undefined ? ran.outcome : E.left(lost)
+    if (lost === undefined) return ran.outcome
+    tellRefusal(env, { service, operation, ...call, ...ran }, lost)
+    return E.left(lost)
   }

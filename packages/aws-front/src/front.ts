@@ -12,7 +12,7 @@ import {
   type WatchedCall,
   withBody,
 } from '@hsmlab/ports'
-import { refuseAbsent } from './absent/absent-service.ts'
+import { absenceOf, refuseAbsent } from './absent/absent-service.ts'
 import { findService, isForBucket } from './absent/find-service.ts'
 import type { Access, Caller } from './access/access.ts'
 import { type AwsError, awsError } from './aws-error.ts'
@@ -28,6 +28,7 @@ import type { Found, Input } from './protocols/protocol.ts'
 import { BODY_SIZE_MAX, receive } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
+import { tellRefusal } from './tell-refusal.ts'
 
 export type FrontEnv = CallsEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
@@ -140,8 +141,9 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     const id = trace === undefined ? requestId(random) : requestIdOf(trace)
     const answer = service.edge?.answer(form)
     if (answer !== undefined) {
-      if (E.isLeft(answer)) return responseTo(service, id, form, {}, answer)
-      return service.edge?.finish(answer.right, id, form) ?? answer.right
+      if (E.isRight(answer)) return service.edge?.finish(answer.right, id, form) ?? answer.right
+      tellRefusal(env, { service }, answer.left)
+      return responseTo(service, id, form, {}, answer)
     }
     const known: Known = {}
     let ran: Ran | undefined
@@ -173,6 +175,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     const lost = watched?.after && (await suffer(watched.after))
     watched?.end(lost ?? (E.isLeft(ran.outcome) ? ran.outcome.left : undefined))
     if (lost === undefined) return response
+    tellRefusal(env, { service, operation, caller, asks }, lost)
     await discard(response)
     return responseTo(service, id, form, known, E.left(lost))
   }
@@ -188,6 +191,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     if (service === undefined) {
       const id = requestId(random)
       logger.log('info', 'AWS API request for a service that is not here', { requestId: id, service: known.serviceId })
+      env.refused?.({ client: 'AWS', call: known.serviceId, code: 'no such service', cause: absenceOf(known, form) })
       return refuseAbsent(form, known, id)
     }
     if (tracer === undefined) return serve(service, incoming, form)

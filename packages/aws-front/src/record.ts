@@ -5,6 +5,7 @@ import type { Ask, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
 import type { Service } from './service.ts'
+import { type MayHearRefusals, tellRefusal } from './tell-refusal.ts'
 
 /** What happened to one call. `operation`, `caller` and `input` are missing where the call ended before they were known. */
 export type CallRecord = Readonly<{
@@ -33,6 +34,7 @@ export type BegunCall = Omit<CallRecord, 'outcome'> & Readonly<{ operation: stri
 export type Begun = Readonly<{ eventId: string; cause: CauseOf }>
 
 export type RecordEnv = HasLogger &
+  MayHearRefusals &
   Readonly<{
     /** Told of a call before it runs; `record` follows. `undefined`: its changes need no cause. */
     begin?: ((call: BegunCall) => Begun | undefined) | undefined
@@ -66,8 +68,10 @@ const logCall = (logger: Logger, level: LogLevel, record: CallRecord): void => {
 }
 
 /** Logs and records a call. To be awaited before its answer leaves. A bug here does not take the answer away. */
-export const finishCall = ({ logger, begin, record }: RecordEnv, call: CallRecord): Promise<void> | void => {
+export const finishCall = (env: RecordEnv, call: CallRecord): Promise<void> | void => {
+  const { logger, begin, record } = env
   try {
+    if (E.isLeft(call.outcome)) tellRefusal(env, call, call.outcome.left)
     logCall(logger, begin !== undefined && isInHistory(call) ? 'debug' : 'info', call)
     return record?.(call)
   } catch (cause) {

@@ -34,7 +34,7 @@ const world = (refusal?: string) => {
     isTemporary: false,
     refusalOf: (ask) => {
       asked.push(ask)
-      return refusal
+      return refusal === undefined ? undefined : { message: refusal, reason: { cause: 'The test denies it.' } }
     },
   }
   const env = { logger: memoryLogger(), record: (record: CallRecord) => void records.push(record) }
@@ -52,7 +52,11 @@ test('a service calls another one on behalf of its caller: IAM hears of both, an
 
 test('a refused call of a service is recorded with its error', async (t) => {
   const { records, ask } = world('You may not.')
-  const refused = E.left({ code: 'AccessDeniedException', message: 'You may not.', status: undefined })
+  const refused = E.left({
+    code: 'AccessDeniedException',
+    message: 'You may not.',
+    reason: { cause: 'The test denies it.' },
+  })
   t.deepEqual(await ask('GetDate'), refused)
   t.deepEqual(records[0]?.outcome, refused)
 })
@@ -80,6 +84,9 @@ test('a service that calls in its own name needs a policy that names it and its 
     return { action: 's3:PutObject', resource: 'arn:aws:s3:::logs/one', policies: { resource } }
   }
   t.is(caller.refusalOf(ask('cloudtrail.amazonaws.com', sourceArn)), undefined)
-  t.regex(caller.refusalOf(ask('cloudtrail.amazonaws.com', `${sourceArn}2`)) ?? '', /^User: cloudtrail\.amazonaws\.com/)
+  t.regex(
+    caller.refusalOf(ask('cloudtrail.amazonaws.com', `${sourceArn}2`))?.message ?? '',
+    /^User: cloudtrail\.amazonaws\.com/,
+  )
   t.not(caller.refusalOf(ask('config.amazonaws.com', sourceArn)), undefined)
 })

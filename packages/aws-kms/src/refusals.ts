@@ -1,10 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 
 /** Errors of KMS in the words of the service ("Errors" of each operation, AWS KMS API Reference). */
 
 export type Refused = E.Either<AwsError, never>
-export const refuse = (code: string, message = ''): Refused => E.left(awsError(code, message))
+export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
+/** For errors whose message does not tell the cause. KMS has some without any message. */
+export const refuseBecause = (code: string, message: string, cause: string, cure?: string): Refused =>
+  E.left(explained(awsError(code, message), cause, cure))
 
 export const invalid = (message: string): Refused => refuse('ValidationException', message)
 export const noSuchKey = (arn: string): Refused => refuse('NotFoundException', `Key '${arn}' does not exist`)
@@ -12,7 +15,8 @@ export const invalidKeyId = (keyId: string): Refused => refuse('NotFoundExceptio
 export const noSuchAlias = (arn: string): Refused => refuse('NotFoundException', `Alias ${arn} is not found.`)
 export const invalidState = (arn: string, state: string): Refused =>
   refuse('KMSInvalidStateException', `${arn} is ${state}.`)
-export const disabled = (arn: string): Refused => refuse('DisabledException', `${arn} is disabled.`)
+export const disabled = (arn: string): Refused =>
+  refuseBecause('DisabledException', `${arn} is disabled.`, `${arn} is disabled.`, 'Enable it with: aws kms enable-key')
 export const wrongOrigin = (arn: string, origin: string): Refused =>
   refuse('UnsupportedOperationException', `${arn} origin is ${origin} which is not valid for this operation.`)
 export const wrongUsage = (arn: string, usage: string, operation: string): Refused =>
@@ -20,10 +24,17 @@ export const wrongUsage = (arn: string, usage: string, operation: string): Refus
 export const unsupported = (message: string): Refused => refuse('UnsupportedOperationException', message)
 /** Every operation knows this error. */
 export const notHere = (what: string): Refused => invalid(`hsmlab does not have ${what}.`)
-export const invalidCiphertext: Refused = refuse('InvalidCiphertextException')
-export const incorrectKey: Refused = refuse(
+export const invalidCiphertext: Refused = refuseBecause(
+  'InvalidCiphertextException',
+  '',
+  'The ciphertext does not decrypt: the encryption context or the algorithm differs from that of the encryption, or the ciphertext was altered or is not of this KMS.',
+  'Give the same encryption context. The AWS CLI needs the ciphertext as bytes, with fileb://, and prints it as Base64.',
+)
+export const incorrectKey: Refused = refuseBecause(
   'IncorrectKeyException',
   'The key ID in the request does not identify a CMK that can perform this operation.',
+  'The ciphertext was made with another key than the one that the request names.',
+  'Name that key, or none: the ciphertext of a symmetric key names its key.',
 )
 export const dryRun: Refused = refuse(
   'DryRunOperationException',

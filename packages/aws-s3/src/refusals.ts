@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 import type { StoreFailure } from '@hsmlab/ports'
 
 /** Errors of S3 in the words of the service ("Error responses", Amazon S3 API Reference). */
@@ -8,7 +8,8 @@ export type Refused = E.Either<AwsError, never>
 export const refuse = (code: string, message: string, status = 400): Refused => E.left(awsError(code, message, status))
 
 export const noSuchBucket: Refused = refuse('NoSuchBucket', 'The specified bucket does not exist', 404)
-export const accessDenied: Refused = refuse('AccessDenied', 'Access Denied', 403)
+export const accessDenied = (cause: string, cure?: string): Refused =>
+  E.left(explained(awsError('AccessDenied', 'Access Denied', 403), cause, cure))
 export const noSuchKey: Refused = refuse('NoSuchKey', 'The specified key does not exist.', 404)
 export const noSuchVersion: Refused = refuse('NoSuchVersion', 'The specified version does not exist.', 404)
 export const noSuchUpload: Refused = refuse(

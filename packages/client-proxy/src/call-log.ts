@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { ASKED_ON_PURPOSE, type ClientLog } from '@hsmlab/client'
+import { isAskedOnPurpose, type ClientLog } from '@hsmlab/client'
+import { reasonOf } from '@hsmlab/pkcs11'
 import type { Answer } from '@hsmlab/pkcs11-server'
 import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
 
@@ -7,10 +8,10 @@ type Line = Readonly<{ level: 'debug' | 'error'; text: string }>
 
 const lineOf = (call: string, answer: Answer<unknown>): Line => {
   if (E.isRight(answer)) return { level: 'debug', text: `${call}: CKR_OK` }
-  const { _tag, message = '', hsmReturn = 0 } = answer.left
-  const reason = [message, hsmReturn === 0 ? '' : `(HSM code ${hsmReturn})`].filter((part) => part !== '').join(' ')
-  const level = ASKED_ON_PURPOSE.includes(_tag) ? 'debug' : 'error'
-  return { level, text: `${call}: ${_tag}${reason === '' ? '' : `: ${reason}`}` }
+  const refusal = answer.left
+  const { _tag, message, hsmReturn } = refusal
+  const reason = reasonOf({ ...refusal, message: hsmReturn === 0 ? message : `${message} (HSM code ${hsmReturn})` })
+  return { level: isAskedOnPurpose(call, refusal) ? 'debug' : 'error', text: `${call}: ${_tag}: ${reason}` }
 }
 
 /** Writes a program's calls to its log: failed calls as errors with their reason, all others at the debug level. */

@@ -254,7 +254,10 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     )
     const slots = found.filter((_, i) => inactive[i] === undefined)
     const whyNone = slots.length > 0 ? undefined : await whyNoSlot(configured, inactive, own)
-    if (whyNone !== undefined) log?.('warn', `the program finds no slot. ${whyNone}`)
+    if (whyNone !== undefined) {
+      log?.('warn', `the program finds no slot. ${whyNone}`)
+      notebook.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: whyNone })
+    }
     return pkcs11.openConnection({
       clients: slots.map(({ client }) => client),
       whyNone,

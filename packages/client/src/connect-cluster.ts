@@ -34,6 +34,7 @@ const newCluster = (env: ClientEnv, settings: ClusterSettings): Cluster => ({
   isIdle: false,
   bootstrapping: false,
   bootstrapAt: 0,
+  fullDisks: [],
   bootstrapWait: RECONNECT_BACKOFF.first,
   closed: false,
 })

@@ -9,7 +9,7 @@ import type {
 } from '@hsmlab/domain/hsm'
 import type { HsmId, KeyHandle, Username } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
-import type { CkrName, Mechanism } from '@hsmlab/pkcs11'
+import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import type { ClientCredentials } from '@hsmlab/ports'
 import type { HsmTraffic } from '@hsmlab/protocol/local'
 import type {
@@ -25,12 +25,7 @@ import type {
 import type { Mtls } from './mtls-face.ts'
 import type { FactorChange, Quorum, SignedChallenge } from './quorum-face.ts'
 
-/**
- * The failure of a call, as in CloudHSM's client library. `hsmReturn` is the HSM's own code (157, 163, 187 …) or 0.
- * `message` is for users and logs, and has no secret.
- */
-export type ClientFailure = Readonly<{ _tag: CkrName; hsmReturn: number; message: string }>
-export type ClientResult<A> = Promise<Either<ClientFailure, A>>
+export type ClientResult<A> = Promise<Either<Rejection, A>>
 
 /** A value, and if all reachable HSMs agree on it. */
 export type Agreed<A> = A | 'inconsistent'

@@ -1,54 +1,84 @@
 import type { KeyHandle } from '@hsmlab/domain'
-import { CKR, type CkrName } from '@hsmlab/pkcs11'
-import { bodyMessage } from '@hsmlab/protocol'
-import type { ClientFailure } from './face.ts'
-import { AVAILABILITY_HOLDERS, MESSAGE_LENGTH_MAX, THROTTLED } from './limits.ts'
+import { NO_OBJECT } from '@hsmlab/domain/hsm'
+import { CKR, type CkrName, type Rejection, rejection } from '@hsmlab/pkcs11'
+import { bodyReason } from '@hsmlab/protocol'
+import { AVAILABILITY_HOLDERS, THROTTLED } from './limits.ts'
+import type { Cluster } from './state.ts'
 
 const NAMES: ReadonlyMap<number, CkrName> = new Map(
   Object.entries(CKR).map(([name, value]) => [value as number, name as CkrName]),
 )
 
-export const failure = (tag: CkrName, message: string, hsmReturn = 0): ClientFailure => ({
-  _tag: tag,
-  hsmReturn,
-  message,
-})
-
 /** The refusal of an HSM. Codes outside PKCS#11 become CKR_DEVICE_ERROR. */
-export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): ClientFailure => {
-  if (hsmReturn === THROTTLED) {
-    return failure('CKR_FUNCTION_FAILED', `${IN_PROGRESS} Internal error code: 0x000000BB`, hsmReturn)
-  }
-  const message = bodyMessage(body).slice(0, MESSAGE_LENGTH_MAX)
-  return failure(NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', message, hsmReturn)
+export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): Rejection => {
+  if (hsmReturn === THROTTLED) return THROTTLED_FAILURE
+  return { _tag: NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', hsmReturn, ...bodyReason(body) }
 }
 
-const IN_PROGRESS = 'This operation is already in progress.'
+const THROTTLED_FAILURE: Rejection = {
+  _tag: 'CKR_FUNCTION_FAILED',
+  hsmReturn: THROTTLED,
+  message: 'This operation is already in progress. Internal error code: 0x000000BB',
+  cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
+}
 
-export const closedFailure = failure('CKR_SESSION_CLOSED', 'The application has been closed.')
-export const unreachableFailure = failure('CKR_DEVICE_ERROR', 'No HSM of the cluster can be reached.')
-export const holdersUnreachableFailure = failure('CKR_DEVICE_ERROR', 'HSMs that may hold the key cannot be reached.')
-export const garbageFailure = failure('CKR_DEVICE_ERROR', 'The client could not read the answer of the HSM.')
-export const overloadFailure = failure('CKR_HOST_MEMORY', 'Too many calls are in progress.')
-export const tooLongFailure = failure('CKR_DATA_LEN_RANGE', 'The request is too long for the HSM.')
-export const noSuchKeyFailure = failure('CKR_KEY_HANDLE_INVALID', 'No HSM holds this key.')
-export const noSuchObjectFailure = failure('CKR_OBJECT_HANDLE_INVALID', 'No HSM holds this key.')
-export const sessionKeyLostFailure = failure('CKR_KEY_HANDLE_INVALID', 'The session key ended with its HSM session.')
-export const sessionKeyUnreachableFailure = failure(
+const SESSION_KEY_CURE = 'A session key is on one HSM only. Make it again, or use a token key.'
+export const SEE_STATUS = 'To see the HSMs and the active faults: hsmlab status'
+const AVAILABILITY_CURE =
+  'Add or restore an HSM, or waive the rule with --disable-key-availability-check of the configure tool.'
+
+export const closedFailure = rejection('CKR_SESSION_CLOSED', 'The application has been closed.')
+
+/** Adds the cause of the HSMs' silence, if it is known to be a full disk. */
+const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection): Rejection => {
+  const full = links.filter(({ alive, member }) => !alive && fullDisks.includes(member.hsmId))
+  if (full.length === 0) return failure
+  const message = `${failure.message} The disk of ${full.map(({ member }) => member.hsmId).join(', ')} is full.`
+  return { ...failure, message, cure: 'Make room on the disk. The HSMs then start again by themselves.' }
+}
+
+const UNREACHABLE = rejection('CKR_DEVICE_ERROR', 'No HSM of the cluster can be reached.', SEE_STATUS)
+export const unreachableFailure = (cluster: Cluster): Rejection => withFullDisks(cluster, UNREACHABLE)
+export const isUnreachable = ({ message }: Rejection): boolean => message.startsWith(UNREACHABLE.message)
+
+export const holdersUnreachableFailure = rejection(
+  'CKR_DEVICE_ERROR',
+  'HSMs that may hold the key cannot be reached.',
+  SEE_STATUS,
+)
+export const garbageFailure = rejection('CKR_DEVICE_ERROR', 'The client could not read the answer of the HSM.')
+export const overloadFailure = rejection(
+  'CKR_HOST_MEMORY',
+  'Too many calls are in progress.',
+  'Make fewer calls at a time.',
+)
+export const tooLongFailure = rejection('CKR_DATA_LEN_RANGE', 'The request is too long for the HSM.')
+export const noSuchKeyFailure = rejection('CKR_KEY_HANDLE_INVALID', 'No HSM holds this key.', NO_OBJECT.cure)
+export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', 'No HSM holds this key.', NO_OBJECT.cure)
+export const sessionKeyLostFailure = rejection(
+  'CKR_KEY_HANDLE_INVALID',
+  'The session key ended with its HSM session.',
+  SESSION_KEY_CURE,
+)
+export const sessionKeyUnreachableFailure = rejection(
   'CKR_DEVICE_ERROR',
   'The HSM that holds the session key cannot be reached.',
+  SESSION_KEY_CURE,
 )
 /** The sentence is that of AWS's JCE provider. AWS publishes no PKCS#11 code for it. */
-export const connectionLostFailure = failure(
+export const connectionLostFailure = rejection(
   'CKR_DEVICE_ERROR',
   'Communication with the device was lost during the execution of the function.',
+  `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
 )
 /** `cause`: why the answer is missing. A lost connection keeps its code. */
-export const outcomeUnknownFailure = (what: string, cause?: ClientFailure): ClientFailure => {
+export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
   const message = `${what}: the outcome is unknown; it may still take effect.`
-  return cause === connectionLostFailure
-    ? failure(cause._tag, `${cause.message} ${message}`)
-    : failure('CKR_FUNCTION_FAILED', message)
+  const failure =
+    cause === connectionLostFailure
+      ? rejection(cause._tag, `${cause.message} ${message}`)
+      : rejection('CKR_FUNCTION_FAILED', message, `Look whether it did before you repeat it. ${SEE_STATUS}`)
+  return cluster === undefined ? failure : withFullDisks(cluster, failure)
 }
 
 /** The line that AWS's client library logs, word for word ("Understanding AWS CloudHSM key synchronization"). */
@@ -56,8 +86,8 @@ export const availabilityMessage = (handle: number): string =>
   `Key ${hexHandle(handle)} does not meet the availability requirements - ` +
   `The key must be available on at least ${AVAILABILITY_HOLDERS} HSMs before being used.`
 
-export const availabilityFailure = (handle: number): ClientFailure =>
-  failure('CKR_FUNCTION_FAILED', availabilityMessage(handle))
+export const availabilityFailure = (handle: number): Rejection =>
+  rejection('CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_CURE)
 
 /** A handle as CloudHSM CLI writes a key reference. */
 export const hexHandle = (handle: KeyHandle | number): string => `0x${handle.toString(16).padStart(16, '0')}`

@@ -15,14 +15,13 @@ export {
 } from './configuration.ts'
 export { type ReadConfiguration, readClientConfiguration } from './read-configuration.ts'
 export type { CallNotebook, CallNotes, CallWatchers } from './calls/call-notes.ts'
-export { ASKED_ON_PURPOSE, openNotebook, type RefusedCalls } from './calls/open-notebook.ts'
+export { isAskedOnPurpose, openNotebook, type RefusedCalls } from './calls/open-notebook.ts'
 export { type ClientLog, configurationOf, openClientLog } from './client-log.ts'
 export { connectCluster } from './connect-cluster.ts'
 export type { ClientSocket, ServedCluster } from './socket/client-socket.ts'
 export { serveApplication } from './socket/serve-application.ts'
 export type {
   Application,
-  ClientFailure,
   ClientResult,
   ClusterClient,
   ClusterKey,

@@ -77,7 +77,5 @@ export const FIND_PAGE = 8
 export const FOUND_KEYS_MAX = 65_536
 /** "Key availability": HSMs that must hold a token key. */
 export const AVAILABILITY_HOLDERS = 2
-/** The most characters kept of a refusal's text. */
-export const MESSAGE_LENGTH_MAX = 300
 /** The most sessions of an HSM that wait to be closed. */
 export const SESSIONS_TO_CLOSE_MAX = 4_096

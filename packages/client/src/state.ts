@@ -2,6 +2,7 @@ import type { Either } from 'fp-ts/lib/Either.js'
 import type { Primitives } from '@hsmlab/crypto'
 import type { Stamp, Username } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type {
   Datagrams,
   DropCounter,
@@ -16,7 +17,7 @@ import type {
 } from '@hsmlab/ports'
 import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
 import type { CallNotebook, CallNotes, HsmVisit } from './calls/call-notes.ts'
-import type { ClientFailure, ClusterSettings } from './face.ts'
+import type { ClusterSettings } from './face.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 
 /** The ports that a client uses. */
@@ -99,7 +100,7 @@ export type Call = OnItsWay & {
   throttled: number
   /** A parked call is not tried before this time. */
   notBefore: number
-  readonly resolve: (result: Either<ClientFailure, Uint8Array>) => void
+  readonly resolve: (result: Either<Rejection, Uint8Array>) => void
 }
 
 export type Request = Ask | Call
@@ -235,6 +236,8 @@ export type Cluster = {
   isIdle: boolean
   bootstrapping: boolean
   bootstrapAt: number
+  /** HSMs whose disk was full when the controller was last asked. It is asked while no HSM answers. */
+  fullDisks: ReadonlyArray<string>
   bootstrapWait: number
   closed: boolean
 }

@@ -1,12 +1,11 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
-import type { ClientFailure } from '../src/face.ts'
+import { CKM, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
 import { refuse, type ScriptedHsm } from './scripted/scripted-face.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'
 
-const codeOf = (result: E.Either<ClientFailure, unknown>): string => (E.isLeft(result) ? result.left._tag : 'CKR_OK')
+const codeOf = (result: E.Either<Rejection, unknown>): string => (E.isLeft(result) ? result.left._tag : 'CKR_OK')
 
 /** The first HSM that gets such a request is lost before it answers. */
 const loseAt = (hsms: ReadonlyArray<ScriptedHsm>, operation: string): void => {
@@ -82,7 +81,7 @@ test('in strict mode, making and deleting a key on a lost HSM fail, and are not 
   for (const [operation, change] of Object.entries(changes)) {
     const before = asked(hsms, operation)
     loseAt(hsms, operation)
-    const { value, millis } = await soon<E.Either<ClientFailure, unknown>>(change())
+    const { value, millis } = await soon<E.Either<Rejection, unknown>>(change())
     t.is(codeOf(value), 'CKR_DEVICE_ERROR')
     t.regex(E.isLeft(value) ? value.left.message : '', /the outcome is unknown/)
     t.true(millis <= 700, `${millis} ms`)

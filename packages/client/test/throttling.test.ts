@@ -38,6 +38,7 @@ test('a signature that is throttled four times fails as on CloudHSM', async (t) 
       _tag: 'CKR_FUNCTION_FAILED',
       hsmReturn: 187,
       message: 'This operation is already in progress. Internal error code: 0x000000BB',
+      cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
     },
   })
   t.is(asked(), 4)

@@ -12,6 +12,7 @@ export const VIEWS = [
   'backups',
   'aws',
   'calls',
+  'refusals',
   'metrics',
   'scenarios',
   'learn',

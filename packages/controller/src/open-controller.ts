@@ -49,11 +49,15 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
 
   const shown = (cluster: Cluster): Cluster => withHindrances(cluster, { sight, settings })
 
-  const memberships = (): ClusterMemberships => ({
-    memberships: allClusters(log.durable().plane)
-      .filter(isReachable)
-      .map((cluster) => signedMembership(engine, signingKey, cluster)),
-  })
+  const memberships = (): ClusterMemberships => {
+    const clusters = allClusters(log.durable().plane).filter(isReachable)
+    const members = clusters.flatMap(({ membership }) => membership.members)
+    const fullDisks = members.filter((hsmId) => sight(hsmId).description?.isDiskFull === true)
+    return {
+      memberships: clusters.map((cluster) => signedMembership(engine, signingKey, cluster)),
+      ...(fullDisks.length > 0 && { fullDisks }),
+    }
+  }
 
   const networks = controllerNetworks(part, log)
   const ends = [

@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { CkrName, Mechanism } from '@hsmlab/pkcs11'
+import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import type { HashName } from './hashes.ts'
 
 /** Named curves by their SEC 2 names: P-256, P-384, P-521, P-224 and secp256k1. */
@@ -10,10 +10,8 @@ export type SecretKeyType = 'CKK_AES' | 'CKK_DES3' | 'CKK_GENERIC_SECRET'
 /** The parameter sets of FIPS 204 §4. */
 export type MlDsaParameterSet = 'ML-DSA-44' | 'ML-DSA-65' | 'ML-DSA-87'
 
-/** Why a mechanism gave no result. Every padding and tag failure of one mechanism has one and the same code. */
-export type CryptoFailure = Readonly<{ _tag: CkrName }>
-
-export type CryptoResult = Either<CryptoFailure, Uint8Array>
+/** All padding and tag failures of one mechanism have the same code and the same message. */
+export type CryptoResult = Either<Rejection, Uint8Array>
 
 /**
  * The secret bytes of a key as an HSM seals them, and the public ones as it publishes them:
@@ -119,7 +117,7 @@ export interface CryptoEngine extends Primitives {
    */
   readonly publicHalf: (material: KeyMaterial) => PublicMaterial | undefined
   /** `CKR_KEY_TYPE_INCONSISTENT` or `CKR_ATTRIBUTE_VALUE_INVALID` for bytes that are no such key. */
-  readonly open: (material: KeyMaterial) => Either<CryptoFailure, OpenKey>
+  readonly open: (material: KeyMaterial) => Either<Rejection, OpenKey>
   readonly digest: (mechanism: Mechanism, message: Uint8Array) => CryptoResult
   /** For a caller that hashes messages of any length in software, as CloudHSM's client library does. */
   readonly startHash: (hash: HashName) => RunningHash

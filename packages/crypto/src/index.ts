@@ -40,7 +40,9 @@ export {
   mechanismInfo,
   type MechanismInfo,
   mechanismTypes,
+  NON_FIPS_CURE,
   prehashed,
+  unknownMechanism,
   weakHashUnderCurve,
 } from './mechanism-rules.ts'
 export {
@@ -65,7 +67,14 @@ export {
 } from './password.ts'
 export type { AesKey, BlockCipherKey, CryptoBackend, Direction, MacKey, MlDsaInput } from './processor/backend.ts'
 export { cryptoEngine } from './processor/crypto-engine.ts'
-export { failed, SIGNATURE_INVALID, verdict } from './processor/results.ts'
+export {
+  ABOVE_MODULUS,
+  badParameter,
+  lengthRange,
+  SIGNATURE_INVALID,
+  signatureLengthRange,
+  verdict,
+} from './processor/results.ts'
 export { roomFor } from './room.ts'
 export { digestInfo } from './rsa/digest-info.ts'
 export { fitsExponent, rsaKeyFromPrimes } from './rsa/key-from-primes.ts'

@@ -1,8 +1,14 @@
-import { CKF, CKM } from '@hsmlab/pkcs11'
+import { CKF, CKM, nameOf, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { CURVES } from './curves.ts'
-import type { CryptoFailure, CurveName } from './engine.ts'
+import type { CurveName } from './engine.ts'
 import { HASHES, type HashName } from './hashes.ts'
-import { type KeyTypeName, MECHANISMS, mechanismFacts, type MechanismFunction } from './mechanisms.ts'
+import {
+  type KeyTypeName,
+  mechanismFacts,
+  type MechanismFacts,
+  type MechanismFunction,
+  MECHANISMS,
+} from './mechanisms.ts'
 
 /** The mode of a cluster, as DescribeClusters spells it. */
 export type ClusterMode = 'FIPS' | 'NON_FIPS'
@@ -45,6 +51,66 @@ export const mechanismInfo = (type: number): MechanismInfo | undefined => {
   return { minKeySize: sizes.min, maxKeySize: sizes.max, flags }
 }
 
+/** The cure for what a cluster in FIPS mode refuses. */
+export const NON_FIPS_CURE = 'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS, with a new data folder.'
+
+const ED25519_CURE = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
+
+/** What CloudHSM has in place of a mechanism that programs often ask for. */
+const INSTEAD: Readonly<Record<number, string>> = {
+  [CKM.CKM_EDDSA]: ED25519_CURE,
+  [CKM.CKM_EC_EDWARDS_KEY_PAIR_GEN]: ED25519_CURE,
+  [CKM.CKM_AES_KEY_WRAP]:
+    'Allow it with: configure-pkcs11 --aes-key-wrap-mapping. Or use CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD.',
+  [CKM.CKM_AES_KEY_WRAP_PAD]:
+    'Use CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD (RFC 5649) or CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD.',
+}
+
+/** What a cluster in FIPS mode has in place of a refused mechanism, by the type of key. */
+const IN_FIPS_MODE: Readonly<Partial<Record<KeyTypeName, string>>> = {
+  CKK_RSA: 'Use CKM_RSA_PKCS_OAEP. ',
+  CKK_DES3: 'Use AES. ',
+}
+
+const VERBS: Readonly<Partial<Record<MechanismFunction, string>>> = {
+  generate: 'generate a secret key',
+  'generate-pair': 'generate a key pair',
+}
+const verbOf = (wanted: MechanismFunction): string => VERBS[wanted] ?? wanted
+
+export const unknownMechanism = (type: number): Rejection =>
+  rejection(
+    'CKR_MECHANISM_INVALID',
+    `CloudHSM does not have the mechanism ${nameOf(CKM, type)}.`,
+    INSTEAD[type] ?? 'docs/mechanisms.md lists those that it has.',
+  )
+
+export const lackingFunction = ({ name, type, functions }: MechanismFacts, wanted: MechanismFunction): Rejection =>
+  rejection(
+    'CKR_MECHANISM_INVALID',
+    functions.length === 0
+      ? `CloudHSM lists ${name}, but refuses to ${verbOf(wanted)} with it.`
+      : `${name} cannot ${verbOf(wanted)}. It can ${functions.map(verbOf).join(', ')}.`,
+    INSTEAD[type],
+  )
+
+const wrongKeyType = ({ name, keyTypes }: MechanismFacts, keyType: KeyTypeName | undefined): Rejection =>
+  rejection(
+    'CKR_KEY_TYPE_INCONSISTENT',
+    `${name} takes ${keyTypes.length === 0 ? 'no key' : `a key of type ${keyTypes.join(' or ')}`}, and got ${keyType ?? 'none'}.`,
+  )
+
+const notInFipsMode = (
+  { name, fipsRefusal }: MechanismFacts,
+  keyType: KeyTypeName,
+  wanted: MechanismFunction,
+): Rejection =>
+  rejection(
+    fipsRefusal,
+    `The cluster is in FIPS mode, and does not ${verbOf(wanted)} with ${name}.`,
+    `${IN_FIPS_MODE[keyType] ?? ''}${NON_FIPS_CURE}`,
+  )
+
 /**
  * Why a mechanism may not do this with such a key in a cluster of this mode; `undefined`: it may. `keyType` is
  * undefined for digests. CKR_MECHANISM_INVALID: unknown, or without this function; CKR_KEY_TYPE_INCONSISTENT: another
@@ -55,14 +121,17 @@ export const allowed = (
   mode: RuleMode,
   keyType: KeyTypeName | undefined,
   wanted: MechanismFunction,
-): CryptoFailure | undefined => {
+): Rejection | undefined => {
   const facts = mechanismFacts(type)
-  if (facts === undefined || !facts.functions.includes(wanted)) return { _tag: 'CKR_MECHANISM_INVALID' }
+  if (facts === undefined) return unknownMechanism(type)
+  if (!facts.functions.includes(wanted)) return lackingFunction(facts, wanted)
   const fits = keyType === undefined ? facts.keyTypes.length === 0 : facts.keyTypes.includes(keyType)
-  if (!fits) return { _tag: 'CKR_KEY_TYPE_INCONSISTENT' }
+  if (!fits) return wrongKeyType(facts, keyType)
   const isExempt =
     mode === 'NON_FIPS' || (mode === 'FIPS_WITH_ML_DSA' && facts.keyTypes.includes('CKK_CLOUDHSM_ML_DSA'))
-  return !isExempt && facts.refusedInFips.includes(wanted) ? { _tag: facts.fipsRefusal } : undefined
+  return !isExempt && keyType !== undefined && facts.refusedInFips.includes(wanted)
+    ? notInFipsMode(facts, keyType, wanted)
+    : undefined
 }
 
 /** Whether the mechanism makes keys of `size`, in the table's unit: bits of pairs, bytes of secret keys. */

@@ -42,18 +42,18 @@ test('digests need no key and no hardware', (t) => {
 })
 
 test('FIPS mode takes encryption from CKM_RSA_PKCS and leaves it signatures', (t) => {
-  t.deepEqual(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+  t.like(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
   t.is(allowed(CKM.CKM_RSA_PKCS, 'NON_FIPS', 'CKK_RSA', 'decrypt'), undefined)
   t.is(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'sign'), undefined)
 })
 
 test('an unknown mechanism has no info and is allowed nothing', (t) => {
   t.is(mechanismInfo(CKM.CKM_CAMELLIA_ECB), undefined)
-  t.deepEqual(allowed(CKM.CKM_CAMELLIA_ECB, 'NON_FIPS', 'CKK_AES', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+  t.like(allowed(CKM.CKM_CAMELLIA_ECB, 'NON_FIPS', 'CKK_AES', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
 })
 
 test('a mechanism with a key of another type is inconsistent', (t) => {
-  t.deepEqual(allowed(CKM.CKM_ECDSA, 'FIPS', 'CKK_RSA', 'sign'), { _tag: 'CKR_KEY_TYPE_INCONSISTENT' })
+  t.like(allowed(CKM.CKM_ECDSA, 'FIPS', 'CKK_RSA', 'sign'), { _tag: 'CKR_KEY_TYPE_INCONSISTENT' })
   t.is(allowed(CKM.CKM_SHA256, 'FIPS', undefined, 'digest'), undefined)
 })
 
@@ -76,15 +76,15 @@ test('FIPS mode refuses all that some mechanisms do', (t) => {
 test("PKCS#11's own AES key wraps are listed, and refused", (t) => {
   for (const type of [CKM.CKM_AES_KEY_WRAP, CKM.CKM_AES_KEY_WRAP_PAD]) {
     t.true(mechanismTypes().includes(type))
-    t.deepEqual(allowed(type, 'NON_FIPS', 'CKK_AES', 'wrap'), { _tag: 'CKR_MECHANISM_INVALID' })
+    t.like(allowed(type, 'NON_FIPS', 'CKK_AES', 'wrap'), { _tag: 'CKR_MECHANISM_INVALID' })
   }
 })
 
 test('clusters in FIPS mode decrypt with 3DES, and do not encrypt or make keys', (t) => {
-  t.deepEqual(allowed(CKM.CKM_DES3_KEY_GEN, 'FIPS', 'CKK_DES3', 'generate'), { _tag: 'CKR_FUNCTION_FAILED' })
+  t.like(allowed(CKM.CKM_DES3_KEY_GEN, 'FIPS', 'CKK_DES3', 'generate'), { _tag: 'CKR_FUNCTION_FAILED' })
   for (const type of [CKM.CKM_DES3_ECB, CKM.CKM_DES3_CBC, CKM.CKM_DES3_CBC_PAD]) {
     t.is(allowed(type, 'FIPS', 'CKK_DES3', 'decrypt'), undefined)
-    t.deepEqual(allowed(type, 'FIPS', 'CKK_DES3', 'encrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+    t.like(allowed(type, 'FIPS', 'CKK_DES3', 'encrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
     t.is(allowed(type, 'NON_FIPS', 'CKK_DES3', 'encrypt'), undefined)
   }
 })

@@ -14,6 +14,7 @@ const BUSY = {
   _tag: 'CKR_FUNCTION_FAILED',
   hsmReturn: 187,
   message: 'This operation is already in progress. Internal error code: 0x000000BB',
+  cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
 } as const
 
 test('a processor does its work one after the other, each as long as it costs', async (t) => {

@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { quickEngine } from '@hsmlab/crypto/testing'
+import { refuse } from '@hsmlab/pkcs11'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { passesSelfTest } from '../src/device/self-test.ts'
 
@@ -9,5 +10,5 @@ const engine = quickEngine({ random: seededRandom(1) })
 test('a sound crypto processor passes its self-test, and one that computes wrongly does not', (t) => {
   t.true(passesSelfTest({ engine }))
   t.false(passesSelfTest({ engine: { ...engine, digest: () => E.right(new Uint8Array(32)) } }))
-  t.false(passesSelfTest({ engine: { ...engine, digest: () => E.left({ _tag: 'CKR_DEVICE_ERROR' }) } }))
+  t.false(passesSelfTest({ engine: { ...engine, digest: () => refuse('CKR_DEVICE_ERROR', 'It is broken.') } }))
 })

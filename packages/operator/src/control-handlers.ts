@@ -28,6 +28,7 @@ import type {
   VolumeDisks,
 } from './parts.ts'
 import { joinedRecorder } from './recording.ts'
+import { joinedRefusals, type RefusalSource } from './refusals.ts'
 import { clustersStatus } from './status.ts'
 import { watchHandler } from './watch-handler.ts'
 
@@ -56,6 +57,7 @@ export type OperatorParts = Readonly<{
   awsCalls: AwsCallReader
   /** Of the services that programs call. */
   recorders: ReadonlyArray<ProgramCallRecorder>
+  refusals: ReadonlyArray<RefusalSource>
   /** What the services measure. */
   metrics: ReadonlyArray<MetricSource>
   volumes: VolumeDisks
@@ -173,6 +175,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     ...auditHandlers(parts.audit),
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
     calls: () => proxy.calls(),
+    refusals: joinedRefusals(parts.clock, parts.refusals),
     ...joinedRecorder(parts.recorders),
     metrics: async () => {
       const measured = await Promise.all(parts.metrics.map(async (source) => source()))

@@ -48,3 +48,4 @@ export {
   proxyHandlers,
   hsmNodeHandlers,
 } from './service-handlers.ts'
+export { localRefusals, type RefusalSource, remoteRefusals } from './refusals.ts'

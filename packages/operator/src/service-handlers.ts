@@ -78,7 +78,7 @@ export const controllerHandlers = (
 /** Handlers of a client proxy in its own process. */
 export const proxyHandlers = (
   proxy: ProxyHandle & FaultReceiver,
-): Omit<LocalHandlers<ProxyMethods>, keyof HealthMethods | keyof RecordingMethods> => ({
+): Omit<LocalHandlers<ProxyMethods>, keyof HealthMethods | keyof RecordingMethods | 'refusals'> => ({
   ...faultHandlers(proxy),
   traffic: async () => E.right(await proxy.traffic()),
   calls: () => proxy.calls(),

@@ -1,4 +1,4 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { CkrName, Rejection } from '@hsmlab/pkcs11'
 
 /**
  * The value of an attribute in its PKCS#11 form: CK_BBOOL, CK_ULONG, bytes, a nested template, or a list of mechanism
@@ -33,8 +33,15 @@ export type AttributeReading = Readonly<{
   value: AttributeValue | undefined
 }>
 
-/** `code`: CKR_OK, or the reason for missing attributes (PKCS#11 v2.40 §5.7 C_GetAttributeValue). */
-export type AttributeReadings = Readonly<{ attributes: ReadonlyArray<AttributeReading>; code: CkrName }>
+/**
+ * `code`: CKR_OK, or the return value for missing attributes (PKCS#11 v2.40 §5.7 C_GetAttributeValue). `refusal` is its
+ * reason, and is not on the wire.
+ */
+export type AttributeReadings = Readonly<{
+  attributes: ReadonlyArray<AttributeReading>
+  code: CkrName
+  refusal?: Rejection
+}>
 
 export const ULONG_SIZE = 8
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CkrName } from '@hsmlab/pkcs11'
+import { type CkrName, refuse } from '@hsmlab/pkcs11'
 import type { CallError, CallWatch, Strike, WatchedCall } from '@hsmlab/ports'
 import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
 import { type Answer, type Reply, whenAnswered } from './answer.ts'
@@ -39,7 +39,7 @@ const endOperation = async (
 }
 
 const errorOf = (answer: Answer<unknown>): CallError | undefined =>
-  E.isLeft(answer) ? { code: answer.left._tag, message: answer.left.message ?? '' } : undefined
+  E.isLeft(answer) ? { code: answer.left._tag, message: answer.left.message } : undefined
 
 const struckCall = async (
   connection: CryptokiConnection,
@@ -53,7 +53,7 @@ const struckCall = async (
     for (const loss of strike.losses) await connection.lose(loss)
     if (strike.error === undefined) return undefined
     await endOperation(connection, name, values, hasSucceeded)
-    return E.left({ _tag: strike.error.code as CkrName, message: strike.error.message })
+    return refuse(strike.error.code as CkrName, strike.error.message)
   }
   // The caller wipes a PIN as soon as this function returns.
   const pin = name === 'C_Login' ? Uint8Array.from(values[2] as Uint8Array) : undefined

@@ -105,12 +105,19 @@ const holdsFor = (
   return set === 'ForAnyValue' ? values.some(agrees) : values.every(agrees)
 }
 
-/** All keys of all operators have to hold; several values of one key are alternatives. `variables`: as for `filledIn`. */
-export const conditionsHold = (
+/**
+ * The first condition that does not hold; `undefined`: all do. Several values of one key are alternatives. `variables`: as
+ * for `filledIn`.
+ */
+export const failedCondition = (
   conditions: Conditions,
   context: RequestContext,
   variables: RequestContext | undefined,
-): boolean =>
-  Object.entries(conditions).every(([operator, keys]) =>
-    Object.entries(keys).every(([key, wanted]) => holdsFor(operator, wanted, key, context, variables)),
-  )
+): Readonly<{ operator: string; key: string; wanted: ReadonlyArray<string> }> | undefined => {
+  for (const [operator, keys] of Object.entries(conditions)) {
+    for (const [key, wanted] of Object.entries(keys)) {
+      if (!holdsFor(operator, wanted, key, context, variables)) return { operator, key, wanted }
+    }
+  }
+  return undefined
+}

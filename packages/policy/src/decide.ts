@@ -1,4 +1,4 @@
-import { conditionsHold } from './conditions.ts'
+import { failedCondition } from './conditions.ts'
 import { matches, matchesResource } from './pattern.ts'
 import type { Policy } from './policy.ts'
 import { isExempt, normalNamesOf, type Principal, type Reach, reachOf } from './principal.ts'
@@ -54,18 +54,21 @@ export type Denial = Readonly<{ kind: PolicyKind; isExplicit: boolean }>
 export const namesAction = ({ patterns, isExcluded }: Names, action: string): boolean =>
   patterns.some((pattern) => matches(pattern.toLowerCase(), action.toLowerCase())) !== isExcluded
 
-const applies = (statement: Statement, { action, resource, context }: PolicyRequest): boolean => {
-  const { actions, resources, conditions, hasVariables } = statement
-  const variables = hasVariables ? context : undefined
-  const namesResource = resources.patterns.some((pattern) => matchesResource(pattern, resource, variables))
-  return (
-    namesAction(actions, action) &&
-    namesResource !== resources.isExcluded &&
-    conditionsHold(conditions, context, variables)
-  )
-}
+export const namesResource = ({ resources, hasVariables }: Statement, { resource, context }: PolicyRequest): boolean =>
+  resources.patterns.some((pattern) => matchesResource(pattern, resource, hasVariables ? context : undefined)) !==
+  resources.isExcluded
 
-const isAbout = ({ effect, principals }: ResourceStatement, principal: Principal): boolean => {
+export const unmetCondition = (
+  { conditions, hasVariables }: Statement,
+  { context }: PolicyRequest,
+): ReturnType<typeof failedCondition> => failedCondition(conditions, context, hasVariables ? context : undefined)
+
+export const applies = (statement: Statement, request: PolicyRequest): boolean =>
+  namesAction(statement.actions, request.action) &&
+  namesResource(statement, request) &&
+  unmetCondition(statement, request) === undefined
+
+export const isAbout = ({ effect, principals }: ResourceStatement, principal: Principal): boolean => {
   const { names, isExcluded } = principals
   if (!isExcluded) return reachOf(names, principal) !== undefined
   return effect === 'Deny' ? !isExempt(names, principal) : reachOf(names, principal) === undefined

@@ -8,6 +8,7 @@ import { members, oneOrMore, optional, table, text } from './document.ts'
 /** `Action`, or `NotAction`, which means all but these; the same for resources. */
 export type Names = Readonly<{ patterns: ReadonlyArray<string>; isExcluded: boolean }>
 export type Statement = Readonly<{
+  sid?: string
   effect: 'Allow' | 'Deny'
   actions: Names
   resources: Names
@@ -110,8 +111,15 @@ export const statementOf = (document: StatementDocument, version: string | undef
   if (actions === undefined) return E.left('a statement has either Action or NotAction')
   const resources = namesOf(document.Resource, document.NotResource)
   if (resources === undefined) return E.left('a statement has either Resource or NotResource')
-  const { Effect: effect, Condition: conditions = {} } = document
-  return E.right({ effect, actions, resources, conditions, hasVariables: version === VERSION })
+  const { Sid: sid = '', Effect: effect, Condition: conditions = {} } = document
+  return E.right({
+    ...(sid !== '' && { sid }),
+    effect,
+    actions,
+    resources,
+    conditions,
+    hasVariables: version === VERSION,
+  })
 }
 
 /** A document whose statements are read with its version. */

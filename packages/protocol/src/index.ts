@@ -16,14 +16,14 @@ export {
 } from './session/binary-operations.ts'
 export { byteReader, byteWriter } from './session/bytes.ts'
 export {
-  bodyMessage,
+  bodyReason,
   decodeReplies,
   decodeRequests,
   encodeReplies,
   encodeRequests,
   FRAME_HEADER_SIZE,
   FRAME_SIZE_MAX,
-  messageBody,
+  reasonBody,
   REQUEST_HEADER_SIZE,
   type SessionReply,
   type SessionRequest,

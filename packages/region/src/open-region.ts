@@ -16,6 +16,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
 import { type AwsCallReader, type FixtureMaker, localStateLogs, type LogOwner } from '@hsmlab/operator'
 import type { ByteFiles, DueWork, HttpHandler, HttpIncoming, Logger, MayTrace, MetricSource } from '@hsmlab/ports'
+import { type LatestRefusals, latestRefusals } from '@hsmlab/protocol/local'
 import { awsCallMetrics } from './aws-call-metrics.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
@@ -64,6 +65,7 @@ export type Region = Readonly<{
   logs: LogOwner
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
+  refusals: LatestRefusals
   /** The disks of EC2 instances. */
   disk: Disk
   metrics: MetricSource
@@ -101,8 +103,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   let apis: ReadonlyArray<Service> = []
   const trail = () => services.running(CLOUDTRAIL)
   const counter = awsCallMetrics()
+  const refusals = latestRefusals(clock.wallMicros)
   const calls = {
     ...env,
+    refused: refusals.add,
     begin: (call: BegunCall) => trail()?.begin(call),
     record: (call: CallRecord): Promise<void> | void => {
       counter.count(call)
@@ -165,6 +169,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
         return E.isLeft(read) ? E.left({ code: read.left._tag, message: "CloudTrail's log cannot be read." }) : read
       },
     },
+    refusals,
     disk: ebs.disk,
     metrics: counter.metrics,
     close: services.close,

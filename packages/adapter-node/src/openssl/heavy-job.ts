@@ -1,16 +1,17 @@
 import { constants, createPublicKey, diffieHellman, type KeyObject, privateDecrypt, sign, verify } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  ABOVE_MODULUS,
   type CryptoResult,
   type CurveName,
   ecSpki,
-  failed,
   type MlDsaInput,
   type MlDsaParameterSet,
   SIGNATURE_INVALID,
   verdict,
 } from '@hsmlab/crypto'
 import { ed25519phSign, ed25519phVerify, mlDsaSign, mlDsaVerify } from '@hsmlab/crypto/noble/signatures'
+import { refuse } from '@hsmlab/pkcs11'
 import { plain } from './bytes.ts'
 import { ecdsaSignDigest } from './ecdsa-sign.ts'
 import { ecdsaVerifyDigest } from './ecdsa-verify.ts'
@@ -53,6 +54,11 @@ export type HeavyReply = 'ready' | CryptoResult
 
 const dsaEncoding = 'ieee-p1363'
 
+const OPENSSL_FAILED = refuse(
+  'CKR_DEVICE_ERROR',
+  "The HSM's crypto processor, OpenSSL, could not compute with this key.",
+)
+
 const isTooLarge = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ERR_OSSL_RSA_DATA_TOO_LARGE_FOR_MODULUS'
 
@@ -64,7 +70,7 @@ const rsaPrivate = (key: KeyObject, block: Uint8Array): CryptoResult => {
   try {
     return E.right(plain(privateDecrypt({ key, padding: constants.RSA_NO_PADDING }, block)))
   } catch (error) {
-    return failed(isTooLarge(error) ? 'CKR_DATA_INVALID' : 'CKR_DEVICE_ERROR')
+    return isTooLarge(error) ? ABOVE_MODULUS : OPENSSL_FAILED
   }
 }
 
@@ -112,6 +118,6 @@ export const runHeavyJob = (job: HeavyJob): CryptoResult => {
   try {
     return compute(job)
   } catch {
-    return failed('CKR_DEVICE_ERROR')
+    return OPENSSL_FAILED
   }
 }

@@ -1,10 +1,10 @@
 import { constants, createPrivateKey, createPublicKey, generatePrime, publicEncrypt } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  ABOVE_MODULUS,
   bytesToNumber,
   type CryptoBackend,
   type CryptoResult,
-  failed,
   fitsExponent,
   modularPower,
   numberToBytes,
@@ -44,7 +44,7 @@ const generateRsa: CryptoBackend['generateRsa'] = async (modulusBits, publicExpo
 const longExponentPower = (modulus: Uint8Array, publicExponent: Uint8Array, block: Uint8Array): CryptoResult => {
   const n = bytesToNumber(modulus)
   const value = bytesToNumber(block)
-  if (value >= n) return failed('CKR_DATA_INVALID')
+  if (value >= n) return ABOVE_MODULUS
   return E.right(numberToBytes(modularPower(value, bytesToNumber(publicExponent), n), modulus.length))
 }
 
@@ -60,7 +60,7 @@ const openRsaPublic: CryptoBackend['openRsaPublic'] = (modulus, publicExponent) 
       publicOperation: (block) => {
         const padding = constants.RSA_NO_PADDING
         const result = unlessThrown(() => plain(publicEncrypt({ key, padding }, block)))
-        return result === undefined ? failed('CKR_DATA_INVALID') : E.right(result)
+        return result === undefined ? ABOVE_MODULUS : E.right(result)
       },
     }
   )

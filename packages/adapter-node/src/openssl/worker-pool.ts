@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
-import { type CryptoResult, failed } from '@hsmlab/crypto'
+import type { CryptoResult } from '@hsmlab/crypto'
+import { refuse } from '@hsmlab/pkcs11'
 import { type HeavyJob, type HeavyReply, runHeavyJob } from './heavy-job.ts'
 
 /** Jobs that may wait; beyond it the HSM is busy, and says so. */
@@ -8,6 +9,13 @@ const QUEUE_MAX = 4096
 const WORKER_JOBS_MAX = 2
 /** Threads that may die before no more are started, and all is computed here. */
 const LOSSES_MAX = 10
+
+const STOPPED = refuse('CKR_DEVICE_ERROR', "The HSM's crypto processor was stopped in the meantime.")
+const OVERLOADED = refuse(
+  'CKR_FUNCTION_FAILED',
+  `More than ${QUEUE_MAX} operations wait for the HSM's crypto processor.`,
+  'Make fewer calls at a time.',
+)
 
 type Waiting = Readonly<{ job: HeavyJob; settle: (result: CryptoResult) => void }>
 type Member = { readonly worker: Worker; isReady: boolean; readonly pending: Array<Waiting> }
@@ -39,7 +47,7 @@ export const workerPool = (size: number): WorkerPool => {
 
   const lose = (member: Member): void => {
     if (members.delete(member)) losses++
-    for (const { settle } of member.pending.splice(0)) settle(failed('CKR_DEVICE_ERROR'))
+    for (const { settle } of member.pending.splice(0)) settle(STOPPED)
     schedule()
   }
 
@@ -113,7 +121,7 @@ export const workerPool = (size: number): WorkerPool => {
     run: (job) =>
       new Promise((resolve) => {
         if (isClosed || queue.length >= QUEUE_MAX) {
-          resolve(failed(isClosed ? 'CKR_DEVICE_ERROR' : 'CKR_FUNCTION_FAILED'))
+          resolve(isClosed ? STOPPED : OVERLOADED)
           return
         }
         queue.push({ job, settle: resolve })
@@ -124,7 +132,7 @@ export const workerPool = (size: number): WorkerPool => {
     },
     close: async () => {
       isClosed = true
-      for (const { settle } of queue.splice(0)) settle(failed('CKR_DEVICE_ERROR'))
+      for (const { settle } of queue.splice(0)) settle(STOPPED)
       await Promise.all([...members].map(({ worker }) => worker.terminate()))
     },
   }

@@ -41,7 +41,7 @@ test('a block that is not below the modulus is bad data, on any thread', async (
   t.teardown(threads.close)
   const wrong = { _tag: 'rsa-private', key, block: new Uint8Array(256).fill(255) } as const
   const results = await Promise.all(Array.from({ length: 8 }, () => threads.run(wrong)))
-  for (const result of results) t.deepEqual(result, { _tag: 'Left', left: { _tag: 'CKR_DATA_INVALID' } })
+  for (const result of results) t.like(result, { _tag: 'Left', left: { _tag: 'CKR_DATA_INVALID' } })
 })
 
 test('a job that OpenSSL refuses is a device error, and harms no thread', async (t) => {
@@ -58,9 +58,9 @@ test('a job that OpenSSL refuses is a device error, and harms no thread', async 
 test('the queue has an end, and then the HSM is busy', async (t) => {
   const threads = workerPool(0)
   const results = Array.from({ length: 4097 }, () => threads.run(job(1)))
-  t.deepEqual(await results.at(-1), { _tag: 'Left', left: { _tag: 'CKR_FUNCTION_FAILED' } })
+  t.like(await results.at(-1), { _tag: 'Left', left: { _tag: 'CKR_FUNCTION_FAILED' } })
   await threads.close()
-  t.deepEqual(await results[4000], { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
+  t.like(await results[4000], { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
 })
 
 test('a closed engine answers CKR_DEVICE_ERROR to what would need its threads', async (t) => {
@@ -69,7 +69,7 @@ test('a closed engine answers CKR_DEVICE_ERROR to what would need its threads', 
   if (opened._tag === 'Left') throw new Error(opened.left._tag)
   await engine.close()
   const result = await engine.sign(opened.right, { type: CKM.CKM_RSA_PKCS, parameter: NO_PARAMETER }, Uint8Array.of(1))
-  t.deepEqual(result, { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
+  t.like(result, { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
 })
 
 test.serial('a pool closes although its threads have just become ready', async (t) => {

@@ -13,7 +13,8 @@ const variableOf = ({ serviceId }: KnownService): string =>
   `AWS_ENDPOINT_URL_${serviceId.replace(/[ -]/g, '_').toUpperCase()}`
 
 /** The error message for calls of a service that hsmlab does not have. */
-const absenceOf = (service: KnownService, region = DEFAULT_REGION): string => {
+export const absenceOf = (service: KnownService, request: HttpRequest): string => {
+  const region = signatureScope(request)?.region ?? DEFAULT_REGION
   const address = `https://${service.host.replace('{region}', region)}`
   return `hsmlab does not have ${service.title}. To send its calls to AWS instead, set ${variableOf(service)}=${address}, or give that address to aws --endpoint-url.`
 }
@@ -62,7 +63,7 @@ const formFor = (request: HttpRequest, service: KnownService, message: string, i
  * the status alone can tell it.
  */
 export const refuseAbsent = (request: HttpRequest, service: KnownService, id: string): HttpResponse => {
-  const message = absenceOf(service, signatureScope(request)?.region)
+  const message = absenceOf(service, request)
   const { contentType, headers = {}, ...content } = formFor(request, service, message, id)
   const type = contentType.startsWith('text/xml') ? {} : { 'x-amzn-errortype': UNKNOWN_OPERATION }
   return {

@@ -2,7 +2,7 @@ import type * as E from 'fp-ts/lib/Either.js'
 import type { Tag, AccountRegion } from '@hsmlab/domain/cluster'
 import type { ConditionValues, Policies } from '@hsmlab/policy'
 import type { Clock, HttpHead, HttpRequest } from '@hsmlab/ports'
-import type { AwsError } from '../aws-error.ts'
+import type { AwsError, Reason } from '../aws-error.ts'
 import type { Identity } from './identity.ts'
 import type { SessionFacts } from './sessions.ts'
 
@@ -47,6 +47,9 @@ export type Signing = Readonly<{
   ageMillis: number | undefined
 }>
 
+/** The sentence by which AWS refuses a call, and the policy that is the cause. */
+export type Denied = Readonly<{ message: string; reason: Reason }>
+
 /** Who asks. */
 export interface Caller {
   readonly accountRegion: AccountRegion
@@ -61,8 +64,8 @@ export interface Caller {
   readonly session?: SessionFacts | undefined
   /** Of signed requests to S3. */
   readonly signing?: Signing | undefined
-  /** `undefined`: the call is allowed. Otherwise the sentence by which AWS refuses it. */
-  readonly refusalOf: (ask: Ask) => string | undefined
+  /** `undefined`: the call is allowed. */
+  readonly refusalOf: (ask: Ask) => Denied | undefined
 }
 
 /** What a request says of its sender. */

@@ -1,9 +1,10 @@
-import { decide, denialText, requestContext } from '@hsmlab/policy'
+import { decide, denialReason, denialText, requestContext } from '@hsmlab/policy'
 import type { HttpHead } from '@hsmlab/ports'
 import { occasionOf, requestValues } from '../iam/global-values.ts'
 import { ANONYMOUS, type Caller, ownValuesOf } from './access.ts'
 
 const PRINCIPAL = { account: '', arn: '' }
+const NO_POLICY = { kind: 'resource-based policy', isExplicit: false } as const
 const VALUES = { 'aws:PrincipalAccount': 'anonymous', 'aws:PrincipalType': 'Anonymous', 'aws:userid': 'anonymous' }
 
 /** The sender of a request without a signature: resources may let everybody in by their policy. `region`: of the resource. */
@@ -18,11 +19,16 @@ export const anonymousCaller = (head: HttpHead, region = ANONYMOUS.accountRegion
     }))
     const request = { principal: PRINCIPAL, action, resource, context }
     const named = { ...request, principal: { ...PRINCIPAL, arn: 'anonymous' } }
-    // Without a policy nobody lets strangers in.
-    if (policies?.resource === undefined) {
-      return denialText(named, { kind: 'resource-based policy', isExplicit: false })
+    // Only the policy of a resource lets anonymous callers in.
+    const decision = policies?.resource === undefined ? NO_POLICY : decide(policies, request)
+    if (decision === 'allowed') return undefined
+    const { cause } = denialReason(policies ?? {}, request, decision)
+    return {
+      message: denialText(named, decision),
+      reason: {
+        cause: `The request is not signed. ${cause}`,
+        cure: 'Give the client credentials, or let the policy of the resource allow everybody.',
+      },
     }
-    const decision = decide(policies, request)
-    return decision === 'allowed' ? undefined : denialText(named, decision)
   },
 })

@@ -1,11 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AwsError, awsError } from '../aws-error.ts'
+import { type AwsError, awsError, explained } from '../aws-error.ts'
 import type { Credential } from './access.ts'
 import type { OpenedSession, Sessions } from './sessions.ts'
 
-export const INVALID_TOKEN = awsError(
-  'UnrecognizedClientException',
-  'The security token included in the request is invalid.',
+export const INVALID_TOKEN = explained(
+  awsError('UnrecognizedClientException', 'The security token included in the request is invalid.'),
+  'The access key is not in the file of --iam, or the session token does not belong to it.',
+  'Use a key of that file. Unset AWS_SESSION_TOKEN if the key has no token.',
 )
 const EXPIRED_TOKEN = awsError('ExpiredTokenException', 'The security token included in the request is expired')
 

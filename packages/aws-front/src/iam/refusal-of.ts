@@ -1,6 +1,6 @@
 import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { decide, denialText, partitionOf, type Principal, requestContext } from '@hsmlab/policy'
-import { type Ask, ownValuesOf } from '../access/access.ts'
+import { decide, denialReason, denialText, partitionOf, type Principal, requestContext } from '@hsmlab/policy'
+import { type Ask, type Denied, ownValuesOf } from '../access/access.ts'
 import { identityArn } from '../access/identity.ts'
 import { type Holder, type Occasion, principalValues, requestValues } from './global-values.ts'
 
@@ -10,13 +10,13 @@ const entityArnOf = ({ identity, grantor = identity }: Holder, partition: string
     ? `arn:${partition}:iam::${identity.account}:role/${identity.name}`
     : identityArn(grantor, partition)
 
-/** Why policies do not allow a call, in the words of AWS; `undefined`: they allow it. */
+/** Why policies do not allow a call; `undefined`: they allow it. */
 export const refusalOf = (
   holder: Holder,
   { region }: AccountRegion,
   occasion: Occasion,
   ask: Ask,
-): string | undefined => {
+): Denied | undefined => {
   const { identity, policies } = holder
   const { account } = identity
   const partition = partitionOf(region)
@@ -28,6 +28,8 @@ export const refusalOf = (
     ...ownValuesOf(ask),
   }))
   const request = { principal, action: ask.action, resource: ask.resource, context }
-  const decision = decide({ ...policies, ...ask.policies }, request)
-  return decision === 'allowed' ? undefined : (ask.refusal ?? denialText(request, decision))
+  const all = { ...policies, ...ask.policies }
+  const decision = decide(all, request)
+  if (decision === 'allowed') return undefined
+  return { message: ask.refusal ?? denialText(request, decision), reason: denialReason(all, request, decision) }
 }

@@ -90,7 +90,7 @@ test('whoever is not allowed something is told so in the words of AWS', async (t
   t.deepEqual(caller.right.accountRegion, { account: '111122223333', region: 'us-east-1' })
   t.is(caller.right.refusalOf({ action: 'cloudhsm:DescribeClusters', resource: '*' }), undefined)
   t.is(
-    caller.right.refusalOf({ action: 'cloudhsm:CreateCluster', resource: '*' }),
+    caller.right.refusalOf({ action: 'cloudhsm:CreateCluster', resource: '*' })?.message,
     'User: arn:aws:iam::111122223333:user/alice is not authorized to perform: cloudhsm:CreateCluster on resource: * because no identity-based policy allows the cloudhsm:CreateCluster action',
   )
 })
@@ -99,5 +99,5 @@ test('a role is called by its session', async (t) => {
   const caller = await authenticated({ key: 'ASIAEXAMPLE000000001', secret: 'b2', token: 'token' })
   if (E.isLeft(caller)) return t.fail(caller.left.message)
   const refusal = caller.right.refusalOf({ action: 'cloudhsm:DescribeClusters', resource: '*' })
-  t.regex(refusal ?? '', /^User: arn:aws:sts::111122223333:assumed-role\/deploy\/hsmlab is not/)
+  t.regex(refusal?.message ?? '', /^User: arn:aws:sts::111122223333:assumed-role\/deploy\/hsmlab is not/)
 })

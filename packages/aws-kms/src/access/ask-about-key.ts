@@ -66,4 +66,10 @@ export const askAboutKey = (
 export const refuseForeign = ({ caller }: Pick<Call, 'caller'>, action: string, key: KmsKey): AwsError | undefined =>
   key.account === caller.identity.account
     ? undefined
-    : { code: 'AccessDeniedException', message: foreignRefusal(caller, action, key.arn) }
+    : {
+        code: 'AccessDeniedException',
+        message: foreignRefusal(caller, action, key.arn),
+        reason: {
+          cause: `KMS allows ${action} only in the account of the key, ${key.account}, whatever the policies say.`,
+        },
+      }

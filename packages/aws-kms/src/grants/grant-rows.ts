@@ -11,7 +11,7 @@ import { findKey } from '../keys/find-key.ts'
 import { inState } from '../keys/key-state.ts'
 import { change, decided, type Kms, settled } from '../kms.ts'
 import { kmsPage } from '../page.ts'
-import { dryRun, invalid, limitExceeded, refuse } from '../refusals.ts'
+import { dryRun, invalid, limitExceeded, refuse, refuseBecause } from '../refusals.ts'
 import { type Input, onKey, type Row } from '../rows.ts'
 import type { KmsEventOf } from '../state/events.ts'
 import { granteeName } from '../state/indexes.ts'
@@ -20,6 +20,9 @@ import { grantsOf, type KmsGrant, type KmsKey, type KmsState } from '../state/st
 import { readToken, tokenOf } from './grant-token.ts'
 
 /** "AWS KMS quotas": grants of a key. */
+const NOT_A_RETIRER =
+  "A grant is retired by its retiring principal, by its grantee if it has RetireGrant, or by the key's account with kms:RetireGrant. The caller is none of these, or a policy denies it."
+
 const GRANTS_MAX = 50_000
 const CONTEXT_PAIRS_MAX = 8
 const CONTEXT_VALUE_MAX = 384
@@ -180,7 +183,13 @@ const retireGrant = (kms: Kms): Row<'RetireGrant'> => ({
       const ask = askAboutKey(kms, found.right, call, 'kms:RetireGrant', { conditions: constraintValues(grant) })
       const policies = { resource: { account: key.account, mustAllow: true }, grants: retirersOf(key, grant) }
       const refusal = call.caller.refusalOf({ ...ask, policies })
-      if (refusal !== undefined) return refuse('AccessDeniedException', refusal)
+      if (refusal !== undefined)
+        return refuseBecause(
+          'AccessDeniedException',
+          refusal.message,
+          NOT_A_RETIRER,
+          'An administrator of the key can run: aws kms revoke-grant',
+        )
       return input.DryRun === true ? dryRun : decided([{ type: 'GrantRetired', keyArn: key.arn, grantId }], {})
     }),
 })

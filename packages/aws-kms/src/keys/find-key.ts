@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Caller, identityArn, type Outcome } from '@hsmlab/aws-front'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf, parseAccountArn, parseArn, partitionOf } from '@hsmlab/policy'
-import { invalidKeyId, noSuchAlias, noSuchKey, refuse } from '../refusals.ts'
+import { invalidKeyId, noSuchAlias, noSuchKey, refuse, refuseBecause } from '../refusals.ts'
 import type { KmsKey, KmsState } from '../state/state.ts'
 
 const KEY_ID = /^(?:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|mrk-[0-9a-f]{32})$/
@@ -23,12 +23,18 @@ export type FoundKey = Readonly<{ key: KmsKey; alias?: string }>
 export const foreignRefusal = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
   `User: ${identityArn(identity, partitionOf(accountRegion.region))} is not authorized to perform: ${action} on resource: ${arn} because the resource does not exist in this Region, no resource-based policies allow access, or a resource-based policy explicitly denies access`
 
+const noForeignKey = (caller: Caller, action: string, arn: string): Outcome<never> =>
+  refuseBecause(
+    'AccessDeniedException',
+    foreignRefusal(caller, action, arn),
+    `${arn} does not exist, and is not of the caller's account ${caller.accountRegion.account}.`,
+    'Check the account in the ARN.',
+  )
+
 const named = (state: KmsState, caller: Caller, action: string, arn: string): Outcome<KmsKey> => {
   const key = state.keys.get(arn)
   if (key !== undefined) return E.right(key)
-  return parseArn(arn)?.account === caller.accountRegion.account
-    ? noSuchKey(arn)
-    : refuse('AccessDeniedException', foreignRefusal(caller, action, arn))
+  return parseArn(arn)?.account === caller.accountRegion.account ? noSuchKey(arn) : noForeignKey(caller, action, arn)
 }
 
 const aliased = (state: KmsState, caller: Caller, action: string, arn: string): Outcome<FoundKey> => {
@@ -36,7 +42,7 @@ const aliased = (state: KmsState, caller: Caller, action: string, arn: string): 
   if (alias === undefined) {
     return parseArn(arn)?.account === caller.accountRegion.account
       ? noSuchAlias(arn)
-      : refuse('AccessDeniedException', foreignRefusal(caller, action, arn))
+      : noForeignKey(caller, action, arn)
   }
   return E.map((key: KmsKey) => ({ key, alias: alias.name }))(named(state, caller, action, alias.keyArn))
 }

@@ -7,7 +7,7 @@ import { byDefault } from '@hsmlab/policy'
 import { oaep, rsaAesWrap } from '../crypto/rsa-encryption.ts'
 import { change, decided, type Kms } from '../kms.ts'
 import { type ImportToken, openImportToken, sealImportToken } from '../material/import-token.ts'
-import { invalid, notHere, refuse, wrongOrigin } from '../refusals.ts'
+import { invalid, notHere, refuse, refuseBecause, wrongOrigin } from '../refusals.ts'
 import { type Input, onKey, type Output } from '../rows.ts'
 import { factsOf } from '../state/specs.ts'
 import { type KmsKey } from '../state/state.ts'
@@ -56,7 +56,7 @@ const unwrap = async (
 ): Promise<Outcome<Uint8Array>> => {
   const { engine } = kms.env
   const opened = engine.open({ _tag: 'rsa-private', pkcs8: fromBase64(pkcs8) })
-  if (E.isLeft(opened)) return refuse('InvalidImportTokenException')
+  if (E.isLeft(opened)) return refuseBecause('InvalidImportTokenException', '', 'The import token is damaged.')
   const isSha1 = algorithm.endsWith('SHA_1')
   const unwrapWith = (key: OpenKey) =>
     algorithm.startsWith('RSA_AES')
@@ -64,7 +64,14 @@ const unwrap = async (
       : engine.decrypt(key, oaep(isSha1), wrapped)
   const bytes = await unwrapWith(opened.right)
   opened.right.close()
-  return E.isLeft(bytes) ? refuse('InvalidCiphertextException') : bytes
+  if (E.isRight(bytes)) return bytes
+  const cause = `The key material does not decrypt with ${algorithm} and the key of the import token.`
+  return refuseBecause(
+    'InvalidCiphertextException',
+    '',
+    cause,
+    'Use the public key, the token and the algorithm of one GetParametersForImport.',
+  )
 }
 
 /** `undefined`: the bytes are no key of this spec. */

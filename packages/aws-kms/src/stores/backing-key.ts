@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application, ClientFailure } from '@hsmlab/client'
+import type { Application } from '@hsmlab/client'
 import type { AwsError, Outcome } from '@hsmlab/aws-front'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKM, type Mechanism } from '@hsmlab/pkcs11'
+import { CKM, type Mechanism, type Rejection } from '@hsmlab/pkcs11'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { invalidCiphertext, refuse } from '../refusals.ts'
+import { invalidCiphertext, refuse, refuseBecause, type Refused } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 export type Backing = NonNullable<KmsKey['backing']>
@@ -43,14 +43,17 @@ const CANNOT_REACH =
   'KMS cannot communicate with your AWS CloudHSM cluster. This might be a transient network issue. If you see this error repeatedly, verify that the Network ACLs and the security group rules for the VPC of your AWS CloudHSM cluster are correct.'
 const LOCKED_OUT = 'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.'
 
-export const cannotReach = refuse('KMSInvalidStateException', CANNOT_REACH)
+const notUsable = (cause: string, cure = 'To see the HSMs and the active faults: hsmlab status'): Refused =>
+  refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, cure)
+
+export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')
 export const lockedOut = refuse('KMSInvalidStateException', LOCKED_OUT)
 
 /** The HSM's code for a cluster that has more work than it can do. */
 const BUSY = 187
 
 /** An HSM's refusal as KMS reports it ("Troubleshooting a custom key store"). */
-const refusalOf = ({ _tag, hsmReturn }: ClientFailure): E.Either<HsmRefusal, never> => {
+const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal, never> => {
   if (hsmReturn === BUSY) return refuse('ThrottlingException', 'The rate at which you may call KMS is exceeded.')
   switch (_tag) {
     case 'CKR_KEY_HANDLE_INVALID':
@@ -62,11 +65,11 @@ const refusalOf = ({ _tag, hsmReturn }: ClientFailure): E.Either<HsmRefusal, nev
     case 'CKR_PIN_LOCKED':
       return lockedOut
     default:
-      return cannotReach
+      return notUsable(`The cluster of the key store refuses KMS with ${_tag}: ${message}`)
   }
 }
 
-const answered = <A>(result: E.Either<ClientFailure, A>): E.Either<HsmRefusal, A> =>
+const answered = <A>(result: E.Either<Rejection, A>): E.Either<HsmRefusal, A> =>
   E.isLeft(result) ? refusalOf(result.left) : result
 
 /** `value`: of a key of fixtures. The HSM generates all others. */
@@ -75,7 +78,7 @@ export const makeBackingKey = async (
   arn: string,
   idBytes: Uint8Array,
   value?: Uint8Array,
-): Promise<E.Either<ClientFailure, Pick<Backing, 'backingId' | 'handle'>>> => {
+): Promise<E.Either<Rejection, Pick<Backing, 'backingId' | 'handle'>>> => {
   const template = templateOf(arn, toBase64(idBytes))
   const key =
     value === undefined

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application, ClientFailure, ClusterClient } from '@hsmlab/client'
+import type { Application, ClusterClient } from '@hsmlab/client'
 import type { Username } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { Random } from '@hsmlab/ports'
 import type { ConnectionErrorCode } from '../state/events.ts'
 
@@ -23,7 +24,7 @@ export const drawPassword = (random: Random): string => {
   return password
 }
 
-const codeOf = ({ _tag }: ClientFailure): ConnectionErrorCode => {
+const codeOf = ({ _tag }: Rejection): ConnectionErrorCode => {
   if (_tag === 'CKR_PIN_LOCKED') return 'USER_LOCKED_OUT'
   return _tag === 'CKR_PIN_INCORRECT' ? 'INVALID_CREDENTIALS' : 'NETWORK_ERRORS'
 }

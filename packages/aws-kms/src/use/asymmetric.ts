@@ -9,7 +9,7 @@ import { isSignedWith, macWith, planSignature, signWith } from '../crypto/signat
 import { currentMaterial, inState } from '../keys/key-state.ts'
 import type { Kms } from '../kms.ts'
 import type { OpenedMaterial } from '../material/materials.ts'
-import { invalid, invalidState, refuse, unsupported } from '../refusals.ts'
+import { invalid, invalidCiphertext, invalidState, refuseBecause, unsupported } from '../refusals.ts'
 import { type Input, onKey, type Row, withKey, wrongAlgorithm } from '../rows.ts'
 import { type Algorithms, algorithmsOf, factsOf, olderSpecOf } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
@@ -63,7 +63,11 @@ const verify = (kms: Kms): Row<'Verify'> =>
       const isValid = await isSignedWith(kms.env.engine, key.spec, material.right, plan.right, signature)
       return isValid
         ? E.right({ KeyId: key.arn, SignatureValid: true, SigningAlgorithm: algorithm })
-        : refuse('KMSInvalidSignatureException')
+        : refuseBecause(
+            'KMSInvalidSignatureException',
+            '',
+            'The signature does not match the message, its type, the key and the algorithm.',
+          )
     },
   })
 
@@ -92,7 +96,7 @@ const verifyMac = (kms: Kms): Row<'VerifyMac'> =>
       const own = await macWith(kms.env.engine, key.spec, material.right, message)
       return E.isRight(own) && equalBytes(own.right, mac)
         ? E.right({ KeyId: key.arn, MacValid: true, MacAlgorithm: algorithm })
-        : refuse('KMSInvalidMacException')
+        : refuseBecause('KMSInvalidMacException', '', 'The MAC does not match the message, the key and the algorithm.')
     },
   })
 
@@ -167,7 +171,7 @@ const decapsulateRow = (kms: Kms): Row<'Decapsulate'> =>
       if (E.isLeft(kem)) return kem
       const sharedSecret = decapsulate(kem.right.parameterSet, kem.right.seed, blob)
       return sharedSecret === undefined
-        ? refuse('InvalidCiphertextException')
+        ? invalidCiphertext
         : E.right({ KeyId: key.arn, SharedSecret: sharedSecret, EncapsulationAlgorithm: algorithm })
     },
   })

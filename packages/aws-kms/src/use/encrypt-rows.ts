@@ -6,7 +6,7 @@ import type { EncryptionContext } from '../crypto/encryption-context.ts'
 import { findKey, type FoundKey } from '../keys/find-key.ts'
 import { forUse } from '../keys/key-state.ts'
 import type { Kms } from '../kms.ts'
-import { dryRun, incorrectKey, invalid, invalidCiphertext, refuse } from '../refusals.ts'
+import { dryRun, incorrectKey, invalid, invalidCiphertext, refuseBecause } from '../refusals.ts'
 import { findOrMake, finish, type Input, refuseRecipient, type Row, withKey } from '../rows.ts'
 import type { KmsKey } from '../state/state.ts'
 import { decryptWith, type EncryptionAlgorithm, encryptWith, keyIdFor, SYMMETRIC } from './encrypt.ts'
@@ -55,7 +55,9 @@ const findSource = async (kms: Kms, call: Call, action: string, source: Source):
   const keyId = keyOf(kms, source, call)
   if (E.isLeft(keyId)) return keyId
   const found = await findOrMake(kms, call, keyId.right, { action, takesAlias: true })
-  return E.isLeft(found) && source.keyId === undefined ? refuse('AccessDeniedException', UNKNOWN_KEY) : found
+  if (E.isRight(found) || source.keyId !== undefined) return found
+  const cause = `The ciphertext names the key ${keyId.right}, which does not exist in this Region. It was deleted, or is of another data folder.`
+  return refuseBecause('AccessDeniedException', UNKNOWN_KEY, cause)
 }
 
 const ofSource = ({ keyId, context, algorithm }: Source, isOnSameKey?: boolean): Circumstances => ({

@@ -12,5 +12,7 @@ export const findBucket = (
 ): Outcome<Bucket> => {
   const bucket = buckets.get(name)
   if (bucket === undefined) return noSuchBucket
-  return owner === undefined || owner === bucket.owner ? E.right(bucket) : accessDenied
+  return owner === undefined || owner === bucket.owner
+    ? E.right(bucket)
+    : accessDenied(`The bucket belongs to the account ${bucket.owner}, and the request expects ${owner}.`)
 }

@@ -68,7 +68,12 @@ export const encryptionWanted = async (
         'Server Side Encryption with Customer provided key is incompatible with the encryption method specified',
       )
     }
-    return takesCustomerKeys(bucket) ? E.right({ type: 'customer', ...customer.right }) : accessDenied
+    return takesCustomerKeys(bucket)
+      ? E.right({ type: 'customer', ...customer.right })
+      : accessDenied(
+          'The encryption settings of the bucket block SSE-C.',
+          'Set BlockedEncryptionTypes to NONE with: aws s3api put-bucket-encryption',
+        )
   }
   const rule = encryptionRuleOf(bucket)
   const byDefault = rule.ApplyServerSideEncryptionByDefault

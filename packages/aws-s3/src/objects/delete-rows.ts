@@ -132,7 +132,7 @@ export const deleteRows = (s3: S3): Rows<'DeleteObject' | 'DeleteObjects'> => ({
         const refusal = refusalIn(s3, asksToDelete(s3, one), one, call)
         const conditions = { IfMatchLastModifiedTime: LastModifiedTime, IfMatchSize: Size }
         const done = refusal === undefined ? await deleteObject(s3, { ...one, ...conditions }) : undefined
-        if (done === undefined) return { error: { ...named, Code: 'AccessDenied', Message: refusal ?? '' } }
+        if (done === undefined) return { error: { ...named, Code: 'AccessDenied', Message: refusal?.message ?? '' } }
         if (E.isLeft(done)) return { error: { ...named, Code: done.left.code, Message: done.left.message } }
         const { DeleteMarker, VersionId: markerId } = done.right
         const marker = DeleteMarker === true ? { DeleteMarker, DeleteMarkerVersionId: markerId } : {}

@@ -1,4 +1,4 @@
-import { type Ask, type Call, type Caller, ownValuesOf } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Caller, type Denied, ownValuesOf } from '@hsmlab/aws-front'
 import type { ConditionKey, ConditionValues } from '@hsmlab/policy'
 import type { S3 } from '../s3.ts'
 
@@ -66,5 +66,7 @@ export const withConditionValues = ({ env }: Pick<S3, 'env'>, ask: Ask, input: I
 })
 
 /** The refusal of permissions that an operation asks for while it runs. `undefined`: the caller has them all. */
-export const refusalIn = (s3: S3, asks: ReadonlyArray<Ask>, input: Input, call: Call): string | undefined =>
-  asks.map((ask) => call.caller.refusalOf(withConditionValues(s3, ask, input, call))).find((text) => text !== undefined)
+export const refusalIn = (s3: S3, asks: ReadonlyArray<Ask>, input: Input, call: Call): Denied | undefined =>
+  asks
+    .map((ask) => call.caller.refusalOf(withConditionValues(s3, ask, input, call)))
+    .find((denied) => denied !== undefined)

@@ -15,7 +15,13 @@ const withoutHints = (s3: S3, input: Input, call: Call, outcome: Outcome<unknown
   if (E.isRight(outcome) || outcome.left.code !== 'NoSuchKey') return outcome
   const source = typeof input['CopySource'] === 'string' ? placeOf(input['CopySource']) : undefined
   const bucket = source !== undefined && E.isRight(source) ? source.right.Bucket : String(input['Bucket'])
-  return refusalIn(s3, askAboutBucket(s3, 'ListBucket', bucket), {}, call) === undefined ? outcome : accessDenied
+  const denied = refusalIn(s3, askAboutBucket(s3, 'ListBucket', bucket), {}, call)
+  if (denied === undefined) return outcome
+  const { cause, cure } = denied.reason
+  return accessDenied(
+    `The object does not exist, and S3 tells that only to callers that may list the bucket. ${cause}`,
+    cure,
+  )
 }
 
 /**

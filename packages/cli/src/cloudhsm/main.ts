@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Writable } from 'node:stream'
 import { ClusterIdCodec } from '@hsmlab/domain'
+import { reasonOf } from '@hsmlab/pkcs11'
 import { dataDirectory, type Environment } from '../shared/data-directory.ts'
 import { openTerminal, type Terminal, type TerminalOptions } from '../shared/terminal.ts'
 import { packageVersion } from '../shared/version.ts'
@@ -61,6 +62,15 @@ const sessionOf = (
   return session
 }
 
+/** Logs a result. Its cure goes to standard error too, so that the output stays that of CloudHSM CLI. */
+const report =
+  (session: CliSession, log: CommandLog, { errors }: CliIo): CommandLog =>
+  (command, result) => {
+    const cure = session.takeCure(result)
+    log(command, E.mapLeft((message: string) => reasonOf({ message, cure }))(result))
+    if (cure !== undefined) errors.write(`hint: ${cure}\n`)
+  }
+
 const single = async (command: CliCommand, given: CliArguments, io: CliIo): Promise<ExitCode> => {
   let opened: Terminal | undefined
   const terminal = (): Terminal => (opened ??= openTerminal(io))
@@ -68,10 +78,10 @@ const single = async (command: CliCommand, given: CliArguments, io: CliIo): Prom
   const session = sessionOf(undefined, connectTo, terminal, true, io)
   const log = await openCommandLog(io.environment, io.errors)
   const result = await runSingleCommand(session, command, given, io.environment)
-  log(command, result)
   session.client.close()
   opened?.close()
   io.output.write(`${envelope(result)}\n`)
+  report(session, log, io)(command, result)
   return E.isRight(result) ? 0 : 1
 }
 
@@ -97,7 +107,7 @@ const interactive = async (given: CliArguments, io: CliIo): Promise<ExitCode> =>
   const clusterId = textOf(given, 'cluster-id')
   const session = sessionOf(clusterId, clusterId, () => terminal, false, io)
   const log = await openCommandLog(io.environment, io.errors)
-  await runInteractive(logged(session, log), terminal, (text) => io.output.write(text))
+  await runInteractive(logged(session, report(session, log, io)), terminal, (text) => io.output.write(text))
   session.client.close()
   terminal.close()
   if (terminal.isInteractive) writeHistory(directory, history)

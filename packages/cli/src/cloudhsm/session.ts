@@ -14,13 +14,24 @@ export interface CliSession {
   readonly logins: ReadonlyMap<ClusterId | undefined, CliLogin>
   /** Call it when the connection was lost: it also ends the login. */
   readonly forgetLogins: () => void
+  /** The cure for the failure of a command, if the cluster gave one. It is told once. */
+  readonly takeCure: (result: CommandResult) => string | undefined
 }
 
 export const cliSession = (
-  client: LocalClient<ClientMethods>,
+  connection: LocalClient<ClientMethods>,
   defaultClusterId: ClusterId | undefined,
   io: Pick<CommandContext, 'readSecret' | 'readText' | 'isSingle'>,
 ): CliSession => {
+  let cure: string | undefined
+  const client: LocalClient<ClientMethods> = {
+    ...connection,
+    call: async (method, params, receive) => {
+      const answer = await connection.call(method, params, receive)
+      cure = E.isLeft(answer) ? answer.left.cure : undefined
+      return answer
+    },
+  }
   const logins = new Map<ClusterId | undefined, CliLogin>()
   const context = (clusterId: ClusterId | undefined): CommandContext => ({
     client,
@@ -38,6 +49,11 @@ export const cliSession = (
     context,
     logins,
     forgetLogins: () => logins.clear(),
+    takeCure: (result) => {
+      const taken = cure
+      cure = undefined
+      return E.isLeft(result) ? taken : undefined
+    },
     run: async (command, given) => {
       if (textOf(given, 'cluster-id') === undefined) return command.run(context(defaultClusterId), given)
       const clusterId = decodedOf(given, 'cluster-id', ClusterIdCodec, 'cluster- and 11 to 16 letters and digits')

@@ -207,7 +207,7 @@ test('what cannot be wrapped or read is refused in words', async (t) => {
   await sharedKey(bench)
   await bench.done('key generate-symmetric aes --label fixed --key-length-bytes 16 --attributes extractable=false')
   const wrap = 'key wrap aes-no-pad --payload-filter attr.label=fixed --wrapping-filter attr.label=shared'
-  t.like(await bench.cli(wrap), { code: 1, data: 'CKR_KEY_UNEXTRACTABLE' })
+  t.like(await bench.cli(wrap), { code: 1, data: 'The key "fixed" has CKA_EXTRACTABLE false.' })
   const unwrap = (method: string) => `key unwrap ${method} --filter attr.label=shared --key-type-class aes --label x`
   for (const [line, message] of [
     [`${unwrap('aes-no-pad')} --data !`, 'Invalid value for --data: base64'],

@@ -78,6 +78,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   chaosList: async () => E.right({ active: [KILLED], ended: [] }),
   watch: notHere,
   awsCalls: notHere,
+  refusals: notHere,
   calls: async () => E.right({ calls: shown.calls }),
   metrics: async () => E.right({ metrics: shown.metrics }),
   volumeSize: async () => E.right({ bytes: shown.volume.length }),

@@ -2,8 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId, HsmId, KeyHandle, Username } from '@hsmlab/domain'
 import type { KeyChange, KeyTemplate, ObjectAttributes } from '@hsmlab/domain/hsm'
 import { type Base64, toBase64, utf8Text } from '@hsmlab/event-sourcing'
-import type { Application, ClientFailure, ClusterClient, ClusterKey, ClusterUser } from '@hsmlab/client'
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Application, ClusterClient, ClusterKey, ClusterUser } from '@hsmlab/client'
+import type { CkrName, Rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, KeyFilter, KeyView, Role } from '@hsmlab/protocol'
 
 type Account = { username: Username; role: Role | 'unactivated-admin'; password: string; failures: number }
@@ -20,7 +20,7 @@ export type MemoryCluster = Readonly<{
   open: Set<symbol>
 }>
 
-const failure = (_tag: CkrName, message: string, hsmReturn = 0): E.Either<ClientFailure, never> =>
+const failure = (_tag: CkrName, message: string, hsmReturn = 0): E.Either<Rejection, never> =>
   E.left({ _tag, hsmReturn, message })
 
 const NOT_LOGGED_IN = failure('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in')

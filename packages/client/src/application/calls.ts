@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKR } from '@hsmlab/pkcs11'
+import { CKR, type Rejection } from '@hsmlab/pkcs11'
 import { OPERATION } from '@hsmlab/protocol'
 import { anyAlive, isReachable, isReachSettled } from '../cluster/reach.ts'
 import {
@@ -17,7 +17,6 @@ import {
   tooLongFailure,
   unreachableFailure,
 } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
 import {
   CALL_MILLIS,
   CALLS_MAX,
@@ -46,7 +45,7 @@ import { restoreSlot } from './present-password.ts'
 import { dropSession, hasSession, isReady } from './slots.ts'
 import { throttleWait } from './throttled.ts'
 
-type CallResult = E.Either<ClientFailure, Uint8Array>
+type CallResult = E.Either<Rejection, Uint8Array>
 
 const NOT_TRIED: ReadonlyArray<Link> = []
 const LOOK_UPS_MAX = 2
@@ -130,7 +129,7 @@ const place = (request: Call, placement: Placement | undefined): void => {
 }
 
 const send = (request: Call, slot: SessionSlot): void => {
-  if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure))
+  if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure(request.application.cluster)))
   request.moves += 1
   request.slot = slot
   request.session = slot.session
@@ -171,7 +170,7 @@ const placeSessionKey = (request: Call, { slot, incarnation }: SessionKey): void
   park(request)
 }
 
-const noSuchKey = ({ operation }: Call): ClientFailure =>
+const noSuchKey = ({ operation }: Call): Rejection =>
   operation === OPERATION.getKey ? noSuchObjectFailure : noSuchKeyFailure
 
 /** Calls for one handle wait for one look-up. */
@@ -222,7 +221,7 @@ export const retryParked = (cluster: Cluster): void => {
   const { parked } = cluster
   cluster.parked = []
   for (const request of parked) {
-    if (cluster.now >= request.deadline) settle(request, E.left(unreachableFailure))
+    if (cluster.now >= request.deadline) settle(request, E.left(unreachableFailure(request.application.cluster)))
     else if (cluster.now < request.notBefore) cluster.parked.push(request)
     else dispatch(request)
   }
@@ -245,7 +244,7 @@ export const callReplied = (request: Call, { ckr, hsmReturn, body }: Reply): voi
   settle(request, E.left(refusal(ckr, hsmReturn, body)))
 }
 
-const callThrottled = (request: Call, why: ClientFailure): void => {
+const callThrottled = (request: Call, why: Rejection): void => {
   const { cluster } = request.application
   const wait = throttleWait(cluster, why, request.throttled)
   if (wait === undefined) return settle(request, E.left(why))
@@ -275,7 +274,7 @@ const keyUnknown = (request: Call): void => {
 }
 
 /** The HSM does not serve, or its storage is broken. Another HSM gets the call, if calls fail over. */
-const hsmUnable = (request: Call, why: ClientFailure): void => {
+const hsmUnable = (request: Call, why: Rejection): void => {
   const { application, handle, slot } = request
   if (slot === undefined || !application.failsOver || application.sessionKeys.has(handle))
     return settle(request, E.left(why))
@@ -288,7 +287,7 @@ const hsmUnable = (request: Call, why: ClientFailure): void => {
 /** The HSM gives no answer. Another HSM gets the call, if calls fail over. */
 export const callLost = (request: Call, why: Loss): void => {
   noteFailure(request, why)
-  if (why === 'deadline') return settle(request, E.left(unreachableFailure))
+  if (why === 'deadline') return settle(request, E.left(unreachableFailure(request.application.cluster)))
   if (!request.application.failsOver) return settle(request, E.left(connectionLostFailure))
   request.slot = undefined
   dispatch(request)

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange, KeyRecord } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import { rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
-import { failure, outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
+import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
 import type { ClientResult } from '../face.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
 import { type Answer, ask } from '../link/ask.ts'
@@ -15,7 +16,7 @@ import { holdersNeeded, noteStampsOf, othersThan, replicate, spreadTo } from './
 import { hasSession } from './slots.ts'
 import { tooFewForKeys } from './withdraw-keys.ts'
 
-const SESSION_KEY = failure('CKR_ACTION_PROHIBITED', 'Session keys cannot be changed.')
+const SESSION_KEY = rejection('CKR_ACTION_PROHIBITED', 'Session keys cannot be changed.')
 const TOKEN: KeyChange = { token: true }
 
 /** Changes a key on one HSM. `record`: the changed key from another HSM. */
@@ -56,13 +57,17 @@ const keepKey = async (
   const kept = await changeOn(application, slot, handle, TOKEN, SESSION_KEY_TIMEOUT_MILLIS)
   if (E.isLeft(kept)) {
     const { failure: why, fate } = kept.left
-    return E.left(fate === 'unknown' ? outcomeUnknownFailure('The session key may be a token key now', why) : why)
+    return E.left(
+      fate === 'unknown'
+        ? outcomeUnknownFailure(application.cluster, 'The session key may be a token key now', why)
+        : why,
+    )
   }
   application.sessionKeys.delete(handle)
   const holders = await replicate(application, slot, [handle])
   return holders.length >= holdersNeeded(application)
     ? E.right(undefined)
-    : E.left(outcomeUnknownFailure('The key could not be replicated to another HSM'))
+    : E.left(outcomeUnknownFailure(application.cluster, 'The key could not be replicated to another HSM'))
 }
 
 /**
@@ -94,5 +99,5 @@ export const changeKey = async (
     return E.isRight(taken)
   })
   if (changed.length >= holdersNeeded(application)) return E.right(undefined)
-  return E.left(outcomeUnknownFailure('The key was changed on too few HSMs'))
+  return E.left(outcomeUnknownFailure(application.cluster, 'The key was changed on too few HSMs'))
 }

@@ -2,9 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
-import { failure, outcomeUnknownFailure } from '../failure.ts'
-import type { ClientFailure, ClientResult } from '../face.ts'
+import { outcomeUnknownFailure } from '../failure.ts'
+import type { ClientResult } from '../face.ts'
 import { CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import { type Answer, ask } from '../link/ask.ts'
 import type { ApplicationState, SessionSlot } from '../state.ts'
@@ -34,13 +35,13 @@ const judge = (
   what: 'Key' | 'User',
   { slots }: ApplicationState,
   answers: ReadonlyArray<Answer<unknown>>,
-): E.Either<ClientFailure, void> => {
+): E.Either<Rejection, void> => {
   const done = answers.filter(E.isRight).length
   if (done === slots.length) return E.right(undefined)
   const [first] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   if (done === 0 && first?.fate === 'refused') return E.left(first.failure)
   const failed = `${what} replicate failed on ${slots.length - done} of ${slots.length} connections`
-  return E.left(failure('CKR_FUNCTION_FAILED', failed))
+  return E.left(rejection('CKR_FUNCTION_FAILED', failed))
 }
 
 /** One HSM adopts the key and returns its record in this cluster. The other HSMs get that record. */
@@ -49,7 +50,7 @@ export const adoptKey = async (application: ApplicationState, record: KeyRecord)
   const slots = await slotsThat(application, isReady)
   if (E.isLeft(slots)) return slots
   const [first, ...others] = slots.right
-  if (first === undefined) return E.left(outcomeUnknownFailure('The key was not replicated'))
+  if (first === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The key was not replicated'))
   const request = { commandId: commandId(cluster), record }
   const adopted = await persist(application, first, TIMEOUT, ({ link }, options) =>
     ask(cluster, link, 'adoptKey', request, options),
@@ -73,7 +74,7 @@ export const maskedUser = async (
   const slots = await slotsThat(application, isReady)
   if (E.isLeft(slots)) return slots
   const [slot] = slots.right
-  if (slot === undefined) return E.left(outcomeUnknownFailure('The user was not read'))
+  if (slot === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The user was not read'))
   const answer = await persist(application, slot, TIMEOUT, ({ link }, options) =>
     ask(application.cluster, link, 'extractUser', { username, role }, options),
   )

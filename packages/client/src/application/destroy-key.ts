@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { Tombstone } from '@hsmlab/domain/hsm'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
 import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
-import type { ClientFailure, ClientResult } from '../face.ts'
+import type { ClientResult } from '../face.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
 import { type Answer, ask } from '../link/ask.ts'
 import type { ApplicationState, Link, SessionSlot, SessionKey } from '../state.ts'
@@ -41,7 +42,7 @@ const destroySessionKey = async (
   application: ApplicationState,
   handle: KeyHandle,
   { slot, incarnation }: SessionKey,
-): Promise<E.Either<ClientFailure, void>> => {
+): Promise<E.Either<Rejection, void>> => {
   if (slot.incarnation !== incarnation || !hasSession(slot)) {
     application.sessionKeys.delete(handle)
     return E.left(sessionKeyLostFailure)
@@ -50,7 +51,9 @@ const destroySessionKey = async (
   if (E.isRight(answer)) application.sessionKeys.delete(handle)
   if (E.isRight(answer)) return E.right(undefined)
   const { failure, fate } = answer.left
-  return E.left(fate === 'unknown' ? outcomeUnknownFailure('The session key may be gone', failure) : failure)
+  return E.left(
+    fate === 'unknown' ? outcomeUnknownFailure(application.cluster, 'The session key may be gone', failure) : failure,
+  )
 }
 
 /** Sends the tombstone that `first` has made to the other HSMs. Returns the HSMs that have it. */
@@ -90,5 +93,5 @@ export const destroyKey = async (application: ApplicationState, handle: KeyHandl
   if (tombstone === undefined) return E.right(undefined)
   const holdersOfIt = await spreadTombstone(application, slot, tombstone)
   if (holdersOfIt.length >= holdersNeeded(application)) return E.right(undefined)
-  return E.left(outcomeUnknownFailure('The key was deleted on too few HSMs'))
+  return E.left(outcomeUnknownFailure(application.cluster, 'The key was deleted on too few HSMs'))
 }

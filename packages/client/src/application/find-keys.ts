@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { placeOf } from '@hsmlab/domain/hsm'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyFilter, KeyView } from '@hsmlab/protocol'
-import type { ClientFailure, ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../face.ts'
+import type { ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../face.ts'
 import { FIND_PAGE } from '../limits.ts'
 import type { ApplicationState, SessionSlot } from '../state.ts'
 import { findOn, type Found, viewsOn } from './ask-keys.ts'
@@ -51,7 +52,7 @@ const askAll = async (
   application: ApplicationState,
   filter: KeyFilter,
   { skip = 0, keysOnly = false }: KeyWindow,
-): Promise<E.Either<ClientFailure, ReadonlyArray<Witness>>> => {
+): Promise<E.Either<Rejection, ReadonlyArray<Witness>>> => {
   const slots = await slotsThat(application, serves)
   if (E.isLeft(slots)) return slots
   const answers = await Promise.all(
@@ -61,7 +62,7 @@ const askAll = async (
     }),
   )
   const witnesses: Witness[] = []
-  let why: ClientFailure | undefined
+  let why: Rejection | undefined
   for (const { slot, found } of answers) {
     if (E.isRight(found)) witnesses.push({ slot, ...found.right })
     else why ??= found.left.failure
@@ -74,11 +75,11 @@ const viewsOf = async (
   application: ApplicationState,
   witnesses: ReadonlyArray<Witness>,
   handles: ReadonlyArray<KeyHandle>,
-): Promise<E.Either<ClientFailure, ReadonlyMap<KeyHandle, KeyView>>> => {
+): Promise<E.Either<Rejection, ReadonlyMap<KeyHandle, KeyView>>> => {
   const views = new Map<KeyHandle, KeyView>()
   for (const { keys } of witnesses) for (const key of keys) views.set(key.handle, key)
   let missing = handles.filter((handle) => !views.has(handle))
-  let why: ClientFailure | undefined
+  let why: Rejection | undefined
   for (const witness of witnesses) {
     const held = missing.filter((handle) => holds(witness, handle))
     if (held.length === 0) continue

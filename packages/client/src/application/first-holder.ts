@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
 import { anyAlive, isReachSettled } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/stir.ts'
@@ -11,7 +12,6 @@ import {
   outcomeUnknownFailure,
   unreachableFailure,
 } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
 import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
 import type { Answer } from '../link/ask.ts'
 import type { ApplicationState, Link, SessionSlot } from '../state.ts'
@@ -24,7 +24,7 @@ export const findTokenKey = async (
   application: ApplicationState,
   handle: KeyHandle,
   deadline: number,
-): Promise<E.Either<ClientFailure, ReadonlyArray<Link>>> => {
+): Promise<E.Either<Rejection, ReadonlyArray<Link>>> => {
   const { cluster } = application
   await waitUntil(cluster, () => anyAlive(cluster) && isReachSettled(cluster), deadline)
   for (;;) {
@@ -56,17 +56,18 @@ export const askFirstHolder = async <A>(
   deadline: number,
   ask: (slot: SessionSlot) => Promise<Answer<A>>,
   unknown: string,
-): Promise<E.Either<ClientFailure, Readonly<{ slot: SessionSlot; answer: A }>>> => {
+): Promise<E.Either<Rejection, Readonly<{ slot: SessionSlot; answer: A }>>> => {
   const { cluster } = application
   const tried: Link[] = []
   while (tried.length < holders.length) {
     let slot: SessionSlot | undefined
     const isChosen = (): boolean => (slot = chooseSlot(application, holders, tried)) !== undefined
-    if (!(await waitUntil(cluster, isChosen, deadline)) || slot === undefined) return E.left(unreachableFailure)
+    if (!(await waitUntil(cluster, isChosen, deadline)) || slot === undefined)
+      return E.left(unreachableFailure(application.cluster))
     const answer = await ask(slot)
     if (E.isRight(answer)) return E.right({ slot, answer: answer.right })
     const { failure, fate } = answer.left
-    if (fate === 'unknown') return E.left(outcomeUnknownFailure(unknown, failure))
+    if (fate === 'unknown') return E.left(outcomeUnknownFailure(application.cluster, unknown, failure))
     const isNotThere = failure._tag === 'CKR_OBJECT_HANDLE_INVALID' || failure._tag === 'CKR_KEY_HANDLE_INVALID'
     if (fate === 'refused' && !isNotThere) return E.left(failure)
     if (isNotThere) removeHolder(application, handle, slot.link)

@@ -1,17 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
-import { failure, noSuchKeyFailure, sessionKeyLostFailure } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
+import { noSuchKeyFailure, sessionKeyLostFailure } from '../failure.ts'
 import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
 import type { ApplicationState, Link } from '../state.ts'
 import { findTokenKey } from './first-holder.ts'
 import { isAvailable, removeHolder } from './placements.ts'
 import { hasSession } from './slots.ts'
 
-type Holders = E.Either<ClientFailure, ReadonlyArray<Link>>
+type Holders = E.Either<Rejection, ReadonlyArray<Link>>
 
-const NOWHERE_TOGETHER = failure('CKR_KEY_HANDLE_INVALID', 'No HSM holds all of these keys.')
+const NOWHERE_TOGETHER = rejection(
+  'CKR_KEY_HANDLE_INVALID',
+  'No HSM holds all of these keys.',
+  'A session key is on one HSM only. Use token keys, or wait until the HSMs are in sync.',
+)
 
 /** The HSM of a session key; `undefined`: the client knows no such session key. */
 const homeOfSessionKey = ({ sessionKeys }: ApplicationState, handle: KeyHandle): Holders | undefined => {
@@ -38,7 +42,7 @@ const togetherNow = async (
   application: ApplicationState,
   handles: ReadonlyArray<KeyHandle>,
   deadline: number,
-): Promise<E.Either<ClientFailure, ReadonlyArray<Link> | undefined>> => {
+): Promise<E.Either<Rejection, ReadonlyArray<Link> | undefined>> => {
   let together: ReadonlyArray<Link> | undefined
   for (const handle of handles) {
     const holders = await holdersOf(application, handle, deadline)
@@ -57,7 +61,7 @@ export const holdersOfAll = async (
   application: ApplicationState,
   handles: ReadonlyArray<KeyHandle>,
   deadline: number,
-): Promise<E.Either<ClientFailure, ReadonlyArray<Link> | undefined>> => {
+): Promise<E.Either<Rejection, ReadonlyArray<Link> | undefined>> => {
   const { cluster, sessionKeys, placements } = application
   for (;;) {
     const together = await togetherNow(application, handles, deadline)

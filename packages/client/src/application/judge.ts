@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { USER_UNKNOWN } from '@hsmlab/domain/hsm'
-import { failure, outcomeUnknownFailure } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
+import type { Rejection } from '@hsmlab/pkcs11'
+import { outcomeUnknownFailure } from '../failure.ts'
 import type { Answer, AskFailure } from '../link/ask.ts'
 import type { ApplicationState } from '../state.ts'
 
@@ -34,7 +34,7 @@ export const judge = (
   what: string,
   answers: ReadonlyArray<Answer<unknown>>,
   { subject = 'the user', application, alreadySo }: Change = {},
-): E.Either<ClientFailure, void> => {
+): E.Either<Rejection, void> => {
   const failures = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   const isAlreadySo = (why: AskFailure): boolean => alreadySo !== undefined && says(alreadySo, why)
   const isNews = failures.length < answers.length
@@ -47,7 +47,7 @@ export const judge = (
   const done = answers.length - missed.length
   const notAsked = away === 0 ? '' : ` ${away} of ${total} HSMs cannot be reached or refused the login.`
   if (done === 0 && first !== undefined) {
-    if (first.fate === 'unknown') return E.left(outcomeUnknownFailure(what, first.failure))
+    if (first.fate === 'unknown') return E.left(outcomeUnknownFailure(application?.cluster, what, first.failure))
     const { message } = first.failure
     return E.left(isAlreadySo(first) ? { ...first.failure, message: `${message}${notAsked}` } : first.failure)
   }
@@ -57,5 +57,5 @@ export const judge = (
     application?.warn(message)
     return E.right(undefined)
   }
-  return E.left(failure('CKR_FUNCTION_FAILED', message, first.failure.hsmReturn))
+  return E.left({ ...first.failure, _tag: 'CKR_FUNCTION_FAILED', message })
 }

@@ -1,10 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { UsernameCodec } from '@hsmlab/domain'
+import { HSM_RETURN } from '@hsmlab/domain/hsm'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
 import { isReachable } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/stir.ts'
-import { failure, unreachableFailure } from '../failure.ts'
-import type { ClientFailure, ClientResult, LoggedIn } from '../face.ts'
+import { unreachableFailure } from '../failure.ts'
+import type { ClientResult, LoggedIn } from '../face.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, PASSWORD_REFUSALS } from '../limits.ts'
 import { type AskFailure, ask } from '../link/ask.ts'
 import type { SignedChallenge } from '../quorum-face.ts'
@@ -16,22 +18,29 @@ import { presentPassword, restoreSlot } from './present-password.ts'
 import { reachSettled } from './ready-slots.ts'
 import { closeSession, hasSession } from './slots.ts'
 
-const alreadyLoggedIn = ({ identity }: ApplicationState, role: Role, username: string): ClientFailure =>
+const alreadyLoggedIn = ({ identity }: ApplicationState, role: Role, username: string): Rejection =>
   identity?.role === role && identity.username === username.toLowerCase()
-    ? failure('CKR_USER_ALREADY_LOGGED_IN', 'The user is logged in already.')
-    : failure('CKR_USER_ANOTHER_ALREADY_LOGGED_IN', 'Another user is logged in.')
+    ? rejection('CKR_USER_ALREADY_LOGGED_IN', 'The user is logged in already.')
+    : rejection('CKR_USER_ANOTHER_ALREADY_LOGGED_IN', 'Another user is logged in.', 'Log out first.')
+
+const INVALID_NAME: Rejection = {
+  _tag: 'CKR_PIN_INCORRECT',
+  hsmReturn: HSM_RETURN.userUnknown,
+  message: 'The user name is not valid.',
+  cure: 'A name has 1 to 31 letters, digits and underscores.',
+}
 
 const isWrong = ({ failure: why, fate }: AskFailure): boolean =>
   fate === 'refused' && why._tag !== 'CKR_PIN_LOCKED' && PASSWORD_REFUSALS.includes(why.hsmReturn)
 
 /** The failure of a login that no HSM has accepted. */
-const loginFailure = (failures: ReadonlyArray<AskFailure>): ClientFailure => {
+const loginFailure = (application: ApplicationState, failures: ReadonlyArray<AskFailure>): Rejection => {
   const refused = failures.filter(({ fate }) => fate === 'refused').map(({ failure: why }) => why)
   const locked = refused.find(({ _tag }) => _tag === 'CKR_PIN_LOCKED')
   const wrong = failures.find(isWrong)?.failure
   if (locked !== undefined) return locked
   if (wrong !== undefined) return { ...wrong, _tag: 'CKR_PIN_INCORRECT' }
-  return refused[0] ?? unreachableFailure
+  return refused[0] ?? unreachableFailure(application.cluster)
 }
 
 const reportLeftOut = ({ cluster }: ApplicationState, slot: SessionSlot, { failure: why, fate }: AskFailure): void =>
@@ -48,10 +57,10 @@ const loginEverywhere = async (
   username: string,
   password: Uint8Array,
   signed: ReadonlyArray<SignedChallenge> | undefined,
-): Promise<E.Either<ClientFailure, LoggedIn>> => {
+): Promise<E.Either<Rejection, LoggedIn>> => {
   const { cluster } = application
   const name = UsernameCodec.decode(username)
-  if (E.isLeft(name)) return E.left(failure('CKR_PIN_INCORRECT', 'The user name is not valid.', 157))
+  if (E.isLeft(name)) return E.left(INVALID_NAME)
   const deadline = cluster.now + CALL_MILLIS
   await reachSettled(application)
   const reachable = (): ReadonlyArray<SessionSlot> =>
@@ -66,13 +75,13 @@ const loginEverywhere = async (
   const accepted = answers.find(E.isRight)
   const failures = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   const isCurrent = (): boolean => !application.closed && loginNumber === application.loginNumber
-  if (accepted === undefined || !isCurrent()) return E.left(loginFailure(failures))
+  if (accepted === undefined || !isCurrent()) return E.left(loginFailure(application, failures))
   const having = (wanted: (answer: (typeof answers)[number]) => boolean): ReadonlyArray<SessionSlot> =>
     slots.filter((_, i) => answers[i] !== undefined && wanted(answers[i]))
   const sides = { accepted: having(E.isRight), refused: having((answer) => E.isLeft(answer) && isWrong(answer.left)) }
   if ((await isOutdated(application, name.right, sides)) || !isCurrent()) {
     for (const slot of sides.accepted) void closeSession(application, slot)
-    return E.left(loginFailure(failures))
+    return E.left(loginFailure(application, failures))
   }
   for (const [i, slot] of slots.entries()) {
     const answer = answers[i]
@@ -105,7 +114,7 @@ export const login = async (
   const refused =
     application.identity !== undefined
       ? alreadyLoggedIn(application, role, username)
-      : application.loggingIn && failure('CKR_OPERATION_ACTIVE', 'Another login is in progress.')
+      : application.loggingIn && rejection('CKR_OPERATION_ACTIVE', 'Another login is in progress.')
   if (refused) {
     password.fill(0)
     return E.left(refused)
@@ -138,7 +147,7 @@ const logoutFrom = async (application: ApplicationState, slot: SessionSlot): Pro
 /** Logs out on all HSMs, which ends the session keys. An absent HSM ends its session when it returns. */
 export const logout = async (application: ApplicationState): ClientResult<void> => {
   if (application.identity === undefined) {
-    return E.left(failure('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.'))
+    return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.'))
   }
   forgetIdentity(application)
   const slots = application.slots.filter((slot) => slot.loggedIn && hasSession(slot))

@@ -1,16 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CommandId, KeyHandle } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { isReachSettled } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/stir.ts'
 import {
   availabilityMessage,
   closedFailure,
+  isUnreachable,
   noSuchKeyFailure,
   outcomeUnknownFailure,
   unreachableFailure,
 } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
 import { CALL_MILLIS, KEY_MAKING_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { Answer, AskOptions } from '../link/ask.ts'
 import type { ApplicationState, Link, SessionSlot } from '../state.ts'
@@ -44,7 +45,7 @@ const chooseMaker = async (
   tag: number,
   holders: ReadonlyArray<Link> | undefined,
   deadline: number,
-): Promise<E.Either<ClientFailure, SessionSlot>> => {
+): Promise<E.Either<Rejection, SessionSlot>> => {
   let maker: SessionSlot | undefined
   await waitUntil(
     application.cluster,
@@ -56,7 +57,7 @@ const chooseMaker = async (
     deadline,
   )
   if (application.closed) return E.left(closedFailure)
-  return maker === undefined ? E.left(unreachableFailure) : E.right(maker)
+  return maker === undefined ? E.left(unreachableFailure(application.cluster)) : E.right(maker)
 }
 
 const PERSISTENCE = { silenceTimeout: OUTCOME_TIMEOUT_MILLIS, within: KEY_MAKING_MILLIS }
@@ -71,7 +72,7 @@ const MISSES_MAX = 3
 const make = async <Reply>(
   application: ApplicationState,
   { tag, through, ask }: Making<Reply>,
-): Promise<E.Either<ClientFailure, Made<Reply>>> => {
+): Promise<E.Either<Rejection, Made<Reply>>> => {
   const { cluster } = application
   const deadline = cluster.now + CALL_MILLIS
   for (let misses = 0; ;) {
@@ -90,7 +91,8 @@ const make = async <Reply>(
     })
     if (E.isRight(answer)) return E.right({ reply: answer.right, slot, incarnation })
     const { failure, fate } = answer.left
-    if (fate === 'unknown') return E.left(outcomeUnknownFailure('The key may have been made', failure))
+    if (fate === 'unknown')
+      return E.left(outcomeUnknownFailure(application.cluster, 'The key may have been made', failure))
     const isNotThere = through.length > 0 && failure._tag === 'CKR_OBJECT_HANDLE_INVALID'
     if (isNotThere) {
       misses += 1
@@ -98,7 +100,7 @@ const make = async <Reply>(
       doubtHolder(application, through, slot.link)
       continue
     }
-    const canChooseAgain = failure === unreachableFailure && cluster.now < deadline && !application.closed
+    const canChooseAgain = isUnreachable(failure) && cluster.now < deadline && !application.closed
     if (!canChooseAgain) return E.left(failure)
   }
 }
@@ -111,7 +113,7 @@ const keep = async (
   { slot, incarnation }: Readonly<{ slot: SessionSlot; incarnation: number }>,
   keys: ReadonlyArray<KeyView>,
   tag: number,
-): Promise<E.Either<ClientFailure, void>> => {
+): Promise<E.Either<Rejection, void>> => {
   const tokenKeys = keys.filter(isTokenKey)
   for (const key of keys) {
     if (!isTokenKey(key)) application.sessionKeys.set(key.handle, { slot, incarnation, tag })
@@ -133,7 +135,7 @@ const keep = async (
 export const makeKeys = async <Reply>(
   application: ApplicationState,
   making: Making<Reply>,
-): Promise<E.Either<ClientFailure, Reply>> => {
+): Promise<E.Either<Rejection, Reply>> => {
   const made = await make(application, making)
   if (E.isLeft(made)) return made
   const { reply } = made.right

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { decodeCryptoRequest, OPERATION, operationOf } from '@hsmlab/protocol'
 import type { CallNotes, CallSubject, HsmVisit } from '../calls/call-notes.ts'
-import type { ClientFailure } from '../face.ts'
 import type { ApplicationState, Call, SessionSlot } from '../state.ts'
 
 /** Look-ups of keys are parts of other calls. */
@@ -66,7 +66,7 @@ export const noteFailure = (request: Call, why: string): void => {
 }
 
 /** Ends the notes that began here. The socket that serves the program ends the other notes, and reports refusals. */
-export const noteResult = ({ notes, application }: Call, result: E.Either<ClientFailure, unknown>): void => {
+export const noteResult = ({ notes, application }: Call, result: E.Either<Rejection, unknown>): void => {
   if (notes === undefined || notes.name !== undefined || E.isLeft(result)) return
   application.cluster.env.notebook?.end(notes, undefined)
 }

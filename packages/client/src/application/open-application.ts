@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { Mechanism } from '@hsmlab/pkcs11'
+import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import {
   encodeCryptoRequest,
   encodeRandomRequest,
@@ -11,7 +11,7 @@ import {
   OPERATIONS,
 } from '@hsmlab/protocol'
 import { garbageFailure } from '../failure.ts'
-import type { Application, ClientFailure, ClientResult, ApplicationSettings } from '../face.ts'
+import type { Application, ClientResult, ApplicationSettings } from '../face.ts'
 import { APPLICATIONS_MAX } from '../limits.ts'
 import type { ApplicationState, Cluster } from '../state.ts'
 import { callCountOf } from './call-counts.ts'
@@ -34,7 +34,7 @@ import { wrapKey } from './wrap-key.ts'
 import { activate, changePassword, createUser, deleteUser, hsmInfo, listUsers } from './users.ts'
 
 const NOTHING: Uint8Array = new Uint8Array(0)
-const DONE: E.Either<ClientFailure, void> = E.right(undefined)
+const DONE: E.Either<Rejection, void> = E.right(undefined)
 
 const closeApplication = async (application: ApplicationState): Promise<void> => {
   const { cluster, slots } = application

@@ -33,7 +33,7 @@ export const persist = async <A>(
   const { cluster, strict } = application
   const { link } = slot
   const deadline = cluster.now + within
-  let last: Answer<A> = unsent(unreachableFailure)
+  let last: Answer<A> = unsent(unreachableFailure(application.cluster))
   let throttled = 0
   let sessionsLost = 0
   const isHopeless = (): boolean =>

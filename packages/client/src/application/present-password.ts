@@ -56,7 +56,7 @@ export const presentPassword = async (
 ): Promise<Answer<LoggedInRole>> => {
   const { cluster, loginNumber } = application
   const isOpened = await openSlot(application, slot)
-  if (!isOpened || loginNumber !== application.loginNumber) return unsent(unreachableFailure)
+  if (!isOpened || loginNumber !== application.loginNumber) return unsent(unreachableFailure(application.cluster))
   const { incarnation } = slot
   const answer = await askForLogin(application, slot, credentials)
   const isCurrent = loginNumber === application.loginNumber && incarnation === slot.incarnation

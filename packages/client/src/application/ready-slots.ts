@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { isReachable, isReachSettled } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/stir.ts'
 import { closedFailure, unreachableFailure } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
 import { ABSENT_MILLIS, CALL_MILLIS } from '../limits.ts'
 import type { ApplicationState, SessionSlot } from '../state.ts'
 import { isLeftOut, isReady } from './slots.ts'
@@ -19,7 +19,7 @@ export const reachSettled = async ({ cluster }: ApplicationState): Promise<void>
 export const slotsThat = async (
   application: ApplicationState,
   can: (application: ApplicationState, slot: SessionSlot) => boolean,
-): Promise<E.Either<ClientFailure, ReadonlyArray<SessionSlot>>> => {
+): Promise<E.Either<Rejection, ReadonlyArray<SessionSlot>>> => {
   const { cluster } = application
   if (application.closed) return E.left(closedFailure)
   const deadline = cluster.now + CALL_MILLIS
@@ -32,5 +32,5 @@ export const slotsThat = async (
   await waitUntil(cluster, () => !application.slots.some(isAwaited), Math.min(deadline, cluster.now + ABSENT_MILLIS))
   const found = usable()
   if (application.closed) return E.left(closedFailure)
-  return found.length === 0 ? E.left(unreachableFailure) : E.right(found)
+  return found.length === 0 ? E.left(unreachableFailure(application.cluster)) : E.right(found)
 }

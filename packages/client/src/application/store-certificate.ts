@@ -1,11 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CertificateChanges, CertificateTemplate } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { anyAlive, isReachSettled } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/stir.ts'
 import { outcomeUnknownFailure, unreachableFailure } from '../failure.ts'
-import type { ClientFailure, ClientResult } from '../face.ts'
+import type { ClientResult } from '../face.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import { type Answer, ask } from '../link/ask.ts'
 import type { ApplicationState, SessionSlot } from '../state.ts'
@@ -38,7 +39,7 @@ const spread = async (
   application: ApplicationState,
   first: SessionSlot,
   { record, key }: Stored,
-): Promise<E.Either<ClientFailure, KeyView>> => {
+): Promise<E.Either<Rejection, KeyView>> => {
   const { handle } = record
   noteStamp(application.cluster, record.changed)
   addHolder(application, handle, first.link)
@@ -49,7 +50,7 @@ const spread = async (
   })
   return holders.length >= holdersNeeded(application)
     ? E.right(key)
-    : E.left(outcomeUnknownFailure('The certificate was stored on too few HSMs'))
+    : E.left(outcomeUnknownFailure(application.cluster, 'The certificate was stored on too few HSMs'))
 }
 
 export const createCertificate = async (
@@ -64,7 +65,7 @@ export const createCertificate = async (
     return slot !== undefined
   }
   if (!(await waitUntil(cluster, isChosen, cluster.now + CALL_MILLIS)) || slot === undefined) {
-    return E.left(unreachableFailure)
+    return E.left(unreachableFailure(application.cluster))
   }
   const tooFew = await tooFewForKeys(application, slot)
   if (tooFew !== undefined) return E.left(tooFew)
@@ -74,7 +75,11 @@ export const createCertificate = async (
     return E.isRight(kept) ? kept : E.left(await withdrawKeys(application, slot, [stored.right.record.handle]))
   }
   const { failure, fate } = stored.left
-  return E.left(fate === 'unknown' ? outcomeUnknownFailure('The certificate may have been stored', failure) : failure)
+  return E.left(
+    fate === 'unknown'
+      ? outcomeUnknownFailure(application.cluster, 'The certificate may have been stored', failure)
+      : failure,
+  )
 }
 
 export const changeCertificate = async (

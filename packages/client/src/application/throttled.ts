@@ -1,5 +1,5 @@
+import type { Rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
-import type { ClientFailure } from '../face.ts'
 import { THROTTLE_BACKOFF_MILLIS, THROTTLE_RETRIES_MAX, THROTTLED } from '../limits.ts'
 import type { Cluster } from '../state.ts'
 
@@ -9,7 +9,7 @@ import type { Cluster } from '../state.ts'
  */
 export const throttleWait = (
   { env, settings }: Cluster,
-  { hsmReturn }: ClientFailure,
+  { hsmReturn }: Rejection,
   before: number,
 ): number | undefined => {
   if (hsmReturn !== THROTTLED) return undefined
@@ -19,7 +19,7 @@ export const throttleWait = (
 }
 
 /** Waits before the next attempt. False: there is no further attempt. */
-export const waitsThrottled = async (cluster: Cluster, failure: ClientFailure, before: number): Promise<boolean> => {
+export const waitsThrottled = async (cluster: Cluster, failure: Rejection, before: number): Promise<boolean> => {
   const wait = throttleWait(cluster, failure, before)
   if (wait !== undefined) await sleep(cluster.env.clock, wait)
   return wait !== undefined

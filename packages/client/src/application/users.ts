@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { USER_EXISTS, USER_UNKNOWN } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, Role, SecondFactor } from '@hsmlab/protocol'
-import { failure } from '../failure.ts'
-import type { ClientFailure, ClientResult, ClusterUser } from '../face.ts'
+import type { ClientResult, ClusterUser } from '../face.ts'
 import { isReachable } from '../cluster/reach.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { type Answer, ask } from '../link/ask.ts'
@@ -37,7 +37,7 @@ export const askAll = async <A>(
 }
 
 /** The successful answers; a failure if there is none. */
-export const anyAnswers = <A>(answers: ReadonlyArray<Answer<A>>): E.Either<ClientFailure, ReadonlyArray<A>> => {
+export const anyAnswers = <A>(answers: ReadonlyArray<Answer<A>>): E.Either<Rejection, ReadonlyArray<A>> => {
   const given = answers.flatMap((answer) => (E.isRight(answer) ? [answer.right] : []))
   const [why] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left.failure] : []))
   return given.length === 0 && why !== undefined ? E.left(why) : E.right(given)
@@ -178,7 +178,7 @@ export const activate = async (application: ApplicationState, password: Uint8Arr
   const users = await listUsers(application)
   if (E.isLeft(users)) return users
   if (!users.right.some(({ role }) => role === 'unactivated-admin')) {
-    return E.left(failure('CKR_FUNCTION_FAILED', 'Cluster has already been activated'))
+    return E.left(rejection('CKR_FUNCTION_FAILED', 'Cluster has already been activated'))
   }
   const account = { username: ADMIN, role: 'admin', password } as const
   const kind = { operation: 'changePassword', changedAt: changeTime(application.cluster) } as const

@@ -25,7 +25,7 @@ export const wrapKey = async (
   const deadline = cluster.now + CALL_MILLIS
   const request = { handle, wrappingHandle, mechanism }
   const tried: Link[] = []
-  let last = unreachableFailure
+  let last = unreachableFailure(application.cluster)
   while (cluster.now < deadline) {
     const holders = await holdersOfAll(application, [wrappingHandle, handle], deadline)
     if (E.isLeft(holders)) return holders

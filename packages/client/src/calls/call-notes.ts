@@ -1,6 +1,7 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { TraceContext, Tracer } from '@hsmlab/ports'
 import type { RequestTimes } from '@hsmlab/protocol'
+import type { LatestRefusals } from '@hsmlab/protocol/local'
 
 /** One request of a call to one HSM. Times are monotonic milliseconds of this process; `atHsm` has the HSM's clock. */
 export type HsmVisit = {
@@ -50,9 +51,6 @@ export type CallNotes = {
   nextAt?: number
 }
 
-/** `hsmReturn`: the HSM's own code; 0 or missing: no HSM refused it. */
-export type CallRefusal = Readonly<{ _tag: CkrName; message?: string; hsmReturn?: number }>
-
 /** Who sees where the time of calls goes. */
 export type CallWatchers = Readonly<{
   /** Each call begins a trace. */
@@ -70,6 +68,8 @@ export interface CallNotebook {
   readonly isWatched: (now: number) => boolean
   /** True a few times a second, for the call that is to be sampled. `now`: monotonic milliseconds. */
   readonly isDue: (now: number) => boolean
+  /** The latest refusals, for `hsmlab why`. `end` adds those of calls. */
+  readonly latest: LatestRefusals
   /** The program has its answer. */
-  readonly end: (notes: CallNotes, refusal: CallRefusal | undefined) => void
+  readonly end: (notes: CallNotes, refusal: Rejection | undefined) => void
 }

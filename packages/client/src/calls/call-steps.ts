@@ -1,6 +1,6 @@
-import { CKM, nameOf } from '@hsmlab/pkcs11'
+import { CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
 import type { CallPlace, CallStep } from '@hsmlab/protocol/local'
-import type { CallNotes, CallRefusal, CallSubject, HsmVisit } from './call-notes.ts'
+import type { CallNotes, CallSubject, HsmVisit } from './call-notes.ts'
 
 /** A call whose program has its answer. Times are monotonic milliseconds. */
 export type EndedCall = Readonly<{
@@ -9,7 +9,7 @@ export type EndedCall = Readonly<{
   endedAt: number
   /** When the call came, in microseconds of Unix time. */
   atMicros: number
-  refusal: CallRefusal | undefined
+  refusal: Rejection | undefined
 }>
 
 /** A longer time between two calls is a pause of the program, and no part of a call. */
@@ -91,7 +91,7 @@ export const stepsOf = ({ notes, endedAt, refusal }: EndedCall): ReadonlyArray<C
   for (const [i, visit] of visits.entries()) addVisit(add, visit, subject, i === 0)
   if (refusal === undefined) add('proxy', 'Gives the answer to the program', endedAt)
   else if (visits.length > 0) add('proxy', 'Tells the program of the refusal', endedAt)
-  else if ((refusal.hsmReturn ?? 0) !== 0) add('hsm', 'The HSMs refuse the call', endedAt, refusal._tag)
+  else if (refusal.hsmReturn !== 0) add('hsm', 'The HSMs refuse the call', endedAt, refusal._tag)
   else if (notes.hasWaited === true) add('proxy', 'Works on the call, and refuses it', endedAt, refusal._tag)
   else add('proxy', 'Refuses the call. No HSM is asked', endedAt, refusal._tag)
   if (nextAt - endedAt <= PROGRAM_MILLIS_MAX) add('program', 'Takes the answer, and continues', nextAt)

@@ -1,9 +1,9 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { HasClock, MayTrace } from '@hsmlab/ports'
-import type { RecordedCall } from '@hsmlab/protocol/local'
+import { latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
 import type { CallNotebook, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
-import { recordOf } from './record-of.ts'
+import { recordOf, refusalOf } from './record-of.ts'
 
 /** One call in this time is sampled. */
 const SAMPLE_MILLIS = 250
@@ -20,10 +20,9 @@ const WATCHED_MILLIS = 5000
 /** By then the HSM has sent its times: they come with its next heartbeat. */
 const TIMES_MILLIS = 200
 
-/** Programs ask for these answers on purpose: to learn a length, or whether there is a function. */
-export const ASKED_ON_PURPOSE: ReadonlyArray<CkrName> = ['CKR_BUFFER_TOO_SMALL', 'CKR_FUNCTION_NOT_SUPPORTED']
-/** Some ask each object for all attributes. */
-const NO_REFUSALS: ReadonlyArray<CkrName> = [...ASKED_ON_PURPOSE, 'CKR_ATTRIBUTE_TYPE_INVALID']
+/** Programs ask for these answers on purpose: to learn a length, or which attributes an object has. */
+export const isAskedOnPurpose = (call: string | undefined, { _tag }: Rejection): boolean =>
+  _tag === 'CKR_BUFFER_TOO_SMALL' || (_tag === 'CKR_ATTRIBUTE_TYPE_INVALID' && call === 'C_GetAttributeValue')
 
 /** The samples of one kind of call, and the one that stands for them. */
 type Samples = { all: ReadonlyArray<EndedCall>; usual: EndedCall }
@@ -60,6 +59,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
   const samples = new Map<string, Samples>()
   const refused = new Map<string, EndedCall>()
   const refusals = new Map<string, RefusedCalls>()
+  const latest = latestRefusals(clock.wallMicros)
   let askedAgain: ReadonlyArray<EndedCall> = []
   let dueAt = 0
   let watchedUntil = -Infinity
@@ -97,7 +97,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
   const wasAskedAgain = ({ visits = [] }: CallNotes): boolean => visits.some(({ failure }) => failure !== undefined)
 
   const end: CallNotebook['end'] = (notes, refusal) => {
-    if (refusal === undefined ? !notes.isSampled : NO_REFUSALS.includes(refusal._tag)) return
+    if (refusal === undefined ? !notes.isSampled : isAskedOnPurpose(notes.name, refusal)) return
     const endedAt = clock.monotonicMillis()
     const atMicros = clock.wallMicros() - (endedAt - notes.startedAt) * 1000
     count += 1
@@ -105,6 +105,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
     if (tracer !== undefined && notes.trace !== undefined) clock.after(TIMES_MILLIS, () => trace(call))
     if (refusal !== undefined) {
       countRefusal(notes.name ?? '', refusal._tag)
+      latest.add(refusalOf(notes, refusal))
       keep(refused, `${notes.name} ${refusal._tag}`, call, REFUSED_MAX)
     } else if (wasAskedAgain(notes)) askedAgain = [...askedAgain, call].slice(-ASKED_AGAIN_MAX)
     else if (notes.visits !== undefined) addSample(call)
@@ -120,6 +121,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
         dueAt = now + SAMPLE_MILLIS
         return true
       },
+      latest,
       end,
     },
     refusals: () => [...refusals.values()],

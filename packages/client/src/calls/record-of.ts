@@ -1,16 +1,13 @@
-import { refusedBecause } from '@hsmlab/pkcs11'
-import type { CallKind, CallStep, RecordedCall } from '@hsmlab/protocol/local'
-import type { CallRefusal } from './call-notes.ts'
+import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
+import type { CallKind, CallStep, NewRefusal, RecordedCall } from '@hsmlab/protocol/local'
+import { hexHandle } from '../failure.ts'
+import type { CallNotes } from './call-notes.ts'
 import { type EndedCall, mechanismOf, stepsOf } from './call-steps.ts'
 
 const micros = (value: number): string => `${Math.round(value).toLocaleString('en')} µs`
 
 const timeAt = (steps: ReadonlyArray<CallStep>, isCounted: (step: CallStep) => boolean): number =>
   steps.filter(isCounted).reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0)
-
-/** Some messages are only a code. */
-const reasonOf = ({ _tag, message = '' }: CallRefusal): string =>
-  message.includes(' ') ? message : `Refused: ${refusedBecause(_tag)}.`
 
 /** Where the time went, in a sentence or two. */
 const summaryOf = (
@@ -53,3 +50,17 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
     ...(refusal !== undefined && { code: refusal._tag }),
   }
 }
+
+/** The names of the calls of `cloudhsm-cli` begin with this. */
+export const CLI_CALL = 'cloudhsm-cli '
+
+/** A refused call as `hsmlab why` shows it. */
+export const refusalOf = ({ name = '', subject }: CallNotes, { _tag, message, cure }: Rejection): NewRefusal => ({
+  client: name.startsWith(CLI_CALL) ? 'cloudhsm-cli' : 'PKCS#11',
+  call: name.replace(CLI_CALL, ''),
+  code: _tag,
+  cause: message,
+  cure,
+  caller: subject?.username,
+  resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${hexHandle(subject.keyHandle)}`,
+})

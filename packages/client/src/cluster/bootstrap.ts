@@ -30,6 +30,7 @@ const askController = async (cluster: Cluster): Promise<Membership | undefined> 
   const { env, settings, clusterId } = cluster
   const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)()
   const told = E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
+  cluster.fullDisks = told?.fullDisks ?? []
   const memberships = (told?.memberships ?? []).flatMap((signed) => {
     const verified = verifyMembership(env.engine, settings.controllerKey, signed)
     if (E.isRight(verified)) return [verified.right]

@@ -8,7 +8,7 @@ import type { Cluster } from '../state.ts'
 
 /** All HSMs hold the cluster's key, so the first one that answers will do. */
 export const certifyListener = async (cluster: Cluster): ClientResult<ListenerIdentity> => {
-  let why = unreachableFailure
+  let why = unreachableFailure(cluster)
   for (const link of cluster.links.filter(({ alive }) => alive)) {
     const answer = await ask(cluster, link, 'certifyDoor', {}, { session: 0, silenceTimeout: ABSENT_MILLIS })
     if (E.isRight(answer)) return answer

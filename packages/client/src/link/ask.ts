@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { bodiesOf, type OperationName, OPERATIONS, type ReplyOf, type RequestOf } from '@hsmlab/protocol'
-import { failure, garbageFailure, refusal, tooLongFailure } from '../failure.ts'
-import type { ClientFailure } from '../face.ts'
+import { garbageFailure, refusal, tooLongFailure } from '../failure.ts'
 import { CALL_MILLIS } from '../limits.ts'
 import type { Ask, Cluster, Link, Outcome } from '../state.ts'
 import { BODY_SIZE_MAX, post } from './link.ts'
@@ -10,7 +10,7 @@ import { BODY_SIZE_MAX, post } from './link.ts'
  * `unsent`: the request had no effect. `refused`: the HSM refused it. `unknown`: it may have taken effect, or may still
  * do so.
  */
-export type AskFailure = Readonly<{ failure: ClientFailure; fate: 'unsent' | 'refused' | 'unknown' }>
+export type AskFailure = Readonly<{ failure: Rejection; fate: 'unsent' | 'refused' | 'unknown' }>
 export type Answer<A> = E.Either<AskFailure, A>
 
 export type AskOptions = Readonly<{
@@ -21,9 +21,9 @@ export type AskOptions = Readonly<{
   within?: number
 }>
 
-const LOST = failure('CKR_FUNCTION_FAILED', 'The HSM gave no answer.')
+const LOST = rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.')
 
-export const unsent = (why: ClientFailure): Answer<never> => E.left({ failure: why, fate: 'unsent' })
+export const unsent = (why: Rejection): Answer<never> => E.left({ failure: why, fate: 'unsent' })
 
 /** Posts one request and waits for its outcome. */
 const outcomeOf = (

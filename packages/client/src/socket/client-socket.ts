@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { LocalError } from '@hsmlab/protocol/local'
-import type { Application, ClientFailure, ClientResult, ClusterClient } from '../face.ts'
+import type { Application, ClientResult, ClusterClient } from '../face.ts'
 
 /** A cluster in `cloudhsm-cli.cfg`, with the file's settings for the application. */
 export type ServedCluster = Readonly<{
@@ -25,8 +26,8 @@ export type ClientSocket = Readonly<{
   ) => Promise<E.Either<LocalError, ReadonlyArray<ServedCluster>>>
 }>
 
-const toLocalError = ({ _tag, hsmReturn, message }: ClientFailure): LocalError =>
-  hsmReturn === 0 ? { code: _tag, message } : { code: _tag, message, hsmReturn }
+const toLocalError = ({ _tag, hsmReturn, ...reason }: Rejection): LocalError =>
+  hsmReturn === 0 ? { code: _tag, ...reason } : { code: _tag, ...reason, hsmReturn }
 
 const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
-import { CKR, type CkrName } from '@hsmlab/pkcs11'
+import { CKR, type CkrName, rejection } from '@hsmlab/pkcs11'
 import {
   CLIENT_METHODS,
   type ClientMethods,
@@ -11,6 +11,7 @@ import {
   serveLocal,
 } from '@hsmlab/protocol/local'
 import type { CallNotebook, CallWatchers } from '../calls/call-notes.ts'
+import { CLI_CALL } from '../calls/record-of.ts'
 import type { ClientResult } from '../face.ts'
 import { type Applications, applicationsOf, asking, type ClientSocket, nothing } from './client-socket.ts'
 import { cryptoHandlers } from './crypto-handlers.ts'
@@ -86,12 +87,13 @@ type AnyHandler = (params: never, events: never) => Promise<AnyAnswer>
 const isCkr = (code: string): code is CkrName => code in CKR
 
 /** Notes the request if it is refused. */
-const noted = async (notebook: CallNotebook, name: string, run: () => Promise<AnyAnswer>): Promise<AnyAnswer> => {
-  const notes = { name, startedAt: notebook.now(), isSampled: false, hasWaited: true }
+const noted = async (notebook: CallNotebook, method: string, run: () => Promise<AnyAnswer>): Promise<AnyAnswer> => {
+  const notes = { name: CLI_CALL + method, startedAt: notebook.now(), isSampled: false, hasWaited: true }
   const answer = await run()
   if (E.isRight(answer)) return answer
-  const { code, message, hsmReturn = 0 } = answer.left
-  if (isCkr(code)) notebook.end(notes, { _tag: code, message, hsmReturn })
+  const { code, message, cure, hsmReturn = 0 } = answer.left
+  if (isCkr(code)) notebook.end(notes, { ...rejection(code, message, cure), hsmReturn })
+  else notebook.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure })
   return answer
 }
 
@@ -103,11 +105,11 @@ const watched = (
   const all = Object.entries<AnyHandler>(handlers).map(([method, handler]): [string, AnyHandler] => [
     method,
     (params, events) => {
-      const name = `cloudhsm-cli ${method}`
+      const name = CLI_CALL + method
       const run = (): Promise<AnyAnswer> => handler(params, events)
       const traced = (): Promise<AnyAnswer> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
-      return notebook === undefined ? traced() : noted(notebook, name, traced)
+      return notebook === undefined ? traced() : noted(notebook, method, traced)
     },
   ])
   return Object.fromEntries(all) as unknown as LocalHandlers<ClientMethods>

@@ -1,7 +1,7 @@
 import test from 'ava'
-import { CKM } from '@hsmlab/pkcs11'
+import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { CallNotes, CallRefusal, HsmVisit } from '../../src/calls/call-notes.ts'
+import type { CallNotes, HsmVisit } from '../../src/calls/call-notes.ts'
 import { openNotebook } from '../../src/calls/open-notebook.ts'
 
 const place = { hsmId: 'hsm-aaaaaaaaaaa', availabilityZone: 'us-east-1a' }
@@ -39,7 +39,7 @@ const house = () => {
   const clock = virtualClock()
   const { notebook, calls } = openNotebook({ clock })
   /** A call that has just ended. */
-  const ended = async (millis: number, notes: Partial<CallNotes>, refusal?: CallRefusal): Promise<void> => {
+  const ended = async (millis: number, notes: Partial<CallNotes>, refusal?: Rejection): Promise<void> => {
     const startedAt = clock.monotonicMillis()
     await clock.advance(millis)
     notebook.end({ name: 'C_Sign', startedAt, isSampled: true, ...notes }, refusal)
@@ -102,23 +102,17 @@ test('a call whose HSM fell silent is told apart, and names the HSM', async (t) 
 test('the last refusal of each kind is kept with its reason; answers that programs ask for on purpose are not', async (t) => {
   const { calls, ended } = house()
   const unsampled = { isSampled: false }
-  await ended(1, unsampled, { _tag: 'CKR_KEY_FUNCTION_NOT_PERMITTED' })
-  await ended(2, unsampled, { _tag: 'CKR_KEY_FUNCTION_NOT_PERMITTED' })
+  const mayNotSign = rejection('CKR_KEY_FUNCTION_NOT_PERMITTED', 'The key has CKA_SIGN false', 'Set it.')
+  await ended(1, unsampled, mayNotSign)
+  await ended(2, unsampled, mayNotSign)
   await ended(3, { ...unsampled, name: 'C_Login' }, { _tag: 'CKR_PIN_INCORRECT', message: 'RET_163', hsmReturn: 163 })
-  await ended(1, unsampled, { _tag: 'CKR_BUFFER_TOO_SMALL' })
+  await ended(1, unsampled, rejection('CKR_BUFFER_TOO_SMALL', 'The buffer is too small.'))
   await ended(1, unsampled)
   t.deepEqual(
     calls().map(({ kind, name, code, micros, summary, steps }) => [kind, name, code, micros, summary, steps[0]?.place]),
     [
-      ['refused', 'C_Login', 'CKR_PIN_INCORRECT', 3000, 'Refused: the user name or the password is wrong.', 'hsm'],
-      [
-        'refused',
-        'C_Sign',
-        'CKR_KEY_FUNCTION_NOT_PERMITTED',
-        2000,
-        'Refused: the attributes of the key do not permit it.',
-        'proxy',
-      ],
+      ['refused', 'C_Login', 'CKR_PIN_INCORRECT', 3000, 'RET_163', 'hsm'],
+      ['refused', 'C_Sign', 'CKR_KEY_FUNCTION_NOT_PERMITTED', 2000, 'The key has CKA_SIGN false. Set it.', 'proxy'],
     ],
   )
 })

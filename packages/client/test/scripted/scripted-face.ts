@@ -5,7 +5,7 @@ import type { Bus, Clock, Random } from '@hsmlab/ports'
 import {
   type KeyView,
   type Member,
-  messageBody,
+  reasonBody,
   type OperationName,
   type SessionReply,
   type SessionRequest,
@@ -18,7 +18,7 @@ export type ScriptedAnswer = Omit<SessionReply, 'requestId'> | undefined
 export const refuse = (tag: CkrName, hsmReturn = 0, message = ''): ScriptedAnswer => ({
   ckr: CKR[tag],
   hsmReturn,
-  body: messageBody(message),
+  body: reasonBody({ message }),
 })
 export const accept = (body: Uint8Array = new Uint8Array(0)): ScriptedAnswer => ({ ckr: 0, hsmReturn: 0, body })
 

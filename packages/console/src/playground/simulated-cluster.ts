@@ -7,11 +7,12 @@ import {
   controllerMetrics,
   hsmNodeMetrics,
   localController,
+  localRefusals,
   proxyMetrics,
   startChaos,
 } from '@hsmlab/operator'
 import type { Clock } from '@hsmlab/ports'
-import type { ControlMethods, LocalHandlers, RecordedCall } from '@hsmlab/protocol/local'
+import type { ControlMethods, LocalHandlers, RecordedCall, Refusal } from '@hsmlab/protocol/local'
 import {
   type Between,
   type Cluster,
@@ -67,12 +68,14 @@ export const startSimulatedCluster = async ({
   const world = newWorld(ground, `playground ${seed}`, 'real')
   const faults = faultsBetween()
   let calls: () => ReadonlyArray<RecordedCall> = () => []
+  let refusals: () => ReadonlyArray<Refusal> = () => []
   const between: Between = {
     ...faults.between,
     proxy: (ports) => {
       const own = faults.between.proxy(ports)
       const opened = openNotebook(own)
-      ;({ calls } = opened)
+      calls = opened.calls
+      refusals = opened.notebook.latest.all
       return { ...own, notebook: opened.notebook }
     },
   }
@@ -121,6 +124,7 @@ export const startSimulatedCluster = async ({
     logOwners: [],
     dueWork: [],
     recorders: [],
+    refusals: [localRefusals('client-proxy', { all: () => refusals() })],
     awsCalls: { awsCalls: refuse, logStatus: refuse },
     metrics: [
       () => {

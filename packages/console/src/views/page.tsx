@@ -16,6 +16,7 @@ import { Keys } from './keys.tsx'
 import { Kms } from './kms.tsx'
 import { Learn } from './learn.tsx'
 import { Metrics } from './metrics.tsx'
+import { Refusals } from './refusals.tsx'
 import { Region } from './region.tsx'
 import { Scenarios } from './scenarios.tsx'
 import { TimeBar } from './time-bar.tsx'
@@ -30,6 +31,7 @@ const TITLES: Readonly<Record<View, string>> = {
   backups: 'Backups',
   aws: 'AWS calls',
   calls: 'Calls',
+  refusals: 'Refusals',
   metrics: 'Metrics',
   learn: 'Learn',
   scenarios: 'Scenarios',
@@ -93,6 +95,7 @@ export const Page = ({
       {view.value === 'backups' && <Backups />}
       {view.value === 'aws' && <Aws call={call} />}
       {view.value === 'calls' && <Calls call={call} />}
+      {view.value === 'refusals' && <Refusals call={call} />}
       {view.value === 'metrics' && <Metrics />}
       {view.value === 'learn' && <Learn call={call} ask={ask} />}
       {view.value === 'scenarios' && <Scenarios call={call} />}

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKG, CKM, type CkmName, CKZ, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { CKG, CKM, type CkmName, CKZ, type MechanismParameter, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
 import type {
   CryptoEngine,
-  CryptoFailure,
   CryptoResult,
   CurveName,
   KeyMaterial,
@@ -13,7 +12,7 @@ import type {
 } from '../engine.ts'
 
 /** The result, for a test that expects one. */
-export const rightOf = <A>(result: E.Either<CryptoFailure, A>): A => {
+export const rightOf = <A>(result: E.Either<Rejection, A>): A => {
   if (E.isLeft(result)) throw new Error(`the engine answered ${result.left._tag}`)
   return result.right
 }

@@ -1,15 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/pkcs11'
 import { bytesToNumber, numberToBytes } from '../bytes.ts'
 import { rsaParts } from '../der/rsa-keys.ts'
 import type { CryptoResult } from '../engine.ts'
 import { modularPower } from '../modular.ts'
 import type { RsaPrivateKey, RsaPublicKey } from '../processor/backend.ts'
-import { failed } from '../processor/results.ts'
+import { ABOVE_MODULUS } from '../processor/results.ts'
 
 /** A block below the modulus as a number; RFC 8017 §5.1.1 and §5.1.2, step 1. */
 const withBlock = (block: Uint8Array, modulus: bigint, compute: (value: bigint) => bigint): CryptoResult => {
   const value = bytesToNumber(block)
-  return value < modulus ? E.right(numberToBytes(compute(value), block.length)) : failed('CKR_DATA_INVALID')
+  return value < modulus ? E.right(numberToBytes(compute(value), block.length)) : ABOVE_MODULUS
 }
 
 /** RSADP and RSASP1 by the Chinese remainder theorem, its result proven with the public exponent. */
@@ -37,7 +38,7 @@ export const nobleRsaPrivateKey = (pkcs8: Uint8Array): RsaPrivateKey | undefined
       if (E.isLeft(result)) return result
       return modularPower(bytesToNumber(result.right), e, n) === bytesToNumber(block)
         ? result
-        : failed('CKR_DEVICE_ERROR')
+        : refuse('CKR_DEVICE_ERROR', 'The numbers of the RSA key do not belong together.')
     },
     close: () => {},
   }

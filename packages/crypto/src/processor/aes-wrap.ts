@@ -4,7 +4,7 @@ import { equalBytes } from '../bytes.ts'
 import type { CryptoResult } from '../engine.ts'
 import type { AesKey, Direction } from './backend.ts'
 import { padded, unpadded } from './pkcs7.ts'
-import { failed } from './results.ts'
+import { badParameter, DECRYPTION_FAILED, lengthRange } from './results.ts'
 
 /** How a payload comes to whole blocks: not at all (RFC 3394), by PKCS#5 before that, or by zeros (RFC 5649). */
 export type WrapPadding = 'none' | 'pkcs5' | 'zeros'
@@ -20,20 +20,24 @@ const isGoodIv = (parameter: MechanismParameter): boolean =>
   parameter._tag === 'none' || (parameter._tag === 'iv' && equalBytes(parameter.iv, IV))
 
 const wrap = (key: AesKey, padding: WrapPadding, payload: Uint8Array): CryptoResult => {
-  if (padding === 'zeros')
-    return payload.length === 0 ? failed('CKR_DATA_LEN_RANGE') : E.right(key.wrap('KWP', payload))
+  if (padding === 'zeros') {
+    return payload.length === 0 ? lengthRange('encrypt', 0, 'at least 1 byte') : E.right(key.wrap('KWP', payload))
+  }
   const blocks = padding === 'pkcs5' ? padded(payload, BLOCK) : payload
   const fits = blocks.length % BLOCK === 0 && blocks.length >= PAYLOAD_MIN
-  return fits ? E.right(key.wrap('KW', blocks)) : failed('CKR_DATA_LEN_RANGE')
+  if (fits) return E.right(key.wrap('KW', blocks))
+  const takes =
+    padding === 'pkcs5' ? `at least ${BLOCK} bytes` : `a multiple of ${BLOCK} bytes, at least ${PAYLOAD_MIN}`
+  return lengthRange('encrypt', payload.length, takes, 'CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD wraps keys of any length.')
 }
 
 const unwrap = (key: AesKey, padding: WrapPadding, wrapped: Uint8Array): CryptoResult => {
   if (wrapped.length % BLOCK !== 0 || wrapped.length < WRAPPED_MIN[padding]) {
-    return failed('CKR_ENCRYPTED_DATA_LEN_RANGE')
+    return lengthRange('decrypt', wrapped.length, `a multiple of ${BLOCK} bytes, at least ${WRAPPED_MIN[padding]}`)
   }
   const blocks = key.unwrap(padding === 'zeros' ? 'KWP' : 'KW', wrapped)
   const payload = blocks && padding === 'pkcs5' ? unpadded(blocks, BLOCK) : blocks
-  return payload === undefined ? failed('CKR_ENCRYPTED_DATA_INVALID') : E.right(payload)
+  return payload === undefined ? DECRYPTION_FAILED : E.right(payload)
 }
 
 /** CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD, …_PKCS5_PAD and …_ZERO_PAD (*AES key wrapping in AWS CloudHSM*). */
@@ -44,6 +48,7 @@ export const aesWrap = (
   parameter: MechanismParameter,
   input: Uint8Array,
 ): CryptoResult => {
-  if (!isGoodIv(parameter)) return failed('CKR_MECHANISM_PARAM_INVALID')
+  if (!isGoodIv(parameter))
+    return badParameter('CloudHSM wraps only with the default IV, 8 bytes of 0xA6.', 'Give no IV.')
   return direction === 'encrypt' ? wrap(key, padding, input) : unwrap(key, padding, input)
 }

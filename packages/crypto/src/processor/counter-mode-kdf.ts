@@ -1,27 +1,40 @@
 import { concatBytes } from '@noble/hashes/utils.js'
 import * as E from 'fp-ts/lib/Either.js'
-import { CK_SP800_108_DKM_LENGTH_METHOD, CKM, type CounterKdfField, type MechanismParameter } from '@hsmlab/pkcs11'
+import {
+  CK_SP800_108_DKM_LENGTH_METHOD,
+  CKM,
+  type CounterKdfField,
+  type MechanismParameter,
+  nameOf,
+  type Rejection,
+} from '@hsmlab/pkcs11'
 import { numberToBytes } from '../bytes.ts'
-import type { CryptoFailure, CryptoResult } from '../engine.ts'
+import type { CryptoResult } from '../engine.ts'
 import { HASHES } from '../hashes.ts'
 import { mechanismFacts } from '../mechanisms.ts'
 import type { Handle } from './open-key.ts'
-import { PARAMETER_INVALID, WRONG_KEY } from './results.ts'
+import { badParameter, WRONG_KEY, WRONG_PARAMETER } from './results.ts'
 
 /** What CloudHSM takes, in bits (AWS's samples `hmac_kdf`, `aes_cmac_kdf` and `AesCmacKdfOperationsRunner`). */
 const COUNTER_BITS: ReadonlySet<number> = new Set([8, 16, 32])
 const LENGTH_BITS: ReadonlySet<number> = new Set([8, 16, 32, 64])
 
+const BAD_FIELD = badParameter(
+  'A counter has 8, 16 or 32 bits. A length has 8, 16, 32 or 64 bits, is wide enough for the length of the key, and has ' +
+    'the method CK_SP800_108_DKM_LENGTH_SUM_OF_KEYS.',
+)
+
 type Prf = Readonly<{ bytes: number; compute: (message: Uint8Array) => Uint8Array }>
 type BaseKey = Extract<Handle, { _tag: 'aes' | 'mac' }>
 
 /** CMAC is AES's; HMAC takes any secret key. */
-const prfOf = (base: BaseKey, prf: number): E.Either<CryptoFailure, Prf> => {
+const prfOf = (base: BaseKey, prf: number): E.Either<Rejection, Prf> => {
   if (prf === CKM.CKM_AES_CMAC) {
     return base._tag === 'aes' ? E.right({ bytes: 16, compute: base.key.cmac }) : WRONG_KEY
   }
   const facts = mechanismFacts(prf)
-  if (facts?.algorithm !== 'hmac' || facts.hash === undefined) return PARAMETER_INVALID
+  if (facts?.algorithm !== 'hmac' || facts.hash === undefined)
+    return badParameter(`The PRF is ${nameOf(CKM, prf)}, and must be CKM_AES_CMAC or an HMAC.`)
   const { hash } = facts
   return E.right({ bytes: HASHES[hash].bytes, compute: (message) => base.key.mac(hash, message) })
 }
@@ -57,10 +70,11 @@ const bytesOf = (field: CounterKdfField, counter: number, lengthBits: number): U
 
 /** CKM_SP800_108_COUNTER_KDF (SP 800-108 rev. 1 §4.1, PKCS#11 v3.1 §6.26.6): one counter, wherever it stands. */
 export const deriveByCounter = (base: BaseKey, parameter: MechanismParameter, length: number): CryptoResult => {
-  if (parameter._tag !== 'counter-kdf') return PARAMETER_INVALID
+  if (parameter._tag !== 'counter-kdf') return WRONG_PARAMETER
   const { fields } = parameter
   const counters = fields.filter(({ _tag }) => _tag === 'counter')
-  if (counters.length !== 1 || !fields.every((field) => isGood(field, length * 8))) return PARAMETER_INVALID
+  if (counters.length !== 1) return badParameter(`The KDF's input has ${counters.length} counters, and needs one.`)
+  if (!fields.every((field) => isGood(field, length * 8))) return BAD_FIELD
   const prf = prfOf(base, parameter.prf)
   if (E.isLeft(prf)) return prf
   const { bytes, compute } = prf.right

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Mechanism } from '@hsmlab/pkcs11'
-import type { CryptoEngine, CryptoFailure, CryptoResult, OpenKey } from '../engine.ts'
+import { type Mechanism, refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { CryptoEngine, CryptoResult, OpenKey } from '../engine.ts'
+import { lackingFunction, unknownMechanism } from '../mechanism-rules.ts'
 import { type MechanismFacts, mechanismFacts, type MechanismFunction, takesParameter } from '../mechanisms.ts'
 import { andThen, type CryptoBackend, type Direction, type MaybePromise } from './backend.ts'
 import { cipherWith } from './ciphers.ts'
@@ -8,7 +9,7 @@ import { deriveByCounter } from './counter-mode-kdf.ts'
 import { deriveEcdh } from './ecdh.ts'
 import { closeHandle, GENERIC_SECRET_BYTES_MAX, type Handle, openKey } from './open-key.ts'
 import { publicHalf } from './public-half.ts'
-import { DATA_LEN_RANGE, failed, PARAMETER_INVALID, WRONG_KEY } from './results.ts'
+import { lengthRange, WRONG_KEY, WRONG_MECHANISM, WRONG_PARAMETER } from './results.ts'
 import { signWith, verifyWith } from './signatures.ts'
 import { ofAKey } from './wrap-codes.ts'
 
@@ -29,14 +30,15 @@ const KEY_TYPES = {
 const ML_DSA_SEED_BYTES = 32
 
 /** The row of a mechanism that has the wanted function and has the right kind of parameter. */
-const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<CryptoFailure, MechanismFacts> => {
+const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<Rejection, MechanismFacts> => {
   const facts = mechanismFacts(mechanism.type)
-  if (!facts?.functions.includes(wanted)) return failed('CKR_MECHANISM_INVALID')
-  return takesParameter(facts, mechanism.parameter) ? E.right(facts) : PARAMETER_INVALID
+  if (facts === undefined) return E.left(unknownMechanism(mechanism.type))
+  if (!facts.functions.includes(wanted)) return E.left(lackingFunction(facts, wanted))
+  return takesParameter(facts, mechanism.parameter) ? E.right(facts) : WRONG_PARAMETER
 }
 
-const isTooLong = (facts: MechanismFacts, message: Uint8Array): boolean =>
-  facts.limitBytes !== undefined && message.length > facts.limitBytes
+const tooLong = ({ limitBytes = Infinity }: MechanismFacts, { length }: Uint8Array): CryptoResult | undefined =>
+  length > limitBytes ? lengthRange('sign', length, `at most ${limitBytes} bytes`) : undefined
 
 /** The engine that a backend's arithmetic makes. */
 export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
@@ -58,9 +60,9 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
   }
 
   /** Whether the key is open and of a type that the mechanism works with. */
-  const handleFor = (key: OpenKey, facts: MechanismFacts): E.Either<CryptoFailure, Handle> => {
+  const handleFor = (key: OpenKey, facts: MechanismFacts): E.Either<Rejection, Handle> => {
     const handle = handles.get(key)
-    if (handle === undefined) return failed('CKR_KEY_HANDLE_INVALID')
+    if (handle === undefined) return refuse('CKR_KEY_HANDLE_INVALID', 'The key was deleted or changed in the meantime.')
     return facts.keyTypes.includes(key.keyType) ? E.right(handle) : WRONG_KEY
   }
 
@@ -68,7 +70,7 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     const plan = planned(mechanism, 'digest')
     if (E.isLeft(plan)) return plan
     const { hash } = plan.right
-    return hash === undefined ? failed('CKR_MECHANISM_INVALID') : E.right(backend.hash(hash, message))
+    return hash === undefined ? WRONG_MECHANISM : E.right(backend.hash(hash, message))
   }
 
   const sign: CryptoEngine['sign'] = (key, mechanism, message): MaybePromise<CryptoResult> => {
@@ -76,8 +78,7 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     if (E.isLeft(plan)) return plan
     const handle = handleFor(key, plan.right)
     if (E.isLeft(handle)) return handle
-    if (isTooLong(plan.right, message)) return DATA_LEN_RANGE
-    return signWith(backend, handle.right, plan.right, mechanism.parameter, message)
+    return tooLong(plan.right, message) ?? signWith(backend, handle.right, plan.right, mechanism.parameter, message)
   }
 
   const verify: CryptoEngine['verify'] = (key, mechanism, message, signature): MaybePromise<CryptoResult> => {
@@ -85,8 +86,10 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     if (E.isLeft(plan)) return plan
     const handle = handleFor(key, plan.right)
     if (E.isLeft(handle)) return handle
-    if (isTooLong(plan.right, message)) return DATA_LEN_RANGE
-    return verifyWith(backend, handle.right, plan.right, mechanism.parameter, message, signature)
+    return (
+      tooLong(plan.right, message) ??
+      verifyWith(backend, handle.right, plan.right, mechanism.parameter, message, signature)
+    )
   }
 
   /** Of data or of keys: `wanted` says which. */
@@ -109,7 +112,9 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     if (E.isLeft(plan)) return plan
     const opened = handleFor(key, plan.right)
     if (E.isLeft(opened)) return opened
-    if (lengthBytes < 1 || lengthBytes > GENERIC_SECRET_BYTES_MAX) return failed('CKR_KEY_SIZE_RANGE')
+    if (lengthBytes < 1 || lengthBytes > GENERIC_SECRET_BYTES_MAX) {
+      return refuse('CKR_KEY_SIZE_RANGE', `A derived key has 1 to ${GENERIC_SECRET_BYTES_MAX} bytes.`)
+    }
     const handle = opened.right
     if (handle._tag === 'ec-private') return deriveEcdh(backend, handle, mechanism.parameter, lengthBytes)
     const isBase = handle._tag === 'aes' || handle._tag === 'mac'

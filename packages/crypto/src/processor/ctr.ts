@@ -3,7 +3,7 @@ import type { MechanismParameter } from '@hsmlab/pkcs11'
 import { bytesToNumber, numberToBytes } from '../bytes.ts'
 import type { CryptoResult } from '../engine.ts'
 import type { AesKey, Direction } from './backend.ts'
-import { lengthRange, PARAMETER_INVALID } from './results.ts'
+import { badParameter, lengthRange } from './results.ts'
 
 const BLOCK = 16
 
@@ -17,12 +17,15 @@ export const ctr = (
   parameter: MechanismParameter,
   input: Uint8Array,
 ): CryptoResult => {
-  if (parameter._tag !== 'ctr' || parameter.counterBlock.length !== BLOCK) return PARAMETER_INVALID
+  if (parameter._tag !== 'ctr' || parameter.counterBlock.length !== BLOCK)
+    return badParameter(`The counter block must have ${BLOCK} bytes.`)
   const { counterBits, counterBlock } = parameter
-  if (!Number.isInteger(counterBits) || counterBits < 1 || counterBits > 128) return PARAMETER_INVALID
+  if (!Number.isInteger(counterBits) || counterBits < 1 || counterBits > 128)
+    return badParameter('The counter has 1 to 128 bits.')
   const period = 1n << BigInt(counterBits)
   const blocks = BigInt(Math.ceil(input.length / BLOCK))
-  if (blocks > period) return lengthRange(direction)
+  if (blocks > period)
+    return lengthRange(direction, input.length, `at most ${period} blocks with a counter of ${counterBits} bits`)
 
   const start = bytesToNumber(counterBlock)
   const untilWrap = period - (start % period)

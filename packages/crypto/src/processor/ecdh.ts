@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKD, type MechanismParameter } from '@hsmlab/pkcs11'
+import { CKD, type MechanismParameter, nameOf, refuse } from '@hsmlab/pkcs11'
 import { ecPointOf, isPointOn } from '../der/ec-point.ts'
 import type { CryptoResult } from '../engine.ts'
 import type { HashName } from '../hashes.ts'
 import { x963Kdf } from '../x963-kdf.ts'
 import { andThen, type CryptoBackend, type MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
-import { failed, PARAMETER_INVALID } from './results.ts'
+import { badParameter, WRONG_PARAMETER } from './results.ts'
 import { hasher } from './hasher.ts'
 
 /** CloudHSM's names and the standard ones. */
@@ -33,16 +33,29 @@ export const deriveEcdh = (
   parameter: MechanismParameter,
   length: number,
 ): MaybePromise<CryptoResult> => {
-  if (parameter._tag !== 'ecdh') return PARAMETER_INVALID
+  if (parameter._tag !== 'ecdh') return WRONG_PARAMETER
   const { kdf, sharedData, publicData } = parameter
   const hash = HASH_OF_KDF.get(kdf)
-  if (hash === undefined && (kdf !== CKD.CKD_NULL || sharedData.length > 0)) return PARAMETER_INVALID
+  if (hash === undefined && kdf !== CKD.CKD_NULL) {
+    return badParameter(`CloudHSM does not have the KDF ${nameOf(CKD, kdf)}.`, 'Use CKD_CLOUDHSM_X963_SHA256_KDF.')
+  }
+  if (hash === undefined && sharedData.length > 0) return badParameter('CKD_NULL takes no shared data.')
   const point = ecPointOf(publicData)
-  if (point === undefined || !isPointOn(curve, point)) return failed('CKR_PUBLIC_KEY_INVALID')
+  if (point === undefined || !isPointOn(curve, point)) {
+    return refuse(
+      'CKR_PUBLIC_KEY_INVALID',
+      `The other side's public key is no uncompressed point on the curve ${curve}.`,
+    )
+  }
   return andThen(key.agree(point), (agreed): CryptoResult => {
     if (E.isLeft(agreed)) return agreed
     const secret = agreed.right
-    if (hash === undefined && length > secret.length) return failed('CKR_KEY_SIZE_RANGE')
+    if (hash === undefined && length > secret.length) {
+      return refuse(
+        'CKR_KEY_SIZE_RANGE',
+        `Without a KDF, a key derived on this curve has at most ${secret.length} bytes.`,
+      )
+    }
     const derived =
       hash === undefined
         ? secret.slice(secret.length - length)

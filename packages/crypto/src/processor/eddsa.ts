@@ -1,19 +1,20 @@
-import type { MechanismParameter } from '@hsmlab/pkcs11'
+import type { MechanismParameter, Rejection } from '@hsmlab/pkcs11'
 import * as E from 'fp-ts/lib/Either.js'
-import type { CryptoFailure, CryptoResult } from '../engine.ts'
+import type { CryptoResult } from '../engine.ts'
 import { HASHES } from '../hashes.ts'
 import type { CryptoBackend, MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
-import { DATA_LEN_RANGE, PARAMETER_INVALID, verdict } from './results.ts'
+import { badParameter, lengthRange, verdict } from './results.ts'
 
 /** *Supported mechanisms for the PKCS #11 library*: none for Ed25519, `phFlag` and no context for Ed25519ph. */
-const isPrehashed = (parameter: MechanismParameter): E.Either<CryptoFailure, boolean> => {
+const isPrehashed = (parameter: MechanismParameter): E.Either<Rejection, boolean> => {
   if (parameter._tag === 'none') return E.right(false)
   const fits = parameter._tag === 'eddsa' && parameter.prehash && parameter.context.length === 0
-  return fits ? E.right(true) : PARAMETER_INVALID
+  return fits ? E.right(true) : badParameter('Ed25519 takes no parameter. Ed25519ph takes phFlag and no context.')
 }
 
 const isDigest = (message: Uint8Array): boolean => message.length === HASHES['SHA-512'].bytes
+const notADigest = ({ length }: Uint8Array): CryptoResult => lengthRange('sign', length, 'a SHA-512 digest of 64 bytes')
 
 /** CKM_CLOUDHSM_EDDSA. Ed25519ph takes the SHA-512 digest that the client made, so that its messages have no limit. */
 export const signEddsa = (
@@ -25,7 +26,7 @@ export const signEddsa = (
   const prehashed = isPrehashed(parameter)
   if (E.isLeft(prehashed)) return prehashed
   if (!prehashed.right) return E.right(backend.ed25519.sign(seed, message))
-  return isDigest(message) ? backend.ed25519ph.sign(seed, message) : DATA_LEN_RANGE
+  return isDigest(message) ? backend.ed25519ph.sign(seed, message) : notADigest(message)
 }
 
 export const verifyEddsa = (
@@ -38,5 +39,5 @@ export const verifyEddsa = (
   const prehashed = isPrehashed(parameter)
   if (E.isLeft(prehashed)) return prehashed
   if (!prehashed.right) return verdict(backend.ed25519.verify(publicKey, message, signature))
-  return isDigest(message) ? backend.ed25519ph.verify(publicKey, message, signature) : DATA_LEN_RANGE
+  return isDigest(message) ? backend.ed25519ph.verify(publicKey, message, signature) : notADigest(message)
 }

@@ -1,10 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import { bitLength, bytesToNumber, withoutLeadingZeros } from '../bytes.ts'
 import { CURVES } from '../curves.ts'
 import { isPointOn } from '../der/ec-point.ts'
 import { rsaParts } from '../der/rsa-keys.ts'
 import { ML_DSA_PUBLIC_KEY_BYTES } from '../der/ml-dsa-keys.ts'
-import type { CryptoFailure, CurveName, KeyMaterial, MlDsaParameterSet } from '../engine.ts'
+import type { CurveName, KeyMaterial, MlDsaParameterSet } from '../engine.ts'
 import type {
   AesKey,
   BlockCipherKey,
@@ -15,7 +16,6 @@ import type {
   RsaPrivateKey,
   RsaPublicKey,
 } from './backend.ts'
-import { failed } from './results.ts'
 
 /** A key as the processor holds it: what the backend made of it, and the sizes that rules ask for. */
 export type Handle =
@@ -31,7 +31,7 @@ export type Handle =
   | Readonly<{ _tag: 'ml-dsa-private'; bits: number; parameterSet: MlDsaParameterSet; secretKey: Uint8Array }>
   | Readonly<{ _tag: 'ml-dsa-public'; bits: number; parameterSet: MlDsaParameterSet; publicKey: Uint8Array }>
 
-type Opened = E.Either<CryptoFailure, Handle>
+type Opened = E.Either<Rejection, Handle>
 
 /** *Supported key types for the PKCS #11 library*: a generic secret has 1 to 800 bytes. */
 export const GENERIC_SECRET_BYTES_MAX = 800
@@ -41,7 +41,10 @@ const KEY_BYTES = 32
 /** As C_GetMechanismInfo counts for Edwards curves (PKCS#11 v3.1 §6.3.14). */
 const ED25519_BITS = 255
 
-const INVALID: Opened = failed('CKR_ATTRIBUTE_VALUE_INVALID')
+const INVALID: Opened = refuse(
+  'CKR_ATTRIBUTE_VALUE_INVALID',
+  'The value has a size or range that such a key cannot have.',
+)
 
 const isAesLength = (length: number): boolean => length === 16 || length === 24 || length === 32
 

@@ -1,20 +1,46 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CkrName } from '@hsmlab/pkcs11'
-import type { CryptoFailure, CryptoResult } from '../engine.ts'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { CryptoResult } from '../engine.ts'
 import type { Direction } from './backend.ts'
 
-export const failed = (tag: CkrName): E.Either<CryptoFailure, never> => E.left({ _tag: tag })
+type Refused = E.Either<Rejection, never>
 
 const VALID: CryptoResult = E.right(new Uint8Array(0))
-export const SIGNATURE_INVALID: CryptoResult = failed('CKR_SIGNATURE_INVALID')
-export const SIGNATURE_LEN_RANGE = failed('CKR_SIGNATURE_LEN_RANGE')
-export const DATA_LEN_RANGE = failed('CKR_DATA_LEN_RANGE')
-export const PARAMETER_INVALID = failed('CKR_MECHANISM_PARAM_INVALID')
-export const WRONG_KEY = failed('CKR_KEY_TYPE_INCONSISTENT')
+export const SIGNATURE_INVALID = refuse('CKR_SIGNATURE_INVALID', 'The signature does not match the data and the key.')
+export const WRONG_KEY = refuse(
+  'CKR_KEY_TYPE_INCONSISTENT',
+  'The mechanism does not work with this kind of key, or with this half of a key pair.',
+)
+export const WRONG_PARAMETER = refuse(
+  'CKR_MECHANISM_PARAM_INVALID',
+  'The parameter is not of the kind that the mechanism takes.',
+)
+export const WRONG_MECHANISM = refuse('CKR_MECHANISM_INVALID', 'The mechanism does not do this with such a key.')
+export const ABOVE_MODULUS = refuse('CKR_DATA_INVALID', 'As a number, the input is not below the modulus of the key.')
+
+/** One text for every cause: different texts would be a padding oracle (RFC 8017 §7.2). */
+export const DECRYPTION_FAILED = refuse(
+  'CKR_ENCRYPTED_DATA_INVALID',
+  'The input does not decrypt: it was made with another key, mechanism or parameter, or it was altered.',
+)
 
 /** The answer of a verification. */
 export const verdict = (holds: boolean): CryptoResult => (holds ? VALID : SIGNATURE_INVALID)
 
-/** The input has a length that the mechanism does not take. */
-export const lengthRange = (direction: Direction): E.Either<CryptoFailure, never> =>
-  direction === 'encrypt' ? DATA_LEN_RANGE : failed('CKR_ENCRYPTED_DATA_LEN_RANGE')
+export const badParameter = (message: string, cure?: string): Refused =>
+  refuse('CKR_MECHANISM_PARAM_INVALID', message, cure)
+
+/** The input has a length that the mechanism does not take. `takes`: the lengths that it does, as in `at most 64 bytes`. */
+export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, cure?: string): Refused =>
+  refuse(
+    direction === 'decrypt' ? 'CKR_ENCRYPTED_DATA_LEN_RANGE' : 'CKR_DATA_LEN_RANGE',
+    `The input has ${bytes} bytes, and the mechanism takes ${takes}.`,
+    cure,
+  )
+
+export const signatureLengthRange = (bytes: number, wantedBytes: number): Refused =>
+  refuse(
+    'CKR_SIGNATURE_LEN_RANGE',
+    `The signature has ${bytes} bytes, and one of this key and mechanism has ${wantedBytes}.`,
+    'Check key and mechanism. An ECDSA signature is r and s side by side, without DER.',
+  )

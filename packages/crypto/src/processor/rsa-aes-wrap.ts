@@ -4,10 +4,11 @@ import type { MechanismParameter } from '@hsmlab/pkcs11'
 import type { CryptoResult } from '../engine.ts'
 import { andThen, type CryptoBackend, type MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
-import { DATA_LEN_RANGE, failed, PARAMETER_INVALID } from './results.ts'
+import { badParameter, DECRYPTION_FAILED, lengthRange } from './results.ts'
 import { decryptRsa, encryptRsa } from './rsa-encryption.ts'
 
 const AES_BITS: ReadonlySet<number> = new Set([128, 192, 256])
+const BAD_AES_BITS = badParameter('The temporary AES key has 128, 192 or 256 bits.')
 /** RFC 5649 §4.2: what KWP gives is a multiple of 8 bytes, 16 at least. */
 const WRAPPED_MIN = 16
 
@@ -21,8 +22,8 @@ export const wrapRsaAes = (
   parameter: MechanismParameter,
   payload: Uint8Array,
 ): CryptoResult => {
-  if (parameter._tag !== 'rsa-aes-wrap' || !AES_BITS.has(parameter.aesKeyBits)) return PARAMETER_INVALID
-  if (payload.length === 0) return DATA_LEN_RANGE
+  if (parameter._tag !== 'rsa-aes-wrap' || !AES_BITS.has(parameter.aesKeyBits)) return BAD_AES_BITS
+  if (payload.length === 0) return lengthRange('encrypt', 0, 'at least 1 byte')
   const value = backend.randomBytes(parameter.aesKeyBits / 8)
   const wrappedKey = encryptRsa(backend, handle, 'rsa-aes-wrap', parameter, value)
   const aes = backend.openAes(value)
@@ -42,10 +43,13 @@ export const unwrapRsaAes = (
   parameter: MechanismParameter,
   wrapped: Uint8Array,
 ): MaybePromise<CryptoResult> => {
-  if (parameter._tag !== 'rsa-aes-wrap' || !AES_BITS.has(parameter.aesKeyBits)) return PARAMETER_INVALID
+  if (parameter._tag !== 'rsa-aes-wrap' || !AES_BITS.has(parameter.aesKeyBits)) return BAD_AES_BITS
   const first = wrapped.subarray(0, handle.modulusBytes)
   const second = wrapped.subarray(handle.modulusBytes)
-  if (second.length < WRAPPED_MIN || second.length % 8 !== 0) return failed('CKR_ENCRYPTED_DATA_LEN_RANGE')
+  if (second.length < WRAPPED_MIN || second.length % 8 !== 0) {
+    const takes = `${handle.modulusBytes} bytes and then a multiple of 8, at least ${WRAPPED_MIN}`
+    return lengthRange('decrypt', wrapped.length, takes)
+  }
   const keyBytes = parameter.aesKeyBits / 8
   return andThen(decryptRsa(backend, handle, 'rsa-aes-wrap', parameter, first), (opened): CryptoResult => {
     if (E.isLeft(opened) && opened.left._tag !== 'CKR_ENCRYPTED_DATA_INVALID') return opened
@@ -55,6 +59,6 @@ export const unwrapRsaAes = (
     const payload = aes.unwrap('KWP', second)
     aes.close()
     value.fill(0)
-    return isKey && payload !== undefined ? E.right(payload) : failed('CKR_ENCRYPTED_DATA_INVALID')
+    return isKey && payload !== undefined ? E.right(payload) : DECRYPTION_FAILED
   })
 }

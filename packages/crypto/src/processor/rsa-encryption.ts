@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKZ, type MechanismParameter } from '@hsmlab/pkcs11'
-import type { CryptoFailure, CryptoResult } from '../engine.ts'
+import { CKZ, type MechanismParameter, type Rejection } from '@hsmlab/pkcs11'
+import type { CryptoResult } from '../engine.ts'
 import { hashOfMechanism, hashOfMgf } from '../hashes.ts'
 import type { Algorithm } from '../mechanisms.ts'
 import { leftPadded } from '../rsa/left-padded.ts'
@@ -8,10 +8,8 @@ import { oaepDecode, oaepEncode, oaepRoom } from '../rsa/oaep.ts'
 import { PKCS1_OVERHEAD, pkcs1EncryptionPad, pkcs1EncryptionUnpad } from '../rsa/pkcs1-padding.ts'
 import { andThen, type CryptoBackend, type MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
-import { DATA_LEN_RANGE, failed, PARAMETER_INVALID } from './results.ts'
+import { badParameter, DECRYPTION_FAILED, lengthRange, WRONG_MECHANISM, WRONG_PARAMETER } from './results.ts'
 import { hasher } from './hasher.ts'
-
-const DECRYPTION_FAILED = failed('CKR_ENCRYPTED_DATA_INVALID')
 
 /** How a plaintext becomes a block as wide as the modulus, and comes out of it again. */
 type Padding = Readonly<{
@@ -25,15 +23,19 @@ type PaddingOf = (
   backend: CryptoBackend,
   modulusBytes: number,
   parameter: MechanismParameter,
-) => E.Either<CryptoFailure, Padding>
+) => E.Either<Rejection, Padding>
 
 /** CloudHSM takes one hash for both places; a source of 0 without data means the same as an empty label. */
 const oaep: PaddingOf = (backend, modulusBytes, parameter) => {
-  if (parameter._tag !== 'oaep' && parameter._tag !== 'rsa-aes-wrap') return PARAMETER_INVALID
+  if (parameter._tag !== 'oaep' && parameter._tag !== 'rsa-aes-wrap') return WRONG_PARAMETER
   const name = hashOfMechanism(parameter.hash)
-  if (name === undefined || hashOfMgf(parameter.mgf) !== name) return PARAMETER_INVALID
+  if (name === undefined || hashOfMgf(parameter.mgf) !== name) {
+    return badParameter('OAEP takes SHA-1 or a SHA-2 hash, and CloudHSM needs the same one for MGF1.')
+  }
   const { source, sourceData } = parameter
-  if (source !== CKZ.CKZ_DATA_SPECIFIED && (source !== 0 || sourceData.length > 0)) return PARAMETER_INVALID
+  if (source !== CKZ.CKZ_DATA_SPECIFIED && (source !== 0 || sourceData.length > 0)) {
+    return badParameter('The source of OAEP must be CKZ_DATA_SPECIFIED.')
+  }
   const hash = hasher(backend, name)
   return E.right({
     room: oaepRoom(hash, modulusBytes),
@@ -68,8 +70,7 @@ const paddingFor = (
   modulusBytes: number,
   algorithm: Algorithm,
   parameter: MechanismParameter,
-): E.Either<CryptoFailure, Padding> =>
-  PADDINGS[algorithm]?.(backend, modulusBytes, parameter) ?? failed('CKR_MECHANISM_INVALID')
+): E.Either<Rejection, Padding> => PADDINGS[algorithm]?.(backend, modulusBytes, parameter) ?? WRONG_MECHANISM
 
 /** CKM_RSA_PKCS, CKM_RSA_PKCS_OAEP and CKM_RSA_X_509 (PKCS#11 v3.1 §6.1). */
 export const encryptRsa = (
@@ -82,7 +83,8 @@ export const encryptRsa = (
   const padding = paddingFor(backend, modulusBytes, algorithm, parameter)
   if (E.isLeft(padding)) return padding
   const { room, pad } = padding.right
-  return plaintext.length > room ? DATA_LEN_RANGE : key.publicOperation(pad(plaintext))
+  if (plaintext.length > room) return lengthRange('encrypt', plaintext.length, `at most ${room} bytes with this key`)
+  return key.publicOperation(pad(plaintext))
 }
 
 export const decryptRsa = (
@@ -94,7 +96,8 @@ export const decryptRsa = (
 ): MaybePromise<CryptoResult> => {
   const padding = paddingFor(backend, modulusBytes, algorithm, parameter)
   if (E.isLeft(padding)) return padding
-  if (ciphertext.length !== modulusBytes) return failed('CKR_ENCRYPTED_DATA_LEN_RANGE')
+  if (ciphertext.length !== modulusBytes)
+    return lengthRange('decrypt', ciphertext.length, `${modulusBytes} bytes with this key`)
   return andThen(key.privateOperation(ciphertext), (block): CryptoResult => {
     if (E.isLeft(block)) return block.left._tag === 'CKR_DATA_INVALID' ? DECRYPTION_FAILED : block
     const plaintext = padding.right.unpad(block.right)

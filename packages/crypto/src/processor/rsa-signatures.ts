@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { MechanismParameter } from '@hsmlab/pkcs11'
+import type { MechanismParameter, Rejection } from '@hsmlab/pkcs11'
 import { equalBytes } from '../bytes.ts'
-import type { CryptoFailure, CryptoResult } from '../engine.ts'
+import type { CryptoResult } from '../engine.ts'
 import { hashOfMechanism, hashOfMgf } from '../hashes.ts'
 import type { MechanismFacts } from '../mechanisms.ts'
 import { digestInfo } from '../rsa/digest-info.ts'
@@ -10,12 +10,14 @@ import { leftPadded } from '../rsa/left-padded.ts'
 import { PKCS1_OVERHEAD, pkcs1SignaturePad } from '../rsa/pkcs1-padding.ts'
 import type { CryptoBackend, MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
-import { DATA_LEN_RANGE, failed, PARAMETER_INVALID, SIGNATURE_INVALID, verdict } from './results.ts'
+import { badParameter, lengthRange, SIGNATURE_INVALID, verdict, WRONG_MECHANISM, WRONG_PARAMETER } from './results.ts'
 import { hasher } from './hasher.ts'
 
 type PrivateHandle = Extract<Handle, { _tag: 'rsa-private' }>
 type PublicHandle = Extract<Handle, { _tag: 'rsa-public' }>
 type RsaHandle = PrivateHandle | PublicHandle
+
+const HASH_FIRST = 'Hash the message first, or use a mechanism that hashes it.'
 
 /** The digest that a signature covers: made here, or handed in. */
 const digestOf = (backend: CryptoBackend, facts: MechanismFacts, message: Uint8Array): Uint8Array =>
@@ -29,17 +31,21 @@ const pssPlan = (
   facts: MechanismFacts,
   parameter: MechanismParameter,
   message: Uint8Array,
-): E.Either<CryptoFailure, PssPlan> => {
-  if (parameter._tag !== 'pss') return PARAMETER_INVALID
+): E.Either<Rejection, PssPlan> => {
+  if (parameter._tag !== 'pss') return WRONG_PARAMETER
   const hash = hashOfMechanism(parameter.hash)
   const mgf = hashOfMgf(parameter.mgf)
-  if (hash === undefined || mgf === undefined) return PARAMETER_INVALID
-  if (facts.hash !== undefined && facts.hash !== hash) return PARAMETER_INVALID
+  if (hash === undefined || mgf === undefined) return badParameter('PSS and its MGF1 take SHA-1 or a SHA-2 hash.')
+  if (facts.hash !== undefined && facts.hash !== hash)
+    return badParameter(`${facts.name} needs ${facts.hash} in its parameter.`)
   const { saltLength } = parameter
   const rule = { hash: hasher(backend, hash), mgf: hasher(backend, mgf), saltLength }
-  if (!Number.isInteger(saltLength) || saltLength < 0 || !pssFits(rule, handle.bits)) return PARAMETER_INVALID
+  if (!Number.isInteger(saltLength) || saltLength < 0 || !pssFits(rule, handle.bits)) {
+    return badParameter('The salt of PSS is too long for this key and hash.')
+  }
   const digest = digestOf(backend, facts, message)
-  return digest.length === rule.hash.bytes ? E.right({ rule, digest }) : DATA_LEN_RANGE
+  if (digest.length === rule.hash.bytes) return E.right({ rule, digest })
+  return lengthRange('sign', digest.length, `a ${hash} digest of ${rule.hash.bytes} bytes`, HASH_FIRST)
 }
 
 const pkcs1Block = (
@@ -50,7 +56,8 @@ const pkcs1Block = (
 ): CryptoResult => {
   const digest = digestOf(backend, facts, message)
   const data = facts.hash === undefined ? digest : digestInfo(facts.hash, digest)
-  if (data.length > handle.modulusBytes - PKCS1_OVERHEAD) return DATA_LEN_RANGE
+  const room = handle.modulusBytes - PKCS1_OVERHEAD
+  if (data.length > room) return lengthRange('sign', data.length, `at most ${room} bytes with this key`, HASH_FIRST)
   return E.right(pkcs1SignaturePad(data, handle.modulusBytes))
 }
 
@@ -69,7 +76,9 @@ const pssBlock = (
 
 /** Of CKM_RSA_X_509: the message itself, an integer below the modulus. */
 const rawBlock = ({ modulusBytes }: RsaHandle, message: Uint8Array): CryptoResult =>
-  message.length > modulusBytes ? DATA_LEN_RANGE : E.right(leftPadded(message, modulusBytes))
+  message.length > modulusBytes
+    ? lengthRange('sign', message.length, `at most ${modulusBytes} bytes with this key`)
+    : E.right(leftPadded(message, modulusBytes))
 
 /** What a signature of these mechanisms is the private operation of; PSS is never twice the same. */
 const fixedBlock = (
@@ -79,7 +88,7 @@ const fixedBlock = (
   message: Uint8Array,
 ): CryptoResult => {
   if (facts.algorithm === 'rsa-raw') return rawBlock(handle, message)
-  return facts.algorithm === 'rsa-pkcs1' ? pkcs1Block(backend, handle, facts, message) : failed('CKR_MECHANISM_INVALID')
+  return facts.algorithm === 'rsa-pkcs1' ? pkcs1Block(backend, handle, facts, message) : WRONG_MECHANISM
 }
 
 /** CKM_RSA_PKCS, CKM_RSA_PKCS_PSS, their hashing forms, and CKM_RSA_X_509 (PKCS#11 v3.1 §6.1). */

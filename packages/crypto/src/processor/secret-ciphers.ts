@@ -6,7 +6,7 @@ import type { AesKey, BlockCipherKey, Direction } from './backend.ts'
 import { cbc, cbcPad, ecb } from './block-modes.ts'
 import { ctr } from './ctr.ts'
 import { gcm, gcmWithIv } from './gcm.ts'
-import { failed, lengthRange, WRONG_KEY } from './results.ts'
+import { lengthRange, WRONG_KEY, WRONG_MECHANISM } from './results.ts'
 
 const limitOf = (facts: MechanismFacts): number => facts.limitBytes ?? Number.MAX_SAFE_INTEGER
 
@@ -33,7 +33,7 @@ export const cipherAes = (
       return aesWrap(key, 'zeros', direction, parameter, input)
     default:
   }
-  if (input.length > limitBytes) return lengthRange(direction)
+  if (input.length > limitBytes) return lengthRange(direction, input.length, `at most ${limitBytes} bytes`)
   const cipher = { key, blockBytes: 16 }
   switch (facts.algorithm) {
     case 'aes-ecb':
@@ -45,7 +45,7 @@ export const cipherAes = (
     case 'aes-ctr':
       return ctr(key, direction, parameter, input)
     default:
-      return failed('CKR_MECHANISM_INVALID')
+      return WRONG_MECHANISM
   }
 }
 
@@ -57,7 +57,7 @@ export const cipherDes3 = (
   parameter: MechanismParameter,
   input: Uint8Array,
 ): CryptoResult => {
-  if (input.length > limitOf(facts)) return lengthRange(direction)
+  if (input.length > limitOf(facts)) return lengthRange(direction, input.length, `at most ${limitOf(facts)} bytes`)
   const cipher = { key, blockBytes: 8 }
   switch (facts.algorithm) {
     case 'des3-ecb':

@@ -6,7 +6,7 @@ import type { Algorithm, MechanismFacts } from '../mechanisms.ts'
 import type { CryptoBackend, MaybePromise, MlDsaInput } from './backend.ts'
 import { signEddsa, verifyEddsa } from './eddsa.ts'
 import type { Handle } from './open-key.ts'
-import { DATA_LEN_RANGE, SIGNATURE_LEN_RANGE, verdict, WRONG_KEY } from './results.ts'
+import { lengthRange, signatureLengthRange, verdict, WRONG_KEY } from './results.ts'
 import { signRsa, verifyRsa } from './rsa-signatures.ts'
 
 /** HMAC or CMAC over a message; `undefined` when the key is not for this mechanism. */
@@ -27,6 +27,8 @@ const ED25519_SIGNATURE_BYTES = 64
 
 const mlDsaInput = (algorithm: Algorithm): MlDsaInput => (algorithm === 'ml-dsa-mu' ? 'mu' : 'message')
 const isMlDsaInput = (kind: MlDsaInput, input: Uint8Array): boolean => kind === 'message' || input.length === MU_BYTES
+const notMu = ({ length }: Uint8Array): CryptoResult => lengthRange('sign', length, `the ${MU_BYTES} bytes of µ`)
+const NO_DIGEST = lengthRange('sign', 0, 'a digest')
 
 /** Signs with a key whose type is the mechanism's. */
 export const signWith = (
@@ -41,14 +43,14 @@ export const signWith = (
     case 'ec-private':
       if (algorithm !== 'ecdsa') return WRONG_KEY
       if (hash !== undefined) return handle.key.signMessage(hash, message)
-      return message.length === 0 ? DATA_LEN_RANGE : handle.key.signDigest(message)
+      return message.length === 0 ? NO_DIGEST : handle.key.signDigest(message)
     case 'rsa-private':
       return signRsa(backend, handle, facts, parameter, message)
     case 'ed25519-private':
       return algorithm === 'eddsa' ? signEddsa(backend, handle, parameter, message) : WRONG_KEY
     case 'ml-dsa-private': {
       const kind = mlDsaInput(algorithm)
-      if (!isMlDsaInput(kind, message)) return DATA_LEN_RANGE
+      if (!isMlDsaInput(kind, message)) return notMu(message)
       return backend.mlDsa.sign(handle.parameterSet, handle.secretKey, kind, message)
     }
     default: {
@@ -70,26 +72,31 @@ export const verifyWith = (
   switch (handle._tag) {
     case 'ec-public':
       if (algorithm !== 'ecdsa') return WRONG_KEY
-      if (signature.length !== handle.signatureBytes) return SIGNATURE_LEN_RANGE
+      if (signature.length !== handle.signatureBytes)
+        return signatureLengthRange(signature.length, handle.signatureBytes)
       if (hash !== undefined) return handle.key.verifyMessage(hash, message, signature)
-      return message.length === 0 ? DATA_LEN_RANGE : handle.key.verifyDigest(message, signature)
+      return message.length === 0 ? NO_DIGEST : handle.key.verifyDigest(message, signature)
     case 'rsa-public':
-      if (signature.length !== handle.modulusBytes) return SIGNATURE_LEN_RANGE
+      if (signature.length !== handle.modulusBytes) return signatureLengthRange(signature.length, handle.modulusBytes)
       return verifyRsa(backend, handle, facts, parameter, message, signature)
     case 'ed25519-public':
       if (algorithm !== 'eddsa') return WRONG_KEY
-      if (signature.length !== ED25519_SIGNATURE_BYTES) return SIGNATURE_LEN_RANGE
+      if (signature.length !== ED25519_SIGNATURE_BYTES)
+        return signatureLengthRange(signature.length, ED25519_SIGNATURE_BYTES)
       return verifyEddsa(backend, handle, parameter, message, signature)
     case 'ml-dsa-public': {
       const kind = mlDsaInput(algorithm)
-      if (!isMlDsaInput(kind, message)) return DATA_LEN_RANGE
-      if (signature.length !== ML_DSA_SIGNATURE_BYTES[handle.parameterSet]) return SIGNATURE_LEN_RANGE
+      if (!isMlDsaInput(kind, message)) return notMu(message)
+      if (signature.length !== ML_DSA_SIGNATURE_BYTES[handle.parameterSet])
+        return signatureLengthRange(signature.length, ML_DSA_SIGNATURE_BYTES[handle.parameterSet])
       return backend.mlDsa.verify(handle.parameterSet, handle.publicKey, kind, message, signature)
     }
     default: {
       const mac = macOf(handle, facts, message)
       if (mac === undefined) return WRONG_KEY
-      return signature.length === mac.length ? verdict(equalBytes(mac, signature)) : SIGNATURE_LEN_RANGE
+      return signature.length === mac.length
+        ? verdict(equalBytes(mac, signature))
+        : signatureLengthRange(signature.length, mac.length)
     }
   }
 }

@@ -13,4 +13,4 @@ const OF_A_KEY: Readonly<Partial<Record<CkrName, CkrName>>> = {
 }
 
 export const ofAKey = (result: CryptoResult): CryptoResult =>
-  E.isLeft(result) ? E.left({ _tag: OF_A_KEY[result.left._tag] ?? result.left._tag }) : result
+  E.isLeft(result) ? E.left({ ...result.left, _tag: OF_A_KEY[result.left._tag] ?? result.left._tag }) : result

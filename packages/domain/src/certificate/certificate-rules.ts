@@ -1,5 +1,5 @@
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import type { CkrRejection } from '../key/ckr-rejection.ts'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { ID_BYTES_MAX, LABEL_BYTES_MAX } from '../key/template-rules.ts'
 import type { CertificateTemplate } from './certificate-attributes.ts'
 
@@ -21,17 +21,15 @@ const BYTES_MAX: Readonly<Record<keyof CertificateTemplate, number>> = {
 }
 
 /** Why an HSM stores no such certificate; `undefined`: it does. What stands in its DER is not looked at. */
-export const certificateRefusal = (certificate: CertificateTemplate): CkrRejection | undefined => {
+export const certificateRefusal = (certificate: CertificateTemplate): Rejection | undefined => {
   const names = Object.keys(BYTES_MAX) as ReadonlyArray<keyof CertificateTemplate>
   const tooLong = names.find((name) => {
     const value = certificate[name]
     return value !== undefined && fromBase64(value).length > BYTES_MAX[name]
   })
   if (tooLong !== undefined) {
-    return { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID', message: `${tooLong} holds at most ${BYTES_MAX[tooLong]} bytes` }
+    return rejection('CKR_ATTRIBUTE_VALUE_INVALID', `${tooLong} holds at most ${BYTES_MAX[tooLong]} bytes`)
   }
   const isEmpty = certificate.CKA_VALUE === '' || certificate.CKA_SUBJECT === ''
-  return isEmpty
-    ? { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID', message: 'a certificate has a value and a subject' }
-    : undefined
+  return isEmpty ? rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'a certificate has a value and a subject') : undefined
 }

@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { rejection } from '@hsmlab/pkcs11'
 import type { CertificateChanges, CertificateTemplate } from '../certificate/certificate-attributes.ts'
 import type { CertificateRecord } from '../certificate/certificate-record.ts'
 import { CERTIFICATES_MAX, certificateRefusal } from '../certificate/certificate-rules.ts'
 import type { CommandId, KeyHandle, Stamp } from '../identifiers.ts'
 import { type Hmac, signed } from '../sync/entry.ts'
 import { refused } from './decision.ts'
-import type { HsmDecision, HsmRejection } from './messages.ts'
-import { rejection } from './rejection.ts'
+import type { HsmDecision } from './messages.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
-import { typeRules } from './type-rules.ts'
+import { NEWER_TYPE, typeRules } from './type-rules.ts'
 
 /** Certificates are nobody's, and anybody's to store, change and delete, even without login ("Certificate storage"). */
 export type CertificateCommand = Readonly<{ session: number; commandId: CommandId; stamp: Stamp }>
@@ -30,11 +30,6 @@ const stored = ({ session, commandId }: CertificateCommand, record: CertificateR
   reply: E.right(record),
 })
 
-const judged = (certificate: CertificateTemplate): HsmRejection | undefined => {
-  const why = certificateRefusal(certificate)
-  return why && rejection(why._tag, why.message)
-}
-
 /** `at`: the handle of the new object, and the lineage that it is made in. */
 export const decideCreateCertificate = (
   state: HsmState,
@@ -46,12 +41,14 @@ export const decideCreateCertificate = (
   const before = repeated(state, command.commandId)
   if (before !== undefined) return before
   if (!typeRules(state).storesCertificates) {
-    return refused(rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'HSMs of this type store no certificates.'))
+    return refused(rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'HSMs of this type store no certificates.', NEWER_TYPE))
   }
   if (state.certificates.size >= CERTIFICATES_MAX) {
-    return refused(rejection('CKR_FUNCTION_FAILED', `The cluster holds at most ${CERTIFICATES_MAX} certificates.`))
+    return refused(
+      rejection('CKR_FUNCTION_FAILED', `The cluster holds at most ${CERTIFICATES_MAX} certificates.`, 'Delete some.'),
+    )
   }
-  const refusal = judged(certificate)
+  const refusal = certificateRefusal(certificate)
   if (refusal !== undefined) return refused(refusal)
   const { stamp } = command
   return stored(command, signed<CertificateRecord>(hmac, { ...at, generation: 1, certificate, changed: stamp }))
@@ -69,7 +66,7 @@ export const decideChangeCertificate = (
   const standing = state.certificates.get(handle)
   if (standing === undefined) return NO_CERTIFICATE
   const certificate = { ...standing.certificate, ...changes }
-  const refusal = judged(certificate)
+  const refusal = certificateRefusal(certificate)
   if (refusal !== undefined) return refused(refusal)
   return stored(command, signed<CertificateRecord>(hmac, { ...standing, certificate, changed: command.stamp }))
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CommandId, KeyHandle, Stamp, Username } from '../identifiers.ts'
-import { mayTrust, mayUse } from '../key/access.ts'
+import { mayTrust, mayUse, NO_OBJECT, TRUST_IS_FOR_ADMINS } from '../key/access.ts'
 import type { MutableAttributes } from '../key/attributes.ts'
 import { changeRefusal } from '../key/change-rules.ts'
 import type { KeyRecord } from '../key/key-record.ts'
@@ -9,12 +10,11 @@ import type { Hmac } from '../sync/entry.ts'
 import type { Lineage } from '../sync/lineage.ts'
 import { mergeEntry } from '../sync/merge.ts'
 import { supersededText } from '../sync/merge-record.ts'
-import type { Approval, Caller, HsmDecision, HsmRejection } from './messages.ts'
+import type { Approval, Caller, HsmDecision } from './messages.ts'
 import { type Clearance, keyClearance } from './quorum-approval.ts'
-import { rejection } from './rejection.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
-import { typeRules } from './type-rules.ts'
+import { NEWER_TYPE, typeRules } from './type-rules.ts'
 
 /** New values of attributes, or a user with whom the key is shared from now on, or no longer. */
 type RecordChange =
@@ -27,33 +27,28 @@ export type KeyChange = RecordChange | Readonly<{ token: true }>
 type Command<Change> = Readonly<{ caller: Caller; commandId: CommandId; handle: KeyHandle; change: Change }>
 export type ChangeCommand = Command<RecordChange>
 
-const NO_KEY = rejection('CKR_OBJECT_HANDLE_INVALID', 'This HSM has no such key.')
-
 const attributesRefusal = (
   state: HsmState,
   record: KeyRecord,
   { user }: Caller,
   attributes: Partial<MutableAttributes>,
-): HsmRejection | undefined => {
+): Rejection | undefined => {
   const names = Object.keys(attributes)
   if (names.length === 0) return rejection('CKR_ARGUMENTS_BAD', 'Nothing is to be changed.')
   const isTrust = names.length === 1 && names[0] === 'CKA_TRUSTED'
   const access = isTrust ? mayTrust(record, user) : mayUse(record, user, 'modify')
-  if (access !== undefined) return rejection(access, 'The attributes of this key may not be changed.')
-  if (!isTrust && attributes.CKA_TRUSTED !== undefined) {
-    return rejection('CKR_ATTRIBUTE_READ_ONLY', 'CKA_TRUSTED is set by an admin.')
-  }
+  if (access !== undefined) return access
+  if (!isTrust && attributes.CKA_TRUSTED !== undefined) return TRUST_IS_FOR_ADMINS
   const settled = typeRules(state).settled.find((name) => attributes[name] !== undefined)
   if (settled !== undefined) {
-    return rejection('CKR_ATTRIBUTE_READ_ONLY', `${settled} cannot be changed on an HSM of this type.`)
+    return rejection('CKR_ATTRIBUTE_READ_ONLY', `${settled} cannot be changed on an HSM of this type.`, NEWER_TYPE)
   }
-  const refusal = changeRefusal(record, attributes)
-  return refusal === undefined ? undefined : rejection(refusal._tag, refusal.message)
+  return changeRefusal(record, attributes)
 }
 
 const shareRefusal = (state: HsmState, record: KeyRecord, { user }: Caller, username: Username) => {
   const access = mayUse(record, user, 'modify')
-  if (access !== undefined) return rejection(access, 'The key may not be shared.')
+  if (access !== undefined) return access
   const isCryptoUser = state.users.get(username)?.role === 'crypto-user'
   if (isCryptoUser && username !== record.owner) return undefined
   return rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'A key is shared with other crypto users of this HSM.')
@@ -68,7 +63,7 @@ const repeatedChange = (
   const before = repetition(state, commandId, 'KeyChanged', () => state.keys.get(handle))
   if (before === undefined || E.isLeft(before.reply)) return before as HsmDecision<KeyRecord> | undefined
   const record = before.reply.right
-  return { events: [], reply: record === undefined ? E.left(NO_KEY) : E.right(record) }
+  return { events: [], reply: record === undefined ? E.left(NO_OBJECT) : E.right(record) }
 }
 
 /** The owner's change, stamped here: this HSM is the first to hear of it. */
@@ -81,7 +76,7 @@ export const decideChangeKey = (
   const before = repeatedChange(state, commandId, handle)
   if (before !== undefined) return before
   const record = state.keys.get(handle)
-  if (record === undefined) return { events: [], reply: E.left(NO_KEY) }
+  if (record === undefined) return { events: [], reply: E.left(NO_OBJECT) }
   const refusal =
     'attributes' in change
       ? attributesRefusal(state, record, caller, change.attributes)
@@ -121,7 +116,7 @@ export const decideBroughtChange = (
   }
   const isRecord = merge.kind === 'changed' && 'sealed' in merge.entry
   const record = isRecord ? merge.entry : standing
-  if (record === undefined) return { events: [], reply: E.left(NO_KEY) }
+  if (record === undefined) return { events: [], reply: E.left(NO_OBJECT) }
   const superseded = merge.kind === 'changed' ? merge.superseded.map(supersededText) : []
   return changedBy(caller, commandId, change, record, superseded)
 }
@@ -135,9 +130,9 @@ export const decideKeepKey = (
   const before = repeatedChange(state, commandId, handle)
   if (before !== undefined) return before
   const standing = record ?? state.keys.get(handle)
-  if (standing === undefined) return { events: [], reply: E.left(NO_KEY) }
+  if (standing === undefined) return { events: [], reply: E.left(NO_OBJECT) }
   const access = mayUse(standing, caller.user, 'modify')
-  if (access !== undefined) return { events: [], reply: E.left(rejection(access, 'The key may not be changed.')) }
+  if (access !== undefined) return { events: [], reply: E.left(access) }
   if (record === undefined) return { events: [], reply: E.right(standing) }
   const cleared = managementClearance(record, caller)
   if (E.isLeft(cleared)) return { events: [], reply: cleared }

@@ -1,16 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CommandId, KeyHandle } from '../identifiers.ts'
-import { mayUse } from '../key/access.ts'
+import { mayUse, NO_OBJECT } from '../key/access.ts'
 import type { KeyClass } from '../key/attributes.ts'
 import type { KeyRecord, Tombstone } from '../key/key-record.ts'
-import { refusedAs } from './decision.ts'
-import type { Caller, HsmDecision, HsmEvent, HsmRejection, KeyOrigin } from './messages.ts'
-import { rejection } from './rejection.ts'
+import { refused, refusedAs } from './decision.ts'
+import type { Caller, HsmDecision, HsmEvent, KeyOrigin } from './messages.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
 import { typeRules } from './type-rules.ts'
 
 export type KeyCount = Readonly<{ keys: number; asymmetric: number }>
+
+const MAKE_ROOM = 'Delete keys. Session keys count too, until their session is closed.'
 
 export const ONE_PAIR: KeyCount = { keys: 2, asymmetric: 2 }
 
@@ -35,18 +37,18 @@ export const creationRefusal = (
   caller: Caller,
   volatile: KeyCount,
   more: KeyCount,
-): HsmRejection | undefined => {
+): Rejection | undefined => {
   // The user may have been deleted since it logged in.
   const user = caller.user === undefined ? undefined : state.users.get(caller.user.username)
   if (user?.role !== 'crypto-user') return rejection('CKR_USER_NOT_LOGGED_IN', 'Only crypto users make keys.')
   const { keysMax, asymmetricKeysMax } = typeRules(state)
   if (state.keys.size + volatile.keys + more.keys > keysMax) {
-    return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${keysMax} keys.`)
+    return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${keysMax} keys.`, MAKE_ROOM)
   }
   const room = asymmetricKeysMax - volatile.asymmetric - more.asymmetric
   // Counting looks at every key, so it is done only when the keys may be too many.
   if (more.asymmetric > 0 && state.keys.size > room && asymmetricKeys(state) > room) {
-    return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${asymmetricKeysMax} asymmetric keys.`)
+    return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${asymmetricKeysMax} asymmetric keys.`, MAKE_ROOM)
   }
   return undefined
 }
@@ -118,7 +120,7 @@ export const decideExtractKey = (state: HsmState, caller: Caller, handle: KeyHan
   if (caller.user === undefined) return refusedAs('CKR_USER_NOT_LOGGED_IN', 'Only a logged-in user replicates keys.')
   const record = state.keys.get(handle)
   if (record === undefined || mayUse(record, caller.user, 'read') !== undefined) {
-    return refusedAs('CKR_OBJECT_HANDLE_INVALID', 'This HSM has no such key.')
+    return refused(NO_OBJECT)
   }
   return { events: [{ type: 'KeyExtracted', session: caller.session, handle }], reply: E.right(record) }
 }
@@ -145,9 +147,9 @@ export const decideDestroyKey = (
   }
   const record = state.keys.get(handle)
   const refusal = record === undefined ? undefined : mayUse(record, caller.user, 'delete')
-  if (refusal !== undefined) return refusedAs(refusal, 'The key may not be deleted.')
+  if (refusal !== undefined) return refused(refusal)
   if (record !== undefined && record.generation > generation)
-    return refusedAs('CKR_OBJECT_HANDLE_INVALID', 'Another key.')
+    return refusedAs('CKR_OBJECT_HANDLE_INVALID', 'The key was replaced by a newer one with the same handle.')
   const type = state.certificates.has(handle) ? 'CertificateDeleted' : 'KeyDeleted'
   return {
     events: [{ type, source: 'client', session: caller.session, commandId, tombstone }],
@@ -160,16 +162,14 @@ export const deletableGeneration = (
   state: HsmState,
   caller: Caller,
   handle: KeyHandle,
-): E.Either<HsmRejection, number> => {
+): E.Either<Rejection, number> => {
   const certificate = state.certificates.get(handle)
   if (certificate !== undefined) return E.right(certificate.generation)
   const record = state.keys.get(handle)
   if (record === undefined) {
     const standing = state.tombstones.get(handle)
-    return standing === undefined
-      ? E.left(rejection('CKR_OBJECT_HANDLE_INVALID', 'This HSM has no such key.'))
-      : E.right(standing.generation)
+    return standing === undefined ? E.left(NO_OBJECT) : E.right(standing.generation)
   }
   const refusal = mayUse(record, caller.user, 'delete')
-  return refusal === undefined ? E.right(record.generation) : E.left(rejection(refusal, 'The key may not be deleted.'))
+  return refusal === undefined ? E.right(record.generation) : E.left(refusal)
 }

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CommandId, Username } from '../identifiers.ts'
 import type { KeyRecord } from '../key/key-record.ts'
 import { sharedWith } from '../sync/entry.ts'
-import type { Caller, HsmDecision, HsmRejection, UserRecord } from './messages.ts'
-import { rejection } from './rejection.ts'
+import type { Caller, HsmDecision, UserRecord } from './messages.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
 import { typeRules } from './type-rules.ts'
@@ -12,7 +12,7 @@ import { typeRules } from './type-rules.ts'
  * Why a key from a clone of this cluster is not taken in; `undefined`: it is ("Replicate a key with CloudHSM CLI"). All
  * who may use it must be known here.
  */
-export const adoptionRefusal = ({ users }: HsmState, { user }: Caller, record: KeyRecord): HsmRejection | undefined => {
+export const adoptionRefusal = ({ users }: HsmState, { user }: Caller, record: KeyRecord): Rejection | undefined => {
   const isOwner = user?.role === 'crypto-user' && user.username === record.owner
   if (!isOwner && user?.role !== 'admin') {
     return rejection('CKR_ACTION_PROHIBITED', 'Only its owner or an admin may replicate a key.')
@@ -28,7 +28,7 @@ export const replicableUser = (
   { user: caller }: Caller,
   username: Username,
   role: 'admin' | 'crypto-user',
-): E.Either<HsmRejection, UserRecord> => {
+): E.Either<Rejection, UserRecord> => {
   if (caller?.role !== 'admin') return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Only an admin may replicate users.'))
   const user = users.get(username)
   return user?.role === role ? E.right(user) : E.left(rejection('CKR_FUNCTION_FAILED', 'User does not exist.'))
@@ -41,7 +41,7 @@ export const decideReplicateUser = (
   commandId: CommandId,
   user: UserRecord,
 ): HsmDecision<void> => {
-  const refused = (tag: HsmRejection['_tag'], message: string): HsmDecision<void> => ({
+  const refused = (tag: Rejection['_tag'], message: string): HsmDecision<void> => ({
     events: [],
     reply: E.left(rejection(tag, message)),
   })

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { CommandId, Username } from '../identifiers.ts'
 import { done, refusedAs } from './decision.ts'
 import { HSM_RETURN } from './hsm-return.ts'
-import type { Caller, HsmDecision, HsmRejection, HsmRole, SealedVerifier, UserRecord } from './messages.ts'
+import type { Caller, HsmDecision, HsmRole, SealedVerifier, UserRecord } from './messages.ts'
 import { adminClearance, type Clearance } from './quorum-approval.ts'
-import { rejection } from './rejection.ts'
 import { repetition } from './repetition.ts'
 import { type SignerChange, signerAfter } from './signer-change.ts'
 import type { HsmState } from './state.ts'
@@ -23,12 +23,28 @@ export type PasswordVerdict = Readonly<{ matches: boolean; verifier: SealedVerif
 
 type LoginReply = Readonly<{ username: Username; role: HsmRole }>
 
-const refusedLogin = (
-  { session, username, role }: LoginCommand,
-  hsmReturn: number,
-  refusal: HsmRejection,
-): HsmDecision<LoginReply> => ({
-  events: [{ type: 'LoginRefused', session, username, role, hsmReturn }],
+/** The messages are those of AWS's logs. The name is left out: people type passwords in its place. */
+const unknownUser = ({ role }: LoginCommand): Rejection => ({
+  _tag: 'CKR_PIN_INCORRECT',
+  hsmReturn: HSM_RETURN.userUnknown,
+  message: "user isn't initialized or user with this name doesn't exist",
+  cure: `Log in as a user with the role ${role}. To see the users: cloudhsm-cli user list`,
+})
+const LOCKED: Rejection = {
+  _tag: 'CKR_PIN_LOCKED',
+  hsmReturn: HSM_RETURN.loginFailure,
+  message: 'user is locked',
+  cure: `There were more than ${LOGIN_FAILURES_MAX} wrong passwords in a row. An admin unlocks the user with: cloudhsm-cli user change-password`,
+}
+const WRONG_PASSWORD: Rejection = {
+  _tag: 'CKR_PIN_INCORRECT',
+  hsmReturn: HSM_RETURN.loginFailure,
+  message: 'RET_USER_LOGIN_FAILURE',
+  cure: `Check the password, and the signed token of a user with MFA. More than ${LOGIN_FAILURES_MAX} failures in a row lock the user.`,
+}
+
+const refusedLogin = ({ session, username, role }: LoginCommand, refusal: Rejection): HsmDecision<LoginReply> => ({
+  events: [{ type: 'LoginRefused', session, username, role, hsmReturn: refusal.hsmReturn }],
   reply: E.left(refusal),
 })
 
@@ -55,15 +71,10 @@ export const decideLogin = (
 ): HsmDecision<LoginReply> => {
   const user = findUser(state, command.username, command.role)
   if (user === undefined || verdict === undefined) {
-    const why = rejection('CKR_PIN_INCORRECT', "user isn't initialized or user with this name doesn't exist", 157)
-    return refusedLogin(command, HSM_RETURN.userUnknown, why)
+    return refusedLogin(command, unknownUser(command))
   }
-  if (isLocked(user)) {
-    return refusedLogin(command, HSM_RETURN.loginFailure, rejection('CKR_PIN_LOCKED', 'user is locked', 163))
-  }
-  if (!verdict.matches || verdict.verifier !== user.verifier) {
-    return refusedLogin(command, HSM_RETURN.loginFailure, rejection('CKR_PIN_INCORRECT', 'RET_USER_LOGIN_FAILURE', 163))
-  }
+  if (isLocked(user)) return refusedLogin(command, LOCKED)
+  if (!verdict.matches || verdict.verifier !== user.verifier) return refusedLogin(command, WRONG_PASSWORD)
   const { username, role } = user
   return {
     events: [{ type: 'LoginSucceeded', session: command.session, username, role }],

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Approval, HsmDecision, HsmEvent, HsmRejection } from './messages.ts'
-import { rejection } from './rejection.ts'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import type { Approval, HsmDecision, HsmEvent } from './messages.ts'
 
 export const done = (event: HsmEvent, uses?: Approval): HsmDecision<void> => ({
   events: [event],
@@ -8,7 +8,7 @@ export const done = (event: HsmEvent, uses?: Approval): HsmDecision<void> => ({
   ...(uses && { uses }),
 })
 
-export const refused = (why: HsmRejection): HsmDecision<never> => ({ events: [], reply: E.left(why) })
+export const refused = (why: Rejection): HsmDecision<never> => ({ events: [], reply: E.left(why) })
 
-export const refusedAs = (tag: HsmRejection['_tag'], message: string): HsmDecision<never> =>
+export const refusedAs = (tag: Rejection['_tag'], message: string): HsmDecision<never> =>
   refused(rejection(tag, message))

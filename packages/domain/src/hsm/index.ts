@@ -34,8 +34,16 @@ export {
   type TemplateText,
   toTemplateText,
 } from '../key/attributes.ts'
-export { type KeyFunction, mayUse, visibility } from '../key/access.ts'
-export type { CkrRejection } from '../key/ckr-rejection.ts'
+export {
+  type KeyFunction,
+  mayUse,
+  NO_CRYPTO_USER,
+  NO_KEY_TO_USE,
+  NO_OBJECT,
+  TRUST_IS_FOR_ADMINS,
+  usageRefusal,
+  visibility,
+} from '../key/access.ts'
 export { KeyRecord, Shares, Tombstone } from '../key/key-record.ts'
 export { matches } from '../key/matches.ts'
 export type { NewKey } from '../key/completed.ts'
@@ -44,7 +52,9 @@ export { newKeyPair, newSecretKey } from '../key/new-key.ts'
 export { pairMaterial } from '../key/pair-material.ts'
 export { withValue } from '../key/with-value.ts'
 
-export { type AttributedKey, revealRefusal, wrapRefusal } from '../key/wrap-rules.ts'
+export { type AttributedKey, revealRefusal, sensitiveRefusal, wrapRefusal } from '../key/wrap-rules.ts'
+export { keyName } from '../key/key-name.ts'
+export { LEAVE_OUT } from '../key/template-rules.ts'
 export { decideBroughtChange, decideChangeKey, decideKeepKey, type KeyChange } from './decide-change.ts'
 export { latestStamp, tombstoneOf } from '../sync/change.ts'
 export {
@@ -134,14 +144,12 @@ export type {
   HsmEvent,
   HsmFact,
   HsmProvisioned,
-  HsmRejection,
   HsmRole,
   KeyOrigin,
   KeySource,
   SealedVerifier,
   UserRecord,
 } from './messages.ts'
-export { rejection } from './rejection.ts'
 export { packKeys, unpackKeys } from '../key/packed-keys.ts'
 export { readHsmSnapshot } from './snapshot.ts'
 export {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { rejection } from '@hsmlab/pkcs11'
 import type { HsmDecision, HsmEvent } from './messages.ts'
-import { rejection } from './rejection.ts'
 
 /** Whether a client's wish would change what all HSMs of the cluster have to hold. Session keys are no such thing. */
 const isHeldBack = (event: HsmEvent): boolean => {
@@ -57,7 +57,11 @@ const isHeldBack = (event: HsmEvent): boolean => {
 }
 
 const HELD_BACK = E.left(
-  rejection('CKR_FUNCTION_FAILED', 'The cluster is in limited-write mode while the type of its HSMs changes.'),
+  rejection(
+    'CKR_FUNCTION_FAILED',
+    'The cluster is in limited-write mode while the type of its HSMs changes.',
+    'Wait until the cluster is ACTIVE again.',
+  ),
 )
 
 /**

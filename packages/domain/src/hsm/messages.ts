@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { TypeOf } from 'io-ts'
 import type { Base64, EventOf, Fact } from '@hsmlab/event-sourcing'
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { Username } from '../identifiers.ts'
 import type { QuorumService } from '../quorum/quorum-service.ts'
 import type { HSM_EVENTS, UserRecordCodec } from './codec.ts'
@@ -41,15 +41,12 @@ export type HsmEvent = EventOf<typeof HSM_EVENTS>
 /** An event with the moment it was decided, in wall microseconds. */
 export type HsmFact = Fact<HsmEvent>
 
-/** A refusal as PKCS#11 and the audit log name it; `hsmReturn` 0 where the HSM's own code is not known. */
-export type HsmRejection = Readonly<{ _tag: CkrName; hsmReturn: number; message: string }>
-
 /**
  * A refusal can be a fact too: the events do not depend on the reply. `uses` is the approval that the
  * caller has no longer once this has happened.
  */
 export type HsmDecision<Reply> = Readonly<{
   events: ReadonlyArray<HsmEvent>
-  reply: Either<HsmRejection, Reply>
+  reply: Either<Rejection, Reply>
   uses?: Approval
 }>

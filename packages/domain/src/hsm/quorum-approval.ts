@@ -1,22 +1,29 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyHandle } from '../identifiers.ts'
 import type { FixedAttributes } from '../key/attributes.ts'
 import type { AdminService, KeyService } from '../quorum/quorum-service.ts'
-import type { Approval, Caller, HsmRejection } from './messages.ts'
-import { rejection } from './rejection.ts'
+import type { Approval, Caller } from './messages.ts'
 import { type HsmState, quorumPolicyOf } from './state.ts'
 
 /** The approval that a command uses up, if it needs one; `Left`: it needs one, and the caller has none. */
-export type Clearance = E.Either<HsmRejection, Approval | undefined>
+export type Clearance = E.Either<Rejection, Approval | undefined>
+
+const approvalCure = (what: string): string =>
+  `Other users must approve ${what}: run cloudhsm-cli quorum token-sign generate, let them sign, and give --approval FILE.`
 
 /** "User management with quorum authentication enabled", word for word. */
-export const APPROVAL_REQUIRED = rejection('CKR_FUNCTION_FAILED', 'Quorum approval is required for this operation')
+export const APPROVAL_REQUIRED = rejection(
+  'CKR_FUNCTION_FAILED',
+  'Quorum approval is required for this operation',
+  approvalCure('the operation'),
+)
 /** "Key management and usage with quorum authentication enabled", word for word. */
-const QUORUM_FAILED = rejection('CKR_FUNCTION_FAILED', 'Quorum Failed')
+const QUORUM_FAILED = rejection('CKR_FUNCTION_FAILED', 'Quorum Failed', approvalCure('this use of the key'))
 
 const NONE_NEEDED: Clearance = E.right(undefined)
 
-const clearance = ({ approvals = [] }: Caller, wanted: Approval, refusal: HsmRejection): Clearance =>
+const clearance = ({ approvals = [] }: Caller, wanted: Approval, refusal: Rejection): Clearance =>
   approvals.some(({ service, key }) => service === wanted.service && key === wanted.key)
     ? E.right(wanted)
     : E.left(refusal)

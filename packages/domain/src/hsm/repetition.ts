@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { rejection } from '@hsmlab/pkcs11'
 import type { CommandId, KeyHandle } from '../identifiers.ts'
 import type { HsmDecision, HsmEvent } from './messages.ts'
-import { rejection } from './rejection.ts'
 import type { HsmState } from './state.ts'
 
 /**

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Base64 } from '@hsmlab/event-sourcing'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { SigningKey } from '../quorum/signing-key.ts'
-import type { HsmRejection } from './messages.ts'
-import { rejection } from './rejection.ts'
 
 /** What becomes of a user's signing key when the password changes. */
 export type SignerChange = Readonly<{
@@ -25,7 +24,7 @@ const OTHER_KEY = rejection(
 export const signerAfter = (
   signer: SigningKey | undefined,
   { publicKey, changesQuorum = false, leavesQuorum = false }: SignerChange,
-): E.Either<HsmRejection, SigningKey | undefined> => {
+): E.Either<Rejection, SigningKey | undefined> => {
   if (publicKey !== undefined) {
     const isOther = signer !== undefined && signer.publicKey !== publicKey
     return isOther && !changesQuorum ? E.left(OTHER_KEY) : E.right({ publicKey, mfa: true })

@@ -1,6 +1,5 @@
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyType, MutableAttributeName } from '../key/attributes.ts'
-import type { HsmRejection } from './messages.ts'
-import { rejection } from './rejection.ts'
 import type { HsmState } from './state.ts'
 
 /** What an HSM can hold and do by its type. */
@@ -44,14 +43,20 @@ export const rulesOfType = (hsmType: string | undefined): TypeRules =>
 
 export const typeRules = ({ identity }: Pick<HsmState, 'identity'>): TypeRules => rulesOfType(identity?.hsmType)
 
+export const NEWER_TYPE = 'Use a cluster of hsm2m.medium.'
+
 /** Why an HSM of this type has nothing to do with mTLS; `undefined`: it has. */
-export const mtlsRefusal = (state: HsmState): HsmRejection | undefined =>
+export const mtlsRefusal = (state: HsmState): Rejection | undefined =>
   typeRules(state).hasMtls
     ? undefined
-    : rejection('CKR_FUNCTION_FAILED', `HSMs of type ${state.identity?.hsmType} have no mTLS.`)
+    : rejection('CKR_FUNCTION_FAILED', `HSMs of type ${state.identity?.hsmType} have no mTLS.`, NEWER_TYPE)
 
 /** Why an HSM of this type makes no such key; `undefined`: it does. */
-export const keyTypeRefusal = (state: HsmState, keyType: KeyType): HsmRejection | undefined =>
+export const keyTypeRefusal = (state: HsmState, keyType: KeyType): Rejection | undefined =>
   typeRules(state).unknownKeyTypes.includes(keyType)
-    ? rejection('CKR_MECHANISM_INVALID', `HSMs of type ${state.identity?.hsmType} have no such keys.`)
+    ? rejection(
+        'CKR_MECHANISM_INVALID',
+        `HSMs of type ${state.identity?.hsmType} have no keys of type ${keyType}.`,
+        NEWER_TYPE,
+      )
     : undefined

@@ -1,6 +1,7 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import { type CkrName, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Username } from '../identifiers.ts'
 import type { FixedAttributes, MutableAttributeName, MutableAttributes } from './attributes.ts'
+import { cliName, keyName } from './key-name.ts'
 import type { Shares } from './key-record.ts'
 
 /** What access depends on; token keys and session keys alike. */
@@ -57,11 +58,38 @@ const FLAG_OF: Readonly<Partial<Record<KeyFunction, MutableAttributeName>>> = {
   derive: 'CKA_DERIVE',
 }
 
-/** CKR_KEY_HANDLE_INVALID is for keys at work, CKR_OBJECT_HANDLE_INVALID for objects that are looked after. */
-const invisible = (wanted: KeyFunction): CkrName =>
-  wanted === 'read' || wanted === 'copy' || wanted === 'modify' || wanted === 'delete'
-    ? 'CKR_OBJECT_HANDLE_INVALID'
-    : 'CKR_KEY_HANDLE_INVALID'
+const NOT_VISIBLE = 'This HSM has no such key.'
+const VISIBILITY_CURE =
+  'A user sees only own, shared and public keys. Find the key again, or let its owner run: cloudhsm-cli key share'
+
+/** A hidden key and a missing key have the same answer: this one where a key is used. */
+export const NO_KEY_TO_USE = rejection('CKR_KEY_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_CURE)
+/** The same where an object is read, copied, changed or deleted. */
+export const NO_OBJECT = rejection('CKR_OBJECT_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_CURE)
+
+const invisible = (wanted: KeyFunction): Rejection =>
+  wanted === 'read' || wanted === 'copy' || wanted === 'modify' || wanted === 'delete' ? NO_OBJECT : NO_KEY_TO_USE
+
+export const NO_CRYPTO_USER = rejection(
+  'CKR_USER_NOT_LOGGED_IN',
+  'No crypto user is logged in, and only crypto users work with keys.',
+  'Log in as a crypto user. The PIN of PKCS#11 is USER:PASSWORD.',
+)
+
+const isFalse = (code: CkrName, key: Partial<MutableAttributes>, flag: string, cure: string): Rejection =>
+  rejection(code, `The ${keyName(key)} has ${flag} false.`, cure)
+
+const settable = (flag: string): string =>
+  `Make the key with ${flag} true, or run: cloudhsm-cli key set-attribute --filter ... --name ${cliName(flag)} --value true`
+
+/** The refusal of a key whose usage `flag`, such as CKA_SIGN, is false. */
+export const usageRefusal = (key: Partial<MutableAttributes>, flag: string): Rejection =>
+  isFalse('CKR_KEY_FUNCTION_NOT_PERMITTED', key, flag, settable(flag))
+
+const final = (code: CkrName, { mutable }: GuardedKey, flag: MutableAttributeName): Rejection | undefined =>
+  mutable[flag] === true
+    ? undefined
+    : isFalse(code, mutable, flag, `That cannot be undone. Make a new key with ${flag} true.`)
 
 /**
  * Why `user` may not do this with `key`; `undefined`: may ("Ownership and sharing": "Share a key using CloudHSM CLI",
@@ -69,35 +97,64 @@ const invisible = (wanted: KeyFunction): CkrName =>
  * a key is shared use it and read it, and do nothing else; public keys are usable by every crypto user. Admins use none:
  * CKR_USER_NOT_LOGGED_IN, as for nobody. What they may change, `CKA_TRUSTED`, is `mayTrust`'s.
  */
-export const mayUse = (key: GuardedKey, user: KeyUser, wanted: KeyFunction): CkrName | undefined => {
+export const mayUse = (key: GuardedKey, user: KeyUser, wanted: KeyFunction): Rejection | undefined => {
   const seen = visibility(key, user)
   if (wanted === 'read') return seen === 'none' ? invisible(wanted) : undefined
-  if (user?.role !== 'crypto-user') return 'CKR_USER_NOT_LOGGED_IN'
+  if (user?.role !== 'crypto-user') return NO_CRYPTO_USER
   if (seen !== 'all') return invisible(wanted)
   return isOwner(key, user) ? denied(key, wanted) : deniedToOthers(key, wanted)
 }
 
-const denied = (key: GuardedKey, wanted: KeyFunction): CkrName | undefined => {
-  if (wanted === 'delete') return key.mutable.CKA_DESTROYABLE ? undefined : 'CKR_ACTION_PROHIBITED'
-  if (wanted === 'modify') return key.mutable.CKA_MODIFIABLE ? undefined : 'CKR_ACTION_PROHIBITED'
-  if (wanted === 'extract') return key.mutable.CKA_EXTRACTABLE ? undefined : 'CKR_KEY_UNEXTRACTABLE'
+const denied = (key: GuardedKey, wanted: KeyFunction): Rejection | undefined => {
+  const { mutable } = key
+  if (wanted === 'modify') return final('CKR_ACTION_PROHIBITED', key, 'CKA_MODIFIABLE')
+  if (wanted === 'extract') return final('CKR_KEY_UNEXTRACTABLE', key, 'CKA_EXTRACTABLE')
+  if (wanted === 'delete' && !mutable.CKA_DESTROYABLE) {
+    return isFalse('CKR_ACTION_PROHIBITED', mutable, 'CKA_DESTROYABLE', settable('CKA_DESTROYABLE'))
+  }
   const flag = FLAG_OF[wanted]
-  return flag === undefined || key.mutable[flag] === true ? undefined : 'CKR_KEY_FUNCTION_NOT_PERMITTED'
+  return flag === undefined || mutable[flag] === true ? undefined : usageRefusal(mutable, flag)
 }
 
-const deniedToOthers = (key: GuardedKey, wanted: KeyFunction): CkrName | undefined => {
-  if (wanted === 'delete' || wanted === 'modify' || wanted === 'copy') return 'CKR_ACTION_PROHIBITED'
-  if (wanted === 'extract') return 'CKR_KEY_NOT_WRAPPABLE'
-  if (wanted === 'derive') return 'CKR_KEY_FUNCTION_NOT_PERMITTED'
-  return denied(key, wanted)
+const FOR_OWNERS: Readonly<Partial<Record<KeyFunction, readonly [code: CkrName, action: string]>>> = {
+  delete: ['CKR_ACTION_PROHIBITED', 'delete it'],
+  modify: ['CKR_ACTION_PROHIBITED', 'change or share it'],
+  copy: ['CKR_ACTION_PROHIBITED', 'copy it'],
+  extract: ['CKR_KEY_NOT_WRAPPABLE', 'export it'],
+  derive: ['CKR_KEY_FUNCTION_NOT_PERMITTED', 'derive keys from it'],
 }
+
+const deniedToOthers = (key: GuardedKey, wanted: KeyFunction): Rejection | undefined => {
+  const forOwners = FOR_OWNERS[wanted]
+  if (forOwners === undefined) return denied(key, wanted)
+  const [code, action] = forOwners
+  const message = `The ${keyName(key.mutable)} belongs to ${key.owner}, and only its owner may ${action}.`
+  return rejection(code, message, `Log in as ${key.owner}.`)
+}
+
+const TRUST_CURE = 'An admin runs: cloudhsm-cli key set-attribute --filter ... --name trusted --value true'
 
 /** Whether `wrapping` may wrap `payload`: `CKA_WRAP_WITH_TRUSTED` wants a key that an admin trusts. */
-export const mayWrapWith = (payload: GuardedKey, wrapping: GuardedKey): CkrName | undefined =>
-  payload.mutable.CKA_WRAP_WITH_TRUSTED && !wrapping.mutable.CKA_TRUSTED ? 'CKR_KEY_NOT_WRAPPABLE' : undefined
+export const mayWrapWith = (
+  { mutable: payload }: GuardedKey,
+  { mutable: wrapping }: GuardedKey,
+): Rejection | undefined =>
+  payload.CKA_WRAP_WITH_TRUSTED && !wrapping.CKA_TRUSTED
+    ? rejection(
+        'CKR_KEY_NOT_WRAPPABLE',
+        `The ${keyName(payload)} has CKA_WRAP_WITH_TRUSTED true, and the wrapping ${keyName(wrapping)} has CKA_TRUSTED false.`,
+        TRUST_CURE,
+      )
+    : undefined
+
+export const TRUST_IS_FOR_ADMINS = rejection(
+  'CKR_ATTRIBUTE_READ_ONLY',
+  'CKA_TRUSTED is set by an admin, after a key was made.',
+  TRUST_CURE,
+)
 
 /** `CKA_TRUSTED` of any key is an admin's to set, both ways, and nobody else's ("Trusted keys"). */
-export const mayTrust = (key: GuardedKey, user: KeyUser): CkrName | undefined => {
-  if (user?.role === 'admin') return key.mutable.CKA_MODIFIABLE ? undefined : 'CKR_ACTION_PROHIBITED'
-  return visibility(key, user) === 'none' ? 'CKR_OBJECT_HANDLE_INVALID' : 'CKR_ATTRIBUTE_READ_ONLY'
+export const mayTrust = (key: GuardedKey, user: KeyUser): Rejection | undefined => {
+  if (user?.role === 'admin') return final('CKR_ACTION_PROHIBITED', key, 'CKA_MODIFIABLE')
+  return visibility(key, user) === 'none' ? NO_OBJECT : TRUST_IS_FOR_ADMINS
 }

@@ -1,5 +1,6 @@
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { MutableAttributeName, MutableAttributes } from './attributes.ts'
-import type { CkrRejection } from './ckr-rejection.ts'
+import { cliName } from './key-name.ts'
 import type { KeyRecord } from './key-record.ts'
 import { templateRefusal } from './template-rules.ts'
 
@@ -13,11 +14,9 @@ export const FINAL: Partial<Readonly<Record<MutableAttributeName, boolean>>> = {
   CKA_WRAP_WITH_TRUSTED: true,
 }
 
-/** The words of AWS's client for an attribute that has its final value. CloudHSM CLI names it `wrap-with-trusted`. */
-const finalText = (name: MutableAttributeName, value: boolean): string => {
-  const word = name.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
-  return `Attribute ${word} cannot be set to the value ${value} by the user for this operation`
-}
+/** The words of AWS's client for an attribute that has its final value. */
+const finalText = (name: MutableAttributeName, value: boolean): string =>
+  `Attribute ${cliName(name)} cannot be set to the value ${value} by the user for this operation`
 
 /**
  * Why the attributes of this key do not change so, for any user; `undefined`: they do. CKR_ATTRIBUTE_READ_ONLY for what
@@ -27,13 +26,18 @@ const finalText = (name: MutableAttributeName, value: boolean): string => {
 export const changeRefusal = (
   { fixed, mutable }: Pick<KeyRecord, 'fixed' | 'mutable'>,
   { CKA_TRUSTED, ...values }: Partial<MutableAttributes>,
-): CkrRejection | undefined => {
+): Rejection | undefined => {
   const final = (Object.keys(values) as ReadonlyArray<keyof typeof values>).find(
     (name) => FINAL[name] !== undefined && mutable[name] === FINAL[name] && values[name] !== FINAL[name],
   )
-  if (final !== undefined) return { _tag: 'CKR_ATTRIBUTE_READ_ONLY', message: finalText(final, !FINAL[final]) }
+  if (final !== undefined)
+    return rejection(
+      'CKR_ATTRIBUTE_READ_ONLY',
+      finalText(final, !FINAL[final]),
+      `Once ${final} is ${FINAL[final]}, it stays so. Make a new key.`,
+    )
   if (CKA_TRUSTED === true && fixed.CKA_CLASS === 'CKO_PRIVATE_KEY') {
-    return { _tag: 'CKR_TEMPLATE_INCONSISTENT', message: 'CKA_TRUSTED does not fit a private key' }
+    return rejection('CKR_TEMPLATE_INCONSISTENT', 'CKA_TRUSTED does not fit a private key')
   }
   return templateRefusal(values, { keyClass: fixed.CKA_CLASS, keyType: fixed.CKA_KEY_TYPE })
 }

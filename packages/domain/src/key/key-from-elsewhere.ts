@@ -1,4 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import { TRUST_IS_FOR_ADMINS } from './access.ts'
 import {
   fromTemplateText,
   isMutable,
@@ -8,7 +10,6 @@ import {
   type TemplateText,
 } from './attributes.ts'
 import { changeRefusal } from './change-rules.ts'
-import { type CkrRejection, refused } from './ckr-rejection.ts'
 import { completed, derivedFrom, FROM_OUTSIDE, type NewKey } from './completed.ts'
 import type { NewSecretKey } from './new-key.ts'
 import { secretLength } from './secret-length.ts'
@@ -27,19 +28,19 @@ const KINDS: Readonly<Record<KeyRoute, Partial<Readonly<Record<KeyClass, Readonl
 }
 
 /** The template names the kind of key: no mechanism says it, as that of a generation does. */
-const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE }: KeyTemplate, route: KeyRoute): E.Either<CkrRejection, KeyKind> => {
-  if (CKA_CLASS === undefined) return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_CLASS is missing')
-  if (CKA_KEY_TYPE === undefined) return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_KEY_TYPE is missing')
+const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE }: KeyTemplate, route: KeyRoute): E.Either<Rejection, KeyKind> => {
+  if (CKA_CLASS === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_CLASS is missing')
+  if (CKA_KEY_TYPE === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_KEY_TYPE is missing')
   return KINDS[route][CKA_CLASS]?.includes(CKA_KEY_TYPE) === true
     ? E.right({ keyClass: CKA_CLASS, keyType: CKA_KEY_TYPE })
-    : refused('CKR_TEMPLATE_INCONSISTENT', `there is no way to ${route} a ${CKA_KEY_TYPE} ${CKA_CLASS}`)
+    : refuse('CKR_TEMPLATE_INCONSISTENT', `there is no way to ${route} a ${CKA_KEY_TYPE} ${CKA_CLASS}`)
 }
 
 /**
  * The caller's template and what CKA_UNWRAP_TEMPLATE adds to it; of two values for one attribute neither is taken
  * (PKCS#11 v2.40 §5.14.4; "Using trusted keys to control key unwraps").
  */
-const withTemplateOf = (text: TemplateText | undefined, template: KeyTemplate): E.Either<CkrRejection, KeyTemplate> => {
+const withTemplateOf = (text: TemplateText | undefined, template: KeyTemplate): E.Either<Rejection, KeyTemplate> => {
   if (text === undefined) return E.right(template)
   const prescribed: KeyTemplate = fromTemplateText(text)
   const conflict = (Object.keys(prescribed) as ReadonlyArray<keyof KeyTemplate>).find(
@@ -47,11 +48,11 @@ const withTemplateOf = (text: TemplateText | undefined, template: KeyTemplate): 
   )
   return conflict === undefined
     ? E.right({ ...template, ...prescribed })
-    : refused('CKR_TEMPLATE_INCONSISTENT', `${conflict} contradicts the unwrapping key's template`)
+    : refuse('CKR_TEMPLATE_INCONSISTENT', `${conflict} contradicts the unwrapping key's template`)
 }
 
 /** What C_CreateObject makes of a template. The value that comes with it says how long the key is. */
-export const importedKey = (template: KeyTemplate): E.Either<CkrRejection, NewKey> => {
+export const importedKey = (template: KeyTemplate): E.Either<Rejection, NewKey> => {
   const kind = kindOf(template, 'import')
   if (E.isLeft(kind)) return kind
   const refusal = templateRefusal(template, kind.right, [])
@@ -62,7 +63,7 @@ export const importedKey = (template: KeyTemplate): E.Either<CkrRejection, NewKe
 export const unwrappedKey = (
   template: KeyTemplate,
   { mutable }: Pick<NewKey, 'mutable'>,
-): E.Either<CkrRejection, NewKey> => {
+): E.Either<Rejection, NewKey> => {
   const whole = withTemplateOf(mutable.CKA_UNWRAP_TEMPLATE, template)
   if (E.isLeft(whole)) return whole
   const kind = kindOf(whole.right, 'unwrap')
@@ -72,16 +73,13 @@ export const unwrappedKey = (
 }
 
 /** What C_DeriveKey makes of a template. Derived keys are sensitive, whatever the base key is. */
-export const derivedKey = (
-  template: KeyTemplate,
-  base: Pick<NewKey, 'fixed'>,
-): E.Either<CkrRejection, NewSecretKey> => {
+export const derivedKey = (template: KeyTemplate, base: Pick<NewKey, 'fixed'>): E.Either<Rejection, NewSecretKey> => {
   const kind = kindOf(template, 'derive')
   if (E.isLeft(kind)) return kind
   const refusal = templateRefusal(template, kind.right, ['CKA_VALUE_LEN'])
   if (refusal !== undefined) return E.left(refusal)
   if (template.CKA_SENSITIVE === false) {
-    return refused('CKR_ATTRIBUTE_VALUE_INVALID', 'derived keys are sensitive: CKA_SENSITIVE must be true')
+    return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'derived keys are sensitive: CKA_SENSITIVE must be true')
   }
   const length = secretLength(template, kind.right.keyType)
   if (E.isLeft(length)) return length
@@ -95,20 +93,20 @@ const OWN: ReadonlyArray<keyof KeyTemplate> = ['CKA_TOKEN', 'CKA_LABEL', 'CKA_ID
  * What C_CopyObject makes of a key and a template: another key with the same value that may do no more than its
  * original could be changed to (PKCS#11 v2.40 §5.7). An admin's trust is in a key and not in its copies.
  */
-export const copiedKey = ({ fixed, mutable }: NewKey, template: KeyTemplate): E.Either<CkrRejection, NewKey> => {
+export const copiedKey = ({ fixed, mutable }: NewKey, template: KeyTemplate): E.Either<Rejection, NewKey> => {
   const { CKA_CLASS, CKA_KEY_TYPE, CKA_PRIVATE: _private, CKA_TOKEN = false, CKA_SENSITIVE, ...values } = template
   const isOther =
     (CKA_CLASS ?? fixed.CKA_CLASS) !== fixed.CKA_CLASS || (CKA_KEY_TYPE ?? fixed.CKA_KEY_TYPE) !== fixed.CKA_KEY_TYPE
-  if (isOther) return refused('CKR_TEMPLATE_INCONSISTENT', 'a copy is of the kind of its original')
+  if (isOther) return refuse('CKR_TEMPLATE_INCONSISTENT', 'a copy is of the kind of its original')
   const sensitive = CKA_SENSITIVE ?? fixed.CKA_SENSITIVE
   if (sensitive !== fixed.CKA_SENSITIVE && (fixed.CKA_SENSITIVE || fixed.CKA_CLASS !== 'CKO_SECRET_KEY')) {
-    return refused('CKR_ATTRIBUTE_READ_ONLY', 'CKA_SENSITIVE changes one way only')
+    return refuse('CKR_ATTRIBUTE_READ_ONLY', 'CKA_SENSITIVE changes one way only')
   }
   const alien = (Object.keys(values) as ReadonlyArray<keyof KeyTemplate>).find(
     (name) => !isMutable(name) || (!mutable.CKA_MODIFIABLE && !OWN.includes(name)),
   )
-  if (template.CKA_TRUSTED === true) return refused('CKR_ATTRIBUTE_READ_ONLY', 'CKA_TRUSTED is set by an admin')
-  if (alien !== undefined) return refused('CKR_ATTRIBUTE_READ_ONLY', `${alien} is that of the original`)
+  if (template.CKA_TRUSTED === true) return E.left(TRUST_IS_FOR_ADMINS)
+  if (alien !== undefined) return refuse('CKR_ATTRIBUTE_READ_ONLY', `${alien} is that of the original`)
   const refusal = changeRefusal({ fixed, mutable }, values)
   if (refusal !== undefined) return E.left(refusal)
   return E.right({

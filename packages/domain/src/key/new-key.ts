@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allowed, type RuleMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
+import { invariant } from '@hsmlab/event-sourcing'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
-import { type CkrRejection, refused } from './ckr-rejection.ts'
 import { completed, generatedBy, type NewKey } from './completed.ts'
 import { secretLength } from './secret-length.ts'
 import { type KeyPairParameters, pairParameters } from './pair-parameters.ts'
@@ -15,13 +16,12 @@ const madeBy = (
   mechanism: number,
   mode: RuleMode,
   wanted: Extract<MechanismFunction, 'generate' | 'generate-pair'>,
-): E.Either<CkrRejection, KeyType> => {
+): E.Either<Rejection, KeyType> => {
   const [keyType] = mechanismFacts(mechanism)?.keyTypes ?? []
-  if (keyType === undefined) return refused('CKR_MECHANISM_INVALID', 'no key is made with this mechanism')
   const refusal = allowed(mechanism, mode, keyType, wanted)
-  return refusal === undefined
-    ? E.right(keyType)
-    : refused(refusal._tag, 'no such key is made with this mechanism in this cluster')
+  if (refusal !== undefined) return E.left(refusal)
+  invariant(keyType !== undefined, 'a mechanism that generates keys has a type of key')
+  return E.right(keyType)
 }
 
 /**
@@ -34,7 +34,7 @@ export const newSecretKey = (
   template: KeyTemplate,
   mechanism: number,
   mode: RuleMode,
-): E.Either<CkrRejection, NewSecretKey> => {
+): E.Either<Rejection, NewSecretKey> => {
   const made = madeBy(mechanism, mode, 'generate')
   if (E.isLeft(made)) return made
   const kind: KeyKind = { keyClass: 'CKO_SECRET_KEY', keyType: made.right }
@@ -61,7 +61,7 @@ export const newKeyPair = (
   privateTemplate: KeyTemplate,
   mechanism: number,
   mode: RuleMode,
-): E.Either<CkrRejection, NewKeyPair> => {
+): E.Either<Rejection, NewKeyPair> => {
   const made = madeBy(mechanism, mode, 'generate-pair')
   if (E.isLeft(made)) return made
   const keyType = made.right
@@ -71,13 +71,10 @@ export const newKeyPair = (
   if (refusal !== undefined) return E.left(refusal)
   // ML-DSA keys, and imported keys, may say otherwise; the value of a private key is shown to nobody either way.
   if (keyType !== 'CKK_CLOUDHSM_ML_DSA' && privateTemplate.CKA_SENSITIVE === false) {
-    return refused(
-      'CKR_ATTRIBUTE_VALUE_INVALID',
-      'private keys of a new pair are sensitive: CKA_SENSITIVE must be true',
-    )
+    return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'private keys of a new pair are sensitive: CKA_SENSITIVE must be true')
   }
   if ((publicTemplate.CKA_TOKEN ?? false) !== (privateTemplate.CKA_TOKEN ?? false)) {
-    return refused('CKR_TEMPLATE_INCONSISTENT', 'both halves of a pair are token keys, or both are session keys')
+    return refuse('CKR_TEMPLATE_INCONSISTENT', 'both halves of a pair are token keys, or both are session keys')
   }
 
   const parameters = pairParameters(keyType, publicTemplate, mechanism, mode)

@@ -2,16 +2,18 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   allowsKeySize,
   bytesToNumber,
-  type RuleMode,
+  CURVE_NAMES,
   type CurveName,
   curveOfEcParams,
   isEd25519Params,
   ML_DSA_PARAMETER_SETS,
   type MlDsaParameterSet,
+  NON_FIPS_CURE,
+  type RuleMode,
 } from '@hsmlab/crypto'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
-import { type CkrRejection, refused } from './ckr-rejection.ts'
 import type { ValueAttributes } from './completed.ts'
 
 const RSA_EXPONENT_MIN = 65_537n
@@ -35,48 +37,57 @@ export const pairParameters = (
   template: KeyTemplate,
   mechanism: number,
   mode: RuleMode,
-): E.Either<CkrRejection, PairValue> => {
+): E.Either<Rejection, PairValue> => {
   if (keyType === 'CKK_EC') return ecParameters(template, mode)
   return keyType === 'CKK_CLOUDHSM_ML_DSA' ? mlDsaParameters(template) : rsaParameters(template, mechanism)
 }
 
 /** By the value of CKA_CLOUDHSM_PARAMETER_SET: `CKP_CLOUDHSM_ML_DSA_44` is 1. */
-const mlDsaParameters = ({ CKA_CLOUDHSM_PARAMETER_SET }: KeyTemplate): E.Either<CkrRejection, PairValue> => {
+const mlDsaParameters = ({ CKA_CLOUDHSM_PARAMETER_SET }: KeyTemplate): E.Either<Rejection, PairValue> => {
   if (CKA_CLOUDHSM_PARAMETER_SET === undefined) {
-    return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_CLOUDHSM_PARAMETER_SET is missing')
+    return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_CLOUDHSM_PARAMETER_SET is missing')
   }
   const parameterSet = ML_DSA_PARAMETER_SETS[CKA_CLOUDHSM_PARAMETER_SET - 1]
   if (parameterSet === undefined) {
-    return refused('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_CLOUDHSM_PARAMETER_SET names no parameter set')
+    return refuse(
+      'CKR_ATTRIBUTE_VALUE_INVALID',
+      'CKA_CLOUDHSM_PARAMETER_SET names no parameter set',
+      'Give CKP_CLOUDHSM_ML_DSA_44, _65 or _87.',
+    )
   }
   return E.right({ parameters: { _tag: 'ml-dsa', parameterSet }, value: { CKA_CLOUDHSM_PARAMETER_SET } })
 }
 
-const ecParameters = ({ CKA_EC_PARAMS }: KeyTemplate, mode: RuleMode): E.Either<CkrRejection, PairValue> => {
-  if (CKA_EC_PARAMS === undefined) return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_EC_PARAMS is missing')
+const ecParameters = ({ CKA_EC_PARAMS }: KeyTemplate, mode: RuleMode): E.Either<Rejection, PairValue> => {
+  if (CKA_EC_PARAMS === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_EC_PARAMS is missing')
   const named = fromBase64(CKA_EC_PARAMS)
   if (isEd25519Params(named)) {
     return mode === 'NON_FIPS'
       ? E.right({ parameters: { _tag: 'ed25519' }, value: { CKA_EC_PARAMS } })
-      : refused('CKR_ATTRIBUTE_VALUE_INVALID', 'Ed25519 is not for clusters in FIPS mode')
+      : refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'Ed25519 is not for clusters in FIPS mode', NON_FIPS_CURE)
   }
   const curve = curveOfEcParams(named)
-  if (curve === undefined) return refused('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_EC_PARAMS names no curve of this HSM')
+  if (curve === undefined)
+    return refuse(
+      'CKR_ATTRIBUTE_VALUE_INVALID',
+      'CKA_EC_PARAMS names no curve of this HSM',
+      `Name one of these by its OID: ${CURVE_NAMES.join(', ')}.`,
+    )
   return E.right({ parameters: { _tag: 'ec', curve }, value: { CKA_EC_PARAMS } })
 }
 
-const rsaParameters = (template: KeyTemplate, mechanism: number): E.Either<CkrRejection, PairValue> => {
+const rsaParameters = (template: KeyTemplate, mechanism: number): E.Either<Rejection, PairValue> => {
   const modulusBits = template.CKA_MODULUS_BITS
-  if (modulusBits === undefined) return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_MODULUS_BITS is missing')
+  if (modulusBits === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_MODULUS_BITS is missing')
   if (template.CKA_PUBLIC_EXPONENT === undefined) {
-    return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_PUBLIC_EXPONENT is missing')
+    return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_PUBLIC_EXPONENT is missing', 'CloudHSM has no default. Give 65537.')
   }
   if (!allowsKeySize(mechanism, modulusBits)) {
-    return refused('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_MODULUS_BITS goes from 2048 to 4096 in steps of 256')
+    return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_MODULUS_BITS goes from 2048 to 4096 in steps of 256')
   }
   const publicExponent = withoutLeadingZeros(fromBase64(template.CKA_PUBLIC_EXPONENT))
   if (!isRsaExponent(publicExponent)) {
-    return refused('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_PUBLIC_EXPONENT must be odd, at least 65537 and below 2^256')
+    return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'CKA_PUBLIC_EXPONENT must be odd, at least 65537 and below 2^256')
   }
   return E.right({
     parameters: { _tag: 'rsa', modulusBits, publicExponent },

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allowsKeySize } from '@hsmlab/crypto'
-import { CKM } from '@hsmlab/pkcs11'
+import { CKM, refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
-import { type CkrRejection, refused } from './ckr-rejection.ts'
 
 /** Three DES keys with their parity bits: the one length that there is. */
 const DES3_BYTES = 24
@@ -11,14 +10,17 @@ const isLength = (keyType: KeyType, bytes: number): boolean =>
   allowsKeySize(keyType === 'CKK_AES' ? CKM.CKM_AES_KEY_GEN : CKM.CKM_GENERIC_SECRET_KEY_GEN, bytes)
 
 /** The length in bytes that a template asks for, of a secret key that is generated or derived. */
-export const secretLength = ({ CKA_VALUE_LEN }: KeyTemplate, keyType: KeyType): E.Either<CkrRejection, number> => {
+export const secretLength = ({ CKA_VALUE_LEN }: KeyTemplate, keyType: KeyType): E.Either<Rejection, number> => {
   if (keyType === 'CKK_DES3') return E.right(DES3_BYTES)
   // What C_GetMechanismInfo allows, the HSM does not make (seen on hsm2m.medium).
   if (keyType === 'CKK_GENERIC_SECRET' && CKA_VALUE_LEN === 1) {
-    return refused('CKR_FUNCTION_FAILED', 'The HSM makes no secret of one byte')
+    return refuse('CKR_FUNCTION_FAILED', 'The HSM makes no secret of one byte')
   }
-  if (CKA_VALUE_LEN === undefined) return refused('CKR_TEMPLATE_INCOMPLETE', 'CKA_VALUE_LEN is missing')
+  if (CKA_VALUE_LEN === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_VALUE_LEN is missing')
   return isLength(keyType, CKA_VALUE_LEN)
     ? E.right(CKA_VALUE_LEN)
-    : refused('CKR_ATTRIBUTE_VALUE_INVALID', `CKA_VALUE_LEN is none of a ${keyType} key`)
+    : refuse(
+        'CKR_ATTRIBUTE_VALUE_INVALID',
+        `CKA_VALUE_LEN is ${CKA_VALUE_LEN}, and a ${keyType} key has ${keyType === 'CKK_AES' ? '16, 24 or 32' : '2 to 800'} bytes`,
+      )
 }

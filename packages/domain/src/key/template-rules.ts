@@ -1,10 +1,13 @@
 import { fromBase64 } from '@hsmlab/event-sourcing'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import { TRUST_IS_FOR_ADMINS } from './access.ts'
 import type { KeyClass, KeyTemplate, KeyType, MutableAttributeName } from './attributes.ts'
-import type { CkrRejection } from './ckr-rejection.ts'
 
 /** "Key attributes" of CloudHSM CLI: at most 127 characters, counted as bytes here. */
 export const LABEL_BYTES_MAX = 127
 export const ID_BYTES_MAX = 128
+
+export const LEAVE_OUT = 'Leave the attribute out.'
 
 type TemplateAttribute = keyof KeyTemplate
 type UsageFlag = Extract<
@@ -93,15 +96,15 @@ export const templateRefusal = (
   template: KeyTemplate,
   kind: KeyKind,
   parameters: ReadonlyArray<TemplateAttribute> = parametersOf(kind),
-): CkrRejection | undefined => {
+): Rejection | undefined => {
   if ((template.CKA_CLASS ?? kind.keyClass) !== kind.keyClass) {
-    return { _tag: 'CKR_TEMPLATE_INCONSISTENT', message: `CKA_CLASS must be ${kind.keyClass}` }
+    return rejection('CKR_TEMPLATE_INCONSISTENT', `CKA_CLASS must be ${kind.keyClass}`)
   }
   if ((template.CKA_KEY_TYPE ?? kind.keyType) !== kind.keyType) {
-    return { _tag: 'CKR_TEMPLATE_INCONSISTENT', message: `CKA_KEY_TYPE must be ${kind.keyType}` }
+    return rejection('CKR_TEMPLATE_INCONSISTENT', `CKA_KEY_TYPE must be ${kind.keyType}`)
   }
   const computed = READ_ONLY.find((name) => template[name] !== undefined)
-  if (computed !== undefined) return { _tag: 'CKR_ATTRIBUTE_READ_ONLY', message: `${computed} is read-only` }
+  if (computed !== undefined) return rejection('CKR_ATTRIBUTE_READ_ONLY', `${computed} is read-only`, LEAVE_OUT)
   return misplaced(template, kind, parameters) ?? weakening(template, kind) ?? tooLong(template)
 }
 
@@ -115,7 +118,7 @@ const misplaced = (
   template: KeyTemplate,
   kind: KeyKind,
   parameters: ReadonlyArray<TemplateAttribute>,
-): CkrRejection | undefined => {
+): Rejection | undefined => {
   const usage = usageOf(kind)
   const alien =
     PARAMETERS.find((name) => template[name] !== undefined && !parameters.includes(name)) ??
@@ -123,18 +126,18 @@ const misplaced = (
     USAGE_FLAGS.find((name) => template[name] === true && !usage.includes(name))
   return alien === undefined
     ? undefined
-    : { _tag: 'CKR_TEMPLATE_INCONSISTENT', message: `${alien} does not fit a ${kind.keyType} ${kind.keyClass}` }
+    : rejection('CKR_TEMPLATE_INCONSISTENT', `${alien} does not fit a ${kind.keyType} ${kind.keyClass}`, LEAVE_OUT)
 }
 
-const weakening = (template: KeyTemplate, { keyClass }: KeyKind): CkrRejection | undefined => {
+const weakening = (template: KeyTemplate, { keyClass }: KeyKind): Rejection | undefined => {
   if (template.CKA_TRUSTED === true) {
-    return { _tag: 'CKR_ATTRIBUTE_READ_ONLY', message: 'CKA_TRUSTED is set by an admin, after a key was made' }
+    return TRUST_IS_FOR_ADMINS
   }
   if (keyClass !== 'CKO_PUBLIC_KEY') return undefined
   const secrecy = (['CKA_SENSITIVE', 'CKA_WRAP_WITH_TRUSTED'] as const).find((name) => template[name] === true)
   return secrecy === undefined
     ? undefined
-    : { _tag: 'CKR_TEMPLATE_INCONSISTENT', message: `${secrecy} does not fit a public key` }
+    : rejection('CKR_TEMPLATE_INCONSISTENT', `${secrecy} does not fit a public key`, LEAVE_OUT)
 }
 
 const LENGTHS_MAX = [
@@ -145,13 +148,14 @@ const LENGTHS_MAX = [
 /** Characters of a template within a template: AWS names no limit, and every HSM keeps it with the key. */
 const INNER_TEMPLATE_LENGTH_MAX = 4096
 
-const tooLong = (template: KeyTemplate): CkrRejection | undefined => {
+const tooLong = (template: KeyTemplate): Rejection | undefined => {
   const inner = INNER_TEMPLATES.find(([name]) => (template[name]?.length ?? 0) > INNER_TEMPLATE_LENGTH_MAX)?.[0]
-  if (inner !== undefined) return { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID', message: `${inner} is too long` }
+  if (inner !== undefined)
+    return rejection('CKR_ATTRIBUTE_VALUE_INVALID', `${inner} holds at most ${INNER_TEMPLATE_LENGTH_MAX} characters`)
   for (const [name, bytesMax] of LENGTHS_MAX) {
     const value = template[name]
     if (value !== undefined && fromBase64(value).length > bytesMax) {
-      return { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID', message: `${name} holds at most ${bytesMax} bytes` }
+      return rejection('CKR_ATTRIBUTE_VALUE_INVALID', `${name} holds at most ${bytesMax} bytes`)
     }
   }
   return undefined

@@ -1,7 +1,8 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { type GuardedKey, type KeyUser, mayUse, mayWrapWith } from './access.ts'
 import { fromTemplateText } from './attributes.ts'
 import type { NewKey } from './completed.ts'
+import { keyName } from './key-name.ts'
 import { matches } from './matches.ts'
 
 /** A key with its attributes and who may use it: token keys and session keys alike. */
@@ -12,24 +13,37 @@ export type AttributedKey = GuardedKey & NewKey
  * key unwraps"). It is for the owner alone, of an extractable key, and of public keys for nobody. CKR_KEY_HANDLE_INVALID:
  * the key is none that CKA_WRAP_TEMPLATE describes (PKCS#11 v2.40 §5.14.3).
  */
-export const wrapRefusal = (payload: AttributedKey, wrapping: AttributedKey, user: KeyUser): CkrName | undefined => {
+export const wrapRefusal = (payload: AttributedKey, wrapping: AttributedKey, user: KeyUser): Rejection | undefined => {
   const access = mayUse(wrapping, user, 'wrap') ?? mayUse(payload, user, 'extract')
   if (access !== undefined) return access
-  if (payload.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') return 'CKR_KEY_NOT_WRAPPABLE'
+  if (payload.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') {
+    return rejection('CKR_KEY_NOT_WRAPPABLE', 'A public key cannot be wrapped.', 'Read its attributes instead.')
+  }
   const { CKA_WRAP_TEMPLATE } = wrapping.mutable
   const isDescribed =
     CKA_WRAP_TEMPLATE === undefined ||
     matches(fromTemplateText(CKA_WRAP_TEMPLATE), { ...payload.fixed, ...payload.mutable })
-  return isDescribed ? mayWrapWith(payload, wrapping) : 'CKR_KEY_HANDLE_INVALID'
+  if (isDescribed) return mayWrapWith(payload, wrapping)
+  const message = `The ${keyName(payload.mutable)} does not match CKA_WRAP_TEMPLATE of the wrapping ${keyName(wrapping.mutable)}.`
+  return rejection('CKR_KEY_HANDLE_INVALID', message)
 }
+
+/** The refusal to show the value of a private key, or of a secret key that is sensitive or not extractable. */
+export const sensitiveRefusal = (key: Parameters<typeof keyName>[0]): Rejection =>
+  rejection(
+    'CKR_ATTRIBUTE_SENSITIVE',
+    `The value of the ${keyName(key)} never leaves the HSM in the clear.`,
+    'Only a secret key with CKA_SENSITIVE false and CKA_EXTRACTABLE true shows it. Other extractable keys can be wrapped.',
+  )
 
 /**
  * Why `user` does not read the clear value of a key; `undefined`: he does, and everybody that of a public key. One code,
  * whatever stands in the way.
  */
-export const revealRefusal = (key: AttributedKey, user: KeyUser): CkrName | undefined => {
+export const revealRefusal = (key: AttributedKey, user: KeyUser): Rejection | undefined => {
   const seen = mayUse(key, user, 'read')
   if (seen !== undefined || key.fixed.CKA_CLASS === 'CKO_PUBLIC_KEY') return seen
   const isSecret = key.fixed.CKA_CLASS !== 'CKO_SECRET_KEY' || key.fixed.CKA_SENSITIVE
-  return isSecret || mayUse(key, user, 'extract') !== undefined ? 'CKR_ATTRIBUTE_SENSITIVE' : undefined
+  const refusal = isSecret ? sensitiveRefusal(key.mutable) : mayUse(key, user, 'extract')
+  return refusal && { ...refusal, _tag: 'CKR_ATTRIBUTE_SENSITIVE' }
 }

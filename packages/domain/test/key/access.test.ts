@@ -33,19 +33,19 @@ test('who shares a key works with it and reads it', (t) => {
 })
 
 test('who shares a key does not derive from, hand out, change or delete it', (t) => {
-  t.is(mayUse(key(), friend, 'derive'), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
-  t.is(mayUse(key(), friend, 'extract'), 'CKR_KEY_NOT_WRAPPABLE')
-  t.is(mayUse(key(), friend, 'modify'), 'CKR_ACTION_PROHIBITED')
-  t.is(mayUse(key(), friend, 'delete'), 'CKR_ACTION_PROHIBITED')
+  t.is(mayUse(key(), friend, 'derive')?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
+  t.is(mayUse(key(), friend, 'extract')?._tag, 'CKR_KEY_NOT_WRAPPABLE')
+  t.is(mayUse(key(), friend, 'modify')?._tag, 'CKR_ACTION_PROHIBITED')
+  t.is(mayUse(key(), friend, 'delete')?._tag, 'CKR_ACTION_PROHIBITED')
 })
 
 test('to strangers, and to those who share it no longer, the key is not there', (t) => {
   for (const user of [stranger, former]) {
     for (const wanted of [...WORK, 'derive', 'extract'] as const) {
-      t.is(mayUse(key(), user, wanted), 'CKR_KEY_HANDLE_INVALID')
+      t.is(mayUse(key(), user, wanted)?._tag, 'CKR_KEY_HANDLE_INVALID')
     }
     for (const wanted of ['read', 'modify', 'delete'] as const) {
-      t.is(mayUse(key(), user, wanted), 'CKR_OBJECT_HANDLE_INVALID')
+      t.is(mayUse(key(), user, wanted)?._tag, 'CKR_OBJECT_HANDLE_INVALID')
     }
   }
 })
@@ -65,28 +65,28 @@ test('a flag that is not set forbids its use, even to the owner', (t) => {
     derive: 'CKA_DERIVE',
   } as const
   for (const wanted of [...WORK, 'derive'] as ReadonlyArray<keyof typeof flags>) {
-    t.is(mayUse(key({ [flags[wanted]]: false }), owner, wanted), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
+    t.is(mayUse(key({ [flags[wanted]]: false }), owner, wanted)?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
   }
 })
 
 test('keys protect themselves against being handed out, changed and deleted', (t) => {
-  t.is(mayUse(key({ CKA_EXTRACTABLE: false }), owner, 'extract'), 'CKR_KEY_UNEXTRACTABLE')
-  t.is(mayUse(key({ CKA_MODIFIABLE: false }), owner, 'modify'), 'CKR_ACTION_PROHIBITED')
-  t.is(mayUse(key({ CKA_DESTROYABLE: false }), owner, 'delete'), 'CKR_ACTION_PROHIBITED')
+  t.is(mayUse(key({ CKA_EXTRACTABLE: false }), owner, 'extract')?._tag, 'CKR_KEY_UNEXTRACTABLE')
+  t.is(mayUse(key({ CKA_MODIFIABLE: false }), owner, 'modify')?._tag, 'CKR_ACTION_PROHIBITED')
+  t.is(mayUse(key({ CKA_DESTROYABLE: false }), owner, 'delete')?._tag, 'CKR_ACTION_PROHIBITED')
 })
 
 test('public keys are seen by all and used by every crypto user, but belong to their owner', (t) => {
   t.is(mayUse(publicKey(), undefined, 'read'), undefined)
   t.is(mayUse(publicKey(), stranger, 'verify'), undefined)
   t.is(mayUse(publicKey(), stranger, 'encrypt'), undefined)
-  t.is(mayUse(publicKey({ CKA_VERIFY: false }), stranger, 'verify'), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
-  t.is(mayUse(publicKey(), stranger, 'delete'), 'CKR_ACTION_PROHIBITED')
+  t.is(mayUse(publicKey({ CKA_VERIFY: false }), stranger, 'verify')?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
+  t.is(mayUse(publicKey(), stranger, 'delete')?._tag, 'CKR_ACTION_PROHIBITED')
   t.is(mayUse(publicKey(), owner, 'delete'), undefined)
 })
 
 test('nothing is done with a key before login', (t) => {
-  for (const each of [key(), publicKey()]) t.is(mayUse(each, undefined, 'verify'), 'CKR_USER_NOT_LOGGED_IN')
-  t.is(mayUse(key(), undefined, 'read'), 'CKR_OBJECT_HANDLE_INVALID')
+  for (const each of [key(), publicKey()]) t.is(mayUse(each, undefined, 'verify')?._tag, 'CKR_USER_NOT_LOGGED_IN')
+  t.is(mayUse(key(), undefined, 'read')?._tag, 'CKR_OBJECT_HANDLE_INVALID')
 })
 
 test('admins see labels of all keys and use none', (t) => {
@@ -94,24 +94,24 @@ test('admins see labels of all keys and use none', (t) => {
   t.is(visibility(publicKey(), admin), 'all')
   t.is(mayUse(key(), admin, 'read'), undefined)
   for (const wanted of ALL.filter((each) => each !== 'read')) {
-    t.is(mayUse(key(), admin, wanted), 'CKR_USER_NOT_LOGGED_IN')
+    t.is(mayUse(key(), admin, wanted)?._tag, 'CKR_USER_NOT_LOGGED_IN')
   }
 })
 
 test('an admin with the name of the owner is not the owner', (t) => {
-  t.is(mayUse(key(), { username: 'owner', role: 'admin' }, 'sign'), 'CKR_USER_NOT_LOGGED_IN')
+  t.is(mayUse(key(), { username: 'owner', role: 'admin' }, 'sign')?._tag, 'CKR_USER_NOT_LOGGED_IN')
 })
 
 test('only admins trust keys', (t) => {
   t.is(mayTrust(key(), admin), undefined)
-  t.is(mayTrust(key({ CKA_MODIFIABLE: false }), admin), 'CKR_ACTION_PROHIBITED')
-  t.is(mayTrust(key(), owner), 'CKR_ATTRIBUTE_READ_ONLY')
-  t.is(mayTrust(key(), stranger), 'CKR_OBJECT_HANDLE_INVALID')
+  t.is(mayTrust(key({ CKA_MODIFIABLE: false }), admin)?._tag, 'CKR_ACTION_PROHIBITED')
+  t.is(mayTrust(key(), owner)?._tag, 'CKR_ATTRIBUTE_READ_ONLY')
+  t.is(mayTrust(key(), stranger)?._tag, 'CKR_OBJECT_HANDLE_INVALID')
 })
 
 test('a key that is to be wrapped with trusted keys only is not wrapped with others', (t) => {
   const payload = key({ CKA_WRAP_WITH_TRUSTED: true })
-  t.is(mayWrapWith(payload, key()), 'CKR_KEY_NOT_WRAPPABLE')
+  t.is(mayWrapWith(payload, key())?._tag, 'CKR_KEY_NOT_WRAPPABLE')
   t.is(mayWrapWith(payload, key({ CKA_TRUSTED: true })), undefined)
   t.is(mayWrapWith(key(), key()), undefined)
 })

@@ -2,9 +2,9 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { fc, testProp } from '@fast-check/ava'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { keyRecord } from '../../src/arbitrary/entries.ts'
 import {
-  type CkrRejection,
   copiedKey,
   derivedKey,
   importedKey,
@@ -23,11 +23,11 @@ const under = (template: KeyTemplate): NewKey => ({
   mutable: { ...base.mutable, CKA_UNWRAP_TEMPLATE: toTemplateText(template) },
 })
 
-const right = <A>(result: E.Either<CkrRejection, A>): A => {
+const right = <A>(result: E.Either<Rejection, A>): A => {
   if (E.isLeft(result)) throw new Error(result.left.message)
   return result.right
 }
-const codeOf = <A>(result: E.Either<CkrRejection, A>) => (E.isLeft(result) ? result.left._tag : 'made')
+const codeOf = <A>(result: E.Either<Rejection, A>) => (E.isLeft(result) ? result.left._tag : 'made')
 
 test('a key from outside can do nothing that was not asked for, and says where it came from', (t) => {
   for (const { fixed, mutable } of [right(importedKey(AES)), right(unwrappedKey(AES, base))]) {

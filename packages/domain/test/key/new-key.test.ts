@@ -2,8 +2,8 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ClusterMode, CURVE_NAMES, ecParams, ed25519Params } from '@hsmlab/crypto'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import { CKM } from '@hsmlab/pkcs11'
-import { type CkrRejection, type KeyTemplate, newKeyPair, newSecretKey, toTemplateText } from '../../src/hsm/index.ts'
+import { CKM, type Rejection } from '@hsmlab/pkcs11'
+import { type KeyTemplate, newKeyPair, newSecretKey, toTemplateText } from '../../src/hsm/index.ts'
 
 const bytes = (...values: ReadonlyArray<number>) => toBase64(Uint8Array.from(values))
 const zeros = (length: number) => toBase64(new Uint8Array(length))
@@ -17,11 +17,11 @@ const ec = (publicTemplate: KeyTemplate, privateTemplate: KeyTemplate = {}) =>
 const rsa = (publicTemplate: KeyTemplate, privateTemplate: KeyTemplate = {}) =>
   newKeyPair(publicTemplate, privateTemplate, CKM.CKM_RSA_PKCS_KEY_PAIR_GEN, 'FIPS')
 
-const right = <A>(result: E.Either<CkrRejection, A>): A => {
+const right = <A>(result: E.Either<Rejection, A>): A => {
   if (E.isLeft(result)) throw new Error(result.left.message)
   return result.right
 }
-const refusalOf = <A>(result: E.Either<CkrRejection, A>) => (E.isLeft(result) ? result.left._tag : 'made')
+const refusalOf = <A>(result: E.Either<Rejection, A>) => (E.isLeft(result) ? result.left._tag : 'made')
 
 test('an AES key gets the defaults of C_GenerateKey', (t) => {
   t.deepEqual(right(aes({})), {

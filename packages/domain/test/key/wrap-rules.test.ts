@@ -21,14 +21,14 @@ const wrapping = (mutable: Partial<MutableAttributes> = {}) => key({ CKA_WRAP: t
 
 test('an extractable key leaves under a key that wraps', (t) => {
   t.is(wrapRefusal(key(), wrapping(), owner), undefined)
-  t.is(wrapRefusal(key(), wrapping({ CKA_WRAP: false }), owner), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
-  t.is(wrapRefusal(key({ CKA_EXTRACTABLE: false }), wrapping(), owner), 'CKR_KEY_UNEXTRACTABLE')
-  t.is(wrapRefusal(key({}, { CKA_CLASS: 'CKO_PUBLIC_KEY' }), wrapping(), owner), 'CKR_KEY_NOT_WRAPPABLE')
+  t.is(wrapRefusal(key(), wrapping({ CKA_WRAP: false }), owner)?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
+  t.is(wrapRefusal(key({ CKA_EXTRACTABLE: false }), wrapping(), owner)?._tag, 'CKR_KEY_UNEXTRACTABLE')
+  t.is(wrapRefusal(key({}, { CKA_CLASS: 'CKO_PUBLIC_KEY' }), wrapping(), owner)?._tag, 'CKR_KEY_NOT_WRAPPABLE')
 })
 
 test('one that wants a trusted key leaves under no other', (t) => {
   const guarded = key({ CKA_WRAP_WITH_TRUSTED: true })
-  t.is(wrapRefusal(guarded, wrapping(), owner), 'CKR_KEY_NOT_WRAPPABLE')
+  t.is(wrapRefusal(guarded, wrapping(), owner)?._tag, 'CKR_KEY_NOT_WRAPPABLE')
   t.is(wrapRefusal(guarded, wrapping({ CKA_TRUSTED: true }), owner), undefined)
 })
 
@@ -37,14 +37,14 @@ test('a wrap template is matched like a search', (t) => {
     wrapRefusal(key(), wrapping({ CKA_WRAP_TEMPLATE: toTemplateText(template) }), owner)
   t.is(wrap({}), undefined)
   t.is(wrap({ CKA_KEY_TYPE: 'CKK_AES', CKA_SIGN: true }), undefined)
-  t.is(wrap({ CKA_KEY_TYPE: 'CKK_AES', CKA_SIGN: false }), 'CKR_KEY_HANDLE_INVALID')
+  t.is(wrap({ CKA_KEY_TYPE: 'CKK_AES', CKA_SIGN: false })?._tag, 'CKR_KEY_HANDLE_INVALID')
 })
 
 test('only the value of a secret key that is neither sensitive nor unextractable is shown', (t) => {
   const open = { CKA_SENSITIVE: false }
   t.is(revealRefusal(key({}, open), owner), undefined)
-  t.is(revealRefusal(key({}, { CKA_SENSITIVE: true }), owner), 'CKR_ATTRIBUTE_SENSITIVE')
-  t.is(revealRefusal(key({ CKA_EXTRACTABLE: false }, open), owner), 'CKR_ATTRIBUTE_SENSITIVE')
-  t.is(revealRefusal(key({}, open), { username: 'stranger', role: 'crypto-user' }), 'CKR_OBJECT_HANDLE_INVALID')
+  t.is(revealRefusal(key({}, { CKA_SENSITIVE: true }), owner)?._tag, 'CKR_ATTRIBUTE_SENSITIVE')
+  t.is(revealRefusal(key({ CKA_EXTRACTABLE: false }, open), owner)?._tag, 'CKR_ATTRIBUTE_SENSITIVE')
+  t.is(revealRefusal(key({}, open), { username: 'stranger', role: 'crypto-user' })?._tag, 'CKR_OBJECT_HANDLE_INVALID')
   t.is(revealRefusal(key({}, { ...open, CKA_CLASS: 'CKO_PUBLIC_KEY' }), undefined), undefined)
 })

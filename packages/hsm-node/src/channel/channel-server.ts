@@ -1,6 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
+import { refuse } from '@hsmlab/pkcs11'
 import { dropCounter, subject, type TraceContext, type Unsubscribe } from '@hsmlab/ports'
 import {
   type Beat,
@@ -31,7 +32,7 @@ import {
   takeFrames,
 } from './proxy-channel.ts'
 import { isTimesRow, noteAnswered, queueTimes, timed, type TimedRequest } from './request-times.ts'
-import { type Answer, failureOf, refuse } from '../operations/reply.ts'
+import { type Answer, failureOf } from '../operations/reply.ts'
 
 /** The most proxies connected to one HSM ("AWS CloudHSM quotas": concurrent client connections). */
 const CHANNELS_MAX = 900

@@ -1,4 +1,5 @@
 import type { Channel } from '@hsmlab/crypto'
+import { refuse } from '@hsmlab/pkcs11'
 import type { Subject } from '@hsmlab/ports'
 import {
   CHANNEL_ID_SIZE,
@@ -8,7 +9,7 @@ import {
   type SessionReply,
   type SessionRequest,
 } from '@hsmlab/protocol'
-import { type Answer, refuse, sessionReply } from '../operations/reply.ts'
+import { type Answer, busy, sessionReply } from '../operations/reply.ts'
 import type { RunningTimes } from './request-times.ts'
 
 /** The most answers kept for repeated requests of one proxy. */
@@ -20,7 +21,7 @@ const REPLY_BODY_MAX = FRAME_SIZE_MAX - CHANNEL_ID_SIZE - 24 - REQUEST_HEADER_SI
 /** The most bytes of unsent replies for one proxy. This limits the memory that one proxy can use. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024
 
-export const BUSY: Answer = refuse('CKR_FUNCTION_FAILED', 'The HSM could not queue the request for processing.', 187)
+export const BUSY: Answer = busy('The HSM could not queue the request for processing.')
 const TOO_LONG: Answer = refuse('CKR_FUNCTION_FAILED', 'The reply does not fit into a frame.')
 
 /** The channel's key in the table: the first four bytes of its id. Each frame authenticates the whole id. */

@@ -1,7 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { HSM_RETURN, type HsmRejection, type HsmState, rejection } from '@hsmlab/domain/hsm'
+import type { HsmState } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmLog } from '../log/hsm-log.ts'
+import { busy } from '../operations/reply.ts'
 
 /** The log reserves handles in blocks of this size, so no handle is ever used twice. */
 const BLOCK = 256
@@ -12,11 +14,11 @@ export interface HandleAllocator {
    * The first of `count` neighbouring handles. Left: the HSM has used all of its handles, or its log accepts no events
    * now.
    */
-  readonly take: (count: 1 | 2) => E.Either<HsmRejection, KeyHandle>
+  readonly take: (count: 1 | 2) => E.Either<Rejection, KeyHandle>
 }
 
 const LANE_SPENT = E.left(rejection('CKR_DEVICE_MEMORY', 'The HSM has no key handle left.'))
-const NOT_NOW = E.left(rejection('CKR_FUNCTION_FAILED', 'The HSM can reserve no key handles now.', HSM_RETURN.busy))
+const NOT_NOW = busy('The HSM can reserve no key handles now.')
 
 /**
  * Hands out (lane << 24) | counter. Session keys count too. A pair gets H and H + 1. The reservation need not be on the

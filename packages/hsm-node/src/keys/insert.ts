@@ -8,10 +8,10 @@ import {
   type KeySource,
   mergeEntry,
   type MergeRefusal,
-  rejection,
   supersededText,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import { rejection } from '@hsmlab/pkcs11'
 import type { MaskingKey } from './masking-key.ts'
 
 /** The key or tombstone under a handle. Both exist only while a new generation arrives. */

@@ -5,14 +5,13 @@ import {
   creationRefusal,
   type HsmDecision,
   type HsmEvent,
-  type HsmRejection,
   type HsmState,
   type KeyCount,
   keyTypeRefusal,
-  rejection,
   repeatedCreation,
 } from '@hsmlab/domain/hsm'
 import type { CommandId, KeyHandle } from '@hsmlab/domain'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { KEY_UNUSABLE } from '../operations/crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { wipe } from './key-material.ts'
@@ -21,7 +20,7 @@ import { callerOf, rememberCommand, type Session, type SessionKey } from '../cha
 import { goneSince } from '../operations/still-there.ts'
 
 export type Handles = ReadonlyArray<KeyHandle>
-type Done = E.Either<HsmRejection, Handles>
+type Done = E.Either<Rejection, Handles>
 type Command = Readonly<{ caller: Caller; commandId: CommandId; volatile: KeyCount }>
 
 /** New keys, and the events that record them. Session keys exist in memory, token keys on the log. */
@@ -37,8 +36,8 @@ export type Creation = Readonly<{
   /** The number of keys, as far as the request tells it. */
   more: KeyCount
   /** The reason to refuse. It is checked before the work and again after it, because keys may have changed. */
-  refusal?: () => HsmRejection | undefined
-  make: () => Promise<E.Either<HsmRejection, Made>> | E.Either<HsmRejection, Made>
+  refusal?: () => Rejection | undefined
+  make: () => Promise<E.Either<Rejection, Made>> | E.Either<Rejection, Made>
   /** Called when the keys are on the log. */
   kept?: () => void
 }>

@@ -1,16 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allowed } from '@hsmlab/crypto'
-import { type HsmRejection, type KeyFunction, mayUse, rejection } from '@hsmlab/domain/hsm'
-import { CKM, type Mechanism, nameOf } from '@hsmlab/pkcs11'
+import { type KeyFunction, mayUse, NO_OBJECT } from '@hsmlab/domain/hsm'
+import type { Mechanism, Rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { UsableKey } from './open-keys.ts'
 import type { Session } from '../channel/session-table.ts'
 
 /** Clients react to this refusal by asking another HSM. A hidden key and a missing key have the same answer. */
-const NOT_HERE = E.left(rejection('CKR_OBJECT_HANDLE_INVALID', 'This HSM has no such key.'))
+const NOT_HERE = E.left(NO_OBJECT)
 
 /** Finds a key that this session can see. It may still lack the right to use the key. */
-export const visibleKey = (core: HsmCore, session: Session, handle: number): E.Either<HsmRejection, UsableKey> => {
+export const visibleKey = (core: HsmCore, session: Session, handle: number): E.Either<Rejection, UsableKey> => {
   const key = core.openKeys.find(session, handle)
   if (E.isLeft(key)) return key.left._tag === 'CKR_KEY_HANDLE_INVALID' ? NOT_HERE : key
   return mayUse(key.right, session.user, 'read') === undefined ? key : NOT_HERE
@@ -22,10 +22,7 @@ export const mechanismRefusal = (
   { fixed }: Pick<UsableKey, 'fixed'>,
   { type }: Mechanism,
   fn: 'wrap' | 'unwrap' | 'derive',
-): HsmRejection | undefined => {
-  const unsuitable = allowed(type, core.mode(), fixed.CKA_KEY_TYPE, fn)
-  return unsuitable && rejection(unsuitable._tag, `${nameOf(CKM, type)} is refused.`)
-}
+): Rejection | undefined => allowed(type, core.mode(), fixed.CKA_KEY_TYPE, fn)
 
 /** Finds a key that this session may use for `fn` now. */
 export const keyFor = (
@@ -33,8 +30,8 @@ export const keyFor = (
   session: Session,
   handle: number,
   fn: KeyFunction,
-): E.Either<HsmRejection, UsableKey> => {
+): E.Either<Rejection, UsableKey> => {
   const key = visibleKey(core, session, handle)
   const refused = E.isLeft(key) ? undefined : mayUse(key.right, session.user, fn)
-  return refused === undefined ? key : E.left(rejection(refused, 'The key does not permit this use.'))
+  return refused === undefined ? key : E.left(refused)
 }

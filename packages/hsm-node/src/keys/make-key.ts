@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { materialOf } from '@hsmlab/crypto'
 import {
-  type HsmRejection,
   type KeyQuorum,
   keyQuorumRefusal,
   type KeyRecord,
@@ -9,13 +8,13 @@ import {
   newKeyPair,
   newSecretKey,
   pairMaterial,
-  rejection,
   type Shares,
   withQuorum,
   withValue,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
 import { invariant } from '@hsmlab/event-sourcing'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { UnsealedKey } from './masking-key.ts'
 import type { Session } from '../channel/session-table.ts'
@@ -35,7 +34,7 @@ export const belonging = (
   { user }: Session,
   { sharedWith, quorum }: Sharing,
   stamp: Stamp,
-): E.Either<HsmRejection, Belonging> => {
+): E.Either<Rejection, Belonging> => {
   if (user === undefined) return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Only crypto users make keys.'))
   if (!sharedWith.every((username) => log.state.users.get(username)?.role === 'crypto-user')) {
     return E.left(rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'A key can be shared only with crypto users of this HSM.'))
@@ -51,9 +50,9 @@ export const makeSecretKey = (
   session: Session,
   request: Request & Readonly<{ template: KeyTemplate }>,
   stamp: Stamp,
-): E.Either<HsmRejection, UnsealedKey> => {
+): E.Either<Rejection, UnsealedKey> => {
   const wanted = newSecretKey(request.template, request.mechanism, core.mode())
-  if (E.isLeft(wanted)) return E.left(rejection(wanted.left._tag, wanted.left.message))
+  if (E.isLeft(wanted)) return wanted
   const whose = belonging(core, session, request, stamp)
   if (E.isLeft(whose)) return whose
   const handle = core.handles.take(1)
@@ -75,9 +74,9 @@ export const makeKeyPair = async (
   session: Session,
   request: PairRequest,
   stamp: Stamp,
-): Promise<E.Either<HsmRejection, readonly [UnsealedKey, UnsealedKey]>> => {
+): Promise<E.Either<Rejection, readonly [UnsealedKey, UnsealedKey]>> => {
   const pair = newKeyPair(request.publicTemplate, request.privateTemplate, request.mechanism, core.mode())
-  if (E.isLeft(pair)) return E.left(rejection(pair.left._tag, pair.left.message))
+  if (E.isLeft(pair)) return pair
   const whose = belonging(core, session, request, stamp)
   if (E.isLeft(whose)) return whose
   const taken = core.handles.take(2)

@@ -2,14 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { CryptoEngine, OpenKey } from '@hsmlab/crypto'
 import {
   type FixedAttributes,
-  type HsmRejection,
   type HsmState,
   type KeyRecord,
   type MutableAttributes,
-  rejection,
+  NO_KEY_TO_USE,
   type Shares,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { wipe } from './key-material.ts'
 import type { MaskingKey } from './masking-key.ts'
 import type { Session } from '../channel/session-table.ts'
@@ -28,20 +28,20 @@ const OPEN_KEYS_MAX = 20_000
 
 export interface OpenKeys {
   /** The session's own keys first, then the HSM's token keys. Unseals at the first use only. */
-  readonly find: (session: Session, handle: number) => E.Either<HsmRejection, UsableKey>
+  readonly find: (session: Session, handle: number) => E.Either<Rejection, UsableKey>
   readonly closeAll: () => void
 }
 
-const UNKNOWN = E.left(rejection('CKR_KEY_HANDLE_INVALID', 'This HSM has no such key.'))
+const UNKNOWN = E.left(NO_KEY_TO_USE)
 const UNUSABLE = E.left(rejection('CKR_FUNCTION_FAILED', 'The key cannot be opened on this HSM.'))
 
 /** A changed key has a new `record` object and is opened again. */
-type Opened = Readonly<{ record: KeyRecord; usable: E.Either<HsmRejection, UsableKey> }>
+type Opened = Readonly<{ record: KeyRecord; usable: E.Either<Rejection, UsableKey> }>
 
 export const openKeys = (state: HsmState, engine: CryptoEngine, maskingKey: () => MaskingKey | undefined): OpenKeys => {
   const opened = new Map<number, Opened>()
 
-  const unseal = (record: KeyRecord): E.Either<HsmRejection, UsableKey> => {
+  const unseal = (record: KeyRecord): E.Either<Rejection, UsableKey> => {
     const material = maskingKey()?.unmask(record)
     if (material === undefined) return UNUSABLE
     const open = engine.open(material)
@@ -64,7 +64,7 @@ export const openKeys = (state: HsmState, engine: CryptoEngine, maskingKey: () =
     }
   }
 
-  const tokenKey = (handle: number): E.Either<HsmRejection, UsableKey> => {
+  const tokenKey = (handle: number): E.Either<Rejection, UsableKey> => {
     const record = state.keys.get(handle as KeyHandle)
     const known = opened.get(handle)
     if (known !== undefined && known.record === record) return known.usable

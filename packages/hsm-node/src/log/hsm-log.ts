@@ -6,23 +6,22 @@ import {
   encodeHsmFact,
   entriesIn,
   evolveHsm,
-  HSM_RETURN,
   type HsmDecision,
   type HsmEvent,
   type HsmFact,
   type HsmPhase,
-  type HsmRejection,
   type HsmState,
   type KeyEntry,
   type KeyTable,
   keyTable,
   type MutableKeyTable,
-  rejection,
 } from '@hsmlab/domain/hsm'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { Clock } from '@hsmlab/ports'
 import { type EventStore, type AppendRefusal, type ReadFailure, payloadOf, type Replay } from '@hsmlab/event-store'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { LOG_STOPPED } from '../operations/crypto-refusal.ts'
+import { busy } from '../operations/reply.ts'
 import { type AuditProgress, decodeHsmSnapshot } from './hsm-snapshot.ts'
 import { type FactUnreadable, recentFacts } from './recent-facts.ts'
 
@@ -55,7 +54,7 @@ export interface HsmLog {
   readonly commit: <Reply>(
     decision: HsmDecision<Reply>,
     applied?: (reply: Reply) => void,
-  ) => Promise<E.Either<HsmRejection, Reply>>
+  ) => Promise<E.Either<Rejection, Reply>>
 }
 
 /** `durable` resolves when the events are on the disk, to false when the outcome is unknown. */
@@ -69,8 +68,8 @@ export type Appending =
 const STOPPED = E.left(rejection('CKR_DEVICE_ERROR', `${LOG_STOPPED} The outcome is unknown.`))
 
 /** The reason why nothing was appended. The state is unchanged. */
-const REFUSALS: Readonly<Record<Exclude<Appending['_tag'], 'Taken'>, E.Either<HsmRejection, never>>> = {
-  Busy: E.left(rejection('CKR_FUNCTION_FAILED', 'The HSM is busy.', HSM_RETURN.busy)),
+const REFUSALS: Readonly<Record<Exclude<Appending['_tag'], 'Taken'>, E.Either<Rejection, never>>> = {
+  Busy: busy('The HSM is busy.'),
   TooLarge: E.left(rejection('CKR_FUNCTION_FAILED', 'The change is too large for one write.')),
   Stopped: STOPPED,
 }
@@ -191,9 +190,9 @@ export const hsmLog =
     }
 
     const settle = async <Reply>(
-      reply: E.Either<HsmRejection, Reply>,
+      reply: E.Either<Rejection, Reply>,
       onDisk: Promise<boolean> | undefined,
-    ): Promise<E.Either<HsmRejection, Reply>> => ((await (onDisk ?? true)) ? reply : STOPPED)
+    ): Promise<E.Either<Rejection, Reply>> => ((await (onDisk ?? true)) ? reply : STOPPED)
 
     return E.right({
       state,

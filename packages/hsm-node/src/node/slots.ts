@@ -20,7 +20,11 @@ import { type TestedRandom, testedRandom } from '../device/tested-random.ts'
 export type RunningHsm = Hsm & Readonly<{ identityOf: () => Promise<IdentityReply> }>
 
 /** The condition of an HSM that does not run. `unfinished`: its provisioning is not complete. */
-type Trouble = Readonly<{ condition: 'unfinished' | 'stopped' | 'failed' | 'zeroized'; reason: string }>
+type Trouble = Readonly<{
+  condition: 'unfinished' | 'stopped' | 'failed' | 'zeroized'
+  reason: string
+  isDiskFull?: true
+}>
 
 /** The place of one HSM in the hsm-node. The HSM is running, off or failed. */
 type Slot = {
@@ -105,6 +109,7 @@ export const hsmSlots = (
   const troubleOf = (hsmId: HsmId, failure: HsmOpenFailure): Trouble => ({
     condition: gravityOf(failure),
     reason: describeHsmFailure(failure, hsmId),
+    ...(failure._tag === 'StoreFull' && { isDiskFull: true }),
   })
 
   /** Stops the HSM at the moment when its generator repeats itself. */
@@ -170,6 +175,7 @@ export const hsmSlots = (
       slot.trouble = {
         condition: 'stopped',
         reason: `${hsmId} failed again and again. ${describeHsmFailure(why, hsmId)}`,
+        ...(why._tag === 'StoreFull' && { isDiskFull: true }),
       }
       retryLater(slot, hsmId)
     }
@@ -179,9 +185,8 @@ export const hsmSlots = (
   const described = ([hsmId, { running, trouble }]: [HsmId, Slot]): ReadonlyArray<HsmDescription> => {
     if (running !== undefined) return [running.describe()]
     if (trouble === undefined || trouble.condition === 'unfinished') return []
-    const { condition, reason } = trouble
     const nothing = { position: 0, membershipVersion: 0, keys: 0, users: 0, digest: NO_DIGEST, lag: {} }
-    return [{ hsmId, condition, reason, activated: false, ...nothing }]
+    return [{ hsmId, ...trouble, condition: trouble.condition, activated: false, ...nothing }]
   }
 
   const use: Slots['use'] = async (hsmId, work) => {

@@ -5,8 +5,8 @@ import {
   decideChangeCertificate,
   decideCreateCertificate,
   type HsmDecision,
-  type HsmRejection,
 } from '@hsmlab/domain/hsm'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { RequestOf } from '@hsmlab/protocol'
 import { certificateView } from './certificate-view.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -16,7 +16,7 @@ import { NO_MASKING_KEY } from './reply.ts'
 import type { Session } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
-type Decided = E.Either<HsmRejection, HsmDecision<CertificateRecord>>
+type Decided = E.Either<Rejection, HsmDecision<CertificateRecord>>
 type Request = RequestOf<'storeCertificate'>
 
 /** Merges a certificate that another HSM has stored. */

@@ -5,17 +5,17 @@ import {
   decideChangeKey,
   decideKeepKey,
   type HsmDecision,
-  type HsmRejection,
   type KeyRecord,
 } from '@hsmlab/domain/hsm'
 import type { Stamp } from '@hsmlab/domain'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { RequestOf } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { wipe } from '../keys/key-material.ts'
 import type { MaskingKey } from '../keys/masking-key.ts'
 import { approvedCaller, commitApproved } from './quorum-tokens.ts'
 import type { Handler } from './handler.ts'
-import { NO_MASKING_KEY, NOT_LOGGED_IN, refuse } from './reply.ts'
+import { NO_MASKING_KEY, NOT_LOGGED_IN } from './reply.ts'
 import { removeKey, type Session } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
@@ -27,7 +27,7 @@ const keepKey = (
   session: Session,
   masking: MaskingKey,
   { commandId, handle }: RequestOf<'changeKey'>,
-): Promise<E.Either<HsmRejection, KeyRecord>> => {
+): Promise<E.Either<Rejection, KeyRecord>> => {
   const command = { caller: approvedCaller(core, session), commandId, handle }
   const key = session.keys.get(handle)
   const material = key && decodeKeyMaterial(key.value)
@@ -52,7 +52,7 @@ export const changeKey: Handler<'changeKey'> = async (core, session, request) =>
   if (session.keys.has(handle)) return SESSION_KEY
   const { state } = core.log
   const command = { caller: approvedCaller(core, session), commandId, handle, change }
-  const decided = (): E.Either<HsmRejection, HsmDecision<KeyRecord>> => {
+  const decided = (): E.Either<Rejection, HsmDecision<KeyRecord>> => {
     if (record !== undefined) return E.right(decideBroughtChange(state, command, record, masking.lineage))
     return E.map((stamp: Stamp) => decideChangeKey(state, command, stamp, masking.lineage.hmac))(stampNow(core, seen))
   }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { decideCreateKey, type HsmRejection, type KeyOrigin, oneKey, withQuorum, withValue } from '@hsmlab/domain/hsm'
+import { decideCreateKey, type KeyOrigin, oneKey, withQuorum, withValue } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { CreateKeyRequest } from '@hsmlab/protocol'
 import { findView, NO_KEY } from './find-operations.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -29,7 +30,7 @@ const arrival = (
   session: Session,
   { by, handle }: CreateKeyRequest,
   { key }: FoundKey,
-): E.Either<HsmRejection, Readonly<{ handle: KeyHandle; origin: KeyOrigin }>> => {
+): E.Either<Rejection, Readonly<{ handle: KeyHandle; origin: KeyOrigin }>> => {
   const hasTemporary = by === 'import' && key.fixed.CKA_CLASS !== 'CKO_PUBLIC_KEY'
   const taken = core.handles.take(hasTemporary ? 2 : 1)
   if (E.isLeft(taken)) return taken
@@ -41,11 +42,7 @@ const arrival = (
   return E.right({ handle: taken.right, origin: { by, through: handle, aesWrap } })
 }
 
-const make = async (
-  core: HsmCore,
-  session: Session,
-  request: CreateKeyRequest,
-): Promise<E.Either<HsmRejection, Made>> => {
+const make = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<E.Either<Rejection, Made>> => {
   const stamp = stampNow(core)
   if (E.isLeft(stamp)) return stamp
   const whose = belonging(core, session, request, stamp.right)

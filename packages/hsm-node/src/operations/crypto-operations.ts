@@ -2,14 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import { allowed, type CryptoResult } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { keyClearance, mayUse } from '@hsmlab/domain/hsm'
-import { CKM, nameOf, refusedBecause } from '@hsmlab/pkcs11'
+import { refuse } from '@hsmlab/pkcs11'
 import type { CryptoRequest } from '@hsmlab/protocol'
 import { LOG_STOPPED } from './crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import { approvedCaller, spend } from './quorum-tokens.ts'
 import type { Handler } from './handler.ts'
-import { type Answer, refuse } from './reply.ts'
+import type { Answer } from './reply.ts'
 import { timeWork } from '../channel/request-times.ts'
 import type { Session } from '../channel/session-table.ts'
 import { goneSince } from './still-there.ts'
@@ -37,19 +37,11 @@ const compute = (
   }
 }
 
-const answerOf = (result: CryptoResult): Answer =>
-  E.isRight(result)
-    ? result
-    : refuse(result.left._tag, `The HSM refused the operation: ${refusedBecause(result.left._tag)}.`)
-
 /** The reason why this session may not use the key so; `undefined`: it may. */
 const refusal = (core: HsmCore, session: Session, key: UsableKey, fn: CryptoFunction, request: CryptoRequest) => {
-  const access = mayUse(key, session.user, fn)
-  if (access !== undefined) return refuse(access, 'The key does not permit this use.')
-  const type = request.mechanism.type
-  const unsuitable = allowed(type, core.mode(), key.fixed.CKA_KEY_TYPE, fn)
-  if (unsuitable !== undefined)
-    return refuse(unsuitable._tag, `${nameOf(CKM, type)} is refused: ${refusedBecause(unsuitable._tag)}.`)
+  const refused =
+    mayUse(key, session.user, fn) ?? allowed(request.mechanism.type, core.mode(), key.fixed.CKA_KEY_TYPE, fn)
+  if (refused !== undefined) return E.left(refused)
   if (!asksForApproval(key, fn)) return undefined
   const cleared = keyClearance(key.fixed, approvedCaller(core, session), 'key-usage', request.handle as KeyHandle)
   return E.isLeft(cleared) ? cleared : undefined
@@ -67,7 +59,7 @@ const leaving = (
   result: CryptoResult,
 ): Answer => {
   if (asksForApproval(key, fn) && E.isRight(result)) spend(session, { service: 'key-usage', key: handle })
-  return answerOf(result)
+  return result
 }
 
 /**

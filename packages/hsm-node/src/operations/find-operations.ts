@@ -4,6 +4,7 @@ import {
   type KeyRecord,
   matches,
   mayUse,
+  NO_OBJECT,
   type ObjectAttributes,
   placeOf,
   rootDigest,
@@ -15,7 +16,6 @@ import type { KeyView, RequestOf } from '@hsmlab/protocol'
 import { certificateView } from './certificate-view.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { Handler } from './handler.ts'
-import { refuse } from './reply.ts'
 import type { Session } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
 
@@ -64,7 +64,7 @@ export const findView = (core: HsmCore, session: Session, handle: KeyHandle): Ke
   return viewOf(session, record, record.generation)
 }
 
-export const NO_KEY = refuse('CKR_OBJECT_HANDLE_INVALID', 'This HSM has no such key.')
+export const NO_KEY = E.left(NO_OBJECT)
 
 export const getKey: Handler<'getKey'> = (core, session, { handle }) =>
   whenSettled(core, () => {

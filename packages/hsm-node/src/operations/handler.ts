@@ -1,10 +1,10 @@
 import type * as E from 'fp-ts/lib/Either.js'
-import type { HsmRejection } from '@hsmlab/domain/hsm'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { OperationName, OPERATIONS, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import type { Session } from '../channel/session-table.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 
-export type Outcome<Name extends OperationName> = E.Either<HsmRejection, ReplyOf<Name>>
+export type Outcome<Name extends OperationName> = E.Either<Rejection, ReplyOf<Name>>
 
 /** The session of the request. Operations that need none get the id of the channel. */
 type Origin<Name extends OperationName> = (typeof OPERATIONS)[Name]['asker'] extends 'anybody' ? string : Session

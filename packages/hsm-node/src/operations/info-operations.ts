@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/pkcs11'
 import { hardwareOf } from '../device/hardware.ts'
 import type { Handler } from './handler.ts'
-import { refuse } from './reply.ts'
 import { whenSettled } from './when-settled.ts'
 
 const FIPS_STATES = {

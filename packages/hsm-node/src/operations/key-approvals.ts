@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Approval, type HsmRejection, keyClearance, type KeyService } from '@hsmlab/domain/hsm'
+import { type Approval, keyClearance, type KeyService } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { approvedCaller, spend } from './quorum-tokens.ts'
 import type { Session } from '../channel/session-table.ts'
@@ -11,7 +12,7 @@ export const keyApprovals = (
   session: Session,
   service: KeyService,
   handles: ReadonlyArray<number>,
-): E.Either<HsmRejection, ReadonlyArray<Approval>> => {
+): E.Either<Rejection, ReadonlyArray<Approval>> => {
   const uses: Approval[] = []
   for (const handle of handles) {
     const key = core.openKeys.find(session, handle)

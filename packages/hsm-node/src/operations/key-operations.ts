@@ -1,17 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  decideDestroyKey,
-  decideExtractKey,
-  deletableGeneration,
-  type HsmRejection,
-  type Tombstone,
-} from '@hsmlab/domain/hsm'
+import { decideDestroyKey, decideExtractKey, deletableGeneration, mayUse, type Tombstone } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { RequestOf } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { insertRecord } from '../keys/insert.ts'
 import type { Handler, Outcome } from './handler.ts'
-import { done, MALFORMED, NO_MASKING_KEY, NOT_LOGGED_IN, refuse } from './reply.ts'
+import { done, MALFORMED, NO_MASKING_KEY, NOT_LOGGED_IN } from './reply.ts'
 import { callerOf, rememberCommand, removeKey, type Session, type SessionKey } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
@@ -33,7 +28,7 @@ const newTombstone = (
   session: Session,
   handle: KeyHandle,
   seen: Stamp | undefined,
-): E.Either<HsmRejection, Tombstone> => {
+): E.Either<Rejection, Tombstone> => {
   const generation = deletableGeneration(core.log.state, callerOf(session), handle)
   if (E.isLeft(generation)) return generation
   const stamp = stampNow(core, seen)
@@ -51,7 +46,8 @@ const destroySessionKey = async (
   { commandId }: RequestOf<'destroyKey'>,
   key: SessionKey,
 ): Promise<Outcome<'destroyKey'>> => {
-  if (!key.mutable.CKA_DESTROYABLE) return refuse('CKR_ACTION_PROHIBITED', 'The key may not be destroyed.')
+  const refused = mayUse(key, session.user, 'delete')
+  if (refused !== undefined) return E.left(refused)
   const { handle } = key
   const event = { type: 'SessionKeyDestroyed', session: session.handle, handle } as const
   return core.log.commit({ events: [event], reply: DESTROYED }, () => {

@@ -1,18 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CryptoResult, keyFault, type KeyForm, type KeyMaterial, materialOf } from '@hsmlab/crypto'
-import {
-  type CkrRejection,
-  copiedKey,
-  derivedKey,
-  type HsmRejection,
-  importedKey,
-  type KeyOrigin,
-  type NewKey,
-  rejection,
-  unwrappedKey,
-} from '@hsmlab/domain/hsm'
+import { keyFault, type KeyForm, type KeyMaterial, materialOf } from '@hsmlab/crypto'
+import { copiedKey, derivedKey, importedKey, type KeyOrigin, type NewKey, unwrappedKey } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
-import { type CkrName, refusedBecause } from '@hsmlab/pkcs11'
+import { type CkrName, refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CreateKeyRequest } from '@hsmlab/protocol'
 import { KEY_UNUSABLE } from './crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -24,11 +14,8 @@ import type { Session } from '../channel/session-table.ts'
 
 /** A key that is not generated: its attributes and its value. */
 export type FoundKey = Readonly<{ key: NewKey; material: KeyMaterial }>
-type Found = E.Either<HsmRejection, FoundKey>
+type Found = E.Either<Rejection, FoundKey>
 type Request = Pick<CreateKeyRequest, 'mechanism' | 'template' | 'value'>
-
-const judged = <A>(key: E.Either<CkrRejection, A>): E.Either<HsmRejection, A> =>
-  E.isLeft(key) ? E.left(rejection(key.left._tag, key.left.message)) : key
 
 /** Explains why the bytes are not a valid key. */
 type Explain = (form: KeyForm, bytes: Uint8Array) => string
@@ -51,32 +38,29 @@ const keyIn = ({ engine }: HsmCore, key: NewKey, bytes: Uint8Array, invalid: Ckr
 }
 
 /** One message for every error. Different messages would reveal the unwrapped bytes to an attacker (RFC 8017 §7.2). */
-const unwrappedFault: Explain = ({ keyType }) =>
-  `What was unwrapped is no ${keyType} key that an HSM takes: it was wrapped by another key or mechanism, or is of ` +
-  'another type, size or curve.'
-
-const computed = (result: CryptoResult): E.Either<HsmRejection, Uint8Array> =>
-  E.isLeft(result)
-    ? E.left(rejection(result.left._tag, `The HSM refused the operation: ${refusedBecause(result.left._tag)}.`))
-    : result
+const unwrappedFault = (keyType: string): string =>
+  `What was unwrapped is no ${keyType} key that an HSM takes: it was wrapped by another key or mechanism, was altered, ` +
+  'or is of another type, size or curve.'
 
 const unwrapped = async (core: HsmCore, base: UsableKey, { mechanism, template, value }: Request): Promise<Found> => {
-  const key = judged(unwrappedKey(template, base))
+  const key = unwrappedKey(template, base)
   if (E.isLeft(key)) return key
-  const payload = computed(await core.engine.unwrap(base.open, mechanism, value))
-  return E.isLeft(payload) ? payload : keyIn(core, key.right, payload.right, 'CKR_WRAPPED_KEY_INVALID', unwrappedFault)
+  const payload = await core.engine.unwrap(base.open, mechanism, value)
+  const fault = (): string => unwrappedFault(key.right.fixed.CKA_KEY_TYPE)
+  if (E.isRight(payload)) return keyIn(core, key.right, payload.right, 'CKR_WRAPPED_KEY_INVALID', fault)
+  return payload.left._tag === 'CKR_WRAPPED_KEY_INVALID' ? refuse('CKR_WRAPPED_KEY_INVALID', fault()) : payload
 }
 
 const derived = async (core: HsmCore, base: UsableKey, { mechanism, template }: Request): Promise<Found> => {
-  const key = judged(derivedKey(template, base))
+  const key = derivedKey(template, base)
   if (E.isLeft(key)) return key
   const { lengthBytes, ...attributes } = key.right
-  const value = computed(await core.engine.derive(base.open, mechanism, lengthBytes))
+  const value = await core.engine.derive(base.open, mechanism, lengthBytes)
   return E.isLeft(value) ? value : keyIn(core, attributes, value.right, 'CKR_FUNCTION_FAILED', keyFault)
 }
 
 const copied = (core: HsmCore, session: Session, base: UsableKey, handle: KeyHandle, { template }: Request): Found => {
-  const key = judged(copiedKey(base, template))
+  const key = copiedKey(base, template)
   if (E.isLeft(key)) return key
   const material = materialOfKey(core, session, handle)
   return material === undefined
@@ -90,7 +74,7 @@ const baseKey = (
   session: Session,
   by: Exclude<KeyOrigin['by'], 'import'>,
   { handle, mechanism }: CreateKeyRequest,
-): E.Either<HsmRejection, UsableKey> => {
+): E.Either<Rejection, UsableKey> => {
   const key = keyFor(core, session, handle, by)
   const refused = E.isLeft(key) || by === 'copy' ? undefined : mechanismRefusal(core, key.right, mechanism, by)
   return refused === undefined ? key : E.left(refused)
@@ -101,7 +85,7 @@ export const routeApprovals = (core: HsmCore, session: Session, { by, handle }: 
   keyApprovals(core, session, 'key-management', by === 'unwrap' ? [handle] : [])
 
 /** The reason why the creation is refused; `undefined`: it is allowed. */
-export const routeRefusal = (core: HsmCore, session: Session, request: CreateKeyRequest): HsmRejection | undefined => {
+export const routeRefusal = (core: HsmCore, session: Session, request: CreateKeyRequest): Rejection | undefined => {
   if (request.by === 'import') return undefined
   const base = baseKey(core, session, request.by, request)
   if (E.isLeft(base)) return base.left
@@ -113,7 +97,7 @@ export const routeRefusal = (core: HsmCore, session: Session, request: CreateKey
 export const findKey = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<Found> => {
   const { by, handle, template, value } = request
   if (by === 'import') {
-    const key = judged(importedKey(template))
+    const key = importedKey(template)
     return E.isLeft(key) ? key : keyIn(core, key.right, value, 'CKR_ATTRIBUTE_VALUE_INVALID', keyFault)
   }
   const base = baseKey(core, session, by, request)

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { mtlsPolicyOf } from '@hsmlab/domain/hsm'
+import { refuse } from '@hsmlab/pkcs11'
 import { clusterKeyOf } from '../backup/content.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { privateBytesOf } from '../keys/cluster-key.ts'
 import type { Handler } from './handler.ts'
-import { refuse } from './reply.ts'
 import { whenSettled } from './when-settled.ts'
 
 const NO_LISTENER = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'This HSM has no public key of a TLS listener.')

@@ -7,11 +7,11 @@ import {
   mtlsPolicyOf,
 } from '@hsmlab/domain/hsm'
 import { fromBase64, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { refuse } from '@hsmlab/pkcs11'
 import type { HasCertificateVerifier, HasClock } from '@hsmlab/ports'
 import { ClientProof, clientStatement } from '@hsmlab/protocol'
 import { approvedCaller, commitApproved } from './quorum-tokens.ts'
 import type { Handler } from './handler.ts'
-import { refuse } from './reply.ts'
 import { whenSettled } from './when-settled.ts'
 
 /** The result of a handshake. `mutual`: the client has presented a certificate that chains to a trust anchor. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmRejection } from '@hsmlab/domain/hsm'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import {
   type Asker,
   type Bodies,
@@ -13,15 +13,15 @@ import type { TimedRequest } from '../channel/request-times.ts'
 import type { Session } from '../channel/session-table.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { HANDLERS } from './handlers.ts'
-import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refusal, refuse } from './reply.ts'
+import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refused } from './reply.ts'
 
 const NO_SESSION = refuse('CKR_SESSION_HANDLE_INVALID', 'This HSM has no such session.')
 const NOT_SERVING = refuse('CKR_DEVICE_ERROR', 'The HSM does not serve keys yet: it compares them with its peers.')
 const UNKNOWN = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The HSM does not know this operation.')
-const FOR_CRYPTO_USERS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.')
-const FOR_ADMINS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.')
+const FOR_CRYPTO_USERS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.', 'Log in as a crypto user.')
+const FOR_ADMINS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.', 'Log in with the role admin.')
 
-const refusalOf = (asker: Asker, { user }: Session): Refusal | undefined => {
+const refusalOf = (asker: Asker, { user }: Session): Refused | undefined => {
   switch (asker) {
     case 'crypto-user':
       return user?.role === 'crypto-user' ? undefined : FOR_CRYPTO_USERS
@@ -35,7 +35,7 @@ const refusalOf = (asker: Asker, { user }: Session): Refusal | undefined => {
   }
 }
 
-type Result = E.Either<HsmRejection, unknown>
+type Result = E.Either<Rejection, unknown>
 /** `Handler` and its codecs for any operation: each row of the table fits its own handler. */
 type AnyHandler = (core: HsmCore, origin: string | Session, request: unknown) => Result | Promise<Result>
 type Row = Bodies<unknown, unknown> & OperationRules

@@ -1,7 +1,8 @@
 import type { Username } from '@hsmlab/domain'
-import type { Approval, Caller, HsmDecision, HsmRejection, QuorumService } from '@hsmlab/domain/hsm'
+import type { Approval, Caller, HsmDecision, QuorumService } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type * as E from 'fp-ts/lib/Either.js'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { callerOf, type Session } from '../channel/session-table.ts'
 
@@ -49,7 +50,7 @@ export const commitApproved = <Reply>(
   session: Session,
   decision: HsmDecision<Reply>,
   applied?: () => void,
-): Promise<E.Either<HsmRejection, Reply>> =>
+): Promise<E.Either<Rejection, Reply>> =>
   log.commit(decision, () => {
     spend(session, decision.uses)
     applied?.()

@@ -1,10 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { adoptionRefusal, decideReplicateUser, replicableUser, UserRecordCodec } from '@hsmlab/domain/hsm'
 import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
+import { refuse } from '@hsmlab/pkcs11'
 import { openedUser, resealedUser } from '../backup/content.ts'
 import { entryAt, insertRecord } from '../keys/insert.ts'
 import type { Handler } from './handler.ts'
-import { NO_MASKING_KEY, refuse } from './reply.ts'
+import { NO_MASKING_KEY } from './reply.ts'
 import { callerOf } from '../channel/session-table.ts'
 
 const NO_CLONE = refuse('CKR_FUNCTION_FAILED', 'The source and destination clusters are not clones of each other.')

@@ -1,10 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decideRegisterQuorumKey, type UserRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { refuse } from '@hsmlab/pkcs11'
 import type { SecondFactor } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { Handler } from './handler.ts'
-import { type Refusal, refuse } from './reply.ts'
+import type { Refused } from './reply.ts'
 import { callerOf, type Session } from '../channel/session-table.ts'
 import { isSigned } from './signed-digest.ts'
 import { goneSince } from './still-there.ts'
@@ -37,7 +38,11 @@ export const hasFactor = async (
 }
 
 /** The name that CloudHSM CLI 5.18 prints. */
-const BAD_SIGNATURE = refuse('CKR_SIGNATURE_INVALID', 'InvalidQuorumSignature')
+const BAD_SIGNATURE = refuse(
+  'CKR_SIGNATURE_INVALID',
+  'InvalidQuorumSignature',
+  'Sign the token with the private half of the given public key.',
+)
 
 /**
  * The refusal of a new MFA key without a valid signature. `undefined`: the signature is valid, or there is no new key.
@@ -46,7 +51,7 @@ export const enrolmentRefusal = async (
   core: HsmCore,
   session: Session,
   { publicKey, signature }: SecondFactor = {},
-): Promise<Refusal | undefined> => {
+): Promise<Refused | undefined> => {
   if (publicKey === undefined) return undefined
   const expected = takeChallenge(session)
   const isProven =

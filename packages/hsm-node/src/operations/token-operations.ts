@@ -5,15 +5,14 @@ import {
   approvalRecord,
   approvalRecords,
   decideIssueToken,
-  type HsmRejection,
   isKeyService,
   quorumPolicyOf,
-  rejection,
   type UserRecord,
   visibility,
 } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { refuse, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ApprovalSignature, RequestOf } from '@hsmlab/protocol'
 import type { HeldToken } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -21,7 +20,7 @@ import { visibleKey } from '../keys/key-at-work.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import { liveTokens, type QuorumToken } from './quorum-tokens.ts'
 import type { Handler, Outcome } from './handler.ts'
-import { done, MALFORMED, NOT_LOGGED_IN, type Refusal, refuse } from './reply.ts'
+import { done, MALFORMED, NOT_LOGGED_IN, type Refused } from './reply.ts'
 import { callerOf, type Session } from '../channel/session-table.ts'
 import { isSigned } from './signed-digest.ts'
 import { goneSince } from './still-there.ts'
@@ -33,11 +32,7 @@ const MILLIS = 1000
 type Wish = Pick<QuorumToken, 'service' | 'key'>
 
 /** The key of a token, if this session can see it. Tokens for admins' services have no key. */
-const keyOf = (
-  core: HsmCore,
-  session: Session,
-  { service, key }: Wish,
-): E.Either<HsmRejection, UsableKey | undefined> =>
+const keyOf = (core: HsmCore, session: Session, { service, key }: Wish): E.Either<Rejection, UsableKey | undefined> =>
   isKeyService(service) ? visibleKey(core, session, key) : E.right(undefined)
 
 const heldTokens = (core: HsmCore, { user }: Session) => {
@@ -110,7 +105,7 @@ const SIGNATURES_MAX = 64
 // The texts that CloudHSM CLI 5.18 prints.
 const NO_SIGNATURES = refuse('CKR_ARGUMENTS_BAD', 'No token signatures provided')
 const INVALID_PAIR = refuse('CKR_SIGNATURE_INVALID', 'Invalid username-signature pair for quorum authorization')
-const tooFew = (given: number, required: number): Refusal =>
+const tooFew = (given: number, required: number): Refused =>
   refuse(
     'CKR_FUNCTION_FAILED',
     `Too few quorum approvals: currently ${given} approvals, but ${required} approvals required`,
@@ -185,7 +180,7 @@ export const listTokens: Handler<'listTokens'> = (core) =>
 const chosen = (
   session: Session,
   request: RequestOf<'deleteTokens'>,
-): E.Either<HsmRejection, (owner: Session, token: QuorumToken) => boolean> => {
+): E.Either<Rejection, (owner: Session, token: QuorumToken) => boolean> => {
   if ('approvalData' in request) {
     const records = approvalRecords(fromBase64(request.approvalData)).map(toBase64)
     return E.right((owner, { record }) => owner === session && records.includes(record))

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { publicForm, wrappedForm } from '@hsmlab/crypto'
-import { type HsmRejection, rejection, revealRefusal, wrapRefusal } from '@hsmlab/domain/hsm'
+import { revealRefusal, wrapRefusal } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { WrapKeyRequest } from '@hsmlab/protocol'
 import { KEY_UNUSABLE } from './crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -10,7 +11,6 @@ import { mechanismRefusal, visibleKey } from '../keys/key-at-work.ts'
 import { materialOfKey, wipe } from '../keys/key-material.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import type { Handler } from './handler.ts'
-import { refuse } from './reply.ts'
 import type { Session } from '../channel/session-table.ts'
 import { goneSince } from './still-there.ts'
 import { whenSettled } from './when-settled.ts'
@@ -22,14 +22,13 @@ const wrappingKey = (
   core: HsmCore,
   session: Session,
   { handle, wrappingHandle, mechanism }: WrapKeyRequest,
-): E.Either<HsmRejection, UsableKey> => {
+): E.Either<Rejection, UsableKey> => {
   const wrapping = visibleKey(core, session, wrappingHandle)
   if (E.isLeft(wrapping)) return wrapping
   const payload = visibleKey(core, session, handle)
   if (E.isLeft(payload)) return payload
   const refused = wrapRefusal(payload.right, wrapping.right, session.user)
-  if (refused !== undefined)
-    return E.left(rejection(refused, 'The attributes of the keys do not permit this wrapping.'))
+  if (refused !== undefined) return E.left(refused)
   const unsuitable = mechanismRefusal(core, wrapping.right, mechanism, 'wrap')
   return unsuitable === undefined ? wrapping : E.left(unsuitable)
 }
@@ -55,7 +54,7 @@ export const wrapKey: Handler<'wrapKey'> = async (core, session, request) => {
   if (payload === undefined) return UNUSABLE
   const wrapped = await core.engine.wrap(wrapping.right.open, request.mechanism, payload)
   payload.fill(0)
-  if (E.isLeft(wrapped)) return refuse(wrapped.left._tag, 'The HSM refused to wrap the key.')
+  if (E.isLeft(wrapped)) return wrapped
   const gone = goneSince(core, session, user)
   if (gone !== undefined) return gone
   const still = wrappingKey(core, session, request)
@@ -73,7 +72,7 @@ export const revealKey: Handler<'revealKey'> = (core, session, handle) =>
     const key = visibleKey(core, session, handle)
     if (E.isLeft(key)) return key
     const refused = revealRefusal(key.right, session.user)
-    if (refused !== undefined) return refuse(refused, 'The value of this key is sensitive.')
+    if (refused !== undefined) return E.left(refused)
     const value = payloadOf(core, session, handle as KeyHandle)
     return value === undefined ? UNUSABLE : E.right(value)
   })

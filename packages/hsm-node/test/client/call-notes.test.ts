@@ -5,6 +5,7 @@ import { ecParams } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { memoryDisk } from '@hsmlab/ports/memory'
+import { latestRefusals } from '@hsmlab/protocol/local'
 import { realCluster } from '../real-cluster.ts'
 
 const CURVE = toBase64(ecParams('secp256r1'))
@@ -18,6 +19,7 @@ const openNotebook = () => {
     now: () => performance.now(),
     isWatched: () => true,
     isDue: () => state.isDue,
+    latest: latestRefusals(() => 0),
     end: (notes) => void state.ended.push(notes),
   }
   return { state, notebook }

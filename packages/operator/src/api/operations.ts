@@ -53,6 +53,7 @@ export const apiOperations = (
   },
   healAll: () => handlers.chaosHeal({}, collecting()),
   heal: ({ what }) => handlers.chaosHeal({ what: String(what) }, collecting()),
+  listRefusals: () => handlers.refusals({}, collecting()),
   getClock: () => handlers.clock({}, collecting()),
   forwardClock: async (given) => {
     const wrong = complaint(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })

@@ -2,14 +2,16 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { GenerateOptions } from '@hsmlab/client'
 import { allowed, type KeyTypeName, mechanismFacts, type RuleMode } from '@hsmlab/crypto'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { CKA } from '@hsmlab/pkcs11'
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import { invariant } from '@hsmlab/event-sourcing'
+import { CKA, CKM, nameOf, refuse } from '@hsmlab/pkcs11'
+import type { Answer, Reply } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { importedValue } from '../keys/imported-value.ts'
 import { type KeyKind, onCurve } from '../keys/object-kind.ts'
 import { certificateTemplate, keyTemplate, statedKind } from '../keys/templates.ts'
+import { NO_MECHANISM, NO_OBJECT, READ_ONLY_SESSION, takesNoParameter } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 import { handleOf, newHandle, placeFor } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
@@ -27,6 +29,17 @@ const KINDS: Readonly<Record<KeyTypeName, ReadonlyArray<KeyKind>>> = {
   CKK_CLOUDHSM_ML_DSA: ['ml-dsa-public', 'ml-dsa-private'],
 }
 
+const NO_CERTIFICATE_STORAGE = refuse(
+  'CKR_TEMPLATE_INCONSISTENT',
+  'The object is a certificate, and certificate storage is off.',
+  'Switch it on with: configure-pkcs11 --enable-certificate-storage',
+)
+const NO_COPIES = refuse(
+  'CKR_FUNCTION_NOT_SUPPORTED',
+  'CloudHSM does not have C_CopyObject.',
+  'hsmlab has it after: configure-pkcs11 --enable-copy-object',
+)
+
 const bytesIn = (template: Template, type: number): Uint8Array | undefined => {
   const value = template.find((attribute) => attribute.type === type)?.value
   return value instanceof Uint8Array ? value : undefined
@@ -39,12 +52,12 @@ const kindsFor = (
   wanted: Generation,
   [template = []]: ReadonlyArray<Template>,
 ): Answer<ReadonlyArray<KeyKind>> => {
-  if (mechanism === undefined) return refuse('CKR_ARGUMENTS_BAD')
+  if (mechanism === undefined) return NO_MECHANISM
   const keyType = mechanismFacts(mechanism.type)?.keyTypes[0]
-  if (keyType === undefined) return refuse('CKR_MECHANISM_INVALID')
   const refusal = allowed(mechanism.type, mode, keyType, wanted)
-  if (refusal !== undefined) return refuse(refusal._tag)
-  if (mechanism.parameter._tag !== 'none') return refuse('CKR_MECHANISM_PARAM_INVALID')
+  if (refusal !== undefined) return E.left(refusal)
+  invariant(keyType !== undefined, 'a mechanism that generates keys has a type of key')
+  if (mechanism.parameter._tag !== 'none') return takesNoParameter(nameOf(CKM, mechanism.type))
   return E.right(KINDS[keyType].map((kind) => onCurve(kind, bytesIn(template, CKA.CKA_EC_PARAMS))))
 }
 
@@ -56,10 +69,10 @@ export const creationCalls = (connection: Connection): CreationCalls => {
 
   const createCertificate = (session: Session, given: Template): Reply<number> => {
     const { settings } = session.token
-    if (!settings.certificateStorage) return refuse('CKR_TEMPLATE_INCONSISTENT')
+    if (!settings.certificateStorage) return NO_CERTIFICATE_STORAGE
     const certificate = certificateTemplate(given, settings)
     if (E.isLeft(certificate)) return certificate
-    if (!session.readWrite) return refuse('CKR_SESSION_READ_ONLY')
+    if (!session.readWrite) return READ_ONLY_SESSION
     return handleOf(session, session.token.application.createCertificate(certificate.right))
   }
 
@@ -78,10 +91,10 @@ export const creationCalls = (connection: Connection): CreationCalls => {
 
   const copyObject = (session: Session, object: number, given: Template): Reply<number> => {
     const { settings } = session.token
-    if (!settings.copyObject) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
+    if (!settings.copyObject) return NO_COPIES
     const original = session.token.objects.get(object)
-    if (original === undefined) return refuse('CKR_OBJECT_HANDLE_INVALID')
-    if (original.shape === undefined) return refuse('CKR_ACTION_PROHIBITED')
+    if (original === undefined) return NO_OBJECT
+    if (original.shape === undefined) return refuse('CKR_ACTION_PROHIBITED', 'Certificates cannot be copied.')
     const changes = keyTemplate(given, original.shape.kind, 'copy', settings)
     if (E.isLeft(changes)) return changes
     const place = placeFor(session, [{ CKA_TOKEN: changes.right.CKA_TOKEN ?? original.attributes.CKA_TOKEN === true }])

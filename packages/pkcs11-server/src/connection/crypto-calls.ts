@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allowed, mechanismFacts } from '@hsmlab/crypto'
-import { type Answer, DONE, refuse, type Reply, whenAnswered } from '../answer.ts'
+import { invariant } from '@hsmlab/event-sourcing'
+import { CKM, nameOf } from '@hsmlab/pkcs11'
+import { type Answer, DONE, type Reply, whenAnswered } from '../answer.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { beginKeyOperation } from '../operations/begin.ts'
@@ -8,6 +10,7 @@ import { decryptOperation, encryptOperation } from '../operations/cipher.ts'
 import { digestOperation } from '../operations/digest.ts'
 import { type KeyOperation, signOperation, verifyOperation } from '../operations/sign.ts'
 import type { Output } from '../output.ts'
+import { NO_MECHANISM, NO_OPERATION, OPERATION_ACTIVE, takesNoParameter } from '../refusals.ts'
 import type { Operations, Session } from '../session/session.ts'
 import { beginContext } from './begin-context.ts'
 import { type Connection, inSession } from './state.ts'
@@ -66,11 +69,11 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     inSession(connection, handle, (session) => {
       const { operations } = session
       if (mechanism === undefined) {
-        if (operations[kind] === undefined) return refuse('CKR_ARGUMENTS_BAD')
+        if (operations[kind] === undefined) return NO_MECHANISM
         operations[kind] = undefined
         return DONE
       }
-      if (operations[kind] !== undefined) return refuse('CKR_OPERATION_ACTIVE')
+      if (operations[kind] !== undefined) return OPERATION_ACTIVE
       const made = make(session, mechanism)
       if (E.isLeft(made)) return made
       operations[kind] = made.right
@@ -98,15 +101,16 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
   ): Reply<A> =>
     inSession(connection, handle, ({ operations }) => {
       const operation = operations[kind]
-      if (operation === undefined) return refuse('CKR_OPERATION_NOT_INITIALIZED')
+      if (operation === undefined) return NO_OPERATION
       return then(operations, kind, run(operation as OperationOf<K>))
     })
 
   const digestInit = ({ token }: Session, { type, parameter }: CallMechanism) => {
     const refusal = allowed(type, facts.mode(token.client), undefined, 'digest')
     const hash = mechanismFacts(type)?.hash
-    if (refusal !== undefined || hash === undefined) return refuse('CKR_MECHANISM_INVALID')
-    if (parameter._tag !== 'none') return refuse('CKR_MECHANISM_PARAM_INVALID')
+    if (refusal !== undefined) return E.left(refusal)
+    invariant(hash !== undefined, 'a digest has a hash')
+    if (parameter._tag !== 'none') return takesNoParameter(nameOf(CKM, type))
     return E.right(digestOperation(engine, hash))
   }
 

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
-import { mechanismInfo, mechanismTypes } from '@hsmlab/crypto'
-import { CKF } from '@hsmlab/pkcs11'
+import { mechanismInfo, mechanismTypes, unknownMechanism } from '@hsmlab/crypto'
+import { CKF, refuse } from '@hsmlab/pkcs11'
 import type { HsmInfo } from '@hsmlab/protocol'
-import { DONE, refuse } from '../answer.ts'
+import { DONE } from '../answer.ts'
 import { UNAVAILABLE } from '../attribute.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import type { LibraryInfo, SlotInfo, TokenInfo, Version } from '../infos.ts'
+import { NOT_INITIALIZED } from '../refusals.ts'
 import { SESSIONS_MAX } from '../settings.ts'
 import { type Connection, onSlot, openToken, slotClient } from './state.ts'
 
@@ -106,22 +107,23 @@ export const libraryCalls = (connection: Connection): LibraryCalls => {
 
   return {
     C_Initialize: (objectSeed = shared.random.bytes(SEED_BYTES)) => {
-      if (connection.initialized) return refuse('CKR_CRYPTOKI_ALREADY_INITIALIZED')
-      if (connection.isClosed) return refuse('CKR_DEVICE_ERROR')
+      if (connection.initialized)
+        return refuse('CKR_CRYPTOKI_ALREADY_INITIALIZED', 'The library is initialized already.')
+      if (connection.isClosed) return refuse('CKR_DEVICE_ERROR', 'The connection of the program has ended.')
       connection.initialized = true
       shared.programs.add(connection)
       connection.objectSeed = objectSeed
       return DONE
     },
     C_Finalize: async () => {
-      if (!connection.initialized) return refuse('CKR_CRYPTOKI_NOT_INITIALIZED')
+      if (!connection.initialized) return NOT_INITIALIZED
       await finalize(connection)
       return DONE
     },
-    C_GetInfo: () => (connection.initialized ? E.right(libraryInfo) : refuse('CKR_CRYPTOKI_NOT_INITIALIZED')),
+    C_GetInfo: () => (connection.initialized ? E.right(libraryInfo) : NOT_INITIALIZED),
     // The token of a slot is always present.
     C_GetSlotList: () => {
-      if (!connection.initialized) return refuse('CKR_CRYPTOKI_NOT_INITIALIZED')
+      if (!connection.initialized) return NOT_INITIALIZED
       const slotIds = connection.clients.map((_, index) => index + 1)
       return E.right(slotIds.filter((slotId) => slotClient(connection, slotId) !== undefined))
     },
@@ -135,7 +137,7 @@ export const libraryCalls = (connection: Connection): LibraryCalls => {
     C_GetMechanismInfo: (slotId, type) =>
       onSlot(connection, slotId, () => {
         const info = mechanismInfo(type)
-        return info === undefined ? refuse('CKR_MECHANISM_INVALID') : E.right(info)
+        return info === undefined ? E.left(unknownMechanism(type)) : E.right(info)
       }),
     close: () => {
       connection.isClosed = true

@@ -1,5 +1,5 @@
+import { refuse } from '@hsmlab/pkcs11'
 import type { ProgramLoss } from '@hsmlab/ports'
-import { refuse } from '../answer.ts'
 import { firstObject } from '../session/first-object.ts'
 import type { Token } from '../session/session.ts'
 import { closeSession, inTurn } from './session-calls.ts'
@@ -7,7 +7,8 @@ import type { Connection } from './state.ts'
 
 const SEED_BYTES = 16
 
-const notLoggedIn = () => refuse('CKR_USER_NOT_LOGGED_IN')
+const notLoggedIn = () =>
+  refuse('CKR_USER_NOT_LOGGED_IN', 'A fault has ended the login of the program.', 'Log in again.')
 const WITHOUT_LOGIN = { whole: notLoggedIn, update: notLoggedIn, final: notLoggedIn }
 
 /** Unlike C_Logout it keeps operations and handles, so that their next use says what is missing. */

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
-import type { KeyTemplate } from '@hsmlab/domain/hsm'
+import { type KeyTemplate, NO_CRYPTO_USER } from '@hsmlab/domain/hsm'
 import type { KeyView } from '@hsmlab/protocol'
-import { type Answer, refuse } from '../answer.ts'
+import type { Answer } from '../answer.ts'
+import { READ_ONLY_SESSION } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 
 /**
@@ -13,9 +14,9 @@ export const placeFor = (
   session: Session,
   templates: ReadonlyArray<KeyTemplate>,
 ): Answer<Readonly<{ tag: number }>> => {
-  if (session.token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN')
+  if (session.token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   const isTokenKey = ({ CKA_TOKEN }: KeyTemplate): boolean => CKA_TOKEN === true
-  if (templates.some(isTokenKey) && !session.readWrite) return refuse('CKR_SESSION_READ_ONLY')
+  if (templates.some(isTokenKey) && !session.readWrite) return READ_ONLY_SESSION
   if (templates.every(isTokenKey)) return E.right({ tag: 0 })
   session.madeSessionKeys = true
   return E.right({ tag: session.handle })

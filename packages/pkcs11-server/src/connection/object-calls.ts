@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application, ClientFailure } from '@hsmlab/client'
-import type { CkrName } from '@hsmlab/pkcs11'
-import { type Answer, DONE, refuse, type Reply } from '../answer.ts'
+import type { Application } from '@hsmlab/client'
+import { type CkrName, refuse, type Rejection } from '@hsmlab/pkcs11'
+import { type Answer, DONE, type Reply } from '../answer.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { asksForClearValue, readAttributes } from '../keys/read-attributes.ts'
 import { searchFor } from '../keys/search.ts'
 import { certificateChanges, keyChanges } from '../keys/templates.ts'
+import { NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
 import type { KnownObject } from '../session/object-table.ts'
 import type { Session } from '../session/session.ts'
 import { type Connection, inSession } from './state.ts'
@@ -17,7 +18,13 @@ type Template = ReadonlyArray<Attribute>
 const OBJECT_CODES: Partial<Record<CkrName, CkrName>> = { CKR_KEY_HANDLE_INVALID: 'CKR_OBJECT_HANDLE_INVALID' }
 const GONE: ReadonlyArray<CkrName> = ['CKR_KEY_HANDLE_INVALID', 'CKR_OBJECT_HANDLE_INVALID']
 
-const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: ClientFailure): Answer<never> => {
+const NO_CHANGES = refuse(
+  'CKR_FUNCTION_NOT_SUPPORTED',
+  "CloudHSM's C_SetAttributeValue changes no keys, and certificates only with certificate storage.",
+  'Use cloudhsm-cli key set-attribute. Or let hsmlab allow it: configure-pkcs11 --enable-copy-object',
+)
+
+const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Rejection): Answer<never> => {
   const { _tag } = failure
   if (GONE.includes(_tag)) token.objects.forget(object)
   return E.left({ ...failure, _tag: OBJECT_CODES[_tag] ?? _tag })
@@ -26,8 +33,8 @@ const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Cli
 const destroyObject = (session: Session, object: number): Reply<void> => {
   const { application, objects } = session.token
   const key = objects.get(object)
-  if (key === undefined) return refuse('CKR_OBJECT_HANDLE_INVALID')
-  if (key.attributes.CKA_TOKEN === true && !session.readWrite) return refuse('CKR_SESSION_READ_ONLY')
+  if (key === undefined) return NO_OBJECT
+  if (key.attributes.CKA_TOKEN === true && !session.readWrite) return READ_ONLY_SESSION
   return application.destroyKey(key.handle).then((answer) => {
     if (E.isLeft(answer)) return objectRefusal(session, key, answer.left)
     objects.forget(object)
@@ -55,7 +62,7 @@ const getAttributeValue = async (
 ): Promise<Answer<AttributeReadings>> => {
   const { application, objects } = session.token
   const known = objects.get(object)
-  if (known === undefined) return refuse('CKR_OBJECT_HANDLE_INVALID')
+  if (known === undefined) return NO_OBJECT
   const view = await application.getKey(known.handle)
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
@@ -67,7 +74,7 @@ const getAttributeValue = async (
 const findObjectsInit = (session: Session, template: Template): Reply<void> => {
   const { operations, token } = session
   const { settings } = token
-  if (operations.find !== undefined) return refuse('CKR_OPERATION_ACTIVE')
+  if (operations.find !== undefined) return OPERATION_ACTIVE
   const search = searchFor(template)
   if (search === undefined) {
     operations.find = { keys: [], finds: () => false, next: 0 }
@@ -84,7 +91,7 @@ const findObjectsInit = (session: Session, template: Template): Reply<void> => {
 
 const findObjects = ({ operations, token }: Session, countMax: number): Answer<ReadonlyArray<number>> => {
   const { find } = operations
-  if (find === undefined) return refuse('CKR_OPERATION_NOT_INITIALIZED')
+  if (find === undefined) return NO_OPERATION
   const found: number[] = []
   for (; find.next < find.keys.length && found.length < countMax; find.next += 1) {
     const key = find.keys[find.next]
@@ -100,11 +107,11 @@ const findObjects = ({ operations, token }: Session, countMax: number): Answer<R
 const setAttributeValue = (session: Session, object: number, template: Template): Reply<void> => {
   const { application, objects, settings } = session.token
   const known = objects.get(object)
-  if (!settings.certificateStorage && !settings.copyObject) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
-  if (known === undefined) return refuse('CKR_OBJECT_HANDLE_INVALID')
-  if (known.shape !== undefined && !settings.copyObject) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
-  if (known.attributes.CKA_TOKEN === true && !session.readWrite) return refuse('CKR_SESSION_READ_ONLY')
-  const told = (answer: E.Either<ClientFailure, void>): Answer<void> =>
+  if (!settings.certificateStorage && !settings.copyObject) return NO_CHANGES
+  if (known === undefined) return NO_OBJECT
+  if (known.shape !== undefined && !settings.copyObject) return NO_CHANGES
+  if (known.attributes.CKA_TOKEN === true && !session.readWrite) return READ_ONLY_SESSION
+  const told = (answer: E.Either<Rejection, void>): Answer<void> =>
     E.isLeft(answer) ? objectRefusal(session, known, answer.left) : answer
   if (known.shape === undefined) {
     const changes = certificateChanges(template, settings)
@@ -137,7 +144,7 @@ export const objectCalls = (connection: Connection): ObjectCalls => ({
   C_FindObjects: (handle, countMax) => inSession(connection, handle, (session) => findObjects(session, countMax)),
   C_FindObjectsFinal: (handle) =>
     inSession(connection, handle, ({ operations }) => {
-      if (operations.find === undefined) return refuse('CKR_OPERATION_NOT_INITIALIZED')
+      if (operations.find === undefined) return NO_OPERATION
       operations.find = undefined
       return DONE
     }),

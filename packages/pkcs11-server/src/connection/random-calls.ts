@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import { type Answer, refuse } from '../answer.ts'
+import { refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { EMPTY } from '../output.ts'
 import { type Connection, inSession } from './state.ts'
@@ -24,7 +25,9 @@ export const randomCalls = (connection: Connection): Pick<CryptokiConnection, 'C
   C_GenerateRandom: (handle, count) =>
     inSession(connection, handle, ({ token }) => {
       if (count === 0) return E.right(EMPTY)
-      if (count > RANDOM_BYTES_MAX) return refuse('CKR_ARGUMENTS_BAD')
+      if (count > RANDOM_BYTES_MAX) {
+        return refuse('CKR_ARGUMENTS_BAD', `One call gets at most ${RANDOM_BYTES_MAX} random bytes.`)
+      }
       return count <= PIECE_BYTES_MAX ? token.application.random(count) : inPieces(token.application, count)
     }),
 })

@@ -1,13 +1,34 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Text } from '@hsmlab/event-sourcing'
-import { CKF, CKS, CKU } from '@hsmlab/pkcs11'
-import { type Answer, DONE, refuse } from '../answer.ts'
+import { CKF, CKS, CKU, refuse } from '@hsmlab/pkcs11'
+import { type Answer, DONE } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
+import { NOT_INITIALIZED } from '../refusals.ts'
 import { noOperations, type Session, type Token } from '../session/session.ts'
 import { SESSIONS_MAX } from '../settings.ts'
 import { type Connection, inSession, onSlot, openToken } from './state.ts'
 
 const COLON = 0x3a
+
+const MALFORMED_PIN = refuse(
+  'CKR_PIN_INCORRECT',
+  'The PIN does not have the form USER:PASSWORD.',
+  'Put the name of a crypto user and a colon before the password.',
+)
+const LOGGED_IN_ALREADY = refuse(
+  'CKR_USER_ALREADY_LOGGED_IN',
+  'A user is logged in already. One login holds for all sessions of the program.',
+)
+const WRONG_USER_TYPE = refuse(
+  'CKR_USER_TYPE_INVALID',
+  'CloudHSM logs in only crypto users, as CKU_USER.',
+  'Admins work with cloudhsm-cli.',
+)
+const TOO_MANY_SESSIONS = refuse(
+  'CKR_SESSION_COUNT',
+  `A program has at most ${SESSIONS_MAX} sessions.`,
+  'Close sessions, or use them again.',
+)
 
 /**
  * The user and password of a PIN. `password` is a copy. `undefined`: the PIN does not have the form
@@ -29,8 +50,12 @@ const stateOf = ({ token, readWrite }: Session): number => {
 const openFault = (flags: number, requireReadWrite: boolean) => {
   const isSerial = (flags & CKF.CKF_SERIAL_SESSION) !== 0
   const isReadWrite = (flags & CKF.CKF_RW_SESSION) !== 0
-  if (requireReadWrite && !(isSerial && isReadWrite)) return refuse('CKR_FUNCTION_FAILED')
-  return isSerial ? undefined : refuse('CKR_SESSION_PARALLEL_NOT_SUPPORTED')
+  if (requireReadWrite && !(isSerial && isReadWrite)) {
+    return refuse('CKR_FUNCTION_FAILED', 'CloudHSM opens sessions only with CKF_SERIAL_SESSION and CKF_RW_SESSION.')
+  }
+  return isSerial
+    ? undefined
+    : refuse('CKR_SESSION_PARALLEL_NOT_SUPPORTED', 'The flags of a session must have CKF_SERIAL_SESSION.')
 }
 
 /** Cleans up after a logout: ends operations, and removes session keys and handles of private objects. */
@@ -40,7 +65,7 @@ const forgetLogin = ({ sessions, objects }: Token): void => {
 }
 
 const logout = async (token: Token): Promise<Answer<void>> => {
-  if (token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN')
+  if (token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.')
   forgetLogin(token)
   return token.application.logout()
 }
@@ -56,9 +81,9 @@ export const inTurn = <A>(token: Token, run: () => Promise<A>): Promise<A> => {
 export const CKU_EXPLICIT_USER = 0x8048_5301
 
 const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promise<Answer<void>> => {
-  if (token.application.loggedIn() !== undefined) return refuse('CKR_USER_ALREADY_LOGGED_IN')
+  if (token.application.loggedIn() !== undefined) return LOGGED_IN_ALREADY
   const credentials = splitPin(pin)
-  if (credentials === undefined) return refuse('CKR_PIN_INCORRECT')
+  if (credentials === undefined) return MALFORMED_PIN
   const answer = await token.application.login('crypto-user', credentials.username, credentials.password)
   if (E.isLeft(answer)) {
     credentials.password.fill(0)
@@ -89,8 +114,8 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
 
   const addSession = (token: Token, flags: number): Answer<number> => {
     // The program may have ended during the question to the cluster.
-    if (connection.tokens.get(token.slotId) !== token) return refuse('CKR_CRYPTOKI_NOT_INITIALIZED')
-    if (connection.sessions.size >= SESSIONS_MAX) return refuse('CKR_SESSION_COUNT')
+    if (connection.tokens.get(token.slotId) !== token) return NOT_INITIALIZED
+    if (connection.sessions.size >= SESSIONS_MAX) return TOO_MANY_SESSIONS
     const session: Session = {
       handle: shared.nextHandle(),
       token,
@@ -136,9 +161,7 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
       const copy = pin.slice()
       const isExplicit = settings.strict && userType === CKU_EXPLICIT_USER
       const reply = inSession(connection, handle, ({ token }) =>
-        userType === CKU.CKU_USER || isExplicit
-          ? inTurn(token, () => login(token, copy, isExplicit))
-          : refuse('CKR_USER_TYPE_INVALID'),
+        userType === CKU.CKU_USER || isExplicit ? inTurn(token, () => login(token, copy, isExplicit)) : WRONG_USER_TYPE,
       )
       return Promise.resolve(reply).finally(() => copy.fill(0))
     },

@@ -1,6 +1,7 @@
-import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import { refuse } from '@hsmlab/pkcs11'
+import type { Answer, Reply } from '../answer.ts'
+import { NO_SESSION, NOT_INITIALIZED } from '../refusals.ts'
 import type { ClusterFacts } from '../session/cluster-facts.ts'
 import { firstObject } from '../session/first-object.ts'
 import type { HandleSource } from '../session/handle-source.ts'
@@ -62,13 +63,12 @@ export const onSlot = <A>(
   slotId: number,
   run: (client: ClusterClient) => Reply<A>,
 ): Reply<A> => {
-  if (!connection.initialized) return refuse('CKR_CRYPTOKI_NOT_INITIALIZED')
+  if (!connection.initialized) return NOT_INITIALIZED
   const client = slotClient(connection, slotId)
   if (client !== undefined) return run(client)
-  const { whyNone } = connection
-  return whyNone === undefined
-    ? refuse('CKR_SLOT_ID_INVALID')
-    : E.left({ _tag: 'CKR_SLOT_ID_INVALID', message: whyNone })
+  return connection.whyNone === undefined
+    ? refuse('CKR_SLOT_ID_INVALID', `There is no slot ${slotId}.`, 'Take one from C_GetSlotList. The first one is 1.')
+    : refuse('CKR_SLOT_ID_INVALID', connection.whyNone)
 }
 
 /** Starts the session's next waiting calls, up to the first one that does not answer at once. */
@@ -103,13 +103,13 @@ const follow = <A>(session: Session, reply: Promise<Answer<A>>, { resolve, rejec
 
 /** Runs a call in a session, after its earlier calls. */
 export const inSession = <A>(connection: Connection, handle: number, run: (session: Session) => Reply<A>): Reply<A> => {
-  if (!connection.initialized) return refuse('CKR_CRYPTOKI_NOT_INITIALIZED')
+  if (!connection.initialized) return NOT_INITIALIZED
   const session = connection.sessions.get(handle)
-  if (session === undefined) return refuse('CKR_SESSION_HANDLE_INVALID')
+  if (session === undefined) return NO_SESSION
   if (session.running) {
     return new Promise((resolve, reject) => {
       session.waiting.push(() => {
-        const reply = connection.sessions.has(handle) ? run(session) : refuse('CKR_SESSION_HANDLE_INVALID')
+        const reply = connection.sessions.has(handle) ? run(session) : NO_SESSION
         if (reply instanceof Promise) follow(session, reply, { resolve, reject })
         else resolve(reply)
       })

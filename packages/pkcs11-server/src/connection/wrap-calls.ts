@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
+import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import type { Answer, Reply } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
@@ -11,6 +12,7 @@ import { beginKeyOperation, type KeyFunction } from '../operations/begin.ts'
 import { splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
 import { fit, type Room, type Sealed } from '../output.ts'
+import { NO_MECHANISM, READ_ONLY_SESSION, unknownHandle } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 import { beginContext } from './begin-context.ts'
 import { handleOf, placeFor } from './new-objects.ts'
@@ -28,7 +30,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     key: number,
   ): Answer<KeyOperation> =>
     mechanism === undefined
-      ? refuse('CKR_ARGUMENTS_BAD')
+      ? NO_MECHANISM
       : beginKeyOperation(beginContext(connection, session), session, wanted, mechanism, key)
 
   const wrap = (
@@ -41,7 +43,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     const begun = begin(session, 'wrap', mechanism, wrappingKey)
     if (E.isLeft(begun)) return begun
     const payload = session.token.objects.key(object)
-    if (payload === undefined) return refuse('CKR_KEY_HANDLE_INVALID')
+    if (payload === undefined) return unknownHandle('CKR_KEY_HANDLE_INVALID', 'key')
     const { application, key, makesIv } = begun.right
     const under = makesIv ? underNewIv(begun.right.mechanism) : begun.right.mechanism
     return application
@@ -53,7 +55,8 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
   const prepare = (session: Session, use: 'unwrap' | 'derive', given: Template) => {
     const kind = statedKind(given)
     if (E.isLeft(kind)) return kind
-    if (kind.right === 'certificate') return refuse('CKR_TEMPLATE_INCONSISTENT')
+    if (kind.right === 'certificate')
+      return refuse('CKR_TEMPLATE_INCONSISTENT', `CloudHSM cannot ${use} a certificate.`)
     const template = keyTemplate(given, kind.right, use, session.token.settings)
     if (E.isLeft(template)) return template
     const place = placeFor(session, [template.right])
@@ -88,7 +91,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     C_DeriveKey: (handle, mechanism, baseKey, given) =>
       inSession(connection, handle, (session) =>
         !session.readWrite
-          ? refuse('CKR_SESSION_READ_ONLY')
+          ? READ_ONLY_SESSION
           : make(session, 'derive', mechanism, baseKey, given, ({ application, key, ...begun }, template, options) =>
               application.deriveKey(key.handle, begun.mechanism, template, options),
             ),

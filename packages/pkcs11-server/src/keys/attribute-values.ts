@@ -8,7 +8,7 @@ import {
   toTemplateText,
 } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
-import { CKA, type CkaName, CKK, type CkkName, CKO, type CkoName } from '@hsmlab/pkcs11'
+import { CKA, type CkaName, CKK, type CkkName, CKO, type CkoName, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { type AttributeValue, ULONG_SIZE } from '../attribute.ts'
 
 type ObjectAttributeName = keyof ObjectAttributes
@@ -132,6 +132,19 @@ export const toKeyValue = (name: AttributeName, value: AttributeValue): KeyValue
       return templateText(value)
   }
 }
+
+const FORM_NAMES: Readonly<Record<Form, string>> = {
+  flag: 'a CK_BBOOL of 1 byte, CK_TRUE or CK_FALSE',
+  number: `a CK_ULONG of ${ULONG_SIZE} bytes`,
+  bytes: 'bytes at a pointer that is not null',
+  class: `one of ${Object.keys(CLASSES).join(', ')}`,
+  'key type': `one of ${Object.keys(KEY_TYPES).join(', ')}`,
+  template: 'a template of valid attributes, each at most once',
+}
+
+/** The refusal of a value that `toKeyValue` does not take. */
+export const invalidValue = (name: AttributeName): Rejection =>
+  rejection('CKR_ATTRIBUTE_VALUE_INVALID', `The value of ${name} must be ${FORM_NAMES[FORMS[name]]}.`)
 
 /** Converts an inner template into the domain's form; `undefined`: it has an impossible or a repeated attribute. */
 function templateText(value: AttributeValue): TemplateText | undefined {

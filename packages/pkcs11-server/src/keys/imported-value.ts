@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  CURVE_NAMES,
   curveOfEcParams,
   CURVES,
   ecPointOf,
@@ -9,10 +10,10 @@ import {
   rsaSpki,
   wrappedForm,
 } from '@hsmlab/crypto'
-import { CKA, type CkaName } from '@hsmlab/pkcs11'
-import { type Answer, refuse } from '../answer.ts'
+import { CKA, type CkaName, refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
-import type { KeyKind } from './object-kind.ts'
+import { type KeyKind, KIND_NAMES } from './object-kind.ts'
 import { rsaPkcs8Of } from './rsa-import.ts'
 
 type Parts = (name: CkaName) => Uint8Array | undefined
@@ -79,16 +80,21 @@ const secret = (parts: Parts): Uint8Array | undefined => {
   return value?.length === 0 ? undefined : value
 }
 
-const VALUES: Readonly<Partial<Record<KeyKind, (parts: Parts) => Uint8Array | undefined>>> = {
-  'rsa-public': rsaPublic,
-  'rsa-private': rsaPrivate,
-  'ec-public': ecPublic,
-  'ec-private': ecPrivate,
-  'ed25519-public': ed25519Public,
-  'ed25519-private': ed25519Private,
-  aes: secret,
-  des3: secret,
-  generic: secret,
+type Reader = readonly [read: (parts: Parts) => Uint8Array | undefined, needs: string]
+
+const ON_A_CURVE = `CKA_EC_PARAMS with the OID of one of ${CURVE_NAMES.join(', ')}`
+const SECRET: Reader = [secret, 'a CKA_VALUE that is not empty']
+
+const READERS: Readonly<Partial<Record<KeyKind, Reader>>> = {
+  'rsa-public': [rsaPublic, 'CKA_MODULUS and CKA_PUBLIC_EXPONENT that are not empty'],
+  'rsa-private': [rsaPrivate, 'a modulus, exponents and primes that belong together'],
+  'ec-public': [ecPublic, `${ON_A_CURVE}, and an uncompressed CKA_EC_POINT`],
+  'ec-private': [ecPrivate, `${ON_A_CURVE}, and a CKA_VALUE that is no wider than the curve`],
+  'ed25519-public': [ed25519Public, `a CKA_EC_POINT of ${ED25519_BYTES} bytes`],
+  'ed25519-private': [ed25519Private, `a CKA_VALUE of ${ED25519_BYTES} bytes`],
+  aes: SECRET,
+  des3: SECRET,
+  generic: SECRET,
 }
 
 /**
@@ -100,6 +106,9 @@ export const importedValue = (template: ReadonlyArray<Attribute>, kind: KeyKind)
     const value = template.find(({ type }) => type === CKA[name])?.value
     return value instanceof Uint8Array ? value : undefined
   }
-  const value = VALUES[kind]?.(parts)
-  return value === undefined ? refuse('CKR_ATTRIBUTE_VALUE_INVALID') : E.right(value)
+  const [read, needs = 'C_UnwrapKey'] = READERS[kind] ?? []
+  const value = read?.(parts)
+  return value === undefined
+    ? refuse('CKR_ATTRIBUTE_VALUE_INVALID', `The import of ${KIND_NAMES[kind]} needs ${needs}.`)
+    : E.right(value)
 }

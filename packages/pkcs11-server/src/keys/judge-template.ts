@@ -1,9 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKA } from '@hsmlab/pkcs11'
-import { type Answer, refuse } from '../answer.ts'
+import { LEAVE_OUT, TRUST_IS_FOR_ADMINS } from '@hsmlab/domain/hsm'
+import { CKA, type CkrName, nameOf, refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
-import { type AttributeName, attributeName, type Attributes, type KeyValue, toKeyValue } from './attribute-values.ts'
+import {
+  type AttributeName,
+  attributeName,
+  type Attributes,
+  invalidValue,
+  type KeyValue,
+  toKeyValue,
+} from './attribute-values.ts'
+import { KIND_NAMES, type ObjectKind } from './object-kind.ts'
 import type { TemplateRule } from './template-rule.ts'
+import { templateRules, type TemplateUse } from './template-rules.ts'
 
 /** CloudHSM's library does not know CKA_ALLOWED_MECHANISMS (seen with Client SDK 5.18). */
 const KNOWN: ReadonlySet<number> = new Set(Object.values(CKA).filter((type) => type !== CKA.CKA_ALLOWED_MECHANISMS))
@@ -18,7 +28,8 @@ export type TemplateSettings = Readonly<{
 
 /** The rules for judging a template. */
 export type Measure = Readonly<{
-  rules: ReadonlyMap<number, TemplateRule> | undefined
+  kind: ObjectKind
+  use: TemplateUse
   /** The fixed attributes of the object's kind. A template may repeat them. */
   identity: Attributes
   /** The only values that some attributes can have. */
@@ -26,14 +37,31 @@ export type Measure = Readonly<{
   settings: TemplateSettings
 }>
 
-const INCONSISTENT = refuse('CKR_TEMPLATE_INCONSISTENT')
-const VALUE_INVALID = refuse('CKR_ATTRIBUTE_VALUE_INVALID')
-const NOT_PRIVATE: Answer<never> = E.left({
-  _tag: 'CKR_ATTRIBUTE_VALUE_INVALID',
-  message:
-    'CloudHSM refuses this value of CKA_PRIVATE. Leave the attribute out; give pkcs11-tool the option --private.',
-})
+const NOT_PRIVATE = refuse(
+  'CKR_ATTRIBUTE_VALUE_INVALID',
+  'CloudHSM refuses this value of CKA_PRIVATE.',
+  'Leave the attribute out; give pkcs11-tool the option --private.',
+)
 const IGNORED = E.right(undefined)
+
+const VERBS: Readonly<Record<TemplateUse, string>> = {
+  generate: 'generate',
+  create: 'import',
+  unwrap: 'unwrap',
+  derive: 'derive',
+  copy: 'copy',
+  change: 'change',
+}
+
+/** `to import an AES key`. */
+const purposeOf = ({ use, kind }: Measure): string => `to ${VERBS[use]} ${KIND_NAMES[kind]}`
+
+const unfit = (code: CkrName, type: number, measure: Measure): Answer<never> =>
+  refuse(code, `CloudHSM takes no ${nameOf(CKA, type)} in a template ${purposeOf(measure)}.`, LEAVE_OUT)
+
+/** `value` is a constant of our tables, never the program's. */
+const onlyValue = (code: CkrName, name: AttributeName, value: KeyValue | undefined, measure: Measure): Answer<never> =>
+  refuse(code, `${name} must be ${value} in a template ${purposeOf(measure)}.`)
 
 type Meaning = Readonly<{ name: AttributeName; value: KeyValue }>
 
@@ -41,19 +69,25 @@ type Meaning = Readonly<{ name: AttributeName; value: KeyValue }>
 const judge = (
   { type, value }: Attribute,
   rule: TemplateRule | undefined,
-  { identity, constants, settings }: Measure,
+  measure: Measure,
 ): Answer<Meaning | undefined> => {
-  if (!KNOWN.has(type) || rule === 'unknown') return refuse('CKR_ATTRIBUTE_TYPE_INVALID')
-  if (rule === undefined) return INCONSISTENT
-  if (rule === 'read only') return refuse('CKR_ATTRIBUTE_READ_ONLY')
+  const { identity, constants, settings } = measure
+  if (!KNOWN.has(type) || rule === 'unknown') return unfit('CKR_ATTRIBUTE_TYPE_INVALID', type, measure)
   const name = attributeName(type)
-  const meant = name === undefined ? undefined : toKeyValue(name, value)
-  if (name === undefined || meant === undefined) return VALUE_INVALID
-  if (rule === 'default only' && meant !== constants[name]) {
-    if (name !== 'CKA_PRIVATE') return VALUE_INVALID
-    return settings.acceptNotPrivate && !settings.strict ? IGNORED : NOT_PRIVATE
+  if (rule === undefined || name === undefined) return unfit('CKR_TEMPLATE_INCONSISTENT', type, measure)
+  if (rule === 'read only') {
+    return refuse('CKR_ATTRIBUTE_READ_ONLY', `${name} is read-only in a template ${purposeOf(measure)}.`, LEAVE_OUT)
   }
-  return meant === (identity[name] ?? meant) ? E.right({ name, value: meant }) : INCONSISTENT
+  const meant = toKeyValue(name, value)
+  if (meant === undefined) return E.left(invalidValue(name))
+  if (rule === 'default only' && meant !== constants[name]) {
+    if (name === 'CKA_PRIVATE') return settings.acceptNotPrivate && !settings.strict ? IGNORED : NOT_PRIVATE
+    if (name === 'CKA_TRUSTED') return E.left({ ...TRUST_IS_FOR_ADMINS, _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' })
+    return onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], measure)
+  }
+  return meant === (identity[name] ?? meant)
+    ? E.right({ name, value: meant })
+    : onlyValue('CKR_TEMPLATE_INCONSISTENT', name, identity[name], measure)
 }
 
 const isMandatory = (rule: TemplateRule): boolean => rule === 'mandatory' || rule === 'value'
@@ -65,19 +99,25 @@ const isMandatory = (rule: TemplateRule): boolean => rule === 'mandatory' || rul
  * Attributes that make up the key's value are checked but not returned. The HSM checks the values itself.
  */
 export const judgeTemplate = (template: ReadonlyArray<Attribute>, measure: Measure): Answer<Attributes> => {
-  const { rules } = measure
-  if (rules === undefined) return INCONSISTENT
+  const { use, kind } = measure
+  const rules = templateRules(use, kind)
+  if (rules === undefined) return refuse('CKR_TEMPLATE_INCONSISTENT', `CloudHSM has no way ${purposeOf(measure)}.`)
   const said = new Map<AttributeName, KeyValue>()
   for (const attribute of template) {
     const judged = judge(attribute, rules.get(attribute.type), measure)
     if (E.isLeft(judged)) return judged
     if (judged.right === undefined) continue
     const { name, value } = judged.right
-    if (value !== (said.get(name) ?? value)) return INCONSISTENT
+    if (value !== (said.get(name) ?? value))
+      return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has two different values of ${name}.`)
     said.set(name, value)
   }
   const types = new Set(template.map(({ type }) => type))
-  if ([...rules].some(([type, rule]) => isMandatory(rule) && !types.has(type))) return refuse('CKR_TEMPLATE_INCOMPLETE')
+  const missing = [...rules].filter(([type, rule]) => isMandatory(rule) && !types.has(type))
+  if (missing.length > 0) {
+    const names = missing.map(([type]) => nameOf(CKA, type)).join(', ')
+    return refuse('CKR_TEMPLATE_INCOMPLETE', `A template ${purposeOf(measure)} needs ${names}.`)
+  }
   const isPart = (name: AttributeName): boolean => ['value', 'part of the value'].includes(rules.get(CKA[name]) ?? '')
   return E.right(Object.fromEntries([...said].filter(([name]) => !isPart(name))))
 }

@@ -58,5 +58,21 @@ export const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE, CKA_EC_PARAMS }: ObjectAttribu
   return kind && onCurve(kind, CKA_EC_PARAMS && fromBase64(CKA_EC_PARAMS))
 }
 
+/** The kinds in messages. */
+export const KIND_NAMES: Readonly<Record<ObjectKind, string>> = {
+  'rsa-public': 'an RSA public key',
+  'rsa-private': 'an RSA private key',
+  'ec-public': 'an EC public key',
+  'ec-private': 'an EC private key',
+  'ed25519-public': 'an Ed25519 public key',
+  'ed25519-private': 'an Ed25519 private key',
+  'ml-dsa-public': 'an ML-DSA public key',
+  'ml-dsa-private': 'an ML-DSA private key',
+  aes: 'an AES key',
+  des3: 'a 3DES key',
+  generic: 'a generic secret',
+  certificate: 'a certificate',
+}
+
 export const isPublic = (kind: ObjectKind): boolean => kind.endsWith('-public')
 export const isPrivate = (kind: ObjectKind): boolean => kind.endsWith('-private')

@@ -1,8 +1,16 @@
 import { certificateCheckValue } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { ObjectAttributes } from '@hsmlab/domain/hsm'
+import { type ObjectAttributes, sensitiveRefusal } from '@hsmlab/domain/hsm'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { CKA, CKA_HSMLAB_KEY_REFERENCE, CKA_HSMLAB_PUBLIC_KEY_INFO, type CkrName } from '@hsmlab/pkcs11'
+import {
+  CKA,
+  CKA_HSMLAB_KEY_REFERENCE,
+  CKA_HSMLAB_PUBLIC_KEY_INFO,
+  type CkrName,
+  nameOf,
+  type Rejection,
+  rejection,
+} from '@hsmlab/pkcs11'
 import {
   type AttributeReading,
   type AttributeReadings,
@@ -13,7 +21,7 @@ import {
 } from '../attribute.ts'
 import { type AttributeName, attributeName, shownAttribute } from './attribute-values.ts'
 import { type KeyShape, modulusBits } from './key-shape.ts'
-import type { ObjectKind } from './object-kind.ts'
+import { KIND_NAMES, type ObjectKind } from './object-kind.ts'
 import { readability } from './readable.ts'
 import { CERTIFICATE_CONSTANTS } from './constants.ts'
 
@@ -93,11 +101,25 @@ const read = (object: ReadableObject, asked: AttributeRoom, clearValue: Uint8Arr
 }
 
 /** The order of the return values. If several apply, the call returns the first (PKCS#11 v2.40 §5.7). */
-const REASONS: ReadonlyArray<CkrName> = [
-  'CKR_ATTRIBUTE_SENSITIVE',
-  'CKR_ATTRIBUTE_TYPE_INVALID',
-  'CKR_BUFFER_TOO_SMALL',
-]
+const CODES = ['CKR_ATTRIBUTE_SENSITIVE', 'CKR_ATTRIBUTE_TYPE_INVALID', 'CKR_BUFFER_TOO_SMALL'] as const
+
+/** The most attributes that a message names. */
+const NAMED_MAX = 8
+
+const refusalOf = (
+  { kind, attributes }: ReadableObject,
+  code: (typeof CODES)[number],
+  types: ReadonlyArray<number>,
+): Rejection => {
+  if (code === 'CKR_ATTRIBUTE_SENSITIVE') return sensitiveRefusal(attributes)
+  const names = types
+    .slice(0, NAMED_MAX)
+    .map((type) => nameOf(CKA, type))
+    .join(', ')
+  return code === 'CKR_BUFFER_TOO_SMALL'
+    ? rejection(code, `The buffer for ${names} is too small.`)
+    : rejection(code, `CloudHSM shows no ${names} of ${kind === undefined ? 'this object' : KIND_NAMES[kind]}.`)
+}
 
 /**
  * The answer of C_GetAttributeValue. Readable attributes are returned even beside unreadable ones. `clearValue`: the
@@ -109,8 +131,9 @@ export const readAttributes = (
   clearValue: Uint8Array | undefined,
 ): AttributeReadings => {
   const findings = rooms.map((asked) => read(object, asked, clearValue))
-  return {
-    attributes: findings.map(({ reading }) => reading),
-    code: REASONS.find((reason) => findings.some(({ code }) => code === reason)) ?? 'CKR_OK',
-  }
+  const attributes = findings.map(({ reading }) => reading)
+  const code = CODES.find((each) => findings.some((finding) => finding.code === each))
+  if (code === undefined) return { attributes, code: 'CKR_OK' }
+  const types = findings.filter((finding) => finding.code === code).map(({ reading }) => reading.type)
+  return { attributes, code, refusal: refusalOf(object, code, types) }
 }

@@ -6,23 +6,27 @@ import {
   type KeyTemplate,
   type MutableAttributes,
 } from '@hsmlab/domain/hsm'
-import { CKA } from '@hsmlab/pkcs11'
-import { type Answer, refuse } from '../answer.ts'
+import { CKA, refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
-import { type AttributeName, type KeyValue, toKeyValue } from './attribute-values.ts'
+import { type AttributeName, invalidValue, type KeyValue, toKeyValue } from './attribute-values.ts'
 import { CERTIFICATE_CONSTANTS, KEY_CONSTANTS } from './constants.ts'
 import { judgeTemplate, type TemplateSettings } from './judge-template.ts'
 import { IDENTITY, type KeyKind, kindOf, type ObjectKind } from './object-kind.ts'
-import { templateRules, type TemplateUse } from './template-rules.ts'
+import type { TemplateUse } from './template-rules.ts'
 
 type Template = ReadonlyArray<Attribute>
 
-const orInvalid = <A>(decoded: E.Either<unknown, A>): Answer<A> =>
-  E.isLeft(decoded) ? refuse('CKR_ATTRIBUTE_VALUE_INVALID') : decoded
+const orInvalid = <A>(decoded: E.Either<ReadonlyArray<{ context: ReadonlyArray<{ key: string }> }>, A>): Answer<A> => {
+  if (E.isRight(decoded)) return decoded
+  const name = decoded.left[0]?.context.find(({ key }) => key.startsWith('CKA_'))?.key ?? 'an attribute'
+  return refuse('CKR_ATTRIBUTE_VALUE_INVALID', `The value of ${name} does not fit this object.`)
+}
 
 const saidOfKey = (template: Template, kind: KeyKind, use: TemplateUse, settings: TemplateSettings) =>
   judgeTemplate(template, {
-    rules: templateRules(use, kind),
+    kind,
+    use,
     identity: IDENTITY[kind],
     constants: KEY_CONSTANTS,
     settings,
@@ -51,7 +55,7 @@ export const keyChanges = (
 
 const saidOfCertificate = (template: Template, use: TemplateUse, settings: TemplateSettings): Answer<unknown> => {
   const constants = CERTIFICATE_CONSTANTS
-  return judgeTemplate(template, { rules: templateRules(use, 'certificate'), identity: constants, constants, settings })
+  return judgeTemplate(template, { kind: 'certificate', use, identity: constants, constants, settings })
 }
 
 export const certificateTemplate = (template: Template, settings: TemplateSettings): Answer<CertificateTemplate> => {
@@ -70,11 +74,17 @@ export const statedKind = (template: Template): Answer<ObjectKind> => {
   for (const name of ['CKA_CLASS', 'CKA_KEY_TYPE', 'CKA_EC_PARAMS'] as const) {
     const attribute = template.find(({ type }) => type === CKA[name])
     const value = attribute === undefined ? undefined : toKeyValue(name, attribute.value)
-    if (attribute !== undefined && value === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID')
+    if (attribute !== undefined && value === undefined) return E.left(invalidValue(name))
     if (value !== undefined) said.set(name, value)
   }
   const isComplete = said.has('CKA_KEY_TYPE') || said.get('CKA_CLASS') === 'CKO_CERTIFICATE'
-  if (!said.has('CKA_CLASS') || !isComplete) return refuse('CKR_TEMPLATE_INCOMPLETE')
+  if (!said.has('CKA_CLASS') || !isComplete) {
+    return refuse('CKR_TEMPLATE_INCOMPLETE', 'The template needs CKA_CLASS, and for a key also CKA_KEY_TYPE.')
+  }
   const kind = kindOf(Object.fromEntries(said))
-  return kind === undefined ? refuse('CKR_TEMPLATE_INCONSISTENT') : E.right(kind)
+  if (kind !== undefined) return E.right(kind)
+  return refuse(
+    'CKR_TEMPLATE_INCONSISTENT',
+    `CKA_KEY_TYPE ${said.get('CKA_KEY_TYPE')} does not fit CKA_CLASS ${said.get('CKA_CLASS')}.`,
+  )
 }

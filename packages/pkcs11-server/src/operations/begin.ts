@@ -1,13 +1,23 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import { allowed, mechanismFacts, type MechanismFacts, type RuleMode, weakHashUnderCurve } from '@hsmlab/crypto'
-import type { KeyTemplate } from '@hsmlab/domain/hsm'
+import {
+  allowed,
+  mechanismFacts,
+  type MechanismFacts,
+  NON_FIPS_CURE,
+  type RuleMode,
+  unknownMechanism,
+  weakHashUnderCurve,
+} from '@hsmlab/crypto'
+import { keyName, type KeyTemplate, NO_CRYPTO_USER, usageRefusal } from '@hsmlab/domain/hsm'
 import type { Logger } from '@hsmlab/ports'
-import { CKM, type CkrName } from '@hsmlab/pkcs11'
-import { type Answer, refuse } from '../answer.ts'
+import { CKM, type CkrName, refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { KeyShape } from '../keys/key-shape.ts'
-import { isPrivate, isPublic, type ObjectKind } from '../keys/object-kind.ts'
+import { isPrivate, isPublic, KIND_NAMES, type ObjectKind } from '../keys/object-kind.ts'
+import { unknownHandle } from '../refusals.ts'
+import type { KeyObject } from '../session/object-table.ts'
 import type { Session } from '../session/session.ts'
 import type { CryptokiSettings, HashEngine } from '../settings.ts'
 import { checkedMechanism } from './mechanism-parameter.ts'
@@ -58,15 +68,30 @@ export type BeginContext = Readonly<{
 }>
 
 /** The client of a FIPS cluster refuses weak digests, with this message ("Client SDK 5 release notes", 5.16). */
-const isTooWeak = ({ logger, settings, mode }: BeginContext, type: number, { curve }: KeyShape): boolean => {
-  if (mode === 'NON_FIPS' || settings.ecdsaWithWeakHashFunction || curve === undefined) return false
+const weakHash = (
+  { logger, settings, mode }: BeginContext,
+  type: number,
+  { curve }: KeyShape,
+): Answer<never> | undefined => {
+  if (mode === 'NON_FIPS' || settings.ecdsaWithWeakHashFunction || curve === undefined) return undefined
   const weak = weakHashUnderCurve(type, curve)
-  if (weak === undefined) return false
+  if (weak === undefined) return undefined
   const { digestBits, keyBits } = weak
   const strengths = `Digest security strength (${digestBits}) is weaker than the key security strength (${keyBits})`
   logger.log('error', strengths)
-  return true
+  const cure =
+    'FIPS mode forbids that. Use a longer hash, or --enable-ecdsa-with-weak-hash-function of configure-pkcs11 or configure-jce.'
+  return refuse('CKR_FUNCTION_FAILED', strengths, cure)
 }
+
+const wrongKind = (
+  code: CkrName,
+  { name }: MechanismFacts,
+  { shape, attributes }: KeyObject,
+  wanted: KeyFunction,
+  cure: string,
+): Answer<never> =>
+  refuse(code, `The ${keyName(attributes)} is ${KIND_NAMES[shape.kind]}, which cannot ${wanted} with ${name}.`, cure)
 
 const WRAPS = {
   'no-pad': CKM.CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD,
@@ -86,11 +111,11 @@ const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, wanted: 
 
 const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
   decrypt: async () =>
-    E.left({
-      _tag: 'CKR_ENCRYPTED_DATA_INVALID',
-      hsmReturn: 0,
-      message: 'A FIPS cluster does not decrypt with PKCS#1 v1.5. Use CKM_RSA_PKCS_OAEP.',
-    }),
+    refuse(
+      'CKR_ENCRYPTED_DATA_INVALID',
+      'A FIPS cluster does not decrypt with PKCS#1 v1.5.',
+      `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_CURE}`,
+    ),
 }
 
 /**
@@ -107,21 +132,31 @@ export const beginKeyOperation = (
   const mechanism = mapped(given, context.settings)
   const { type } = mechanism
   const { usage, isWrongHalf, codes } = FUNCTIONS[wanted]
-  const refuseKey = (code: CkrName): Answer<never> => refuse(codes?.[code] ?? code)
+  const codeOf = (code: CkrName): CkrName => codes?.[code] ?? code
 
   const facts = mechanismFacts(type)
   const key = token.objects.key(object)
-  if (facts === undefined) return refuse('CKR_MECHANISM_INVALID')
-  if (key === undefined) return refuseKey('CKR_KEY_HANDLE_INVALID')
+  if (facts === undefined) return E.left(unknownMechanism(type))
+  if (key === undefined) return unknownHandle(codeOf('CKR_KEY_HANDLE_INVALID'), 'key')
   const { shape } = key
   const failsLater = failsInDecrypt(context, type, wanted)
   const refusal = allowed(type, failsLater ? 'NON_FIPS' : context.mode, shape.keyType, wanted)
-  if (refusal !== undefined) return refuseKey(refusal._tag)
-  if (isWrongHalf(shape.kind) || !suitsCurve(facts, shape)) return refuseKey('CKR_KEY_TYPE_INCONSISTENT')
-  if (token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN')
-  if (key.attributes[usage] !== true) return refuse('CKR_KEY_FUNCTION_NOT_PERMITTED')
-  if (!hasGoodSize(facts, shape)) return refuseKey('CKR_KEY_SIZE_RANGE')
-  if (wanted === 'sign' && isTooWeak(context, type, shape)) return refuse('CKR_FUNCTION_FAILED')
+  if (refusal !== undefined) return E.left({ ...refusal, _tag: codeOf(refusal._tag) })
+  if (isWrongHalf(shape.kind) || !suitsCurve(facts, shape)) {
+    const cure = isWrongHalf(shape.kind)
+      ? 'Use the other half of the pair.'
+      : 'Ed25519 keys, and only these, work with CKM_CLOUDHSM_EDDSA.'
+    return wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, cure)
+  }
+  if (token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
+  if (key.attributes[usage] !== true) return E.left(usageRefusal(key.attributes, usage))
+  if (!hasGoodSize(facts, shape)) {
+    const { min, max, unit } = facts.sizes
+    const message = `The ${keyName(key.attributes)} has ${shape.bits} bits, and ${facts.name} takes ${min} to ${max} ${unit}.`
+    return refuse(codeOf('CKR_KEY_SIZE_RANGE'), message)
+  }
+  const weak = wanted === 'sign' ? weakHash(context, type, shape) : undefined
+  if (weak !== undefined) return weak
   const checked = checkedMechanism({ mechanism, facts, shape, wanted, mode: context.mode, settings: context.settings })
   if (E.isLeft(checked)) return checked
   const application = failsLater ? { ...token.application, ...NO_DECRYPTION } : token.application

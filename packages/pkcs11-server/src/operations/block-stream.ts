@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { lengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import type { Answer, Reply } from '../answer.ts'
 import { EMPTY } from '../output.ts'
 import type { BlockMode } from './block-modes.ts'
 import type { CipherCall, Direction } from './cipher.ts'
@@ -59,8 +60,8 @@ export const createBlockStream = (
   /** The number of used bytes in the current counter block. */
   let offset = 0
   let blocksLeft = mechanism.parameter._tag === 'ctr' ? 2 ** mechanism.parameter.counterBits : Infinity
-
-  const lengthRange = direction === 'encrypt' ? refuse('CKR_DATA_LEN_RANGE') : refuse('CKR_ENCRYPTED_DATA_LEN_RANGE')
+  /** The bytes of the message so far. */
+  let messageBytes = 0
 
   /** The number of bytes kept back of `total`: an incomplete block, or the last block of a padded message. */
   const heldOf = (total: number): number => {
@@ -91,7 +92,8 @@ export const createBlockStream = (
     const skipped = offset
     const padded = skipped === 0 ? input : join(new Uint8Array(skipped), input)
     // A wrapped counter would repeat the key stream.
-    if (padded.length > blocksLeft * blockBytes) return lengthRange
+    if (padded.length > blocksLeft * blockBytes)
+      return lengthRange(direction, messageBytes, 'no more blocks than its counter can count')
     const made = await call({ type, parameter: chained.parameter }, padded)
     if (E.isLeft(made)) return made
     const output = made.right.subarray(skipped)
@@ -115,8 +117,11 @@ export const createBlockStream = (
 
   const finish = (rest: Uint8Array): Reply<Uint8Array> => {
     const isWhole = rest.length % blockBytes === 0
-    if (!isCounter && !isWhole && !(isPadded && direction === 'encrypt')) return lengthRange
-    if (isPadded && direction === 'decrypt' && rest.length === 0) return lengthRange
+    if (!isCounter && !isWhole && !(isPadded && direction === 'encrypt')) {
+      return lengthRange(direction, messageBytes, `a multiple of ${blockBytes} bytes`)
+    }
+    if (isPadded && direction === 'decrypt' && rest.length === 0)
+      return lengthRange(direction, messageBytes, 'at least one block')
     if (rest.length === 0 && !isPadded) return E.right(EMPTY)
     return pieces(rest, true)
   }
@@ -124,6 +129,7 @@ export const createBlockStream = (
   return {
     lengthAfter: (partLength) => held.length + partLength - heldOf(held.length + partLength),
     update: (part) => {
+      messageBytes += part.length
       const all = join(held, part)
       const ready = all.length - heldOf(all.length)
       held = all.slice(ready)
@@ -134,6 +140,9 @@ export const createBlockStream = (
       return direction === 'encrypt' ? { exact: true, bytes: blockBytes } : { exact: false, bytes: blockBytes - 1 }
     },
     final: () => finish(held),
-    all: (message) => finish(message),
+    all: (message) => {
+      messageBytes = message.length
+      return finish(message)
+    },
   }
 }

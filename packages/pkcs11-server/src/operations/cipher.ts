@@ -1,8 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
+import { lengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { type Answer, refuse, type Reply, whenAnswered } from '../answer.ts'
+import { type Answer, type Reply, whenAnswered } from '../answer.ts'
 import { EMPTY, fit, type Output, type Room } from '../output.ts'
+import { BEGUN_IN_PARTS, onlyInOnePart } from '../refusals.ts'
 import { blockMode } from './block-modes.ts'
 import { createBlockStream } from './block-stream.ts'
 import { outputLength } from './cipher-length.ts'
@@ -42,10 +44,10 @@ const createKeeper = () => {
 }
 
 /** A mechanism that needs the whole message at once, such as AES-GCM ("Known issues for the PKCS #11 library"). */
-const wholeOnly = <Whole>(whole: CipherOperation<Whole>['whole']): CipherOperation<Whole> => ({
+const wholeOnly = <Whole>({ facts }: KeyOperation, whole: CipherOperation<Whole>['whole']): CipherOperation<Whole> => ({
   whole,
-  update: () => refuse('CKR_MECHANISM_INVALID'),
-  final: () => refuse('CKR_MECHANISM_INVALID'),
+  update: () => onlyInOnePart(facts.name),
+  final: () => onlyInOnePart(facts.name),
 })
 
 /** Encryption or decryption, in one part or several, with stateless HSM operations. */
@@ -54,7 +56,6 @@ const cipherOperation = (operation: KeyOperation, direction: Direction): CipherO
   const { limitBytes } = facts
   const call: CipherCall = (of, input) => application[direction](key.handle, of, input)
   const keeper = createKeeper()
-  const tooLong = direction === 'encrypt' ? refuse('CKR_DATA_LEN_RANGE') : refuse('CKR_ENCRYPTED_DATA_LEN_RANGE')
 
   const whole =
     (compute: (input: Uint8Array) => Reply<Uint8Array>): CipherOperation['whole'] =>
@@ -65,15 +66,25 @@ const cipherOperation = (operation: KeyOperation, direction: Direction): CipherO
     }
 
   const mode = blockMode(facts.algorithm)
-  if (mode === undefined) return wholeOnly(whole((input) => call(mechanism, input)))
+  if (mode === undefined)
+    return wholeOnly(
+      operation,
+      whole((input) => call(mechanism, input)),
+    )
 
   const stream = createBlockStream(call, mechanism, mode, direction)
   const inOne = whole((input) => createBlockStream(call, mechanism, mode, direction).all(input))
   let begun = false
   return {
     whole: (input, room) => {
-      if (begun) return refuse('CKR_OPERATION_ACTIVE')
-      return limitBytes !== undefined && input.length > limitBytes ? tooLong : inOne(input, room)
+      if (begun) return BEGUN_IN_PARTS
+      if (limitBytes === undefined || input.length <= limitBytes) return inOne(input, room)
+      return lengthRange(
+        direction,
+        input.length,
+        `at most ${limitBytes} bytes in one call`,
+        'Pass it in parts, with Update and Final.',
+      )
     },
     update: (part, room) => {
       const length = stream.lengthAfter(part.length)
@@ -95,7 +106,7 @@ export const decryptOperation = (operation: KeyOperation): CipherOperation => ci
 export const encryptOperation = (operation: KeyOperation): EncryptOperation => {
   const { application, key, mechanism, makesIv } = operation
   if (!makesIv) return cipherOperation(operation, 'encrypt')
-  return wholeOnly((plaintext, room) => {
+  return wholeOnly(operation, (plaintext, room) => {
     const length = outputLength(operation, 'encrypt', plaintext.length).bytes
     if (room === undefined || room < length) return E.right(length)
     return application

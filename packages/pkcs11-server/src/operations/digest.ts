@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HASHES, type HashName, type RunningHash } from '@hsmlab/crypto'
 import { NO_PARAMETER } from '@hsmlab/pkcs11'
-import { DONE, refuse } from '../answer.ts'
+import { DONE } from '../answer.ts'
+import { BEGUN_IN_PARTS } from '../refusals.ts'
 import type { HashEngine } from '../settings.ts'
 import type { DigestOperation } from './operation.ts'
 
@@ -11,7 +12,7 @@ export const digestOperation = (engine: HashEngine, hash: HashName): DigestOpera
   let running: RunningHash | undefined
   return {
     whole: (message, room) => {
-      if (running !== undefined) return refuse('CKR_OPERATION_ACTIVE')
+      if (running !== undefined) return BEGUN_IN_PARTS
       if (room === undefined || room < length) return E.right(length)
       return engine.digest({ type: mechanism, parameter: NO_PARAMETER }, message)
     },

@@ -1,7 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { HASHES, hashOfMechanism, hashOfMgf, type MechanismFacts, type RuleMode, takesParameter } from '@hsmlab/crypto'
-import { CKD, CKM, CKZ, type Mechanism, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
-import { type Answer, refuse } from '../answer.ts'
+import {
+  badParameter,
+  HASHES,
+  hashOfMechanism,
+  hashOfMgf,
+  type MechanismFacts,
+  NON_FIPS_CURE,
+  type RuleMode,
+  takesParameter,
+} from '@hsmlab/crypto'
+import { CKD, CKG, CKM, CKZ, type Mechanism, type MechanismParameter, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { blockBytes, type KeyShape } from '../keys/key-shape.ts'
 import type { CryptokiSettings } from '../settings.ts'
@@ -18,39 +27,76 @@ const AAD_BYTES_MAX = 16_224
 
 const isCount = (value: number, max: number): boolean => Number.isSafeInteger(value) && value <= max
 
-const isPss = ({ hash, mgf, saltLength }: ParameterOf<'pss'>, facts: MechanismFacts, { bits }: KeyShape): boolean => {
+/** Why a parameter is refused; `undefined`: it is not. */
+type Fault = Answer<never> | undefined
+
+const hashNames = (hash: number, mgf: number): string => `${nameOf(CKM, hash)} and ${nameOf(CKG, mgf)}`
+
+const pssFault = ({ hash, mgf, saltLength }: ParameterOf<'pss'>, facts: MechanismFacts, { bits }: KeyShape): Fault => {
   const name = hashOfMechanism(hash)
-  if (name === undefined || hashOfMgf(mgf) === undefined) return false
-  if (facts.hash !== undefined && facts.hash !== name) return false
+  if (name === undefined || hashOfMgf(mgf) === undefined) {
+    return badParameter(`PSS takes SHA-1 or SHA-2 hashes, and the parameter has ${hashNames(hash, mgf)}.`)
+  }
+  if (facts.hash !== undefined && facts.hash !== name) {
+    return badParameter(`${facts.name} hashes with ${facts.hash}, and its parameter has ${name}.`)
+  }
   // RFC 8017 §9.1.1: emLen is at least hLen + sLen + 2, and the encoded message has one bit less than the modulus.
-  return isCount(saltLength, Math.ceil((bits - 1) / 8) - HASHES[name].bytes - 2)
+  const saltMax = Math.ceil((bits - 1) / 8) - HASHES[name].bytes - 2
+  return isCount(saltLength, saltMax)
+    ? undefined
+    : badParameter(`With this key and hash, the salt of PSS has at most ${saltMax} bytes.`)
 }
 
-/** Hash and mask generation must use the same hash. Some programs send a source of 0 without data. */
-const isOaep = ({ hash, mgf, source, sourceData }: ParameterOf<'oaep'>): boolean => {
+/** Some programs send a source of 0 without data. */
+const oaepFault = ({ hash, mgf, source, sourceData }: ParameterOf<'oaep'>): Fault => {
   const name = hashOfMechanism(hash)
+  if (name === undefined || name !== hashOfMgf(mgf)) {
+    return badParameter(
+      `CloudHSM needs one SHA-1 or SHA-2 hash for OAEP and its MGF1, and the parameter has ${hashNames(hash, mgf)}.`,
+    )
+  }
   const hasSource = source === CKZ.CKZ_DATA_SPECIFIED || (source === 0 && sourceData.length === 0)
-  return name !== undefined && name === hashOfMgf(mgf) && hasSource
+  return hasSource ? undefined : badParameter('The source of OAEP must be CKZ_DATA_SPECIFIED.')
 }
 
 const isSeal = (wanted: KeyFunction): boolean => wanted === 'encrypt' || wanted === 'wrap'
+
+const OWN_IV = badParameter(
+  'CloudHSM makes the IV of CKM_AES_GCM itself, and takes none from a program.',
+  `Give an IV of ${GCM_IV_BYTES} zero bytes, and read the HSM's IV from the same buffer afterwards.`,
+)
+const IV_WOULD_BE_LOST = badParameter(
+  `Through p11-kit the HSM cannot return an IV, so CKM_AES_GCM needs one of ${GCM_IV_BYTES} bytes that are not all zero.`,
+  "Give a random IV, or load hsmlab's own module.",
+)
 
 /**
  * CloudHSM accepts no IV from a program. The IV in the parameter must be 12 zero bytes, and the HSM's IV replaces it
  * ("Supported mechanisms for the PKCS #11 library"). Some wires cannot return the HSM's IV, and the ciphertext would be
  * lost. On these wires the program's IV is used, and zeros are refused.
  */
-const isSealingIv = (iv: Uint8Array, returnsParameter: boolean): boolean =>
-  iv.length === GCM_IV_BYTES && iv.every((byte) => byte === 0) === returnsParameter
+const sealingIvFault = (iv: Uint8Array, returnsParameter: boolean): Fault => {
+  if (iv.length === GCM_IV_BYTES && iv.every((byte) => byte === 0) === returnsParameter) return undefined
+  return returnsParameter ? OWN_IV : IV_WOULD_BE_LOST
+}
 
-const isGcm = (
+const gcmFault = (
   { iv, aad, tagBits }: ParameterOf<'gcm'>,
   { type, returnsParameter }: CallMechanism,
   wanted: KeyFunction,
-) => {
-  if (!GCM_TAG_BITS.includes(tagBits) || aad.length > AAD_BYTES_MAX) return false
-  if (type === CKM.CKM_CLOUDHSM_AES_GCM) return iv.length === 0
-  return isSeal(wanted) ? isSealingIv(iv, returnsParameter === true) : iv.length > 0 && iv.length <= GCM_IV_BYTES_MAX
+): Fault => {
+  if (!GCM_TAG_BITS.includes(tagBits))
+    return badParameter(`A GCM tag has one of ${GCM_TAG_BITS.join(', ')} bits, not ${tagBits}.`)
+  if (aad.length > AAD_BYTES_MAX) return badParameter(`GCM takes at most ${AAD_BYTES_MAX} bytes of additional data.`)
+  if (type === CKM.CKM_CLOUDHSM_AES_GCM) {
+    return iv.length === 0
+      ? undefined
+      : badParameter('With CKM_CLOUDHSM_AES_GCM the IV is a part of the ciphertext.', 'Give no IV.')
+  }
+  if (isSeal(wanted)) return sealingIvFault(iv, returnsParameter === true)
+  return iv.length > 0 && iv.length <= GCM_IV_BYTES_MAX
+    ? undefined
+    : badParameter(`A GCM IV has 1 to ${GCM_IV_BYTES_MAX} bytes.`)
 }
 
 type Given = Readonly<{
@@ -62,33 +108,55 @@ type Given = Readonly<{
   settings: Pick<CryptokiSettings, 'ecdhWithoutKdf'>
 }>
 
+/** CKD_NULL makes the shared secret itself the key. */
+const ECDH_WITHOUT_KDF = badParameter(
+  'The cluster is in FIPS mode, and does not derive by ECDH without a KDF (CKD_NULL).',
+  `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or --enable-ecdh-without-kdf of configure-pkcs11 or configure-jce. ${NON_FIPS_CURE}`,
+)
+
 /** The HSM alone checks the parameters of derivations and key wraps, because these are single calls. */
-const isFit = (parameter: MechanismParameter, { mechanism, facts, shape, wanted, mode, settings }: Given): boolean => {
+const faultOf = (parameter: MechanismParameter, { mechanism, facts, shape, wanted, mode, settings }: Given): Fault => {
   switch (parameter._tag) {
     case 'none':
     case 'rsa-aes-wrap':
     case 'counter-kdf':
-      return true
+      return undefined
     case 'ecdh':
-      // CKD_NULL makes the shared secret itself the key. It needs a cluster in non-FIPS mode, or a setting.
       return mode === 'NON_FIPS' || settings.ecdhWithoutKdf || parameter.kdf !== CKD.CKD_NULL
+        ? undefined
+        : ECDH_WITHOUT_KDF
     case 'iv':
       return wanted === 'wrap' || wanted === 'unwrap' || parameter.iv.length === blockBytes(shape)
+        ? undefined
+        : badParameter(`The IV has ${parameter.iv.length} bytes, and ${facts.name} takes ${blockBytes(shape)}.`)
     case 'eddsa':
-      return parameter.context.length === 0
+      return parameter.context.length === 0 ? undefined : badParameter('CloudHSM takes no context for Ed25519ph.')
     case 'pss':
-      return isPss(parameter, facts, shape)
+      return pssFault(parameter, facts, shape)
     case 'oaep':
-      return isOaep(parameter)
+      return oaepFault(parameter)
     case 'ctr':
-      return (
-        parameter.counterBlock.length === blockBytes(shape) &&
+      return parameter.counterBlock.length === blockBytes(shape) &&
         parameter.counterBits > 0 &&
         isCount(parameter.counterBits, 128)
-      )
+        ? undefined
+        : badParameter(`${facts.name} takes a block of ${blockBytes(shape)} bytes, and a counter of 1 to 128 bits.`)
     case 'gcm':
-      return isGcm(parameter, mechanism, wanted)
+      return gcmFault(parameter, mechanism, wanted)
   }
+}
+
+const PARAMETER_NAMES: Readonly<Record<MechanismParameter['_tag'], string>> = {
+  none: 'no parameter',
+  iv: 'an IV as its parameter',
+  pss: 'CK_RSA_PKCS_PSS_PARAMS',
+  oaep: 'CK_RSA_PKCS_OAEP_PARAMS',
+  ctr: 'CK_AES_CTR_PARAMS',
+  gcm: 'CK_GCM_PARAMS',
+  ecdh: 'CK_ECDH1_DERIVE_PARAMS',
+  eddsa: 'CK_EDDSA_PARAMS',
+  'rsa-aes-wrap': 'CK_RSA_AES_KEY_WRAP_PARAMS',
+  'counter-kdf': 'CK_SP800_108_KDF_PARAMS',
 }
 
 /**
@@ -117,8 +185,11 @@ export type CheckedMechanism = Readonly<{ mechanism: Mechanism; makesIv: boolean
 export const checkedMechanism = (given: Given): Answer<CheckedMechanism> => {
   const { mechanism, facts, wanted } = given
   const { type, parameter } = mechanism
-  const isTaken = parameter._tag !== 'other' && takesParameter(facts, parameter)
-  if (!isTaken || !isFit(parameter, given)) return refuse('CKR_MECHANISM_PARAM_INVALID')
+  if (parameter._tag === 'other' || !takesParameter(facts, parameter)) {
+    return badParameter(`${facts.name} takes ${PARAMETER_NAMES[facts.parameter]}.`)
+  }
+  const fault = faultOf(parameter, given)
+  if (fault !== undefined) return fault
   const makesIv = type === CKM.CKM_AES_GCM && isSeal(wanted) && mechanism.returnsParameter === true
   return E.right({ mechanism: { type, parameter: withSource(copied(parameter)) }, makesIv })
 }

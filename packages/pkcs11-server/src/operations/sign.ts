@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
-import type { MechanismFacts } from '@hsmlab/crypto'
+import { lengthRange, type MechanismFacts, signatureLengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { type Answer, DONE, refuse, type Reply } from '../answer.ts'
+import { type Answer, DONE, type Reply } from '../answer.ts'
 import type { Output, Room } from '../output.ts'
+import { BEGUN_IN_PARTS, onlyInOnePart } from '../refusals.ts'
 import type { KeyObject } from '../session/object-table.ts'
 import type { HashEngine } from '../settings.ts'
 import { createMessageParts, type MessageParts } from './message-parts.ts'
@@ -37,7 +38,7 @@ type Parts = Readonly<{
 }>
 
 /** The parts of a message. */
-const partsOf = ({ engine, mechanism }: KeyOperation, rule: MessageRule): Parts => {
+const partsOf = ({ engine, mechanism, facts }: KeyOperation, rule: MessageRule): Parts => {
   let parts: MessageParts | undefined
   const all = (): MessageParts => {
     parts ??= createMessageParts(engine, rule.hash, rule.wholeMax)
@@ -46,13 +47,13 @@ const partsOf = ({ engine, mechanism }: KeyOperation, rule: MessageRule): Parts 
   return {
     begun: () => parts !== undefined,
     add: (part) => {
-      if (!rule.inParts) return refuse('CKR_MECHANISM_INVALID')
-      if (isTooLong(rule, all().length() + part.length)) return refuse('CKR_DATA_LEN_RANGE')
+      if (!rule.inParts) return onlyInOnePart(facts.name)
+      if (isTooLong(rule, all().length() + part.length)) return tooLong(rule, all().length() + part.length)
       all().add(part)
       return DONE
     },
     call: () => {
-      if (!rule.inParts) return refuse('CKR_MECHANISM_INVALID')
+      if (!rule.inParts) return onlyInOnePart(facts.name)
       const message = all().message()
       return message._tag === 'digest'
         ? E.right(digestCall(mechanism, message.bytes))
@@ -63,6 +64,9 @@ const partsOf = ({ engine, mechanism }: KeyOperation, rule: MessageRule): Parts 
 
 const isTooLong = ({ limitBytes }: MessageRule, length: number): boolean =>
   limitBytes !== undefined && length > limitBytes
+
+const tooLong = ({ limitBytes }: MessageRule, length: number): Answer<never> =>
+  lengthRange('sign', length, `at most ${limitBytes} bytes`)
 
 /** The length of a signature is known beforehand. So the HSM signs only once, when the buffer is large enough. */
 export const signOperation = (operation: KeyOperation): SignOperation => {
@@ -77,8 +81,8 @@ export const signOperation = (operation: KeyOperation): SignOperation => {
 
   return {
     whole: (message, room) => {
-      if (parts.begun()) return refuse('CKR_OPERATION_ACTIVE')
-      if (isTooLong(rule, message.length)) return refuse('CKR_DATA_LEN_RANGE')
+      if (parts.begun()) return BEGUN_IN_PARTS
+      if (isTooLong(rule, message.length)) return tooLong(rule, message.length)
       return lacksRoom(room) ? E.right(length) : sign(wholeCall(engine, mechanism, rule, message))
     },
     update: parts.add,
@@ -94,14 +98,14 @@ export const verifyOperation = (operation: KeyOperation): VerifyOperation => {
 
   const verify = (call: Answer<SignatureCall>, signature: Uint8Array): Reply<void> => {
     if (E.isLeft(call)) return call
-    if (signature.length !== length) return refuse('CKR_SIGNATURE_LEN_RANGE')
+    if (signature.length !== length) return signatureLengthRange(signature.length, length)
     return application.verify(key.handle, call.right.mechanism, call.right.input, signature)
   }
 
   return {
     whole: (message, signature) => {
-      if (parts.begun()) return refuse('CKR_OPERATION_ACTIVE')
-      if (isTooLong(rule, message.length)) return refuse('CKR_DATA_LEN_RANGE')
+      if (parts.begun()) return BEGUN_IN_PARTS
+      if (isTooLong(rule, message.length)) return tooLong(rule, message.length)
       return verify(wholeCall(engine, mechanism, rule, message), signature)
     },
     update: parts.add,

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { type Answer, refuse } from '../answer.ts'
+import { refuse } from '@hsmlab/pkcs11'
+import type { Answer } from '../answer.ts'
 import { EMPTY } from '../output.ts'
 import { type Call, CALLS, type CallName, ERROR_CALL, HANDSHAKE, type RequestOf, type ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
@@ -27,6 +28,9 @@ export interface P11KitClient {
   readonly negotiated: () => number | undefined
 }
 
+const CLOSED = refuse('CKR_DEVICE_ERROR', 'The connection has ended.')
+const MALFORMED = refuse('CKR_DEVICE_ERROR', 'The answer does not fit the call.')
+
 type Pending = Readonly<{ call: Call; settle: (answer: Answer<unknown>) => void }>
 
 export const createP11KitClient = (
@@ -47,12 +51,12 @@ export const createP11KitClient = (
     const number = reader.u32()
     const isError = number === ERROR_CALL
     const text = dialect.ofModule ? call.responseText : (reader.string() ?? EMPTY)
-    if (isError) return refuse(ckrName(reader.u64()))
+    if (isError) return refuse(ckrName(reader.u64()), "p11-kit's protocol carries no reason.")
     const isExpected =
       text.length === call.responseText.length && text.every((byte, i) => byte === call.responseText[i])
-    if (number !== call.number || !isExpected) return refuse('CKR_DEVICE_ERROR')
+    if (number !== call.number || !isExpected) return MALFORMED
     const value = call.readResponse(reader)
-    return reader.finished() ? E.right(value) : refuse('CKR_DEVICE_ERROR')
+    return reader.finished() ? E.right(value) : MALFORMED
   }
 
   const onFrame = (code: number, source: Uint8Array, from: number, to: number): void => {
@@ -63,12 +67,12 @@ export const createP11KitClient = (
 
   const closed = (): void => {
     open = false
-    for (const { settle } of pending.values()) settle(refuse('CKR_DEVICE_ERROR'))
+    for (const { settle } of pending.values()) settle(CLOSED)
     pending.clear()
   }
 
   const call = <N extends CallName>(name: N, values: RequestOf<N>): Promise<Answer<ResponseOf<N>>> => {
-    if (!open) return Promise.resolve(refuse('CKR_DEVICE_ERROR'))
+    if (!open) return Promise.resolve(CLOSED)
     const known = CALLS[name] as Call
     const code = nextCode++
     writer.begin(dialect)

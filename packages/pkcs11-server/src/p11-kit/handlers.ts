@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CKR } from '@hsmlab/pkcs11'
-import { type Answer, refuse, type Reply, whenAnswered } from '../answer.ts'
+import { CKR, refuse } from '@hsmlab/pkcs11'
+import { type Answer, type Reply, whenAnswered } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { type CallName, HANDSHAKE, type RequestOf, type ResponseOf } from './calls.ts'
 import { fitList, type UlongList } from './letter.ts'
@@ -23,7 +23,7 @@ export const HANDLERS: Handlers = {
   C_Initialize: (connection, handshake, _flags, seed) =>
     isHandshake(handshake)
       ? connection.C_Initialize(seed.length === 0 ? undefined : seed.slice())
-      : refuse('CKR_GENERAL_ERROR'),
+      : refuse('CKR_GENERAL_ERROR', "The client library does not speak p11-kit's protocol."),
   C_Finalize: (connection) => connection.C_Finalize(),
   C_GetInfo: (connection) => connection.C_GetInfo(),
   C_GetSlotList: (connection, tokenPresent, room) => fitted(connection.C_GetSlotList(tokenPresent !== 0), room),

@@ -1,4 +1,4 @@
-import { CKM, type CkmName, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { CKM, type CkmName, type MechanismParameter, nameOf, NO_PARAMETER, rejection } from '@hsmlab/pkcs11'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { EMPTY } from '../output.ts'
 import type { Letter } from './letter.ts'
@@ -179,7 +179,10 @@ export const mechanism: Letter<CallMechanism | undefined> = {
     const type = reader.u32()
     if (type === NULL_MECHANISM) return undefined
     // The encoding of an unknown vendor parameter is not public, so the rest of the body cannot be read.
-    if (type >= VENDOR_DEFINED) reader.refuse('CKR_MECHANISM_INVALID')
+    if (type >= VENDOR_DEFINED) {
+      const message = `The vendor mechanism ${nameOf(CKM, type)} does not pass through p11-kit.`
+      reader.refuse(rejection('CKR_MECHANISM_INVALID', message, "Load hsmlab's own module."))
+    }
     const parameterForm = FORMS.get(type)
     const flagged = reader.dialect().flaggedParameters
     return { type, parameter: flagged ? readFlagged(reader, parameterForm) : readUnflagged(reader, parameterForm) }

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallNotebook, CallNotes } from '@hsmlab/client'
 import type { Answer } from '../answer.ts'
-import type { CallName } from './calls.ts'
 
 /** Takes notes on the calls of one program. */
 export interface ProgramNotes {
@@ -9,7 +8,7 @@ export interface ProgramNotes {
   readonly arrived: () => void
   /** Runs the handler of a call, so that the requests to HSMs find their notes. */
   readonly run: <A>(notes: CallNotes, handler: () => A) => A
-  readonly begin: (name: CallName) => CallNotes
+  readonly begin: (name: string) => CallNotes
   /** The answer has left. */
   readonly end: (notes: CallNotes, answer: Answer<unknown>) => void
 }

@@ -1,9 +1,9 @@
-import * as E from 'fp-ts/lib/Either.js'
 import { utf8Text } from '@hsmlab/event-sourcing'
+import { rejection } from '@hsmlab/pkcs11'
 import { EMPTY } from '../output.ts'
-import { CALLS, type CallName } from './calls.ts'
+import { CALLS } from './calls.ts'
 import { ckrName } from './return-value.ts'
-import type { Request } from './served-calls.ts'
+import type { RefusedRequest } from './served-calls.ts'
 import type { WireReader } from './wire-reader.ts'
 
 /** The number under which our own module or jar reports a call that it has refused by itself. */
@@ -27,16 +27,15 @@ export const JAVA_SERVICES: ReadonlyArray<string> = [
 ]
 
 /**
- * Reads the name of a function, its return value and the reason. The request is a call of that function which is refused so:
- * logs and the list of refusals then have it like any other.
+ * Reads the name of a function, its return value and the reason. Logs and the list of refusals then have it like any
+ * other refusal.
  */
-export const readReport = (reader: WireReader): Request | 'malformed' => {
+export const readReport = (reader: WireReader): RefusedRequest | 'malformed' => {
   const name = utf8Text(reader.string() ?? EMPTY) ?? ''
   const _tag = ckrName(reader.u64())
   const bytes = reader.string() ?? EMPTY
   const reason = bytes.length > REASON_BYTES_MAX ? '' : (utf8Text(bytes) ?? '')
   const isFunction = Object.hasOwn(CALLS, name) || UNNUMBERED.includes(name) || JAVA_SERVICES.includes(name)
   if (!reader.finished() || !isFunction || _tag === 'CKR_OK' || reason === '') return 'malformed'
-  const handler = () => E.left({ _tag, message: reason.replaceAll(/\p{Cc}/gu, ' ') })
-  return { served: { name: name as CallName, call: { ...CALLS.C_Finalize, number: REPORT }, handler }, values: [] }
+  return { name, refusal: rejection(_tag, reason.replaceAll(/\p{Cc}/gu, ' ')) }
 }

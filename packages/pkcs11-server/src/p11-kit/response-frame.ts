@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CkrName } from '@hsmlab/pkcs11'
+import { type CkrName, reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { type Answer, refuse, type Refusal } from '../answer.ts'
+import type { Answer } from '../answer.ts'
 import { formOf } from './attribute-forms.ts'
 import { ERROR_CALL, ERROR_TEXT, type ResponseOf } from './calls.ts'
 import type { Dialect } from './dialect.ts'
@@ -48,22 +48,22 @@ const UNTOLD: ReadonlySet<CkrName> = new Set<CkrName>([
   'CKR_WRAPPED_KEY_INVALID',
 ])
 
-const reasonOf = ({ _tag, message = '' }: Refusal): string => (UNTOLD.has(_tag) ? message : '')
-
+/** Our module also gets a text for standard error, a line for the program's log, and the reason. The first two may be empty. */
 export const errorFrame = (
   writer: WireWriter,
   code: number,
   dialect: Dialect,
-  returnValue: Parameters<typeof ckrValue>[0],
-  told = '',
-  logLine = '',
-  reason = '',
+  refusal: Rejection,
+  logLine?: string,
 ): Uint8Array => {
   begin(writer, code, dialect, ERROR_CALL, ERROR_TEXT)
-  writer.u64(ckrValue(returnValue))
-  // Modules of earlier releases ignore it.
-  if (dialect.ofModule && told + logLine + reason !== '') {
-    for (const text of [told, logLine, reason]) writer.string(utf8Bytes(text))
+  writer.u64(ckrValue(refusal._tag))
+  if (dialect.ofModule) {
+    const reason = reasonOf(refusal)
+    writer.string(utf8Bytes(UNTOLD.has(refusal._tag) ? reason : ''))
+    // Modules of earlier releases would log an empty line, and ignore the third text.
+    writer.string(logLine === undefined ? undefined : utf8Bytes(logLine))
+    writer.string(utf8Bytes(reason))
   }
   return finish(writer)
 }
@@ -74,9 +74,9 @@ export const errorFrame = (
  */
 const readable = (dialect: Dialect, { name }: ServedCall, result: Answer<unknown>): Answer<unknown> => {
   if (name !== 'C_GetAttributeValue' || dialect.nestedRooms || dialect.ofModule || E.isLeft(result)) return result
-  const { attributes, code } = result.right as ResponseOf<typeof name>
+  const { attributes, refusal } = result.right as ResponseOf<typeof name>
   const isUnreadable = attributes.some(({ type }) => formOf(type, dialect) === 'template')
-  return isUnreadable && code !== 'CKR_OK' ? refuse(code) : result
+  return isUnreadable && refusal !== undefined ? E.left(refusal) : result
 }
 
 /**
@@ -93,9 +93,7 @@ export const responseFrame = (
   isWatched = false,
 ): Uint8Array => {
   const result = readable(dialect, served, answer)
-  if (E.isLeft(result)) {
-    return errorFrame(writer, code, dialect, result.left._tag, reasonOf(result.left), logLine, result.left.message)
-  }
+  if (E.isLeft(result)) return errorFrame(writer, code, dialect, result.left, logLine)
   const { number, responseText, writeResponse } = served.call
   begin(writer, code, dialect, isWatched ? number + WATCHED : number, responseText)
   writeResponse(writer, result.right)

@@ -1,15 +1,23 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallWatchers } from '@hsmlab/client'
+import { refuse, rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from '@hsmlab/ports'
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import type { Answer, Reply } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { watchedConnection } from '../watched-connection.ts'
-import { CALLS, type CallName } from './calls.ts'
+import type { CallName, ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
-import { createFrameReader } from './frames.ts'
+import { BODY_SIZE_MAX, createFrameReader } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { errorFrame, responseFrame } from './response-frame.ts'
-import { beginningOf, decodeInSomeDialect, type Request, withoutSettings } from './served-calls.ts'
+import {
+  beginningOf,
+  decodeInSomeDialect,
+  notSupported,
+  type RefusedRequest,
+  type Request,
+  withoutSettings,
+} from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
 
@@ -17,19 +25,39 @@ import { createWireWriter } from './wire-writer.ts'
 const REQUESTS_UNDER_WAY_MAX = 1_024
 
 /** Called for each call before its answer leaves. */
-export type CallListener = (call: CallName, answer: Answer<unknown>) => void
+export type CallListener = (call: string, answer: Answer<unknown>) => void
 
 /** For programs that send a settings file of their own. */
 export type OwnSettings = Readonly<{
   open: (settings: Uint8Array) => Promise<CryptokiConnection>
   /** What a program writes into its log about a call. */
-  logLine: (call: CallName, answer: Answer<unknown>) => string | undefined
+  logLine: (call: string, answer: Answer<unknown>) => string | undefined
 }>
 
 /** `watch`: the faults and the recording of single calls. */
 type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined }>
 
 const failureOf = (answer: Answer<unknown>): string | undefined => (E.isLeft(answer) ? answer.left._tag : undefined)
+
+/** C_GetAttributeValue can fail, and still return values. */
+const outcomeOf = (name: CallName, answer: Answer<unknown>): Answer<unknown> => {
+  if (name !== 'C_GetAttributeValue' || E.isLeft(answer)) return answer
+  const { refusal } = answer.right as ResponseOf<typeof name>
+  return refusal === undefined ? answer : E.left(refusal)
+}
+
+const MALFORMED: RefusedRequest = {
+  name: 'a call',
+  refusal: rejection('CKR_DEVICE_ERROR', 'hsmlab could not decode the request of the client library.'),
+}
+const TOO_LONG: RefusedRequest = {
+  name: 'a call',
+  refusal: rejection(
+    'CKR_DATA_LEN_RANGE',
+    `The arguments of one call have at most ${BODY_SIZE_MAX} bytes.`,
+    'Pass the data in parts.',
+  ),
+}
 
 /** Answers one client library, from its first byte to its end. */
 const serveClient = (
@@ -57,7 +85,7 @@ const serveClient = (
   /** A defect in hsmlab fails only one call. The process goes on serving the other programs. */
   const defect = (name: CallName, cause: unknown): Answer<never> => {
     logger.log('error', 'a PKCS#11 call failed because of a defect in hsmlab', { call: name, cause: String(cause) })
-    return refuse('CKR_GENERAL_ERROR')
+    return refuse('CKR_GENERAL_ERROR', 'The call failed because of a defect in hsmlab.', 'See: hsmlab logs')
   }
 
   /** The library of the settings replaces the one that was opened before they came. */
@@ -74,7 +102,7 @@ const serveClient = (
   }
 
   const startNow = ({ served, values }: Request): Reply<unknown> => {
-    if (served.handler === undefined) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
+    if (served.handler === undefined) return E.left(notSupported(served.name))
     try {
       const library = watch?.isOn() === true ? (watched ??= watchedConnection(cryptoki, watch)) : cryptoki
       return served.handler(library, ...values)
@@ -89,17 +117,30 @@ const serveClient = (
       : (request: Request): Reply<unknown> =>
           tracer.run({ name: request.served.name }, () => startNow(request), failureOf)
 
+  /** Tells the listener of a call. The result is the line for a program that writes its own log. */
+  const report = (name: string, outcome: Answer<unknown>): string | undefined => {
+    listener?.(name, outcome)
+    return hasOwnLog ? own?.logLine(name, outcome) : undefined
+  }
+
+  /** Answers a call that no handler has seen. */
+  const refuseUnread = (code: number, { name, refusal }: RefusedRequest): void => {
+    const logLine = report(name, E.left(refusal))
+    if (isOpen) peer.send(errorFrame(writer, code, dialect, refusal, logLine))
+    program?.end(program.begin(name), E.left(refusal))
+  }
+
   const run = (code: number, request: Request): void => {
     const { served } = request
-    const isGreeting = served.call === CALLS.C_Initialize
+    const isGreeting = served.name === 'C_Initialize'
     if (isGreeting) knowsWatched = dialect.ofModule && request.values[1] === 1
     const isWatched = knowsWatched && !isGreeting && watch?.isOn() === true
     const notes = program?.begin(served.name)
     const answer = (result: Answer<unknown>): void => {
-      listener?.(served.name, result)
-      const logLine = hasOwnLog ? own?.logLine(served.name, result) : undefined
+      const outcome = outcomeOf(served.name, result)
+      const logLine = report(served.name, outcome)
       if (isOpen) peer.send(responseFrame(writer, code, dialect, served, result, logLine, isWatched))
-      if (notes !== undefined) program?.end(notes, result)
+      if (notes !== undefined) program?.end(notes, outcome)
     }
     const { request: call, settings } = withoutSettings(request, dialect)
     const begin = (): Reply<unknown> =>
@@ -123,15 +164,13 @@ const serveClient = (
   const refuseMalformed = (code: number, bytes: number): void => {
     if (malformed === 0) logger.log('warn', 'a PKCS#11 request could not be decoded', { bytes })
     malformed += 1
-    peer.send(errorFrame(writer, code, dialect, 'CKR_DEVICE_ERROR'))
+    refuseUnread(code, MALFORMED)
   }
 
   /** Refuses a call that is too long. As with every refusal, its operation ends. */
   const refuseTooLong = (code: number, source: Uint8Array, from: number, to: number): void => {
     const step = beginningOf(reader, source, from, to, dialect)
-    const refused = (): void => {
-      if (isOpen) peer.send(errorFrame(writer, code, dialect, 'CKR_DATA_LEN_RANGE'))
-    }
+    const refused = (): void => refuseUnread(code, TOO_LONG)
     const ended = step === undefined ? undefined : cryptoki[step.begin](step.session, undefined, 0)
     if (ended instanceof Promise) ended.then(refused, refused)
     else refused()
@@ -144,7 +183,7 @@ const serveClient = (
     dialect = request.dialect
     if (decoded === 'malformed') refuseMalformed(code, to - from)
     else if ('served' in decoded) run(code, decoded)
-    else if (E.isLeft(decoded)) peer.send(errorFrame(writer, code, dialect, decoded.left._tag))
+    else refuseUnread(code, decoded)
   }
 
   /** Exchanges the version bytes. */

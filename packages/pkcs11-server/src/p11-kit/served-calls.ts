@@ -1,4 +1,5 @@
-import { type Answer, refuse, type Reply } from '../answer.ts'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import type { Reply } from '../answer.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { type Call, CALLS, type CallName } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
@@ -25,9 +26,20 @@ const BY_NUMBER: ReadonlyMap<number, ServedCall> = new Map(
   [...SERVED, ...joinedCalls(SERVED)].map((served) => [served.call.number, served]),
 )
 
+const INSTEAD: Readonly<Partial<Record<string, string>>> = {
+  C_InitToken: 'Make a cluster with aws cloudhsmv2, or use the ready-made one.',
+  C_InitPIN: 'Make users with: cloudhsm-cli user create',
+  C_SetPIN: 'Change passwords with: cloudhsm-cli user change-password',
+}
+
+export const notSupported = (name: string): Rejection =>
+  rejection('CKR_FUNCTION_NOT_SUPPORTED', `CloudHSM's library does not have ${name}.`, INSTEAD[name])
+
 export type Request = Readonly<{ served: ServedCall; values: ReadonlyArray<unknown> }>
+/** A call that is refused while it is read. */
+export type RefusedRequest = Readonly<{ name: string; refusal: Rejection }>
 /** The call in a body. `malformed`: the body does not fit this dialect. */
-export type DecodedRequest = Request | 'malformed' | Answer<never>
+export type DecodedRequest = Request | 'malformed' | RefusedRequest
 
 /** Reads the body of a request: call number, signature text, values. */
 const decodeRequest = (
@@ -43,12 +55,12 @@ const decodeRequest = (
   if (reader.failed()) return 'malformed'
   if (number === REPORT && dialect.ofModule) return readReport(reader)
   const served = BY_NUMBER.get(number)
-  if (served === undefined) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
+  if (served === undefined) return { name: `call ${number} of p11-kit`, refusal: notSupported('this function') }
   const { requestText } = served.call
   if (length !== undefined && (length !== requestText.length || !reader.skip(requestText))) return 'malformed'
   const values = served.call.readRequest(reader)
   const refusal = reader.refusal()
-  if (refusal !== undefined) return refuse(refusal)
+  if (refusal !== undefined) return { name: served.name, refusal }
   return reader.finished() ? { served, values } : 'malformed'
 }
 

@@ -1,4 +1,4 @@
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { UNAVAILABLE } from '../attribute.ts'
 import { EMPTY } from '../output.ts'
 import { type Dialect, UP_TO_0_24 } from './dialect.ts'
@@ -23,8 +23,8 @@ export interface WireReader {
   readonly skip: (expected: Uint8Array) => boolean
   readonly malformed: () => void
   /** Marks a readable body that asks for something unknown. The rest is not read. */
-  readonly refuse: (code: CkrName) => void
-  readonly refusal: () => CkrName | undefined
+  readonly refuse: (why: Rejection) => void
+  readonly refusal: () => Rejection | undefined
   readonly failed: () => boolean
   /** Nothing missing, nothing left over. */
   readonly finished: () => boolean
@@ -36,7 +36,7 @@ export const createWireReader = (): WireReader => {
   let at = 0
   let end = 0
   let failed = false
-  let refusal: CkrName | undefined
+  let refusal: Rejection | undefined
   let dialect = UP_TO_0_24
 
   const take = (count: number): number => {
@@ -94,8 +94,8 @@ export const createWireReader = (): WireReader => {
       failed = true
       at = end
     },
-    refuse: (code) => {
-      refusal ??= code
+    refuse: (why) => {
+      refusal ??= why
       at = end
     },
     refusal: () => refusal,

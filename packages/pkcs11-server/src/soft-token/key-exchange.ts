@@ -7,17 +7,18 @@ import {
   derivedKey,
   importedKey,
   type NewKey,
+  NO_KEY_TO_USE,
   revealRefusal,
+  sensitiveRefusal,
   unwrappedKey,
   wrapRefusal,
 } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
-import type { CkrName } from '@hsmlab/pkcs11'
+import { invariant } from '@hsmlab/event-sourcing'
+import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type SoftKey, softKey } from './soft-key.ts'
 import { addKey, type SoftAnswer, type SoftAccess, takeHandle } from './soft-state.ts'
-
-const refuse = (code: CkrName): SoftAnswer<never> => E.left({ _tag: code })
 
 const userOf = ({ view }: SoftKey) => ({ username: view.owner, role: 'crypto-user' })
 
@@ -28,7 +29,9 @@ const guarded = ({ made, view }: SoftKey): AttributedKey => ({ ...made, owner: v
 const payloadOf = (key: SoftKey, wrappingKey: SoftKey): SoftAnswer<Uint8Array> => {
   const refusal = wrapRefusal(guarded(key), guarded(wrappingKey), userOf(key))
   const payload = wrappedForm(key.material)
-  return payload === undefined || refusal !== undefined ? refuse(refusal ?? 'CKR_KEY_NOT_WRAPPABLE') : E.right(payload)
+  if (refusal !== undefined) return E.left(refusal)
+  invariant(payload !== undefined, 'only public keys have no wrapped form')
+  return E.right(payload)
 }
 
 type ExchangeCalls = Pick<
@@ -42,7 +45,7 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
   const keep = (made: NewKey, bytes: Uint8Array, owner: Username, tag: number): SoftAnswer<KeyView> => {
     const { CKA_CLASS, CKA_KEY_TYPE } = made.fixed
     const material = materialOf({ keyClass: CKA_CLASS, keyType: CKA_KEY_TYPE }, bytes)
-    if (material === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID')
+    if (material === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'The value is no key of this kind.')
     return addKey(state, { made, material, handle: takeHandle(state), owner, tag })
   }
 
@@ -50,7 +53,7 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
     wrapKey: (wrappingHandle, mechanism, handle) =>
       withKey('wrapKey', wrappingHandle, (wrappingKey) => {
         const key = state.keys.get(handle)
-        const payload = key === undefined ? refuse('CKR_KEY_HANDLE_INVALID') : payloadOf(key, wrappingKey)
+        const payload = key === undefined ? E.left(NO_KEY_TO_USE) : payloadOf(key, wrappingKey)
         return E.isLeft(payload) ? payload : state.engine.wrap(wrappingKey.open, mechanism, payload.right)
       }),
     unwrapKey: (handle, mechanism, wrapped, template, { tag }) =>
@@ -60,7 +63,7 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
         const payload = await state.engine.unwrap(open, mechanism, wrapped)
         if (E.isLeft(payload)) return payload
         const kept = keep(unwrapped.right, payload.right, view.owner, tag)
-        return E.isLeft(kept) ? refuse('CKR_WRAPPED_KEY_INVALID') : kept
+        return E.isLeft(kept) ? E.left({ ...kept.left, _tag: 'CKR_WRAPPED_KEY_INVALID' }) : kept
       }),
     deriveKey: (handle, mechanism, template, { tag }) =>
       withKey('deriveKey', handle, async ({ open, made, view }) => {
@@ -83,7 +86,8 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
     // Changes follow the rules for copies.
     changeKey: (handle, change) =>
       withKey('changeKey', handle, ({ open, material, made, view, tag }) => {
-        if (!('attributes' in change)) return refuse('CKR_FUNCTION_NOT_SUPPORTED')
+        if (!('attributes' in change))
+          return refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The soft token changes only attributes.')
         const changed = copiedKey(made, { ...change.attributes, CKA_TOKEN: made.fixed.CKA_TOKEN })
         if (E.isLeft(changed)) return changed
         const key = { made: changed.right, material, handle, owner: view.owner, tag }
@@ -96,7 +100,7 @@ export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeC
         const value = wrappedForm(key.material) ?? publicForm(key.material)
         return refusal === undefined && value !== undefined
           ? E.right(value)
-          : refuse(refusal ?? 'CKR_ATTRIBUTE_SENSITIVE')
+          : E.left(refusal ?? sensitiveRefusal(key.made.mutable))
       }),
   }
 }

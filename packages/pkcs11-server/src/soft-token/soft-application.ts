@@ -1,19 +1,23 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application, ClientFailure, ClusterKey } from '@hsmlab/client'
+import type { Application, ClusterKey } from '@hsmlab/client'
 import { materialOf } from '@hsmlab/crypto'
 import {
   CERTIFICATE_CONSTANTS,
   newKeyPair,
   newSecretKey,
+  NO_CRYPTO_USER,
+  NO_KEY_TO_USE,
+  NO_OBJECT,
   type ObjectAttributes,
   pairMaterial,
 } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import { invariant, utf8Text } from '@hsmlab/event-sourcing'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, KeyFilter, KeyView } from '@hsmlab/protocol'
 import { exchangeCalls } from './key-exchange.ts'
 import type { SoftKey } from './soft-key.ts'
-import { addKey, dropKeys, refused, type SoftAccess, type SoftState, takeHandle } from './soft-state.ts'
+import { addKey, dropKeys, type SoftAccess, type SoftState, takeHandle } from './soft-state.ts'
 
 const matches = ({ attributes }: KeyView, wanted: ObjectAttributes): boolean =>
   Object.entries(wanted).every(([name, value]) => attributes[name as keyof ObjectAttributes] === value)
@@ -23,7 +27,7 @@ const isPublicObject = ({ attributes }: KeyView): boolean =>
 
 const isSessionKey = ({ tag }: SoftKey): boolean => tag !== 0
 
-const notOffered = async () => refused('CKR_FUNCTION_NOT_SUPPORTED')
+const notOffered = async () => refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The soft token does not have this operation.')
 
 /** The users of a soft token, and the data of its HSMs. */
 export type SoftHouse = Readonly<{ state: SoftState; users: Readonly<Record<string, string>>; hsmInfo: HsmInfo }>
@@ -35,24 +39,20 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
   const count = (name: string): void => void state.calls.set(name, (state.calls.get(name) ?? 0) + 1)
 
   /** Counts the call, and fails it when asked to. */
-  const counted = async <A>(
-    name: string,
-    run: () => E.Either<ClientFailure, A>,
-  ): Promise<E.Either<ClientFailure, A>> => {
+  const counted = async <A>(name: string, run: () => E.Either<Rejection, A>): Promise<E.Either<Rejection, A>> => {
     count(name)
-    return state.failing === undefined ? run() : refused(state.failing)
+    return state.failing ?? run()
   }
   const asUser: SoftAccess['asUser'] = async (name, run) => {
     count(name)
-    if (state.failing !== undefined) return refused(state.failing)
-    if (user === undefined) return refused('CKR_USER_NOT_LOGGED_IN')
-    const answer = await run(user)
-    return E.isLeft(answer) ? refused(answer.left._tag) : answer
+    if (state.failing !== undefined) return state.failing
+    if (user === undefined) return E.left(NO_CRYPTO_USER)
+    return run(user)
   }
   const withKey: SoftAccess['withKey'] = (name, handle, run) =>
     asUser(name, (owner) => {
       const key = keys.get(handle)
-      return key?.view.owner === owner ? run(key) : refused('CKR_KEY_HANDLE_INVALID')
+      return key?.view.owner === owner ? run(key) : E.left(NO_KEY_TO_USE)
     })
   const found = ({ handle, attributes = {} }: KeyFilter): ReadonlyArray<ClusterKey> =>
     [...[...keys.values()].map(({ view }) => view), ...certificates.values()]
@@ -65,7 +65,8 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
     login: (_role, username, password) =>
       counted('login', () => {
         const known = users[username.toLowerCase()]
-        if (known === undefined || utf8Text(password) !== known) return refused('CKR_PIN_INCORRECT')
+        if (known === undefined || utf8Text(password) !== known)
+          return refuse('CKR_PIN_INCORRECT', 'The user name or the password is wrong.')
         user = username.toLowerCase() as Username
         return E.right({ username: user, role: 'crypto-user' })
       }),
@@ -117,7 +118,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
     changeCertificate: (handle, changes) =>
       asUser('changeCertificate', () => {
         const view = certificates.get(handle)
-        if (view === undefined) return refused('CKR_OBJECT_HANDLE_INVALID')
+        if (view === undefined) return E.left(NO_OBJECT)
         certificates.set(handle, { ...view, attributes: { ...view.attributes, ...changes } })
         return E.right(undefined)
       }),
@@ -130,12 +131,13 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
     getKey: (handle) =>
       counted('getKey', () => {
         const view = keys.get(handle)?.view ?? certificates.get(handle)
-        return view === undefined ? refused('CKR_KEY_HANDLE_INVALID') : E.right(view)
+        return view === undefined ? E.left(NO_KEY_TO_USE) : E.right(view)
       }),
     destroyKey: async (handle) => {
       if (certificates.delete(handle)) return counted('destroyKey', () => E.right(undefined))
       return withKey('destroyKey', handle, ({ view }) => {
-        if (view.attributes.CKA_DESTROYABLE === false) return refused('CKR_ACTION_PROHIBITED')
+        if (view.attributes.CKA_DESTROYABLE === false)
+          return refuse('CKR_ACTION_PROHIBITED', 'The key has CKA_DESTROYABLE false.')
         dropKeys(state, (key) => key.view.handle === handle)
         return E.right(undefined)
       })
@@ -154,7 +156,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
     decrypt: (handle, mechanism, ciphertext) =>
       withKey('decrypt', handle, ({ open }) => engine.decrypt(open, mechanism, ciphertext)),
     random: (wanted) => asUser('random', () => E.right(state.randomBytes(wanted))),
-    hsmInfo: async () => (state.failing === undefined ? E.right([hsmInfo]) : refused(state.failing)),
+    hsmInfo: async () => state.failing ?? E.right([hsmInfo]),
     activate: notOffered,
     listUsers: notOffered,
     createUser: notOffered,

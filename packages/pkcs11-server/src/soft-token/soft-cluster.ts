@@ -1,8 +1,7 @@
-import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterClient } from '@hsmlab/client'
 import type { ClusterMode, CryptoEngine } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
-import type { CkrName } from '@hsmlab/pkcs11'
+import { type CkrName, refuse } from '@hsmlab/pkcs11'
 import type { HsmInfo } from '@hsmlab/protocol'
 import { openSoftApplication } from './soft-application.ts'
 import type { SoftKey } from './soft-key.ts'
@@ -64,13 +63,12 @@ export const softCluster = ({ engine, randomBytes, users, mode, clusterId }: Sof
     connections: () => [],
     applications: () => [],
     openApplication: () => openSoftApplication({ state, users, hsmInfo: hsmInfo(mode) }),
-    certifyListener: async () =>
-      E.left({ _tag: 'CKR_FUNCTION_NOT_SUPPORTED', hsmReturn: 0, message: 'There is no HSM.' }),
+    certifyListener: async () => refuse('CKR_FUNCTION_NOT_SUPPORTED', 'There is no HSM.'),
     close: async () => undefined,
     keys: state.keys,
     calls: state.calls,
     failWith: (code) => {
-      state.failing = code
+      state.failing = code && refuse(code, 'The test asked for this failure.')
     },
   }
 }

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClientFailure } from '@hsmlab/client'
 import type { ClusterMode, CryptoEngine } from '@hsmlab/crypto'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import type { CkrName } from '@hsmlab/pkcs11'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type NewSoftKey, type SoftKey, softKey } from './soft-key.ts'
 
@@ -15,13 +14,10 @@ export type SoftState = {
   readonly certificates: Map<KeyHandle, KeyView>
   readonly calls: Map<string, number>
   nextHandle: number
-  failing: CkrName | undefined
+  failing: SoftAnswer<never> | undefined
 }
 
-export type SoftAnswer<A> = E.Either<Readonly<{ _tag: CkrName }>, A>
-
-export const refused = (code: CkrName): E.Either<ClientFailure, never> =>
-  E.left({ _tag: code, hsmReturn: 0, message: code })
+export type SoftAnswer<A> = E.Either<Rejection, A>
 
 /** Two handles at once: a pair is public H, private H + 1. */
 export const takeHandle = (state: SoftState): KeyHandle => {
@@ -32,7 +28,7 @@ export const takeHandle = (state: SoftState): KeyHandle => {
 /** CKR_ATTRIBUTE_VALUE_INVALID: the material does not fit the attributes. */
 export const addKey = (state: SoftState, key: NewSoftKey): SoftAnswer<KeyView> => {
   const opened = state.engine.open(key.material)
-  if (E.isLeft(opened)) return E.left({ _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' })
+  if (E.isLeft(opened)) return opened
   const added = softKey(state.engine, opened.right, key)
   state.keys.set(key.handle, added)
   return E.right(added.view)
@@ -53,11 +49,11 @@ export interface SoftAccess {
   readonly asUser: <A>(
     name: string,
     run: (owner: Username) => SoftAnswer<A> | Promise<SoftAnswer<A>>,
-  ) => Promise<E.Either<ClientFailure, A>>
+  ) => Promise<E.Either<Rejection, A>>
   /** With a key of this user's. */
   readonly withKey: <A>(
     name: string,
     handle: KeyHandle,
     run: (key: SoftKey) => SoftAnswer<A> | Promise<SoftAnswer<A>>,
-  ) => Promise<E.Either<ClientFailure, A>>
+  ) => Promise<E.Either<Rejection, A>>
 }

@@ -1,15 +1,13 @@
 import test from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKR } from '@hsmlab/pkcs11'
-import type { CryptokiConnection } from '../../src/connection-face.ts'
 import { DIALECTS, MODULE_GENERATION } from '../../src/p11-kit/dialect.ts'
 import { readReport } from '../../src/p11-kit/reported-refusal.ts'
 import { createWireReader } from '../../src/p11-kit/wire-reader.ts'
 import { createWireWriter } from '../../src/p11-kit/wire-writer.ts'
 
 /** The line that a report becomes. */
-const lineOf = async (name: string, code: number, reason: string): Promise<string> => {
+const lineOf = (name: string, code: number, reason: string): string => {
   const [dialect] = DIALECTS[MODULE_GENERATION]
   const [writer, reader] = [createWireWriter(), createWireReader()]
   writer.begin(dialect)
@@ -19,20 +17,16 @@ const lineOf = async (name: string, code: number, reason: string): Promise<strin
   const body = writer.finish()
   reader.reset(body, 0, body.length, dialect)
   const report = readReport(reader)
-  if (report === 'malformed') return report
-  const answer = await report.served.handler?.({} as CryptokiConnection)
-  return answer !== undefined && E.isLeft(answer)
-    ? `${report.served.name}: ${answer.left._tag}: ${answer.left.message}`
-    : ''
+  return report === 'malformed' ? report : `${report.name}: ${report.refusal._tag}: ${report.refusal.message}`
 }
 
-test('a report of the module is a refusal of that function, on one line', async (t) => {
-  t.is(await lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, 'one\ntwo'), 'C_Sign: CKR_ARGUMENTS_BAD: one two')
+test('a report of the module is a refusal of that function, on one line', (t) => {
+  t.is(lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, 'one\ntwo'), 'C_Sign: CKR_ARGUMENTS_BAD: one two')
 })
 
-test('a report needs a function of PKCS#11, an error, and a reason of at most 1,024 bytes', async (t) => {
-  t.is(await lineOf('toString', CKR.CKR_ARGUMENTS_BAD, 'why'), 'malformed')
-  t.is(await lineOf('C_Sign', CKR.CKR_OK, 'why'), 'malformed')
-  t.is(await lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, ''), 'malformed')
-  t.is(await lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, 'x'.repeat(1_025)), 'malformed')
+test('a report needs a function of PKCS#11, an error, and a reason of at most 1,024 bytes', (t) => {
+  t.is(lineOf('toString', CKR.CKR_ARGUMENTS_BAD, 'why'), 'malformed')
+  t.is(lineOf('C_Sign', CKR.CKR_OK, 'why'), 'malformed')
+  t.is(lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, ''), 'malformed')
+  t.is(lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, 'x'.repeat(1_025)), 'malformed')
 })

@@ -7,6 +7,7 @@ import type {
   HsmNodeHandle,
   LogOwner,
   ProxyHandle,
+  RefusalSource,
   VolumeDisks,
 } from '@hsmlab/operator'
 import type { ProgramCallRecorder } from '@hsmlab/protocol/local'
@@ -26,6 +27,7 @@ export type Shown = Readonly<{
   dueWork: ReadonlyArray<DueWorkHandle>
   /** Of the services that programs call. */
   recorders: ReadonlyArray<ProgramCallRecorder>
+  refusals: ReadonlyArray<RefusalSource>
 }>
 
 /** What all parts together contribute. */
@@ -46,5 +48,6 @@ export const allShown = (each: ReadonlyArray<Partial<Shown>>): Shown => {
     logOwners: each.flatMap(({ logOwners = [] }) => logOwners),
     dueWork: each.flatMap(({ dueWork = [] }) => dueWork),
     recorders: each.flatMap(({ recorders = [] }) => recorders),
+    refusals: each.flatMap(({ refusals = [] }) => refusals),
   }
 }

@@ -4,9 +4,23 @@ import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
-import { healthHandlers, proxyHandlers, proxyMetrics, remoteProxy, remoteRecorder } from '@hsmlab/operator'
+import {
+  healthHandlers,
+  localRefusals,
+  proxyHandlers,
+  proxyMetrics,
+  remoteProxy,
+  remoteRecorder,
+  remoteRefusals,
+} from '@hsmlab/operator'
 import type { ByteServer, ProgramLoss } from '@hsmlab/ports'
-import { ClientProxyKeys, type FaultState, PROXY_METHODS, RECORDING_METHODS } from '@hsmlab/protocol/local'
+import {
+  ClientProxyKeys,
+  type FaultState,
+  PROXY_METHODS,
+  RECORDING_METHODS,
+  REFUSAL_METHODS,
+} from '@hsmlab/protocol/local'
 import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -40,6 +54,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     { controllerKey, strict: options.strict, watch },
   )
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
+  const refusals = localRefusals('client-proxy', proxy.notebook.latest)
   const shown = {
     traffic: async () => proxy.traffic(),
     calls: async () => E.right({ calls: proxy.calls() }),
@@ -66,13 +81,14 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   }
 
   return E.right({
-    shows: { proxy: shown, recorders: [recorder] },
+    shows: { proxy: shown, recorders: [recorder], refusals: [refusals] },
     setFaults,
     metrics,
     servers: (isConnected) => {
       const handlers = {
         ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
         ...recorder,
+        refusals: refusals.refusals,
         ...healthHandlers(isConnected, metrics),
       }
       return [serverAt(OPERATOR_SOCKET, PROXY_METHODS, handlers)]
@@ -116,5 +132,6 @@ export const clientProxy: Part = {
   remoteView: ({ client }) => ({
     proxy: remoteProxy(client(PROXY_METHODS)),
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
+    refusals: [remoteRefusals('client-proxy', client(REFUSAL_METHODS))],
   }),
 }

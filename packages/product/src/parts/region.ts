@@ -20,10 +20,12 @@ import {
   faultHandlers,
   healthHandlers,
   localDueWork,
+  localRefusals,
   logHandlers,
   remoteDueWork,
   remoteLogs,
   remoteRecorder,
+  remoteRefusals,
 } from '@hsmlab/operator'
 import {
   AWS_CALL_METHODS,
@@ -36,6 +38,7 @@ import {
   LOG_METHODS,
   LOG_STATUS_METHODS,
   RECORDING_METHODS,
+  REFUSAL_METHODS,
   RegionKeys,
   VOLUME_METHODS,
 } from '@hsmlab/protocol/local'
@@ -112,10 +115,19 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       : E.right({ close: endpoint.right.close, endpoint: endpoint.right.url })
   }
 
+  const refusals = localRefusals('region', opened.right.refusals)
   const volumes = volumeDisks(opened.right.disk)
   const dueWork = localDueWork('region', opened.right.dueWork)
   return E.right({
-    shows: { dueWork: [dueWork], logOwners: [logs], fixtures, awsCalls, volumes, recorders: [recorder] },
+    shows: {
+      dueWork: [dueWork],
+      logOwners: [logs],
+      fixtures,
+      awsCalls,
+      volumes,
+      recorders: [recorder],
+      refusals: [refusals],
+    },
     setFaults,
     metrics,
     servers: (isConnected) => {
@@ -128,6 +140,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...volumes,
         ...recorder,
         ...fixtures,
+        refusals: refusals.refusals,
       }
       return [serverAt('HSMLAB_SOCKET', OPERATOR_METHODS, handlers)]
     },
@@ -150,6 +163,7 @@ const OPERATOR_METHODS = {
   ...LOG_STATUS_METHODS,
   ...VOLUME_METHODS,
   ...RECORDING_METHODS,
+  ...REFUSAL_METHODS,
 } as const
 
 type Environment = Readonly<Record<string, string | undefined>>
@@ -205,6 +219,7 @@ export const region: Part = {
     dueWork: [remoteDueWork('region', client(DUE_WORK_METHODS, RESTART_MILLIS))],
     logOwners: [remoteLogs(client(LOG_METHODS, RESTART_MILLIS))],
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
+    refusals: [remoteRefusals('region', client(REFUSAL_METHODS))],
     awsCalls: {
       awsCalls: (page) => client(AWS_CALL_METHODS, RESTART_MILLIS).call('awsCalls', page),
       logStatus: logStatusAt(client(LOG_STATUS_METHODS)),

@@ -74,6 +74,8 @@ export const HsmDescription = struct(
     clusterId: ClusterIdCodec,
     /** The reason for `stopped`, `failed` or `zeroized`. */
     reason: t.string,
+    /** It is stopped because it cannot write its log. */
+    isDiskFull: t.boolean,
     /** The number of answered client requests since the start; missing while the HSM takes no clients. */
     served: t.number,
     /** The numbers of client sessions and session keys; missing while no log is open. */

@@ -11,6 +11,7 @@ import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
 import { RECORDING_METHODS } from './recording-methods.ts'
 import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
+import { REFUSAL_METHODS } from './refusals.ts'
 import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
@@ -268,6 +269,7 @@ export const CONTROL_METHODS = {
   },
   ...AWS_CALL_METHODS,
   ...CALL_METHODS,
+  ...REFUSAL_METHODS,
   ...METRIC_METHODS,
   ...RECORDING_METHODS,
   ...VOLUME_METHODS,

@@ -55,6 +55,12 @@ export const API_OPERATIONS = {
     summary: 'End the fault with this id, or all faults of this place or kind',
     result: chaosHeal.result,
   },
+  listRefusals: {
+    method: 'GET',
+    path: '/v1/refusals',
+    summary: 'List the latest refused PKCS#11 and AWS calls, with cause and cure',
+    result: CONTROL_METHODS.refusals.result,
+  },
   getClock: { method: 'GET', path: '/v1/clock', summary: "Show the Region's time", result: clock.result },
   forwardClock: {
     method: 'POST',

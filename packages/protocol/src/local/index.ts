@@ -134,3 +134,11 @@ export {
 } from './traffic.ts'
 export { VOLUME_METHODS, type VolumeMethods } from './volume-methods.ts'
 export { unknownAction } from './unknown-action.ts'
+export {
+  type LatestRefusals,
+  latestRefusals,
+  type NewRefusal,
+  Refusal,
+  REFUSAL_METHODS,
+  type RefusalMethods,
+} from './refusals.ts'

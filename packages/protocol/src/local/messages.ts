@@ -10,9 +10,9 @@ export type LocalRequest = t.TypeOf<typeof LocalRequest>
 
 /**
  * Why a request failed: `code` is for programs (a `CKR_` name at the client socket), `message` for people and without
- * a secret. `hsmReturn` is the HSM's own code, where there is one.
+ * a secret. `hsmReturn` is the HSM's own code, where there is one. `cure`: what the person can do.
  */
-export const LocalError = struct({ code: t.string, message: t.string }, { hsmReturn: t.number })
+export const LocalError = struct({ code: t.string, message: t.string }, { hsmReturn: t.number, cure: t.string })
 export type LocalError = t.TypeOf<typeof LocalError>
 
 /**

@@ -11,6 +11,7 @@ import { METRIC_METHODS } from './metric-methods.ts'
 import { RECORDING_METHODS } from './recording-methods.ts'
 import { ProxyTraffic } from './traffic.ts'
 import { LogProblem } from './log-status.ts'
+import { REFUSAL_METHODS } from './refusals.ts'
 
 const Nothing = t.strict({})
 const OneHsm = t.strict({ hsmId: HsmIdCodec })
@@ -121,6 +122,7 @@ export const PROXY_METHODS = {
   ...HEALTH_METHODS,
   ...FAULT_METHODS,
   ...CALL_METHODS,
+  ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
   traffic: { params: Nothing, result: ProxyTraffic },
   /** Takes something from every PKCS#11 program, and counts the programs. */

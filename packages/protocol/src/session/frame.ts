@@ -1,5 +1,6 @@
 import { roomFor } from '@hsmlab/crypto'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import type { Rejection } from '@hsmlab/pkcs11'
 
 /**
  * One request in a frame. All requests of one tick share a frame. `requestId` counts from 1 within a channel. 0 is a
@@ -107,5 +108,16 @@ export const encodeReplies = (replies: ReadonlyArray<SessionReply>): Uint8Array 
 export const decodeReplies = (plaintext: Uint8Array): ReadonlyArray<SessionReply> | undefined =>
   decodeRows(plaintext, REPLY_HEADER_SIZE, readReply)
 
-export const messageBody = (message: string): Uint8Array => utf8Bytes(message)
-export const bodyMessage = (body: Uint8Array): string => utf8Text(body) ?? ''
+type Reason = Pick<Rejection, 'message' | 'cure'>
+
+/** The most bytes that are read of a refusal's body. */
+const REASON_SIZE_MAX = 4096
+
+/** The body of a refusal: its message, and its cure on a second line. */
+export const reasonBody = ({ message, cure }: Reason): Uint8Array =>
+  utf8Bytes(cure === undefined ? message : `${message}\n${cure}`)
+
+export const bodyReason = (body: Uint8Array): Reason => {
+  const [message = '', cure] = (utf8Text(body.subarray(0, REASON_SIZE_MAX)) ?? '').split('\n')
+  return cure === undefined ? { message } : { message, cure }
+}

@@ -1,13 +1,19 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 
 /** Canonical JSON of a `Membership`, and the controller's Ed25519 signature over its UTF-8 bytes. */
 export const SignedMembership = t.strict({ document: t.string, signature: Base64Codec })
 export type SignedMembership = t.TypeOf<typeof SignedMembership>
 
-/** The answer of `subjects.memberships`: one membership per cluster, as canonical JSON. */
-export const ClusterMemberships = t.strict({ memberships: t.readonlyArray(SignedMembership) })
+/**
+ * The answer of `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks`: HSMs that are stopped because
+ * their disk is full. It is not signed, and only chooses the text of a failure.
+ */
+export const ClusterMemberships = struct(
+  { memberships: t.readonlyArray(SignedMembership) },
+  { fullDisks: t.readonlyArray(t.string) },
+)
 export type ClusterMemberships = t.TypeOf<typeof ClusterMemberships>
 
 /**

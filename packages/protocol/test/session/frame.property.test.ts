@@ -1,12 +1,12 @@
 import test from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import {
-  bodyMessage,
+  bodyReason,
   decodeReplies,
   decodeRequests,
   encodeReplies,
   encodeRequests,
-  messageBody,
+  reasonBody,
 } from '../../src/index.ts'
 
 const u32 = fc.nat(0xffff_ffff)
@@ -37,10 +37,12 @@ testProp(
 )
 
 testProp('random bytes never throw', [fc.uint8Array({ maxLength: 100 })], (t, bytes) => {
-  t.notThrows(() => [decodeRequests(bytes), decodeReplies(bytes), bodyMessage(bytes)])
+  t.notThrows(() => [decodeRequests(bytes), decodeReplies(bytes), bodyReason(bytes)])
 })
 
 test('a message for people survives, and what is no UTF-8 says nothing', (t) => {
-  t.is(bodyMessage(messageBody('Schlüssel fehlt')), 'Schlüssel fehlt')
-  t.is(bodyMessage(Uint8Array.of(0xff)), '')
+  for (const reason of [{ message: 'Schlüssel fehlt' }, { message: 'It is off.', cure: 'Switch it on.' }]) {
+    t.deepEqual(bodyReason(reasonBody(reason)), reason)
+  }
+  t.deepEqual(bodyReason(Uint8Array.of(0xff)), { message: '' })
 })

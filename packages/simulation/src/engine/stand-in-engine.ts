@@ -2,7 +2,14 @@ import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { type AesGcm, type CryptoBackend, type CryptoEngine, cryptoEngine, equalBytes } from '@hsmlab/crypto'
+import {
+  type AesGcm,
+  type CryptoBackend,
+  type CryptoEngine,
+  cryptoEngine,
+  equalBytes,
+  SIGNATURE_INVALID,
+} from '@hsmlab/crypto'
 import { nobleBackend } from '@hsmlab/crypto/noble'
 import type { Random } from '@hsmlab/ports'
 import { checksum, checksumNumber, masked, maskInto, room } from './checksum.ts'
@@ -156,9 +163,7 @@ const ec = (hash: CryptoBackend['hash']): Pick<CryptoBackend, 'openEcPrivate' | 
     openEcPublic: (curve, point) => {
       if (curve !== CURVE) return undefined
       const verifyDigest = (digest: Uint8Array, signature: Uint8Array) =>
-        equalBytes(signatureOf(point, digest), signature)
-          ? E.right(EMPTY)
-          : E.left({ _tag: 'CKR_SIGNATURE_INVALID' } as const)
+        equalBytes(signatureOf(point, digest), signature) ? E.right(EMPTY) : SIGNATURE_INVALID
       return {
         verifyDigest,
         verifyMessage: (name, message, signature) => verifyDigest(hash(name, message), signature),

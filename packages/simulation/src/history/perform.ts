@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application, ClientFailure, ClientResult } from '@hsmlab/client'
+import type { Application, ClientResult } from '@hsmlab/client'
 import { type CryptoEngine, ecParams, ecPointOf, equalBytes } from '@hsmlab/crypto'
 import type { KeyChange, KeyTemplate } from '@hsmlab/domain/hsm'
 import type { KeyHandle, Username } from '@hsmlab/domain'
 import { fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { CKM, type Mechanism, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { SECRETS } from '../check/secrets.ts'
 import { FRIEND } from '../cluster/programs.ts'
@@ -21,7 +21,7 @@ const KWP: Mechanism = { type: CKM.CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD, parameter
 const CBC: Mechanism = { type: CKM.CKM_AES_CBC_PAD, parameter: { _tag: 'iv', iv: new Uint8Array(16).fill(7) } }
 
 const DONE = E.right(undefined)
-type Result = E.Either<ClientFailure | 'nothing to do', undefined>
+type Result = E.Either<Rejection | 'nothing to do', undefined>
 const NOTHING_TO_DO: Result = E.left('nothing to do')
 
 export const usernameOf = (step: number): Username => `user_${step}` as Username

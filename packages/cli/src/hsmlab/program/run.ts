@@ -18,6 +18,7 @@ import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addSimulateCommand } from './simulate-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
+import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
 
 const EXIT_CODES = `
@@ -43,6 +44,7 @@ const programOf = (context: Context): Command => {
   addChaosCommands(program, context)
   addVolumeCommands(program, context)
   addHistoryCommands(program, context)
+  addWhyCommand(program, context)
   addCallsCommand(program, context)
   addMetricsCommand(program, context)
   addLearnCommand(program, context)

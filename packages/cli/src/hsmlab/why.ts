@@ -1,0 +1,86 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import * as E from 'fp-ts/lib/Either.js'
+import { withControl } from '@hsmlab/adapter-node/local'
+import { LOCAL_ERROR, type Refusal } from '@hsmlab/protocol/local'
+import type { Colour } from '../shared/colour.ts'
+import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
+import { timeOfDay } from './time-of-day.ts'
+
+const NONE = 'Nothing was refused since hsmlab started.'
+const LOOK_MILLIS = 250
+
+/** Causes repeat what callers have sent. None of it may move the cursor, or begin a line. */
+const printable = (text: string): string => text.replace(/\p{Cc}/gu, ' ')
+
+const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
+  const { atMicros, client, call, code, count, caller, resource, cause, cure } = refusal
+  const about = count === 1 ? client : `${client}, ${count} times`
+  const rows = Object.entries({ Caller: caller, About: resource, Cause: cause, Cure: cure })
+  return [
+    `${timeOfDay(atMicros)}  ${strong(printable(call))}  ${bad(printable(code))}  ${faint(`(${about})`)}`,
+    ...rows.flatMap(([name, text]) =>
+      text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${printable(text)}`,
+    ),
+  ].join('\n')
+}
+
+const silentText = (service: string): string =>
+  `The service ${service} does not answer, so its refusals are missing. See: hsmlab status`
+
+const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<Refusal> =>
+  refusals.slice(Math.max(0, refusals.length - count))
+
+/** `last`: how many refusals are shown at first. */
+export type WhyOptions = Readonly<{ dataDirectory: string; last: number; colour: Colour }>
+
+/** `hsmlab why`. */
+export const showRefusals = ({ dataDirectory, last, colour }: WhyOptions): Promise<Outcome> =>
+  withControl(dataDirectory, async (control): Promise<Outcome> => {
+    const answer = await control.call('refusals', {})
+    if (E.isLeft(answer)) return answer
+    const { refusals: all, silent } = answer.right
+    const refusals = lastOf(all, last)
+    const earlier = all.length - refusals.length
+    const parts = [
+      ...(earlier === 0
+        ? []
+        : [colour.faint(`Not shown: ${earlier} earlier. To see them: hsmlab why --last ${all.length}`)]),
+      ...refusals.map((refusal) => refusalText(refusal, colour)),
+      ...silent.map(silentText),
+    ]
+    return E.right(told({ refusals, silent }, parts.length === 0 ? NONE : parts.join('\n\n')))
+  })
+
+export type Following = Readonly<{
+  json: boolean
+  print: (text: string) => void
+  warn: (text: string) => void
+  onStop: (run: () => void) => void
+}>
+
+/** `hsmlab why --follow`: prints each refusal once, until Ctrl-C or the end of the product. */
+export const followRefusals = (
+  { dataDirectory, last, colour }: WhyOptions,
+  { json, print, warn, onStop }: Following,
+): Promise<E.Either<Problem, ExitCode>> =>
+  withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
+    const stopping = new AbortController()
+    onStop(() => stopping.abort())
+    let known: ReadonlySet<string> | undefined
+    let wereSilent: ReadonlyArray<string> = []
+    while (!stopping.signal.aborted) {
+      const answer = await control.call('refusals', {})
+      if (E.isLeft(answer)) return answer.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : answer
+      const { refusals, silent } = answer.right
+      const fresh =
+        known === undefined ? lastOf(refusals, last) : refusals.filter((each) => !known?.has(JSON.stringify(each)))
+      for (const refusal of fresh) print(json ? `${JSON.stringify(refusal)}\n` : `${refusalText(refusal, colour)}\n\n`)
+      for (const service of silent) if (!wereSilent.includes(service)) warn(silentText(service))
+      // A service that was paused still has the refusals that were printed before.
+      const kept = silent.length > 0 ? (known ?? []) : []
+      known = new Set([...kept, ...refusals.map((each) => JSON.stringify(each))])
+      wereSilent = silent
+      await sleep(LOOK_MILLIS, undefined, { signal: stopping.signal }).catch(() => undefined)
+    }
+    return E.right(EXIT.done)
+  })

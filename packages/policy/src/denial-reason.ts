@@ -1,0 +1,134 @@
+import { parseArn } from './arn.ts'
+import {
+  applies,
+  type Denial,
+  isAbout,
+  namesAction,
+  namesResource,
+  type Policies,
+  type PolicyKind,
+  type PolicyRequest,
+  unmetCondition,
+} from './decide.ts'
+import type { Policy } from './policy.ts'
+import type { ResourceStatement } from './resource-policy.ts'
+import type { Statement } from './statement.ts'
+
+/** Why a request was denied, in more detail than AWS tells, and what helps. */
+export type DenialReason = Readonly<{ cause: string; cure: string }>
+
+/** A statement, and where it stands: `statement 2 ("ReadOnly") of the key policy`. */
+type Placed = Readonly<{ statement: Statement | ResourceStatement; place: string }>
+
+/** The policies of one kind. `change`: where they can be changed. */
+type Side = Readonly<{ name: string; statements: ReadonlyArray<Placed>; change: string }>
+
+/** The most statements and values that a reason names. */
+const NAMED_MAX = 3
+
+const placedIn = (policy: Policy, name: string): ReadonlyArray<Placed> =>
+  policy.map((statement, i) => {
+    const sid = statement.sid === undefined ? '' : ` (${JSON.stringify(statement.sid)})`
+    return { statement, place: `statement ${i + 1}${sid} of ${name}` }
+  })
+
+const RESOURCE_POLICIES: Readonly<Record<string, readonly [name: string, change: string]>> = {
+  kms: ['the key policy', 'with aws kms put-key-policy'],
+  s3: ['the bucket policy', 'with aws s3api put-bucket-policy'],
+}
+
+const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind: PolicyKind): Side => {
+  switch (kind) {
+    case 'identity-based policy': {
+      const owner = principal.entityArn ?? principal.arn
+      const statements = (policies.identity ?? []).flatMap((policy, i) =>
+        placedIn(policy, `policy ${i + 1} of ${owner}`),
+      )
+      return { name: `the policies of ${owner}`, statements, change: 'in the file of --iam, and start hsmlab again' }
+    }
+    case 'session policy': {
+      const name = 'the session policy'
+      return {
+        name,
+        statements: placedIn((policies.session ?? []).flat(), name),
+        change: 'in --policy of a new session',
+      }
+    }
+    case 'resource-based policy': {
+      const [name, change] = RESOURCE_POLICIES[parseArn(resource)?.service ?? ''] ?? [
+        'the resource policy',
+        'as the owner of the resource',
+      ]
+      return { name, statements: placedIn(policies.resource?.policy ?? [], name), change }
+    }
+  }
+}
+
+const listed = (values: ReadonlyArray<string>): string =>
+  `${values
+    .slice(0, NAMED_MAX)
+    .map((value) => JSON.stringify(value))
+    .join(', ')}${values.length > NAMED_MAX ? ', …' : ''}`
+
+const isAboutCaller = (statement: Placed['statement'], { principal }: PolicyRequest): boolean =>
+  !('principals' in statement) || isAbout(statement, principal)
+
+const valueIn = ({ context }: PolicyRequest, key: string): string => {
+  const values = context.get(key.toLowerCase())
+  return values === undefined ? 'none' : listed(values)
+}
+
+/** Why an Allow for the action does not help. */
+const shortfallOf = ({ statement, place }: Placed, request: PolicyRequest): string => {
+  const begin = `${place.charAt(0).toUpperCase()}${place.slice(1)} allows the action, but`
+  if (!isAboutCaller(statement, request)) return `${begin} not to this caller.`
+  const { patterns, isExcluded } = statement.resources
+  if (!namesResource(statement, request)) {
+    if (patterns.length === 0) return `${begin} has no Resource.`
+    return `${begin} ${isExcluded ? 'not' : 'only'} on ${listed(patterns)}.`
+  }
+  const { operator = '', key = '', wanted = [] } = unmetCondition(statement, request) ?? {}
+  return `${begin} only if ${key} ${operator} ${listed(wanted)}, and the request has ${valueIn(request, key)}.`
+}
+
+const explicit = ({ statements, change }: Side, request: PolicyRequest): DenialReason => {
+  const denying = statements.find(
+    ({ statement }) => statement.effect === 'Deny' && applies(statement, request) && isAboutCaller(statement, request),
+  )
+  const keys = Object.values(denying?.statement.conditions ?? {}).flatMap((each) => Object.keys(each))
+  const values = keys.slice(0, NAMED_MAX).map((key) => `${key}: ${valueIn(request, key)}`)
+  const condition = keys.length === 0 ? '' : ` Its condition holds for the request (${values.join('; ')}).`
+  return {
+    cause: `${request.action} on ${request.resource} is denied by ${denying?.place}.${condition}`,
+    cure: `A Deny outweighs every Allow. Change that statement ${change}.`,
+  }
+}
+
+const implicit = ({ name, statements, change }: Side, request: PolicyRequest, takesGrants: boolean): DenialReason => {
+  const { action, resource, principal } = request
+  const nearest = statements
+    .filter(({ statement }) => statement.effect === 'Allow' && namesAction(statement.actions, action))
+    .sort((a, b) => Number(isAboutCaller(b.statement, request)) - Number(isAboutCaller(a.statement, request)))
+    .slice(0, NAMED_MAX)
+  const caller =
+    name.includes(principal.entityArn ?? principal.arn) && principal.arn !== ''
+      ? ''
+      : ` to ${principal.arn || 'anonymous callers'}`
+  const missing = `No statement of ${name} allows ${action} on ${resource}${caller}${takesGrants ? ', and no grant does' : ''}.`
+  return {
+    cause: [missing, ...nearest.map((placed) => shortfallOf(placed, request))].join(' '),
+    cure: `Allow it ${change}.`,
+  }
+}
+
+/** Names the policy and the statement that deny a request, or what no statement allows. `denial`: what `decide` gave. */
+export const denialReason = (
+  policies: Policies,
+  request: PolicyRequest,
+  { kind, isExplicit }: Denial,
+): DenialReason => {
+  const side = sideOf(policies, request, kind)
+  return isExplicit
+    ? explicit(side, request)
+    : implicit(side, request, policies.grants !== undefined && kind !== 'session policy')
+}

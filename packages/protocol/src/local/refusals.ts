@@ -1,0 +1,69 @@
+import * as t from 'io-ts'
+import { struct } from '@hsmlab/event-sourcing'
+
+/** A call of a program or to the AWS endpoint that was refused, and why. It has no secret. */
+export const Refusal = struct(
+  {
+    /** The last time, in microseconds of Unix time. */
+    atMicros: t.number,
+    /** How often the same call was refused for the same cause. */
+    count: t.number,
+    /** Java programs and OpenSSL call as PKCS#11 programs. */
+    client: t.keyof({ 'PKCS#11': null, 'cloudhsm-cli': null, AWS: null }),
+    /** `C_Sign`, or `kms:Decrypt`. */
+    call: t.string,
+    /** What the program got: a return value of PKCS#11, or the code of an AWS error. */
+    code: t.string,
+    cause: t.string,
+  },
+  { cure: t.string, caller: t.string, resource: t.string },
+)
+export type Refusal = t.TypeOf<typeof Refusal>
+
+export const REFUSAL_METHODS = {
+  /** The latest refusals, the oldest first. `silent`: services that did not answer, so that theirs are missing. */
+  refusals: {
+    params: t.strict({}),
+    result: t.strict({ refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) }),
+  },
+} as const
+export type RefusalMethods = typeof REFUSAL_METHODS
+
+/** The most refusals that a service keeps. */
+const REFUSALS_MAX = 200
+/** The most characters of one text. Messages can repeat what a caller has sent. */
+const TEXT_LENGTH_MAX = 1500
+
+type Optional = 'cure' | 'caller' | 'resource'
+export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | Optional> &
+  Readonly<{ [Name in Optional]?: string | undefined }>
+
+/** The latest refusals of one service, in memory. */
+export interface LatestRefusals {
+  /** A repetition is counted, so that a program that tries again and again does not push out the others. */
+  readonly add: (refusal: NewRefusal) => void
+  /** The oldest first. */
+  readonly all: () => ReadonlyArray<Refusal>
+}
+
+const shortened = (text: string): string =>
+  text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)} …` : text
+
+/** `now`: microseconds of Unix time. */
+export const latestRefusals = (now: () => number): LatestRefusals => {
+  const kept = new Map<string, Refusal>()
+  return {
+    add: (refusal) => {
+      const texts = Object.entries(refusal).flatMap(([name, text]) =>
+        text === undefined ? [] : [[name, shortened(text)]],
+      )
+      const key = JSON.stringify(texts)
+      const count = (kept.get(key)?.count ?? 0) + 1
+      kept.delete(key)
+      kept.set(key, { atMicros: Math.round(now()), count, ...Object.fromEntries(texts) } as Refusal)
+      const [oldest] = kept.keys()
+      if (kept.size > REFUSALS_MAX && oldest !== undefined) kept.delete(oldest)
+    },
+    all: () => [...kept.values()],
+  }
+}
