@@ -4,6 +4,7 @@ import { linkJoined, linkLeft, linkOpened, restoreSlots } from './application/me
 import { openApplication } from './application/open-application.ts'
 import { bootstrap, needsBootstrap } from './cluster/bootstrap.ts'
 import { certifyListener } from './cluster/certify-listener.ts'
+import { lookForFullDisks } from './cluster/full-disks.ts'
 import { askMembership, type MemberEvents, startConnecting, takeMembership } from './cluster/members.ts'
 import { anyAlive } from './cluster/reach.ts'
 import { stir } from './cluster/stir.ts'
@@ -34,7 +35,7 @@ const newCluster = (env: ClientEnv, settings: ClusterSettings): Cluster => ({
   isIdle: false,
   bootstrapping: false,
   bootstrapAt: 0,
-  fullDisks: [],
+  fullDisks: { hsmIds: [], askAt: 0 },
   bootstrapWait: RECONNECT_BACKOFF.first,
   closed: false,
 })
@@ -77,6 +78,7 @@ const tick = (cluster: Cluster, events: MemberEvents, ticks: number): void => {
     if (needsConnection(cluster, link)) startConnecting(cluster, link, events)
   }
   if (!anyAlive(cluster)) cluster.awakeSince = now
+  lookForFullDisks(cluster)
   if (needsBootstrap(cluster)) void bootstrap(cluster, (membership) => takeMembership(cluster, membership, events))
   restoreSlots(cluster)
   retryParked(cluster)

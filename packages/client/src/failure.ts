@@ -30,8 +30,8 @@ const AVAILABILITY_CURE =
 export const closedFailure = rejection('CKR_SESSION_CLOSED', 'The application has been closed.')
 
 /** Adds the cause of the HSMs' silence, if it is known to be a full disk. */
-const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection): Rejection => {
-  const full = links.filter(({ alive, member }) => !alive && fullDisks.includes(member.hsmId))
+export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection): Rejection => {
+  const full = links.filter(({ alive, member }) => !alive && fullDisks.hsmIds.includes(member.hsmId))
   if (full.length === 0) return failure
   const message = `${failure.message} The disk of ${full.map(({ member }) => member.hsmId).join(', ')} is full.`
   return { ...failure, message, cure: 'Make room on the disk. The HSMs then start again by themselves.' }

@@ -236,8 +236,8 @@ export type Cluster = {
   isIdle: boolean
   bootstrapping: boolean
   bootstrapAt: number
-  /** HSMs whose disk was full when the controller was last asked. It is asked while no HSM answers. */
-  fullDisks: ReadonlyArray<string>
   bootstrapWait: number
+  /** The HSMs whose disk was full when the controller was last asked, and the time of the next question. */
+  readonly fullDisks: { hsmIds: ReadonlyArray<string>; askAt: number }
   closed: boolean
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/stir.ts'
-import { hexHandle, SEE_STATUS } from '../failure.ts'
+import { hexHandle, SEE_STATUS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { ApplicationState, SessionSlot } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
@@ -23,7 +23,7 @@ export const tooFewForKeys = async (
   const message =
     `Nothing was made: token keys must be on at least ${needed} HSMs, and ${count()} of ${slots.length} can be used now. ` +
     'configure-cli and configure-pkcs11 waive this with --disable-key-availability-check.'
-  return rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS)
+  return withFullDisks(cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
 }
 
 /** Deletes new keys that could not be copied. The failure says that they were deleted, or which keys may be left. */
@@ -44,5 +44,5 @@ export const withdrawKeys = async (
   const names = left.flat().map(hexHandle).join(', ')
   const what = 'The key could not be replicated to another HSM'
   const message = names === '' ? `${what}, and was deleted again.` : `${what}; it may appear later as ${names}.`
-  return rejection('CKR_FUNCTION_FAILED', message)
+  return withFullDisks(application.cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
 }

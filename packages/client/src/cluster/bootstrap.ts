@@ -25,12 +25,16 @@ const askAddress = async (cluster: Cluster, address: string): Promise<Membership
   return undefined
 }
 
+/** `undefined`: the controller does not answer. */
+export const askMemberships = async ({ env }: Cluster): Promise<ClusterMemberships | undefined> => {
+  const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)()
+  return E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
+}
+
 /** Asks the controller for the membership, for clients without an address. It must be clear which cluster is meant. */
 const askController = async (cluster: Cluster): Promise<Membership | undefined> => {
   const { env, settings, clusterId } = cluster
-  const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)()
-  const told = E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
-  cluster.fullDisks = told?.fullDisks ?? []
+  const told = await askMemberships(cluster)
   const memberships = (told?.memberships ?? []).flatMap((signed) => {
     const verified = verifyMembership(env.engine, settings.controllerKey, signed)
     if (E.isRight(verified)) return [verified.right]
