@@ -172,6 +172,8 @@ test.serial(
     const told = await refusals(home)
     t.is(told.length, cases.length)
     for (const [i, [, cause]] of cases.entries()) t.regex(told[i]?.cause ?? '', cause)
+    await t.throwsAsync(owner.s3.getObject({ Bucket: 'missing', Key: 'one' }))
+    t.like((await refusals(home)).at(-1), { code: 'NoSuchBucket', resource: 'bucket missing, key one' })
     t.like(told[0], { call: 'kms:DisableKey', code: 'AccessDeniedException', caller: userArn('ci') })
   },
 )

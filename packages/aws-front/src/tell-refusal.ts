@@ -1,6 +1,6 @@
 import { partitionOf } from '@hsmlab/policy'
 import type { NewRefusal } from '@hsmlab/protocol/local'
-import type { Caller } from './access/access.ts'
+import { ANONYMOUS, type Caller } from './access/access.ts'
 import { identityArn } from './access/identity.ts'
 import type { AwsError } from './aws-error.ts'
 import { PROTOCOLS } from './protocols/protocols.ts'
@@ -13,16 +13,27 @@ export type MayHearRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => voi
 const WANTED = /^(?:DryRunOperation|NotModified)/
 
 const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined): string =>
-  `${identityArn(identity, partitionOf(accountRegion.region))}${via === undefined ? '' : ` through ${via}`}`
+  `${identity === ANONYMOUS.identity ? 'anonymous' : identityArn(identity, partitionOf(accountRegion.region))}${via === undefined ? '' : ` through ${via}`}`
 
-type Refused = Pick<CallRecord, 'service'> & Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via'>>
+type Refused = Pick<CallRecord, 'service'> &
+  Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input'>>
+
+/** What IAM was asked about. If the call ended before that, what its log line names: `bucket orders`. */
+const resourceOf = ({ service, operation = '', asks = [], input }: Refused): string => {
+  const { resource = '*' } = asks[0] ?? {}
+  if (resource !== '*') return resource
+  const about = input && service.rows[operation]?.about?.(input, undefined)
+  return Object.entries(about ?? {})
+    .flatMap(([name, value]) => (typeof value === 'string' ? `${name} ${value}` : []))
+    .join(', ')
+}
 
 /** Tells of a refused call, under the code that its caller gets. */
 export const tellRefusal = ({ refused }: MayHearRefusals, call: Refused, error: AwsError): void => {
   if (refused === undefined || WANTED.test(error.code)) return
-  const { service, operation = 'a request', caller, asks = [], via } = call
+  const { service, operation = 'a request', caller, via } = call
   const { cause = error.message, cure } = error.reason ?? {}
-  const resource = asks[0]?.resource ?? '*'
+  const resource = resourceOf(call)
   refused({
     client: 'AWS',
     call: `${service.model.signingName}:${operation}`,
@@ -30,6 +41,6 @@ export const tellRefusal = ({ refused }: MayHearRefusals, call: Refused, error: 
     cause,
     cure,
     caller: caller && callerOf(caller, via),
-    resource: resource === '*' || cause.includes(resource) ? undefined : resource,
+    resource: cause.includes(resource) ? undefined : resource,
   })
 }
