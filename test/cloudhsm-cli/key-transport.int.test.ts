@@ -176,7 +176,10 @@ test.serial('a key with wrap-with-trusted is wrapped only by a key that an admin
   await cli(`${aes} --label guarded --attributes wrap-with-trusted=true`)
   await cli(`${aes} --label wrapping --attributes wrap=true unwrap=true`)
   const wrap = 'key wrap aes-zero-pad --payload-filter attr.label=guarded --wrapping-filter attr.label=wrapping'
-  t.is(await refused(wrap), 'The attributes of the keys do not permit this wrapping.')
+  t.is(
+    await refused(wrap),
+    'The key "guarded" has CKA_WRAP_WITH_TRUSTED true, and the wrapping key "wrapping" has CKA_TRUSTED false.',
+  )
   const trust = 'key set-attribute --filter attr.label=wrapping --name trusted --value true'
   t.is((await refused(trust)).length > 0, true, 'its owner cannot trust it')
   t.deepEqual(await cli(trust, ADMIN), { message: 'Attribute set successfully' })

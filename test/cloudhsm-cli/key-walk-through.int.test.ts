@@ -27,7 +27,10 @@ test.serial('at a terminal: a trusted key wraps what others may not, and a key i
   await owner.run('key generate-symmetric aes --label wrapping --key-length-bytes 32 --attributes wrap=true')
   const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=wrapping'
   const wrap = `key wrap aes-gcm ${filters} --tag-length-bits 128`
-  t.deepEqual(await owner.run(wrap), refused('The attributes of the keys do not permit this wrapping.'))
+  t.deepEqual(
+    await owner.run(wrap),
+    refused('The key "payload" has CKA_WRAP_WITH_TRUSTED true, and the wrapping key "wrapping" has CKA_TRUSTED false.'),
+  )
   t.deepEqual(
     await admin.run('key set-attribute --filter attr.label=wrapping --name trusted --value true'),
     done({ message: 'Attribute set successfully' }),

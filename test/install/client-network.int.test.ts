@@ -60,7 +60,7 @@ test.serial('a program logs why its calls fail to the configured file', async (t
   const log = join(prefix, 'run/cloudhsm-pkcs11.log')
   const refused = ['--pin', 'user1:wrong-password', '--list-objects']
   await asUser(...refused)
-  const reason = /^\S+Z ERROR C_Login: CKR_PIN_INCORRECT: RET_USER_LOGIN_FAILURE \(HSM code 163\)$/m
+  const reason = /^\S+Z ERROR C_Login: CKR_PIN_INCORRECT: RET_USER_LOGIN_FAILURE \(HSM code 163\)\. Check the password/m
   t.regex(await readFile(log, 'utf8'), reason)
 
   await utimes(log, new Date(), new Date('2026-01-31T12:00:00Z'))
