@@ -131,6 +131,11 @@ test('no application finds a key that was deleted while HSMs were away: the hist
   t.deepEqual((await runHistory(ground, planHistory(128_328_898))).violations, [])
 })
 
+// The proxy died before the tombstone reached the third HSM. After its restart, it lists that HSM's copy until the next sync.
+test('a deletion holds when the proxy dies right after it: the history of seed 974216558552', async (t) => {
+  t.deepEqual((await runHistory(ground, planHistory(974_216_558_552))).violations, [])
+})
+
 // A program that is logged in on one HSM only finds fewer keys. A login may be lost behind a narrow link. A lost hand-over
 // request delays the end.
 for (const seed of [910_000_237, 910_000_676, 910_001_577, 2_709_134_165, 933_952_892_619]) {

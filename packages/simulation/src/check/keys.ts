@@ -1,6 +1,6 @@
 import type { Journal, MadeKey, WorkRecord } from '../history/record.ts'
 import { proxyOf } from '../cluster/programs.ts'
-import { createsHsm, losesStorage, type Plan, replacesSilent } from '../history/steps.ts'
+import { createsHsm, losesStorage, type Plan, replacesSilent, type WorkStep } from '../history/steps.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
 
@@ -33,8 +33,10 @@ type Fate = Readonly<{
   deletionTried: boolean
 }>
 
+const deletes = ({ operation }: WorkStep, key: number): boolean => operation.type === 'delete' && operation.key === key
+
 const fateOf = (records: ReadonlyArray<WorkRecord>, key: number): Fate => {
-  const deletions = records.filter(({ step }) => step.operation.type === 'delete' && step.operation.key === key)
+  const deletions = records.filter(({ step }) => deletes(step, key))
   const acknowledged = deletions.filter(({ outcome }) => outcome._tag === 'ok').map(({ returnedAt = 0 }) => returnedAt)
   return {
     deletedAt: acknowledged.length === 0 ? undefined : Math.min(...acknowledged),
@@ -57,7 +59,10 @@ const checkKept = (key: number, { views }: MadeKey, fate: Fate, holdings: Readon
     }),
   )
 
-/** Once a deletion is acknowledged, no new operation may use the key, and no search may find it. */
+/**
+ * Once a deletion is acknowledged, no new operation may use the key. No search may find it until the proxy restarts: a search
+ * lists the keys of every HSM, and only the proxy's memory hides the copy on an HSM that has missed the deletion.
+ */
 const checkUnused = (
   key: number,
   { views }: MadeKey,
@@ -71,9 +76,10 @@ const checkUnused = (
   const used = uses
     .filter((use) => use.key === key && use.invokedAt > deletedAt)
     .map(({ step, call, invokedAt }) => violation(step.id, `used (${call})`, invokedAt))
+  const deletion = records.find(({ step, returnedAt }) => deletes(step, key) && returnedAt === deletedAt)
   const seen = records
-    .filter(({ step, invokedAt }) => {
-      const handles = invokedAt > deletedAt ? found.get(step.id) : undefined
+    .filter(({ step, invokedAt, incarnation }) => {
+      const handles = invokedAt > deletedAt && incarnation === deletion?.incarnation ? found.get(step.id) : undefined
       return views.some(({ handle }) => handles?.includes(handle) === true)
     })
     .map(({ step, invokedAt }) => violation(step.id, 'found', invokedAt))
