@@ -1,4 +1,5 @@
 import test from 'ava'
+import { freePort } from '@hsmlab/adapter-nats/testing'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
 import { type Product, startProduct, up, USER1 } from '../support/product.ts'
@@ -10,7 +11,8 @@ const owner = sharedOwner(test)
 
 let product: Product
 test.before(async () => {
-  product = await startProduct(owner)
+  // Not a default port: another product could take that during the restart.
+  product = await startProduct(owner, '--console-port', String(await freePort()))
 })
 
 test.serial('the console shows a deleted key in the past, and its URL opens the same moment', async (t) => {
