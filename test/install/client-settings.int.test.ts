@@ -154,7 +154,7 @@ for (const client of CLIENTS) {
     test.serial(
       `the client of configure-${client.tool} follows the rule for settings and logs over the ${way}`,
       async (t) => {
-        if (!hasTools(t, ...client.needs)) return
+        if (!hasTools(t, 'libhsmlab_pkcs11.so', ...client.needs)) return
         const home = await (prepared ??= prepare(t))
         for (const one of CASES) await check(t, home, way, client, one)
       },

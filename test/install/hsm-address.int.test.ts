@@ -4,6 +4,7 @@ import { NODE, ownProgram } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
 import { bin, type Product, startProduct, type Words } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
+import { hasTools } from '../support/tools.ts'
 
 type Cluster = Readonly<{ servers: ReadonlyArray<object>; cluster_id?: string }>
 
@@ -29,6 +30,7 @@ const installed = async (t: ExecutionContext, product: Product) => {
 test.serial(
   "an HSM's address leads every installed tool to the listener, with the cluster's certificate",
   async (t) => {
+    if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const [port] = await freePorts(1)
     const product = await startProduct(t, '--listen', `127.0.0.1:${port}`)
     const { clusterId, address, written, program } = await installed(t, product)
@@ -47,6 +49,7 @@ test.serial(
 test.serial(
   "without a listener an HSM's address leads to the data folder, or the tool says what to name",
   async (t) => {
+    if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const product = await startProduct(t)
     const { clusterId, address, written, program } = await installed(t, product)
     const here = { HSMLAB_DATA: product.data }
