@@ -128,15 +128,17 @@ test.serial('a program that does not become ready stops the run, with its last l
 test.serial('the product of a run, and what its commands have started, end with it, also after kill -9', async (t) => {
   const home = await makeHome(t)
   const command = 'sleep 600 & echo $! $HSMLAB_DATA > part; mv part told; wait'
-  await writeFile(home.file('mine.yaml'), `name: x\nduration: 5m\nprogram: { command: "${command}" }`)
+  const begun = 'timeline: [{ at: 0s, do: run, command: touch begun }]'
+  await writeFile(home.file('mine.yaml'), `name: x\nduration: 5m\nprogram: { command: "${command}" }\n${begun}`)
   const running = launch(NODE, [bin('hsmlab'), 'chaos', 'run', 'mine.yaml'], { cwd: home.folder })
-  await until(async () => existsSync(home.file('told')), Boolean)
+  await until(async () => existsSync(home.file('told')) && existsSync(home.file('begun')), Boolean)
   const [sleeper = '', data = ''] = (await readFile(home.file('told'), 'utf8')).trim().split(' ')
   const { pid } = JSON.parse(await readFile(join(data, 'instance.json'), 'utf8')) as { pid: number }
   running.kill('SIGKILL')
   await once(running, 'exit')
-  const isLeft = async () => isRunning(Number(sleeper)) || isRunning(pid) || existsSync(data)
-  t.false(await until(isLeft, (is) => !is))
+  const left = async () => ({ command: isRunning(Number(sleeper)), product: isRunning(pid), folder: existsSync(data) })
+  const found = await until(left, (each) => !Object.values(each).includes(true))
+  t.deepEqual(found, { command: false, product: false, folder: false })
 })
 
 test.serial('a lenient product refuses a strict run, and the console runs no command and asks no URL', async (t) => {

@@ -21,22 +21,24 @@ const atMost = (millis: number, done: Promise<unknown>): Promise<unknown> =>
 
 /** Starts a program without input in a process group of its own. What it has started ends with it. */
 export const startInGroup = ([program, ...words]: readonly [string, ...string[]], env: NodeJS.ProcessEnv): Group => {
+  const will = lastWill('[ -z "$pid" ] || kill -KILL "-$pid"')
   const child = spawn(program, words, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
   const { pid, stdout, stderr } = child
   if (pid === undefined) {
+    will.revoke()
     const ended = once(child, 'error').then(([cause]): Ended => ({
       _tag: 'NotStarted',
       reason: `${program}: ${systemReason(cause)}`,
     }))
     return { stdout: new PassThrough(), stderr: new PassThrough(), ended, stop: async () => undefined }
   }
-  const release = lastWill(`kill -KILL -${pid}`)
+  will.concerns(pid)
   const closed = once(child, 'close')
   let isOver = false
   const ended = once(child, 'exit').then(async (): Promise<Ended> => {
     isOver = true
     signal(-pid, 'SIGKILL')
-    release()
+    will.revoke()
     await atMost(LAST_OUTPUT_MILLIS, closed)
     for (const stream of [stdout, stderr]) stream.destroy()
     const { exitCode, signalCode } = child

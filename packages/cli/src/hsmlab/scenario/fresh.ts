@@ -24,14 +24,14 @@ const onProduct = async <A>(
     ...(nats?.words ?? []),
   ]
   const bin = findAbove(import.meta.url, 'bin/hsmlab.mjs')
-  const release = lastWill('"$1" "$2" down --data "$3"; rm -rf "$3"', process.execPath, bin, folder)
+  const will = lastWill('"$1" "$2" down --data "$3"; rm -rf "$3"', process.execPath, bin, folder)
   try {
     const started = await startDetached(folder, [...words, '--data', folder, '--port', '0'])
     return E.isLeft(started) ? started : await use(folder, nats?.around ?? ((product) => product))
   } finally {
     await down(folder)
     await rm(folder, { recursive: true, force: true })
-    release()
+    will.revoke()
   }
 }
 
