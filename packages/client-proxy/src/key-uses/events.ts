@@ -1,0 +1,54 @@
+import * as t from 'io-ts'
+import { type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+
+/** The log in which the client proxy counts the uses of keys. CloudHSM has no such log. */
+export const KEY_USES_LOG = 'key-uses'
+
+/** The handle under which the uses of all session keys are counted together. No key has it. */
+export const SESSION_KEYS = 0
+
+const Count = struct(
+  {
+    minuteMicros: t.number,
+    clusterId: t.string,
+    handle: t.number,
+    user: t.string,
+    program: t.string,
+    operation: oneOf('sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'),
+    count: t.number,
+  },
+  { refusal: t.strict({ code: t.string, reason: t.string }) },
+)
+
+/**
+ * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
+ * counts, which add up. `user` is empty if nobody was logged in. With `refusal` the uses have failed.
+ */
+export type Count = Readonly<t.TypeOf<typeof Count>>
+
+const Loss = t.strict({
+  why: t.string,
+  records: t.number,
+  fromMicros: t.number,
+  toMicros: t.number,
+  keptIn: t.string,
+})
+
+/**
+ * Uses between `fromMicros` and `toMicros` may be missing. `records`: so many records of the log are known to be lost. `keptIn`: the
+ * folder with the damaged files; empty: there are none.
+ */
+export type Loss = Readonly<t.TypeOf<typeof Loss>>
+
+const EVENTS = {
+  /** The first record, and no other. */
+  CountingBegan: t.strict({ beyondAws: t.literal(true) }),
+  KeyUsed: Count,
+  /** Stands in the place of a damaged record, so that the records after it keep their numbers. */
+  RecordLost: t.strict({}),
+  UsesLost: Loss,
+}
+
+export type UseEvent = EventOf<typeof EVENTS>
+
+export const useFacts: TableFacts<UseEvent> = tableFacts('a record of key uses', EVENTS)

@@ -1,0 +1,55 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Count, KEY_USES_LOG, type Loss, useFacts } from '@hsmlab/client-proxy/key-uses'
+import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
+import { describeOpenFailure } from '@hsmlab/event-store'
+import type { Logs } from '../logs/log-source.ts'
+import type { Answer, Problem } from '../problem.ts'
+
+/**
+ * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
+ * counts, which add up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. The operation `lost`, with
+ * the count 0 and no cluster, keeps the number of a record that was lost or tells of a loss.
+ */
+export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['operation'] | 'lost' }>
+
+/** A loss of counts that was noticed `atMicros`. */
+export type UseLoss = Loss & Readonly<{ atMicros: number }>
+
+/** `countedSinceMicros`: by the machine's clock; `undefined`: the data folder has no log of uses. */
+export type UsesRead = Readonly<{ countedSinceMicros: number | undefined; losses: ReadonlyArray<UseLoss> }>
+
+/** `index` counts from 0 without a gap. `entry` gives the canonical JSON of `use`. */
+export type VisitUse = (use: KeyUse, index: number, entry: () => Uint8Array) => void
+
+const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
+
+/** Passes every count of the log `key-uses` to `visit`, oldest first. Fails if the log is damaged or cannot be read. */
+export const readUses = async ({ sources }: Logs, visit: VisitUse): Answer<UsesRead> => {
+  let countedSinceMicros: number | undefined
+  const losses: UseLoss[] = []
+  let unreadable: Problem | undefined
+  const pass = (use: KeyUse, position: number): void => visit(use, position - 1, () => utf8Bytes(canonicalJson(use)))
+
+  const source = sources.find(({ log }) => log === KEY_USES_LOG)
+  const read = await source?.read(undefined, (position, payload) => {
+    const fact = useFacts.decode(payload)
+    if (E.isLeft(fact)) {
+      const failure = { _tag: 'RecordUnreadable', position, cause: fact.left } as const
+      unreadable = { code: failure._tag, message: describeOpenFailure(failure, KEY_USES_LOG) }
+      return false
+    }
+    const { at, event } = fact.right
+    if (event.type === 'CountingBegan') countedSinceMicros = at
+    else if (event.type === 'KeyUsed') {
+      const { type: _, ...use } = event
+      pass(use, position)
+    } else pass(LOST, position)
+    if (event.type === 'UsesLost') {
+      const { type: _, ...loss } = event
+      losses.push({ ...loss, atMicros: at })
+    }
+    return true
+  })
+  if (read !== undefined && E.isLeft(read)) return read
+  return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
+}
