@@ -5,6 +5,7 @@ import { sendRaw, signedFor } from '../support/raw-aws.ts'
 export type TrailRecord = Readonly<{
   eventName: string
   eventTime: string
+  readOnly: boolean
   recipientAccountId: string
   userIdentity: Readonly<Record<string, unknown>>
   resources?: ReadonlyArray<Readonly<Record<string, string>>>

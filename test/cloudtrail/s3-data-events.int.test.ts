@@ -43,7 +43,7 @@ test("a trail on a bucket gets copies into it, lists, DeleteObjects, and strange
   const records = await until(delivered, (all) => all.some(({ eventName }) => eventName === 'DeleteObjects'))
   const named = (name: string) => records.filter(({ eventName }) => eventName === name)
   const told = records.map(({ eventName, userIdentity }) => `${eventName} by ${String(userIdentity['accountId'])}`)
-  const ofOwner = ['CopyObject', 'CreateMultipartUpload', 'DeleteObjects', 'ListObjectsV2', 'UploadPartCopy']
+  const ofOwner = ['CopyObject', 'CreateMultipartUpload', 'DeleteObjects', 'ListObjects', 'UploadPartCopy']
   const reads = [GUEST, GUEST, 'anonymous'].map((account) => `GetObject by ${account}`)
   t.deepEqual(told.sort(), [...ofOwner.map((name) => `${name} by ${OWNER}`), ...reads].sort())
   t.like(named('CopyObject'), [

@@ -18,6 +18,8 @@ export type CloudTrail = Readonly<{
   now: () => number
   /** The age from which LookupEvents shows an event. */
   lookupDelayMicros: number
+  /** `--strict`. */
+  strict: boolean
   callService: CallService
   /** Seals the private keys that sign digests. */
   sealingKey: Uint8Array

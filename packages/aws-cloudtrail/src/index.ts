@@ -1,5 +1,7 @@
 export { CLOUDTRAIL, type CloudTrailDefinition, EVENTS_LOG } from './definition.ts'
 export { isLostBatch } from './events/event-fold.ts'
 export { openEvents, shortLogText } from './events/open-events.ts'
+export { eventNameOf } from './record/event-names.ts'
+export { KMS_KEY, namedResources, shortNameOf } from './record/named-resources.ts'
 export type { Repair, TrailEvent } from './trails/events.ts'
 export { historyLengthKnown, type TrailState } from './trails/state.ts'

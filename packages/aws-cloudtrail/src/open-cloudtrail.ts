@@ -74,6 +74,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
     events: eventReader(env, events),
     now,
     lookupDelayMicros: strict && isRealTime ? LOOKUP_DELAY_MICROS : 0,
+    strict,
     callService,
     sealingKey: derivedKey(engine, rootKey, 'hsmlab cloudtrail sealing'),
     wake: delivering.wake,

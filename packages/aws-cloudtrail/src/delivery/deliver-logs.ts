@@ -27,8 +27,8 @@ type Found = Readonly<{
   isOwn: boolean
 }>
 
-const collect = async ({ events }: CloudTrail, trail: Trail, from: number): Promise<Outcome<Found>> => {
-  const selects = selectsOf(trail)
+const collect = async ({ events, strict }: CloudTrail, trail: Trail, from: number): Promise<Outcome<Found>> => {
+  const selects = selectsOf(trail, strict)
   const { isMultiRegion } = trail.settings
   const marks = [`"recipientAccountId":"${trail.account}"`, ...(isMultiRegion ? [] : [`"awsRegion":"${trail.region}"`])]
   const drafts = new Map<string, Draft>()

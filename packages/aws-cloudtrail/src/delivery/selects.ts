@@ -1,5 +1,6 @@
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { AdvancedEventSelector, AdvancedFieldSelector, EventSelector } from '../model.ts'
+import { eventNameOf, operationLoggedAs } from '../record/event-names.ts'
 import { arnOf, type TrailRecord } from '../record/trail-record.ts'
 import type { Trail } from '../trails/state.ts'
 
@@ -26,7 +27,7 @@ const basic =
     })
 
 /** Values of a field of advanced selectors ("AdvancedFieldSelector", AWS CloudTrail API Reference). */
-const valuesOf = (record: TrailRecord, field: string): ReadonlyArray<string> => {
+const valuesOf = (record: TrailRecord, field: string, strict: boolean): ReadonlyArray<string> => {
   const { resources = [], userIdentity } = record
   // The first resource is the one that the call is about.
   const [resource] = resources
@@ -35,8 +36,12 @@ const valuesOf = (record: TrailRecord, field: string): ReadonlyArray<string> => 
       return [record.eventCategory]
     case 'eventSource':
       return [record.eventSource]
-    case 'eventName':
-      return [record.eventName]
+    case 'eventName': {
+      const name = eventNameOf(record)
+      // A trail that names the operation must not lose its events in silence.
+      const operation = strict ? undefined : operationLoggedAs(name)
+      return operation === undefined ? [name] : [name, operation]
+    }
     case 'eventType':
       return [record.eventType]
     case 'readOnly':
@@ -70,15 +75,17 @@ const holds = (field: AdvancedFieldSelector, values: ReadonlyArray<string>): boo
 
 /** Of an advanced selector, all fields have to hold. */
 const advanced =
-  (selectors: ReadonlyArray<AdvancedEventSelector>): Selects =>
+  (selectors: ReadonlyArray<AdvancedEventSelector>, strict: boolean): Selects =>
   (record) =>
-    selectors.some(({ FieldSelectors: fields }) => fields.every((field) => holds(field, valuesOf(record, field.Field))))
+    selectors.some(({ FieldSelectors: fields }) =>
+      fields.every((field) => holds(field, valuesOf(record, field.Field, strict))),
+    )
 
 /** Whether a trail wants an event. Its account and Region are another matter. */
-export const selectsOf = ({ selectors }: Pick<Trail, 'selectors'>): Selects => {
+export const selectsOf = ({ selectors }: Pick<Trail, 'selectors'>, strict: boolean): Selects => {
   if (selectors === undefined) return ({ managementEvent }) => managementEvent
   const given = parseJson(selectors.text) as unknown
   return selectors.isAdvanced
-    ? advanced(given as ReadonlyArray<AdvancedEventSelector>)
+    ? advanced(given as ReadonlyArray<AdvancedEventSelector>, strict)
     : basic(given as ReadonlyArray<EventSelector>)
 }

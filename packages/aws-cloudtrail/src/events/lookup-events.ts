@@ -2,8 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Caller, type Outcome, readTimestamp } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
 import { DAY_MICROS, parseJson } from '@hsmlab/event-sourcing'
-import type { Event, LookupAttribute, LookupEventsRequest, LookupEventsResponse } from '../model.ts'
-import { arnOf, type TrailRecord } from '../record/trail-record.ts'
+import type { Event, LookupAttribute, LookupEventsRequest, LookupEventsResponse, Resource } from '../model.ts'
+import { eventNameOf, operationLoggedAs } from '../record/event-names.ts'
+import { KMS_KEY, namedResources, shortNameOf } from '../record/named-resources.ts'
+import type { TrailRecord } from '../record/trail-record.ts'
 import { logUnavailable, refuse } from '../refusals.ts'
 import { type EventReader, linesWith, type ReadBatch } from './event-reader.ts'
 
@@ -25,37 +27,55 @@ const userNameIn = ({ userIdentity: identity }: TrailRecord): string | undefined
 
 const VALUES: Readonly<Record<LookupAttribute['AttributeKey'], (record: TrailRecord) => ReadonlyArray<unknown>>> = {
   EventId: ({ eventID }) => [eventID],
-  EventName: ({ eventName }) => [eventName],
+  EventName: (record) => [record.eventName, eventNameOf(record)],
   ReadOnly: ({ readOnly }) => [String(readOnly)],
   Username: (record) => [userNameIn(record)],
-  ResourceType: ({ resources = [] }) => resources.map(({ type }) => type),
-  ResourceName: ({ resources = [] }) => resources.map(arnOf),
+  ResourceType: (record) => namedResources(record).map(({ type }) => type),
+  ResourceName: (record) => namedResources(record).flatMap(({ name }) => [name, shortNameOf(name)]),
   EventSource: ({ eventSource }) => [eventSource],
   AccessKeyId: ({ userIdentity }) => [userIdentity['accessKeyId']],
 }
 
-/** Texts that the line of a wanted record has: most lines are passed over by them, unread. */
-const marksOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => {
-  const { AttributeKey: key, AttributeValue: value = '' } = attribute ?? {}
+/** A text that the line of each record with this attribute has, if there is one. */
+const markOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): string | undefined => {
   const text = JSON.stringify(value)
-  return [
-    ...(key === undefined || key === 'ReadOnly' ? [] : [key === 'Username' ? text.slice(1) : text]),
-    `"recipientAccountId":"${accountRegion.account}"`,
-    `"awsRegion":"${accountRegion.region}"`,
-  ]
+  if (key === 'ReadOnly' || key === 'ResourceType') return undefined
+  if (key === 'EventName' && operationLoggedAs(value) !== undefined) return '"s3.amazonaws.com"'
+  // A name may be the end of an ARN.
+  return key === 'Username' || key === 'ResourceName' ? text.slice(1) : text
+}
+
+/** Texts that the line of a wanted record has: most lines are passed over by them, unread. */
+const marksOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => [
+  ...[(attribute && markOf(attribute)) ?? []].flat(),
+  `"recipientAccountId":"${accountRegion.account}"`,
+  `"awsRegion":"${accountRegion.region}"`,
+]
+
+/** Keys and roles stand under their ARNs, all others under their names or ids ("Resource", AWS CloudTrail API Reference). */
+const resourcesOf = (record: TrailRecord): ReadonlyArray<Resource> => {
+  const named = namedResources(record)
+  const hasKeyArn = named.some(({ type, name }) => type === KMS_KEY && name.startsWith('arn:'))
+  const listed = new Map<string, Resource>()
+  for (const { type, name } of named) {
+    if (type === KMS_KEY && hasKeyArn && !name.startsWith('arn:')) continue
+    const ResourceName = type === KMS_KEY || type === 'AWS::IAM::Role' ? name : shortNameOf(name)
+    listed.set(`${type} ${ResourceName}`, { ResourceType: type, ResourceName })
+  }
+  return [...listed.values()]
 }
 
 const eventOf = (record: TrailRecord, line: string): Event => {
   const { accessKeyId } = record.userIdentity
   return {
     EventId: record.eventID,
-    EventName: record.eventName,
+    EventName: eventNameOf(record),
     ReadOnly: String(record.readOnly),
     ...(typeof accessKeyId === 'string' ? { AccessKeyId: accessKeyId } : {}),
     EventTime: readTimestamp(record.eventTime),
     EventSource: record.eventSource,
     Username: userNameIn(record),
-    Resources: (record.resources ?? []).map(({ type, ARN }) => ({ ResourceType: type, ResourceName: ARN })),
+    Resources: resourcesOf(record),
     CloudTrailEvent: line,
   }
 }

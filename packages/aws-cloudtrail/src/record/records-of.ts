@@ -14,6 +14,7 @@ import {
 } from '@hsmlab/aws-front'
 import { parseArn } from '@hsmlab/policy'
 import type { HasRandom, HttpHead } from '@hsmlab/ports'
+import { eventNameOf } from './event-names.ts'
 import { membersShown } from './members.ts'
 import { EVENT_VERSION, shortened, type TrailRecord } from './trail-record.ts'
 import type { IdentityOf } from './user-identity.ts'
@@ -114,12 +115,13 @@ export const recordsOf = (
   const region = view.region ?? caller.accountRegion.region
   const account = view.accountId ?? caller.accountRegion.account
   const isData = service.trail?.data?.has(operation) === true
+  const eventSource = `${service.model.signingName}.amazonaws.com`
   const own: TrailRecord = {
     eventVersion: EVENT_VERSION,
     userIdentity: view.userIdentity ?? identityOf(caller, via),
     eventTime: eventTime(atMicros),
-    eventSource: `${service.model.signingName}.amazonaws.com`,
-    eventName: operation,
+    eventSource,
+    eventName: eventNameOf({ eventSource, eventName: operation }),
     awsRegion: region,
     sourceIPAddress,
     userAgent,
