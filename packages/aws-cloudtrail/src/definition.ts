@@ -31,6 +31,10 @@ export const CLOUDTRAIL: CloudTrailDefinition = {
       .map(({ arn, settings, isLogging }) => ({ arn, bucket: settings.bucket, isLogging }))
       .sort((a, b) => (a.arn < b.arn ? -1 : 1)),
   }),
+  dependants: ({ trails }) =>
+    [...trails.values()].flatMap(({ arn: name, settings: { kmsKeyArn: keyArn } }) =>
+      keyArn === '' ? [] : [{ keyArn, kind: 'trail', name } as const],
+    ),
   internalError: { code: 'InternalFailure', status: 500 },
   otherLogs: [EVENTS_LOG],
   load: () => import('./open-cloudtrail.ts'),

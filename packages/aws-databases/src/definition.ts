@@ -1,4 +1,4 @@
-import type { RunningService, ServiceDefinition } from '@hsmlab/aws-kit'
+import type { Dependant, RunningService, ServiceDefinition } from '@hsmlab/aws-kit'
 import type { DatabasesEnv } from './open-databases.ts'
 import { canonicalDatabases } from './state/canonical.ts'
 import { type DatabaseEvent, databaseFacts } from './state/events.ts'
@@ -15,6 +15,11 @@ export type DatabasesDefinition = ServiceDefinition<
   DatabasesSummary
 >
 
+function* dependants({ instances, snapshots }: DatabasesState): Generator<Dependant> {
+  for (const [name, { seal }] of instances) if (seal) yield { keyArn: seal.keyArn, kind: 'database', name }
+  for (const [name, { seal }] of snapshots) if (seal) yield { keyArn: seal.keyArn, kind: 'database snapshot', name }
+}
+
 /** RDS and Redshift, which share one log. */
 export const DATABASES: DatabasesDefinition = {
   name: 'databases',
@@ -25,6 +30,7 @@ export const DATABASES: DatabasesDefinition = {
   stateVersion: 1,
   canonical: canonicalDatabases,
   summary: summaryOf,
+  dependants,
   internalError: { code: 'InternalFailure', status: 500 },
   makesRoom: ({ type }) => ['InstanceDeletionStarted', 'InstanceDeleted', 'SnapshotDeleted'].includes(type),
   filesFolder: 'files',

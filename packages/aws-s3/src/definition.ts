@@ -1,6 +1,7 @@
 import type { ServiceDefinition } from '@hsmlab/aws-kit'
 import type { RunningS3, S3Env } from './open-s3.ts'
 import { canonicalS3 } from './state/canonical.ts'
+import { s3Dependants } from './state/dependants.ts'
 import { type S3Event, s3Facts } from './state/events.ts'
 import { evolveS3 } from './state/evolve.ts'
 import { emptyState, type S3State } from './state/state.ts'
@@ -24,6 +25,7 @@ export const S3: S3Definition = {
       .map(({ name, owner, region, objects }) => ({ name, owner, region, keys: objects.size }))
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
   }),
+  dependants: s3Dependants,
   internalError: { code: 'InternalError', status: 500 },
   makesRoom: ({ type }) => ['VersionDeleted', 'UploadAborted', 'BucketDeleted'].includes(type),
   filesFolder: 'objects',

@@ -1,4 +1,4 @@
-import type { ServiceDefinition } from '@hsmlab/aws-kit'
+import type { Dependant, ServiceDefinition } from '@hsmlab/aws-kit'
 import type { EbsEnv, RunningEbs } from './open-ebs.ts'
 import { canonicalEbs } from './state/canonical.ts'
 import { type EbsEvent, ebsFacts } from './state/events.ts'
@@ -29,6 +29,11 @@ const summary = ({ volumes, snapshots }: EbsState): EbsSummary => ({
   })),
 })
 
+function* dependants({ volumes, snapshots }: EbsState): Generator<Dependant> {
+  for (const [name, { seal }] of volumes) if (seal) yield { keyArn: seal.keyArn, kind: 'volume', name }
+  for (const [name, { seal }] of snapshots) if (seal) yield { keyArn: seal.keyArn, kind: 'snapshot', name }
+}
+
 export type EbsDefinition = ServiceDefinition<EbsState, EbsEvent, EbsEnv, RunningEbs, 'ebs', EbsSummary>
 
 export const EBS: EbsDefinition = {
@@ -40,6 +45,7 @@ export const EBS: EbsDefinition = {
   stateVersion: 1,
   canonical: canonicalEbs,
   summary,
+  dependants,
   internalError: { code: 'InternalError', status: 500 },
   makesRoom: ({ type }) => ['VolumeDeleted', 'VolumeDetached', 'SnapshotDeleted', 'InstanceTerminated'].includes(type),
   filesFolder: 'blocks',

@@ -51,6 +51,13 @@ export type ServiceCode<State, Event, Env, Running> = Readonly<{
   open: (env: Env, log: ServiceLog<State, Event>) => Opening<Running>
 }>
 
+/** Something that cannot be read without a KMS key. `name`: as its service's API takes it. */
+export type Dependant = Readonly<{
+  keyArn: string
+  kind: 'object' | 'upload' | 'volume' | 'snapshot' | 'database' | 'database snapshot' | 'trail'
+  name: string
+}>
+
 /** All that is known of a service's log without running the service. */
 export type LogDefinition<State, Event, Name extends string = string, Summary extends object = object> = Readonly<{
   /** Names the log and its folder, and is part of its key. It never changes. */
@@ -68,6 +75,8 @@ export type LogDefinition<State, Event, Name extends string = string, Summary ex
   canonical: (state: State) => string
   /** What `hsmlab replay` shows of a state, without secrets. */
   summary: (state: State) => Summary
+  /** What it has encrypted under KMS keys, for `hsmlab audit`. */
+  dependants?: (state: State) => Iterable<Dependant>
   /** The error of calls while the log cannot be written. */
   internalError: Readonly<{ code: string; status: number }>
   /** Whether an event makes room on the disk. Such a change is written when the disk is full too. */

@@ -13,6 +13,8 @@ export type LiveState = Readonly<{ length: number; bytes: Uint8Array }>
  */
 export type LogSource = Readonly<{
   log: LogName
+  /** How many records it has, where that is known without reading them. */
+  length?: number
   read: (length: number | undefined, visit: VisitPayload) => Answer<void>
   /** `undefined` when the product or the HSM is not running. */
   live: (() => Answer<LiveState>) | undefined

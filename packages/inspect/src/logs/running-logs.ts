@@ -50,8 +50,9 @@ const liveOf = (control: ControlClient, log: LogName): LogSource['live'] => {
 export const runningLogs = async (control: ControlClient, env: HasSha256, macKeyOf: MacKeyOf): Answer<Logs> => {
   const answer = await control.call('logs', {})
   if (E.isLeft(answer)) return answer
-  const sources = answer.right.logs.map(({ log }): LogSource => ({
+  const sources = answer.right.logs.map(({ log, length }): LogSource => ({
     log,
+    length,
     read: readFrom(control, env, log, macKeyOf),
     live: liveOf(control, log),
   }))

@@ -13,7 +13,7 @@ import {
 import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { Answer, Problem } from '../problem.ts'
 
 export const hsmFold: StateFold<HsmState, HsmEvent> = {
   empty: blankHsm,
@@ -23,6 +23,11 @@ export const hsmFold: StateFold<HsmState, HsmEvent> = {
   },
   facts: { encode: encodeHsmFact, decode: decodeHsmFact },
 }
+
+export const unreadableRecord = (log: string, position: number): Problem => ({
+  code: 'FactUnreadable',
+  message: `Record ${position} of the log of ${log} cannot be read. A newer version of hsmlab may have written it.`,
+})
 
 /** Replays a log from its first record, with the functions that the running product uses. */
 export const foldLog = async <State, Event>(
@@ -34,11 +39,7 @@ export const foldLog = async <State, Event>(
   const read = await source.read(end.length, (_position, payload) => apply(payload))
   if (E.isLeft(read)) return read
   const folded = result()
-  if (E.isRight(folded)) return folded
-  return E.left({
-    code: 'FactUnreadable',
-    message: `Record ${folded.left.position} of the log of ${source.log} cannot be read. A newer version of hsmlab may have written it.`,
-  })
+  return E.isRight(folded) ? folded : E.left(unreadableRecord(source.log, folded.left.position))
 }
 
 /** How a log folds, and its state as text. Two states are equal if and only if their texts are. */

@@ -12,3 +12,4 @@ export { momentAtMachineTime, momentAtRegionTime, type TimeMove, timeMovesIn } f
 export { hasRegionTime } from './place.ts'
 export { eventsUpTo, type LineEvent } from '../timeline/event-line.ts'
 export { keptHistory, type KeptMoment } from '../timeline/kept-history.ts'
+export type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from '../story/story.ts'

@@ -5,10 +5,11 @@ import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { kindOf } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
+import { microsOf, type When } from './when.ts'
 
-/** A place in history: a moment in microseconds of Unix time, or the first `length` records of one log. */
+/** A place in history: a moment, or the first `length` records of one log. */
 export type Place =
-  Readonly<{ _tag: 'time'; atMicros: number }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
+  Readonly<{ _tag: 'time'; atMicros: When }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
 
 /** Their records have the Region's time; those of HSMs the machine's. */
 export const hasRegionTime = (log: LogName): boolean => log === 'controller' || serviceNamed(log) !== undefined
@@ -21,7 +22,7 @@ const timeOf = ({ log }: LogSource, payload: Uint8Array): number => {
 /** The moment of a place. That of a position is the time of its last record. A given time is the Region's. */
 export const momentOf = async (logs: Logs, place: Place): Answer<Moment> => {
   const moves = await timeMovesIn(logs)
-  if (place._tag === 'time') return E.right(momentAtRegionTime(moves, place.atMicros))
+  if (place._tag === 'time') return E.right(momentAtRegionTime(moves, microsOf(place.atMicros, moves)))
   const { log, length } = place
   const source = logs.sources.find((each) => each.log === log)
   if (source === undefined) return E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` })

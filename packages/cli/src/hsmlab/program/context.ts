@@ -4,10 +4,12 @@ import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import type { When } from '@hsmlab/inspect'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 import { type Colour, colourFor } from '../../shared/colour.ts'
 import { dataDirectory, type Environment } from '../../shared/data-directory.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem } from '../outcome.ts'
+import { TIME_EXPECTED, typedTime } from '../typed-time.ts'
 
 export type HsmlabIo = Readonly<{
   environment: Environment
@@ -140,6 +142,15 @@ export const durationArgument =
     const millis = Number(amount) * (UNITS[unit] ?? 0)
     if (millis >= 1 && millis <= millisMax) return millis
     throw new InvalidArgumentError(expected)
+  }
+
+/** Reads a time as people type it. With `isEnd`, a whole day is included. */
+export const timeArgument =
+  (isEnd: boolean) =>
+  (text: string): When => {
+    const when = typedTime(text, isEnd)
+    if (when !== undefined) return when
+    throw new InvalidArgumentError(`Give ${TIME_EXPECTED}.`)
   }
 
 const REGION = /^[a-z]{2}(-gov)?-(east|west|north|south|central){1,2}-\d$/

@@ -1,19 +1,7 @@
 import { auditActionText } from '@hsmlab/domain/hsm'
 import type { AuditAct, AuditPeriod } from '@hsmlab/inspect'
-import { keyText, visible } from './words.ts'
-
-/** With these, spreadsheets take a cell for a formula (OWASP, "CSV Injection"). */
-const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u
-
-/** Text of people: an apostrophe in front keeps a formula from being one. */
-const textCell = (text: string): string => {
-  const shown = visible(text)
-  return BEGINS_FORMULA.test(shown) ? `'${shown}` : shown
-}
-
-/** RFC 4180: every cell in quotes. */
-const line = (cells: ReadonlyArray<string | number>): string =>
-  `${cells.map((cell) => `"${String(cell).replaceAll('"', '""')}"`).join(',')}\r\n`
+import { csvHead, csvLine, csvTime } from '../csv.ts'
+import { keyText } from './words.ts'
 
 const COLUMNS = [
   'time (UTC)',
@@ -37,14 +25,14 @@ const cellsOf = (
 ): ReadonlyArray<string | number> => {
   const { hsmId, sequence, opcode, keyHandle, publicKeyHandle = 0, responseCode, responseText, session } = record
   return [
-    new Date(Math.floor(record.timeMicros / 1000)).toISOString(),
+    csvTime(record.timeMicros),
     hsmId,
     sequence,
-    textCell(by),
+    by,
     auditActionText(record),
-    textCell(about),
+    about,
     keyHandle === undefined ? '' : keyText(keyHandle),
-    textCell(keyHandle === undefined ? '' : (labels(hsmId, keyHandle) ?? '')),
+    keyHandle === undefined ? '' : (labels(hsmId, keyHandle) ?? ''),
     publicKeyHandle === 0 ? '' : keyText(publicKeyHandle),
     responseCode,
     responseText,
@@ -53,6 +41,6 @@ const cellsOf = (
   ]
 }
 
-/** One line for each record. The byte order mark tells Excel that it is UTF-8. */
+/** One line for each record. */
 export const auditCsv = (period: AuditPeriod): string =>
-  `\u{feff}${line(COLUMNS)}${period.acts.map((act) => line(cellsOf(act, period))).join('')}`
+  `${csvHead(COLUMNS)}${period.acts.map((act) => csvLine(cellsOf(act, period))).join('')}`

@@ -1,0 +1,69 @@
+import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import type { When } from '@hsmlab/inspect'
+
+export const TIME_EXPECTED =
+  'a time in UTC: 2026-05-17, 2026-05-17T09:00, 09:00, today, yesterday, tuesday, now, or 2h for two hours ago'
+
+const SECOND = 1_000_000
+const UNITS: ReadonlyArray<readonly [RegExp, number]> = [
+  [/^ms$/, 1000],
+  [/^(s|secs?|seconds?)$/, SECOND],
+  [/^(m|mins?|minutes?)$/, 60 * SECOND],
+  [/^(h|hrs?|hours?)$/, 3600 * SECOND],
+  [/^(d|days?)$/, DAY_MICROS],
+  [/^(w|weeks?)$/, 7 * DAY_MICROS],
+]
+const WEEKDAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday']
+
+type FromNow = (nowMicros: number) => number
+
+/** `2h`, `1h30m`, `1.5 days ago`. */
+const agoMicros = (text: string): number | undefined => {
+  const amounts = text.replace(/^-| ago$/, '')
+  if (!/^(\d{1,9}(\.\d{1,6})? ?[a-z]{1,7} ?){1,6}$/.test(amounts)) return undefined
+  let sum = 0
+  for (const [, amount, unit = ''] of amounts.matchAll(/([\d.]+) ?([a-z]+)/g)) {
+    sum += Number(amount) * (UNITS.find(([name]) => name.test(unit))?.[1] ?? Number.NaN)
+  }
+  return Number.isNaN(sum) ? undefined : Math.round(sum)
+}
+
+const daysAgo =
+  (days: (weekday: number) => number): FromNow =>
+  (now) =>
+    now - (now % DAY_MICROS) - days(new Date(now / 1000).getUTCDay()) * DAY_MICROS
+
+/** The first moment of a day. A weekday is the last one before today. */
+const dayOf = (text: string): FromNow | undefined => {
+  if (text === '' || text === 'today') return daysAgo(() => 0)
+  if (text === 'yesterday') return daysAgo(() => 1)
+  const name = text.replace(/^last /, '')
+  const weekday = WEEKDAYS.findIndex((each) => each === name || each.slice(0, 3) === name)
+  if (weekday >= 0) return daysAgo((today) => ((today - weekday + 6) % 7) + 1)
+  const millis = /^\d{4}-\d{2}-\d{2}$/.test(text) ? Date.parse(text) : Number.NaN
+  // Date.parse takes 30 February for a day in March.
+  return Number.isNaN(millis) || !new Date(millis).toISOString().startsWith(text) ? undefined : () => millis * 1000
+}
+
+const CLOCK = /(?:^|[t ])([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.\d{1,9})?))? ?(?:z|utc|([+-])(\d{2}):?(\d{2})?)?$/
+
+const clockMicros = ([, hours, minutes, seconds = '0', sign, zoneHours = '0', zoneMinutes = '0']: RegExpExecArray) => {
+  const zone = (Number(zoneHours) * 60 + Number(zoneMinutes)) * (sign === '-' ? -1 : 1)
+  return (Number(hours) * 60 + Number(minutes) - zone) * 60 * SECOND + Math.round(Number(seconds) * SECOND)
+}
+
+/**
+ * Reads a time as people type it. A whole day is its first moment; with `isEnd`, the first moment after it. `undefined`: it is
+ * no time.
+ */
+export const typedTime = (typed: string, isEnd = false): When | undefined => {
+  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')
+  const ago = text === 'now' ? 0 : agoMicros(text)
+  if (ago !== undefined) return (now) => Math.max(0, now - ago)
+  const clock = CLOCK.exec(text)
+  const day = text === '' ? undefined : dayOf(text.slice(0, clock?.index))
+  if (day === undefined) return undefined
+  const wholeDay = isEnd ? DAY_MICROS : 0
+  const after = clock === null ? wholeDay : clockMicros(clock)
+  return (now) => day(now) + after
+}

@@ -1,0 +1,149 @@
+import {
+  auditOf,
+  firstAuditCursor,
+  type HsmEvent,
+  type HsmFact,
+  type KeyOrigin,
+  type KeyRecord,
+} from '@hsmlab/domain/hsm'
+import type { AttributeChange, HsmKeyEvent, Made, ShareChange } from './hsm-key.ts'
+import { type Reference, referenceTo } from './reference.ts'
+
+/** What one fact of an HSM says of one key. `record`: the key from now on. Without `event` it has no audit record. */
+export type Sighting = Readonly<{
+  handle: number
+  event?: HsmKeyEvent | undefined
+  record?: KeyRecord | undefined
+  otherHalf?: number
+  isDeleted?: true
+}>
+
+/** `by`: who was logged in on the session. */
+export type Sightings = Readonly<{
+  sightings: ReadonlyArray<Sighting>
+  reference: Reference | undefined
+  by: string | undefined
+}>
+
+/** Follows the facts of one HSM from its first. */
+export interface HsmFollower {
+  readonly follow: (fact: HsmFact) => Sightings
+  readonly clusterId: () => string
+  /** The handles of the token keys that the HSM has. */
+  readonly held: () => Iterable<number>
+}
+
+const changesOf = ({ mutable: before }: KeyRecord, { mutable: after }: KeyRecord): ReadonlyArray<AttributeChange> =>
+  (Object.keys({ ...before, ...after }) as ReadonlyArray<AttributeChange['name']>)
+    .filter((name) => before[name] !== after[name])
+    .map((name) => ({ name, from: before[name], to: after[name] }))
+
+const sharesOf = (before: KeyRecord, after: KeyRecord): ReadonlyArray<ShareChange> => {
+  const stamps = new Map(Object.entries(before.shares).map(([username, { stamp }]) => [username, stamp]))
+  return Object.entries(after.shares)
+    .filter(([username, { stamp }]) => stamps.get(username) !== stamp)
+    .map(([username, { shared }]) => ({ username, isShared: shared }))
+}
+
+const made = (handle: number, record: KeyRecord | undefined, origin?: KeyOrigin): Sighting => {
+  const how = origin?.by ?? 'generate'
+  const through = origin === undefined || origin.by === 'import' ? {} : { through: origin.through }
+  const event: Made = { _tag: 'Made', how, ...through, ...(record && { record }) }
+  return { handle, event, record }
+}
+
+const created = (handle: number, record: KeyRecord | undefined, origin: KeyOrigin): ReadonlyArray<Sighting> => [
+  made(handle, record, origin),
+  ...(origin.by === 'copy' ? [{ handle: origin.through, event: { _tag: 'Copied', handle } as const }] : []),
+]
+
+const pair = (one: Sighting, other: Sighting): ReadonlyArray<Sighting> => [
+  { ...one, otherHalf: other.handle },
+  { ...other, otherHalf: one.handle },
+]
+
+type Held = ReadonlyMap<number, KeyRecord>
+
+const changed = (held: Held, { what, record }: Extract<HsmEvent, { type: 'KeyChanged' }>): HsmKeyEvent => {
+  const before = held.get(record.handle)
+  if (before === undefined) return { _tag: 'Kept', record }
+  return what === 'share'
+    ? { _tag: 'Shared', shares: sharesOf(before, record), record }
+    : { _tag: 'Changed', changes: changesOf(before, record), record }
+}
+
+const sightingsOf = (event: HsmEvent, held: Held, backupId: string): ReadonlyArray<Sighting> => {
+  switch (event.type) {
+    case 'KeyGenerated':
+      return [made(event.record.handle, event.record)]
+    case 'KeyPairGenerated': {
+      const { privateRecord, publicRecord } = event
+      return pair(made(privateRecord.handle, privateRecord), made(publicRecord.handle, publicRecord))
+    }
+    case 'KeyCreated':
+      return created(event.record.handle, event.record, event.origin)
+    case 'SessionKeyGenerated':
+      return [made(event.handle, undefined)]
+    case 'SessionKeyPairGenerated':
+      return pair(made(event.privateHandle, undefined), made(event.publicHandle, undefined))
+    case 'SessionKeyCreated':
+      return created(event.handle, undefined, event.origin)
+    case 'SessionKeyDestroyed':
+      return [{ handle: event.handle, event: { _tag: 'Deleted' }, isDeleted: true }]
+    case 'KeyWrapped':
+      return [
+        { handle: event.handle, event: { _tag: 'Wrapped', under: event.through } },
+        { handle: event.through, event: { _tag: 'WrappedOther', handle: event.handle } },
+      ]
+    case 'KeyInserted': {
+      const { record, source } = event
+      const { handle } = record
+      if (source === 'peer' || held.has(handle)) return [{ handle, record }]
+      return [{ handle, record, event: source === 'backup' ? { _tag: 'Restored', backupId } : { _tag: 'Replicated' } }]
+    }
+    case 'KeyChanged':
+      return [{ handle: event.record.handle, record: event.record, event: changed(held, event) }]
+    case 'KeyDeleted': {
+      const told = event.source === 'client' ? ({ _tag: 'Deleted' } as const) : undefined
+      return [{ handle: event.tombstone.handle, event: told, isDeleted: true }]
+    }
+    case 'HsmZeroized':
+      return [...held.keys()].map((handle) => ({ handle, event: { _tag: 'Zeroized' } }))
+    default:
+      return []
+  }
+}
+
+export const hsmFollower = (hsmId: string): HsmFollower => {
+  const held = new Map<number, KeyRecord>()
+  const users = new Map<number, string>()
+  let cursor = firstAuditCursor
+  let clusterId = ''
+  /** A restore has one audit record for all its keys. */
+  let restore: Readonly<{ backupId: string; reference: Reference | undefined }> = { backupId: '', reference: undefined }
+
+  const follow: HsmFollower['follow'] = (fact) => {
+    const { event } = fact
+    const audited = auditOf(cursor, fact)
+    cursor = audited.cursor
+    // An AES wrapping has a second record, which names the wrapping key.
+    const record = audited.records.find(({ opcode }) => opcode !== 'CN_NIST_AES_WRAP')
+    const own = record === undefined ? undefined : referenceTo(hsmId, record.sequence)
+    const by = 'session' in event ? users.get(event.session) : undefined
+    const sightings = sightingsOf(event, held, restore.backupId)
+    for (const each of sightings) {
+      if (each.record !== undefined) held.set(each.handle, each.record)
+      if (each.isDeleted === true) held.delete(each.handle)
+    }
+    if (event.type === 'HsmProvisioned') clusterId = event.clusterId
+    else if (event.type === 'BackupRestoreStarted') restore = { backupId: event.backupId, reference: own }
+    else if (event.type === 'LoginSucceeded') users.set(event.session, event.username)
+    else if (event.type === 'LoggedOut' || event.type === 'ApplicationFinalized') users.delete(event.session)
+    else if (event.type === 'HsmBooted') users.clear()
+    else if (event.type === 'HsmZeroized') held.clear()
+    const isRestored = event.type === 'KeyInserted' && event.source === 'backup'
+    return { sightings, by, reference: isRestored ? restore.reference : own }
+  }
+
+  return { follow, clusterId: () => clusterId, held: () => held.keys() }
+}

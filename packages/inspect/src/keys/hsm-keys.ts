@@ -1,0 +1,110 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { HsmIdCodec } from '@hsmlab/domain'
+import { decodeHsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
+import type { Logs } from '../logs/log-source.ts'
+import { type BrokenLog, departuresIn } from '../replay/departures.ts'
+import { unreadableRecord } from '../replay/fold.ts'
+import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
+import type { HsmKey, HsmKeyStep, Made } from './hsm-key.ts'
+import { hsmFollower, type Sighting } from './hsm-key-sightings.ts'
+
+type Gathered = {
+  readonly clusterId: string
+  readonly handle: number
+  readonly steps: HsmKeyStep[]
+  readonly holders: string[]
+  otherHalf?: number
+  record?: KeyRecord
+  /** The first deletion of each generation counts: an HSM that was away learns of it later. */
+  deleted?: Readonly<{ atMicros: number; generation: number }>
+}
+
+const isNewer = (record: KeyRecord, than: KeyRecord | undefined): boolean =>
+  than === undefined ||
+  record.generation > than.generation ||
+  (record.generation === than.generation && (latestStamp(record) ?? '') >= (latestStamp(than) ?? ''))
+
+const note = (key: Gathered, { record, otherHalf, isDeleted }: Sighting, atMicros: number, generation: number) => {
+  if (otherHalf !== undefined) key.otherHalf = otherHalf
+  if (record !== undefined && isNewer(record, key.record)) key.record = record
+  if (isDeleted !== true) return
+  const { deleted = { atMicros: Infinity, generation } } = key
+  if (generation > deleted.generation || (generation === deleted.generation && atMicros < deleted.atMicros)) {
+    key.deleted = { atMicros, generation }
+  }
+}
+
+/** Clones of a cluster give out the same handles, so the key's value counts too. */
+const identityOf = ({ clusterId, handle, record }: Gathered): string => {
+  if (record === undefined) return `${clusterId} ${handle}`
+  const { CKA_MODULUS, CKA_EC_POINT, CKA_CHECK_VALUE } = record.fixed
+  return `${record.maskingKeyId} ${handle} ${(CKA_MODULUS ?? CKA_EC_POINT ?? CKA_CHECK_VALUE ?? record.sealed).slice(0, 64)}`
+}
+
+const isMade = (step: HsmKeyStep): step is HsmKeyStep<Made> => step.event._tag === 'Made'
+
+/** A key that came from a backup or a clone learns from the original how it was made. */
+const finished = (gathered: ReadonlyArray<Gathered>): ReadonlyArray<HsmKey> => {
+  const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
+  return gathered.map((key) => {
+    const { clusterId, handle, record, holders, deleted, steps } = key
+    const identity = identityOf(key)
+    const original = originals.get(identity)
+    const isDeleted = deleted !== undefined && deleted.generation >= (record?.generation ?? 0)
+    return {
+      clusterId,
+      handle,
+      identity,
+      record,
+      otherHalf: original?.otherHalf,
+      made: original?.steps.find(isMade),
+      holders: holders.sort(),
+      deletedAtMicros: isDeleted ? deleted.atMicros : undefined,
+      steps: steps.sort((a, b) => a.atMicros - b.atMicros),
+    }
+  })
+}
+
+export type HsmKeys = Readonly<{ keys: ReadonlyArray<HsmKey>; broken: ReadonlyArray<BrokenLog> }>
+
+/** Every key that an HSM has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
+export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?: Moment): Promise<HsmKeys> => {
+  const keys = new Map<string, Gathered>()
+  const keyAt = (clusterId: string, handle: number): Gathered => {
+    const name = `${clusterId} ${handle}`
+    const key = keys.get(name) ?? { clusterId, handle, steps: [], holders: [] }
+    keys.set(name, key)
+    return key
+  }
+  const departures = await departuresIn(logs)
+  const broken: BrokenLog[] = []
+  for (const { log: hsmId, read } of logs.sources) {
+    if (!HsmIdCodec.is(hsmId)) continue
+    const departure = departures.get(hsmId)
+    const hsm = hsmFollower(hsmId)
+    let unreadable: number | undefined
+    const ended = await read(undefined, (position, payload) => {
+      const fact = decodeHsmFact(payload)
+      if (E.isLeft(fact)) unreadable = position
+      if (E.isLeft(fact) || fact.right.at > (end?.machineMicros ?? Infinity)) return false
+      const { sightings, reference, by } = hsm.follow(fact.right)
+      const { at, event: happened } = fact.right
+      const generation = happened.type === 'KeyDeleted' ? happened.tombstone.generation : 0
+      for (const sighting of sightings) {
+        const key = keyAt(hsm.clusterId(), sighting.handle)
+        const atMicros = momentAtMachineTime(moves, at).regionMicros
+        note(key, sighting, atMicros, generation)
+        const { event } = sighting
+        if (event !== undefined && reference !== undefined) key.steps.push({ atMicros, hsmId, reference, by, event })
+      }
+      return true
+    })
+    const problem = E.isLeft(ended) ? ended.left : unreadable !== undefined && unreadableRecord(hsmId, unreadable)
+    if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
+    if (departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)) continue
+    for (const handle of hsm.held()) keyAt(hsm.clusterId(), handle).holders.push(hsmId)
+  }
+  // A backup also brings the tombstones of keys that this cluster never had.
+  const known = [...keys.values()].filter(({ record, steps }) => record !== undefined || steps.length > 0)
+  return { keys: finished(known), broken }
+}

@@ -1,0 +1,41 @@
+import type { KmsState } from '@hsmlab/aws-kms'
+import type { Logs } from '../logs/log-source.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { type Moment, type TimeMove, timeMovesIn } from '../replay/moment.ts'
+import { hexOf, type HsmKey } from './hsm-key.ts'
+import { hsmKeysIn } from './hsm-keys.ts'
+import { type KmsKeyHistory, kmsKeysIn } from './kms-keys.ts'
+
+/** Every key that ever was, with its steps. All times are the Region's. */
+export type KeyIndex = Readonly<{
+  hsmKeys: ReadonlyArray<HsmKey>
+  kmsKeys: ReadonlyArray<KmsKeyHistory>
+  /** KMS at the end, with its grants and key stores. */
+  kms: KmsState
+  hsmKey: (clusterId: string, handle: number) => HsmKey | undefined
+  /** The KMS key whose material this key of an HSM is. */
+  kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
+  moves: ReadonlyArray<TimeMove>
+  /** Logs that could not be read to their ends. */
+  broken: ReadonlyArray<BrokenLog>
+}>
+
+/** Reads the logs of all HSMs and of KMS once, up to `end` or to their ends. */
+export const keyIndexIn = async (logs: Logs, end?: Moment): Promise<KeyIndex> => {
+  const moves = await timeMovesIn(logs)
+  const hsms = await hsmKeysIn(logs, moves, end)
+  const kms = await kmsKeysIn(logs, end)
+  const byHandle = new Map(hsms.keys.map((key) => [`${key.clusterId} ${key.handle}`, key]))
+  const hsmKey: KeyIndex['hsmKey'] = (clusterId, handle) => byHandle.get(`${clusterId} ${handle}`)
+  const backed = new Map<string, KmsKeyHistory>()
+  for (const history of kms.keys) {
+    const { backing } = history.key
+    if (backing !== undefined) backed.set(`${backing.handle} ${backing.backingId}`, history)
+  }
+  const kmsKeyOf: KeyIndex['kmsKeyOf'] = ({ handle, made, record }) => {
+    const first = made?.event.record ?? record
+    return first === undefined ? undefined : backed.get(`${handle} ${hexOf(first.mutable.CKA_ID)}`)
+  }
+  const broken = [...hsms.broken, ...kms.broken]
+  return { hsmKeys: hsms.keys, kmsKeys: kms.keys, kms: kms.state, hsmKey, kmsKeyOf, moves, broken }
+}

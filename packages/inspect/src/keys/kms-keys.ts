@@ -1,0 +1,84 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { KMS, type KmsEvent, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
+import type { Logs } from '../logs/log-source.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { unreadableRecord } from '../replay/fold.ts'
+import type { Moment } from '../replay/moment.ts'
+import { type Reference, referenceTo } from './reference.ts'
+
+/** The key lost an alias: it was deleted, or it points to another key now. */
+export type AliasLost = Readonly<{ type: 'AliasLost'; name: string; toArn: string | undefined }>
+
+/** `atMicros`: the Region's time. `eventId`: of the call in CloudTrail, where the log says so. */
+export type KmsKeyStep = Readonly<{
+  atMicros: number
+  reference: Reference
+  eventId: string | undefined
+  event: KmsEvent | AliasLost
+}>
+
+/** A key of KMS, also a deleted one. `key`: as it is now, or was last. */
+export type KmsKeyHistory = Readonly<{
+  key: KmsKey
+  /** Names, such as `alias/payroll`. */
+  aliases: ReadonlyArray<string>
+  deletedAtMicros: number | undefined
+  /** Oldest first. Uses are not among them: CloudTrail has those. */
+  steps: ReadonlyArray<KmsKeyStep>
+}>
+
+export type KmsKeys = Readonly<{
+  keys: ReadonlyArray<KmsKeyHistory>
+  state: KmsState
+  broken: ReadonlyArray<BrokenLog>
+}>
+
+const lostAlias = ({ aliases }: KmsState, event: KmsEvent): readonly [string, AliasLost] | undefined => {
+  const before = 'aliasArn' in event ? aliases.get(event.aliasArn) : undefined
+  const toArn = 'keyArn' in event ? event.keyArn : undefined
+  if (before === undefined || before.keyArn === toArn) return undefined
+  return [before.keyArn, { type: 'AliasLost', name: before.name, toArn }]
+}
+
+/** Every key that KMS has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
+export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKeys> => {
+  let state = KMS.empty()
+  const steps = new Map<string, KmsKeyStep[]>()
+  const deleted = new Map<string, Readonly<{ key: KmsKey; atMicros: number }>>()
+  let unreadable: number | undefined
+  const source = sources.find(({ log }) => log === KMS.name)
+  const ended = await source?.read(undefined, (position, payload) => {
+    const fact = KMS.facts.decode(payload)
+    if (E.isLeft(fact)) unreadable = position
+    if (E.isLeft(fact) || fact.right.at > (end?.regionMicros ?? Infinity)) return false
+    const { at: atMicros, event, cause } = fact.right
+    const add = (arn: string, told: KmsKeyStep['event']): void => {
+      const own = steps.get(arn) ?? []
+      steps.set(arn, own)
+      own.push({ atMicros, reference: referenceTo(KMS.name, position), eventId: cause?.id, event: told })
+    }
+    const lost = lostAlias(state, event)
+    if (lost !== undefined) add(...lost)
+    if ('arn' in event) add(event.arn, event)
+    else if ('keyArn' in event) add(event.keyArn, event)
+    const gone = event.type === 'KeyDeleted' ? state.keys.get(event.arn) : undefined
+    if (gone !== undefined) deleted.set(gone.arn, { key: gone, atMicros })
+    state = KMS.evolve(state, fact.right)
+    return true
+  })
+  const aliases = new Map<string, string[]>()
+  for (const { keyArn, name } of state.aliases.values()) aliases.set(keyArn, [...(aliases.get(keyArn) ?? []), name])
+  const historyOf = (key: KmsKey, deletedAtMicros?: number): KmsKeyHistory => ({
+    key,
+    deletedAtMicros,
+    aliases: aliases.get(key.arn)?.sort() ?? [],
+    steps: steps.get(key.arn) ?? [],
+  })
+  const keys = [
+    ...[...state.keys.values()].map((key) => historyOf(key)),
+    ...[...deleted.values()].flatMap(({ key, atMicros }) => (state.keys.has(key.arn) ? [] : historyOf(key, atMicros))),
+  ]
+  if (ended !== undefined && E.isLeft(ended)) return { keys, state, broken: [{ log: KMS.name, ...ended.left }] }
+  const broken = unreadable === undefined ? [] : [{ log: KMS.name, ...unreadableRecord(KMS.name, unreadable) }]
+  return { keys, state, broken }
+}

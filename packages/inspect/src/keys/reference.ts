@@ -1,0 +1,23 @@
+import { HsmIdCodec } from '@hsmlab/domain'
+
+/**
+ * Names one provable record as `LOG/N`, counted from 0: `hsm-abcdefghijk/23` is the HSM's audit record with that sequence
+ * number, `cloudtrail/7` an event, `kms/7` a change in KMS, and `key-uses/7` a count.
+ */
+export type Reference = string
+
+/** The provable logs besides those of the HSMs. */
+export const OTHER_PROVABLE_LOGS = ['cloudtrail', 'kms', 'key-uses'] as const
+
+export const isProvableLog = (name: string): boolean =>
+  HsmIdCodec.is(name) || OTHER_PROVABLE_LOGS.some((log) => log === name)
+
+export const referenceTo = (log: string, index: number): Reference => `${log}/${index}`
+
+export type ReferencedRecord = Readonly<{ log: string; index: number }>
+
+/** `undefined`: the text is no reference. */
+export const parseReference = (text: string): ReferencedRecord | undefined => {
+  const [, log = '', index = ''] = /^([a-z0-9-]+)\/(\d{1,15})$/.exec(text) ?? []
+  return isProvableLog(log) ? { log, index: Number(index) } : undefined
+}

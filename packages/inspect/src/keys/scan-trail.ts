@@ -1,0 +1,74 @@
+import { gunzipSync } from 'node:zlib'
+import * as E from 'fp-ts/lib/Either.js'
+import { EVENTS_LOG, linesOfBatch, timeOfBatch, type TrailRecord } from '@hsmlab/aws-cloudtrail'
+import type { Logs } from '../logs/log-source.ts'
+import type { Answer } from '../problem.ts'
+import { type Reference, referenceTo } from './reference.ts'
+
+/** Told how many records of a log are read. */
+export type Progress = (log: string, done: number, total: number) => void
+
+/** `lost`: how many batches of events a damaged log has lost. */
+export type TrailScanned = Readonly<{ events: number; lost: number }>
+
+const NEWLINE = 0x0a
+
+/** The last four bytes of gzip say how long the content is (RFC 1952 §2.3.1). With that, zlib fills one buffer. */
+const unpack = (packed: Uint8Array): Buffer => {
+  const size = new DataView(packed.buffer, packed.byteOffset).getUint32(packed.length - 4, true)
+  return gunzipSync(packed, { chunkSize: Math.max(size + 1, 64) })
+}
+
+/**
+ * Passes on CloudTrail's events as their JSON in UTF-8, oldest first, with their numbers. With a `mark`, only the events that
+ * contain that text. `writtenMicros`: when the event reached the log, in the Region's time.
+ */
+export const trailLines = async (
+  { sources }: Logs,
+  { mark, progress }: Readonly<{ mark?: string | undefined; progress?: Progress | undefined }>,
+  visit: (line: Buffer, index: number, writtenMicros: number) => void,
+): Answer<TrailScanned> => {
+  const source = sources.find(({ log }) => log === EVENTS_LOG)
+  const wanted = mark === undefined ? undefined : Buffer.from(mark)
+  let [events, lost] = [0, 0]
+  const read = await source?.read(undefined, (position, payload) => {
+    progress?.('CloudTrail', position, source.length ?? position)
+    const packed = linesOfBatch(payload)
+    if (packed.length === 0) lost += 1
+    const text = packed.length === 0 ? Buffer.alloc(0) : unpack(packed)
+    const writtenMicros = timeOfBatch(payload)
+    let hit = wanted === undefined ? 0 : text.indexOf(wanted)
+    for (let start = 0; start < text.length; events += 1) {
+      const newline = text.indexOf(NEWLINE, start)
+      const end = newline < 0 ? text.length : newline
+      if (hit >= 0 && hit < end) {
+        visit(text.subarray(start, end), events, writtenMicros)
+        if (wanted !== undefined) hit = text.indexOf(wanted, end)
+      }
+      start = end + 1
+    }
+    return true
+  })
+  return read !== undefined && E.isLeft(read) ? read : E.right({ events, lost })
+}
+
+/** An event of CloudTrail. `atMicros`: the Region's time, within the second that the event names. */
+export type TrailEventAt = Readonly<{ record: TrailRecord; reference: Reference; atMicros: number }>
+
+/** Passes on CloudTrail's events whose JSON contains `mark`, oldest first. Of a call between accounts, only the caller's copy. */
+export const scanTrail = (
+  logs: Logs,
+  options: Parameters<typeof trailLines>[1],
+  visit: (event: TrailEventAt) => void,
+): Answer<TrailScanned> => {
+  let shared: string | undefined
+  return trailLines(logs, options, (line, index, writtenMicros) => {
+    const record = JSON.parse(line.toString()) as TrailRecord
+    const isCopy = record.sharedEventID !== undefined && record.sharedEventID === shared
+    shared = record.sharedEventID
+    if (isCopy) return
+    const second = Date.parse(record.eventTime) * 1000
+    const atMicros = Math.max(second, Math.min(writtenMicros, second + 999_999))
+    visit({ record, reference: referenceTo('cloudtrail', index), atMicros })
+  })
+}
