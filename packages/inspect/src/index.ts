@@ -24,3 +24,5 @@ export { historyAt, keyLife, kmsKeyLife, verifyReplay } from './replay/replay.ts
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export type { Period, When } from './replay/when.ts'
 export type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from './story/story.ts'
+export type { Progress } from './logs/progress.ts'
+export { keyStory } from './story/key-story.ts'

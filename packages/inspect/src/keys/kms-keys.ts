@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
 import { KMS, type KmsEvent, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
@@ -6,14 +7,16 @@ import { unreadableRecord } from '../replay/fold.ts'
 import type { Moment } from '../replay/moment.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
+export type Call = Pick<TrailRecord, 'eventID' | 'userIdentity'>
+
 /** The key lost an alias: it was deleted, or it points to another key now. */
 export type AliasLost = Readonly<{ type: 'AliasLost'; name: string; toArn: string | undefined }>
 
-/** `atMicros`: the Region's time. `eventId`: of the call in CloudTrail, where the log says so. */
+/** `atMicros`: the Region's time. `call`: its cause, where the log has one. */
 export type KmsKeyStep = Readonly<{
   atMicros: number
   reference: Reference
-  eventId: string | undefined
+  call: Call | undefined
   event: KmsEvent | AliasLost
 }>
 
@@ -32,6 +35,14 @@ export type KmsKeys = Readonly<{
   state: KmsState
   broken: ReadonlyArray<BrokenLog>
 }>
+
+/** The first of the CloudTrail records that a change carries with it. */
+export const callOf = (records: string | undefined): Call | undefined => {
+  const [line = ''] = records?.split('\n') ?? []
+  if (line === '') return undefined
+  const { eventID, userIdentity } = JSON.parse(line) as TrailRecord
+  return { eventID, userIdentity }
+}
 
 const lostAlias = ({ aliases }: KmsState, event: KmsEvent): readonly [string, AliasLost] | undefined => {
   const before = 'aliasArn' in event ? aliases.get(event.aliasArn) : undefined
@@ -55,7 +66,7 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
     const add = (arn: string, told: KmsKeyStep['event']): void => {
       const own = steps.get(arn) ?? []
       steps.set(arn, own)
-      own.push({ atMicros, reference: referenceTo(KMS.name, position), eventId: cause?.id, event: told })
+      own.push({ atMicros, reference: referenceTo(KMS.name, position), call: callOf(cause?.records), event: told })
     }
     const lost = lostAlias(state, event)
     if (lost !== undefined) add(...lost)

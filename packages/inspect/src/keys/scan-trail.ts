@@ -5,12 +5,6 @@ import type { Logs } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
-/** Told how many records of a log are read. */
-export type Progress = (log: string, done: number, total: number) => void
-
-/** `lost`: how many batches of events a damaged log has lost. */
-export type TrailScanned = Readonly<{ events: number; lost: number }>
-
 const NEWLINE = 0x0a
 
 /** The last four bytes of gzip say how long the content is (RFC 1952 §2.3.1). With that, zlib fills one buffer. */
@@ -25,16 +19,14 @@ const unpack = (packed: Uint8Array): Buffer => {
  */
 export const trailLines = async (
   { sources }: Logs,
-  { mark, progress }: Readonly<{ mark?: string | undefined; progress?: Progress | undefined }>,
+  { mark }: Readonly<{ mark?: string }>,
   visit: (line: Buffer, index: number, writtenMicros: number) => void,
-): Answer<TrailScanned> => {
+): Answer<void> => {
   const source = sources.find(({ log }) => log === EVENTS_LOG)
   const wanted = mark === undefined ? undefined : Buffer.from(mark)
-  let [events, lost] = [0, 0]
-  const read = await source?.read(undefined, (position, payload) => {
-    progress?.('CloudTrail', position, source.length ?? position)
+  let events = 0
+  const read = await source?.read(undefined, (_position, payload) => {
     const packed = linesOfBatch(payload)
-    if (packed.length === 0) lost += 1
     const text = packed.length === 0 ? Buffer.alloc(0) : unpack(packed)
     const writtenMicros = timeOfBatch(payload)
     let hit = wanted === undefined ? 0 : text.indexOf(wanted)
@@ -49,7 +41,7 @@ export const trailLines = async (
     }
     return true
   })
-  return read !== undefined && E.isLeft(read) ? read : E.right({ events, lost })
+  return read ?? E.right(undefined)
 }
 
 /** An event of CloudTrail. `atMicros`: the Region's time, within the second that the event names. */
@@ -60,7 +52,7 @@ export const scanTrail = (
   logs: Logs,
   options: Parameters<typeof trailLines>[1],
   visit: (event: TrailEventAt) => void,
-): Answer<TrailScanned> => {
+): Answer<void> => {
   let shared: string | undefined
   return trailLines(logs, options, (line, index, writtenMicros) => {
     const record = JSON.parse(line.toString()) as TrailRecord

@@ -1,3 +1,5 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Problem } from '../problem.ts'
 import { momentAtMachineTime, type TimeMove } from './moment.ts'
 
 /** Microseconds since 1970 on the Region's clock, or how to find them from its present time, as for `2h` or `yesterday`. */
@@ -11,3 +13,23 @@ export const regionNow = (moves: ReadonlyArray<TimeMove>): number =>
 
 export const microsOf = (when: When, moves: ReadonlyArray<TimeMove>): number =>
   typeof when === 'number' ? when : when(regionNow(moves))
+
+/** A period on the Region's clock. Its end is excluded. */
+export type Span = Readonly<{ fromMicros?: number; toMicros?: number }>
+
+const timeText = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
+
+/** Left: the period is empty. */
+export const spanOf = ({ from, to }: Period, moves: ReadonlyArray<TimeMove>): E.Either<Problem, Span> => {
+  const [fromMicros, toMicros] = [from, to].map((when) => (when === undefined ? undefined : microsOf(when, moves)))
+  const end = toMicros ?? regionNow(moves)
+  if (fromMicros !== undefined && fromMicros >= end) {
+    const message = `--from ${timeText(fromMicros)} is not before ${toMicros === undefined ? 'now,' : '--to'} ${timeText(end)}`
+    return E.left({ code: 'InvalidArgument', message })
+  }
+  return E.right({ ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) })
+}
+
+/** Whether something that begins `atMicros`, and lasts `forMicros`, falls into the span. */
+export const isWithin = ({ fromMicros = 0, toMicros = Infinity }: Span, atMicros: number, forMicros = 1): boolean =>
+  atMicros + forMicros > fromMicros && atMicros < toMicros

@@ -8,7 +8,7 @@ import type { BrokenLog } from '../replay/departures.ts'
 export type StoryLine = Readonly<{
   atMicros: number
   reference: Reference
-  /** An `export` takes the key or its public half out. A `read` shows only its description. */
+  /** An `export` takes a key out: this one, its public half, or another one under it. A `read` shows only its description. */
   kind: 'change' | 'export' | 'use' | 'refusal' | 'read'
   /** The `name` of one of the story's keys. */
   key: string
@@ -63,6 +63,9 @@ export type StoryKmsKey = Readonly<{
 /** Something that would be lost with the key. A wrapped key has the record of its last wrapping. */
 export type StoryDependant = Readonly<{ kind: Dependant['kind'] | 'wrapped key'; name: string; reference?: Reference }>
 
+/** `fromMicros` 0: from the beginning. */
+export type StoryGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number }>
+
 /** One key's story. A KMS key and its key in the HSMs, the halves of a pair, and copies in other clusters are one story. */
 export type KeyStory = Readonly<{
   keys: ReadonlyArray<StoryKmsKey | StoryHsmKey>
@@ -77,6 +80,8 @@ export type KeyStory = Readonly<{
   usesCountedSinceMicros: number | null
   /** Names of other keys that have or had the name that was asked for. */
   namesakes: ReadonlyArray<string>
+  /** Times of which a repaired log has lost records. */
+  gaps: ReadonlyArray<StoryGap>
   /** Logs that could not be read whole. The story lacks what they have lost. */
   broken: ReadonlyArray<BrokenLog>
 }>

@@ -1,0 +1,37 @@
+import { SESSION_KEYS } from '@hsmlab/client-proxy/key-uses'
+import { handleText, labelOf } from '../keys/hsm-key.ts'
+import type { KeyIndex } from '../keys/key-index.ts'
+import type { Logs } from '../logs/log-source.ts'
+import { isWithin, type Span } from '../replay/when.ts'
+import type { KeyStory, StoryLine } from './story.ts'
+import { byTime } from './tell-story.ts'
+import { totalsOf } from './totals.ts'
+import { calledLines, countedLines } from './use-lines.ts'
+
+/** What programs and callers of KMS did with all keys. `names`: the labels and aliases of keys, by the `key` of their lines. */
+export type AllUses = Pick<KeyStory, 'lines' | 'totals' | 'usesCountedSinceMicros' | 'gaps' | 'broken'> &
+  Readonly<{ names: ReadonlyMap<string, string> }>
+
+/** Calls that only read a key's description are left out. An HSM's key is named `CLUSTER/HANDLE`. */
+export const allUsesIn = async (logs: Logs, index: KeyIndex, span: Span): Promise<AllUses> => {
+  const calls: StoryLine[] = []
+  const called = await calledLines(logs, '"kms.amazonaws.com"', span, (line) => {
+    if (line.kind !== 'read' && isWithin(span, line.atMicros)) calls.push(line)
+  })
+  const counted = await countedLines(logs, index.moves, span, ({ clusterId, handle }) => ({
+    key: `${clusterId}/${handle === SESSION_KEYS ? 'session keys' : handleText(handle)}`,
+    sinceMicros: index.hsmKey(clusterId, handle)?.made?.atMicros ?? 0,
+  }))
+  const lines = calls.concat(counted.lines).sort(byTime)
+  return {
+    lines,
+    totals: totalsOf(lines),
+    names: new Map([
+      ...index.hsmKeys.map((key) => [`${key.clusterId}/${handleText(key.handle)}`, labelOf(key)] as const),
+      ...index.kmsKeys.map(({ key, aliases }) => [key.arn, aliases.join(', ')] as const),
+    ]),
+    usesCountedSinceMicros: counted.usesCountedSinceMicros,
+    gaps: [...called.gaps, ...counted.gaps],
+    broken: [...called.broken, ...counted.broken],
+  }
+}

@@ -1,0 +1,45 @@
+import { keyStateOf, type KmsState } from '@hsmlab/aws-kms'
+import { sharedWith } from '@hsmlab/domain/hsm'
+import { algorithmText, handleText, hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
+import type { KmsKeyHistory } from '../keys/kms-keys.ts'
+import type { StoryHsmKey, StoryKmsKey } from './story.ts'
+
+const HALF = { CKO_SECRET_KEY: '', CKO_PRIVATE_KEY: ' private key', CKO_PUBLIC_KEY: ' public key' } as const
+
+const isPlain = (entry: readonly [string, unknown]): entry is [string, boolean | number] =>
+  typeof entry[1] === 'boolean' || typeof entry[1] === 'number'
+
+export const describedHsmKey = (key: HsmKey): StoryHsmKey => {
+  const { clusterId, handle, record, made, holders, deletedAtMicros } = key
+  return {
+    kind: 'hsm',
+    name: handleText(handle),
+    clusterId,
+    label: labelOf(key),
+    id: record === undefined ? '' : hexOf(record.mutable.CKA_ID),
+    algorithm: record === undefined ? 'session key' : `${algorithmText(record)}${HALF[record.fixed.CKA_CLASS]}`,
+    owner: record?.owner ?? made?.by ?? '',
+    sharedWith: record === undefined ? [] : sharedWith(record),
+    attributes: Object.fromEntries(Object.entries({ ...record?.fixed, ...record?.mutable }).filter(isPlain)),
+    hsms: holders,
+    ...(deletedAtMicros !== undefined && { deletedAtMicros }),
+  }
+}
+
+export const describedKmsKey = (state: KmsState, { key, aliases, deletedAtMicros }: KmsKeyHistory): StoryKmsKey => ({
+  kind: 'kms',
+  name: key.arn,
+  aliases,
+  description: key.description,
+  spec: key.spec,
+  usage: key.usage,
+  origin: key.origin,
+  state: deletedAtMicros === undefined ? keyStateOf(state, key) : 'Deleted',
+  policy: key.policy,
+  grants: (state.grants.get(key.arn)?.valuesArray() ?? []).map(({ grantId, grantee, operations }) => ({
+    grantId,
+    grantee,
+    operations,
+  })),
+  ...(deletedAtMicros !== undefined && { deletedAtMicros }),
+})

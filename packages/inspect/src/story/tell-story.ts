@@ -1,0 +1,52 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type FoundKey, findKey } from '../keys/find-key.ts'
+import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
+import type { Logs } from '../logs/log-source.ts'
+import type { Answer } from '../problem.ts'
+import { isWithin, type Span } from '../replay/when.ts'
+import { describedHsmKey, describedKmsKey } from './described.ts'
+import { hsmLines, keyText } from './hsm-lines.ts'
+import type { KeyStory, StoryDependant, StoryLine } from './story.ts'
+import { totalsOf } from './totals.ts'
+
+/** What the logs beyond the index add to a story. */
+export type Beyond = Pick<KeyStory, 'lines' | 'dependants' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+
+const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<StoryDependant> => {
+  const wrapped = new Map<string, StoryDependant>()
+  for (const { clusterId, steps } of hsm) {
+    for (const { event, reference } of steps) {
+      if (event._tag !== 'WrappedOther') continue
+      const name = keyText(index, clusterId, event.handle)
+      wrapped.set(name, { kind: 'wrapped key', name, reference })
+    }
+  }
+  return [...wrapped.values()]
+}
+
+export const byTime = (a: StoryLine, b: StoryLine): number => a.atMicros - b.atMicros
+
+/** Puts a story together. The lines of `beyond` are those of the span already. */
+export const tellStory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Beyond): KeyStory => {
+  const ofHsms = hsmLines(index, key.hsm).filter(({ atMicros }) => isWithin(span, atMicros))
+  const lines = ofHsms.concat(beyond.lines).sort(byTime)
+  return {
+    keys: [...(key.kms === undefined ? [] : [describedKmsKey(index.kms, key.kms)]), ...key.hsm.map(describedHsmKey)],
+    ...span,
+    lines,
+    totals: totalsOf(lines),
+    dependants: [...beyond.dependants, ...wrappedKeys(index, key)],
+    usesCountedSinceMicros: beyond.usesCountedSinceMicros,
+    namesakes: key.namesakes,
+    gaps: beyond.gaps,
+    broken: [...index.broken, ...beyond.broken],
+  }
+}
+
+const NOTHING: Beyond = { lines: [], dependants: [], usesCountedSinceMicros: null, gaps: [], broken: [] }
+
+/** The story of a key from the logs of the HSMs alone, without its uses. It runs in a browser too. */
+export const hsmKeyStoryIn = async (logs: Logs, name: string): Answer<KeyStory> => {
+  const index = await keyIndexIn(logs)
+  return E.map((key: FoundKey) => tellStory(index, key, {}, NOTHING))(findKey(index, name))
+}

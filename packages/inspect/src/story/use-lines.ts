@@ -1,0 +1,90 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { CLOUDTRAIL, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
+import { referenceTo } from '../keys/reference.ts'
+import { scanTrail } from '../keys/scan-trail.ts'
+import { type KeyUse, readUses } from '../keys/uses.ts'
+import type { Logs } from '../logs/log-source.ts'
+import { foldLog } from '../replay/fold.ts'
+import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
+import { isWithin, type Span } from '../replay/when.ts'
+import { callLine, keyArnsOf } from './call-line.ts'
+import type { KeyStory, StoryGap, StoryLine } from './story.ts'
+
+const MINUTE_MICROS = 60_000_000
+
+/** `key`: how lines name it. No line begins before `sinceMicros`, when the key was made. */
+export type CountedKey = Readonly<{ key: string; sinceMicros: number }>
+
+export type Counted = Pick<KeyStory, 'lines' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+
+const overlapping = (span: Span, gaps: ReadonlyArray<StoryGap>): ReadonlyArray<StoryGap> =>
+  gaps.filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1))
+
+/** The uses by programs in a span, of the keys for which `keyOf` has an answer. */
+export const countedLines = async (
+  logs: Logs,
+  moves: ReadonlyArray<TimeMove>,
+  span: Span,
+  keyOf: (use: KeyUse) => CountedKey | undefined,
+): Promise<Counted> => {
+  const inRegion = (machineMicros: number): number => momentAtMachineTime(moves, machineMicros).regionMicros
+  const lines: StoryLine[] = []
+  const read = await readUses(logs, (use, index) => {
+    const { user: by, program: through, operation: what, count, refusal } = use
+    const own = what === 'lost' ? undefined : keyOf(use)
+    const minute = inRegion(use.minuteMicros)
+    // The Region's clock may have jumped within the minute.
+    if (own === undefined || !isWithin(span, minute, inRegion(use.minuteMicros + MINUTE_MICROS) - minute)) return
+    const [kind, detail] = refusal
+      ? (['refusal', `${refusal.code}: ${refusal.reason}`] as const)
+      : (['use', ''] as const)
+    const [atMicros, reference] = [Math.max(minute, own.sinceMicros), referenceTo(KEY_USES_LOG, index)]
+    lines.push({ atMicros, reference, kind, key: own.key, by, through, what, detail, count })
+  })
+  if (E.isLeft(read))
+    return { lines, usesCountedSinceMicros: null, gaps: [], broken: [{ log: KEY_USES_LOG, ...read.left }] }
+  const { countedSinceMicros: since, losses } = read.right
+  const gaps = losses.map(({ why, fromMicros, toMicros }) => ({
+    log: KEY_USES_LOG,
+    why,
+    fromMicros: inRegion(fromMicros),
+    toMicros: inRegion(toMicros),
+  }))
+  return {
+    lines,
+    usesCountedSinceMicros: since === undefined ? null : inRegion(since),
+    gaps: overlapping(span, gaps),
+    broken: [],
+  }
+}
+
+const trailGaps = async ({ sources }: Logs): Promise<ReadonlyArray<StoryGap>> => {
+  const source = sources.find(({ log }) => log === CLOUDTRAIL.name)
+  const folded = source === undefined ? undefined : await foldLog(CLOUDTRAIL, source)
+  const losses = folded === undefined || E.isLeft(folded) ? [] : folded.right.state.losses
+  return losses.map(({ why, fromMicros, toMicros }) => ({ log: CLOUDTRAIL.name, why, fromMicros, toMicros }))
+}
+
+/** Passes on the calls of KMS whose events contain `mark`, a line for each of their keys. Answers what the span lacks. */
+export const calledLines = async (
+  logs: Logs,
+  mark: string,
+  span: Span,
+  visit: (line: StoryLine, eventId: string) => void,
+): Promise<Pick<KeyStory, 'gaps' | 'broken'>> => {
+  // A million lines have few different texts.
+  const texts = new Map<string, string>()
+  const shared = (text: string): string => texts.get(text) ?? (texts.set(text, text), text)
+  const scanned = await scanTrail(logs, { mark }, (event) => {
+    for (const arn of keyArnsOf(event.record)) {
+      const line = callLine(event, shared(arn))
+      visit(
+        { ...line, by: shared(line.by), through: shared(line.through), what: shared(line.what) },
+        event.record.eventID,
+      )
+    }
+  })
+  const broken = E.isLeft(scanned) ? [{ log: EVENTS_LOG, ...scanned.left }] : []
+  return { gaps: overlapping(span, await trailGaps(logs)), broken }
+}
