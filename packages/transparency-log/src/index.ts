@@ -5,11 +5,12 @@ export {
   isSignedBy,
   type NoteKey,
   noteText,
+  parseNote,
   readVerifierKey,
   type Sign,
   signNote,
   verifierKey,
   type VerifyEd25519,
 } from './signed-note.ts'
-export { bundlePaths, entriesOf, tilesSince } from './tiles.ts'
+export { bundlePaths, entriesOf, ENTRY_SIZE_MAX, entryBundler, hashTilesSince, type LogFile } from './tiles.ts'
 export { isConsistent, isIncluded } from './verify-proof.ts'

@@ -34,20 +34,50 @@ export interface MerkleTree {
   readonly subtrees: (level: number, from: number, to: number) => ReadonlyArray<Uint8Array>
 }
 
-/** Keeps the hashes of all whole subtrees: twice as many as there are entries. */
-export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array>): MerkleTree => {
-  const levels: Array<ReadonlyArray<Uint8Array>> = [Array.from(entries, (entry) => leafHash(sha256, entry))]
-  for (let below = levels[0] ?? []; below.length > 1; levels.push(below)) {
-    const above: Uint8Array[] = []
-    for (let i = 0; i + 1 < below.length; i += 2) {
-      const [left, right] = [below[i], below[i + 1]]
-      if (left !== undefined && right !== undefined) above.push(nodeHash(sha256, left, right))
-    }
-    below = above
-  }
-  const size = levels[0]?.length ?? 0
+/** A tree that takes entries one by one. */
+export type GrowingTree = MerkleTree & Readonly<{ append: (entry: Uint8Array) => void }>
 
-  const subtrees: MerkleTree['subtrees'] = (level, from, to) => (levels[level] ?? []).slice(from, to)
+const HASH_BYTES = 32
+const PAGE_HASHES = 4096
+
+/** The hashes of one level, in pages: an array for each hash would take five times the memory. */
+const hashList = () => {
+  const pages: Uint8Array[] = []
+  let length = 0
+  const at = (index: number): Uint8Array => {
+    const begin = (index % PAGE_HASHES) * HASH_BYTES
+    const page = pages[Math.floor(index / PAGE_HASHES)]
+    invariant(page !== undefined, 'the level has this hash')
+    return page.subarray(begin, begin + HASH_BYTES)
+  }
+  const push = (hash: Uint8Array): number => {
+    if (length % PAGE_HASHES === 0) pages.push(new Uint8Array(PAGE_HASHES * HASH_BYTES))
+    at(length).set(hash)
+    return (length += 1)
+  }
+  return { at, push, length: () => length }
+}
+
+/** Keeps the hashes of all whole subtrees, 64 bytes for each entry, and not the entries. */
+export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array> = []): GrowingTree => {
+  const levels: Array<ReturnType<typeof hashList>> = []
+  const size = (): number => levels[0]?.length() ?? 0
+
+  const append = (entry: Uint8Array): void => {
+    for (let level = 0, hash = leafHash(sha256, entry); ; level += 1) {
+      const hashes = (levels[level] ??= hashList())
+      const count = hashes.push(hash)
+      if (count % 2 === 1) return
+      hash = nodeHash(sha256, hashes.at(count - 2), hash)
+    }
+  }
+  for (const entry of entries) append(entry)
+
+  const subtrees: MerkleTree['subtrees'] = (level, from, to) => {
+    const hashes = levels[level]
+    if (hashes === undefined) return []
+    return Array.from({ length: Math.min(to, hashes.length()) - from }, (_, i) => hashes.at(from + i))
+  }
 
   /** Of the entries from `from` on, `to` excluded. */
   const hashOf = (from: number, to: number): Uint8Array => {
@@ -78,18 +108,21 @@ export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array>): Merkl
   }
 
   return {
-    size,
+    get size() {
+      return size()
+    },
+    append,
     subtrees,
     rootAt: (at) => {
-      invariant(at <= size, 'the tree had this size')
+      invariant(at <= size(), 'the tree had this size')
       return hashOf(0, at)
     },
     inclusionProof: (index, at) => {
-      invariant(index < at && at <= size, 'the entry is in the tree of this size')
+      invariant(index < at && at <= size(), 'the entry is in the tree of this size')
       return path(index, 0, at)
     },
     consistencyProof: (older, newer) => {
-      invariant(older <= newer && newer <= size, 'the tree had both sizes, in this order')
+      invariant(older <= newer && newer <= size(), 'the tree had both sizes, in this order')
       return older === 0 ? [] : consistency(older, 0, newer, true)
     },
   }

@@ -7,7 +7,7 @@ export type LogFile = Readonly<{ path: string; content: Uint8Array }>
 const TILE_WIDTH = 256
 const TILE_HEIGHT = 8
 /** An entry's length stands before it in two bytes. */
-const ENTRY_SIZE_MAX = 65_535
+export const ENTRY_SIZE_MAX = 65_535
 
 /** `1234067` is `x001/x234/067`. */
 const indexPath = (index: number): string => {
@@ -41,24 +41,37 @@ const changedTiles = (
   return tiles
 }
 
-/** The files that a log of all entries has and one of the first `before` entries did not have. The checkpoint is not among them. */
-export const tilesSince = (
-  tree: MerkleTree,
-  entries: ReadonlyArray<Uint8Array>,
-  before: number,
-): ReadonlyArray<LogFile> => {
-  const files: LogFile[] = []
-  for (const { index, from, to } of changedTiles(tree.size, before)) {
-    const content = joinBytes(entries.slice(from, to).flatMap(withLength))
-    files.push({ path: tilePath('entries', index, to - from), content })
-  }
+/** The tiles of hashes that the tree has, and did not have with its first `before` entries. */
+export function* hashTilesSince(tree: MerkleTree, before: number): Generator<LogFile> {
   for (let level = 0, span = 1; span <= tree.size; level += 1, span *= TILE_WIDTH) {
     for (const { index, from, to } of changedTiles(Math.floor(tree.size / span), Math.floor(before / span))) {
-      const content = joinBytes(tree.subtrees(level * TILE_HEIGHT, from, to))
-      files.push({ path: tilePath(level, index, to - from), content })
+      yield {
+        path: tilePath(level, index, to - from),
+        content: joinBytes(tree.subtrees(level * TILE_HEIGHT, from, to)),
+      }
     }
   }
-  return files
+}
+
+/**
+ * Packs the bundles of entries that a log has with `size` entries, and did not have with `before`. Give the result all
+ * entries in their order: it answers a file whenever one is complete.
+ */
+export const entryBundler = (
+  size: number,
+  before: number,
+): ((entry: Uint8Array, index: number) => LogFile | undefined) => {
+  const first = size > before ? before - (before % TILE_WIDTH) : size
+  let parts: Uint8Array[] = []
+  return (entry, index) => {
+    if (index < first || index >= size) return undefined
+    parts.push(...withLength(entry))
+    const width = (index % TILE_WIDTH) + 1
+    if (width < TILE_WIDTH && index + 1 < size) return undefined
+    const content = joinBytes(parts)
+    parts = []
+    return { path: tilePath('entries', Math.floor(index / TILE_WIDTH), width), content }
+  }
 }
 
 /** The entries of a bundle. `undefined`: it ends inside one. */

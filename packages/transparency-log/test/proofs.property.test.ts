@@ -9,7 +9,8 @@ import {
   leafHash,
   merkleTree,
   parseProof,
-  tilesSince,
+  entryBundler,
+  hashTilesSince,
 } from '../src/index.ts'
 import type { TreeHead } from '../src/verify-proof.ts'
 
@@ -61,12 +62,13 @@ testProp(
   'the files of a log that grew in steps hold all its entries and hashes',
   [sizes],
   (t, [older, newer]) => {
-    const at = (size: number) => merkleTree(sha256, entries.slice(0, size))
-    const files = [
-      ...tilesSince(at(older), entries.slice(0, older), 0),
-      ...tilesSince(at(newer), entries.slice(0, newer), older),
-    ]
-    const whole = new Map(tilesSince(at(newer), entries.slice(0, newer), 0).map(({ path, content }) => [path, content]))
+    const filesOf = (size: number, before: number) => {
+      const bundler = entryBundler(size, before)
+      const bundles = entries.flatMap((entry, index) => bundler(entry, index) ?? [])
+      return [...bundles, ...hashTilesSince(merkleTree(sha256, entries.slice(0, size)), before)]
+    }
+    const files = [...filesOf(older, 0), ...filesOf(newer, older)]
+    const whole = new Map(filesOf(newer, 0).map(({ path, content }) => [path, content]))
     const kept = new Map(files.map(({ path, content }) => [path, content]))
     for (const [path, content] of whole) t.deepEqual(kept.get(path), content, path)
     const bundles = [...whole].filter(([path]) => path.startsWith('tile/entries/'))

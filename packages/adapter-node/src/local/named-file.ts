@@ -22,11 +22,14 @@ const readUpTo = async (path: string, most: number): Promise<Uint8Array> => {
   return Buffer.concat(parts)
 }
 
-/** The bytes of a small file that a person named: 4 MiB at most. Left: why there are none, with the path. */
-export const readNamedBytes = async (path: string): Promise<E.Either<string, Uint8Array>> => {
-  const bytes = await tryFile(`Cannot read ${path}`, () => readUpTo(withHome(path), TEXT_BYTES_MAX + 1))
-  return E.isRight(bytes) && bytes.right.length > TEXT_BYTES_MAX
-    ? E.left(`Cannot read ${path}: it is larger than 4 MiB`)
+/** The bytes of a small file that a person named: 4 MiB at most, or `bytesMax`. Left: why there are none, with the path. */
+export const readNamedBytes = async (
+  path: string,
+  bytesMax = TEXT_BYTES_MAX,
+): Promise<E.Either<string, Uint8Array>> => {
+  const bytes = await tryFile(`Cannot read ${path}`, () => readUpTo(withHome(path), bytesMax + 1))
+  return E.isRight(bytes) && bytes.right.length > bytesMax
+    ? E.left(`Cannot read ${path}: it is larger than ${bytesMax / 1024 / 1024} MiB`)
     : bytes
 }
 
@@ -34,8 +37,8 @@ export const readNamedBytes = async (path: string): Promise<E.Either<string, Uin
  * The text of a file that a person named, however it was saved: lines end with `\n`, and there is no byte order mark.
  * Left: why there is none, with the path, and the line where it has one.
  */
-export const readNamedFile = async (path: string): Promise<E.Either<string, string>> => {
-  const bytes = await readNamedBytes(path)
+export const readNamedFile = async (path: string, bytesMax = TEXT_BYTES_MAX): Promise<E.Either<string, string>> => {
+  const bytes = await readNamedBytes(path, bytesMax)
   return E.isLeft(bytes)
     ? bytes
     : E.mapLeft((problem: FileProblem) => problemText(path, [problem]))(readText(bytes.right))

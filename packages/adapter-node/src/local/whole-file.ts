@@ -1,16 +1,20 @@
 import { randomBytes } from 'node:crypto'
-import { open, rename, rm } from 'node:fs/promises'
+import { open, rename, rm, writeFile } from 'node:fs/promises'
 
 /**
  * Writes a file whole or not at all, synced. `mode` holds whatever the process's umask is. The folder must exist. Rejects
  * with the system's error, and leaves nothing behind.
  */
-export const writeWholeFile = async (path: string, content: string | Uint8Array, mode: number): Promise<void> => {
+export const writeWholeFile = async (
+  path: string,
+  content: string | Uint8Array | Iterable<string>,
+  mode: number,
+): Promise<void> => {
   const draft = `${path}.${randomBytes(6).toString('hex')}`
   const file = await open(draft, 'wx', 0o600)
   try {
     try {
-      await file.writeFile(content)
+      await writeFile(file, content)
       await file.chmod(mode)
       await file.sync()
     } finally {

@@ -33,12 +33,12 @@ test('the report says who did what to which key, what was refused and what is mi
   t.is(code, 4)
   t.regex(
     output,
-    /report\.html and .*report\.csv: 6 records, 1 refusals\nNOT SOUND: hsm-b+\. See: hsmlab audit verify\n$/,
+    /report\.html and .*report\.csv: 6 records, 1 refusals\nWrote .*\nNOT SOUND: hsm-b+\. See: hsmlab audit verify\n$/,
   )
   const page = (await readFile(out, 'utf8')).replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
   t.regex(page, /0x000000000000000f alice generated a key pair 1 2026-05-17 09:00:02/)
   t.regex(page, /0x0000000000000010 alice generated a key pair/)
-  t.regex(page, /alice failed to log in RET_USER_LOGIN_FAILURE \(163\) hsm-a+, record 2/)
+  t.regex(page, /alice failed to log in RET_USER_LOGIN_FAILURE \(163\) hsm-a+\/2/)
   t.regex(page, /hsm-b+ 3: 0 to 3 NOT SOUND record 0x1 removed 1 records/)
   const csv = (await readFile(join(data, 'report.csv'), 'utf8')).split('\r\n')
   t.is(csv.length, 8)
@@ -51,15 +51,16 @@ test('the report says who did what to which key, what was refused and what is mi
   const none = await hsmlab(data, `audit report --from 2026-05-18 --out ${out}`)
   t.regex(none.output, /: 0 records, 0 refusals/)
   t.regex((await hsmlab(data, 'audit report --from 2026-05-18 --to 2026-05-16')).errors, /is not before --to/)
-  t.regex((await hsmlab(data, 'audit report --from yesterday')).errors, /A date \(2026-05-17\) or a time/)
+  t.regex((await hsmlab(data, 'audit report --from soon')).errors, /Give a time in UTC: 2026-05-17/)
 })
 
 test('labels of keys stay text in a page and in a spreadsheet', (t) => {
   const records = chainOf(first, 2, 1, story).log.map(({ record }) => record)
   const acts: ReadonlyArray<AuditAct> = records.map((record) => ({ record, by: 'alice' }))
-  const facts = { from: 0, to: 1, madeAt: 1, csvName: 'a.csv', folder: 'audit-log' }
+  const facts = { madeAt: 1, csvName: 'a.csv', usesCsvName: 'b.csv', folder: 'audit-log' }
   const shown = (label: string) => {
-    const period: AuditPeriod = { acts, labels: () => label, logs: [] }
+    const uses = { lines: [], totals: [], names: new Map(), usesCountedSinceMicros: null, gaps: [], broken: [] }
+    const period: AuditPeriod = { fromMicros: 0, toMicros: 1, acts, uses, labels: () => label, logs: [] }
     return { page: auditPage(period, facts), csv: auditCsv(period).split('\r\n')[2] ?? '' }
   }
   const script = shown('<script>alert("1")</script>')

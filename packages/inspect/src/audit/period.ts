@@ -1,39 +1,50 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmId } from '@hsmlab/domain'
-import type { AuditFinding } from '@hsmlab/domain/hsm'
-import type { Answer, Problem } from '../problem.ts'
-import { type PublishedLog, publishEach } from '../provable/publish.ts'
-import { soundLogs } from '../provable/sound-log.ts'
+import { keyIndexIn } from '../keys/key-index.ts'
+import { labelOf } from '../keys/hsm-key.ts'
+import { type Progress, withProgress } from '../logs/progress.ts'
+import { withAllLogs } from '../logs/with-logs.ts'
+import type { Answer } from '../problem.ts'
+import { hsmLogs } from '../provable/provable-logs.ts'
+import { type Signed, signEach } from '../provable/sign-logs.ts'
+import { momentAtMachineTime } from '../replay/moment.ts'
+import { isWithin, type Period, regionNow, spanOf } from '../replay/when.ts'
+import { type AllUses, allUsesIn } from '../story/all-uses.ts'
 import { type AuditAct, auditActs } from './acts.ts'
 import { keptAudit } from './kept-audit.ts'
-import { type KeyLabels, keyLabels } from './key-labels.ts'
 
-/** How complete an HSM's whole log is, and its newest checkpoint. Left: why there is none. */
-export type LogStanding = Readonly<{
-  hsmId: HsmId
-  findings: ReadonlyArray<AuditFinding>
-  checkpoint: E.Either<Problem, PublishedLog>
-}>
-
-/** What HSMs recorded in a period. */
+/** What HSMs recorded in a period, and how keys were used in it. Its ends are microseconds of the Region's time. */
 export type AuditPeriod = Readonly<{
+  fromMicros: number
+  /** Excluded. */
+  toMicros: number
   acts: ReadonlyArray<AuditAct>
-  labels: KeyLabels
-  logs: ReadonlyArray<LogStanding>
+  uses: AllUses
+  /** The last label of a key, by an HSM that had it and its handle. Audit records have no labels. */
+  labels: (hsmId: string, handle: number) => string | undefined
+  /** How complete each HSM's whole log is, and its newest checkpoint. */
+  logs: ReadonlyArray<Signed>
 }>
 
-/** Reads the period from `from` up to `to`, which is excluded: microseconds since 1970 by the HSMs' clocks. */
-export const auditPeriod = async (dataDirectory: string, from: number, to: number): Answer<AuditPeriod> => {
+/** Reads a period; without ends, from the first record until now. It signs a checkpoint of each HSM's log. */
+export const auditPeriod = async (dataDirectory: string, period: Period, progress?: Progress): Answer<AuditPeriod> => {
   const kept = await keptAudit(dataDirectory)
   if (E.isLeft(kept)) return kept
-  const logs = soundLogs(kept.right)
-  const signed = await publishEach(dataDirectory, logs)
-  if (E.isLeft(signed)) return signed
-  const standing = logs.flatMap(({ hsmId, findings }, i) => {
-    const checkpoint = signed.right[i]?.published
-    return checkpoint === undefined ? [] : [{ hsmId, findings, checkpoint }]
+  return withAllLogs(dataDirectory, async (all) => {
+    const logs = withProgress(all, progress)
+    const index = await keyIndexIn(logs)
+    const span = spanOf(period, index.moves)
+    if (E.isLeft(span)) return span
+    const signed = await signEach(dataDirectory, hsmLogs(kept.right))
+    if (E.isLeft(signed)) return signed
+    const timeOf = ({ record }: AuditAct): number => momentAtMachineTime(index.moves, record.timeMicros).regionMicros
+    const acts = auditActs(kept.right.records).filter((act) => isWithin(span.right, timeOf(act)))
+    const uses = await allUsesIn(logs, index, span.right)
+    const { toMicros = regionNow(index.moves) } = span.right
+    const first = Math.min(acts[0] === undefined ? toMicros : timeOf(acts[0]), uses.lines[0]?.atMicros ?? toMicros)
+    const labels: AuditPeriod['labels'] = (hsmId, handle) => {
+      const key = index.hsmKey(index.clusterOf.get(hsmId) ?? '', handle)
+      return key?.record === undefined ? undefined : labelOf(key)
+    }
+    return E.right({ fromMicros: span.right.fromMicros ?? first, toMicros, acts, uses, labels, logs: signed.right })
   })
-  const isWithin = ({ record: { timeMicros } }: AuditAct): boolean => timeMicros >= from && timeMicros < to
-  const acts = auditActs(kept.right.records).filter(isWithin)
-  return E.right({ acts, labels: await keyLabels(dataDirectory), logs: standing })
 }

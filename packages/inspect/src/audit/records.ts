@@ -3,26 +3,46 @@ import { connectControl, type ControlClient } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { LOCAL_ERROR } from '@hsmlab/protocol/local'
+import { withLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
+import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
+import { isWithin, type Period, spanOf } from '../replay/when.ts'
 import { byTime } from './by-time.ts'
 import { type AuditSelection, collectAudit, keptAudit } from './kept-audit.ts'
 
 const isSelected = ({ hsmId, from = 0 }: AuditSelection, { record }: ChainedAuditRecord): boolean =>
   (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from
 
+const periodTest = async (dataDirectory: string, period: Period): Answer<(chained: ChainedAuditRecord) => boolean> => {
+  if (period.from === undefined && period.to === undefined) return E.right(() => true)
+  return withLogs(dataDirectory, async (logs) => {
+    const moves = await timeMovesIn(logs)
+    const span = spanOf(period, moves)
+    if (E.isLeft(span)) return span
+    return E.right(({ record }) => isWithin(span.right, momentAtMachineTime(moves, record.timeMicros).regionMicros))
+  })
+}
+
 /** The audit records of a data folder in the order of time, whether the product runs or not. */
 export const auditRecords = async (
   dataDirectory: string,
   selection: AuditSelection = {},
+  period: Period = {},
 ): Answer<ReadonlyArray<ChainedAuditRecord>> => {
+  const isInPeriod = await periodTest(dataDirectory, period)
+  if (E.isLeft(isInPeriod)) return isInPeriod
   const kept = await keptAudit(dataDirectory)
   if (E.isLeft(kept)) return kept
-  return E.right(byTime(kept.right.records.filter((chained) => isSelected(selection, chained))))
+  return E.right(
+    byTime(kept.right.records.filter((chained) => isSelected(selection, chained) && isInPeriod.right(chained))),
+  )
 }
 
 export type AuditFollower = Readonly<{
   /** How many of the newest records to begin with. */
   newest: number
+  /** Of which time they are. */
+  period?: Period
   see: (record: ChainedAuditRecord) => void
   /** Is called once, before new records are waited for. Calling `stop` ends the following. */
   onFollowing: (stop: () => void) => void
@@ -60,14 +80,16 @@ const followFrom = async (
 export const followAudit = async (
   dataDirectory: string,
   selection: AuditSelection,
-  { newest, see, onFollowing }: AuditFollower,
+  { newest, period = {}, see, onFollowing }: AuditFollower,
 ): Answer<void> => {
+  const isInPeriod = await periodTest(dataDirectory, period)
+  if (E.isLeft(isInPeriod)) return isInPeriod
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return control
   try {
     const records = await collectAudit(control.right, selection)
     if (E.isLeft(records)) return records
-    if (newest > 0) byTime(records.right).slice(-newest).forEach(see)
+    if (newest > 0) byTime(records.right).filter(isInPeriod.right).slice(-newest).forEach(see)
     onFollowing(control.right.close)
     return await followFrom(control.right, selection, highest(records.right), see)
   } finally {

@@ -65,7 +65,11 @@ const finished = (gathered: ReadonlyArray<Gathered>): ReadonlyArray<HsmKey> => {
   })
 }
 
-export type HsmKeys = Readonly<{ keys: ReadonlyArray<HsmKey>; broken: ReadonlyArray<BrokenLog> }>
+export type HsmKeys = Readonly<{
+  keys: ReadonlyArray<HsmKey>
+  clusterOf: ReadonlyMap<string, string>
+  broken: ReadonlyArray<BrokenLog>
+}>
 
 /** Every key that an HSM has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
 export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?: Moment): Promise<HsmKeys> => {
@@ -78,6 +82,7 @@ export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?
   }
   const departures = await departuresIn(logs)
   const broken: BrokenLog[] = []
+  const clusterOf = new Map<string, string>()
   for (const { log: hsmId, read } of logs.sources) {
     if (!HsmIdCodec.is(hsmId)) continue
     const departure = departures.get(hsmId)
@@ -99,6 +104,7 @@ export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?
       }
       return true
     })
+    clusterOf.set(hsmId, hsm.clusterId())
     const problem = E.isLeft(ended) ? ended.left : unreadable !== undefined && unreadableRecord(hsmId, unreadable)
     if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
     if (departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)) continue
@@ -106,5 +112,5 @@ export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?
   }
   // A backup also brings the tombstones of keys that this cluster never had.
   const known = [...keys.values()].filter(({ record, steps }) => record !== undefined || steps.length > 0)
-  return { keys: finished(known), broken }
+  return { keys: finished(known), clusterOf, broken }
 }

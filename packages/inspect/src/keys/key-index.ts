@@ -15,6 +15,8 @@ export type KeyIndex = Readonly<{
   hsmKey: (clusterId: string, handle: number) => HsmKey | undefined
   /** The KMS key whose material this key of an HSM is. */
   kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
+  /** The id of each HSM's cluster. */
+  clusterOf: ReadonlyMap<string, string>
   moves: ReadonlyArray<TimeMove>
   /** Logs that could not be read to their ends. */
   broken: ReadonlyArray<BrokenLog>
@@ -37,5 +39,14 @@ export const keyIndexIn = async (logs: Logs, end?: Moment): Promise<KeyIndex> =>
     return first === undefined ? undefined : backed.get(`${handle} ${hexOf(first.mutable.CKA_ID)}`)
   }
   const broken = [...hsms.broken, ...kms.broken]
-  return { hsmKeys: hsms.keys, kmsKeys: kms.keys, kms: kms.state, hsmKey, kmsKeyOf, moves, broken }
+  return {
+    hsmKeys: hsms.keys,
+    kmsKeys: kms.keys,
+    kms: kms.state,
+    hsmKey,
+    kmsKeyOf,
+    clusterOf: hsms.clusterOf,
+    moves,
+    broken,
+  }
 }

@@ -9,23 +9,26 @@ import {
   merkleTree,
   type NotedCheckpoint,
   parseCheckpoint,
-  tilesSince,
+  hashTilesSince,
+  type MerkleTree,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import type { Checked } from './checked.ts'
 
 const { sha256 } = HASHES.primitives
+const BUNDLE_ENTRIES = 256
 
-const readEntries = async (folder: string, size: number): Promise<E.Either<string, ReadonlyArray<Uint8Array>>> => {
-  const entries: Uint8Array[] = []
+const treeOfEntries = async (folder: string, size: number): Promise<E.Either<string, MerkleTree>> => {
+  const tree = merkleTree(sha256)
   for (const path of bundlePaths(size)) {
     const bundle = await tryFile(`lacks ${path}`, () => readFile(join(folder, path)))
     if (E.isLeft(bundle)) return bundle
-    const own = entriesOf(bundle.right)
-    if (own === undefined) return E.left(`has a damaged file: ${path}`)
-    for (const entry of own) entries.push(entry)
+    const entries = entriesOf(bundle.right)
+    if (entries === undefined) return E.left(`has a damaged file: ${path}`)
+    for (const entry of entries) tree.append(entry)
+    if (tree.size < size && entries.length !== BUNDLE_ENTRIES) return E.left(`has a damaged file: ${path}`)
   }
-  return E.right(entries)
+  return E.right(tree)
 }
 
 /** Checks that the folder of a log holds what its checkpoint says. `unsigned`: why a checkpoint proves nothing. */
@@ -40,13 +43,13 @@ export const checkFolder = async (
   const why = unsigned(head.right)
   if (why !== undefined) return fail(`has a checkpoint that ${why}`)
   const { origin, size, root } = head.right.checkpoint
-  const entries = await readEntries(path, size)
-  if (E.isLeft(entries)) return fail(entries.left)
-  const tree = merkleTree(sha256, entries.right)
+  const read = await treeOfEntries(path, size)
+  if (E.isLeft(read)) return fail(read.left)
+  const tree = read.right
   if (tree.size !== size || toBase64(tree.rootAt(size)) !== toBase64(root)) {
     return fail(`holds other records than those that ${origin} has signed`)
   }
-  for (const file of tilesSince(tree, entries.right, 0)) {
+  for (const file of hashTilesSince(tree, 0)) {
     const content = await tryFile(`lacks ${file.path}`, () => readFile(join(path, file.path)))
     if (E.isLeft(content)) return fail(content.left)
     if (!content.right.equals(file.content)) return fail(`has a damaged file: ${file.path}`)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { AuditRecord } from '@hsmlab/domain/hsm'
-import { parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
+import { type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
 import {
   type Checkpoint,
   isConsistent,
@@ -22,6 +22,7 @@ import type { Answer, Problem } from '../problem.ts'
 import { checkFolder } from './check-folder.ts'
 import type { Checked } from './checked.ts'
 import { verifyEd25519 } from './log-key.ts'
+import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './story-bundle.ts'
 import { trustedKeys, type TrustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
@@ -33,6 +34,7 @@ type Read =
   | Readonly<{ kind: 'folder'; path: string }>
   | Readonly<{ kind: 'checkpoint'; path: string; head: NotedCheckpoint }>
   | Readonly<{ kind: 'proof'; path: string; proof: ParsedProof }>
+  | Readonly<{ kind: 'story'; path: string; source: string }>
   | Readonly<{ kind: 'unreadable'; path: string; why: string }>
 
 /** The folder of a log, or of several. */
@@ -48,8 +50,9 @@ const readOne = async (path: string): Promise<ReadonlyArray<Read>> => {
     if (folders.length === 0) return [{ kind: 'unreadable', path, why: 'has no checkpoint in it' }]
     return folders.map((folder) => ({ kind: 'folder', path: folder }))
   }
-  const text = await readNamedFile(path)
+  const text = await readNamedFile(path, BUNDLE_BYTES_MAX)
   if (E.isLeft(text)) return [{ kind: 'unreadable', path, why: `cannot be checked: ${text.left}` }]
+  if (isBundle(text.right)) return [{ kind: 'story', path, source: text.right }]
   const source = `${text.right.trimEnd()}\n`
   if (isProof(source)) {
     const proof = parseProof(source)
@@ -81,9 +84,10 @@ const checkInclusion = (path: string, proof: Extract<ParsedProof, { kind: 'inclu
       message: `does not prove its record: record ${index} of ${checkpoint.origin} is another`,
     }
   }
-  const record = AuditRecord.decode(parseJsonBytes(extra))
+  const entry = parseJsonBytes(extra) as Json
+  const record = AuditRecord.decode(entry)
   const message = `proves record ${index} of ${checkpoint.origin}, one of ${checkpoint.size}`
-  return { path, sound: true, message, ...(E.isRight(record) ? { record: record.right } : {}) }
+  return { path, sound: true, message, ...(E.isRight(record) ? { record: record.right } : { entry }) }
 }
 
 /** `heads`: signed checkpoints that were given with the proof. */
@@ -110,6 +114,8 @@ const checkGrowth = (
 const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpoint>): Promise<Checked> => {
   const { path } = read
   if (read.kind === 'unreadable') return { path, sound: false, message: read.why }
+  if (read.kind === 'story')
+    return checkBundle(path, read.source, keys.keys.size === 0 ? undefined : [...keys.keys.values()])
   if (read.kind === 'folder') return checkFolder(path, (head) => unsigned(keys, head))
   const head = read.kind === 'proof' ? read.proof.head : read.head
   const why = unsigned(keys, head)
@@ -127,12 +133,14 @@ const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpo
 }
 
 /**
- * Checks checkpoints, proofs and folders of logs with nothing but their files. `key`: a key of a log, or a file with keys.
+ * Checks checkpoints, proofs, stories and folders of logs with nothing but their files. `key`: a key of a log, or a file with keys.
  */
 export const checkProofs = async (paths: ReadonlyArray<string>, key: string | undefined): Answer<CheckReport> => {
-  const keys = await trustedKeys(key, paths)
-  if (E.isLeft(keys)) return E.left<Problem>(keys.left)
   const read = (await Promise.all(paths.map(readOne))).flat()
+  // A story brings its key.
+  const needKeys = key !== undefined || read.some(({ kind }) => kind !== 'story' && kind !== 'unreadable')
+  const keys = needKeys ? await trustedKeys(key, paths) : E.right<Problem, TrustedKeys>({ keys: new Map() })
+  if (E.isLeft(keys)) return keys
   const heads = read.flatMap((one) =>
     one.kind === 'checkpoint' && unsigned(keys.right, one.head) === undefined ? [one.head.checkpoint] : [],
   )

@@ -6,7 +6,7 @@ import { instancePaths, readFileIfAny, tryFile, writeSecretFile } from '@hsmlab/
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
 import type { Answer } from '../problem.ts'
 
-/** The Ed25519 key of a data folder that signs the checkpoints of all its HSMs' logs. */
+/** The Ed25519 key of a data folder that signs the checkpoints of all its logs, and stories. */
 export type LogKey = Readonly<{ publicKey: Uint8Array; sign: Sign }>
 
 /** SubjectPublicKeyInfo of an Ed25519 key up to the key itself (RFC 8410 §4). */

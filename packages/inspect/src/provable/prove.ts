@@ -1,29 +1,62 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
-import type { HsmId } from '@hsmlab/domain'
+import { HsmIdCodec } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import { type Checkpoint, consistencyProofText, inclusionProofText, parseCheckpoint } from '@hsmlab/transparency-log'
+import { type Reference, type ReferencedRecord, referenceTo } from '../keys/reference.ts'
+import type { Progress } from '../logs/progress.ts'
 import type { Answer, Problem } from '../problem.ts'
-import { hsmOfOrigin, type PublishedLog, publishLogs } from './publish.ts'
+import { logOfOrigin, type PublishedLog } from './publish.ts'
+import { type Signed, signLogs } from './sign-logs.ts'
 
-/** The text of a proof, for a file. Its checkpoint has `records` records. */
-export type Proof = Readonly<{ hsmId: HsmId; records: number; proof: string }>
+/** The text of a proof, for a file. Its checkpoint has `records` records. `hsmId`: the log, if it is an HSM's. */
+export type Proof = Readonly<{ log: string; hsmId?: string; records: number; proof: string }>
 
 const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
-/** Proves that a record is in its HSM's log. The proof has the record with it. */
-export const proveRecord = async (dataDirectory: string, hsmId: HsmId, sequence: number): Answer<Proof> => {
-  const published = await publishLogs(dataDirectory, hsmId)
+const proofOf = (log: string, records: number, proof: string): Proof => ({
+  log,
+  ...(HsmIdCodec.is(log) && { hsmId: log }),
+  records,
+  proof,
+})
+
+const logIn = (signed: ReadonlyArray<Signed>, log: string): E.Either<Problem, PublishedLog> =>
+  signed.find(({ name }) => name === log)?.published ?? problem('NoRecords', `There are no audit records of ${log}.`)
+
+const inclusion = (signed: ReadonlyArray<Signed>, { log, index }: ReferencedRecord): E.Either<Problem, Proof> => {
+  const published = logIn(signed, log)
   if (E.isLeft(published)) return published
-  const [log] = published.right
-  const entry = log?.entries[sequence]
-  if (log === undefined || entry === undefined) {
-    const count = log?.records ?? 0
-    return problem('NoRecord', `${hsmId} has no sound record ${sequence}. Its log has ${count}, counted from 0.`)
+  const { tree, checkpoint, records, entries } = published.right
+  const extra = entries.get(index)
+  if (extra === undefined) {
+    return problem('NoRecord', `${log} has no sound record ${index}. Its log has ${records}, counted from 0.`)
   }
-  const { tree, checkpoint, records } = log
-  const hashes = tree.inclusionProof(sequence, records)
-  return E.right({ hsmId, records, proof: inclusionProofText({ index: sequence, hashes, extra: entry, checkpoint }) })
+  const hashes = tree.inclusionProof(index, records)
+  return E.right(proofOf(log, records, inclusionProofText({ index, hashes, extra, checkpoint })))
+}
+
+/** Proves that each record is in its log, or says why it cannot. A proof has its record with it. Each log is read once. */
+export const proveRecords = async (
+  dataDirectory: string,
+  records: ReadonlyArray<ReferencedRecord>,
+  progress?: Progress,
+): Answer<ReadonlyMap<Reference, E.Either<Problem, Proof>>> => {
+  const only = new Map<string, Set<number>>()
+  for (const { log, index } of records) only.set(log, (only.get(log) ?? new Set<number>()).add(index))
+  const signed = await signLogs(dataDirectory, { only, progress })
+  if (E.isLeft(signed)) return signed
+  return E.right(new Map(records.map((each) => [referenceTo(each.log, each.index), inclusion(signed.right, each)])))
+}
+
+/** The same for one record. */
+export const proveRecord = async (
+  dataDirectory: string,
+  record: ReferencedRecord,
+  progress?: Progress,
+): Answer<Proof> => {
+  const signed = await signLogs(dataDirectory, { only: new Map([[record.log, new Set([record.index])]]), progress })
+  return E.isLeft(signed) ? signed : inclusion(signed.right, record)
 }
 
 type Given = Readonly<{ path: string; text: string; checkpoint: Checkpoint }>
@@ -41,19 +74,19 @@ const readCheckpoint = async (path: string): Answer<Given> => {
 const had = ({ records, tree }: PublishedLog, { size, root }: Checkpoint): boolean =>
   size <= records && toBase64(tree.rootAt(size)) === toBase64(root)
 
-/** Proves that an HSM's log has only grown from the checkpoint in one file to that in another, or to the newest. */
+/** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
 export const proveGrowth = async (dataDirectory: string, since: string, until?: string): Answer<Proof> => {
   const older = await readCheckpoint(since)
   if (E.isLeft(older)) return older
   const { origin, size } = older.right.checkpoint
-  const hsmId = hsmOfOrigin(origin)
-  if (hsmId === undefined) {
-    return problem('CheckpointForeign', `${since} is a checkpoint of ${origin}, not of an HSM here`)
+  const name = logOfOrigin(origin)
+  if (name === undefined) {
+    return problem('CheckpointForeign', `${since} is a checkpoint of ${origin}, not of a log here`)
   }
-  const published = await publishLogs(dataDirectory, hsmId)
+  const signed = await signLogs(dataDirectory, { only: new Map([[name, new Set()]]) })
+  const published = E.isLeft(signed) ? signed : logIn(signed.right, name)
   if (E.isLeft(published)) return published
-  const [log] = published.right
-  if (log === undefined) return problem('NoRecords', `There are no audit records of ${hsmId}.`)
+  const log = published.right
   const newer = until === undefined ? undefined : await readCheckpoint(until)
   if (newer !== undefined && E.isLeft(newer)) return newer
   const later = newer?.right
@@ -62,11 +95,11 @@ export const proveGrowth = async (dataDirectory: string, since: string, until?: 
   }
   const foreign = [older.right, ...(later === undefined ? [] : [later])].find(({ checkpoint }) => !had(log, checkpoint))
   if (foreign !== undefined) {
-    const message = `The log of ${hsmId} does not continue the checkpoint ${foreign.path}: its records were changed.`
+    const message = `The log of ${name} does not continue the checkpoint ${foreign.path}: its records were changed.`
     return problem('LogChanged', message)
   }
   const records = later?.checkpoint.size ?? log.records
   const checkpoint = later?.text ?? log.checkpoint
   const hashes = log.tree.consistencyProof(size, records)
-  return E.right({ hsmId, records, proof: consistencyProofText({ older: size, hashes, checkpoint }) })
+  return E.right(proofOf(name, records, consistencyProofText({ older: size, hashes, checkpoint })))
 }

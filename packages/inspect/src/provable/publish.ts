@@ -1,33 +1,36 @@
-import { mkdir } from 'node:fs/promises'
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
-import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import { HsmIdCodec } from '@hsmlab/domain'
 import type { AuditFinding } from '@hsmlab/domain/hsm'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import {
   checkpointText,
+  entryBundler,
+  hashTilesSince,
   isSignedBy,
+  type LogFile,
   type MerkleTree,
   merkleTree,
   type NoteKey,
   noteText,
   parseCheckpoint,
   signNote,
-  tilesSince,
   verifierKey,
 } from '@hsmlab/transparency-log'
-import { keptAudit } from '../audit/kept-audit.ts'
 import { HASHES } from '../hashes.ts'
+import { isProvableLog } from '../keys/reference.ts'
 import type { Answer, Problem } from '../problem.ts'
-import { type LogKey, logKey, verifyEd25519 } from './log-key.ts'
-import { type SoundLog, soundLogs } from './sound-log.ts'
+import { type LogKey, verifyEd25519 } from './log-key.ts'
+import type { ProvableLog } from './provable-logs.ts'
 
 const { sha256 } = HASHES.primitives
 
-/** The log of one HSM, with a signed checkpoint over all its sound records. */
+/** A log with a signed checkpoint over all its sound records. */
 export type PublishedLog = Readonly<{
-  hsmId: HsmId
+  name: string
   folder: string
   records: number
   /** The signed note. */
@@ -36,31 +39,38 @@ export type PublishedLog = Readonly<{
   key: string
   findings: ReadonlyArray<AuditFinding>
   tree: MerkleTree
-  entries: ReadonlyArray<Uint8Array>
+  /** Those that were asked for, by their numbers. */
+  entries: ReadonlyMap<number, Uint8Array>
 }>
 
 /** The log's unique name (C2SP, "Transparency Log Checkpoints"). */
-const originOf = (hsmId: HsmId): string => `hsmlab/${hsmId}`
+export const originOf = (name: string): string => `hsmlab/${name}`
 
-/** The HSM whose log has this name. */
-export const hsmOfOrigin = (origin: string): HsmId | undefined => {
-  const hsmId = HsmIdCodec.decode(origin.replace(/^hsmlab\//, ''))
-  return E.isRight(hsmId) ? hsmId.right : undefined
+/** The log that has this origin. */
+export const logOfOrigin = (origin: string): string | undefined => {
+  const name = origin.replace(/^hsmlab\//, '')
+  return isProvableLog(name) ? name : undefined
 }
+
+/** Where the provable logs of a data folder lie. */
+export const provableFolder = (dataDirectory: string): string => join(instancePaths(dataDirectory).root, 'audit-log')
 
 const FILE_MODE = 0o644
 
-const write = async (folder: string, path: string, content: string | Uint8Array): Promise<void> => {
+/** It blocks, because it is called while a log is streamed. */
+const writeTile = (folder: string, { path, content }: LogFile): void => {
   const file = join(folder, path)
-  await mkdir(dirname(file), { recursive: true })
-  await writeWholeFile(file, content, FILE_MODE)
+  const draft = `${file}.${process.pid}`
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(draft, content, { mode: FILE_MODE, flush: true })
+  renameSync(draft, file)
 }
 
 /**
- * How many records the last checkpoint has; 0 without one. Left: why none may be signed after it. A log never signs what
+ * How many records a checkpoint has; 0 without one. Left: why none may be signed after it. A log never signs what
  * contradicts an earlier checkpoint.
  */
-const lastSize = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Either<string, number> => {
+const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Either<string, number> => {
   if (text === undefined) return E.right(0)
   const last = parseCheckpoint(text)
   if (E.isLeft(last)) return E.left(`its last checkpoint is damaged: ${last.left}`)
@@ -73,65 +83,104 @@ const lastSize = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.E
   return isSame ? E.right(checkpoint.size) : E.left('its records are not those of its last checkpoint')
 }
 
-const publish = async (folder: string, { sign, publicKey }: LogKey, log: SoundLog): Answer<PublishedLog> => {
-  const { hsmId, entries, findings } = log
-  const key = { name: originOf(hsmId), publicKey }
-  const tree = merkleTree(sha256, entries)
-  const refuse = (message: string): E.Either<Problem, never> =>
-    E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${hsmId}: ${message}` })
-  const done = await tryFile(`The log in ${folder} cannot be written`, async () => {
-    const present = await readFileIfAny(join(folder, 'checkpoint'))
-    const before = lastSize(present, tree, key)
-    if (E.isLeft(before)) return before
-    if (present !== undefined && before.right === tree.size) return E.right(present)
-    const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) })
-    const checkpoint = noteText(signNote(sha256, text, key, sign))
-    for (const { path, content } of tilesSince(tree, entries, before.right)) await write(folder, path, content)
-    await write(folder, `checkpoint.${tree.size}`, checkpoint)
-    // A concurrent reader of the folder finds every entry that the checkpoint covers.
-    await write(folder, 'checkpoint', checkpoint)
-    return E.right(checkpoint)
+/** `checkpoint` is the last one that was exported with its tiles. `checkpoint.N` may be newer. */
+const earlierCheckpoints = async (folder: string) => {
+  await mkdir(folder, { recursive: true })
+  const sizes = (await readdir(folder)).flatMap((name) => /^checkpoint\.(\d{1,11})$/.exec(name)?.[1] ?? [])
+  const newest = sizes.reduce((most, size) => Math.max(most, Number(size)), 0)
+  const read = (name: string): Promise<string | undefined> => readFileIfAny(join(folder, name))
+  return { exported: await read('checkpoint'), signed: await read(`checkpoint.${newest}`) }
+}
+
+const writeTiles = async (folder: string, log: ProvableLog, tree: MerkleTree, before: number): Promise<void> => {
+  const bundler = entryBundler(tree.size, before)
+  let failure: Readonly<{ cause: unknown }> | undefined
+  const read = await log.read((entry, index) => {
+    const bundle = failure === undefined ? bundler(entry, index) : undefined
+    try {
+      if (bundle !== undefined) writeTile(folder, bundle)
+    } catch (cause) {
+      failure = { cause }
+    }
   })
-  if (E.isLeft(done)) return E.left({ code: 'CheckpointUnwritten', message: done.left })
-  if (E.isLeft(done.right)) return refuse(done.right.left)
-  const published = { hsmId, folder, records: tree.size, checkpoint: done.right.right, findings, tree, entries }
-  return E.right({ ...published, key: verifierKey(sha256, key) })
+  if (failure !== undefined) throw failure.cause
+  if (E.isLeft(read)) throw new Error(read.left.message)
+  for (const tile of hashTilesSince(tree, before)) writeTile(folder, tile)
 }
 
-/** Where the provable logs of a data folder lie. */
-export const provableFolder = (dataDirectory: string): string => join(instancePaths(dataDirectory).root, 'audit-log')
+const unwritten = (message: string): Problem => ({ code: 'CheckpointUnwritten', message })
 
-type Signed = Readonly<{ hsmId: HsmId; published: E.Either<Problem, PublishedLog> }>
+/** `wanted`: the entries to keep. `exportsAll`: writes the entries of any log as tiles; otherwise only those of an HSM. */
+export type PublishOptions = Readonly<{ wanted?: ReadonlySet<number> | undefined; exportsAll?: boolean }>
 
-/** Signs a checkpoint for each of these logs that allows it, and writes it as others read it. */
-export const publishEach = async (
+/** Signs a checkpoint of the log, unless it would contradict the last one. Memory: 64 bytes for each record. */
+export const publish = async (
   dataDirectory: string,
-  all: ReadonlyArray<SoundLog>,
-  wanted: ReadonlyArray<SoundLog> = all,
-): Answer<ReadonlyArray<Signed>> => {
-  const key = await logKey(dataDirectory)
-  if (E.isLeft(key)) return key
-  const folder = provableFolder(dataDirectory)
-  const signed: Signed[] = []
-  for (const log of wanted) {
-    signed.push({ hsmId: log.hsmId, published: await publish(join(folder, log.hsmId), key.right, log) })
+  { sign, publicKey }: LogKey,
+  log: ProvableLog,
+  { wanted, exportsAll = false }: PublishOptions = {},
+): Answer<PublishedLog> => {
+  const { name, findings } = log
+  const folder = join(provableFolder(dataDirectory), name)
+  const attempt = <A>(work: () => Promise<A>) => tryFile(`The log in ${folder} cannot be written`, work)
+  const key = { name: originOf(name), publicKey }
+  // Read before the log, so that another command cannot sign more records than this one sees.
+  const earlier = await attempt(() => earlierCheckpoints(folder))
+  if (E.isLeft(earlier)) return E.left(unwritten(earlier.left))
+  const { exported, signed } = earlier.right
+
+  const tree = merkleTree(sha256)
+  const entries = new Map<number, Uint8Array>()
+  const read = await log.read((entry, index) => {
+    tree.append(entry)
+    if (wanted?.has(index) === true) entries.set(index, Uint8Array.from(entry))
+  })
+  if (E.isLeft(read)) return read
+  const before = E.chain(() => sizeOf(exported, tree, key))(sizeOf(signed, tree, key))
+  if (E.isLeft(before)) {
+    const cure = `If a repair has changed the log, keep ${folder} as evidence, and move it away to sign anew.`
+    return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${cure}` })
   }
-  const { publicKey } = key.right
-  const keys = all.map((log) => `${verifierKey(sha256, { name: originOf(log.hsmId), publicKey })}\n`).join('')
-  const written = await tryFile(`The log in ${folder} cannot be written`, () => write(folder, 'keys', keys))
-  return E.isLeft(written) ? E.left({ code: 'CheckpointUnwritten', message: written.left }) : E.right(signed)
+
+  const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) })
+  const checkpoint = noteText(signNote(sha256, text, key, sign))
+  const written = await attempt(async () => {
+    if (checkpoint !== signed) await writeWholeFile(join(folder, `checkpoint.${tree.size}`), checkpoint, FILE_MODE)
+    if (checkpoint === exported || !(exportsAll || HsmIdCodec.is(name))) return
+    await writeTiles(folder, log, tree, before.right)
+    // A concurrent reader of the folder finds every entry that the checkpoint covers.
+    await writeWholeFile(join(folder, 'checkpoint'), checkpoint, FILE_MODE)
+  })
+  if (E.isLeft(written)) return E.left(unwritten(written.left))
+  return E.right({
+    name,
+    folder,
+    records: tree.size,
+    checkpoint,
+    findings,
+    tree,
+    entries,
+    key: verifierKey(sha256, key),
+  })
 }
 
-/** The same for the logs of all HSMs, or of one. Left: the first refusal. */
-export const publishLogs = async (dataDirectory: string, hsmId?: HsmId): Answer<ReadonlyArray<PublishedLog>> => {
-  const kept = await keptAudit(dataDirectory)
-  if (E.isLeft(kept)) return kept
-  const all = soundLogs(kept.right)
-  const wanted = all.filter((log) => hsmId === undefined || log.hsmId === hsmId)
-  if (wanted.length === 0) {
-    const message = hsmId === undefined ? 'There are no audit records yet.' : `There are no audit records of ${hsmId}.`
-    return E.left({ code: 'NoRecords', message })
-  }
-  const signed = await publishEach(dataDirectory, all, wanted)
-  return E.isLeft(signed) ? signed : E.sequenceArray(signed.right.map(({ published }) => published))
+/** Adds the keys of these logs to the file `keys`. */
+export const publishKeys = async (
+  dataDirectory: string,
+  { publicKey }: LogKey,
+  names: ReadonlyArray<string>,
+): Answer<void> => {
+  const folder = provableFolder(dataDirectory)
+  const path = join(folder, 'keys')
+  const written = await tryFile(`The log in ${folder} cannot be written`, async () => {
+    const present = (await readFileIfAny(path)) ?? ''
+    const known = present.split('\n').flatMap((line) => logOfOrigin(line.split('+')[0] ?? '') ?? [])
+    const lines = [...new Set([...known, ...names])].map((name) =>
+      verifierKey(sha256, { name: originOf(name), publicKey }),
+    )
+    const text = `${lines.join('\n')}\n`
+    await mkdir(folder, { recursive: true })
+    if (text !== present) await writeWholeFile(path, text, FILE_MODE)
+  })
+  return E.mapLeft(unwritten)(written)
 }

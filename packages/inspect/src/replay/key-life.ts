@@ -1,13 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec, type KeyHandle } from '@hsmlab/domain'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
+import { hsmFollower } from '../keys/hsm-key-sightings.ts'
+import type { Reference } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { type BrokenLog, withDepartures } from './departures.ts'
 import { type KeyEvent, keyEventOf } from './key-event.ts'
 
-/** `atMicros`: microseconds of Unix time, by the HSM's clock. `position`: the record in the HSM's log. */
-export type KeyStep = Readonly<{ atMicros: number; hsmId: string; position: number; event: KeyEvent }>
+/** `atMicros`: microseconds of Unix time, by the HSM's clock. `position`: the event's place in the HSM's log. `reference`: its audit record, where it has one. */
+export type KeyStep = Readonly<{
+  atMicros: number
+  hsmId: string
+  position: number
+  event: KeyEvent
+  reference?: Reference
+}>
 
 /**
  * Everything that happened to one key, on all HSMs, in the order of their clocks. No steps: no log mentions the key.
@@ -22,14 +30,22 @@ export const keyLifeIn = async (logs: Logs, handle: KeyHandle): Answer<KeyLife> 
     const { log } = source
     if (!HsmIdCodec.is(log)) continue
     let isKnown = false
+    const hsm = hsmFollower(log)
     const read = await source.read(undefined, (position, payload) => {
       const fact = decodeHsmFact(payload)
       if (E.isLeft(fact)) return false
+      const { reference } = hsm.follow(fact.right)
       const event = keyEventOf(fact.right, handle)
       // A zeroized HSM concerns only the keys that it held.
       if (event === undefined || (event._tag === 'HsmZeroized' && !isKnown)) return true
       isKnown = true
-      steps.push({ atMicros: fact.right.at, hsmId: log, position, event })
+      steps.push({
+        atMicros: fact.right.at,
+        hsmId: log,
+        position,
+        event,
+        ...(reference !== undefined && { reference }),
+      })
       return true
     })
     if (E.isLeft(read)) broken.push({ log, ...read.left })

@@ -1,10 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KMS, kmsKeyNamed, kmsStepOf } from '@hsmlab/aws-kms'
+import { type Reference, referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 
 /** `atMicros`: microseconds of the Region's time. `position`: the record in KMS's log. */
-export type KmsKeyStep = Readonly<{ atMicros: number; position: number; what: string; detail: string }>
+export type KmsKeyStep = Readonly<{
+  atMicros: number
+  position: number
+  reference: Reference
+  what: string
+  detail: string
+}>
 /** `arn` is missing: KMS never had such a key. */
 export type KmsKeyLife = Readonly<{ arn?: string; steps: ReadonlyArray<KmsKeyStep> }>
 
@@ -26,7 +33,8 @@ export const kmsKeyLifeIn = async (logs: Logs, name: string): Answer<KmsKeyLife>
     const fact = KMS.facts.decode(payload)
     if (E.isLeft(fact)) return false
     const step = kmsStepOf(fact.right, arn)
-    if (step !== undefined) steps.push({ atMicros: fact.right.at, position, ...step })
+    if (step !== undefined)
+      steps.push({ atMicros: fact.right.at, position, reference: referenceTo(KMS.name, position), ...step })
     return true
   })
   return E.isLeft(read) ? read : E.right({ ...(steps.length > 0 && { arn }), steps })

@@ -1,4 +1,7 @@
+import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
+import { findKey } from '../keys/find-key.ts'
+import { keyIndexIn } from '../keys/key-index.ts'
 import { withLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
 import { type History, historyIn } from './history.ts'
@@ -17,6 +20,18 @@ export const historyAt = (dataDirectory: string, place?: Place): Answer<History>
 /** The life of one key on all HSMs of a data folder. The product may be running or stopped. */
 export const keyLife = (dataDirectory: string, handle: KeyHandle): Answer<KeyLife> =>
   withLogs(dataDirectory, (logs) => keyLifeIn(logs, handle))
+
+/** The key that has or had a name; see `findKey`. Of a pair, the private key. `arn`: it is a key of KMS. */
+export const keyNamed = (
+  dataDirectory: string,
+  name: string,
+): Answer<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
+  withLogs(dataDirectory, async (logs) => {
+    const found = findKey(await keyIndexIn(logs), name)
+    if (E.isLeft(found)) return found
+    const { kms, hsm } = found.right
+    return E.right(kms === undefined ? { handle: hsm[0]?.handle as KeyHandle } : { arn: kms.key.arn })
+  })
 
 /** The life of one key of KMS, by its ARN, its id or an alias. */
 export const kmsKeyLife = (dataDirectory: string, name: string): Answer<KmsKeyLife> =>

@@ -1,6 +1,6 @@
 import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
-import { auditRecords, type AuditSelection, followAudit, verifyAudit } from '@hsmlab/inspect'
+import { auditRecords, type AuditSelection, followAudit, type Period, verifyAudit } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { auditPrinter } from './print.ts'
@@ -14,9 +14,10 @@ type Ended = Promise<E.Either<Problem, ExitCode>>
 export const auditShow = async (
   dataDirectory: string,
   selection: AuditSelection,
+  period: Period,
   { print, json }: AuditOutput,
 ): Ended => {
-  const records = await auditRecords(dataDirectory, selection)
+  const records = await auditRecords(dataDirectory, selection, period)
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
   return E.right(EXIT.done)
@@ -26,12 +27,13 @@ export const auditShow = async (
 export const auditTail = async (
   dataDirectory: string,
   selection: AuditSelection,
+  period: Period,
   newest: number,
   { print, json }: AuditOutput,
   onInterrupt: (run: () => void) => void,
 ): Ended => {
   const see = auditPrinter(print, json, selection.hsmId !== undefined)
-  const followed = await followAudit(dataDirectory, selection, { newest, see, onFollowing: onInterrupt })
+  const followed = await followAudit(dataDirectory, selection, { newest, period, see, onFollowing: onInterrupt })
   return E.isLeft(followed) ? followed : E.right(EXIT.done)
 }
 

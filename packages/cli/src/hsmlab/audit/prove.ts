@@ -1,18 +1,22 @@
 import { join, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmId } from '@hsmlab/domain'
+import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
 import {
+  type Answer,
   type Checked,
   checkProofs,
+  parseReference,
+  type Progress,
   type Proof,
   provableFolder,
   proveGrowth,
   proveRecord,
   type PublishedLog,
-  publishLogs,
+  signLogs,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../outcome.ts'
+import { visible } from './report/words.ts'
 
 /** The path as somebody in this folder would type it. */
 const shown = (path: string): string => {
@@ -20,48 +24,104 @@ const shown = (path: string): string => {
   return near.startsWith('..') ? path : near
 }
 
-const logText = ({ hsmId, records, folder, findings }: PublishedLog): string =>
+const logText = ({ name, records, folder, findings }: PublishedLog): string =>
   [
-    `${hsmId}  ${records} records  ${shown(join(folder, 'checkpoint'))}`,
+    `${name.padEnd(15)}  ${records} records  ${shown(join(folder, 'checkpoint'))}`,
     ...findings.map(
       (finding) => `  NOT SOUND: ${describeAuditFinding(finding)}. Only the records before it are signed.`,
     ),
   ].join('\n')
 
-/** `hsmlab audit checkpoint`. */
-export const auditCheckpoint = async (dataDirectory: string, hsmId: HsmId | undefined): Promise<Outcome> => {
-  const published = await publishLogs(dataDirectory, hsmId)
-  if (E.isLeft(published)) return published
-  const logs = published.right
+const logJson = ({ name, folder, records, checkpoint, key, findings }: PublishedLog) => ({
+  ...(HsmIdCodec.is(name) ? { hsmId: name } : { name }),
+  folder,
+  records,
+  checkpoint,
+  key,
+  sound: findings.length === 0,
+})
+
+/** `hsmlab audit checkpoint`. It fails for an HSM's log that cannot be signed, and reports any other one. */
+export const auditCheckpoint = async (
+  dataDirectory: string,
+  hsmId: HsmId | undefined,
+  progress?: Progress,
+): Promise<Outcome> => {
+  const only = hsmId && new Map([[hsmId, new Set<number>()]])
+  const signed = await signLogs(dataDirectory, { only, exportsAll: true, progress })
+  if (E.isLeft(signed)) return signed
+  if (signed.right.length === 0) {
+    return E.left({
+      code: 'NoRecords',
+      message: `There are no audit records ${hsmId === undefined ? 'yet' : `of ${hsmId}`}.`,
+    })
+  }
+  const ofHsms = E.sequenceArray(signed.right.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? published : [])))
+  if (E.isLeft(ofHsms)) return ofHsms
+  const others = signed.right.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? [] : published))
+  const otherLogs = others.filter(E.isRight).map(({ right }) => right)
+  const unsigned = others.filter(E.isLeft).map(({ left }) => left.message)
   const keys = join(provableFolder(dataDirectory), 'keys')
-  const json = logs.map(({ tree: _tree, entries: _entries, findings, ...log }) => ({
-    ...log,
-    sound: findings.length === 0,
-  }))
-  const text = [...logs.map(logText), '', `Keys, for hsmlab audit check --key: ${shown(keys)}`].join('\n')
-  const isSound = logs.every(({ findings }) => findings.length === 0)
-  return E.right(told({ logs: json, keys }, text, isSound ? EXIT.done : EXIT.differs))
+  const text = [
+    ...[...ofHsms.right, ...otherLogs].map(logText),
+    ...unsigned.map((why) => `NOT SIGNED: ${why}`),
+    '',
+    `Keys, for hsmlab audit check --key: ${shown(keys)}`,
+  ].join('\n')
+  const isSound = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
+  const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
+  return E.right(told(json, text, isSound ? EXIT.done : EXIT.differs))
 }
 
-export type ProveOptions = Readonly<{ hsm?: HsmId; record?: number; since?: string; until?: string }>
+export type ProveOptions = Readonly<{
+  reference?: string | undefined
+  hsm?: HsmId
+  record?: number
+  since?: string
+  until?: string
+}>
 
-const asked = (dataDirectory: string, { hsm, record, since, until }: ProveOptions): ReturnType<typeof proveRecord> => {
+const invalid = async (message: string): Answer<never> => E.left({ code: 'InvalidArgument', message })
+
+const asked = (
+  dataDirectory: string,
+  { reference, hsm, record, since, until }: ProveOptions,
+  progress?: Progress,
+): Answer<Proof> => {
+  if (reference !== undefined) {
+    if ((hsm ?? record ?? since) !== undefined) return invalid('A reference goes without --hsm, --record and --since.')
+    const named = parseReference(reference.trim())
+    if (named !== undefined) return proveRecord(dataDirectory, named, progress)
+    return invalid(
+      `${JSON.stringify(reference)} is no reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
+    )
+  }
   if (since !== undefined) return proveGrowth(dataDirectory, since, until)
-  if (hsm !== undefined && record !== undefined) return proveRecord(dataDirectory, hsm, record)
-  const message = 'Name a record with --hsm HSM --record N, or an earlier checkpoint with --since FILE.'
-  return Promise.resolve(E.left({ code: 'InvalidArgument', message }))
+  if (hsm !== undefined && record !== undefined) return proveRecord(dataDirectory, { log: hsm, index: record })
+  return invalid(
+    'Name a record by its reference or with --hsm HSM --record N, or an earlier checkpoint with --since FILE.',
+  )
 }
 
 /** `hsmlab audit prove`: the text is the proof, for a file. */
-export const auditProve = async (dataDirectory: string, options: ProveOptions): Promise<Outcome> => {
-  const proof = await asked(dataDirectory, options)
+export const auditProve = async (
+  dataDirectory: string,
+  options: ProveOptions,
+  progress?: Progress,
+): Promise<Outcome> => {
+  const proof = await asked(dataDirectory, options, progress)
   return E.map((found: Proof) => told(found, found.proof.trimEnd()))(proof)
 }
 
-const checkedText = ({ path, sound, message, record }: Checked): string =>
-  [`${path} ${sound ? '' : 'IS NOT SOUND: it '}${message}`, ...(record === undefined ? [] : [auditText(record)])].join(
-    '\n',
-  )
+const checkedText = ({ path, sound, message, record, entry, ownKey }: Checked): string =>
+  [
+    `${path} ${sound ? '' : 'IS NOT SOUND: it '}${visible(message)}`,
+    ...(record === undefined ? [] : [auditText(record)]),
+    ...(entry === undefined ? [] : JSON.stringify(entry, undefined, 2).split('\n').map(visible)),
+    ...(ownKey === undefined
+      ? []
+      : [`The key is the file's own: ${ownKey}`, 'Compare it with the one that you were given, or use --key.']),
+  ].join('\n')
 
 /** `hsmlab audit check`: needs nothing but the files. */
 export const auditCheck = async (paths: ReadonlyArray<string>, key: string | undefined): Promise<Outcome> => {

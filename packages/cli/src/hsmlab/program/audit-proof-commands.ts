@@ -1,54 +1,82 @@
-import { type Command, InvalidArgumentError } from 'commander'
+import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
-import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import type { Progress } from '@hsmlab/inspect'
+import type { KeyOptions } from '../audit/key/audit-key.ts'
 import type { ProveOptions } from '../audit/prove.ts'
 import type { ReportOptions } from '../audit/report/report.ts'
-import { commandUnder, type Common, type Context, hsmIdArgument, wholeNumber } from './context.ts'
+import type { Outcome } from '../outcome.ts'
+import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
 
-/** Microseconds since 1970. A date is its first moment, or with `isEnd` its last. A time without a zone means UTC. */
-const timeArgument =
-  (isEnd: boolean) =>
-  (text: string): number => {
-    const isDate = /^\d{4}-\d{2}-\d{2}$/.test(text)
-    const zoned = isDate || /(?:Z|[+-]\d{2}:?\d{2})$/i.test(text) ? text : `${text}Z`
-    const micros = /^\d{4}-\d{2}-\d{2}/.test(text) ? Date.parse(zoned) * 1000 : Number.NaN
-    if (Number.isNaN(micros)) throw new InvalidArgumentError('A date (2026-05-17) or a time (2026-05-17T09:00:00Z).')
-    return isDate && isEnd ? micros + DAY_MICROS : micros
-  }
+const withPeriod = (command: Command): Command =>
+  command
+    .option(
+      '--from <TIME>',
+      'in UTC: 2026-05-17, 09:00, yesterday, tuesday, 2h [the first record]',
+      timeArgument(false),
+    )
+    .option('--to <TIME>', 'the same; a whole day is included [now]', timeArgument(true))
 
-/** `audit checkpoint`, `prove`, `check` and `report`. */
-export const addAuditProofCommands = (audit: Command, { tell, data }: Context): void => {
-  commandUnder(audit, 'checkpoint', "Sign checkpoints of the HSMs' audit logs, and export the logs for other verifiers")
+const KEY_EXAMPLES = `
+Examples:
+  hsmlab audit key alias/payroll --from tuesday --to tuesday
+  hsmlab audit key release-signing --csv >story.csv
+  hsmlab audit key alias/payroll --bundle story.json && hsmlab audit check story.json
+
+Exits with 4 if a log cannot be read, or a record cannot be proved.`
+
+/** `audit key`, `checkpoint`, `prove`, `check` and `report`. */
+export const addAuditProofCommands = (audit: Command, { tell, end, data, io }: Context): void => {
+  const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
+    (await import('../audit/reading.ts')).whileReading(io.errors, work)
+
+  withPeriod(commandUnder(audit, 'key', "Tell one key's story: who made, changed and used it, and what hangs on it"))
+    .argument('<NAME>', 'a label, id, handle, alias or ARN, also of a deleted key')
+    .option('--all', 'every record, in place of the totals')
+    .addOption(new Option('--csv', 'print every record as CSV').conflicts(['json', 'bundle']))
+    .option('--bundle <FILE>', 'write the story with all proofs, for hsmlab audit check')
+    .addHelpText('after', KEY_EXAMPLES)
+    .action(async (name: string, options: Common & KeyOptions & Readonly<{ bundle?: string }>) => {
+      const { auditKey, auditKeyBundle } = await import('../audit/key/audit-key.ts')
+      if (options.bundle === undefined) end(await auditKey(data(options), name, options, io), options)
+      else tell(await auditKeyBundle(data(options), name, options, options.bundle, io), options)
+    })
+  commandUnder(audit, 'checkpoint', 'Sign checkpoints of all audit logs, and export the logs for other verifiers')
     .option('--hsm <HSM>', 'only the log of this HSM', hsmIdArgument)
     .action(async (options: Common & Readonly<{ hsm?: HsmId }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
-      tell(await auditCheckpoint(data(options), options.hsm), options)
+      tell(await reading((progress) => auditCheckpoint(data(options), options.hsm, progress)), options)
     })
-  commandUnder(audit, 'prove', 'Print a proof that a record is in the log, or that the log has only grown')
-    .option('--hsm <HSM>', 'the HSM of the record', hsmIdArgument)
+  commandUnder(audit, 'prove', 'Print a proof that a record is in its log, or that a log has only grown')
+    .argument('[REFERENCE]', 'the record, as hsmlab audit key names it: cloudtrail/7, hsm-abcdefghijk/7')
+    .option('--hsm <HSM>', 'in place of a reference: the HSM of the record', hsmIdArgument)
     .option('--record <N>', 'its sequence number', wholeNumber(0, Number.MAX_SAFE_INTEGER))
     .option('--since <FILE>', 'an earlier checkpoint that the log must continue')
     .option('--until <FILE>', 'with --since: a later checkpoint [the newest]')
-    .action(async (options: Common & ProveOptions) => {
+    .action(async (reference: string | undefined, options: Common & ProveOptions) => {
       const { auditProve } = await import('../audit/prove.ts')
-      tell(await auditProve(data(options), options), options)
+      tell(await reading((progress) => auditProve(data(options), { ...options, reference }, progress)), options)
     })
   audit
     .command('check')
-    .description('Check checkpoints, proofs and folders of logs. It reads nothing but these files')
+    .description('Check stories, checkpoints, proofs and folders of logs. It reads nothing but these files')
     .argument('<FILE...>', 'files, or folders that hsmlab audit checkpoint has written')
     .option('--json', 'print JSON')
-    .option('--key <KEY>', 'the key of the log, or a file with keys [the file keys beside FILE]')
+    .option('--key <KEY>', "the key of the log, or a file with keys [the file keys beside FILE; a story's own key]")
     .action(async (files: ReadonlyArray<string>, options: Common & Readonly<{ key?: string }>) => {
       const { auditCheck } = await import('../audit/prove.ts')
       tell(await auditCheck(files, options.key), options)
     })
-  commandUnder(audit, 'report', 'Write a page for people: who did what to which key, refusals, gaps. CSV beside it')
-    .option('--from <TIME>', 'a date or a time in UTC [the first record]', timeArgument(false))
-    .option('--to <TIME>', 'the same; a date is included [now]', timeArgument(true))
-    .option('--out <FILE>', 'the page [audit-FROM-to-TO.html]')
+  withPeriod(
+    commandUnder(
+      audit,
+      'report',
+      'Write a page for people: who changed and used which key, refusals, gaps. CSV beside it',
+    ),
+  )
+    .option('--key <NAME>', "only this key's story")
+    .option('--out <FILE>', 'the page [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report/report.ts')
-      tell(await auditReport(data(options), options, Date.now() * 1000), options)
+      tell(await reading((progress) => auditReport(data(options), options, progress)), options)
     })
 }

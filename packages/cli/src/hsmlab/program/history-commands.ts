@@ -1,16 +1,25 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
+import type { Period, When } from '@hsmlab/inspect'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
-import { commandUnder, type Common, type Context, hsmIdArgument, wholeNumber } from './context.ts'
+import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
 
-type Selection = Common & Readonly<{ hsm?: HsmId; from?: number }>
+type Selection = Common & Readonly<{ hsm?: HsmId; from?: Readonly<{ from: number } | { when: When }>; to?: When }>
 type Tail = Selection & Readonly<{ lines: number }>
 
 const selectionOf = ({ hsm, from }: Selection) => ({
   ...(hsm === undefined ? {} : { hsmId: hsm }),
-  ...(from === undefined ? {} : { from }),
+  ...(from !== undefined && 'from' in from && from),
 })
+
+const periodOf = ({ from, to }: Selection): Period => ({
+  from: from !== undefined && 'when' in from ? from.when : undefined,
+  to,
+})
+
+const beginArgument = (text: string): Selection['from'] =>
+  /^-?\d+$/.test(text) ? { from: wholeNumber(0, Number.MAX_SAFE_INTEGER)(text) } : { when: timeArgument(false)(text) }
 
 const NEWEST_DEFAULT = 10
 
@@ -21,31 +30,41 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .addOption(
       new Option('--verify', 'replay all logs, and compare with the live state byte for byte').conflicts(['at', 'key']),
     )
-    .addOption(new Option('--at <PLACE>', 'a time, a number of controller records, or HSM:records').conflicts('key'))
-    .option('--key <REFERENCE>', 'show everything that happened to one key')
+    .addOption(
+      new Option(
+        '--at <PLACE>',
+        'a time (2h, yesterday, 2026-05-17T09:00), a number of controller records, or HSM:records',
+      ).conflicts('key'),
+    )
+    .option('--key <NAME>', 'the events of one key in the logs of the HSMs or of KMS; see also: audit key')
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')
       tell(await replay(data(options), options), options)
     })
 
-  const audit = program.command('audit').description("Show, verify and prove the HSMs' audit logs")
+  const audit = program
+    .command('audit')
+    .description('Ask who used a key and what is unsafe; show, verify and prove the audit logs')
   const printing = ({ json }: Common) => ({ print, json: json === true })
   const selecting = (name: string, summary: string): Command =>
     commandUnder(audit, name, summary)
       .option('--hsm <HSM>', 'only the records of this HSM', hsmIdArgument)
-      .option('--from <N>', 'first sequence number', wholeNumber(0, Number.MAX_SAFE_INTEGER))
-  selecting('show', 'Print the records in the format of CloudHSM; --json prints one per line').action(
-    async (options: Selection) => {
+      .option('--from <TIME|N>', 'a time (yesterday, 2h, 2026-05-17), or the first sequence number', beginArgument)
+  selecting('show', 'Print the records in the format of CloudHSM; --json prints one per line')
+    .option('--to <TIME>', 'the last time; a whole day is included', timeArgument(true))
+    .action(async (options: Selection) => {
       const { auditShow } = await import('../audit/audit.ts')
-      end(await auditShow(data(options), selectionOf(options), printing(options)), options)
-    },
-  )
+      end(await auditShow(data(options), selectionOf(options), periodOf(options), printing(options)), options)
+    })
   selecting('tail', 'Print the newest records, then new ones, until Ctrl-C')
     .option('-n, --lines <N>', 'number of newest records', wholeNumber(0, 1_000_000), NEWEST_DEFAULT)
     .action(async (options: Tail) => {
       const { auditTail } = await import('../audit/audit.ts')
       const selection = selectionOf(options)
-      end(await auditTail(data(options), selection, options.lines, printing(options), io.onStopSignal), options)
+      end(
+        await auditTail(data(options), selection, periodOf(options), options.lines, printing(options), io.onStopSignal),
+        options,
+      )
     })
   commandUnder(audit, 'verify', 'Find changed, removed or lost records, and damaged objects and blocks').action(
     async (options: Common) => {

@@ -72,9 +72,16 @@ export const keyLifeJson = (handle: KeyHandle, { steps, broken }: KeyLife) => ({
 })
 
 export const keyLifeText = (handle: KeyHandle, { steps, broken }: KeyLife): string => {
-  const rows = steps.map(({ atMicros, hsmId, position, event }) => {
+  const rows = steps.map(({ atMicros, hsmId, position, event, reference }) => {
     const { what, detail } = wordsOf(event)
-    return [timeText(atMicros), hsmId, `record ${position}`, what, detail]
+    return [
+      timeText(atMicros),
+      hsmId,
+      `event ${position}`,
+      what,
+      detail,
+      reference === undefined ? '' : `reference ${reference}`,
+    ]
   })
   return [keyReference(handle), textTable(rows, '  '), ...broken.map(brokenText)].join('\n')
 }

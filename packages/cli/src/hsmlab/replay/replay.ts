@@ -1,5 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type BrokenLog, historyAt, isCurrent, keyLife, kmsKeyLife, type Place, verifyReplay } from '@hsmlab/inspect'
+import type { KeyHandle } from '@hsmlab/domain'
+import {
+  type BrokenLog,
+  historyAt,
+  isCurrent,
+  keyLife,
+  keyNamed,
+  kmsKeyLife,
+  type Place,
+  verifyReplay,
+} from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
 import { printable, textTable } from '../../shared/table.ts'
 import { timeText } from './broken-text.ts'
@@ -27,27 +37,39 @@ const showKmsKey = async (dataDirectory: string, name: string): Promise<Outcome>
   const found = await kmsKeyLife(dataDirectory, name)
   if (E.isLeft(found)) return found
   const { arn, steps } = found.right
-  if (arn === undefined) return E.left({ code: 'KeyUnknown', message: `KMS never had a key ${name}.` })
-  const rows = steps.map(({ atMicros, position, what, detail }) => [
+  if (arn === undefined) return showNamed(dataDirectory, name, `KMS never had a key ${name}.`)
+  const rows = steps.map(({ atMicros, reference, what, detail }) => [
     timeText(atMicros),
-    `record ${position}`,
+    reference,
     what,
     printable(detail),
   ])
   return E.right(told({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
 }
 
-const showKey = async (dataDirectory: string, reference: string): Promise<Outcome> => {
-  const handle = handleOf(reference)
-  if (E.isLeft(handle)) return handle
-  const found = await keyLife(dataDirectory, handle.right)
+const showKey = async (dataDirectory: string, handle: KeyHandle): Promise<Outcome> => {
+  const found = await keyLife(dataDirectory, handle)
   if (E.isLeft(found)) return found
   const life = found.right
   const exit = exitOf(life.broken)
   if (life.steps.length === 0 && exit === EXIT.done) {
-    return E.left({ code: 'KeyUnknown', message: keyUnknownText(handle.right, life) })
+    return E.left({ code: 'KeyUnknown', message: keyUnknownText(handle, life) })
   }
-  return E.right(told(keyLifeJson(handle.right, life), keyLifeText(handle.right, life), exit))
+  return E.right(told(keyLifeJson(handle, life), keyLifeText(handle, life), exit))
+}
+
+/** Finds labels, and the former names of keys. `unknown`: what to say if there is no such key. */
+const showNamed = async (dataDirectory: string, name: string, unknown?: string): Promise<Outcome> => {
+  const found = await keyNamed(dataDirectory, name)
+  if (E.isLeft(found))
+    return found.left.code === 'KeyUnknown' ? E.left({ ...found.left, message: unknown ?? found.left.message }) : found
+  return 'arn' in found.right ? showKmsKey(dataDirectory, found.right.arn) : showKey(dataDirectory, found.right.handle)
+}
+
+const showLife = (dataDirectory: string, name: string): Promise<Outcome> => {
+  if (KMS_KEY.test(name)) return showKmsKey(dataDirectory, name)
+  const handle = handleOf(name)
+  return handle === undefined ? showNamed(dataDirectory, name) : showKey(dataDirectory, handle)
 }
 
 const showVerified = async (dataDirectory: string): Promise<Outcome> => {
@@ -61,7 +83,7 @@ const showVerified = async (dataDirectory: string): Promise<Outcome> => {
 /** `hsmlab replay`: the history now or at a place, the life of one key, or a comparison with the live state. */
 export const replay = async (dataDirectory: string, { verify, at, key }: ReplayOptions): Promise<Outcome> => {
   if (verify === true) return showVerified(dataDirectory)
-  if (key !== undefined) return KMS_KEY.test(key) ? showKmsKey(dataDirectory, key) : showKey(dataDirectory, key)
+  if (key !== undefined) return showLife(dataDirectory, key)
   if (at === undefined) return showHistory(dataDirectory)
   const place = placeOf(at)
   return E.isLeft(place) ? place : showHistory(dataDirectory, place.right)

@@ -1,47 +1,16 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { AUDIT_ACTIONS, auditActionText, describeAuditFinding } from '@hsmlab/domain/hsm'
-import type { AuditAct, AuditPeriod, LogStanding } from '@hsmlab/inspect'
-import { html, type Markup, NOTHING, STYLE } from '@hsmlab/scenario'
+import type { AuditAct, AuditPeriod, Signed } from '@hsmlab/inspect'
+import { html, type Markup, NOTHING } from '@hsmlab/scenario'
+import { countedText, lackTexts, TOTAL_COLUMNS, totalCells } from '../key/story-words.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
+import { notes, pageOf, person, table, wordsTable } from './markup.ts'
 import { type Action, type Summary, summaryOf } from './summary.ts'
-import { keyText, timeText, visible } from './words.ts'
+import { keyText, timeText } from './words.ts'
 
 /** What the page says of itself. Times are microseconds since 1970. */
-export type PageFacts = Readonly<{ from: number; to: number; madeAt: number; csvName: string; folder: string }>
-
-/** Browsers and printers become slow with more. The CSV file has every record. */
-const ROWS_MAX = 2000
-
-const PRINT = `
-@page{size:A4;margin:14mm}
-@media print{:root{--bg:#fff;--card:#fff;--ink:#000;--faint:#444;--rule:#bbb}main{max-width:none;padding:0}body{font-size:9.5pt}
-section.card{border:0;padding:0;overflow:visible;break-inside:auto}tr{break-inside:avoid}thead{display:table-header-group}h2{break-after:avoid}
-pre{white-space:pre-wrap;overflow-wrap:anywhere;font-size:7.5pt}.figures{grid-template-columns:repeat(5,1fr)}}
-td{overflow-wrap:break-word}td.time,td.user{white-space:nowrap}td.key{max-width:19em;overflow-wrap:anywhere}`
-
-/** Text of people keeps to its own direction. */
-const person = (text: string | undefined): Markup => (text === undefined ? NOTHING : html`<bdi>${visible(text)}</bdi>`)
-
-const table = (columns: ReadonlyArray<string>, rows: ReadonlyArray<Markup>, empty: string): Markup => {
-  if (rows.length === 0) return html`<section class="card"><p class="faint">${empty}</p></section>`
-  const left = rows.length - ROWS_MAX
-  const more =
-    left > 0 ? html`<p class="faint">${left} more rows are left out here. The CSV file has all records.</p>` : NOTHING
-  return html`<section class="card">
-    <table>
-      <thead>
-        <tr>
-          ${columns.map((column) => html`<th>${column}</th>`)}
-        </tr>
-      </thead>
-      <tbody>
-        ${rows.slice(0, ROWS_MAX)}
-      </tbody>
-    </table>
-    ${more}
-  </section>`
-}
+export type PageFacts = Readonly<{ madeAt: number; csvName: string; usesCsvName: string; folder: string }>
 
 const when = ({ firstMicros, lastMicros }: Action): Markup => {
   const [first, last] = [timeText(firstMicros), timeText(lastMicros)]
@@ -77,12 +46,12 @@ const refusalRow = ({ record, by }: AuditAct): Markup =>
     <td class="user">${person(by)}</td>
     <td>${auditActionText(record)}</td>
     <td>${record.responseText} (${record.responseCode})</td>
-    <td>${record.hsmId}, record ${record.sequence}</td>
+    <td>${record.hsmId}/${record.sequence}</td>
   </tr>`
 
 const standingRow =
   (acts: ReadonlyArray<AuditAct>) =>
-  ({ hsmId, findings, checkpoint }: LogStanding): Markup => {
+  ({ name: hsmId, findings, published: checkpoint }: Signed): Markup => {
     const own = acts.filter(({ record }) => record.hsmId === hsmId).map(({ record }) => record.sequence)
     const range =
       own.length === 0 ? 'none' : `${own.length}: ${Math.min(...bounds(own))} to ${Math.max(...bounds(own))}`
@@ -111,13 +80,13 @@ const figures = ({ acts, logs }: AuditPeriod, { users, keys, refusals }: Summary
   </div>`
 }
 
-const checkpointOf = ({ checkpoint }: LogStanding): Markup =>
+const checkpointOf = ({ published: checkpoint }: Signed): Markup =>
   E.isRight(checkpoint)
     ? html`<pre>${checkpoint.right.checkpoint}</pre>
         <p>Its key: <code>${checkpoint.right.key}</code></p>`
     : NOTHING
 
-const howToCheck = (logs: ReadonlyArray<LogStanding>, { folder }: PageFacts): Markup =>
+const howToCheck = (logs: ReadonlyArray<Signed>, { folder }: PageFacts): Markup =>
   html`<h2>Check it without hsmlab</h2>
     <section class="card">
       <p>
@@ -133,41 +102,54 @@ const howToCheck = (logs: ReadonlyArray<LogStanding>, { folder }: PageFacts): Ma
       <p>With hsmlab: <code>hsmlab audit check ${join(folder, '…')} --key KEY</code></p>
     </section>`
 
-/** One page that needs no other file, for a browser or a printer. */
+const usesOf = (
+  { uses: { totals, names } }: AuditPeriod,
+  kind: 'use' | 'refusal',
+): ReadonlyArray<ReadonlyArray<string>> =>
+  totals
+    .filter((total) => total.kind === kind)
+    .sort((a, b) => a.key.localeCompare(b.key, 'en'))
+    .map((total) => [`${names.get(total.key) ?? ''} ${total.key}`.trim(), ...totalCells(total)])
+
+const kmsChanges = ({ uses: { lines, names } }: AuditPeriod): ReadonlyArray<ReadonlyArray<string>> =>
+  lines
+    .filter(({ kind }) => kind === 'change' || kind === 'export')
+    .map(({ key, by, through, what, atMicros, reference }) => [
+      `${names.get(key) ?? ''} ${key}`.trim(),
+      by,
+      through,
+      what,
+      timeText(atMicros),
+      reference,
+    ])
+
+/** The report on all keys and users. */
 export const auditPage = (period: AuditPeriod, facts: PageFacts): string => {
-  const { acts, logs } = period
+  const { acts, logs, uses } = period
   const summary = summaryOf(period)
-  const title = `HSM audit report, ${timeText(facts.from)} to ${timeText(facts.to)}`
-  const page = html`<!doctype html>
-    <html lang="en">
-      <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width" />
-        <title>${title}</title>
-        <style>
-          ${{ markup: STYLE + PRINT }}
-        </style>
-      </head>
-      <body>
-        <main>
-          <h1>HSM audit report</h1>
-          <p class="lead">
-            From ${timeText(facts.from)} to ${timeText(facts.to)} (UTC, by the clocks of the HSMs). Made at
-            ${timeText(facts.madeAt)}. Every record is in
-            <a href="${encodeURIComponent(facts.csvName)}">${facts.csvName}</a>.
-          </p>
-          ${figures(period, summary)}
-          <h2>Is the log complete?</h2>
-          ${table(['HSM', 'Records in this period', 'Whole log', 'Signed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
-          <h2>Who did what to which key</h2>
-          ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody made, changed, replicated or deleted a key.')}
-          <h2>Users and HSMs</h2>
-          ${table(['User', 'What', 'Records', 'When'], summary.others.map(otherRow), 'Nothing else happened.')}
-          <h2>Refusals</h2>
-          ${table(['When', 'User', 'What', 'Reason', 'Record'], summary.refusals.map(refusalRow), 'Nothing was refused.')}
-          ${howToCheck(logs, facts)}
-        </main>
-      </body>
-    </html>`
-  return `${page.markup.trimStart()}\n`
+  const [from, to] = [timeText(period.fromMicros), timeText(period.toMicros)]
+  const { csvName, usesCsvName } = facts
+  const columns = ['Key', ...TOTAL_COLUMNS]
+  const body = html`<h1>HSM audit report</h1>
+    <p class="lead">
+      From ${from} to ${to} (UTC). Made at ${timeText(facts.madeAt)}. Every record of the HSMs is in
+      <a href="${encodeURIComponent(csvName)}">${csvName}</a>, with the time of its HSM. Every use of a key is in
+      <a href="${encodeURIComponent(usesCsvName)}">${usesCsvName}</a>. <code>hsmlab audit prove REFERENCE</code> proves
+      one.
+    </p>
+    ${figures(period, summary)}
+    <h2>Is the log complete?</h2>
+    ${table(['HSM', 'Records in this period', 'Whole log', 'Signed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
+    ${notes([countedText(uses), ...lackTexts(uses)])}
+    <h2>Who did what to which key</h2>
+    ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody made, changed, replicated or deleted a key.')}
+    ${wordsTable({ title: 'Who changed which KMS key', columns: ['Key', 'Who', 'Through', 'What', 'When', 'Reference'], rows: kmsChanges(period) })}
+    ${wordsTable({ title: 'Who used which key', columns, rows: usesOf(period, 'use') })}
+    <h2>Users and HSMs</h2>
+    ${table(['User', 'What', 'Records', 'When'], summary.others.map(otherRow), 'Nothing else happened.')}
+    <h2>Refusals</h2>
+    ${table(['When', 'User', 'What', 'Reason', 'Reference'], summary.refusals.map(refusalRow), 'No HSM has logged a refusal.')}
+    ${wordsTable({ title: 'Refused calls with a key', columns: [...columns, 'Why'], rows: usesOf(period, 'refusal') })}
+    ${howToCheck(logs, facts)}`
+  return pageOf(`HSM audit report, ${from} to ${to}`, body)
 }

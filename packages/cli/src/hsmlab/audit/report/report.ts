@@ -1,56 +1,94 @@
+import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
-import { auditPeriod, provableFolder } from '@hsmlab/inspect'
+import { type Answer, auditPeriod, keyStory, type Period, type Progress, provableFolder } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../../outcome.ts'
+import { exitOfStory } from '../key/audit-key.ts'
+import { inChunks, storyCsv } from '../key/story-text.ts'
+import { lackTexts } from '../key/story-words.ts'
 import { auditCsv } from './csv.ts'
+import { keyPage } from './key-page.ts'
 import { auditPage } from './page.ts'
 import { timeText } from './words.ts'
-import { basename } from 'node:path'
 
-/** Microseconds since 1970. */
-export type ReportOptions = Readonly<{ from?: number; to?: number; out?: string }>
+export type ReportOptions = Period & Readonly<{ out?: string; key?: string }>
 
 const dayOf = (micros: number): string => timeText(micros).slice(0, 10)
 
-/** `hsmlab audit report`: writes a page, and a CSV file beside it. */
-export const auditReport = async (
-  dataDirectory: string,
-  { from, to, out }: ReportOptions,
-  nowMicros: number,
-): Promise<Outcome> => {
-  const end = to ?? nowMicros
-  if (from !== undefined && from >= end) {
-    return E.left({
-      code: 'InvalidArgument',
-      message: `--from ${timeText(from)} is not before --to ${timeText(end)} (UTC)`,
-    })
-  }
-  const period = await auditPeriod(dataDirectory, from ?? 0, end)
-  if (E.isLeft(period)) return period
-  const { acts, logs } = period.right
-  const begin = from ?? acts[0]?.record.timeMicros ?? end
-  const page = out ?? `audit-${dayOf(begin)}-to-${dayOf(end - 1)}.html`
-  const csv = `${page.replace(/\.html?$/i, '')}.csv`
-  const facts = {
-    from: begin,
-    to: end,
-    madeAt: nowMicros,
-    csvName: basename(csv),
-    folder: provableFolder(dataDirectory),
-  }
-  for (const [path, text] of [
-    [csv, auditCsv(period.right)],
-    [page, auditPage(period.right, facts)],
-  ] as const) {
-    const written = await tryFile(`Cannot write ${path}`, () => writeWholeFile(path, text, 0o644))
+const csvBeside = (page: string, suffix = ''): string => `${page.replace(/\.html?$/i, '')}${suffix}.csv`
+
+const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]>): Answer<void> => {
+  for (const [path, texts] of files) {
+    const written = await tryFile(`Cannot write ${path}`, () => writeWholeFile(path, inChunks(texts), 0o644))
     if (E.isLeft(written)) return E.left({ code: 'ReportUnwritten', message: written.left })
   }
+  return E.right(undefined)
+}
+
+const keyReport = async (
+  dataDirectory: string,
+  name: string,
+  options: ReportOptions,
+  progress?: Progress,
+): Promise<Outcome> => {
+  const found = await keyStory(dataDirectory, name, options, progress)
+  if (E.isLeft(found)) return found
+  const story = found.right
+  const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
+  const csv = csvBeside(page)
+  const written = await writeAll([
+    [csv, storyCsv(story)],
+    [page, [keyPage(story, name, Date.now() * 1000, basename(csv))]],
+  ])
+  if (E.isLeft(written)) return written
+  const records = story.lines.length
+  const refusals = story.lines.filter(({ kind }) => kind === 'refusal').length
+  const text = [`Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`, ...lackTexts(story)].join('\n')
+  const exit = exitOfStory(story)
+  return E.right(told({ page, csv, records, refusals, sound: exit === EXIT.done }, text, exit))
+}
+
+/** `hsmlab audit report`: writes a page, and CSV files beside it. */
+export const auditReport = async (
+  dataDirectory: string,
+  options: ReportOptions,
+  progress?: Progress,
+): Promise<Outcome> => {
+  if (options.key !== undefined) return keyReport(dataDirectory, options.key, options, progress)
+  const period = await auditPeriod(dataDirectory, options, progress)
+  if (E.isLeft(period)) return period
+  const { acts, logs, uses, fromMicros, toMicros } = period.right
+  const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`
+  const [csv, usesCsv] = [csvBeside(page), csvBeside(page, '-uses')]
+  const facts = {
+    madeAt: Date.now() * 1000,
+    csvName: basename(csv),
+    usesCsvName: basename(usesCsv),
+    folder: provableFolder(dataDirectory),
+  }
+  const written = await writeAll([
+    [csv, [auditCsv(period.right)]],
+    [usesCsv, storyCsv(uses)],
+    [page, [auditPage(period.right, facts)]],
+  ])
+  if (E.isLeft(written)) return written
   const refusals = acts.filter(({ record }) => record.responseCode !== 0).length
-  const broken = logs.filter(({ findings }) => findings.length > 0).map(({ hsmId }) => hsmId)
+  const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
   const text = [
     `Wrote ${page} and ${csv}: ${acts.length} records, ${refusals} refusals`,
+    `Wrote ${usesCsv}: ${uses.lines.length} records of KMS and PKCS#11`,
     ...broken.map((hsmId) => `NOT SOUND: ${hsmId}. See: hsmlab audit verify`),
+    ...lackTexts(uses),
   ].join('\n')
-  const exit = broken.length === 0 ? EXIT.done : EXIT.differs
-  return E.right(told({ page, csv, records: acts.length, refusals, sound: broken.length === 0 }, text, exit))
+  const exit = broken.length === 0 ? exitOfStory(uses) : EXIT.differs
+  const json = {
+    page,
+    csv,
+    usesCsv,
+    records: acts.length,
+    refusals,
+    uses: uses.lines.length,
+    sound: exit === EXIT.done,
+  }
+  return E.right(told(json, text, exit))
 }

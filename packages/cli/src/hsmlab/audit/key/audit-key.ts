@@ -1,0 +1,60 @@
+import { once } from 'node:events'
+import * as E from 'fp-ts/lib/Either.js'
+import { namedPath, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { bundleStory, isCurrent, type KeyStory, keyStory, type Period } from '@hsmlab/inspect'
+import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../../outcome.ts'
+import type { HsmlabIo } from '../../program/context.ts'
+import { whileReading } from '../reading.ts'
+import { inChunks, storyCsv, storyJson, storyText } from './story-text.ts'
+import { lackTexts } from './story-words.ts'
+
+export type KeyOptions = Period & Readonly<{ all?: true; csv?: true; json?: true }>
+
+/** The damaged log of an HSM that has left its cluster is told, but it is no failure. */
+export const exitOfStory = ({ broken }: Pick<KeyStory, 'broken'>): ExitCode =>
+  broken.some(isCurrent) ? EXIT.differs : EXIT.done
+
+const textsOf = (story: KeyStory, { all, csv, json }: KeyOptions): Iterable<string> => {
+  if (json === true) return storyJson(story)
+  return csv === true ? storyCsv(story) : [`${storyText(story, all === true)}\n`]
+}
+
+/** `hsmlab audit key`. */
+export const auditKey = async (
+  dataDirectory: string,
+  name: string,
+  options: KeyOptions,
+  { output, errors }: HsmlabIo,
+): Promise<E.Either<Problem, ExitCode>> => {
+  const story = await whileReading(errors, (progress) => keyStory(dataDirectory, name, options, progress))
+  if (E.isLeft(story)) return story
+  for (const chunk of inChunks(textsOf(story.right, options))) if (!output.write(chunk)) await once(output, 'drain')
+  if (options.csv === true) for (const lack of lackTexts(story.right)) errors.write(`${lack}\n`)
+  return E.right(exitOfStory(story.right))
+}
+
+/** `hsmlab audit key --bundle`. */
+export const auditKeyBundle = (
+  dataDirectory: string,
+  name: string,
+  period: Period,
+  file: string,
+  { errors }: HsmlabIo,
+): Promise<Outcome> =>
+  whileReading(errors, async (progress) => {
+    const story = await keyStory(dataDirectory, name, period, progress)
+    if (E.isLeft(story)) return story
+    const bundle = await bundleStory(dataDirectory, story.right, progress)
+    if (E.isLeft(bundle)) return bundle
+    const { text, key, proofs, unproved } = bundle.right
+    const written = await tryFile(`Cannot write ${file}`, () => writeWholeFile(namedPath(file), text, 0o644))
+    if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
+    const lines = [
+      `Wrote ${file}: the story, with proofs of ${proofs} records.`,
+      `Whoever checks it needs this key from you, by another way than the file:\n  hsmlab audit check FILE --key ${key}`,
+      ...lackTexts(story.right),
+      ...unproved.map((why) => `NOT PROVED: ${why}`),
+    ]
+    const exit = unproved.length > 0 ? EXIT.differs : exitOfStory(story.right)
+    return E.right(told({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
+  })

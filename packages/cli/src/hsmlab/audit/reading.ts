@@ -1,0 +1,27 @@
+import { SingleBar } from 'cli-progress'
+import type { Progress } from '@hsmlab/inspect'
+import type { HsmlabIo } from '../program/context.ts'
+
+const QUIET_MILLIS = 1000
+
+/** Runs work that reads logs. If it takes more than a second, a terminal shows how far it is. */
+export const whileReading = async <A>(
+  errors: HsmlabIo['errors'],
+  work: (progress?: Progress) => Promise<A>,
+): Promise<A> => {
+  if (errors.isTTY !== true) return work()
+  const bar = new SingleBar({ stream: errors, format: 'Reading {text}', clearOnComplete: true })
+  const begun = Date.now()
+  let isShown = false
+  try {
+    return await work((log, done, total) => {
+      if (Date.now() - begun < QUIET_MILLIS) return
+      const text = total === undefined ? `${log}: ${done} records` : `${log}: ${Math.floor((100 * done) / total)} %`
+      if (!isShown) bar.start(1, 0, { text })
+      isShown = true
+      bar.update(0, { text })
+    })
+  } finally {
+    bar.stop()
+  }
+}

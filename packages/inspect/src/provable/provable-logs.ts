@@ -1,0 +1,95 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
+import { KMS } from '@hsmlab/aws-kms'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
+import type { AuditFinding, ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { judgeAudit } from '../audit/judge.ts'
+import type { KeptAudit } from '../audit/stored-audit.ts'
+import { HASHES } from '../hashes.ts'
+import { callOf } from '../keys/kms-keys.ts'
+import { trailLines } from '../keys/scan-trail.ts'
+import { readUses } from '../keys/uses.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
+import type { Answer } from '../problem.ts'
+
+/** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
+export type ProvableLog = Readonly<{
+  name: string
+  /** What is missing or altered in an HSM's audit log. Its entries end before the first of them. */
+  findings: ReadonlyArray<AuditFinding>
+  /** Passes on all entries in their order. */
+  read: (visit: (entry: Uint8Array, index: number) => void) => Answer<unknown>
+}>
+
+const firstOf = (finding: AuditFinding): number => ('from' in finding ? finding.from : finding.sequence)
+
+const soundRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) => {
+  const ordered = records.map(({ record }) => record).sort((a, b) => a.sequence - b.sequence)
+  const broken = ordered.findIndex(({ sequence }, place) => sequence !== place || sequence >= end)
+  return ordered.slice(0, broken < 0 ? undefined : broken)
+}
+
+/** The audit logs of all HSMs, judged as `hsmlab audit verify` does. */
+export const hsmLogs = ({ records, heads }: KeptAudit): ReadonlyArray<ProvableLog> =>
+  judgeAudit(records, heads).map(({ hsmId, findings }) => ({
+    name: hsmId,
+    findings,
+    read: async (visit) => {
+      const own = records.filter(({ record }) => record.hsmId === hsmId)
+      const end = findings.reduce((least, finding) => Math.min(least, firstOf(finding)), Infinity)
+      for (const record of soundRecords(own, end)) visit(utf8Bytes(canonicalJson(record)), record.sequence)
+      return E.right(undefined)
+    },
+  }))
+
+const MEMBER_BYTES_MAX = 4096
+
+/** In an entry that is too long for a tile, the long members are replaced by their hashes. */
+const fitting = (entry: Uint8Array): Uint8Array => {
+  if (entry.length <= ENTRY_SIZE_MAX) return entry
+  const members = Object.entries(JSON.parse(utf8Text(entry) ?? '{}') as Record<string, Json>).map(([name, value]) => {
+    const bytes = utf8Bytes(canonicalJson(value))
+    return [
+      name,
+      bytes.length > MEMBER_BYTES_MAX ? { sha256: bytesToHex(HASHES.primitives.sha256(bytes)) } : value,
+    ] as const
+  })
+  return utf8Bytes(canonicalJson(Object.fromEntries(members)))
+}
+
+type StoredFact = Readonly<{ at: number; type: string; version: number; data: Json; cause?: { records: string } }>
+
+const SEALED: ReadonlySet<string> = new Set(['sealed', 'sealedPassword'])
+
+/** It is made from the stored bytes and not from the decoded event, so that no later codec changes it. */
+const kmsEntry = (payload: Uint8Array): Uint8Array => {
+  const open = (name: string, value: unknown): unknown => (SEALED.has(name) ? undefined : value)
+  const { at, type, version, data, cause } = JSON.parse(utf8Text(payload) ?? '{}', open) as StoredFact
+  return fitting(utf8Bytes(canonicalJson({ at, type, version, data, call: callOf(cause?.records) })))
+}
+
+const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => {
+  const named = (name: string, read: ProvableLog['read']) => [{ name, findings: [], read }]
+  switch (source.log) {
+    case EVENTS_LOG:
+      return named('cloudtrail', (visit) => trailLines(logs, {}, (line, index) => visit(fitting(line), index)))
+    case KEY_USES_LOG:
+      return named(KEY_USES_LOG, (visit) => readUses(logs, (_use, index, entry) => visit(entry(), index)))
+    case KMS.name:
+      return named(KMS.name, (visit) =>
+        source.read(undefined, (position, payload) => {
+          visit(kmsEntry(payload), position)
+          return true
+        }),
+      )
+    default:
+      return []
+  }
+}
+
+/** CloudTrail's events, the changes in KMS and the counts of uses, as far as the data folder has them. */
+export const otherLogs = (logs: Logs): ReadonlyArray<ProvableLog> =>
+  logs.sources.flatMap((source) => otherLog(logs, source))

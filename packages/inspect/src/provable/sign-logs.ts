@@ -1,0 +1,53 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { HsmIdCodec } from '@hsmlab/domain'
+import { keptAudit } from '../audit/kept-audit.ts'
+import { OTHER_PROVABLE_LOGS } from '../keys/reference.ts'
+import { type Progress, withProgress } from '../logs/progress.ts'
+import { withAllLogs } from '../logs/with-logs.ts'
+import type { Answer, Problem } from '../problem.ts'
+import { logKey } from './log-key.ts'
+import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
+import { publish, type PublishedLog, publishKeys } from './publish.ts'
+
+/** The new checkpoint of a log, or why there is none. */
+export type Signed = Pick<ProvableLog, 'name' | 'findings'> & Readonly<{ published: E.Either<Problem, PublishedLog> }>
+
+export type SignOptions = Readonly<{
+  /** The logs to sign, each with the entries to keep. The default is all logs. */
+  only?: ReadonlyMap<string, ReadonlySet<number>> | undefined
+  exportsAll?: boolean
+  progress?: Progress | undefined
+}>
+
+/** Signs checkpoints of these logs, and writes the keys that verify them. */
+export const signEach = async (
+  dataDirectory: string,
+  logs: ReadonlyArray<ProvableLog>,
+  { only, exportsAll = false }: SignOptions = {},
+): Answer<ReadonlyArray<Signed>> => {
+  const key = await logKey(dataDirectory)
+  if (E.isLeft(key)) return key
+  const signed: Signed[] = []
+  for (const log of logs.filter(({ name }) => only?.has(name) ?? true)) {
+    const { name, findings } = log
+    signed.push({
+      name,
+      findings,
+      published: await publish(dataDirectory, key.right, log, { wanted: only?.get(name), exportsAll }),
+    })
+  }
+  const written = await publishKeys(dataDirectory, key.right, [...logs.map(({ name }) => name), ...OTHER_PROVABLE_LOGS])
+  return E.isLeft(written) ? written : E.right(signed)
+}
+
+/** The same for the logs of a data folder, running or stopped. A log that it lacks is not among the results. */
+export const signLogs = async (dataDirectory: string, options: SignOptions = {}): Answer<ReadonlyArray<Signed>> => {
+  const names = options.only && [...options.only.keys()]
+  const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory) : undefined
+  if (kept !== undefined && E.isLeft(kept)) return kept
+  const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
+  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, options)
+  return withAllLogs(dataDirectory, (logs) =>
+    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], options),
+  )
+}

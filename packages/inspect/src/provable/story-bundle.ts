@@ -1,0 +1,133 @@
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { canonicalJson, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import {
+  isIncluded,
+  isSignedBy,
+  leafHash,
+  type NoteKey,
+  noteText,
+  parseNote,
+  parseProof,
+  readVerifierKey,
+  signNote,
+  verifierKey,
+} from '@hsmlab/transparency-log'
+import { HASHES } from '../hashes.ts'
+import { parseReference, type Reference } from '../keys/reference.ts'
+import type { Progress } from '../logs/progress.ts'
+import type { Answer } from '../problem.ts'
+import type { KeyStory } from '../story/story.ts'
+import type { Checked } from './checked.ts'
+import { logKey, verifyEd25519 } from './log-key.ts'
+import { proveRecords } from './prove.ts'
+import { originOf } from './publish.ts'
+
+const { sha256 } = HASHES.primitives
+
+const FORMAT = 'hsmlab-key-story/1'
+const SIGNER = originOf('story')
+/** A proof takes about 3 KB, and `audit check` reads the file at once. */
+const RECORDS_MAX = 50_000
+export const BUNDLE_BYTES_MAX = 400 * 1024 * 1024
+
+const Referring = t.readonlyArray(t.partial({ reference: t.string }))
+const Bundle = t.type({
+  format: t.literal(FORMAT),
+  key: t.string,
+  signature: t.string,
+  story: t.type({ keys: t.readonlyArray(t.type({ name: t.string })), lines: Referring, dependants: Referring }),
+  proofs: t.record(t.string, t.string),
+})
+type Bundle = t.TypeOf<typeof Bundle>
+
+const referencesOf = ({ lines, dependants }: Bundle['story']): ReadonlyArray<Reference> => [
+  ...new Set([...lines, ...dependants].flatMap(({ reference }) => reference ?? [])),
+]
+
+/** The text that is signed: without it, anybody could change a line and keep its proof. */
+const statementOf = (story: unknown): string =>
+  `${SIGNER}\n${toBase64(sha256(utf8Bytes(canonicalJson(story as Json))))}\n`
+
+/** `key` verifies it. `unproved`: why some lines have no proof, each reason once. */
+export type StoryBundle = Readonly<{ text: string; key: string; proofs: number; unproved: ReadonlyArray<string> }>
+
+/** A story, signed, with a proof for each of its records. Left: also where it has more than 50,000. */
+export const bundleStory = async (dataDirectory: string, story: KeyStory, progress?: Progress): Answer<StoryBundle> => {
+  const references = referencesOf(story)
+  const tooLarge = (size: string) =>
+    E.left({ code: 'StoryTooLong', message: `The story has ${size}. Choose a shorter period with --from and --to.` })
+  if (references.length > RECORDS_MAX)
+    return tooLarge(`${references.length} records, and a bundle takes ${RECORDS_MAX}`)
+  const proved = await proveRecords(
+    dataDirectory,
+    references.flatMap((each) => parseReference(each) ?? []),
+    progress,
+  )
+  if (E.isLeft(proved)) return proved
+  const signer = await logKey(dataDirectory)
+  if (E.isLeft(signer)) return signer
+  const proofs: Record<Reference, string> = {}
+  const unproved = new Map<string, string>()
+  let bytes = 0
+  for (const [reference, proof] of proved.right) {
+    if (E.isLeft(proof)) unproved.set(reference.split('/')[0] ?? '', proof.left.message)
+    else bytes += (proofs[reference] = proof.right.proof).length
+  }
+  if (bytes > BUNDLE_BYTES_MAX / 2) return tooLarge('more than 200 MiB of proofs')
+  const noteKey = { name: SIGNER, publicKey: signer.right.publicKey }
+  const key = verifierKey(sha256, noteKey)
+  const signature = noteText(signNote(sha256, statementOf(story), noteKey, signer.right.sign))
+  const text = `${JSON.stringify({ format: FORMAT, key, signature, story, proofs }, undefined, 2)}\n`
+  return E.right({ text, key, proofs: Object.keys(proofs).length, unproved: [...unproved.values()] })
+}
+
+export const isBundle = (source: string): boolean => source.trimStart().startsWith('{')
+
+/** Why the proof does not show this record; `undefined`: it does. `signed`: checkpoints that are verified already. */
+const flawOf = (reference: Reference, text: string | undefined, { publicKey }: NoteKey, signed: Set<string>) => {
+  if (text === undefined) return 'has no proof'
+  const proof = parseProof(text)
+  if (E.isLeft(proof)) return `has a damaged proof (${proof.left})`
+  if (proof.right.kind !== 'inclusion' || proof.right.extra === undefined) return 'has no record in its proof'
+  const { index, extra, hashes, head } = proof.right
+  const { origin } = head.checkpoint
+  if (`${origin}/${index}` !== originOf(reference)) return 'has the proof of another record'
+  const note = noteText(head.note)
+  if (!signed.has(note) && !isSignedBy(sha256, verifyEd25519, head.note, { name: origin, publicKey })) {
+    return 'has a checkpoint with another signature'
+  }
+  signed.add(note)
+  return isIncluded(sha256, leafHash(sha256, extra), index, head.checkpoint, hashes)
+    ? undefined
+    : 'has a changed record'
+}
+
+/**
+ * Checks a story's signature and the proof of every line. One key signs all logs of a data folder, so any of `trusted` will do.
+ * Without them, the key in the file counts, and the result names it.
+ */
+export const checkBundle = (path: string, source: string, trusted: ReadonlyArray<NoteKey> | undefined): Checked => {
+  const fail = (message: string): Checked => ({ path, sound: false, message })
+  const decoded = Bundle.decode(parseJson(source))
+  if (E.isLeft(decoded)) return fail('is not a whole file of hsmlab audit key --bundle')
+  const { story, proofs, signature, key: ownKey } = decoded.right
+  const note = parseNote(signature)
+  if (E.isLeft(note)) return fail(`has a damaged signature: ${note.left}`)
+  const key = (trusted ?? [readVerifierKey(sha256, ownKey) ?? []].flat()).find(({ publicKey }) =>
+    isSignedBy(sha256, verifyEd25519, note.right, { name: SIGNER, publicKey }),
+  )
+  if (key === undefined)
+    return fail(`is not signed by ${trusted === undefined ? 'its own key' : 'a key that was given'}`)
+  if (note.right.text !== statementOf(story)) return fail('has another story than the one that was signed')
+  const signed = new Set<string>()
+  const references = referencesOf(story)
+  const flaws = references.flatMap((reference) => {
+    const flaw = flawOf(reference, proofs[reference], key, signed)
+    return flaw === undefined ? [] : [`${reference} ${flaw}`]
+  })
+  const [first] = flaws
+  if (first !== undefined) return fail(`does not prove ${flaws.length} of its ${references.length} records: ${first}`)
+  const message = `proves all ${references.length} records in the story of ${story.keys[0]?.name ?? 'a key'}`
+  return { path, sound: true, message, ...(trusted === undefined && { ownKey }) }
+}
