@@ -1,10 +1,7 @@
+import { shellWord } from '@hsmlab/user-files'
+
 /** An environment variable for programs that use the product. */
 export type Variable = Readonly<{ name: string; value: string }>
-
-const PLAIN = /^[A-Za-z0-9_./:=@%+,-]+$/
-
-/** Quotes text as one word of a POSIX shell. */
-export const shellWord = (text: string): string => (PLAIN.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
 
 const shell = ({ name, value }: Variable): string => `export ${name}=${shellWord(value)}`
 
@@ -33,7 +30,7 @@ const ESCAPED: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r' }
  * `--env-file` and GitLab's dotenv reports would take the quotes as part of the value.
  */
 const dotenv = ({ name, value }: Variable): string => {
-  if (PLAIN.test(value) || value === '') return `${name}=${value}`
+  if (shellWord(value) === value || value === '') return `${name}=${value}`
   if (!value.includes("'")) return `${name}='${value}'`
   return `${name}="${value.replaceAll(/["\\$`]/g, '\\$&').replaceAll(/[\r\n]/g, (end) => ESCAPED[end] ?? end)}"`
 }

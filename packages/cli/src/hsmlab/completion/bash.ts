@@ -1,4 +1,4 @@
-import { shellWord } from '../env-format.ts'
+import { shellWord } from '@hsmlab/user-files'
 import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './words.ts'
 
 const words = (list: ReadonlyArray<string>): string => shellWord(list.join(' '))

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
-import { shellWord } from '../env-format.ts'
+import { shellWord } from '@hsmlab/user-files'
 import type { Started } from '../start-text.ts'
 import { loginOn } from './logins.ts'
 
