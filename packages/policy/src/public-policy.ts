@@ -28,17 +28,21 @@ const isFixed = (value: string): boolean => {
   return prefix === undefined ? !/[*?]|\$\{/.test(value) : Number(prefix) >= PREFIX_MIN
 }
 
-const isNarrowed = ({ conditions }: ResourceStatement): boolean =>
+const isNarrowed = ({ conditions }: ResourceStatement, ownKeys: ReadonlyArray<string>): boolean =>
   Object.entries(conditions).some(
     ([operator, keys]) =>
       NARROWING_OPERATOR.test(operator) &&
-      Object.entries(keys).some(([key, values]) => NARROWING_KEYS.has(key.toLowerCase()) && values.every(isFixed)),
+      Object.entries(keys).some(
+        ([key, values]) =>
+          (NARROWING_KEYS.has(key.toLowerCase()) || ownKeys.some((own) => own.toLowerCase() === key.toLowerCase())) &&
+          values.every(isFixed),
+      ),
   )
 
-/** Whether a policy lets everybody in ("The meaning of 'public'", Amazon S3 User Guide). */
-export const isPublicPolicy = (policy: ResourcePolicy): boolean =>
+/** Whether a policy lets everybody in ("The meaning of 'public'", Amazon S3 User Guide). `ownKeys`: narrowing keys of another service. */
+export const isPublicPolicy = (policy: ResourcePolicy, ownKeys: ReadonlyArray<string> = []): boolean =>
   policy.some((statement) => {
     const { effect, principals } = statement
     const isForAll = principals.isExcluded || principals.names.some(({ id }) => id === '*')
-    return effect === 'Allow' && isForAll && !isNarrowed(statement)
+    return effect === 'Allow' && isForAll && !isNarrowed(statement, ownKeys)
   })

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { decodeHsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
+import { decodeHsmFact, type HsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
 import type { Logs } from '../logs/log-source.ts'
 import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
@@ -71,8 +71,20 @@ export type HsmKeys = Readonly<{
   broken: ReadonlyArray<BrokenLog>
 }>
 
+/** Sees each fact of each HSM, with its audit record and its time on the Region's clock. */
+export type WatchHsms = (
+  hsmId: string,
+  fact: HsmFact,
+  mark: Readonly<{ atMicros: number; reference: string | undefined; by: string | undefined }>,
+) => void
+
 /** Every key that an HSM has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
-export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?: Moment): Promise<HsmKeys> => {
+export const hsmKeysIn = async (
+  logs: Logs,
+  moves: ReadonlyArray<TimeMove>,
+  end?: Moment,
+  watch?: WatchHsms,
+): Promise<HsmKeys> => {
   const keys = new Map<string, Gathered>()
   const keyAt = (clusterId: string, handle: number): Gathered => {
     const name = `${clusterId} ${handle}`
@@ -94,6 +106,7 @@ export const hsmKeysIn = async (logs: Logs, moves: ReadonlyArray<TimeMove>, end?
       if (E.isLeft(fact) || fact.right.at > (end?.machineMicros ?? Infinity)) return false
       const { sightings, reference, by } = hsm.follow(fact.right)
       const { at, event: happened } = fact.right
+      watch?.(hsmId, fact.right, { atMicros: momentAtMachineTime(moves, at).regionMicros, reference, by })
       const generation = happened.type === 'KeyDeleted' ? happened.tombstone.generation : 0
       for (const sighting of sightings) {
         const key = keyAt(hsm.clusterId(), sighting.handle)

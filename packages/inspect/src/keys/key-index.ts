@@ -3,7 +3,7 @@ import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, type TimeMove, timeMovesIn } from '../replay/moment.ts'
 import { hexOf, type HsmKey } from './hsm-key.ts'
-import { hsmKeysIn } from './hsm-keys.ts'
+import { hsmKeysIn, type WatchHsms } from './hsm-keys.ts'
 import { type KmsKeyHistory, kmsKeysIn } from './kms-keys.ts'
 
 /** Every key that ever was, with its steps. All times are the Region's. */
@@ -23,9 +23,9 @@ export type KeyIndex = Readonly<{
 }>
 
 /** Reads the logs of all HSMs and of KMS once, up to `end` or to their ends. */
-export const keyIndexIn = async (logs: Logs, end?: Moment): Promise<KeyIndex> => {
+export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): Promise<KeyIndex> => {
   const moves = await timeMovesIn(logs)
-  const hsms = await hsmKeysIn(logs, moves, end)
+  const hsms = await hsmKeysIn(logs, moves, end, watch)
   const kms = await kmsKeysIn(logs, end)
   const byHandle = new Map(hsms.keys.map((key) => [`${key.clusterId} ${key.handle}`, key]))
   const hsmKey: KeyIndex['hsmKey'] = (clusterId, handle) => byHandle.get(`${clusterId} ${handle}`)

@@ -4,6 +4,7 @@ import type { Period, When } from '@hsmlab/inspect'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
+import { addFindingsCommands } from './findings-commands.ts'
 
 type Selection = Common & Readonly<{ hsm?: HsmId; from?: Readonly<{ from: number } | { when: When }>; to?: When }>
 type Tail = Selection & Readonly<{ lines: number }>
@@ -73,4 +74,5 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     },
   )
   addAuditProofCommands(audit, context)
+  addFindingsCommands(audit, context)
 }

@@ -24,7 +24,7 @@ import { withDataOfSettings } from './with-settings.ts'
 const EXIT_CODES = `
 Exit codes: 0 done, 1 refused or failed, 2 invalid arguments, or a scenario that cannot run,
             3 hsmlab is not running on the data folder,
-            4 a verification found a difference, 130 stopped at once by a second Ctrl-C`
+            4 a verification found a difference, or an audit a finding, 130 stopped at once by a second Ctrl-C`
 
 const programOf = (context: Context): Command => {
   const { io, print } = context

@@ -1,0 +1,84 @@
+import { relative, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import * as E from 'fp-ts/lib/Either.js'
+import { readNamedBytes } from '@hsmlab/adapter-node/local'
+import {
+  type Acceptance,
+  findings,
+  type FindingsReport,
+  findingsSarif,
+  isCurrent,
+  readAccepted,
+  SEVERITIES,
+  type Severity,
+} from '@hsmlab/inspect'
+import { problemText } from '@hsmlab/user-files'
+import { packageVersion } from '../../shared/version.ts'
+import { EXIT, type ExitCode, type Outcome, type Problem, toldOnDemand } from '../outcome.ts'
+import type { Context } from '../program/context.ts'
+import { placeOf } from '../replay/place.ts'
+import { findingsText } from './findings-text.ts'
+import { whileReading } from './reading.ts'
+import { type DocumentFlag, withDocument } from './with-document.ts'
+
+export type FindingsFlags = Readonly<{
+  at?: string
+  accepted?: string
+  keyManager?: ReadonlyArray<string>
+  failOn: Severity | 'never'
+  sarif?: DocumentFlag
+  sarifLocation?: string
+}>
+
+const PROBLEMS_MAX = 10
+
+const acceptedIn = async (file: string | undefined): Promise<E.Either<Problem, ReadonlyArray<Acceptance>>> => {
+  if (file === undefined) return E.right([])
+  const bytes = await readNamedBytes(file)
+  if (E.isLeft(bytes)) return E.left({ code: 'AcceptedUnreadable', message: bytes.left })
+  const read = readAccepted(bytes.right)
+  if (E.isRight(read)) return read
+  return E.left({ code: 'AcceptedInvalid', message: problemText(file, read.left.slice(0, PROBLEMS_MAX)) })
+}
+
+/** Code hosts want a path in the repository. A file outside the current folder keeps its whole address. */
+const uriOf = (file: string): string => {
+  const steps = relative('', file).split('/')
+  return steps[0] === '..' ? pathToFileURL(resolve(file)).href : steps.map(encodeURIComponent).join('/')
+}
+
+const exitOf = ({ findings: open, broken }: FindingsReport, failOn: FindingsFlags['failOn']): ExitCode => {
+  if (broken.some(isCurrent)) return EXIT.failed
+  const failing = failOn === 'never' ? [] : SEVERITIES.slice(0, SEVERITIES.indexOf(failOn) + 1)
+  return open.some(({ severity }) => failing.includes(severity)) ? EXIT.differs : EXIT.done
+}
+
+/** `hsmlab audit findings`. */
+export const auditFindings = async (
+  dataDirectory: string,
+  flags: FindingsFlags,
+  { colour, io }: Context,
+): Promise<Outcome> => {
+  const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
+  if (E.isLeft(at)) return at
+  const accepted = await acceptedIn(flags.accepted)
+  if (E.isLeft(accepted)) return accepted
+  if (
+    typeof flags.sarif === 'string' &&
+    flags.accepted !== undefined &&
+    resolve(flags.sarif) === resolve(flags.accepted)
+  ) {
+    return E.left({ code: 'InvalidArgument', message: '--sarif would overwrite the accepted file. Name another file.' })
+  }
+  const options = { at: at.right, accepted: accepted.right, keyManagers: flags.keyManager }
+  const found = await whileReading(io.errors, (progress) => findings(dataDirectory, { ...options, progress }))
+  if (E.isLeft(found)) return found
+  const report = found.right
+  const text = (): string => findingsText(report, flags, colour)
+  const uri = uriOf(flags.sarifLocation ?? flags.accepted ?? 'hsmlab.yaml')
+  return withDocument(
+    toldOnDemand(() => report, text, exitOf(report, flags.failOn)),
+    flags.sarif,
+    () => findingsSarif(report, { version: packageVersion(), uri }),
+  )
+}

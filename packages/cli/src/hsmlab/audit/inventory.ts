@@ -1,0 +1,70 @@
+import { randomUUID } from 'node:crypto'
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  countText,
+  inventory,
+  type Inventory,
+  inventoryCycloneDx,
+  type InventoryKey,
+  isCurrent,
+  secondText,
+} from '@hsmlab/inspect'
+import { textTable } from '../../shared/table.ts'
+import { packageVersion } from '../../shared/version.ts'
+import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
+import type { Context } from '../program/context.ts'
+import { brokenText } from '../replay/broken-text.ts'
+import { placeOf } from '../replay/place.ts'
+import { whileReading } from './reading.ts'
+import { visible } from './report/words.ts'
+import { type DocumentFlag, withDocument } from './with-document.ts'
+
+export type InventoryFlags = Readonly<{ at?: string; cyclonedx?: DocumentFlag }>
+
+const COLUMNS = ['NAME', 'TYPE', 'ALGORITHM', 'BITS', 'QUANTUM', 'AGE', 'OWNER', 'LAST USE', 'KEY']
+
+const rowOf = ({ name, type, algorithm, ageDays, owner, lastUse, hasAllUses, id, state }: InventoryKey) => [
+  visible(name),
+  type.replace('-key', ''),
+  algorithm.name,
+  String(algorithm.bits),
+  algorithm.isQuantumVulnerable ? 'breaks' : '-',
+  `${ageDays}d`,
+  owner,
+  lastUse === undefined ? (hasAllUses ? 'never' : 'unknown') : secondText(lastUse.atMicros),
+  state === 'Enabled' ? id : `${id} (${state})`,
+]
+
+const inventoryText = ({ keys, broken, usesCountedSinceMicros: since }: Inventory): string => {
+  const vulnerable = keys.filter(({ algorithm }) => algorithm.isQuantumVulnerable).length
+  const counted = since === undefined ? 'were not counted in this history' : `are counted since ${secondText(since)}`
+  return [
+    ...(keys.length === 0 ? [] : [textTable([COLUMNS, ...keys.map(rowOf)]), '']),
+    ...broken.map(brokenText),
+    ...(keys.some(({ hasAllUses }) => !hasAllUses) ? [`Uses by PKCS#11 ${counted}.`] : []),
+    keys.length === 0 ? 'No keys.' : `${countText(keys.length, 'key')}. A quantum computer would break ${vulnerable}.`,
+  ].join('\n')
+}
+
+/** `hsmlab audit inventory`. */
+export const auditInventory = async (
+  dataDirectory: string,
+  flags: InventoryFlags,
+  { io }: Context,
+): Promise<Outcome> => {
+  const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
+  if (E.isLeft(at)) return at
+  const found = await whileReading(io.errors, (progress) => inventory(dataDirectory, { at: at.right, progress }))
+  if (E.isLeft(found)) return found
+  const listed = found.right
+  const exit = listed.broken.some(isCurrent) ? EXIT.failed : EXIT.done
+  return withDocument(
+    toldOnDemand(
+      () => listed,
+      () => inventoryText(listed),
+      exit,
+    ),
+    flags.cyclonedx,
+    () => inventoryCycloneDx(listed, { version: packageVersion(), uuid: randomUUID() }),
+  )
+}

@@ -1,0 +1,70 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { closest } from '@hsmlab/event-sourcing'
+import { matches } from '@hsmlab/policy'
+import { type FileProblem, oddCharacterIn, readText } from '@hsmlab/user-files'
+import type { Acceptance, Finding, FindingsReport } from './finding.ts'
+import { RULE_NAMES, RULES } from './rules.ts'
+
+/** Ids are often pasted from a list or from JSON: with a dash before them, in quotes, or with a comma behind them. */
+const ENTRY = /^(?:[-*]\s+)?(?:"(.*)"|'(.*)'|`(.*)`|(.*?)),?$/su
+
+const acceptanceOf = (text: string, index: number): Acceptance => {
+  const comment = text.search(/(?:^|\s)#/u)
+  const [entry, reason] = comment < 0 ? [text, ''] : [text.slice(0, comment), text.slice(comment).trim().slice(1)]
+  const pattern = ENTRY.exec(entry.trim())?.slice(1).find(Boolean) ?? ''
+  return { line: index + 1, pattern: pattern.normalize(), reason: reason.trim() }
+}
+
+const problemsOf = ({ line, pattern }: Acceptance): ReadonlyArray<FileProblem> => {
+  const [rule = ''] = pattern.split('/', 1)
+  if (Object.hasOwn(RULES, rule)) return []
+  const [odd, near] = [oddCharacterIn(rule), closest(rule.toLowerCase().slice(0, 64), RULE_NAMES)]
+  const hint =
+    near === undefined ? 'a line is RULE, RULE/NAME or an id, and # begins a comment' : `did you mean ${near}?`
+  // The line is not repeated: a file that was named by mistake may hold secrets.
+  return [
+    { line, message: `this line begins with no rule${odd === undefined ? '' : ` (it has a ${odd.name})`}: ${hint}` },
+  ]
+}
+
+/**
+ * Reads a file of accepted findings. A line is a rule, a finding's id, or `RULE/NAME`; `*` and `?` are wildcards after the
+ * rule. A comment after `#` gives the reason. Left: every line that names no rule, or why the file is no text.
+ */
+export const readAccepted = (bytes: Uint8Array): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Acceptance>> => {
+  const text = readText(bytes)
+  if (E.isLeft(text)) return text.left.message === 'is empty' ? E.right([]) : E.left([text.left])
+  const entries = text.right
+    .split('\n')
+    .map(acceptanceOf)
+    .filter(({ pattern }) => pattern !== '')
+  const problems = entries.flatMap(problemsOf)
+  return problems.length > 0 ? E.left(problems) : E.right(entries)
+}
+
+const isWild = ({ pattern }: Acceptance): boolean => /[*?]/.test(pattern)
+
+/** Separates the findings that `entries` accept, and finds the entries that accept none. */
+export const withAccepted = (
+  all: ReadonlyArray<Finding>,
+  entries: ReadonlyArray<Acceptance>,
+): Pick<FindingsReport, 'findings' | 'accepted' | 'stale'> => {
+  const wild = entries.filter(isWild)
+  const exact = new Map(entries.toReversed().map((entry) => [entry.pattern, entry]))
+  const used = new Set<string>()
+  const findings: Finding[] = []
+  const accepted: Array<FindingsReport['accepted'][number]> = []
+  for (const each of all) {
+    const names = [each.id, `${each.rule}/${each.subject.name.normalize()}`]
+    const matching = [
+      ...names.flatMap((name) => exact.get(name) ?? []),
+      ...wild.filter(({ pattern }) => pattern.startsWith(each.rule) && names.some((name) => matches(pattern, name))),
+      ...[exact.get(each.rule) ?? []].flat(),
+    ]
+    for (const { pattern } of matching) used.add(pattern)
+    const [acceptedBy] = matching
+    if (acceptedBy === undefined) findings.push(each)
+    else accepted.push({ ...each, acceptedBy })
+  }
+  return { findings, accepted, stale: entries.filter(({ pattern }) => !used.has(pattern)) }
+}

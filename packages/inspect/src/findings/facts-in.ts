@@ -1,0 +1,76 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { controllerFold } from '@hsmlab/controller'
+import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
+import { keyIndexIn } from '../keys/key-index.ts'
+import type { Logs } from '../logs/log-source.ts'
+import { type Progress, withProgress } from '../logs/progress.ts'
+import type { Answer } from '../problem.ts'
+import { foldLog } from '../replay/fold.ts'
+import type { Moment } from '../replay/moment.ts'
+import { momentOf, type Place } from '../replay/place.ts'
+import { regionNow } from '../replay/when.ts'
+import type { ClusterFacts, Facts } from './facts.ts'
+import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
+import { hsmUsers } from './hsm-users.ts'
+import { kmsFactsIn } from './kms-facts.ts'
+
+/** `at`: the moment that is asked about; without it, now. */
+export type FactsOptions = Readonly<{ at?: Place | undefined; progress?: Progress | undefined }>
+
+const activeClusters = async ({ sources }: Logs, end: Moment | undefined): Answer<ReadonlyArray<Cluster>> => {
+  const source = sources.find(({ log }) => log === 'controller')
+  if (source === undefined) return E.right([])
+  const plane = await foldLog(controllerFold, source, end === undefined ? {} : { atMicros: end.regionMicros })
+  return E.isLeft(plane) ? plane : E.right(allClusters(plane.right.state).filter(({ phase }) => phase === 'ACTIVE'))
+}
+
+/**
+ * Reads what the rules and the inventory need. Its cost is linear in the logs. Fails if the controller's log cannot be read, or
+ * `at` is no place in the history. Other damaged logs count up to their damage, and are named in `broken`.
+ */
+export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): Answer<Facts> => {
+  const logs = withProgress(source, progress)
+  const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)
+  if (E.isLeft(moment)) return moment
+  const end = moment.right
+  const active = await activeClusters(logs, end)
+  if (E.isLeft(active)) return active
+  const users = hsmUsers()
+  const index = await keyIndexIn(logs, end, users.watch)
+  const uses = await hsmUsesIn(logs, index, end)
+  const kms = await kmsFactsIn(logs, index, end)
+  const keyFactsOf = hsmKeyFactsIn(index, uses)
+
+  const clusterFacts = (cluster: Cluster): ClusterFacts => {
+    const { clusterId, account, region, hsmType, subnets } = cluster
+    const members = hsmsOf(cluster).filter(
+      ({ state, creationFailed }) => (state === 'ACTIVE' || state === 'DEGRADED') && creationFailed !== true,
+    )
+    const hsms = members
+      .filter(({ hsmId }) => !index.broken.some(({ log }) => log === hsmId))
+      .flatMap(({ hsmId, place }) => users.factsOf(hsmId, place.availabilityZone) ?? [])
+    const admins = hsms.flatMap((hsm) => [...hsm.users].flatMap(([name, { role }]) => (role === 'admin' ? [name] : [])))
+    const keys = index.hsmKeys.flatMap((key) => (key.clusterId === clusterId && keyFactsOf(key, hsms.length > 0)) || [])
+    return {
+      clusterId,
+      account,
+      region,
+      hsmType,
+      zones: subnets.map(({ availabilityZone }) => availabilityZone),
+      servedZones: [...new Set(members.map(({ place }) => place.availabilityZone))],
+      isOnlyOne: active.right.length === 1,
+      hsms,
+      admins: [...new Set(admins)],
+      keys: new Map(keys.map((key) => [key.handle, key])),
+      applications: uses.applications.get(clusterId) ?? new Map(),
+    }
+  }
+  return E.right({
+    atMicros: end?.regionMicros ?? regionNow(index.moves),
+    usesCountedSinceMicros: uses.countedSinceMicros,
+    clusters: active.right.map(clusterFacts),
+    kmsKeys: kms.kmsKeys,
+    stores: kms.stores,
+    broken: [...index.broken, ...uses.broken, ...kms.broken],
+  })
+}

@@ -1,0 +1,126 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
+import type { KeyIndex } from '../keys/key-index.ts'
+import { referenceTo } from '../keys/reference.ts'
+import { readUses } from '../keys/uses.ts'
+import type { Logs } from '../logs/log-source.ts'
+import type { BrokenLog } from '../replay/departures.ts'
+import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
+import type { ClusterFacts, HsmKeyFacts, Mark, UseMark } from './facts.ts'
+
+/** People manage keys with it. Every other program is an application. */
+const MANAGEMENT_TOOL = 'cloudhsm-cli'
+
+/** What the log of uses and the audit logs say of uses. Times are the Region's. */
+export type HsmUses = Readonly<{
+  countedSinceMicros: number | undefined
+  /** All uses after this moment are on record. */
+  wholeSinceMicros: number
+  /** By the identity of a key, which its copies in other clusters share. */
+  last: ReadonlyMap<string, UseMark>
+  applications: ReadonlyMap<string, ClusterFacts['applications']>
+  broken: ReadonlyArray<BrokenLog>
+}>
+
+const markOf = ({ atMicros, reference, by }: HsmKeyStep): Mark => ({ atMicros, reference, by })
+
+/** The audit logs have wraps, unwraps and derivations, also from before uses were counted. */
+const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseMark) => void): void => {
+  for (const key of index.hsmKeys) {
+    for (const step of key.steps) {
+      const { event } = step
+      if (event._tag === 'WrappedOther') note(key, { ...markOf(step), operation: 'wrap' })
+      if (event._tag !== 'Made' || event.through === undefined || event.how === 'copy') continue
+      note(index.hsmKey(key.clusterId, event.through), { ...markOf(step), operation: event.how })
+    }
+  }
+}
+
+export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undefined): Promise<HsmUses> => {
+  const last = new Map<string, UseMark>()
+  const applications = new Map<string, Map<string, Mark & Readonly<{ program: string }>>>()
+  const note = (key: HsmKey | undefined, use: UseMark): void => {
+    if (key !== undefined && use.atMicros >= (last.get(key.identity)?.atMicros ?? 0)) last.set(key.identity, use)
+  }
+  const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
+  const endMicros = end?.machineMicros ?? Infinity
+  auditedUses(index, note)
+  const read = await readUses(
+    logs,
+    ({ minuteMicros, clusterId, handle, user, program, operation, refusal }, number) => {
+      if (operation === 'lost' || minuteMicros > endMicros) return
+      const mark = { atMicros: inRegion(minuteMicros), reference: referenceTo('key-uses', number), by: user }
+      const key = index.hsmKey(clusterId, handle)
+      // A count has only its minute, in which the key may have been made.
+      const atMicros = Math.max(mark.atMicros, key?.made?.atMicros ?? 0)
+      if (refusal === undefined) note(key, { ...mark, atMicros, operation })
+      if (program === MANAGEMENT_TOOL || applications.get(clusterId)?.has(user) === true) return
+      applications.set(
+        clusterId,
+        (applications.get(clusterId) ?? new Map<string, never>()).set(user, { ...mark, program }),
+      )
+    },
+  )
+  const { countedSinceMicros: since = Infinity, losses = [] } = E.isRight(read) ? read.right : {}
+  const isCounted = Number.isFinite(since) && since <= endMicros
+  const gaps = losses.filter(({ fromMicros }) => fromMicros <= endMicros).map(({ toMicros }) => toMicros)
+  return {
+    countedSinceMicros: isCounted ? inRegion(since) : undefined,
+    wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps)) : Infinity,
+    last,
+    applications,
+    broken: E.isLeft(read) ? [{ log: 'key-uses', ...read.left }] : [],
+  }
+}
+
+/** Its own steps, after those that it had in other clusters before a backup or a replication brought it here. */
+const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<HsmKeyStep> => {
+  const cameAt = key.steps[0]?.atMicros ?? Infinity
+  const before = relatives.flatMap((other) =>
+    other === key ? [] : other.steps.filter(({ atMicros }) => atMicros < cameAt),
+  )
+  return [...before.sort((a, b) => a.atMicros - b.atMicros), ...key.steps]
+}
+
+/** Makes the facts of token keys. `hasHsms` false: the cluster keeps its keys in a backup only. */
+export const hsmKeyFactsIn = (
+  index: KeyIndex,
+  uses: HsmUses,
+): ((key: HsmKey, hasHsms: boolean) => HsmKeyFacts | undefined) => {
+  const relatives = new Map<string, ReadonlyArray<HsmKey>>()
+  for (const key of index.hsmKeys) {
+    if (key.record !== undefined) relatives.set(key.identity, [...(relatives.get(key.identity) ?? []), key])
+  }
+  return (key, hasHsms) => {
+    const { record, handle, otherHalf, identity } = key
+    if (record === undefined) return undefined
+    const life = lifeOf(key, relatives.get(identity) ?? [])
+    const first = key.made ?? life[0]
+    const made = first === undefined ? { atMicros: 0 } : markOf(first)
+    const versions = life.flatMap((step) =>
+      'record' in step.event && step.event.record !== undefined
+        ? [{ ...markOf(step), mutable: step.event.record.mutable }]
+        : [],
+    )
+    const how = key.made?.event.how
+    return {
+      handle,
+      otherHalf,
+      label: labelOf(key),
+      owner: record.owner,
+      fixed: record.fixed,
+      mutable: record.mutable,
+      shares: record.shares,
+      isDeleted: key.deletedAtMicros !== undefined || (hasHsms && key.holders.length === 0),
+      made,
+      origin: how === 'generate' ? undefined : how,
+      versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
+      exports: life.flatMap((step) =>
+        step.event._tag === 'Wrapped' ? [{ ...markOf(step), under: step.event.under }] : [],
+      ),
+      lastUse: uses.last.get(identity),
+      hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros,
+      kmsArn: index.kmsKeyOf(key)?.deletedAtMicros === undefined ? index.kmsKeyOf(key)?.key.arn : undefined,
+    }
+  }
+}

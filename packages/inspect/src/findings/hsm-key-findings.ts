@@ -1,0 +1,192 @@
+import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
+import { handleText } from '../keys/hsm-key.ts'
+import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
+import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
+import {
+  filterOf,
+  firstWith,
+  isExposed,
+  isPublic,
+  isReadable,
+  originText,
+  ownerMend,
+  ownerText,
+  sealingMend,
+  setAttribute,
+} from './key-exposure.ts'
+import { cloudhsmMend, loginOf, newKeyMend } from './mends.ts'
+import {
+  distrustMend,
+  flawsOf,
+  type Judging,
+  type Opening,
+  openingOf,
+  trustedKeyFindings,
+  trustEvidence,
+} from './trusted-key-findings.ts'
+import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './words.ts'
+
+const SEAL = 'Make it unextractable, which cannot be undone. Only a new key also ends the risk from its past.'
+
+const exposureEvidence = (key: HsmKeyFacts) =>
+  key.versions.some(({ mutable }) => isReadable(key, mutable))
+    ? firstWith(key, (mutable) => isReadable(key, mutable), 'sensitive false and extractable true')
+    : firstWith(key, (mutable) => isExposed(key, mutable), 'extractable true and wrap-with-trusted false')
+
+const readable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
+  finding('readable-key', hsmKeySubject(cluster, key), {
+    message: `The key ${hsmKeyName(key)} is not sensitive, so C_GetAttributeValue gives its value.`,
+    who: ownerText(key),
+    evidence: exposureEvidence(key),
+    mend: sealingMend(cluster, key, SEAL) ?? newKeyMend(`${cluster.hsmType} cannot change extractable.`),
+  })
+
+const extractable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
+  finding('extractable-key', hsmKeySubject(cluster, key), {
+    ...(key.fixed.quorum !== undefined && { severity: 'medium' }),
+    message: `The key ${hsmKeyName(key)} can be wrapped under a key whose value is known, or under one that also decrypts.`,
+    who: ownerText(key),
+    evidence: exposureEvidence(key),
+    mend:
+      sealingMend(cluster, key, `${SEAL} If it must be exported, set wrap-with-trusted true instead.`) ??
+      ownerMend(cluster, key, 'Let only trusted keys wrap it.', [setAttribute(key, 'wrap-with-trusted', true)]),
+  })
+
+/** A session key leaves no attributes in a log, nor does the original in its copy. But never-extractable tells. */
+const wasExposedUnseen = ({ fixed, origin, versions: [first] }: HsmKeyFacts): boolean =>
+  origin !== 'derive' &&
+  fixed.CKA_LOCAL &&
+  !fixed.CKA_NEVER_EXTRACTABLE &&
+  first?.mutable.CKA_EXTRACTABLE === false &&
+  !first.mutable.CKA_WRAP_WITH_TRUSTED
+
+const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray<Finding> => {
+  const since = key.versions.findLastIndex(({ mutable }) => isExposed(key, mutable))
+  if (since < 0 && !wasExposedUnseen(key)) return []
+  const closed = since < 0 ? undefined : key.versions[since + 1]
+  const wasReadable = key.versions.some(({ mutable }) => isReadable(key, mutable))
+  const trace = wasReadable ? 'Reading its value left no audit record' : 'No log has a wrap of it under an unsafe key'
+  return [
+    finding('once-extractable-key', hsmKeySubject(cluster, key), {
+      ...(!wasReadable && { severity: 'low' }),
+      message: `The key ${hsmKeyName(key)} was extractable earlier. ${trace}, and backups and copies of that time hold it unprotected.`,
+      who: `${key.owner}, who owns it, at that time or in a cluster made from such a backup`,
+      evidence:
+        since < 0
+          ? [evidenceOf(key.made, `${originText(key)} with never-extractable false`)]
+          : [...exposureEvidence(key), ...(closed === undefined ? [] : [evidenceOf(closed, 'protected')])],
+      mend: newKeyMend('A key is safe only if it was protected from its making on.'),
+    }),
+  ]
+}
+
+const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['exports']): Finding => {
+  const nameOf = (handle: number): string => {
+    const under = cluster.keys.get(handle)
+    return under === undefined ? `the session key ${handleText(handle)}` : hsmKeyName(under)
+  }
+  const names = listText([...new Set(unsafe.map(({ under }) => under))].map(nameOf))
+  return finding('exported-key', hsmKeySubject(cluster, key), {
+    message: `The key ${hsmKeyName(key)} was wrapped under a key that is not trusted, or that breaks a rule for trusted keys: ${names}.`,
+    who: `whoever has the wrapped key, and the value or the use of ${names}`,
+    evidence: unsafe.slice(0, EVIDENCE_MAX).map((wrap) => evidenceOf(wrap, `wrapped under ${nameOf(wrap.under)}`)),
+    mend: newKeyMend('Its value may be known outside the HSMs.'),
+  })
+}
+
+type Way = Readonly<{ trusted: HsmKeyFacts; opening: Opening }>
+
+/** By crypto user, the trusted keys that he may use and whose wraps can be opened. Public keys are under `''`. */
+const waysOut = (
+  judging: Judging,
+  trustedKeys: ReadonlyArray<HsmKeyFacts>,
+): ReadonlyMap<string, ReadonlyArray<Way>> => {
+  const ways = new Map<string, Way[]>()
+  for (const trusted of trustedKeys) {
+    const opening = trusted.mutable.CKA_WRAP ? openingOf(judging, trusted) : undefined
+    if (opening === undefined) continue
+    for (const user of isPublic(trusted) ? [''] : [trusted.owner, ...sharedWith(trusted)]) {
+      const own = ways.get(user) ?? []
+      ways.set(user, own)
+      own.push({ trusted, opening })
+    }
+  }
+  return ways
+}
+
+const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, opening }: Way): Finding => {
+  const { unwraps } = opening
+  const noUnwrap = `Let ${hsmKeyName(trusted)} only wrap. Or give it a CKA_UNWRAP_TEMPLATE with CKA_EXTRACTABLE false, which needs PKCS#11.`
+  return finding('extractable-through-trusted-key', hsmKeySubject(cluster, key), {
+    message: `The key ${hsmKeyName(key)} can be wrapped under the trusted key ${hsmKeyName(trusted)}, which ${opening.cause}.`,
+    who: `${key.owner} can wrap it, and ${opening.who} can open the result`,
+    evidence: [
+      ...firstWith(key, ({ CKA_EXTRACTABLE }) => CKA_EXTRACTABLE, 'extractable true'),
+      ...opening.evidence,
+      ...trustEvidence(trusted),
+    ],
+    mend:
+      unwraps?.mutable.CKA_MODIFIABLE === true
+        ? ownerMend(cluster, unwraps, noUnwrap, [setAttribute(unwraps, 'unwrap', false)])
+        : trusted.mutable.CKA_MODIFIABLE
+          ? distrustMend(cluster, trusted)
+          : (sealingMend(cluster, key, SEAL) ?? newKeyMend(`${cluster.hsmType} cannot change extractable.`)),
+  })
+}
+
+/** A pair is one key here. KMS's keys are judged as such. */
+export const seemsUnused = ({ keys }: ClusterFacts, key: HsmKeyFacts): boolean => {
+  const other = keys.get(key.otherHalf ?? 0)
+  // A public key is mostly read and used outside the HSMs, which no log shows.
+  if (key.isDeleted || isPublic(key) || key.kmsArn !== undefined) return false
+  return key.lastUse === undefined && key.exports.length === 0 && other?.lastUse === undefined
+}
+
+const unused = (cluster: ClusterFacts, key: HsmKeyFacts): Finding => {
+  const { CKA_DESTROYABLE, CKA_MODIFIABLE } = key.mutable
+  const text = 'If nothing needs it, delete it. That cannot be undone.'
+  const approval = key.fixed.quorum === undefined ? '' : ' --approval approval.json'
+  const freeing = CKA_DESTROYABLE ? [] : [`${setAttribute(key, 'destroyable', true)}${approval}`]
+  const lines = [...freeing, `key delete ${filterOf(key)}`]
+  const never = { text: 'It has destroyable and modifiable false, so it stays. Accept the finding.', commands: [] }
+  return finding('unused-key', hsmKeySubject(cluster, key), {
+    message: `No program has used the key ${hsmKeyName(key)} since it was made.`,
+    who: `its users: ${listText([key.owner, ...sharedWith(key)])}`,
+    evidence: [evidenceOf(key.made, originText(key))],
+    mend:
+      CKA_DESTROYABLE || CKA_MODIFIABLE
+        ? cloudhsmMend(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines)
+        : never,
+  })
+}
+
+/** The findings about the keys that a cluster holds. */
+export const hsmKeyFindings = (judging: Judging): ReadonlyArray<Finding> => {
+  const { cluster } = judging
+  const all = [...cluster.keys.values()]
+  const everTrusted = all.filter(({ versions }) => versions.some(({ mutable }) => mutable.CKA_TRUSTED))
+  const safe = new Set(everTrusted.filter((key) => flawsOf(judging, key).length === 0).map(({ handle }) => handle))
+  const trusted = everTrusted.filter(({ isDeleted, mutable }) => !isDeleted && mutable.CKA_TRUSTED)
+  const ways = waysOut(judging, trusted)
+
+  const exposure = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
+    if (isReadable(key, key.mutable)) return [readable(cluster, key)]
+    if (isExposed(key)) return [extractable(cluster, key)]
+    if (!key.mutable.CKA_EXTRACTABLE) return []
+    const owner = { username: key.owner, role: 'crypto-user' }
+    const isOpen = (way: Way): boolean => way.trusted !== key && wrapRefusal(key, way.trusted, owner) === undefined
+    const way = ways.get(key.owner)?.find(isOpen) ?? ways.get('')?.find(isOpen)
+    return way === undefined ? [] : [throughTrusted(cluster, key, way)]
+  }
+  const past = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
+    const unsafe = key.exports.filter(({ under }) => !safe.has(under))
+    if (unsafe.length > 0) return [exported(cluster, key, unsafe)]
+    return isExposed(key) ? [] : onceExtractable(cluster, key)
+  }
+  const secrets = all.filter((key) => !key.isDeleted && !isPublic(key))
+  return [
+    ...secrets.flatMap((key) => [...exposure(key), ...past(key)]),
+    ...trusted.flatMap((key) => trustedKeyFindings(judging, key)),
+    ...secrets.filter((key) => key.hasAllUses && seemsUnused(cluster, key)).map((key) => unused(cluster, key)),
+  ]
+}

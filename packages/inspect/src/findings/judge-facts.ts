@@ -1,0 +1,62 @@
+import { withAccepted } from './accepted.ts'
+import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
+import type { Facts, WaivedCheck } from './facts.ts'
+import type { Acceptance, Finding, FindingsReport } from './finding.ts'
+import { hsmKeyFindings, seemsUnused } from './hsm-key-findings.ts'
+import { kmsFindings } from './kms-findings.ts'
+import { RULE_NAMES, SEVERITIES } from './rules.ts'
+import { countText, listText, secondText } from './words.ts'
+
+export type JudgeOptions = Readonly<{
+  /** The crypto users that may own trusted keys. Without names, each one may as whom no application has used a key. */
+  keyManagers?: ReadonlyArray<string> | undefined
+  accepted?: ReadonlyArray<Acceptance> | undefined
+  waivedChecks?: ReadonlyArray<WaivedCheck> | undefined
+}>
+
+const rankOf = ({ severity, rule }: Finding): number =>
+  SEVERITIES.indexOf(severity) * RULE_NAMES.length + RULE_NAMES.indexOf(rule)
+
+const usesNotes = ({ clusters, usesCountedSinceMicros: since }: Facts): ReadonlyArray<string> => {
+  const unknown = clusters.flatMap((cluster) =>
+    [...cluster.keys.values()].filter((key) => !key.hasAllUses && seemsUnused(cluster, key)),
+  )
+  if (unknown.length === 0) return []
+  const keys = countText(unknown.length, 'key')
+  if (since === undefined)
+    return [`Uses by PKCS#11 were not counted in this history, so ${keys} may or may not be unused.`]
+  return [
+    `Uses by PKCS#11 are counted since ${secondText(since)}. ${keys} from before that, or from before a loss of counts, may or may not be unused.`,
+  ]
+}
+
+const managerNotes = ({ clusters }: Facts): ReadonlyArray<string> => {
+  const owners = clusters.flatMap(({ keys, applications }) =>
+    [...keys.values()]
+      .filter(({ isDeleted, mutable, owner }) => !isDeleted && mutable.CKA_TRUSTED && !applications.has(owner))
+      .map(({ owner }) => owner),
+  )
+  if (owners.length === 0) return []
+  return [
+    `Taken as key managers, because no application is on record for them: ${listText([...new Set(owners)])}. To name the key managers: --key-manager USER`,
+  ]
+}
+
+/** Applies all rules. It reads nothing but its arguments. */
+export const judgeFacts = (
+  facts: Facts,
+  { keyManagers = [], accepted = [], waivedChecks = [] }: JudgeOptions = {},
+): FindingsReport => {
+  const all = [
+    ...facts.clusters.flatMap((cluster) => [...hsmKeyFindings({ cluster, keyManagers }), ...clusterFindings(cluster)]),
+    ...kmsFindings(facts),
+    ...waivedChecks.map(waivedCheckFinding),
+  ].sort((a, b) => rankOf(a) - rankOf(b))
+  return {
+    atMicros: facts.atMicros,
+    usesCountedSinceMicros: facts.usesCountedSinceMicros,
+    ...withAccepted(all, accepted),
+    notes: [...usesNotes(facts), ...(keyManagers.length === 0 ? managerNotes(facts) : [])],
+    broken: facts.broken,
+  }
+}

@@ -1,0 +1,129 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { EVENTS_LOG, type TrailRecord } from '@hsmlab/aws-cloudtrail'
+import { keyStateOf, KMS, type KmsEvent } from '@hsmlab/aws-kms'
+import { dependantsOf } from '../keys/dependants.ts'
+import type { KeyIndex } from '../keys/key-index.ts'
+import type { KmsKeyHistory } from '../keys/kms-keys.ts'
+import { referenceTo } from '../keys/reference.ts'
+import { scanTrail } from '../keys/scan-trail.ts'
+import type { Logs } from '../logs/log-source.ts'
+import type { Moment } from '../replay/moment.ts'
+import { callerOf, keyArnsOf } from '../story/call-line.ts'
+import type { Facts, KmsKeyFacts, Mark, StoreFacts, UseMark } from './facts.ts'
+import { EVIDENCE_MAX } from './finding.ts'
+
+const OF_KMS = '"eventSource":"kms.amazonaws.com"'
+
+const USES =
+  /^(?:(?:En|De|ReEn)crypt|GenerateDataKey\w*|GenerateMac|VerifyMac|Sign|Verify|DeriveSharedSecret|(?:En|De)capsulate)$/
+
+/** What CloudTrail says of one key. `callers`: who has last made each change, by its operation. */
+type Calls = {
+  readonly scheduledMicros: number
+  readonly callers: Map<string, string>
+  readonly attempts: UseMark[]
+  attemptCount: number
+  lastUse?: UseMark
+}
+
+const callerText = (record: TrailRecord): string => {
+  const { by, through } = callerOf(record)
+  return through === 'KMS' || through === by ? by : `${by} through ${through}`
+}
+
+const lastStep = ({ steps }: KmsKeyHistory, type: KmsEvent['type']) =>
+  steps.findLast(({ event }) => event.type === type)
+
+const noteCall = (calls: Calls, arn: string, record: TrailRecord, mark: Mark): void => {
+  const { eventName: operation, errorCode, errorMessage = '' } = record
+  const by = callerText(record)
+  if (!USES.test(operation)) {
+    if (errorCode === undefined) calls.callers.set(operation, by)
+  } else if (errorCode === undefined) calls.lastUse = { ...mark, by, operation }
+  else if (mark.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {
+    calls.attemptCount += 1
+    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push({ ...mark, by, operation })
+  }
+}
+
+const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit<KmsKeyFacts, 'dependants'> => {
+  const { key, aliases } = history
+  const markOf = (type: KmsEvent['type'], operation: string): Mark | undefined => {
+    const step = lastStep(history, type)
+    return step && { atMicros: step.atMicros, reference: step.reference, by: calls.callers.get(operation) }
+  }
+  // KMS itself knows the last use that CloudTrail has lost.
+  const noted = key.lastUse && { atMicros: key.lastUse.usedAt, operation: key.lastUse.operation }
+  return {
+    key,
+    aliases,
+    state: keyStateOf(kms, key),
+    made: markOf('KeyCreated', 'CreateKey') ?? { atMicros: key.createdAt },
+    lastUse: calls.lastUse ?? noted,
+    policyMark: markOf('KeyPolicyPut', 'PutKeyPolicy'),
+    rotationMark: markOf('KeyRotationDisabled', 'DisableKeyRotation'),
+    deletionMark: markOf('KeyDeletionScheduled', 'ScheduleKeyDeletion'),
+    attempts: calls.attempts,
+    attemptCount: calls.attemptCount,
+  }
+}
+
+const CONNECTION = /^KeyStore(?:Created|Failed|Disconnect(?:ing|ed))$/
+
+/** The key stores that are not connected, each with the record that made it so. */
+const storesIn = async (
+  { sources }: Logs,
+  { kms }: KeyIndex,
+  endMicros: number,
+): Promise<ReadonlyArray<StoreFacts>> => {
+  const stores = [...kms.stores.values()].filter(({ connection }) => connection !== 'CONNECTED')
+  const marks = new Map<string, Mark>()
+  const source = stores.length === 0 ? undefined : sources.find(({ log }) => log === KMS.name)
+  await source?.read(undefined, (position, payload) => {
+    const fact = KMS.facts.decode(payload)
+    if (E.isLeft(fact) || fact.right.at > endMicros) return false
+    const { at: atMicros, event } = fact.right
+    if ('storeId' in event && CONNECTION.test(event.type)) {
+      marks.set(event.storeId, { atMicros, reference: referenceTo(KMS.name, position) })
+    }
+    return true
+  })
+  return stores.map((store) => ({ store, mark: marks.get(store.storeId) ?? { atMicros: store.createdAt } }))
+}
+
+/** Joins KMS's keys with CloudTrail and with the data under them. It reads CloudTrail once, if KMS has any key. */
+export const kmsFactsIn = async (
+  logs: Logs,
+  index: KeyIndex,
+  end: Moment | undefined,
+): Promise<Pick<Facts, 'kmsKeys' | 'stores' | 'broken'>> => {
+  const endMicros = end?.regionMicros ?? Infinity
+  const keys = new Map(
+    index.kmsKeys
+      .filter(({ deletedAtMicros }) => deletedAtMicros === undefined)
+      .map((history) => {
+        const scheduledMicros = lastStep(history, 'KeyDeletionScheduled')?.atMicros ?? Infinity
+        const calls: Calls = { scheduledMicros, callers: new Map(), attempts: [], attemptCount: 0 }
+        return [history.key.arn, { history, calls, dependants: [] as string[] }]
+      }),
+  )
+  const stores = await storesIn(logs, index, endMicros)
+  if (keys.size === 0) return { kmsKeys: [], stores, broken: [] }
+  const scanned = await scanTrail(logs, { mark: OF_KMS }, ({ record, reference, atMicros }) => {
+    for (const arn of atMicros > endMicros ? [] : keyArnsOf(record)) {
+      const calls = keys.get(arn)?.calls
+      if (calls !== undefined) noteCall(calls, arn, record, { atMicros, reference })
+    }
+  })
+  const isDoomed = (arn: string): boolean => keys.get(arn)?.history.key.deletion !== undefined
+  const lost = [...keys.keys()].some(isDoomed) ? await dependantsOf(logs, isDoomed, end) : undefined
+  for (const { keyArn, kind, name } of lost?.dependants ?? []) keys.get(keyArn)?.dependants.push(`the ${kind} ${name}`)
+  return {
+    kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => ({
+      ...keyFacts(history, index, calls),
+      dependants,
+    })),
+    stores,
+    broken: [...(E.isLeft(scanned) ? [{ log: EVENTS_LOG, ...scanned.left }] : []), ...(lost?.broken ?? [])],
+  }
+}

@@ -1,0 +1,157 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { KeyStore } from '@hsmlab/aws-kms'
+import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
+import type { Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
+import { type Finding, finding, type Mend } from './finding.ts'
+import { awsCommand } from './mends.ts'
+import { countText, evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './words.ts'
+
+const CALLER_ACCOUNT = 'kms:CallerAccount'
+
+const onKey = ({ key }: KmsKeyFacts, operation: string, ...words: ReadonlyArray<string>): string =>
+  awsCommand(key.region, 'kms', operation, '--key-id', key.arn, ...words)
+
+const membersOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {})
+
+/** The policy with a condition on the account in the statements at these places, as one line of ASCII. */
+const narrowed = (policy: string, places: ReadonlyArray<number>, account: string): string => {
+  const document = membersOf(parseJson(policy))
+  const statements = [document['Statement']].flat().map((statement, place) => {
+    if (!places.includes(place)) return statement
+    const conditions = membersOf(membersOf(statement)['Condition'])
+    const StringEquals = { ...membersOf(conditions['StringEquals']), [CALLER_ACCOUNT]: account }
+    return { ...membersOf(statement), Condition: { ...conditions, StringEquals } }
+  })
+  const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return JSON.stringify({ ...document, Statement: statements }).replaceAll(/[^ -~]/g, escaped)
+}
+
+const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
+  const { policy, account } = facts.key
+  const read = readDocument(KeyPolicyCodec, policy)
+  const open = (E.isRight(read) ? read.right : []).flatMap((statement, place) => {
+    const hasEffect = statement.actions.patterns.length > 0 && statement.resources.patterns.length > 0
+    return hasEffect && isPublicPolicy([statement], [CALLER_ACCOUNT]) ? [{ ...statement, place }] : []
+  })
+  if (open.length === 0) return []
+  const actions = open.map(({ actions }) => `${actions.isExcluded ? 'all but ' : ''}${listText(actions.patterns)}`)
+  const mended = narrowed(
+    policy,
+    open.map(({ place }) => place),
+    account,
+  )
+  return [
+    finding('open-key-policy', kmsKeySubject(facts), {
+      message: `The policy of ${kmsKeyName(facts)} allows ${actions.join('; ')} to every principal, without a condition on the caller.`,
+      who: 'every principal of every AWS account',
+      evidence: open.map(({ sid, place }) =>
+        evidenceOf(facts.policyMark ?? facts.made, `the policy was set with the statement ${sid ?? place + 1}`),
+      ),
+      mend: {
+        text: `Limit these statements to the account ${account}. Then look for grants that others have made: aws kms list-grants.`,
+        commands: [onKey(facts, 'put-key-policy', '--policy-name', 'default', '--policy', mended)],
+      },
+    }),
+  ]
+}
+
+/** Only such keys can rotate by themselves. A replica follows its primary key. */
+const rotationOff = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
+  const { origin, spec, rotation, region, primaryRegion = region } = facts.key
+  const canRotate = origin === 'AWS_KMS' && spec === 'SYMMETRIC_DEFAULT' && primaryRegion === region
+  if (!canRotate || rotation !== undefined || facts.state !== 'Enabled') return []
+  const { rotationMark, made } = facts
+  return [
+    finding('rotation-off', kmsKeySubject(facts), {
+      message: `Automatic rotation of ${kmsKeyName(facts)} is off.`,
+      who: 'whoever learns its key material, which protects all of its data',
+      evidence: [rotationMark ? evidenceOf(rotationMark, 'rotation was switched off') : evidenceOf(made, 'created')],
+      mend: { text: 'Rotate it every year.', commands: [onKey(facts, 'enable-key-rotation')] },
+    }),
+  ]
+}
+
+const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Mend => {
+  const { backing, origin, materials } = facts.key
+  const lacksMaterial = origin === 'EXTERNAL' && materials.every(({ sealed }) => sealed === undefined)
+  const canEnable = !lacksMaterial && !stores.some(({ store }) => store.storeId === backing?.storeId)
+  return {
+    text: 'Cancel the deletion. Move its data and callers to another key before you schedule it again.',
+    commands: [onKey(facts, 'cancel-key-deletion'), ...(canEnable ? [onKey(facts, 'enable-key')] : [])],
+  }
+}
+
+const pendingDeletion = (facts: KmsKeyFacts, all: Facts): ReadonlyArray<Finding> => {
+  const { key, dependants, attempts, attemptCount, deletionMark = facts.made } = facts
+  if (key.deletion === undefined) return []
+  const when = key.deletion.at === undefined ? 'after its replicas' : `at ${secondText(key.deletion.at)}`
+  const doom = `${kmsKeyName(facts)} will be deleted ${when}`
+  const scheduled = evidenceOf(deletionMark, 'its deletion was scheduled')
+  const mend = cancelMend(facts, all)
+  const withData = finding('deleting-key-with-data', kmsKeySubject(facts), {
+    message: `${doom}. This is lost with it: ${listText(dependants)}.`,
+    who: 'nobody; the owners of the data lose it',
+    evidence: [scheduled],
+    mend,
+  })
+  const inUse = finding('deleting-key-in-use', kmsKeySubject(facts), {
+    message: `${doom}, and has refused ${countText(attemptCount, 'call')} since that was scheduled.`,
+    who: `nobody; these callers fail: ${listText([...new Set(attempts.map(({ by }) => by ?? 'unknown'))])}`,
+    evidence: [scheduled, ...attempts.map((attempt) => evidenceOf(attempt, `${attempt.operation} was tried`))],
+    mend,
+  })
+  return [...(dependants.length > 0 ? [withData] : []), ...(attemptCount > 0 ? [inUse] : [])]
+}
+
+const unused = (facts: KmsKeyFacts): ReadonlyArray<Finding> =>
+  facts.lastUse !== undefined || facts.state !== 'Enabled'
+    ? []
+    : [
+        finding('unused-key', kmsKeySubject(facts), {
+          message: `Nobody has used the KMS key ${kmsKeyName(facts)} since it was made.`,
+          who: 'all whom its policy and grants allow',
+          evidence: [evidenceOf(facts.made, 'created')],
+          mend: {
+            text: 'Disable it. If nobody misses it, schedule its deletion.',
+            commands: [onKey(facts, 'disable-key')],
+          },
+        }),
+      ]
+
+const connectMend = ({ region, storeId, connection, errorCode }: KeyStore): Mend => {
+  const command = (verb: string) =>
+    awsCommand(region, 'kms', `${verb}-custom-key-store`, '--custom-key-store-id', storeId)
+  return connection === 'FAILED'
+    ? {
+        text: `Remove the cause of ${errorCode ?? 'the failure'}. Then connect again.`,
+        commands: [command('disconnect'), command('connect')],
+      }
+    : { text: 'Connect it.', commands: [command('connect')] }
+}
+
+const disconnected = ({ store, mark }: StoreFacts, { kmsKeys }: Facts): ReadonlyArray<Finding> => {
+  const { storeId, name, clusterId, connection } = store
+  if (connection === 'CONNECTING') return []
+  const keys = kmsKeys.filter(({ key }) => key.backing?.storeId === storeId).map(kmsKeyName)
+  return [
+    finding(
+      'key-store-disconnected',
+      { kind: 'key-store', id: storeId, name, clusterId },
+      {
+        message: `The key store ${name} is ${connection}, so KMS can use none of its keys.`,
+        who: keys.length === 0 ? 'nobody; it has no keys' : `nobody; the callers of these keys fail: ${listText(keys)}`,
+        evidence: [evidenceOf(mark, `it became ${connection}`)],
+        mend: connectMend(store),
+      },
+    ),
+  ]
+}
+
+/** The findings about key stores and customer managed keys. Nobody can change an AWS managed key. */
+export const kmsFindings = (all: Facts): ReadonlyArray<Finding> => [
+  ...all.kmsKeys
+    .filter(({ key }) => key.manager === 'CUSTOMER')
+    .flatMap((key) => [...openPolicy(key), ...pendingDeletion(key, all), ...rotationOff(key), ...unused(key)]),
+  ...all.stores.flatMap((store) => disconnected(store, all)),
+]

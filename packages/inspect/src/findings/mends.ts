@@ -1,0 +1,71 @@
+import { shellWord } from '@hsmlab/user-files'
+import type { ClusterFacts } from './facts.ts'
+import type { Mend } from './finding.ts'
+
+/** A word that the shell replaces. With `:?` it stops where the variable is missing, so no wrong password is tried. */
+const variable = (name: string): string => `"\${${name}:?}"`
+
+export const NEW_PASSWORD = variable('NEW_PASSWORD')
+
+export type Login = Readonly<{ username: string; role: 'admin' | 'crypto-user'; hasMfa: boolean }>
+
+const loginsOf = ({ hsms }: ClusterFacts, role: Login['role'], username: string): ReadonlyArray<Login> =>
+  hsms.flatMap(({ users }) => {
+    const user = users.get(username)
+    return user?.role === role && !user.isLocked ? [{ username, role, hasMfa: user.hasMfa }] : []
+  })
+
+export const loginOf = (cluster: ClusterFacts, role: Login['role'], username: string): Login =>
+  loginsOf(cluster, role, username)[0] ?? { username, role, hasMfa: false }
+
+/** The admin who can log in on the most HSMs, without MFA if there is such a one. */
+export const anyAdmin = (cluster: ClusterFacts): Login => {
+  const rank = (logins: ReadonlyArray<Login>): number => logins.length * 2 + (logins[0]?.hasMfa === false ? 1 : 0)
+  const [best] = cluster.admins.map((name) => loginsOf(cluster, 'admin', name)).sort((a, b) => rank(b) - rank(a))
+  return best?.[0] ?? { username: 'admin', role: 'admin', hasMfa: false }
+}
+
+/** Runs commands of CloudHSM CLI as a user. `lines` hold no users' text but users' names, which need no quotes. */
+export const cloudhsmMend = (
+  { clusterId, isOnlyOne }: ClusterFacts,
+  { username, role, hasMfa }: Login,
+  text: string,
+  lines: ReadonlyArray<string>,
+): Mend => {
+  const cluster = isOnlyOne ? '' : ` --cluster-id ${clusterId}`
+  if (!hasMfa) {
+    const login = `CLOUDHSM_ROLE=${role} CLOUDHSM_PIN=${username}:${variable('PASSWORD')}`
+    return { text, commands: lines.map((line) => `${login} cloudhsm-cli ${line}${cluster}`) }
+  }
+  // The prompt knows no variables, and asks for a password that is left out.
+  const typed = lines.map((line) => line.replace(/ --(?:change-)?password \S+/, ''))
+  const login = `login --username ${username} --role ${role} mfa-token-sign --token ${username}.token`
+  return { text, commands: [`cloudhsm-cli interactive${cluster}`], typed: [login, ...typed] }
+}
+
+/** The same for commands that may need the approval of others. `service`: of the quorum token. */
+export const approvedMend = (
+  cluster: ClusterFacts,
+  login: Login,
+  text: string,
+  lines: ReadonlyArray<string>,
+  { service, approvals }: Readonly<{ service: string; approvals: number }>,
+): Mend =>
+  approvals < 2
+    ? cloudhsmMend(cluster, login, text, lines)
+    : cloudhsmMend(
+        cluster,
+        login,
+        `${text} Each command needs a token of the service ${service} with ${approvals} approvals, in approval.json.`,
+        lines.map((line) => `${line} --approval approval.json`),
+      )
+
+/** A command of the AWS CLI. It names the endpoint, so that it can never reach AWS. */
+export const awsCommand = (region: string, ...words: ReadonlyArray<string>): string =>
+  ['aws', ...[...words, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
+
+export const newKeyMend = (why: string): Mend => ({
+  text: `${why} Only replacing the key helps: make a new one with extractable false, move its data and users to it, and delete this one.`,
+  commands: [],
+  needsNewKey: true,
+})

@@ -1,0 +1,63 @@
+export const SEVERITIES = ['high', 'medium', 'low'] as const
+export type Severity = (typeof SEVERITIES)[number]
+
+export type Rule = Readonly<{
+  /** Of its findings, unless one of them says otherwise. */
+  severity: Severity
+  title: string
+  /** Who published the rule. */
+  source: string
+}>
+
+const published = (rule: number): string =>
+  `Rule ${rule} of R. Focardi and F. L. Luccio, "A Formally Verified Configuration for Hardware Security Modules in the Cloud", ACM CCS 2021`
+
+const CLOUDHSM = 'Best practices in the AWS CloudHSM User Guide'
+const TRUSTED_KEYS = '"Using trusted keys to control key unwraps" in the AWS CloudHSM User Guide'
+const KMS = 'AWS KMS Developer Guide'
+const OWN = 'hsmlab'
+
+/** Findings of one severity are listed in this order. Files of accepted findings have these names, so they never change. */
+export const RULES = {
+  'readable-key': { severity: 'high', title: "A key's value can be read", source: published(1) },
+  'extractable-key': { severity: 'high', title: 'A key can be wrapped under any key', source: published(1) },
+  'extractable-through-trusted-key': {
+    severity: 'high',
+    title: 'A key can be extracted through an unsafe trusted key',
+    source: TRUSTED_KEYS,
+  },
+  'exported-key': { severity: 'high', title: 'A key has left the HSMs under an unsafe key', source: published(1) },
+  'once-extractable-key': { severity: 'medium', title: 'A key was extractable earlier', source: published(1) },
+  'trusted-key-of-application': {
+    severity: 'high',
+    title: 'A trusted key was not made by a key manager',
+    source: published(2),
+  },
+  'trusted-key-with-other-uses': {
+    severity: 'high',
+    title: 'A trusted key can or could do more than wrap and unwrap',
+    source: published(3),
+  },
+  'trusted-key-extractable': { severity: 'high', title: 'A trusted key is or was extractable', source: published(4) },
+  'trusted-key-not-generated': {
+    severity: 'high',
+    title: 'A trusted key was not generated in the HSMs',
+    source: published(5),
+  },
+  'open-key-policy': { severity: 'high', title: 'A key policy allows everybody', source: KMS },
+  'deleting-key-with-data': { severity: 'high', title: 'Data hangs on a key that is pending deletion', source: KMS },
+  'deleting-key-in-use': { severity: 'high', title: 'Callers still use a key that is pending deletion', source: KMS },
+  'users-out-of-step': { severity: 'high', title: 'The HSMs of a cluster disagree about a user', source: CLOUDHSM },
+  'key-store-disconnected': { severity: 'medium', title: 'A key store is not connected', source: KMS },
+  'one-zone': { severity: 'medium', title: 'All HSMs of a cluster are in one zone', source: CLOUDHSM },
+  'availability-check-off': { severity: 'medium', title: 'The key availability check is off', source: CLOUDHSM },
+  'one-admin': { severity: 'medium', title: 'A cluster has fewer than two admins', source: CLOUDHSM },
+  'admin-without-mfa': { severity: 'medium', title: 'An admin logs in with a password alone', source: CLOUDHSM },
+  'no-quorum': { severity: 'medium', title: 'One admin alone can manage users', source: CLOUDHSM },
+  'rotation-off': { severity: 'low', title: 'A KMS key is not rotated', source: KMS },
+  'unused-key': { severity: 'low', title: 'A key was never used', source: OWN },
+} as const satisfies Readonly<Record<string, Rule>>
+
+export type RuleName = keyof typeof RULES
+
+export const RULE_NAMES = Object.keys(RULES) as ReadonlyArray<RuleName>

@@ -1,0 +1,84 @@
+import { createHash } from 'node:crypto'
+import type { Finding, FindingsReport } from './finding.ts'
+import { RULE_NAMES, type RuleName, RULES, type Severity } from './rules.ts'
+
+/** GitHub ranks a rule by `security-severity`: from 7.0 as high, from 4.0 as medium. */
+const RANKS: Readonly<Record<Severity, Readonly<{ level: string; score: string }>>> = {
+  high: { level: 'error', score: '8.0' },
+  medium: { level: 'warning', score: '5.0' },
+  low: { level: 'note', score: '2.0' },
+}
+
+/** In a message, brackets make a link and braces a placeholder (SARIF 2.1.0 §3.11.5, §3.11.6). */
+const messageOf = (text: string) => ({ text: text.replaceAll(/[\\[\]]/g, '\\$&').replaceAll(/[{}]/g, '$&$&') })
+
+const ruleOf = (id: RuleName) => {
+  const { title, severity, source } = RULES[id]
+  return {
+    id,
+    name: id.replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()),
+    shortDescription: { text: title },
+    fullDescription: { text: `${title}. Source: ${source}.` },
+    help: { text: `Each result says how to mend it. docs/findings.md of hsmlab explains the rule ${id}.` },
+    defaultConfiguration: { level: RANKS[severity].level },
+    properties: { tags: ['security'], 'security-severity': RANKS[severity].score },
+  }
+}
+
+const textOf = ({ message, who, evidence, mend }: Finding): string =>
+  [
+    message,
+    `Who: ${who}`,
+    ...evidence.map(({ text, reference }) => `Evidence: ${text}${reference === undefined ? '' : ` (${reference})`}`),
+    `Mend: ${mend.text}`,
+    ...mend.commands,
+    ...(mend.typed ?? []),
+  ].join('\n')
+
+/** Each run of CI has new clusters, handles and ARNs. So a code host knows a finding again by its rule and name. */
+const fingerprints = (): ((finding: Finding) => string) => {
+  const seen = new Map<string, number>()
+  return ({ rule, subject }) => {
+    const name = `${rule}/${subject.kind === 'cluster' ? '' : subject.name}`
+    const count = (seen.get(name) ?? 0) + 1
+    seen.set(name, count)
+    return `${createHash('sha256').update(name).digest('hex').slice(0, 16)}:${count}`
+  }
+}
+
+/** `uri`: the file at which a code host shows the findings. It shows none without a file. */
+export type SarifOptions = Readonly<{ version: string; uri: string }>
+
+/** The findings that are not accepted, as a log of SARIF 2.1.0. */
+export const findingsSarif = ({ findings, notes, broken }: FindingsReport, { version, uri }: SarifOptions): object => {
+  const fingerprintOf = fingerprints()
+  const resultOf = (each: Finding) => ({
+    ruleId: each.rule,
+    ruleIndex: RULE_NAMES.indexOf(each.rule),
+    level: RANKS[each.severity].level,
+    message: messageOf(textOf(each)),
+    locations: [
+      {
+        physicalLocation: { artifactLocation: { uri }, region: { startLine: 1 } },
+        logicalLocations: [{ name: each.subject.name, fullyQualifiedName: each.subject.id, kind: 'resource' }],
+      },
+    ],
+    partialFingerprints: { primaryLocationLineHash: fingerprintOf(each) },
+    properties: { id: each.id, references: each.evidence.flatMap(({ reference }) => reference ?? []), mend: each.mend },
+  })
+  const toolExecutionNotifications = [
+    ...broken.map(({ log, message }) => ({ level: 'error', message: messageOf(`${log}: ${message}`) })),
+    ...notes.map((note) => ({ level: 'note', message: messageOf(note) })),
+  ]
+  return {
+    $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
+    version: '2.1.0',
+    runs: [
+      {
+        tool: { driver: { name: 'hsmlab', semanticVersion: version, rules: RULE_NAMES.map(ruleOf) } },
+        invocations: [{ executionSuccessful: broken.length === 0, toolExecutionNotifications }],
+        results: findings.map(resultOf),
+      },
+    ],
+  }
+}

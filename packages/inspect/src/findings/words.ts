@@ -1,0 +1,41 @@
+import { handleText } from '../keys/hsm-key.ts'
+import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, Mark } from './facts.ts'
+import type { Evidence, Subject } from './finding.ts'
+
+const NAMES_MAX = 5
+
+/** `a, b and c`. Of a long list only the first few are named. */
+export const listText = (names: ReadonlyArray<string>): string => {
+  const shown =
+    names.length > NAMES_MAX + 1 ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+}
+
+export const countText = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+/** UTC, to the second. */
+export const secondText = (atMicros: number): string =>
+  `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}Z`
+
+export const evidenceOf = ({ atMicros, reference, by }: Mark, text: string): Evidence => ({
+  text: by === undefined ? text : `${text}, by ${by}`,
+  atMicros,
+  reference,
+})
+
+export const hsmKeyName = ({ label, handle }: HsmKeyFacts): string => (label === '' ? handleText(handle) : label)
+
+export const hsmKeySubject = ({ clusterId }: ClusterFacts, key: HsmKeyFacts): Subject => ({
+  kind: 'hsm-key',
+  id: `${clusterId}/${handleText(key.handle)}`,
+  name: hsmKeyName(key),
+  key: handleText(key.handle),
+  clusterId,
+})
+
+export const kmsKeyName = ({ key, aliases }: KmsKeyFacts): string => aliases[0] ?? key.keyId
+
+export const kmsKeySubject = (facts: KmsKeyFacts): Subject => {
+  const { arn } = facts.key
+  return { kind: 'kms-key', id: arn, name: kmsKeyName(facts), key: arn }
+}
