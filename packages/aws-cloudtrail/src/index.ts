@@ -1,5 +1,5 @@
 export { CLOUDTRAIL, type CloudTrailDefinition, EVENTS_LOG } from './definition.ts'
-export { isLostBatch, linesOfBatch, timeOfBatch } from './events/event-fold.ts'
+export { eventFold, isLostBatch, linesOfBatch, timeOfBatch } from './events/event-fold.ts'
 export { openEvents, shortLogText } from './events/open-events.ts'
 export { eventNameOf } from './record/event-names.ts'
 export { KMS_KEY, namedResources, shortNameOf } from './record/named-resources.ts'

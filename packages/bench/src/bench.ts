@@ -22,6 +22,7 @@ import { watchMachine } from './machine.ts'
 import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
 import { measureS3 } from './measure-s3.ts'
 import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
+import { measureStory } from './measure-story.ts'
 import { replaySpeed } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
 import { type Product, startProduct, startSoftHsm } from './targets.ts'
@@ -41,6 +42,7 @@ type Closers = Array<() => Promise<unknown>>
 type Stoppable = Readonly<{ stop: () => Promise<unknown> }>
 
 const ROUNDS = 3
+const STORY_EVENTS = 1_000_000
 const STARTS = 3
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
@@ -149,6 +151,8 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   await embedded.stop()
   say('replay …\n')
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
+  say('the story of a key …\n')
+  const story = await measureStory(join(folder, 'story'), quick ? STORY_EVENTS / 10 : STORY_EVENTS)
   say('a cluster full of keys …\n')
   const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)
   if (addresses !== undefined) say('events that are published …\n')
@@ -172,6 +176,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     zoneLoss,
     zoneCut,
     replay,
+    story,
     kms,
     s3,
     databases,

@@ -67,6 +67,9 @@ export type ZoneLoss = Readonly<{
  */
 export type ReplaySpeed = Readonly<{ events: number; sessions: number; mixed: number; keys: number }>
 
+/** `hsmlab audit key` among `events` of CloudTrail, of which `uses` are the key's. `peakBytes`: the command's resident memory. */
+export type StorySpeed = Readonly<{ events: number; uses: number; millis: number; peakBytes: number }>
+
 /**
  * Calls of KMS over HTTP. `keys`: material in KMS, or in the HSMs. `ratio` compares with a Node server that only parses and
  * answers JSON. It is the median of each round's ratio.
@@ -168,6 +171,7 @@ export type Figures = Readonly<{
   publish?: PublishRate
   largeCluster: LargeCluster
   replay: ReplaySpeed
+  story: StorySpeed
   memoryPerThousandKeysBytes: number
 }>
 

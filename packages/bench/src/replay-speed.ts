@@ -16,7 +16,7 @@ const OWNER = { macKey: new Uint8Array(32).fill(1), identity: 'hsm-aaaaaaaaaaa' 
 const OF_SESSIONS: ReadonlySet<HsmEvent['type']> = new Set(['ChannelOpened', 'LoginSucceeded', 'LoggedOut'])
 const OF_KEYS: ReadonlySet<HsmEvent['type']> = new Set(['KeyGenerated', 'KeyInserted'])
 
-const got = <A>(what: string, answer: E.Either<Readonly<{ _tag: string }>, A>): A => {
+export const got = <A>(what: string, answer: E.Either<Readonly<{ _tag: string }>, A>): A => {
   if (E.isRight(answer)) return answer.right
   throw new BenchFailure(`${what}: ${answer.left._tag}`)
 }

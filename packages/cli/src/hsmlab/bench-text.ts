@@ -161,7 +161,7 @@ export const runningFiguresText = (figures: RunningFigures): string =>
 
 /** All figures as text. */
 export const figuresText = (figures: Figures): string => {
-  const { machine, rounds, secondsEach, rates, readyMillis, ownProgram, replay, publish } = figures
+  const { machine, rounds, secondsEach, rates, readyMillis, ownProgram, replay, story, publish } = figures
   const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
     figures
   const others = [
@@ -184,6 +184,10 @@ export const figuresText = (figures: Figures): string => {
     [
       'Replay with every integrity check',
       `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
+    ],
+    [
+      `A key's story among ${whole(story.events)} events`,
+      `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
     ],
     ['Resident memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
