@@ -255,6 +255,7 @@ services:
       HSMLAB_CLIENT_ACCOUNT: ${HSMLAB_CLIENT_ACCOUNT:-}
     volumes:
       - ${HSMLAB_COMPOSE_DATA}/services/client-proxy:/run/hsmlab
+      - ${HSMLAB_COMPOSE_DATA}/key-uses:/data/key-uses
       - ${HSMLAB_COMPOSE_DATA}/clusters:/data/clusters:ro
       - ${HSMLAB_COMPOSE_DATA}/etc:/data/etc:ro
     networks:

@@ -86,6 +86,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, words: Wo
   t.regex((await home.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
   const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, home, programs)
+  t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
   if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
 
   await makeKey(t, home, 'later')

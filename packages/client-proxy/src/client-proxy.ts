@@ -14,6 +14,7 @@ import {
   type RefusedCalls,
   serveApplication,
   trafficOfClients,
+  type UseCounter,
 } from '@hsmlab/client'
 import { type Cryptoki, type CryptokiConnection, DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
 import { ClusterIdCodec, type HsmId } from '@hsmlab/domain'
@@ -60,6 +61,8 @@ export type ClientProxyPart = Readonly<{
   strict?: boolean | undefined
   /** The faults and the recording of PKCS#11 calls. */
   watch?: CallWatch
+  /** Left out: uses of keys are not counted. */
+  uses?: UseCounter
 }>
 
 /** What came of the requests of one kind to one HSM. */
@@ -131,7 +134,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
 
   const connected = ({ settings, library }: ConfiguredClient): Connected => {
     const key = keyOf(settings)
-    const client = clients.get(key) ?? connectCluster({ ...env, notebook }, settings)
+    const client = clients.get(key) ?? connectCluster({ ...env, notebook, uses: part.uses }, settings)
     clients.set(key, client)
     return { client, library }
   }

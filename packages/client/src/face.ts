@@ -24,6 +24,7 @@ import type {
 } from '@hsmlab/protocol'
 import type { Mtls } from './mtls-face.ts'
 import type { FactorChange, Quorum, SignedChallenge } from './quorum-face.ts'
+import type { EndUse, KeyFunction } from './use-counter.ts'
 
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
@@ -154,6 +155,8 @@ export interface Application {
   readonly encrypt: (handle: KeyHandle, mechanism: Mechanism, plaintext: Uint8Array) => ClientResult<Uint8Array>
   readonly decrypt: (handle: KeyHandle, mechanism: Mechanism, ciphertext: Uint8Array) => ClientResult<Uint8Array>
   readonly random: (count: number) => ClientResult<Uint8Array>
+  /** For an application with `countsItself`: begins a use of a key. It is counted when the result is called. */
+  readonly beginUse: (operation: KeyFunction, handle: number) => EndUse
 
   /** Changes the default password on the only HSM of an INITIALIZED cluster. The cluster becomes ACTIVE. */
   readonly activate: (password: Uint8Array) => ClientResult<void>
@@ -245,6 +248,10 @@ export type ApplicationSettings = Readonly<{
   strict?: boolean | undefined
   /** Gets warnings about successful calls that missed an HSM. Default: the log. */
   warn?: (text: string) => void
+  /** The name under which its uses of keys are counted. Default: the application's. */
+  program?: string | undefined
+  /** One use may take several calls, or none, so the caller counts with `beginUse`. Otherwise each call is a use. */
+  countsItself?: boolean
 }>
 
 /** The programs of one kind and user. `count`: how many are connected. `done`, `failed`: their calls, including calls of ended programs. */

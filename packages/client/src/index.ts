@@ -33,4 +33,12 @@ export type {
 } from './face.ts'
 export type { ClientEnv } from './state.ts'
 export { trafficOfClients } from './traffic-of-clients.ts'
+export {
+  type CountUse,
+  type EndUse,
+  type KeyFunction,
+  type KeyUser,
+  SESSION_KEYS,
+  type UseCounter,
+} from './use-counter.ts'
 export { connectionLostFailure } from './failure.ts'

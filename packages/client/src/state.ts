@@ -19,6 +19,7 @@ import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
 import type { CallNotebook, CallNotes, HsmVisit } from './calls/call-notes.ts'
 import type { ClusterSettings } from './face.ts'
 import type { TrafficCounter } from './link/traffic.ts'
+import type { UseCounter } from './use-counter.ts'
 
 /** The ports that a client uses. */
 export type ClientEnv = HasClock &
@@ -31,6 +32,8 @@ export type ClientEnv = HasClock &
     engine: Primitives
     /** Left out: no notes are taken on calls. */
     notebook?: CallNotebook | undefined
+    /** Left out: uses of keys are not counted. */
+    uses?: UseCounter | undefined
   }>
 
 /** Seals and opens the frames of one Noise channel. */

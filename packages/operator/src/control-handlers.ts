@@ -117,7 +117,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     const { lost, repairs } = await parts.audit.repairs()
     const told = await inTime(parts.clock, REGION_MILLIS_MAX, parts.awsCalls.logStatus())
     if (told !== undefined && E.isRight(told)) region = told.right
-    const logProblems = [...controllerProblems, ...region.problems]
+    const logProblems = [...controllerProblems, ...region.problems, ...(await proxy.logProblems())]
     const ended = chaos.ended().at(-1)
     return E.right({
       version,

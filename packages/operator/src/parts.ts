@@ -152,6 +152,8 @@ export type VolumeDisks = Readonly<{
 export interface ProxyHandle {
   /** Requests of the client proxy to each HSM. Empty while the proxy does not answer. */
   readonly traffic: () => Promise<ProxyTraffic>
+  /** What is wrong with the log of key uses. Empty while the proxy does not answer. */
+  readonly logProblems: () => Promise<ReadonlyArray<LogProblem>>
   /** Calls of programs, step by step. */
   readonly calls: () => Answer<ResultOf<CallMethods['calls']>>
   /** Takes something from every PKCS#11 program, and counts the programs. */

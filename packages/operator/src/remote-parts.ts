@@ -123,6 +123,10 @@ export const remoteProxy = ({ call }: LocalClient<ProxyMethods>): ProxyHandle =>
     const answer = await call('traffic', {})
     return E.isLeft(answer) ? { hsms: [], programs: [] } : answer.right
   },
+  logProblems: async () => {
+    const answer = await call('logProblems', {})
+    return E.isLeft(answer) ? [] : answer.right.problems
+  },
   calls: () => call('calls', {}),
   lose: (what) => call('lose', { what }),
 })

@@ -9,6 +9,7 @@ import type {
   FaultMethods,
   HealthMethods,
   LocalHandlers,
+  LogMethods,
   ProxyMethods,
   RecordingMethods,
   HsmNodeMethods,
@@ -78,9 +79,10 @@ export const controllerHandlers = (
 /** Handlers of a client proxy in its own process. */
 export const proxyHandlers = (
   proxy: ProxyHandle & FaultReceiver,
-): Omit<LocalHandlers<ProxyMethods>, keyof HealthMethods | keyof RecordingMethods | 'refusals'> => ({
+): Omit<LocalHandlers<ProxyMethods>, keyof HealthMethods | keyof RecordingMethods | keyof LogMethods | 'refusals'> => ({
   ...faultHandlers(proxy),
   traffic: async () => E.right(await proxy.traffic()),
+  logProblems: async () => E.right({ problems: await proxy.logProblems() }),
   calls: () => proxy.calls(),
   lose: ({ what }) => proxy.lose(what),
 })

@@ -193,8 +193,11 @@ static bool begin_waiting(connection_t *connection, waiter_t *self) {
   return open;
 }
 
+/* The length of the options is in its place already. */
 static void write_header(message_t *request, uint32_t code) {
-  uint32_t fields[] = { code, 0, (uint32_t)(request->length - FRAME_HEADER) };
+  reader_t given = { request->bytes + 4, request->bytes + FRAME_HEADER, false };
+  uint32_t options = get_u32(&given);
+  uint32_t fields[] = { code, options, (uint32_t)(request->length - FRAME_HEADER) - options };
   for (size_t i = 0; i < FRAME_HEADER; i++) request->bytes[i] = (uint8_t)(fields[i / 4] >> (24 - i % 4 * 8));
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/random.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "address.h"
 #include "call.h"
@@ -46,6 +47,9 @@ enum { PAUSE_FACTOR = 5 };
 /* What the first argument of p11-kit's C_Initialize must be. */
 static const char HANDSHAKE[] = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1";
 
+/* Of a file, on Linux. */
+enum { NAME_LENGTH_MAX = 255 };
+
 /* More than any file of settings has. */
 enum { SETTINGS_MAX = 256 * 1024 };
 
@@ -66,11 +70,28 @@ static void put_seed_and_settings(message_t *request, size_t cluster) {
   free(settings);
 }
 
+/* The header of a frame, with the name of the program's file in its options. Its uses of keys are counted under that name. */
+static void put_header_and_program(message_t *request) {
+  static const char option[] = "program ", replaced[] = " (deleted)";
+  char path[PATH_ROOM];
+  ssize_t got = readlink("/proc/self/exe", path, sizeof path - 1);
+  size_t length = got < 0 ? 0 : (size_t)got, mark = sizeof replaced - 1;
+  if (length > mark && memcmp(path + length - mark, replaced, mark) == 0) length -= mark;
+  path[length] = '\0';
+  const char *slash = strrchr(path, '/'), *name = slash == NULL ? path : slash + 1;
+  size_t name_length = strnlen(name, NAME_LENGTH_MAX);
+  put_u32(request, 0);
+  put_u32(request, (uint32_t)(sizeof option - 1 + name_length));
+  put_u32(request, 0);
+  put_bytes(request, option, sizeof option - 1);
+  put_bytes(request, name, name_length);
+}
+
 static bool greet(connection_t *connection, size_t cluster) {
   message_t request, answer;
   message_start(&request);
   message_start(&answer);
-  put_bytes(&request, (uint8_t[FRAME_HEADER]){ 0 }, FRAME_HEADER);
+  put_header_and_program(&request);
   put_u32(&request, INITIALIZE);
   put_u8(&request, 1);
   put_string(&request, HANDSHAKE, sizeof HANDSHAKE - 1);

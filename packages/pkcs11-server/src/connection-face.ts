@@ -17,6 +17,10 @@ type MaybeMechanism = CallMechanism | undefined
  * The library does not read a byte argument after the answer. No call throws or rejects.
  */
 export interface CryptokiConnection {
+  /** Before C_Initialize: the name under which the program's uses of keys are counted. */
+  readonly nameProgram: (name: string) => void
+  /** The session's next operation continues a message, so it is no new use of its key. The jar sends parts as whole operations. */
+  readonly markLaterPart: (session: number) => void
   /**
    * With the `objectSeed` of an earlier connection a program keeps the handles of its objects. Without it the handles
    * are new.

@@ -38,6 +38,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         whyNone,
         settings,
         ofClusters,
+        program: undefined,
         initialized: false,
         isClosed: false,
         objectSeed: EMPTY,
@@ -53,6 +54,13 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
         ...cryptoCalls(connection),
         ...randomCalls(connection),
         lose: (what) => lose(connection, what),
+        nameProgram: (name) => {
+          connection.program = name
+        },
+        markLaterPart: (handle) => {
+          const session = connection.sessions.get(handle)
+          if (session !== undefined) session.isLaterPart = true
+        },
       }
     },
   }

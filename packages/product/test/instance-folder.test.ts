@@ -66,7 +66,7 @@ test('a start whose services could not make the logs leaves them to the next one
   await lendKeys(first)
   const second = right(await open())
   t.false(second.isNew)
-  t.deepEqual(toMake(second), ['controller', 'audit', ...REGION_LOGS])
+  t.deepEqual(toMake(second), ['controller', 'audit', ...REGION_LOGS, 'key-uses'])
   t.deepEqual(keysOf(second), keysOf(first))
   await keepInstance(second)
   t.deepEqual(right(await open()).logsToMake, [])
@@ -178,6 +178,16 @@ test('an instance of an older version gets the logs that its services have now; 
   t.deepEqual(toMake(second), REGION_LOGS.slice(1))
   await keepInstance(second)
   await rm(join(folder, 's3'), { recursive: true, force: true })
+  t.deepEqual(toMake(right(await open())), [])
+})
+
+test('the client proxy of an older version gets the log of key uses once, and keeps its keys', async (t) => {
+  const { first, open, keyFile } = await withLogs(t)
+  const { logs: _, ...older } = JSON.parse(await readFile(keyFile('client-proxy'), 'utf8')) as Record<string, unknown>
+  await writeFile(keyFile('client-proxy'), JSON.stringify(older))
+  const second = right(await open())
+  t.deepEqual([toMake(second), keysOf(second)], [['key-uses'], keysOf(first)])
+  await keepInstance(second)
   t.deepEqual(toMake(right(await open())), [])
 })
 

@@ -13,6 +13,7 @@ export const instancePaths = (dataDirectory: string) => {
     hsms: join(root, 'hsm'),
     audit: join(root, 'audit'),
     regionLog: (log: string) => join(root, log),
+    keyUses: join(root, 'key-uses'),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
     /** While this file is there, process `pid` wants the product not to write. */

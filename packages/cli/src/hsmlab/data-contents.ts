@@ -16,6 +16,7 @@ const FOLDERS: ReadonlyMap<string, number> = new Map([
   ['hardware', 1],
   ['hsm', 2],
   ['jetstream', 2],
+  ['key-uses', 1],
   ['keys', 0],
   ['keys.draft', 0],
   ['log', 0],

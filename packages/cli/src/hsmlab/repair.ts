@@ -25,7 +25,7 @@ const planText = (planned: ReadonlyArray<RepairReport>): string =>
 const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: Repaired): string => {
   const done = repaired.map(
     (report) =>
-      `${report.isReset ? 'Reset' : 'Repaired'} ${report.log}. ${costText(report)}\n  The old log is kept in ${report.keptIn}`,
+      `${report.isReset ? 'Reset' : 'Repaired'} ${report.log}. ${costText(report)}${report.keptIn === '' ? '' : `\n  The old log is kept in ${report.keptIn}`}`,
   )
   const others = left.map(
     (report) =>

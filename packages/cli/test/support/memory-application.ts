@@ -172,6 +172,7 @@ export const memoryCluster = (clusterId: string, accounts: ReadonlyArray<Omit<Ac
         cluster.changes.push({ handle, change })
         return E.right(undefined)
       },
+      beginUse: () => () => undefined,
       endTag: async () => undefined,
       sign: notOffered,
       verify: notOffered,

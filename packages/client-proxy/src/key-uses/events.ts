@@ -4,9 +4,6 @@ import { type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmla
 /** The log in which the client proxy counts the uses of keys. CloudHSM has no such log. */
 export const KEY_USES_LOG = 'key-uses'
 
-/** The handle under which the uses of all session keys are counted together. No key has it. */
-export const SESSION_KEYS = 0
-
 const Count = struct(
   {
     minuteMicros: t.number,
@@ -22,7 +19,7 @@ const Count = struct(
 
 /**
  * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
- * counts, which add up. `user` is empty if nobody was logged in. With `refusal` the uses have failed.
+ * counts, which add up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. With `refusal` the uses have failed.
  */
 export type Count = Readonly<t.TypeOf<typeof Count>>
 
@@ -52,3 +49,5 @@ const EVENTS = {
 export type UseEvent = EventOf<typeof EVENTS>
 
 export const useFacts: TableFacts<UseEvent> = tableFacts('a record of key uses', EVENTS)
+
+export const COUNTING_BEGAN: UseEvent = { type: 'CountingBegan', beyondAws: true }

@@ -18,6 +18,7 @@ import { callCountOf } from './call-counts.ts'
 import { abandonCalls, call } from './calls.ts'
 import { changeKey } from './change-key.ts'
 import { adoptKey, adoptUser, maskedKey, maskedUser } from './clone-clusters.ts'
+import { countingCalls, useBeginner } from './count-uses.ts'
 import { createKey } from './create-key.ts'
 import { destroyKey } from './destroy-key.ts'
 import { findKeys, findKeysIn } from './find-keys.ts'
@@ -118,7 +119,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
   const application = newApplication(cluster, name, settings)
   if (!application.closed) cluster.applications.add(application)
   for (const slot of application.slots) void restoreSlot(application, slot)
-  return {
+  const opened: Application = {
     login: (role, username, password, signed) => login(application, role, username, password, signed),
     logout: () => logout(application),
     endLoginWithConnection: () => {
@@ -160,6 +161,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     decrypt: (handle, mechanism, ciphertext) =>
       cryptoCall(application, OPERATION.decrypt, handle, mechanism, ciphertext),
     random: (count) => random(application, count),
+    beginUse: useBeginner(application, settings.program ?? name),
 
     activate: (password) => activate(application, password),
     hsmInfo: () => hsmInfo(application),
@@ -172,4 +174,5 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     quorum: quorumOf(application),
     mtls: mtlsOf(application),
   }
+  return settings.countsItself === true || cluster.env.uses === undefined ? opened : countingCalls(opened)
 }

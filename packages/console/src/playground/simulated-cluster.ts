@@ -113,6 +113,7 @@ export const startSimulatedCluster = async ({
     hsmNodes,
     controller,
     proxy: {
+      logProblems: async () => [],
       traffic: async () => {
         const client = proxy.client()
         return trafficOfClients(client === undefined ? [] : [client])

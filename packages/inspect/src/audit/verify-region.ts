@@ -7,9 +7,12 @@ import {
   shortLogText,
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
+import { KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
 import type { CallLoss, LogRepair } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
+import { readUses } from '../keys/uses.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
+import { isDamage, type Problem } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 
 /**
@@ -25,11 +28,11 @@ export type LogVerdict = Readonly<{
 
 /** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged. */
 export type RegionVerdicts = Readonly<
-  Partial<Record<ListedService['name'] | typeof EVENTS_LOG | 'controller', LogVerdict>>
+  Partial<Record<ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | 'controller', LogVerdict>>
 >
 
-/** Other problems may pass: a disk that is full, a service that is starting. */
-const DAMAGE = /Damaged$|^Log(RolledBack|Missing|Foreign)$|^StoreMissing$/
+const failed = (records: number, problem: Problem): LogVerdict =>
+  isDamage(problem) ? { records, damage: problem.message } : { records, unread: problem.message }
 
 const judge = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): Promise<LogVerdict> => {
   let records = 0
@@ -38,9 +41,16 @@ const judge = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): 
     see?.(payload)
     return true
   })
-  if (E.isRight(done)) return { records }
-  const { code, message } = done.left
-  return DAMAGE.test(code) ? { records, damage: message } : { records, unread: message }
+  return E.isRight(done) ? { records } : failed(records, done.left)
+}
+
+/** The log of key uses records its own losses. */
+const judgeUses = async (logs: Logs): Promise<LogVerdict> => {
+  let records = 0
+  const read = await readUses(logs, () => void (records += 1))
+  if (E.isLeft(read)) return failed(records, read.left)
+  const { losses } = read.right
+  return losses.length === 0 ? { records } : { records, damage: losses.map(usesLossText).join('\n') }
 }
 
 /** The log of trails knows how long the log of events has been, and what that has lost. */
@@ -61,10 +71,11 @@ const judgeEvents = async (events: LogSource, state: TrailState | undefined): Pr
   }
 }
 
-/** Reads the region's logs. Their hash chains and MACs are checked on the way. `logRepairs`: what `hsmlab repair` has replaced. */
-export const verifyRegion = async ({
-  sources,
-}: Logs): Promise<Readonly<{ verdicts: RegionVerdicts; logRepairs: ReadonlyArray<LogRepair> }>> => {
+/** Reads the region's logs, and that of key uses. Their hash chains and MACs are checked on the way. `logRepairs`: what `hsmlab repair` has replaced. */
+export const verifyRegion = async (
+  logs: Logs,
+): Promise<Readonly<{ verdicts: RegionVerdicts; logRepairs: ReadonlyArray<LogRepair> }>> => {
+  const { sources } = logs
   const trails = sources.find(({ log }) => log === CLOUDTRAIL.name)
   const folded = trails && (await foldLog(CLOUDTRAIL, trails))
   const state = folded !== undefined && E.isRight(folded) ? folded.right.state : undefined
@@ -75,5 +86,6 @@ export const verifyRegion = async ({
   for (const source of sources.filter(({ log }) => REGION_LOGS.includes(log))) {
     verdicts.push([source.log, await (source.log === EVENTS_LOG ? judgeEvents(source, state) : judge(source))])
   }
+  if (sources.some(({ log }) => log === KEY_USES_LOG)) verdicts.push([KEY_USES_LOG, await judgeUses(logs)])
   return { verdicts: Object.fromEntries(verdicts), logRepairs: state?.repairs ?? [] }
 }

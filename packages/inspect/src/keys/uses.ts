@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Count, KEY_USES_LOG, type Loss, useFacts } from '@hsmlab/client-proxy/key-uses'
+import { type Count, KEY_USES_LOG, type NoticedLoss, useFacts } from '@hsmlab/client-proxy/key-uses'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
 import type { Logs } from '../logs/log-source.ts'
-import type { Answer, Problem } from '../problem.ts'
+import { type Answer, isDamage, type Problem } from '../problem.ts'
 
 /**
  * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
@@ -12,8 +12,8 @@ import type { Answer, Problem } from '../problem.ts'
  */
 export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['operation'] | 'lost' }>
 
-/** A loss of counts that was noticed `atMicros`. */
-export type UseLoss = Loss & Readonly<{ atMicros: number }>
+/** A loss of counts. `usesLossText` tells it. */
+export type UseLoss = NoticedLoss
 
 /** `countedSinceMicros`: by the machine's clock; `undefined`: the data folder has no log of uses. */
 export type UsesRead = Readonly<{ countedSinceMicros: number | undefined; losses: ReadonlyArray<UseLoss> }>
@@ -50,6 +50,11 @@ export const readUses = async ({ sources }: Logs, visit: VisitUse): Answer<UsesR
     }
     return true
   })
-  if (read !== undefined && E.isLeft(read)) return read
+  if (read !== undefined && E.isLeft(read)) {
+    const { code, message } = read.left
+    return isDamage(read.left)
+      ? E.left({ code, message: `${message} To keep what is sound: hsmlab repair ${KEY_USES_LOG} --stop` })
+      : read
+  }
   return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import type { ControlMethods, LocalClient, LogName, LogOffer } from '@hsmlab/protocol/local'
-import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
+import { foldsToState } from './folds-to-state.ts'
 import type { Logs, LogSource } from './log-source.ts'
 
 type Call = LocalClient<ControlMethods>['call']
@@ -38,9 +38,6 @@ const sourceOf = (log: LogName, { payloads }: KeptLog): LogSource => ({
   },
   live: undefined,
 })
-
-/** Records of AWS calls fold to nothing, and there are many. */
-const foldsToState = (log: LogName): boolean => log !== EVENTS_LOG
 
 /** Reads the logs from the running product. */
 export const keptLogs = (env: HasSha256, call: Call, isWanted: (log: LogName) => boolean = foldsToState): KeptLogs => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelDisk, levelStorage } from '@hsmlab/adapter-leveldb'
 import { logMacKey } from '@hsmlab/aws-kit'
+import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
@@ -11,7 +12,7 @@ import { opensslPrimitives } from '@hsmlab/adapter-node'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { DeviceHome, Disk } from '@hsmlab/ports'
-import { ControllerKeys, type LogName, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
+import { ClientProxyKeys, ControllerKeys, type LogName, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import type { Answer, Problem } from '../problem.ts'
 import type { Logs, LogSource } from './log-source.ts'
@@ -42,11 +43,17 @@ const regionMacKey = async (dataDirectory: string, log: string): Promise<Uint8Ar
   return E.isLeft(keys) ? undefined : logMacKey(opensslPrimitives(), fromBase64(keys.right.rootKey), log)
 }
 
+const proxyMacKey = async (dataDirectory: string): Promise<Uint8Array | undefined> => {
+  const keys = await readServiceKeys(instancePaths(dataDirectory).keyFile('client-proxy'), ClientProxyKeys)
+  return E.isLeft(keys) ? undefined : usesMacKey(opensslPrimitives(), keys.right)
+}
+
 /** The MAC keys in the data folder. */
 export const storedMacKeys = (dataDirectory: string): MacKeyOf => {
   const homes = hsmHomes(instancePaths(dataDirectory).hsms)
   return async (log) => {
     if (log === 'controller') return controllerMacKey(dataDirectory)
+    if (log === KEY_USES_LOG) return proxyMacKey(dataDirectory)
     if (REGION_LOGS.includes(log)) return regionMacKey(dataDirectory, log)
     const home = HsmIdCodec.is(log) ? (await homes).get(log) : undefined
     const keys = home === undefined ? undefined : await readDeviceKeys(home.deviceKey)()
@@ -81,9 +88,9 @@ const readStored =
     return E.left(problem)
   }
 
-/** The logs that the region's key file names. */
-const regionLogsMade = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
-  const read = await readServiceKeys(instancePaths(dataDirectory).keyFile('region'), LogsKept)
+/** The logs that the key file of a service names. */
+const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
+  const read = await readServiceKeys(instancePaths(dataDirectory).keyFile(service), LogsKept)
   return E.isLeft(read) ? [] : read.right.logs
 }
 
@@ -105,13 +112,15 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): Answer<
   const homes = await hsmHomes(paths.hsms)
   const sources = [...homes].map(([hsmId, { disk }]) => source(hsmId, disk))
   // Folders of earlier versions lack some. One that is gone is a log that cannot be read.
-  const made = await regionLogsMade(dataDirectory)
+  const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
   const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
+  const hasUses = made.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
   return E.right({
     isRunning: false,
     sources: [
       source('controller', levelDisk(paths.controller)),
       ...ofRegion.map((log) => source(log, levelDisk(paths.regionLog(log)))),
+      ...(hasUses ? [source(KEY_USES_LOG, levelDisk(paths.keyUses))] : []),
       ...sources,
     ],
   })

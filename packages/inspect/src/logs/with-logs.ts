@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, type ControlClient, NOT_RUNNING } from '@hsmlab/adapter-node/local'
-import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { HASHES } from '../hashes.ts'
 import type { Answer } from '../problem.ts'
+import { foldsToState } from './folds-to-state.ts'
 import type { Logs } from './log-source.ts'
 import { runningLogs } from './running-logs.ts'
 import { storedLogs, storedMacKeys } from './stored-logs.ts'
@@ -39,6 +39,6 @@ export const withAllLogs = async <A>(dataDirectory: string, use: Use<A>): Answer
   }
 }
 
-/** The same without the records of AWS calls, which fold to nothing. */
+/** The same without the records of AWS calls and the counts of key uses, which fold to nothing. */
 export const withLogs = <A>(dataDirectory: string, use: Use<A>): Answer<A> =>
-  withAllLogs(dataDirectory, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => log !== EVENTS_LOG) }))
+  withAllLogs(dataDirectory, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))

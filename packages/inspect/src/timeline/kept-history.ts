@@ -3,7 +3,7 @@ import { type HsmId, HsmIdCodec, type KeyHandle } from '@hsmlab/domain'
 import type { HsmFact } from '@hsmlab/domain/hsm'
 import type { HasSha256 } from '@hsmlab/event-store'
 import type { ControlMethods, LocalClient, LogName } from '@hsmlab/protocol/local'
-import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
+import { foldsToState } from '../logs/folds-to-state.ts'
 import { keptLogs } from '../logs/kept-logs.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Happening, happeningIn, hsmHappening } from '../replay/happenings.ts'
@@ -57,7 +57,7 @@ export type KeptHistoryPart = Readonly<{
   sizes?: ReadingSizes
 }>
 
-const isOfRegion = (log: LogName): boolean => !HsmIdCodec.is(log) && log !== EVENTS_LOG
+const isOfRegion = (log: LogName): boolean => !HsmIdCodec.is(log) && foldsToState(log)
 
 /** Logs that a moment consists of, beside those of HSMs. */
 const SHOWN: ReadonlySet<LogName> = new Set<LogName>(['controller', 'kms'])

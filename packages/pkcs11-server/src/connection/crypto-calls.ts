@@ -11,23 +11,26 @@ import { digestOperation } from '../operations/digest.ts'
 import { type KeyOperation, signOperation, verifyOperation } from '../operations/sign.ts'
 import type { Output } from '../output.ts'
 import { NO_MECHANISM, NO_OPERATION, OPERATION_ACTIVE, takesNoParameter } from '../refusals.ts'
-import type { Operations, Session } from '../session/session.ts'
+import type { KeyUse, Operations, Session } from '../session/session.ts'
 import { beginContext } from './begin-context.ts'
+import { beginUse } from './key-use.ts'
 import { type Connection, inSession } from './state.ts'
 
 type Kind = Exclude<keyof Operations, 'find'>
 type OperationOf<K extends Kind> = Exclude<Operations[K], undefined>
 
 /** Ends the operation, unless the answer is the buffer size that the program needs. */
-const ending = <A>(operations: Operations, kind: Kind, reply: Reply<A>): Reply<A> =>
+const ending = <A>(operations: Operations, kind: Kind, reply: Reply<A>, use: KeyUse | undefined): Reply<A> =>
   whenAnswered(reply, (answer) => {
+    use?.(answer)
     if (E.isLeft(answer) || typeof answer.right !== 'number') operations[kind] = undefined
     return answer
   })
 
 /** Keeps the operation active, unless it failed. */
-const continuing = <A>(operations: Operations, kind: Kind, reply: Reply<A>): Reply<A> =>
+const continuing = <A>(operations: Operations, kind: Kind, reply: Reply<A>, use: KeyUse | undefined): Reply<A> =>
   whenAnswered(reply, (answer) => {
+    use?.(answer, true)
     if (E.isLeft(answer)) operations[kind] = undefined
     return answer
   })
@@ -89,7 +92,11 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
   ): Reply<void> =>
     init(handle, kind, mechanism, (session, given) => {
       const begun = beginKeyOperation(beginContext(connection, session), session, kind, given, key)
-      return E.isLeft(begun) ? begun : E.right(make(begun.right))
+      const use = beginUse(session, kind, key)
+      session.uses[kind] = use
+      if (E.isRight(begun)) return E.right(make(begun.right))
+      use(begun)
+      return begun
     })
 
   /** Runs on the active operation, which `then` ends or keeps. */
@@ -97,12 +104,12 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     handle: number,
     kind: K,
     run: (operation: OperationOf<K>) => Reply<A>,
-    then: (operations: Operations, kind: Kind, reply: Reply<A>) => Reply<A>,
+    then: (operations: Operations, kind: Kind, reply: Reply<A>, use: KeyUse | undefined) => Reply<A>,
   ): Reply<A> =>
-    inSession(connection, handle, ({ operations }) => {
+    inSession(connection, handle, ({ operations, uses }) => {
       const operation = operations[kind]
       if (operation === undefined) return NO_OPERATION
-      return then(operations, kind, run(operation as OperationOf<K>))
+      return then(operations, kind, run(operation as OperationOf<K>), uses[kind])
     })
 
   const digestInit = ({ token }: Session, { type, parameter }: CallMechanism) => {

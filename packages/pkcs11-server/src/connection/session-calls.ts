@@ -121,6 +121,8 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
       token,
       readWrite: (flags & CKF.CKF_RW_SESSION) !== 0,
       operations: noOperations(),
+      uses: {},
+      isLaterPart: false,
       madeSessionKeys: false,
       running: false,
       waiting: [],

@@ -22,6 +22,8 @@ export type Connection = {
   /** The settings of the whole library. Each slot also has its own. */
   readonly settings: CryptokiSettings
   readonly ofClusters: ReadonlyArray<Partial<CryptokiSettings>>
+  /** The name that the program has given. */
+  program: string | undefined
   initialized: boolean
   /** The program has ended. A delayed call of it may still come. */
   isClosed: boolean
@@ -41,14 +43,14 @@ export const slotClient = ({ clients }: Connection, slotId: number): ClusterClie
 export const openToken = (connection: Connection, slotId: number, client: ClusterClient): Token => {
   const known = connection.tokens.get(slotId)
   if (known !== undefined) return known
-  const { objectSeed, shared } = connection
+  const { objectSeed, shared, program } = connection
   const settings = { ...connection.settings, ...connection.ofClusters[slotId - 1] }
   const { keyAvailabilityCheck, strict } = settings
   const token: Token = {
     slotId,
     client,
     settings,
-    application: client.openApplication('pkcs11', { keyAvailabilityCheck, strict }),
+    application: client.openApplication('pkcs11', { keyAvailabilityCheck, strict, program, countsItself: true }),
     objects: createObjectTable(firstObject(shared.engine, objectSeed, client.clusterId() ?? '')),
     sessions: new Map(),
     loginTurn: Promise.resolve(),

@@ -1,20 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClientResult } from '@hsmlab/client'
+import type { ClientResult, KeyFunction } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
-import type { Answer, Reply } from '../answer.ts'
+import { type Answer, type Reply, whenAnswered } from '../answer.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../connection-face.ts'
 import { keyTemplate, statedKind } from '../keys/templates.ts'
-import { beginKeyOperation, type KeyFunction } from '../operations/begin.ts'
+import { beginKeyOperation } from '../operations/begin.ts'
 import { splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
 import { fit, type Room, type Sealed } from '../output.ts'
 import { NO_MECHANISM, READ_ONLY_SESSION, unknownHandle } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 import { beginContext } from './begin-context.ts'
+import { beginUse } from './key-use.ts'
 import { handleOf, placeFor } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
@@ -78,18 +79,33 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     return handleOf(session, ask(begun.right, prepared.right.template, prepared.right.options))
   }
 
+  /** Runs a call that is one use of `key`. */
+  const using = <A>(
+    handle: number,
+    operation: KeyFunction,
+    key: number,
+    run: (session: Session) => Reply<A>,
+  ): Reply<A> =>
+    inSession(connection, handle, (session) => {
+      const use = beginUse(session, operation, key)
+      return whenAnswered(run(session), (answer) => {
+        use(answer)
+        return answer
+      })
+    })
+
   return {
     C_WrapKey: (handle, mechanism, wrappingKey, key, room) =>
-      inSession(connection, handle, (session) => wrap(session, mechanism, wrappingKey, key, room)),
+      using(handle, 'wrap', wrappingKey, (session) => wrap(session, mechanism, wrappingKey, key, room)),
     C_UnwrapKey: (handle, mechanism, unwrappingKey, wrapped, given) =>
-      inSession(connection, handle, (session) =>
+      using(handle, 'unwrap', unwrappingKey, (session) =>
         make(session, 'unwrap', mechanism, unwrappingKey, given, ({ application, key, ...begun }, template, options) =>
           application.unwrapKey(key.handle, begun.mechanism, wrapped, template, options),
         ),
       ),
     // CloudHSM derives keys only in read-write sessions, even session keys (seen with Client SDK 5.18).
     C_DeriveKey: (handle, mechanism, baseKey, given) =>
-      inSession(connection, handle, (session) =>
+      using(handle, 'derive', baseKey, (session) =>
         !session.readWrite
           ? READ_ONLY_SESSION
           : make(session, 'derive', mechanism, baseKey, given, ({ application, key, ...begun }, template, options) =>

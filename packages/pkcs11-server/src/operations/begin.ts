@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application } from '@hsmlab/client'
+import type { Application, KeyFunction } from '@hsmlab/client'
 import {
   allowed,
   mechanismFacts,
@@ -22,8 +22,6 @@ import type { Session } from '../session/session.ts'
 import type { CryptokiSettings, HashEngine } from '../settings.ts'
 import { checkedMechanism } from './mechanism-parameter.ts'
 import type { KeyOperation } from './sign.ts'
-
-export type KeyFunction = 'sign' | 'verify' | 'encrypt' | 'decrypt' | 'wrap' | 'unwrap' | 'derive'
 
 type Codes = Readonly<Partial<Record<CkrName, CkrName>>>
 

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { KeyFunction } from '@hsmlab/client'
 import {
   badParameter,
   HASHES,
@@ -14,7 +15,6 @@ import type { Answer } from '../answer.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { blockBytes, type KeyShape } from '../keys/key-shape.ts'
 import type { CryptokiSettings } from '../settings.ts'
-import type { KeyFunction } from './begin.ts'
 
 type ParameterOf<Tag extends MechanismParameter['_tag']> = Extract<MechanismParameter, { _tag: Tag }>
 

@@ -2,7 +2,7 @@ import { EMPTY } from '../output.ts'
 
 /** Call code, length of the options, length of the body: 4 bytes each, big-endian. */
 export const FRAME_HEADER_SIZE = 12
-/** The longest options of a valid client. They contain only a module's name. */
+/** The longest options of a valid client. They contain only a name. */
 export const OPTIONS_SIZE_MAX = 4 * 1024
 export const BODY_SIZE_MAX = 16 * 1024 * 1024
 /** The longest body of a real message. A longer one means that the stream is out of step. */
@@ -10,8 +10,8 @@ const PASSED_OVER_MAX = 1024 * 1024 * 1024
 /** The bytes read of a skipped body: its call and the first value. */
 const BEGINNING_SIZE = 64
 
-/** Gets one frame: its code, and the position of its body in `source`. */
-export type FrameSink = (code: number, source: Uint8Array, from: number, to: number) => void
+/** Gets one frame: its code, the position of its body in `source`, and the length of the options, which end where the body begins. */
+export type FrameSink = (code: number, source: Uint8Array, from: number, to: number, options: number) => void
 
 export type FrameFault = 'code is 0' | 'options too long' | 'body too long'
 
@@ -62,13 +62,13 @@ export const createFrameReader = (): FrameReader => {
       if (isPassedOver) {
         const body = from + FRAME_HEADER_SIZE + options
         if (end - body < BEGINNING_SIZE) return from
-        tooLong(code, source, body, body + BEGINNING_SIZE)
+        tooLong(code, source, body, body + BEGINNING_SIZE, options)
         left = Math.max(0, from + size - end)
         from = Math.min(end, from + size)
         continue
       }
       if (size > end - from) return from
-      sink(code, source, from + FRAME_HEADER_SIZE + options, from + size)
+      sink(code, source, from + FRAME_HEADER_SIZE + options, from + size, options)
       from += size
     }
   }

@@ -7,7 +7,8 @@ import type { CryptokiConnection } from '../connection-face.ts'
 import { watchedConnection } from '../watched-connection.ts'
 import type { CallName, ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation, generationOf } from './dialect.ts'
-import { BODY_SIZE_MAX, createFrameReader } from './frames.ts'
+import { readFrameOptions } from './frame-options.ts'
+import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { errorFrame, responseFrame } from './response-frame.ts'
 import {
@@ -73,6 +74,7 @@ const serveClient = (
   let watched: CryptokiConnection | undefined
   let knowsWatched = false
   let hasOwnLog = false
+  let programName: string | undefined
   const frames = createFrameReader()
   const reader = createWireReader()
   const writer = createWireWriter()
@@ -93,6 +95,7 @@ const serveClient = (
     const next = await open
     const before = cryptoki
     cryptoki = next
+    if (programName !== undefined) next.nameProgram(programName)
     watched = undefined
     hasOwnLog = true
     await before.close()
@@ -176,8 +179,17 @@ const serveClient = (
     else refused()
   }
 
-  const onFrame = (code: number, source: Uint8Array, from: number, to: number): void => {
+  const takeOptions: FrameSink = (_, source, from, to, length) => {
+    const options = readFrameOptions(source.subarray(from - length, from))
+    programName = options.program ?? programName
+    if (programName !== undefined) cryptoki.nameProgram(programName)
+    const step = options.isLaterPart && beginningOf(reader, source, from, to, dialect)
+    if (step !== undefined) cryptoki.markLaterPart(step.session)
+  }
+
+  const onFrame: FrameSink = (code, source, from, to, options) => {
     if (!isOpen) return
+    if (options > 0 && dialect.ofModule) takeOptions(code, source, from, to, options)
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, dialect)
     const { decoded } = request
     dialect = request.dialect

@@ -1,4 +1,5 @@
 import type { ClusterClient, Application } from '@hsmlab/client'
+import type { Answer } from '../answer.ts'
 import type {
   CipherOperation,
   DigestOperation,
@@ -39,11 +40,18 @@ export const noOperations = (): Operations => ({
   decrypt: undefined,
 })
 
+/** Gets each answer of an operation with a key, to count its use. `isPart`: the answer to an Update call. */
+export type KeyUse = (answer: Answer<unknown>, isPart?: boolean) => void
+
 export type Session = {
   readonly handle: number
   readonly token: Token
   readonly readWrite: boolean
   operations: Operations
+  /** Of the operations that were begun last. */
+  readonly uses: Partial<Record<keyof Operations, KeyUse>>
+  /** The next operation continues a message whose use is counted already. */
+  isLaterPart: boolean
   madeSessionKeys: boolean
   /** One call of a session runs at a time; the others wait in their order. */
   running: boolean

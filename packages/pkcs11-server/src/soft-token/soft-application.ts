@@ -142,6 +142,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
         return E.right(undefined)
       })
     },
+    beginUse: (operation) => (refusal) => count(`${operation} ${refusal?._tag ?? 'used'}`),
     endTag: async (tag) => {
       count('endTag')
       dropKeys(state, (key) => key.tag === tag)

@@ -101,10 +101,13 @@ const logsOf = (parts: ReadonlyArray<Part>): ReadonlyArray<LogToMake> =>
 
 const namesOf = (logs: ReadonlyArray<LogToMake>): string => logs.map(({ folder }) => `${folder}\n`).join('')
 
-/** The logs that the key file of a part names. Files of earlier versions name none, and their parts had one log. */
-const knownLogs = async (paths: InstancePaths, { keyFile, logFolders = [] }: Part): Promise<ReadonlyArray<string>> => {
+/** The logs that the key file of a part names. Files of earlier versions name none, and their parts had one log at most. */
+const knownLogs = async (
+  paths: InstancePaths,
+  { keyFile, logFolders = [], beganWithoutLog = false }: Part,
+): Promise<ReadonlyArray<string>> => {
   const read = LogsKept.decode(parseJson(await readFileIfAny(paths.keyFile(keyFile))))
-  return E.isRight(read) ? read.right.logs : logFolders.slice(0, 1)
+  return E.isRight(read) ? read.right.logs : logFolders.slice(0, beganWithoutLog ? 0 : 1)
 }
 
 /** Logs that the instance never had. An earlier version that opened it meanwhile has dropped their names, not the logs. */

@@ -21,6 +21,7 @@ export const makeInstanceKeys = (
     secrets.set(part, isWhole ? before : { ...drawSecrets(drawing, part, sibling), ...before })
   }
   const others = othersOf(secrets)
-  const logsOf = ({ logFolders = [] }: Part) => (logFolders.length > 1 ? { logs: logFolders } : {})
+  const logsOf = ({ logFolders = [], beganWithoutLog = false }: Part) =>
+    logFolders.length > 1 || beganWithoutLog ? { logs: logFolders } : {}
   return new Map(parts.map((part) => [part, { ...secrets.get(part), ...part.knows(others), ...logsOf(part) }]))
 }

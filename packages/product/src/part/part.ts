@@ -41,6 +41,8 @@ export type Part = Readonly<{
    * instance that lacks them gets them.
    */
   logFolders?: ReadonlyArray<string>
+  /** Earlier versions kept no log for it. Other parts always had their first. */
+  beganWithoutLog?: boolean
 
   /** Variable that says where its socket for the operator is; `HSMLAB_SOCKET` unless told. */
   socketVariable?: string

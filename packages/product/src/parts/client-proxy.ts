@@ -1,14 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { levelLogStorage } from '@hsmlab/adapter-leveldb'
 import { clientFiles, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
+import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
 import {
   healthHandlers,
   localRefusals,
+  logHandlers,
   proxyHandlers,
   proxyMetrics,
+  remoteLogs,
   remoteProxy,
   remoteRecorder,
   remoteRefusals,
@@ -17,6 +21,7 @@ import type { ByteServer, ProgramLoss } from '@hsmlab/ports'
 import {
   ClientProxyKeys,
   type FaultState,
+  LOG_METHODS,
   PROXY_METHODS,
   RECORDING_METHODS,
   REFUSAL_METHODS,
@@ -28,7 +33,7 @@ import { HSM_CLIENT_RIGHTS } from '../part/hsm-client-rights.ts'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../part/listen-address.ts'
 import type { Part } from '../part/part.ts'
 import { serverAt, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
-
+import { shownUses } from './shown-uses.ts'
 import { openTlsListener } from './tls-listener.ts'
 
 const OPERATOR_SOCKET = 'HSMLAB_OPERATOR_SOCKET'
@@ -49,14 +54,28 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     setCallFaults(state)
   }
   setFaults(host.faults)
+  const storage = levelLogStorage(paths.keyUses)
+  // Uses are counted by the machine's clock, whatever faults the proxy's has.
+  const uses = await openKeyUses(
+    {
+      ...env,
+      ...storage,
+      primitives: env.engine,
+      disk: faulty.disk(storage.disk),
+      create: host.isLogToMake(KEY_USES_LOG),
+    },
+    usesMacKey(env.engine, keys.right),
+  )
+  const logs = shownUses(uses)
   const proxy = startClientProxy(
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
-    { controllerKey, strict: options.strict, watch },
+    { controllerKey, strict: options.strict, watch, uses: uses.counter },
   )
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
   const refusals = localRefusals('client-proxy', proxy.notebook.latest)
   const shown = {
     traffic: async () => proxy.traffic(),
+    logProblems: async () => uses.problems(),
     calls: async () => E.right({ calls: proxy.calls() }),
     lose: async (what: ProgramLoss) => E.right({ programs: await proxy.lose(what) }),
   }
@@ -81,12 +100,13 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   }
 
   return E.right({
-    shows: { proxy: shown, recorders: [recorder], refusals: [refusals] },
+    shows: { proxy: shown, logOwners: [logs], recorders: [recorder], refusals: [refusals] },
     setFaults,
     metrics,
     servers: (isConnected) => {
       const handlers = {
         ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
+        ...logHandlers(logs, env.engine),
         ...recorder,
         refusals: refusals.refusals,
         ...healthHandlers(isConnected, metrics),
@@ -98,6 +118,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     close: async () => {
       await proxy.close()
       placed.close()
+      await uses.close()
     },
   })
 }
@@ -112,6 +133,8 @@ export const clientProxy: Part = {
   keyFile: 'client-proxy',
   secrets: ['doorKey'],
   knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
+  logFolders: [KEY_USES_LOG],
+  beganWithoutLog: true,
   socketVariable: OPERATOR_SOCKET,
   sockets: { HSMLAB_SOCKET: 'client.sock', HSMLAB_PKCS11_SOCKET: 'pkcs11.sock' },
   isClient: true,
@@ -131,6 +154,7 @@ export const clientProxy: Part = {
   open,
   remoteView: ({ client }) => ({
     proxy: remoteProxy(client(PROXY_METHODS)),
+    logOwners: [remoteLogs(client(LOG_METHODS))],
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
     refusals: [remoteRefusals('client-proxy', client(REFUSAL_METHODS))],
   }),

@@ -13,6 +13,7 @@ import {
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
 import { openServiceLog, type ServiceEnv, type ServiceLog } from '@hsmlab/aws-kit'
+import { KEY_USES_LOG, openUseLog } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG } from '@hsmlab/controller'
 import { writeLog } from '@hsmlab/event-store'
 import type { Logger } from '@hsmlab/ports'
@@ -25,7 +26,7 @@ import { type StoredLog, storedLogs } from './stored-logs.ts'
 type Answer<A> = Promise<E.Either<LocalError, A>>
 type Env = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
-/** One log in the result. `kept`: the records of the new log; left out for the log of CloudTrail's events. */
+/** One log in the result. `kept`: the records of the new log; left out for CloudTrail's events and for key uses. */
 export type RepairReport = Omit<Repair, 'keptIn'> & Readonly<{ kept?: number; keptIn?: string }>
 
 export type RepairOptions = Readonly<{
@@ -68,10 +69,21 @@ const withTrails = async <A>(
   }
 }
 
+/** The log of uses records its own losses. */
+const repairUses = async (env: Env, planned: PlannedRepair): Answer<RepairReport> => {
+  const { stored } = planned
+  const log = await openUseLog({ ...env, ...stored, primitives: env.engine, create: false }, stored.macKey, true)
+  if (E.isLeft(log)) return logFailure(stored.identity, log.left)
+  await log.right.close()
+  const { records = 0, keptIn = '' } = log.right.state().at(-1) ?? {}
+  return E.right({ ...reportOf(planned), lost: records, keptIn })
+}
+
 /** The loss is on record before the new log takes the place of the old one, so that no crash can hide it. */
 const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): Answer<RepairReport> => {
   const { stored, payloads } = planned
   const { identity, replacement, folder, filesFolder } = stored
+  if (identity === KEY_USES_LOG) return repairUses(env, planned)
   if (payloads === undefined) {
     return withTrails(env, trails, async (log) => {
       const options = { trails: log, lengthKnown: historyLengthKnown(log.state()), readsAll: true }

@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelLogStorage } from '@hsmlab/adapter-leveldb'
-import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { type InstancePaths, instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { foldOf, logMacKey } from '@hsmlab/aws-kit'
+import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG, controllerFold } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { LogOwner, StateFold } from '@hsmlab/event-store'
-import { ControllerKeys, type LocalError, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
+import { ClientProxyKeys, ControllerKeys, type LocalError, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
 
 /** A log in the folder of a stopped product. */
@@ -23,7 +24,21 @@ export type StoredLog = LogOwner &
     vault?: string
   }>
 
-/** The logs of the controller and of the Region that this data folder has had, and the Region's root key. */
+const usesLogs = async (
+  paths: InstancePaths,
+  primitives: Pick<Primitives, 'hkdfSha256'>,
+): Promise<ReadonlyArray<StoredLog>> => {
+  const keys = await readServiceKeys(paths.keyFile('client-proxy'), ClientProxyKeys)
+  const named = await readServiceKeys(paths.keyFile('client-proxy'), LogsKept)
+  const folder = paths.keyUses
+  if (E.isLeft(keys) || (E.isLeft(named) && !existsSync(folder))) return []
+  const macKey = usesMacKey(primitives, keys.right)
+  return [
+    { ...levelLogStorage(folder), identity: KEY_USES_LOG, macKey, folder, fold: undefined, filesFolder: undefined },
+  ]
+}
+
+/** The logs of the controller, of the Region and of key uses that this data folder has had, and the Region's root key. */
 export const storedLogs = async (
   dataDirectory: string,
   primitives: Pick<Primitives, 'hkdfSha256'>,
@@ -61,5 +76,5 @@ export const storedLogs = async (
       filesFolder: service?.filesFolder,
     }
   })
-  return E.right({ logs: [controller, ...ofRegion], rootKey })
+  return E.right({ logs: [controller, ...ofRegion, ...(await usesLogs(paths, primitives))], rootKey })
 }

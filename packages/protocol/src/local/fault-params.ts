@@ -1,14 +1,7 @@
 import * as t from 'io-ts'
 import { AvailabilityZoneCodec, type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { matches } from '@hsmlab/policy'
-import {
-  isServiceName,
-  keepsLog,
-  type LogKeepingService,
-  orList,
-  type ServiceName,
-  serviceNames,
-} from './service-names.ts'
+import { isServiceName, orList, type ServiceName, serviceNames } from './service-names.ts'
 
 /** The form of a value on a command line: `list` has commas, `flag` is the name alone. */
 export type FaultParamKind = 'text' | 'list' | 'number' | 'flag'
@@ -53,10 +46,6 @@ export type Place = ServicePlace | HsmId
 const isPlace = (value: unknown): value is Place => isServicePlace(value) || HsmIdCodec.is(value)
 const arePlaces = (value: unknown): value is ReadonlyArray<Place> =>
   Array.isArray(value) && value.length > 0 && value.every(isPlace)
-
-/** Places that keep a log. A zone stands for all of its HSMs. */
-export type LogKeeper = AvailabilityZone | HsmId | LogKeepingService
-const isLogKeeper = (value: unknown): value is LogKeeper => isPlace(value) && (!isServiceName(value) || keepsLog(value))
 
 /** A text. Its summary also says what a wrong one should be. */
 export const words = <A>(placeholder: string, summary: string, is: (value: unknown) => value is A) =>
@@ -126,7 +115,7 @@ export const serviceParam = words(
   (value): value is ServiceName | NatsName => isServiceName(value) || isNats(value),
 )
 export const servicePlaceParam = words('PLACE', orList(['a zone', ...serviceNames]), isServicePlace)
-export const keeperParam = words('PLACE', orList(['a zone', 'an HSM', ...serviceNames.filter(keepsLog)]), isLogKeeper)
+export const keeperParam = words('PLACE', orList(['a zone', 'an HSM', ...serviceNames]), isPlace)
 export const deviceParam = words(
   'PLACE',
   'a zone or an HSM',

@@ -16,10 +16,10 @@ export const CallLoss = t.strict({
 export type CallLoss = t.TypeOf<typeof CallLoss>
 
 /**
- * What is wrong with the log of the controller or of a service of the Region.
+ * What is wrong with the log of the controller, of a service of the Region, or of key uses.
  * - `damaged`: its service is stopped until `hsmlab repair`.
  * - `disk-full`, `not-writable`: its service refuses changes, and answers reads.
- * - `history-damaged`: its service runs from a snapshot, and an older record is damaged.
+ * - `history-damaged`: its service runs from a snapshot, and an older record is damaged. Or uses of keys were lost.
  */
 export const LogProblem = t.strict({
   log: t.string,

@@ -124,7 +124,10 @@ export const PROXY_METHODS = {
   ...CALL_METHODS,
   ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
+  ...LOG_METHODS,
   traffic: { params: Nothing, result: ProxyTraffic },
+  /** What is wrong with the log of key uses. */
+  logProblems: { params: Nothing, result: t.strict({ problems: t.readonlyArray(LogProblem) }) },
   /** Takes something from every PKCS#11 program, and counts the programs. */
   lose: { params: t.strict({ what: ProgramLoss }), result: t.strict({ programs: t.number }) },
 } as const

@@ -7,6 +7,7 @@ import { createGzip } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
 import { connectControl, instancePaths, isSystemError, systemComplaint, systemReason } from '@hsmlab/adapter-node/local'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { packageVersion } from '../../shared/version.ts'
 import { isState } from '../data-contents.ts'
 import { type Outcome, told } from '../outcome.ts'
@@ -36,6 +37,14 @@ const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> =
     await held
     control.right.close()
   }
+}
+
+/** The client proxy writes its open counts of key uses when their log is asked for. */
+const writeOpenCounts = async (dataDirectory: string): Promise<void> => {
+  const control = await connectControl(dataDirectory)
+  if (E.isLeft(control)) return
+  await control.right.call('streamLog', { log: KEY_USES_LOG, from: 0, to: 0 })
+  control.right.close()
 }
 
 const passesWhile = async (mirror: Mirror, goesOn: (passes: number) => boolean): Promise<boolean> => {
@@ -84,6 +93,7 @@ const refuse = (code: string, message: string): Outcome => E.left({ code, messag
 
 const saveBy = async (draft: string, options: SaveOptions): Promise<Outcome> => {
   const { dataDirectory, file } = options
+  await writeOpenCounts(dataDirectory)
   const mirror = mirrorOf(dataDirectory, draft, isState)
   if (!(await settle(mirror, dataDirectory))) {
     return refuse(

@@ -3,6 +3,7 @@ package hsmlab.client;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,7 +63,9 @@ final class Connection {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     waiting.put(code, answer);
-    byte[] frame = ByteBuffer.allocate(HEADER_SIZE + body.length).putInt(code).putInt(0).putInt(body.length).put(body).array();
+    byte[] options = request.options.getBytes(StandardCharsets.UTF_8);
+    ByteBuffer buffer = ByteBuffer.allocate(HEADER_SIZE + options.length + body.length);
+    byte[] frame = buffer.putInt(code).putInt(options.length).putInt(body.length).put(options).put(body).array();
     if (request.call == Call.LOGOUT) hasLogin = false;
     send(frame);
     try {

@@ -93,7 +93,16 @@ public final class Hsm {
     byte[] settings = place.settings().forProduct();
     byte[] hello = Arrays.copyOf(seed, SEED_SIZE + settings.length);
     System.arraycopy(settings, 0, hello, SEED_SIZE, settings.length);
-    next.exchange(new Request(Call.INITIALIZE).data(HANDSHAKE).u8(0).data(hello));
+    next.exchange(new Request(Call.INITIALIZE).fromProgram(programName()).data(HANDSHAKE).u8(0).data(hello));
+  }
+
+  /** The name of the launcher's file: java, keytool, jarsigner. */
+  private static String programName() {
+    try {
+      return ProcessHandle.current().info().command().orElse("java").replaceFirst("(?s)^.*[/\\\\]", "");
+    } catch (SecurityException | UnsupportedOperationException unknown) {
+      return "java";
+    }
   }
 
   private static boolean saysStrict(Connection next) {

@@ -13,6 +13,8 @@ public final class Request {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);
   final Call call;
+  /** What the frame says beside the call. */
+  String options = "";
 
   public Request(Call call) {
     this.call = call;
@@ -24,6 +26,18 @@ public final class Request {
     Request request = new Request(step);
     request.bytes.reset();
     return request.u32(JOINED + step.number);
+  }
+
+  /** Names the program, under which the product counts its uses of keys. */
+  Request fromProgram(String name) {
+    options = "program " + name;
+    return this;
+  }
+
+  /** The call continues a message, so the product counts no new use of the key. */
+  Request asLaterPart(boolean isLaterPart) {
+    if (isLaterPart) options = "later part";
+    return this;
   }
 
   private interface Write {

@@ -46,13 +46,13 @@ public final class Session {
   }
 
   /** The Init call of an operation, and the call that does all of it. */
-  private Answer single(Call step, Mechanism mechanism, long key, byte[] data) {
-    Request request = Request.joined(step).u64(handle).mechanism(mechanism).u64(key).u64(handle).data(data);
+  private Answer single(Call step, Mechanism mechanism, long key, byte[] data, boolean isLaterPart) {
+    Request request = Request.joined(step).asLaterPart(isLaterPart).u64(handle).mechanism(mechanism).u64(key).u64(handle).data(data);
     return perform(request.u32(data.length + OUTPUT_ROOM));
   }
 
   public byte[] sign(Mechanism mechanism, long key, byte[] data) {
-    return single(Call.SIGN, mechanism, key, data).output();
+    return single(Call.SIGN, mechanism, key, data, false).output();
   }
 
   public void verify(Mechanism mechanism, long key, byte[] data, byte[] signature) {
@@ -63,13 +63,14 @@ public final class Session {
   /** Encrypted or wrapped bytes, and the IV that the HSM made; `null` when it was given one. */
   public record Sealed(byte[] bytes, byte[] iv) {}
 
-  public Sealed encrypt(Mechanism mechanism, long key, byte[] data) {
-    Answer answer = single(Call.ENCRYPT, mechanism, key, data);
+  /** `isLaterPart`: the data continues a message, so it is no new use of the key. */
+  public Sealed encrypt(Mechanism mechanism, long key, byte[] data, boolean isLaterPart) {
+    Answer answer = single(Call.ENCRYPT, mechanism, key, data, isLaterPart);
     return new Sealed(answer.output(), answer.string());
   }
 
-  public byte[] decrypt(Mechanism mechanism, long key, byte[] data) {
-    return single(Call.DECRYPT, mechanism, key, data).output();
+  public byte[] decrypt(Mechanism mechanism, long key, byte[] data, boolean isLaterPart) {
+    return single(Call.DECRYPT, mechanism, key, data, isLaterPart).output();
   }
 
   public void signInit(Mechanism mechanism, long key) {

@@ -39,6 +39,8 @@ final class HsmCipher extends CipherSpi {
   private KeyAttributesMap ofUnwrapped;
   /** `null`: the data is collected in `data`. */
   private Blocks blocks;
+  /** A part of the message has been in the HSMs. */
+  private boolean hasSentPart;
 
   HsmCipher(Hsm hsm, CipherScheme scheme) {
     this.hsm = hsm;
@@ -88,13 +90,20 @@ final class HsmCipher extends CipherSpi {
   private void restart() {
     data.reset();
     parameters.clearAad();
-    blocks = scheme.hasBlocks() ? new Blocks(scheme, isSealing(), this::inHsm, parameters.iv(), new byte[0]) : null;
+    hasSentPart = false;
+    blocks = scheme.hasBlocks() ? new Blocks(scheme, isSealing(), this::partInHsm, parameters.iv(), new byte[0]) : null;
   }
 
-  private byte[] inHsm(byte[] iv, byte[] input) {
+  private byte[] partInHsm(byte[] iv, byte[] input) {
+    byte[] output = inHsm(iv, input, hasSentPart);
+    hasSentPart = true;
+    return output;
+  }
+
+  private byte[] inHsm(byte[] iv, byte[] input, boolean isLaterPart) {
     Mechanism mechanism = parameters.mechanism(iv);
-    if (!isSealing()) return hsm.call(session -> session.decrypt(mechanism, key.handle, input));
-    Sealed sealed = hsm.call(session -> session.encrypt(mechanism, key.handle, input));
+    if (!isSealing()) return hsm.call(session -> session.decrypt(mechanism, key.handle, input, isLaterPart));
+    Sealed sealed = hsm.call(session -> session.encrypt(mechanism, key.handle, input, isLaterPart));
     parameters.sealed(sealed.iv());
     return sealed.bytes();
   }
@@ -141,7 +150,7 @@ final class HsmCipher extends CipherSpi {
     try {
       byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + last.length);
       System.arraycopy(last, 0, all, data.size(), last.length);
-      byte[] result = blocks == null ? inHsm(parameters.iv(), all) : blocks.finish(last);
+      byte[] result = blocks == null ? inHsm(parameters.iv(), all, false) : blocks.finish(last);
       isShort = result.length > room;
       return isShort ? null : result;
     } catch (HsmException cause) {
@@ -185,7 +194,7 @@ final class HsmCipher extends CipherSpi {
     if (kind.objectClass != CKO_SECRET_KEY) {
       throw hsm.logged(new InvalidKeyException("This cipher unwraps secret keys only. Use AESWrap/ECB/PKCS5Padding."));
     }
-    return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped)), algorithm);
+    return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped, false)), algorithm);
   }
 
   @Override

@@ -1,0 +1,130 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { UseCounter } from '@hsmlab/client'
+import { mutex } from '@hsmlab/event-sourcing'
+import {
+  describeOpenFailure,
+  type LogTrouble,
+  mayPass,
+  type OpenFailure,
+  type RecordUnreadable,
+} from '@hsmlab/event-store'
+import type { LogProblem } from '@hsmlab/protocol/local'
+import { COUNTING_BEGAN, KEY_USES_LOG, type UseEvent } from './events.ts'
+import { usesLossText } from './loss-text.ts'
+import { type Dropped, openCounts } from './open-counts.ts'
+import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
+
+/** The uses of keys, from their counting to the disk. No trouble of the log reaches a program: counts wait in memory meanwhile. */
+export interface KeyUses {
+  readonly counter: UseCounter
+  /** Writes the counts up to now, if the log takes them. */
+  readonly flush: () => Promise<void>
+  /** Left: why the log is not open. */
+  readonly log: () => E.Either<OpenFailure | RecordUnreadable, Pick<UseLog, 'store'>>
+  /** What the log has lost, and what is wrong with it now. */
+  readonly problems: () => ReadonlyArray<LogProblem>
+  readonly close: () => Promise<void>
+}
+
+/** Events for the positions from `from` on. */
+type Batch = Readonly<{ from: number; events: ReadonlyArray<UseEvent>; at?: number }>
+
+const RETRY_MILLIS = 2000
+
+const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
+  const [log, why] = [KEY_USES_LOG, describeOpenFailure(cause, KEY_USES_LOG)]
+  if (kind === 'history-damaged')
+    return { log, kind, message: `${why} To keep what is sound: hsmlab repair ${log} --stop` }
+  const message = `Uses of keys cannot be written, and wait in memory. ${why}`
+  return { log, kind: cause._tag === 'StoreFull' ? 'disk-full' : kind, message }
+}
+
+const lossOf = ({ uses, fromMicros }: Dropped, toMicros: number): UseEvent => {
+  const why = `The log could not be written, and ${uses} ${uses === 1 ? 'use' : 'uses'} found no room in memory.`
+  return { type: 'UsesLost', why, records: 0, fromMicros, toMicros, keptIn: '' }
+}
+
+/** Opens the log of uses, and counts into it. It never fails: a log that cannot be opened is tried again, and `problems` tells. */
+export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<KeyUses> => {
+  const { clock, logger } = env
+  const startedAt = clock.wallMicros()
+  const inTurn = mutex()
+  const counts = openCounts(clock, () => void flush())
+  let opened = await openUseLog(env, macKey)
+  /** The write that has failed. It may be on the disk nevertheless, and must not count twice. */
+  let unconfirmed: Batch | undefined
+  let cancelRetry: (() => void) | undefined
+  let isClosed = false
+
+  const write = async (log: UseLog, batch: Batch): Promise<boolean> => {
+    const { from, events, at } = batch
+    const isWritten =
+      log.store.durableHead().revision > from ||
+      E.isRight(await log.submit(() => E.right({ events, reply: undefined, at })))
+    unconfirmed = isWritten ? undefined : batch
+    return isWritten
+  }
+
+  const writeAll = async (log: UseLog): Promise<boolean> => {
+    if (unconfirmed !== undefined && !(await write(log, unconfirmed))) return false
+    const isNew = log.store.durableHead().revision === 0
+    if (isNew && !(await write(log, { from: 0, events: [COUNTING_BEGAN], at: startedAt }))) return false
+    const taken = counts.take()
+    const events = taken.counts.map((count): UseEvent => ({ type: 'KeyUsed', ...count }))
+    if (taken.dropped !== undefined) events.push(lossOf(taken.dropped, clock.wallMicros()))
+    return events.length === 0 || write(log, { from: log.store.durableHead().revision, events })
+  }
+
+  const needsOpening = (): boolean => (E.isLeft(opened) ? mayPass(opened.left) : opened.right.isDamaged())
+
+  /** False: counts may still wait. */
+  const attempt = async (): Promise<boolean> => {
+    cancelRetry?.()
+    if (needsOpening()) {
+      if (E.isRight(opened)) await opened.right.close()
+      opened = await openUseLog(env, macKey)
+    }
+    if (E.isRight(opened) && (await writeAll(opened.right))) return true
+    if (E.isRight(opened) || needsOpening()) cancelRetry = clock.after(RETRY_MILLIS, () => void flush())
+    return false
+  }
+
+  const flush = (): Promise<void> =>
+    inTurn(async () => {
+      if (!isClosed) await attempt()
+    })
+
+  const trouble = (): LogTrouble | undefined =>
+    E.isRight(opened)
+      ? opened.right.trouble()
+      : { kind: mayPass(opened.left) ? 'not-writable' : 'damaged', cause: opened.left }
+
+  await flush()
+  return {
+    counter: counts,
+    flush,
+    log: () => opened,
+    problems: () => {
+      const now = trouble()
+      const losses = E.isRight(opened) ? opened.right.state() : []
+      return [
+        ...(now === undefined ? [] : [troubleProblem(now)]),
+        ...losses.map((loss): LogProblem => ({
+          log: KEY_USES_LOG,
+          kind: 'history-damaged',
+          message: usesLossText(loss),
+        })),
+      ]
+    },
+    close: () =>
+      inTurn(async () => {
+        if (isClosed) return
+        isClosed = true
+        await attempt()
+        cancelRetry?.()
+        const lost = counts.take().counts.length + (unconfirmed?.events.length ?? 0)
+        if (lost > 0) logger.log('error', 'uses of keys could not be written before the stop', { counts: lost })
+        if (E.isRight(opened)) await opened.right.close()
+      }),
+  }
+}

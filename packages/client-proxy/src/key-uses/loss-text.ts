@@ -1,0 +1,14 @@
+import type { NoticedLoss } from './open-use-log.ts'
+
+const timeOf = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
+
+/** Which uses may be missing, when that was noticed, and why. */
+export const usesLossText = ({ atMicros, why, records, fromMicros, toMicros, keptIn }: NoticedLoss): string => {
+  const period =
+    fromMicros === 0 ? `before ${timeOf(toMicros)}` : `between ${timeOf(fromMicros)} and ${timeOf(toMicros)}`
+  const lost = records === 0 ? '' : ` (${records} ${records === 1 ? 'record' : 'records'} lost)`
+  const kept = keptIn === '' ? [] : [`  The damaged log is kept in ${keptIn}`]
+  return [`Uses of keys ${period} may be missing${lost}.`, `  Noticed at ${timeOf(atMicros)}. ${why}`, ...kept].join(
+    '\n',
+  )
+}

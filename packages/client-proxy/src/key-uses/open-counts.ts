@@ -1,0 +1,113 @@
+import type { CountUse, KeyFunction, KeyUser, UseCounter } from '@hsmlab/client'
+import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
+import type { Clock } from '@hsmlab/ports'
+import type { Count } from './events.ts'
+
+type OpenCount = { -readonly [Name in keyof Count]: Count[Name] }
+
+/** Uses that found no room in memory, from the minute `fromMicros` on. */
+export type Dropped = Readonly<{ uses: number; fromMicros: number }>
+
+/** The counts that are not on the log yet. */
+export interface OpenCounts extends UseCounter {
+  /** Hands them over, and begins anew. */
+  readonly take: () => Readonly<{ counts: ReadonlyArray<Count>; dropped: Dropped | undefined }>
+}
+
+/** A count is due so long after its first use, or at the end of its minute. A kill -9 loses what was not due. */
+export const DUE_MILLIS = 2000
+/** So many counts wait while the log takes nothing. */
+export const OPEN_COUNTS_MAX = 50_000
+/** For one key, user, program, operation and return code, until the counts are taken. Reasons may name lengths, so there are many. */
+export const REASONS_MAX = 4
+export const REASON_LENGTH_MAX = 400
+const OTHER_REASONS = 'Other reasons.'
+const MINUTE_MICROS = 60_000_000
+
+const SLOTS: Readonly<Record<KeyFunction, number>> = {
+  sign: 0,
+  verify: 1,
+  encrypt: 2,
+  decrypt: 3,
+  wrap: 4,
+  unwrap: 5,
+  derive: 6,
+}
+const SLOTS_PER_KEY = 8
+
+const shortReason = (refusal: Rejection): string => {
+  const reason = reasonOf(refusal)
+  if (reason.length <= REASON_LENGTH_MAX) return reason
+  return `${reason.slice(0, REASON_LENGTH_MAX - 1).replace(/[\uD800-\uDBFF]$/, '')}…`
+}
+
+/** From a first use until it is due. All its uses have one minute, so only the first reads the clock. */
+type Period = Readonly<{ minuteMicros: number; cancel: () => void }>
+
+/** Counts in memory. `onDue` is told when they should be written. Without uses no timer runs. */
+export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
+  /** By all that they share. They differ in the reasons of their refusals. */
+  const open = new Map<string, OpenCount[]>()
+  let size = 0
+  let dropped: Dropped | undefined
+  let period: Period | undefined
+
+  const beginPeriod = (): Period => {
+    const now = clock.wallMicros()
+    const minuteMicros = now - (now % MINUTE_MICROS)
+    const millis = Math.min(DUE_MILLIS, Math.ceil((minuteMicros + MINUTE_MICROS - now) / 1000))
+    const cancel = clock.after(millis, () => {
+      period = undefined
+      onDue()
+    })
+    return { minuteMicros, cancel }
+  }
+
+  /** `undefined`: there is no room for another count. */
+  const countFor = (
+    minuteMicros: number,
+    who: KeyUser,
+    ...[operation, handle, refusal]: Parameters<CountUse>
+  ): OpenCount | undefined => {
+    const name = JSON.stringify([minuteMicros, who.clusterId, who.user, who.program, operation, handle, refusal?._tag])
+    const alike = open.get(name) ?? []
+    const given = refusal && shortReason(refusal)
+    const withReason = (wanted: string | undefined) => alike.find((each) => each.refusal?.reason === wanted)
+    const reason = withReason(given) === undefined && alike.length >= REASONS_MAX ? OTHER_REASONS : given
+    const known = withReason(reason)
+    if (known !== undefined || size >= OPEN_COUNTS_MAX) return known
+    const refused = refusal && reason !== undefined && { refusal: { code: refusal._tag, reason } }
+    const count = { minuteMicros, ...who, handle, operation, count: 0, ...refused }
+    open.set(name, [...alike, count])
+    size += 1
+    return count
+  }
+
+  return {
+    of: (who) => {
+      /** The counts of successful uses in `recentPeriod`. */
+      const recent = new Map<number, OpenCount>()
+      let recentPeriod: Period | undefined
+      return (operation, handle, refusal) => {
+        period ??= beginPeriod()
+        if (recentPeriod !== period) recent.clear()
+        recentPeriod = period
+        const slot = handle * SLOTS_PER_KEY + SLOTS[operation]
+        let count = refusal === undefined ? recent.get(slot) : undefined
+        if (count === undefined) {
+          count = countFor(period.minuteMicros, who, operation, handle, refusal)
+          if (count !== undefined && refusal === undefined) recent.set(slot, count)
+        }
+        if (count !== undefined) count.count += 1
+        else dropped = { uses: (dropped?.uses ?? 0) + 1, fromMicros: dropped?.fromMicros ?? period.minuteMicros }
+      }
+    },
+    take: () => {
+      const taken = { counts: [...open.values()].flat(), dropped }
+      period?.cancel()
+      open.clear()
+      ;[period, dropped, size] = [undefined, undefined, 0]
+      return taken
+    },
+  }
+}

@@ -1,0 +1,190 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { createHash, createHmac } from 'node:crypto'
+import { payloadOf, recordKey } from '@hsmlab/event-store'
+import { rejection } from '@hsmlab/pkcs11'
+import type { Disk, DiskReplacement } from '@hsmlab/ports'
+import { memoryDisk, memoryLogger, virtualClock } from '@hsmlab/ports/memory'
+import type { UseEvent } from '../src/key-uses/events.ts'
+import { type Count, type KeyUses, openKeyUses, useFacts } from '../src/key-uses/index.ts'
+import { DUE_MILLIS, OPEN_COUNTS_MAX, REASON_LENGTH_MAX, REASONS_MAX } from '../src/key-uses/open-counts.ts'
+
+const primitives = {
+  sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()),
+  hmacSha256: (key: Uint8Array, bytes: Uint8Array) => new Uint8Array(createHmac('sha256', key).update(bytes).digest()),
+}
+const WHO = { clusterId: 'cluster-aaaaaaaaaaa', user: 'user1', program: 'signer' }
+const MINUTE_MICROS = 60_000_000
+
+const right = <A>(answer: E.Either<unknown, A>): A => {
+  if (E.isLeft(answer)) throw new Error(JSON.stringify(answer.left))
+  return answer.right
+}
+
+/** A machine whose disk outlives the openings of the log. */
+const machine = () => {
+  const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
+  const faults = { isLow: false, headFileFailures: 0 }
+  let [present, next] = [memoryDisk(), memoryDisk()]
+  const disk: Disk = {
+    open: (create) => present.open(create),
+    nvram: {
+      read: () => present.nvram.read(),
+      write: (cell) => async () =>
+        faults.headFileFailures-- > 0 ? E.left({ _tag: 'StoreFull' }) : present.nvram.write(cell)(),
+    },
+  }
+  const replacement: DiskReplacement = {
+    begin: () => async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
+    salvage: () => present.open(false),
+    finish: () => async () => E.right(void (present = next)),
+    recover: () => async () => E.right(undefined),
+  }
+  const space = { isLow: () => faults.isLow, keepReserve: () => undefined, releaseReserve: () => undefined }
+  const env = { clock, logger: memoryLogger(), primitives, disk, replacement, space }
+  const open = (create = false): Promise<KeyUses> => openKeyUses({ ...env, create }, new Uint8Array(32))
+  const removeRecords = async (...positions: ReadonlyArray<number>): Promise<void> => {
+    const store = right(await disk.open(false)())
+    await store.batch(positions.map((position) => ({ type: 'del', key: recordKey(position) })))()
+    await store.close()()
+  }
+  return { clock, faults, open, removeRecords }
+}
+
+const eventsOf = async (uses: KeyUses): Promise<ReadonlyArray<UseEvent>> => {
+  const events: UseEvent[] = []
+  const { store } = right(uses.log())
+  right(
+    await store.read(0, Infinity, (_, record) => void events.push(right(useFacts.decode(payloadOf(record))).event))(),
+  )
+  return events
+}
+
+const countsOf = async (uses: KeyUses): Promise<ReadonlyArray<Count>> =>
+  (await eventsOf(uses)).flatMap((event) => (event.type === 'KeyUsed' ? [event] : []))
+
+test('uses are counted by key, user, program and operation, and are on the disk two seconds later', async (t) => {
+  const { clock, open } = machine()
+  const uses = await open(true)
+  const [first, second, other] = [WHO, WHO, { ...WHO, user: 'user2' }].map(uses.counter.of)
+  for (const count of [first, first, second, other]) count?.('sign', 7, undefined)
+  first?.('verify', 7, undefined)
+  first?.('sign', 8, undefined)
+  await clock.advance(DUE_MILLIS - 1)
+  t.deepEqual(await eventsOf(uses), [{ type: 'CountingBegan', beyondAws: true }])
+  await clock.advance(1)
+  t.deepEqual(
+    (await countsOf(uses)).map(({ user, operation, handle, count }) => `${user} ${operation} ${handle} ${count}`),
+    ['user1 sign 7 3', 'user2 sign 7 1', 'user1 verify 7 1', 'user1 sign 8 1'],
+  )
+})
+
+test('without uses no timer runs, and nothing is written', async (t) => {
+  const { clock, open } = machine()
+  const uses = await open(true)
+  t.is(clock.pending(), 0)
+  uses.counter.of(WHO)('sign', 7, undefined)
+  await uses.flush()
+  await uses.flush()
+  t.deepEqual([clock.pending(), (await eventsOf(uses)).length], [0, 2])
+})
+
+test('a use belongs to its own minute', async (t) => {
+  const { clock, open } = machine()
+  const start = clock.wallMicros()
+  const uses = await open(true)
+  const count = uses.counter.of(WHO)
+  await clock.advance(59_900)
+  count('sign', 7, undefined)
+  await clock.advance(200)
+  count('sign', 7, undefined)
+  await uses.flush()
+  t.deepEqual(
+    (await countsOf(uses)).map(({ minuteMicros }) => minuteMicros - start),
+    [0, MINUTE_MICROS],
+  )
+})
+
+test('a stop writes the open counts', async (t) => {
+  const { clock, open } = machine()
+  const uses = await open(true)
+  uses.counter.of(WHO)('sign', 7, undefined)
+  await uses.close()
+  t.is(clock.pending(), 0)
+  t.like(await countsOf(await open()), [{ handle: 7, count: 1 }])
+})
+
+test('refusals keep a few reasons of a limited length, and all are counted', async (t) => {
+  const uses = await machine().open(true)
+  const count = uses.counter.of(WHO)
+  for (let length = 0; length < 100; length += 1)
+    count('sign', 7, rejection('CKR_DATA_LEN_RANGE', `${length} bytes ${'!'.repeat(900)}`))
+  count('sign', 7, undefined)
+  await uses.flush()
+  t.deepEqual(
+    (await countsOf(uses)).map((each) => [each.refusal?.reason.length, each.count]),
+    [
+      ...Array.from({ length: REASONS_MAX }, () => [REASON_LENGTH_MAX, 1]),
+      ['Other reasons.'.length, 100 - REASONS_MAX],
+      [undefined, 1],
+    ],
+  )
+})
+
+test('counts wait while the disk is full, and are written without a further use', async (t) => {
+  const { clock, faults, open } = machine()
+  const uses = await open(true)
+  faults.isLow = true
+  for (let round = 0; round < 5; round += 1) {
+    uses.counter.of(WHO)('sign', 7, undefined)
+    await clock.advance(DUE_MILLIS)
+  }
+  t.like(uses.problems(), [{ log: 'key-uses', kind: 'disk-full' }])
+  faults.isLow = false
+  await clock.advance(DUE_MILLIS)
+  t.deepEqual(
+    (await countsOf(uses)).map(({ count }) => count),
+    [1, 4],
+  )
+  t.deepEqual([uses.problems(), clock.pending()], [[], 0])
+})
+
+test('a write that failed after its records were stored is not repeated', async (t) => {
+  const { clock, faults, open } = machine()
+  const uses = await open(true)
+  faults.headFileFailures = 1
+  uses.counter.of(WHO)('sign', 7, undefined)
+  await clock.advance(5 * DUE_MILLIS)
+  t.deepEqual([(await countsOf(uses)).map(({ count }) => count), clock.pending()], [[1], 0])
+})
+
+test('uses that find no room in memory are recorded as a loss', async (t) => {
+  const uses = await machine().open(true)
+  const count = uses.counter.of(WHO)
+  for (let handle = 1; handle <= OPEN_COUNTS_MAX + 3; handle += 1) count('sign', handle, undefined)
+  await uses.flush()
+  t.is(right(uses.log()).store.durableHead().revision, OPEN_COUNTS_MAX + 2)
+  t.regex(uses.problems()[0]?.message ?? '', /may be missing\.\n.* 3 uses found no room in memory/)
+})
+
+test('after damage every sound count keeps its number, and no number is given again', async (t) => {
+  const { open, removeRecords } = machine()
+  const before = await open(true)
+  for (const handle of [1, 2, 3, 4]) before.counter.of(WHO)('sign', handle, undefined)
+  await before.close()
+  await removeRecords(0, 2, 4)
+  const uses = await open()
+  uses.counter.of(WHO)('sign', 6, undefined)
+  await uses.flush()
+  t.deepEqual(
+    (await eventsOf(uses)).map((event) => (event.type === 'KeyUsed' ? event.handle : event.type)),
+    ['CountingBegan', 1, 'RecordLost', 3, 'RecordLost', 'UsesLost', 6],
+  )
+  await uses.close()
+  t.regex((await open()).problems()[0]?.message ?? '', /\(3 records lost\)\.\n.*\n.*kept in \/kept/)
+})
+
+test('a log that is gone begins anew, and says that its references have changed', async (t) => {
+  const uses = await machine().open()
+  t.regex(uses.problems()[0]?.message ?? '', /references from key-uses\/0 on name other records now/)
+})

@@ -1,0 +1,49 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Rejection } from '@hsmlab/pkcs11'
+import type { Application, ClientResult } from '../face.ts'
+import type { ApplicationState } from '../state.ts'
+import { type CountUse, type EndUse, type KeyFunction, SESSION_KEYS } from '../use-counter.ts'
+
+const UNCOUNTED: EndUse = () => undefined
+
+/** `Application.beginUse`. The user is the one at the beginning: a logout may come before the answer. */
+export const useBeginner = (application: ApplicationState, program: string): Application['beginUse'] => {
+  const { cluster, sessionKeys } = application
+  const { uses } = cluster.env
+  if (uses === undefined) return () => UNCOUNTED
+  let known: Readonly<{ user: string; clusterId: string; count: CountUse }> | undefined
+  return (operation, handle) => {
+    const [user, clusterId] = [application.identity?.username ?? '', cluster.clusterId ?? '']
+    if (known?.user !== user || known.clusterId !== clusterId) {
+      known = { user, clusterId, count: uses.of({ clusterId, user, program }) }
+    }
+    const { count } = known
+    const counted = sessionKeys.has(handle) ? SESSION_KEYS : handle
+    return (refusal?: Rejection) => count(operation, counted, refusal)
+  }
+}
+
+/** The same application, for a program whose every call with a key is one use. */
+export const countingCalls = (application: Application): Application => {
+  const counted =
+    <Handle extends number, Rest extends ReadonlyArray<unknown>, A>(
+      operation: KeyFunction,
+      run: (handle: Handle, ...rest: Rest) => ClientResult<A>,
+    ) =>
+    async (handle: Handle, ...rest: Rest): ClientResult<A> => {
+      const end = application.beginUse(operation, handle)
+      const answer = await run(handle, ...rest)
+      end(E.isLeft(answer) ? answer.left : undefined)
+      return answer
+    }
+  return {
+    ...application,
+    sign: counted('sign', application.sign),
+    verify: counted('verify', application.verify),
+    encrypt: counted('encrypt', application.encrypt),
+    decrypt: counted('decrypt', application.decrypt),
+    wrapKey: counted('wrap', application.wrapKey),
+    unwrapKey: counted('unwrap', application.unwrapKey),
+    deriveKey: counted('derive', application.deriveKey),
+  }
+}

@@ -1,0 +1,299 @@
+import { rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { KMS } from '@aws-sdk/client-kms'
+import { harmLevelLog } from '@hsmlab/adapter-leveldb'
+import { connectControl } from '@hsmlab/adapter-node/local'
+import { type KeyUse, readUses, withAllLogs } from '@hsmlab/inspect'
+import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { startCluster } from '@hsmlab/testing'
+import { makeKey } from '../support/make-key.ts'
+import { overNats, startNats } from '../support/nats.ts'
+import { ownAddress, remotePrograms } from '../support/network.ts'
+import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
+import { type Home, makeHome, PIN, type Product, startProduct, up, USER1 } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { shareProduct } from '../support/shared-product.ts'
+import { requireTool, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+
+const address = ownAddress()
+const shared = shareProduct(test, '--listen', address)
+
+const usesIn = async ({ data }: Pick<Home, 'data'>): Promise<ReadonlyArray<KeyUse>> => {
+  const uses: KeyUse[] = []
+  const read = await withAllLogs(data, (logs) => readUses(logs, (use, index) => void (uses[index] = use)))
+  if (E.isLeft(read)) throw new Error(read.left.message)
+  return uses
+}
+
+/** The sums of the counts, by user, program, operation and return code. */
+const sumsOf = (uses: ReadonlyArray<KeyUse>): Readonly<Record<string, number>> => {
+  const sums: Record<string, number> = {}
+  for (const { user, program, operation, refusal, count } of uses) {
+    const name = [user, program, operation, ...(refusal === undefined ? [] : [refusal.code])].join(' ')
+    sums[name] = (sums[name] ?? 0) + count
+  }
+  return sums
+}
+
+const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<ReadonlyArray<KeyUse>> => {
+  const { length } = await usesIn(home)
+  await work()
+  return (await usesIn(home)).slice(length)
+}
+
+/** Makes a key pair, and resolves to what signs with it. pkcs11-tool passes a long message in parts. */
+const signer = async (
+  home: Home,
+  programs: Programs,
+  id = '01',
+  mechanism = 'ECDSA-SHA256',
+): Promise<() => Promise<unknown>> => {
+  await writeFile(home.file('message'), 'x'.repeat(mechanism === 'ECDSA' ? 32 : 5000))
+  await programs.asUser(
+    '--keypairgen',
+    '--key-type',
+    'EC:prime256v1',
+    '--id',
+    id,
+    '--label',
+    `pair${id}`,
+    '--usage-sign',
+  )
+  return () =>
+    programs.asUser('--sign', '--mechanism', mechanism, '--id', id, ...files(programs, 'message', 'signature'))
+}
+
+const ownModule = (t: ExecutionContext, product: Product): Programs | undefined =>
+  systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+
+test.serial(
+  'each operation of pkcs11-tool is one use, in one part or many, and a refusal has its reason',
+  async (t) => {
+    const product = await shared()
+    const programs = ownModule(t, product)
+    if (programs === undefined) return
+    const { asUser, tool, seen } = programs
+    const sign = await signer(product, programs)
+    await asUser('--keygen', '--key-type', 'AES:32', '--id', '02', '--usage-decrypt', '--usage-wrap', '--sensitive')
+    const cbc = ['--mechanism', 'AES-CBC-PAD', '--iv', '00'.repeat(16), '--id', '02']
+    const verify = ['--verify', '--mechanism', 'ECDSA-SHA256', '--id', '01', '--signature-file', seen('signature')]
+    const started = Date.now()
+    const uses = await usesDuring(product, async () => {
+      await sign()
+      await sign()
+      await asUser(...verify, '--input-file', seen('message'))
+      await asUser('--encrypt', ...cbc, ...files(programs, 'message', 'sealed'))
+      await asUser('--decrypt', ...cbc, ...files(programs, 'sealed', 'opened'))
+      await tool('--login', '--pin', PIN, ...verify, '--input-file', seen('sealed'))
+      await tool(
+        '--login',
+        '--pin',
+        PIN,
+        '--sign',
+        '--mechanism',
+        'SHA256-RSA-PKCS',
+        '--id',
+        '01',
+        ...files(programs, 'message', 'none'),
+      )
+    })
+    t.deepEqual(sumsOf(uses), {
+      'user1 pkcs11-tool sign': 2,
+      'user1 pkcs11-tool verify': 1,
+      'user1 pkcs11-tool encrypt': 1,
+      'user1 pkcs11-tool decrypt': 1,
+      'user1 pkcs11-tool verify CKR_SIGNATURE_INVALID': 1,
+      'user1 pkcs11-tool sign CKR_KEY_TYPE_INCONSISTENT': 1,
+    })
+    t.regex(uses.at(-1)?.refusal?.reason ?? '', /CKM_SHA256_RSA_PKCS/)
+    for (const { minuteMicros, clusterId } of uses) {
+      t.is(clusterId, product.ready.clusters[0]?.clusterId ?? '')
+      t.true(
+        minuteMicros % 60_000_000 === 0 && minuteMicros / 1000 > started - 60_000 && minuteMicros / 1000 <= Date.now(),
+      )
+    }
+  },
+)
+
+test.serial("programs are counted over the network, and through p11-kit's library without their name", async (t) => {
+  const product = await shared()
+  const [remote, local] = [await remotePrograms(t, product, address), systemPrograms(t, product)]
+  if (remote === undefined || local === undefined) return
+  const signers = [await signer(remote.home, remote, '03'), await signer(product, local, '04', 'ECDSA')]
+  const uses = await usesDuring(product, () => Promise.all(signers.map((sign) => sign())))
+  t.deepEqual(sumsOf(uses), { 'user1 pkcs11-tool sign': 1, 'user1 pkcs11 sign': 1 })
+})
+
+test.serial('cloudhsm-cli is counted under the wrapping key, and KMS is left to CloudTrail', async (t) => {
+  const product = await shared()
+  const reference = await makeKey(t, product, 'wrapper')
+  await makeKey(t, product, 'payload')
+  const wrap = [
+    'key',
+    'wrap',
+    'aes-pkcs5-pad',
+    '--payload-filter',
+    'attr.label=payload',
+    '--wrapping-filter',
+    'attr.label=wrapper',
+  ]
+  const uses = await usesDuring(product, async () => {
+    await product.cloudhsmCli(USER1, ...wrap)
+    await product.cloudhsmCli(
+      USER1,
+      'key',
+      'set-attribute',
+      '--filter',
+      'attr.label=wrapper',
+      '--name',
+      'wrap',
+      '--value',
+      'true',
+    )
+    t.like(await product.cloudhsmCli(USER1, ...wrap), { status: 0 })
+    const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
+    const kms = new KMS({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+    t.teardown(() => kms.destroy())
+    await kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('in the key store') })
+  })
+  t.deepEqual(sumsOf(uses), {
+    'user1 cloudhsm-cli wrap CKR_KEY_FUNCTION_NOT_PERMITTED': 1,
+    'user1 cloudhsm-cli wrap': 1,
+  })
+  t.deepEqual(new Set(uses.map(({ handle }) => handle)), new Set([Number(reference)]))
+})
+
+test.serial('a message that Java encrypts in parts is one use', async (t) => {
+  const jar = requireTool(t, 'cloudhsm-jce.jar')
+  if (jar === undefined) return
+  const product = await shared()
+  const words = [
+    'key',
+    'generate-symmetric',
+    'aes',
+    '--label',
+    'java',
+    '--key-length-bytes',
+    '32',
+    '--attributes',
+    'encrypt=true',
+  ]
+  await product.cloudhsmCli(USER1, ...words)
+  const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const uses = await usesDuring(product, async () => {
+    const { status, text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/audit/Uses.java'), 'java'], {
+      env,
+    })
+    t.is(status, 0, text)
+  })
+  t.deepEqual(sumsOf(uses), { 'user1 java encrypt': 2 })
+})
+
+test.serial("a test's own client is counted, and all session keys count as one", async (t) => {
+  const cluster = await startCluster()
+  t.teardown(() => cluster.stop())
+  const hsm = await cluster.login()
+  const template = {
+    CKA_CLASS: 'CKO_SECRET_KEY',
+    CKA_KEY_TYPE: 'CKK_GENERIC_SECRET',
+    CKA_VALUE_LEN: 32,
+    CKA_SIGN: true,
+  } as const
+  for (let keys = 0; keys < 3; keys += 1) {
+    const { handle } = await hsm.generateKey(
+      { ...template, CKA_TOKEN: false },
+      { mechanism: CKM.CKM_GENERIC_SECRET_KEY_GEN, tag: 1 },
+    )
+    await hsm.sign(handle, { type: CKM.CKM_SHA256_HMAC, parameter: NO_PARAMETER }, Buffer.from('message'))
+  }
+  const uses = await usesIn({ data: cluster.dataDirectory })
+  t.deepEqual([sumsOf(uses), new Set(uses.map(({ handle }) => handle))], [{ 'user1 tests sign': 3 }, new Set([0])])
+})
+
+/** The records on the disk. Asking for the lengths of the logs writes no counts. */
+const lengthIn = async ({ data }: Home): Promise<number> => {
+  const control = await connectControl(data)
+  if (E.isLeft(control)) throw new Error(control.left.message)
+  const answer = await control.right.call('logs', {})
+  control.right.close()
+  return E.isLeft(answer) ? 0 : (answer.right.logs.find(({ log }) => log === 'key-uses')?.length ?? 0)
+}
+
+const signatures = async (home: Home): Promise<number | undefined> =>
+  sumsOf(await usesIn(home))['user1 pkcs11-tool sign']
+
+/** `words`: options of `hsmlab up`. */
+const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<void> => {
+  const product = await startProduct(t, ...words)
+  const programs = ownModule(t, product)
+  if (programs === undefined) return
+  const sign = await signer(product, programs)
+  await sign()
+  await until(
+    () => lengthIn(product),
+    (length) => length === 2,
+  )
+  await product.kill()
+  t.is(await signatures(product), 1)
+
+  const again = await up(t, product, ...words)
+  await product.hsmlab('chaos', 'disk-full', 'proxy')
+  await sign()
+  t.is((await until(product.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
+  await sign()
+  await product.hsmlab('chaos', 'heal')
+  await until(product.status, ({ logProblems }) => logProblems === undefined)
+  t.is(await signatures(product), 3)
+  await sign()
+  await again.stop()
+  t.is(await signatures(product), 4)
+}
+
+test.serial('counts outlive kill -9, a full disk and a stop, and signing goes on', (t) => outlivesFaults(t))
+
+test.serial('so they do with a process for each service', async (t) => {
+  const server = await startNats(t)
+  if (server !== undefined) await outlivesFaults(t, ...overNats(server))
+})
+
+test.serial('a saved state has the latest uses; damage stops nothing, and is told for good', async (t) => {
+  const product = await shared()
+  const programs = ownModule(t, product)
+  if (programs === undefined) return
+  await (
+    await signer(product, programs, '05')
+  )()
+  await product.hsmlab('save', 'state.tgz')
+  const home = await makeHome(t)
+  const restored = await up(t, home, '--from', product.file('state.tgz'))
+  t.deepEqual(await usesIn(home), await usesIn(product))
+  const there = ownModule(t, { ...home, ...restored })
+  if (there === undefined) return
+  await (
+    await signer(home, there, '06')
+  )()
+  const before = await usesIn(home)
+  t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+  t.like(await home.hsmlab('replay', '--verify'), { status: 0 })
+  await restored.stop()
+
+  await harmLevelLog(join(home.data, 'key-uses'), { type: 'flip-bit' })
+  await t.throwsAsync(usesIn(home), { message: /hsmlab repair key-uses/ })
+  t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired key-uses\./)
+  const after = await usesIn(home)
+  t.is(after.length, before.length + 1)
+  t.true(before.every((use, index) => after[index]?.operation === 'lost' || after[index]?.handle === use.handle))
+
+  await rm(join(home.data, 'key-uses'), { recursive: true })
+  const damaged = await up(t, home)
+  t.regex((await home.hsmlab('status')).text, /Uses of keys before \S+ may be missing/)
+  const verified = await home.hsmlab('audit', 'verify')
+  t.regex(verified.text, /^key-uses {2}NOT SOUND\n.*\n.*references from key-uses\/0 on name other records/m)
+  t.is(verified.status, 4)
+  await damaged.stop()
+  t.true((await home.asked<{ removed: string[] }>('reset', '--yes')).removed.includes('key-uses'))
+})
