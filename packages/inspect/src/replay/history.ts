@@ -120,7 +120,7 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
 }
 
 /** The log that `place` names ends at its position; the others end at the moment of that position. */
-const endAt =
+export const endAt =
   (place: Place, { regionMicros, machineMicros }: Moment) =>
   ({ log }: LogSource): FoldEnd => {
     if (place._tag === 'position' && place.log === log) return { length: place.length }

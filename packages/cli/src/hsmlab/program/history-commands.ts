@@ -37,6 +37,13 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
         'a time (2h, yesterday, 2026-05-17T09:00), a number of controller records, or HSM:records',
       ).conflicts('key'),
     )
+    .addOption(
+      new Option('--diff <PLACES...>', 'FROM TO: what changed between two places; TO is now if left out').conflicts([
+        'verify',
+        'at',
+        'key',
+      ]),
+    )
     .option('--key <NAME>', 'the events of one key in the logs of the HSMs or of KMS; see also: audit key')
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')

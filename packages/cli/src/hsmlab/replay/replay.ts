@@ -8,18 +8,21 @@ import {
   keyNamed,
   kmsKeyLife,
   type Place,
+  type Problem,
+  replayDiff,
   verifyReplay,
 } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
 import { printable, textTable } from '../../shared/table.ts'
 import { timeText } from './broken-text.ts'
+import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
 import { handleOf } from './key-handle.ts'
 import { keyLifeJson, keyLifeText, keyUnknownText } from './key-life-text.ts'
 import { placeOf } from './place.ts'
 import { replayReportText } from './verify-text.ts'
 
-export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: string }>
+export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: string; diff?: ReadonlyArray<string> }>
 
 const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCurrent) ? EXIT.failed : EXIT.done)
 
@@ -28,6 +31,30 @@ const showHistory = async (dataDirectory: string, place?: Place): Promise<Outcom
   if (E.isLeft(history)) return history
   const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
   return E.right(toldOnDemand(json, text, exitOf(history.right.broken)))
+}
+
+/** `now` is the end of every log, also of an HSM whose clock is ahead. */
+const placeOrNow = (text: string): E.Either<Problem, Place | undefined> =>
+  text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(text)
+
+const showDiff = async (dataDirectory: string, places: ReadonlyArray<string>): Promise<Outcome> => {
+  const [first = '', second = 'now', ...more] = places
+  if (more.length > 0) {
+    const message = `--diff takes FROM and TO, and got ${places.length} values. Put a time with blanks in quotes: --diff "yesterday 09:00" now`
+    return E.left({ code: 'InvalidArgument', message })
+  }
+  const [from, to] = [placeOrNow(first), placeOrNow(second)]
+  if (E.isLeft(from)) return from
+  if (E.isLeft(to)) return to
+  const diff = await replayDiff(dataDirectory, from.right, to.right)
+  if (E.isLeft(diff)) return diff
+  return E.right(
+    toldOnDemand(
+      () => diff.right,
+      () => diffText(diff.right),
+      exitOf(diff.right.broken),
+    ),
+  )
 }
 
 /** How keys of KMS are named; references of HSM keys are numbers. */
@@ -80,9 +107,10 @@ const showVerified = async (dataDirectory: string): Promise<Outcome> => {
   return E.right(told(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
-/** `hsmlab replay`: the history now or at a place, the life of one key, or a comparison with the live state. */
-export const replay = async (dataDirectory: string, { verify, at, key }: ReplayOptions): Promise<Outcome> => {
+/** `hsmlab replay`: the history now or at a place, what changed between two places, the life of one key, or a comparison with the live state. */
+export const replay = async (dataDirectory: string, { verify, at, key, diff }: ReplayOptions): Promise<Outcome> => {
   if (verify === true) return showVerified(dataDirectory)
+  if (diff !== undefined) return showDiff(dataDirectory, diff)
   if (key !== undefined) return showLife(dataDirectory, key)
   if (at === undefined) return showHistory(dataDirectory)
   const place = placeOf(at)

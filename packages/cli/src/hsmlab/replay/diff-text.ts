@@ -1,0 +1,77 @@
+import type { Change, Diff, FieldChange, StatementChange } from '@hsmlab/inspect'
+import { printable } from '../../shared/table.ts'
+import { brokenText, timeText } from './broken-text.ts'
+
+const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }
+
+const TITLES: Readonly<Record<Change['kind'], string>> = {
+  cluster: 'Clusters',
+  hsm: 'HSMs',
+  user: 'Users',
+  key: 'Keys',
+  'key-store': 'Key stores',
+  'kms-key': 'KMS keys',
+  alias: 'Aliases',
+  grant: 'Grants',
+  bucket: 'Buckets',
+}
+
+const valueText = (value: FieldChange['to']): string => {
+  if (value === '') return '""'
+  if (value === undefined) return 'none'
+  return typeof value === 'object' ? `[${value.join(', ')}]` : String(value)
+}
+
+const fieldText = ({ name, from, to }: FieldChange): string =>
+  from === undefined && to === undefined ? `${name}: changed` : `${name}: ${valueText(from)} → ${valueText(to)}`
+
+/** The fields of what was added or removed. Those without a value are left out, and so is what the first line has. */
+const summaryLines = ({ fields, name: known }: Change): ReadonlyArray<string> => {
+  const flags = fields.filter(({ from, to }) => (to ?? from) === true).map(({ name }) => name)
+  const values = fields.flatMap(({ name, from, to }) => {
+    const value = to ?? from
+    const isSilent = typeof value === 'boolean' || ['""', '[]', '0'].includes(valueText(value))
+    return isSilent || name === 'policy-version' || (value === known && ['label', 'name'].includes(name))
+      ? []
+      : [`${name}: ${valueText(value)}`]
+  })
+  return [values, flags].filter(({ length }) => length > 0).map((parts) => parts.join(', '))
+}
+
+const jsonText = (value: unknown): string => (value === undefined ? 'none' : JSON.stringify(value))
+
+const statementLines = ({ change, sid, members = [], from, to }: StatementChange): ReadonlyArray<string> => {
+  const title = `${SIGNS[change]} statement${sid === undefined ? '' : ` ${jsonText(sid)}`}`
+  if (change !== 'changed') return [`${title}: ${jsonText({ ...(to ?? from), Sid: undefined })}`]
+  return [title, ...members.map((name) => `    ${name}: ${jsonText(from?.[name])} → ${jsonText(to?.[name])}`)]
+}
+
+const changeLines = (each: Change): ReadonlyArray<string> => {
+  const { change, id, name, fields, statements } = each
+  const details = change === 'changed' ? fields.map(fieldText) : summaryLines(each)
+  return [
+    `  ${SIGNS[change]} ${id}${name === undefined ? '' : `  ${name}`}`,
+    ...[...details, ...statements.flatMap(statementLines)].map((line) => `      ${line}`),
+  ]
+}
+
+const titleOf = ({ kind, within }: Change): string =>
+  within === undefined ? TITLES[kind] : `${TITLES[kind]} of ${within}`
+
+/** The changes under a title for each kind and cluster, then their number. */
+export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): string => {
+  const lines = changes.flatMap((each, index) => {
+    const before = changes[index - 1]
+    const isFirst = before === undefined || titleOf(before) !== titleOf(each)
+    return [...(isFirst ? ['', titleOf(each)] : []), ...changeLines(each)]
+  })
+  const counts = Object.keys(SIGNS).map((kind) => `${changes.filter(({ change }) => change === kind).length} ${kind}`)
+  const nothing = broken.length === 0 ? 'Nothing is different.' : 'Nothing is different in the logs that can be read.'
+  return [
+    `From ${fromMicros === 0 ? 'the beginning' : timeText(fromMicros)} to ${timeText(toMicros)}`,
+    ...lines.map(printable),
+    '',
+    changes.length === 0 ? nothing : `${counts.join(', ')}.`,
+    ...broken.map(brokenText),
+  ].join('\n')
+}

@@ -1,0 +1,110 @@
+import { allClusters, type Cluster, type ControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
+import {
+  type HsmState,
+  isLocked,
+  type KeyRecord,
+  latestStamp,
+  mtlsPolicyOf,
+  quorumPolicyOf,
+  type UserRecord,
+} from '@hsmlab/domain/hsm'
+import { algorithmText, handleText, hexOf, labelText } from '../keys/hsm-key.ts'
+import { type FieldValue, type Item, tagFields } from './item.ts'
+
+/** HSMs do not synchronize users and settings. CloudHSM CLI has this word for what they disagree on. */
+const agreed = <A>(all: ReadonlyArray<A>, read: (each: A) => FieldValue): FieldValue | undefined => {
+  const [first, ...others] = all.map(read)
+  return others.every((other) => JSON.stringify(other) === JSON.stringify(first)) ? first : 'inconsistent'
+}
+
+const ROLES: Readonly<Partial<Record<string, string>>> = { PRECO: 'unactivated-admin' }
+
+const userItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> =>
+  [...new Set(hsms.flatMap(({ users }) => [...users.keys()]))].map((id) => {
+    const copies = hsms.flatMap(({ users }): UserRecord | ReadonlyArray<never> => users.get(id) ?? [])
+    const fields = {
+      role: agreed(copies, ({ role }) => ROLES[role] ?? role),
+      locked: agreed(copies, isLocked),
+      mfa: agreed(copies, ({ signer }) => signer?.mfa === true),
+      quorum: agreed(copies, ({ signer }) => signer !== undefined),
+      'cluster-coverage': copies.length === hsms.length ? 'full' : 'inconsistent',
+    }
+    return { kind: 'user', id, within, fields, verifiers: copies.map(({ verifier }) => verifier) }
+  })
+
+/** `CKA_WRAP_WITH_TRUSTED` is `wrap-with-trusted` in CloudHSM CLI, and `CKO_SECRET_KEY` is `secret-key`. */
+const cliName = (constant: string): string => constant.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
+
+const keyItem = (within: string, record: KeyRecord): Item => {
+  const { handle, owner, fixed, shares } = record
+  const { CKA_LABEL, CKA_ID, ...attributes } = record.mutable
+  const label = labelText(CKA_LABEL)
+  const fields = {
+    label,
+    algorithm: algorithmText(record),
+    class: cliName(fixed.CKA_CLASS),
+    owner,
+    id: CKA_ID === '' ? '' : `0x${hexOf(CKA_ID)}`,
+    ...Object.fromEntries(Object.entries(attributes).map(([name, value]) => [cliName(name), value])),
+    'shared-users': Object.entries(shares)
+      .flatMap(([username, { shared }]) => (shared ? [username] : []))
+      .sort(),
+  }
+  return { kind: 'key', id: handleText(handle), within, name: label, fields }
+}
+
+const isNewer = (one: KeyRecord, other: KeyRecord): boolean =>
+  one.generation === other.generation
+    ? (latestStamp(one) ?? '') > (latestStamp(other) ?? '')
+    : one.generation > other.generation
+
+/** The newest copy of each key counts, and so does a deletion that some HSM has missed: synchronization ends there. */
+const keyItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> => {
+  const newest = new Map<number, KeyRecord>()
+  for (const { keys } of hsms) {
+    for (const record of keys.values()) {
+      const known = newest.get(record.handle)
+      if (known === undefined || isNewer(record, known)) newest.set(record.handle, record)
+    }
+  }
+  const isDeleted = ({ handle, generation }: KeyRecord): boolean =>
+    hsms.some(({ tombstones }) => (tombstones.get(handle)?.generation ?? -1) >= generation)
+  return [...newest.values()].filter((record) => !isDeleted(record)).map((record) => keyItem(within, record))
+}
+
+const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => ({
+  kind: 'cluster',
+  id: cluster.clusterId,
+  fields: {
+    state: stateOf(cluster, false),
+    'hsm-type': cluster.hsmType,
+    mode: cluster.mode,
+    'backup-retention-days': cluster.backupRetentionDays,
+    'user-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.user),
+    'quorum-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.quorum),
+    'cluster-quorum': agreed(hsms, (hsm) => quorumPolicyOf(hsm).values.cluster),
+    'mtls-enforcement': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).level),
+    'mtls-trust-anchors': agreed(hsms, (hsm) => mtlsPolicyOf(hsm).anchors.map(({ reference }) => String(reference))),
+    ...tagFields(cluster.tags),
+  },
+})
+
+/** An HSM that is being made, or has lost its keys, does not speak for its cluster. */
+const membersOf = (cluster: Cluster, states: ReadonlyMap<string, HsmState>): ReadonlyArray<HsmState> =>
+  hsmsOf(cluster)
+    .flatMap(({ hsmId, state }) => (state === 'ACTIVE' || state === 'DEGRADED' ? (states.get(hsmId) ?? []) : []))
+    .filter(({ phase }) => phase !== 'BLANK' && phase !== 'ZEROIZED')
+
+/** Clusters with their HSMs, users and keys. `states`: of the HSMs, by their ids. */
+export const clusterItems = (plane: ControlPlane, states: ReadonlyMap<string, HsmState>): ReadonlyArray<Item> =>
+  allClusters(plane).flatMap((cluster) => {
+    const { clusterId: within } = cluster
+    const members = membersOf(cluster, states)
+    const hsms = hsmsOf(cluster).map(({ hsmId, state, place }): Item => ({
+      kind: 'hsm',
+      id: hsmId,
+      within,
+      fields: { state, 'availability-zone': place.availabilityZone, address: place.eniIp },
+    }))
+    return [clusterItem(cluster, members), ...hsms, ...userItems(within, members), ...keyItems(within, members)]
+  })

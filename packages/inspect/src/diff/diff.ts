@@ -1,0 +1,104 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { foldOf } from '@hsmlab/aws-kit'
+import { KMS } from '@hsmlab/aws-kms'
+import { S3 } from '@hsmlab/aws-s3'
+import { controllerFold } from '@hsmlab/controller'
+import { HsmIdCodec } from '@hsmlab/domain'
+import type { HsmState } from '@hsmlab/domain/hsm'
+import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
+import type { Logs, LogSource } from '../logs/log-source.ts'
+import { withLogs } from '../logs/with-logs.ts'
+import type { Answer } from '../problem.ts'
+import { type BrokenLog, withDepartures } from '../replay/departures.ts'
+import { hsmFold, unreadableRecord } from '../replay/fold.ts'
+import { endAt } from '../replay/history.ts'
+import { timeMovesIn } from '../replay/moment.ts'
+import { momentOf, type Place } from '../replay/place.ts'
+import { regionNow } from '../replay/when.ts'
+import { type Change, changesBetween } from './changes.ts'
+import { clusterItems } from './cluster-items.ts'
+import type { Item } from './item.ts'
+import { bucketItems, kmsItems } from './region-items.ts'
+
+/** The moments are microseconds of the Region's time. What a `broken` log holds is not compared. */
+export type Diff = Readonly<{
+  fromMicros: number
+  toMicros: number
+  changes: ReadonlyArray<Change>
+  broken: ReadonlyArray<BrokenLog>
+}>
+
+/** `micros`: the Region's time there. */
+type Stop = Readonly<{ micros: number; endOf: (source: LogSource) => FoldEnd }>
+
+const stopAt = async (logs: Logs, place: Place | undefined): Answer<Stop> => {
+  if (place === undefined) return E.right({ micros: regionNow(await timeMovesIn(logs)), endOf: () => ({}) })
+  const moment = await momentOf(logs, place)
+  return E.isLeft(moment) ? moment : E.right({ micros: moment.right.regionMicros, endOf: endAt(place, moment.right) })
+}
+
+/** The states of a log at two stops, from one reading. */
+const foldTwice = async <State, Event>(
+  fold: StateFold<State, Event>,
+  source: LogSource,
+  from: Stop,
+  to: Stop,
+): Answer<readonly [State, State]> => {
+  const [first, second] = [replaying(fold, from.endOf(source)), replaying(fold, to.endOf(source))]
+  const read = await source.read(undefined, (_position, payload) => {
+    const wantsMore = first.apply(payload)
+    return second.apply(payload) || wantsMore
+  })
+  if (E.isLeft(read)) return read
+  const [before, after] = [first.result(), second.result()]
+  if (E.isLeft(before)) return E.left(unreadableRecord(source.log, before.left.position))
+  if (E.isLeft(after)) return E.left(unreadableRecord(source.log, after.left.position))
+  return E.right([before.right.state, after.right.state])
+}
+
+const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'changes' | 'broken'>> => {
+  const broken: BrokenLog[] = []
+  const statesOf = async <State, Event>(name: string, fold: StateFold<State, Event>): Promise<ReadonlyArray<State>> => {
+    const source = logs.sources.find(({ log }) => log === name)
+    const states = source && (await foldTwice(fold, source, from, to))
+    if (states !== undefined && E.isLeft(states)) broken.push({ log: name, ...states.left })
+    return states === undefined || E.isLeft(states) ? [] : states.right
+  }
+  const planes = await statesOf('controller', controllerFold)
+  const hsms = [new Map<string, HsmState>(), new Map<string, HsmState>()] as const
+  for (const { log } of logs.sources.filter((source) => HsmIdCodec.is(source.log))) {
+    for (const [side, state] of (await statesOf(log, hsmFold)).entries()) hsms[side]?.set(log, state)
+  }
+  const kms = (await statesOf(KMS.name, foldOf(KMS))).map(kmsItems)
+  const buckets = (await statesOf(S3.name, foldOf(S3))).map(bucketItems)
+  const itemsAt = (side: 0 | 1): ReadonlyArray<Item> => {
+    const plane = planes[side]
+    return [
+      ...(plane === undefined ? [] : clusterItems(plane, hsms[side])),
+      ...(kms[side] ?? []),
+      ...(buckets[side] ?? []),
+    ]
+  }
+  return { changes: changesBetween(itemsAt(0), itemsAt(1)), broken: await withDepartures(logs, broken) }
+}
+
+/** What differs between two places in `logs`. `undefined` is the present. Fails if `from` is later than `to`. */
+export const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): Answer<Diff> => {
+  const first = await stopAt(logs, from)
+  if (E.isLeft(first)) return first
+  const second = await stopAt(logs, to)
+  if (E.isLeft(second)) return second
+  const [fromMicros, toMicros] = [first.right.micros, second.right.micros]
+  if (fromMicros > toMicros) {
+    const [one, other] = [fromMicros, toMicros].map((micros) => new Date(micros / 1000).toISOString())
+    return E.left({
+      code: 'InvalidArgument',
+      message: `FROM (${one}) is later than TO (${other}). Name the earlier moment first.`,
+    })
+  }
+  return E.right({ fromMicros, toMicros, ...(await compare(logs, first.right, second.right)) })
+}
+
+/** The same for a data folder. The product may be running or stopped. */
+export const replayDiff = (dataDirectory: string, from: Place | undefined, to: Place | undefined): Answer<Diff> =>
+  withLogs(dataDirectory, (logs) => diffIn(logs, from, to))

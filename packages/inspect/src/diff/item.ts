@@ -1,0 +1,23 @@
+export const ITEM_KINDS = ['cluster', 'hsm', 'user', 'key', 'key-store', 'kms-key', 'alias', 'grant', 'bucket'] as const
+export type ItemKind = (typeof ITEM_KINDS)[number]
+
+export type FieldValue = string | number | boolean | ReadonlyArray<string>
+
+/** Something that exists at one moment, with all that is compared. */
+export type Item = Readonly<{
+  kind: ItemKind
+  id: string
+  /** What holds it: the cluster of an HSM, a user or a key, or the KMS key of a grant. */
+  within?: string
+  /** What people know it by: a label, or aliases. */
+  name?: string | undefined
+  fields: Readonly<Record<string, FieldValue | undefined>>
+  /** The JSON text of a key's or a bucket's policy. */
+  policy?: string | undefined
+  /** What the HSMs keep of a user's password. It is compared, and never shown. */
+  verifiers?: ReadonlyArray<string>
+}>
+
+/** A field for each tag. */
+export const tagFields = (tags: ReadonlyArray<Readonly<{ key: string; value: string }>>): Item['fields'] =>
+  Object.fromEntries(tags.map(({ key, value }) => [`tag ${key}`, value]))

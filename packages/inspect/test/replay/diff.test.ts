@@ -1,0 +1,47 @@
+import test from 'ava'
+import { changesBetween } from '../../src/diff/changes.ts'
+import type { Item } from '../../src/diff/item.ts'
+
+const READ = { Sid: 'Read', Effect: 'Allow', Principal: '*', Action: ['s3:GetObject', 's3:ListBucket'], Resource: '*' }
+
+const bucket = (Statement: unknown, Version = '2012-10-17'): Item => ({
+  kind: 'bucket',
+  id: 'one',
+  fields: { region: 'us-east-1' },
+  policy: JSON.stringify({ Version, Statement }),
+})
+
+test('a policy that is only written in another way has not changed', (t) => {
+  const rewritten = { Resource: ['*'], Action: READ.Action.toReversed(), Principal: '*', Effect: 'Allow', Sid: 'Read' }
+  t.deepEqual(changesBetween([bucket([READ])], [bucket(rewritten)]), [])
+})
+
+test('statements are paired by their Sid, once, and those without one are removed and added', (t) => {
+  const { Sid: _, ...nameless } = READ
+  const denying = { ...READ, Effect: 'Deny', Condition: { Bool: { 'aws:SecureTransport': false } } }
+  const after = [{ ...nameless, Resource: 'other' }, denying, { ...READ, Action: 's3:*' }]
+  const [changed] = changesBetween([bucket([READ, nameless])], [bucket(after, '2008-10-17')])
+  t.deepEqual(changed?.fields, [{ name: 'policy-version', from: '2012-10-17', to: '2008-10-17' }])
+  t.deepEqual(
+    changed?.statements.map(({ change, sid, members }) => [change, sid, members]),
+    [
+      ['removed', undefined, undefined],
+      ['added', undefined, undefined],
+      ['changed', 'Read', ['Effect', 'Condition']],
+      ['added', 'Read', undefined],
+    ],
+  )
+})
+
+test('a new password is told without its verifier, and a copy on a new HSM is none', (t) => {
+  const user = (...verifiers: ReadonlyArray<string>): Item => ({
+    kind: 'user',
+    id: 'u',
+    fields: { role: 'admin' },
+    verifiers,
+  })
+  t.deepEqual(changesBetween([user('a', 'b')], [user('b', 'b')]), [])
+  t.deepEqual(changesBetween([user('a', 'b')], [user('a', 'c')]), [
+    { change: 'changed', kind: 'user', id: 'u', fields: [{ name: 'password' }], statements: [] },
+  ])
+})

@@ -1,0 +1,156 @@
+import test from 'ava'
+import { CloudHSMV2Client, DeleteHsmCommand } from '@aws-sdk/client-cloudhsm-v2'
+import { KMS } from '@aws-sdk/client-kms'
+import { S3 } from '@aws-sdk/client-s3'
+import type { Change, Diff } from '@hsmlab/inspect'
+import { agreement, hsmsOf } from '../support/cluster.ts'
+import { makeKey } from '../support/make-key.ts'
+import { ADMIN, type As, type Product, USER1, type Words } from '../support/product.ts'
+import { shareProduct } from '../support/shared-product.ts'
+import { until } from '../support/until.ts'
+
+const shared = shareProduct(test)
+
+const now = (): string => new Date().toISOString()
+
+const settingsOf = ({ ready }: Product) => ({
+  endpoint: ready.endpoint,
+  region: 'us-east-1',
+  credentials: { accessKeyId: '000000000000', secretAccessKey: 'anything' },
+})
+
+const succeeds = async ({ cloudhsmCli }: Product, as: As, ...words: Words): Promise<void> => {
+  const { status, text } = await cloudhsmCli(as, ...words)
+  if (status !== 0) throw new Error(text)
+}
+
+const changesOf = async ({ asked }: Product, ...places: Words): Promise<ReadonlyArray<Change>> =>
+  (await asked<Diff>('replay', '--diff', ...places)).changes
+
+const titlesOf = (changes: ReadonlyArray<Change>): ReadonlyArray<string> =>
+  changes.map(({ change, kind, id, name }) => `${change} ${kind} ${name ?? id}`)
+
+test.serial('users, keys, attributes and shares are compared, once for the cluster', async (t) => {
+  const product = await shared()
+  const [kept, gone] = [await makeKey(t, product, 'kept'), await makeKey(t, product, 'gone')]
+  await agreement(product, 3)
+  const from = now()
+  const user2 = ['--username', 'user2', '--role', 'crypto-user']
+  await succeeds(product, ADMIN, 'user', 'create', ...user2, '--password', 'password2')
+  await succeeds(product, USER1, 'key', 'share', '--filter', `key-reference=${kept}`, ...user2)
+  await succeeds(
+    product,
+    USER1,
+    'key',
+    'set-attribute',
+    '--filter',
+    `key-reference=${kept}`,
+    '--name',
+    'label',
+    '--value',
+    'renamed',
+  )
+  await makeKey(t, product, 'new')
+  const middle = now()
+  await succeeds(product, ADMIN, 'user', 'change-password', ...user2, '--password', 'password3')
+  const [away] = await hsmsOf(product)
+  await product.hsmlab('chaos', 'kill-hsm', away?.hsmId ?? '')
+  await succeeds(product, USER1, 'key', 'delete', '--filter', `key-reference=${gone}`)
+
+  const first = await changesOf(product, from, middle)
+  t.deepEqual(titlesOf(first).toSorted(), ['added key new', 'added user user2', 'changed key renamed'])
+  t.deepEqual(first.find(({ id }) => id === kept)?.fields, [
+    { name: 'label', from: 'kept', to: 'renamed' },
+    { name: 'shared-users', from: [], to: ['user2'] },
+  ])
+  // The HSM that is away still has the key.
+  const second = (await changesOf(product, middle, 'now')).filter(({ kind }) => kind !== 'hsm')
+  t.deepEqual(titlesOf(second), ['changed user user2', 'removed key gone'])
+  t.deepEqual(second[0]?.fields, [{ name: 'password' }])
+  t.regex(
+    (await product.hsmlab('replay', '--diff', from)).text,
+    new RegExp(`^ {2}~ ${kept} {2}renamed\n {6}label: kept → renamed$`, 'm'),
+  )
+  await product.hsmlab('chaos', 'heal')
+  await agreement(product, 3)
+})
+
+test.serial('keys of KMS, aliases, grants and the statements of policies are compared', async (t) => {
+  const product = await shared()
+  const [kms, s3] = [new KMS(settingsOf(product)), new S3({ ...settingsOf(product), forcePathStyle: true })]
+  t.teardown(() => [kms, s3].forEach((client) => client.destroy()))
+  const principal = 'arn:aws:iam::000000000000:root'
+  const statement = (Sid: string, Action: string, Resource = '*') => ({
+    Sid,
+    Effect: 'Allow',
+    Principal: { AWS: principal },
+    Action,
+    Resource,
+  })
+  const policy = (...Statement: ReadonlyArray<object>): string => JSON.stringify({ Version: '2012-10-17', Statement })
+  const admin = statement('Admin', 'kms:*')
+  const { KeyMetadata: { Arn: KeyId = '' } = {} } = await kms.createKey({
+    Policy: policy(admin, statement('Use', 'kms:Encrypt')),
+  })
+  const grant = { KeyId, GranteePrincipal: principal, Operations: ['Decrypt' as const] }
+  const { GrantId } = await kms.createGrant({ ...grant, Name: 'old' })
+  await s3.createBucket({ Bucket: 'papers' })
+  const from = now()
+  await kms.revokeGrant({ KeyId, GrantId })
+  await kms.createGrant({ ...grant, Name: 'young' })
+  await kms.createAlias({ AliasName: 'alias/papers', TargetKeyId: KeyId })
+  await kms.putKeyPolicy({ KeyId, Policy: policy(statement('Use', 'kms:Decrypt'), admin) })
+  await kms.disableKey({ KeyId })
+  await s3.putBucketPolicy({
+    Bucket: 'papers',
+    Policy: policy(statement('Read', 's3:GetObject', 'arn:aws:s3:::papers/*')),
+  })
+
+  const changes = (await changesOf(product, from, 'now')).filter(({ kind }) => kind !== 'hsm')
+  t.deepEqual(titlesOf(changes).toSorted(), [
+    'added alias arn:aws:kms:us-east-1:000000000000:alias/papers',
+    'added grant young',
+    'changed bucket papers',
+    'changed kms-key alias/papers',
+    'removed grant old',
+  ])
+  t.like(changes[0], {
+    fields: [{ name: 'state', from: 'Enabled', to: 'Disabled' }],
+    statements: [{ change: 'changed', sid: 'Use', members: ['Action'] }],
+  })
+  const { text } = await product.hsmlab('replay', '--diff', from, 'now')
+  t.regex(text, /~ statement "Use"\n +Action: "kms:Encrypt" → "kms:Decrypt"\n/)
+  t.regex(text, /\+ statement "Read": \{"Effect":"Allow"/)
+})
+
+test.serial('an HSM that leaves takes no user and no key with it, also for a stopped product', async (t) => {
+  const product = await shared()
+  const client = new CloudHSMV2Client(settingsOf(product))
+  t.teardown(() => client.destroy())
+  const [{ hsmId: HsmId = '' } = {}] = await hsmsOf(product)
+  const from = now()
+  await client.send(new DeleteHsmCommand({ ClusterId: product.ready.clusters[0]?.clusterId, HsmId }))
+  await until(
+    () => hsmsOf(product),
+    ({ length }) => length === 2,
+  )
+  const to = now()
+  await product.stop()
+  t.deepEqual(titlesOf(await changesOf(product, from, to)), [`removed hsm ${HsmId}`])
+  t.true((await changesOf(product, '0', '0s')).every(({ change }) => change === 'added'))
+  t.regex((await product.hsmlab('replay', '--diff', to, to)).text, /^Nothing is different\.$/m)
+})
+
+test.serial('places that cannot be compared are refused with the cause', async (t) => {
+  const { hsmlab } = await shared()
+  for (const [places, cause] of [
+    [['now', '2h'], /FROM \(\S+\) is later than TO/],
+    [['soon', 'now'], /Invalid value soon/],
+    [['yesterday', '09:00', 'now'], /Put a time with blanks in quotes/],
+    [['0', '99999'], /holds \d+ records, not 99999/],
+  ] as const) {
+    const { status, text } = await hsmlab('replay', '--diff', ...places)
+    t.not(status, 0)
+    t.regex(text, cause)
+  }
+})
