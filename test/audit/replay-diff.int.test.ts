@@ -127,7 +127,7 @@ test.serial('an HSM that leaves takes no user and no key with it, also for a sto
   const product = await shared()
   const client = new CloudHSMV2Client(settingsOf(product))
   t.teardown(() => client.destroy())
-  const [{ hsmId: HsmId = '' } = {}] = await hsmsOf(product)
+  const HsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
   const from = now()
   await client.send(new DeleteHsmCommand({ ClusterId: product.ready.clusters[0]?.clusterId, HsmId }))
   await until(

@@ -158,6 +158,22 @@ test('a write that failed after its records were stored is not repeated', async 
   t.deepEqual([(await countsOf(uses)).map(({ count }) => count), clock.pending()], [[1], 0])
 })
 
+test('a stop right after the disk has healed loses nothing', async (t) => {
+  const { clock, faults, open } = machine()
+  const uses = await open(true)
+  faults.headFileFailures = Infinity
+  for (const handle of [1, 2]) {
+    uses.counter.of(WHO)('sign', handle, undefined)
+    await clock.advance(10 * DUE_MILLIS)
+  }
+  faults.headFileFailures = 0
+  await uses.close()
+  t.deepEqual(
+    (await countsOf(await open())).map(({ handle }) => handle),
+    [1, 2],
+  )
+})
+
 test('uses that find no room in memory are recorded as a loss', async (t) => {
   const uses = await machine().open(true)
   const count = uses.counter.of(WHO)

@@ -75,17 +75,19 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     return events.length === 0 || write(log, { from: log.store.durableHead().revision, events })
   }
 
-  const needsOpening = (): boolean => (E.isLeft(opened) ? mayPass(opened.left) : opened.right.isDamaged())
+  /** After a failed write the log opens itself again, but only seconds later: a stop or a reader does not wait for that. */
+  const needsOpening = async (): Promise<boolean> =>
+    E.isLeft(opened) ? mayPass(opened.left) : !(await opened.right.settled())
 
   /** False: counts may still wait. */
   const attempt = async (): Promise<boolean> => {
     cancelRetry?.()
-    if (needsOpening()) {
+    if (await needsOpening()) {
       if (E.isRight(opened)) await opened.right.close()
       opened = await openUseLog(env, macKey)
     }
     if (E.isRight(opened) && (await writeAll(opened.right))) return true
-    if (E.isRight(opened) || needsOpening()) cancelRetry = clock.after(RETRY_MILLIS, () => void flush())
+    if (E.isRight(opened) || mayPass(opened.left)) cancelRetry = clock.after(RETRY_MILLIS, () => void flush())
     return false
   }
 

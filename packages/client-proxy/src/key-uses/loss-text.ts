@@ -1,5 +1,6 @@
 import type { NoticedLoss } from './open-use-log.ts'
 
+// oxlint-disable-next-line no-restricted-globals -- Only the calendar is used, never the clock.
 const timeOf = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
 
 /** Which uses may be missing, when that was noticed, and why. */
