@@ -82,8 +82,7 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   return { changes: changesBetween(itemsAt(0), itemsAt(1)), broken: await withDepartures(logs, broken) }
 }
 
-/** What differs between two places in `logs`. `undefined` is the present. Fails if `from` is later than `to`. */
-export const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): Answer<Diff> => {
+const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): Answer<Diff> => {
   const first = await stopAt(logs, from)
   if (E.isLeft(first)) return first
   const second = await stopAt(logs, to)
@@ -99,6 +98,9 @@ export const diffIn = async (logs: Logs, from: Place | undefined, to: Place | un
   return E.right({ fromMicros, toMicros, ...(await compare(logs, first.right, second.right)) })
 }
 
-/** The same for a data folder. The product may be running or stopped. */
+/**
+ * What differs between two places in the history of a data folder. `undefined` is the present. The product may be running or
+ * stopped. Fails if `from` is later than `to`.
+ */
 export const replayDiff = (dataDirectory: string, from: Place | undefined, to: Place | undefined): Answer<Diff> =>
   withLogs(dataDirectory, (logs) => diffIn(logs, from, to))
