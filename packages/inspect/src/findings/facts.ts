@@ -24,6 +24,8 @@ export type HsmKeyFacts = Readonly<{
   versions: ReadonlyArray<Mark & Readonly<{ mutable: MutableAttributes }>>
   /** Each time that it left the HSMs, wrapped under the key with the handle `under`. */
   exports: ReadonlyArray<Mark & Readonly<{ under: number }>>
+  /** The last time that something wrapped under it was unwrapped unprotected: as an extractable key, or as a session key that left again. */
+  unsafeUnwrap?: Mark | undefined
   otherHalf?: number | undefined
   lastUse?: UseMark | undefined
   /** False: it is older than the counting of uses, or than a loss of counts. So it may have uses that no log has. */

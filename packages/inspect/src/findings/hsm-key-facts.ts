@@ -7,6 +7,7 @@ import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import type { ClusterFacts, HsmKeyFacts, Mark, UseMark } from './facts.ts'
+import { isExposed } from './key-exposure.ts'
 
 /** People manage keys with it. Every other program is an application. */
 const MANAGEMENT_TOOL = 'cloudhsm-cli'
@@ -82,6 +83,26 @@ const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<Hs
   return [...before.sort((a, b) => a.atMicros - b.atMicros), ...key.steps]
 }
 
+/** By the identity of the key that wraps: of a pair, the public one. A session key leaves no attributes in a log, so only its wraps tell. */
+const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, Mark> => {
+  const last = new Map<string, Mark>()
+  for (const { clusterId, made, steps } of index.hsmKeys) {
+    if (made?.event.how !== 'unwrap') continue
+    const { record, through = 0 } = made.event
+    const unwrapping = index.hsmKey(clusterId, through)
+    const wrapping = unwrapping?.otherHalf ?? through
+    const isUnsafe =
+      record === undefined
+        ? steps.some(({ event }) => event._tag === 'Wrapped' && event.under !== wrapping)
+        : isExposed(record)
+    const identity = index.hsmKey(clusterId, wrapping)?.identity
+    if (isUnsafe && identity !== undefined && made.atMicros > (last.get(identity)?.atMicros ?? 0)) {
+      last.set(identity, markOf(made))
+    }
+  }
+  return last
+}
+
 /** Makes the facts of token keys. `hasHsms` false: the cluster keeps its keys in a backup only. */
 export const hsmKeyFactsIn = (
   index: KeyIndex,
@@ -91,6 +112,7 @@ export const hsmKeyFactsIn = (
   for (const key of index.hsmKeys) {
     if (key.record !== undefined) relatives.set(key.identity, [...(relatives.get(key.identity) ?? []), key])
   }
+  const unwraps = unsafeUnwraps(index)
   return (key, hasHsms) => {
     const { record, handle, otherHalf, identity } = key
     if (record === undefined) return undefined
@@ -118,6 +140,7 @@ export const hsmKeyFactsIn = (
       exports: life.flatMap((step) =>
         step.event._tag === 'Wrapped' ? [{ ...markOf(step), under: step.event.under }] : [],
       ),
+      unsafeUnwrap: unwraps.get(identity),
       lastUse: uses.last.get(identity),
       hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros,
       kmsArn: index.kmsKeyOf(key)?.deletedAtMicros === undefined ? index.kmsKeyOf(key)?.key.arn : undefined,

@@ -85,11 +85,19 @@ const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['
     const under = cluster.keys.get(handle)
     return under === undefined ? `the session key ${handleText(handle)}` : hsmKeyName(under)
   }
-  const names = listText([...new Set(unsafe.map(({ under }) => under))].map(nameOf))
+  const handles = [...new Set(unsafe.map(({ under }) => under))]
+  const names = listText(handles.map(nameOf))
+  const unwraps = handles.flatMap((handle) => {
+    const mark = cluster.keys.get(handle)?.unsafeUnwrap
+    return mark === undefined ? [] : [evidenceOf(mark, `${nameOf(handle)} unwrapped a key without protection`)]
+  })
   return finding('exported-key', hsmKeySubject(cluster, key), {
-    message: `The key ${hsmKeyName(key)} was wrapped under a key that is not trusted, or that breaks a rule for trusted keys: ${names}.`,
+    message: `The key ${hsmKeyName(key)} was wrapped under ${names}. Such a key is not trusted, breaks a rule for trusted keys, or has unwrapped a key without protection.`,
     who: `whoever has the wrapped key, and the value or the use of ${names}`,
-    evidence: unsafe.slice(0, EVIDENCE_MAX).map((wrap) => evidenceOf(wrap, `wrapped under ${nameOf(wrap.under)}`)),
+    evidence: [
+      ...unsafe.slice(0, EVIDENCE_MAX).map((wrap) => evidenceOf(wrap, `wrapped under ${nameOf(wrap.under)}`)),
+      ...unwraps,
+    ],
     mend: newKeyMend('Its value may be known outside the HSMs.'),
   })
 }
@@ -116,7 +124,7 @@ const waysOut = (
 
 const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, opening }: Way): Finding => {
   const { unwraps } = opening
-  const noUnwrap = `Let ${hsmKeyName(trusted)} only wrap. Or give it a CKA_UNWRAP_TEMPLATE with CKA_EXTRACTABLE false, which needs PKCS#11.`
+  const noUnwrap = `Let ${hsmKeyName(trusted)} only wrap. Or generate another one through PKCS#11, with CKA_EXTRACTABLE false in its CKA_UNWRAP_TEMPLATE.`
   return finding('extractable-through-trusted-key', hsmKeySubject(cluster, key), {
     message: `The key ${hsmKeyName(key)} can be wrapped under the trusted key ${hsmKeyName(trusted)}, which ${opening.cause}.`,
     who: `${key.owner} can wrap it, and ${opening.who} can open the result`,
@@ -174,12 +182,14 @@ export const hsmKeyFindings = (judging: Judging): ReadonlyArray<Finding> => {
     if (isExposed(key)) return [extractable(cluster, key)]
     if (!key.mutable.CKA_EXTRACTABLE) return []
     const owner = { username: key.owner, role: 'crypto-user' }
-    const isOpen = (way: Way): boolean => way.trusted !== key && wrapRefusal(key, way.trusted, owner) === undefined
+    const isOpen = (way: Way): boolean => wrapRefusal(key, way.trusted, owner) === undefined
     const way = ways.get(key.owner)?.find(isOpen) ?? ways.get('')?.find(isOpen)
     return way === undefined ? [] : [throughTrusted(cluster, key, way)]
   }
   const past = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
-    const unsafe = key.exports.filter(({ under }) => !safe.has(under))
+    const unsafe = key.exports.filter(
+      ({ under, atMicros }) => !safe.has(under) || atMicros < (cluster.keys.get(under)?.unsafeUnwrap?.atMicros ?? 0),
+    )
     if (unsafe.length > 0) return [exported(cluster, key, unsafe)]
     return isExposed(key) ? [] : onceExtractable(cluster, key)
   }

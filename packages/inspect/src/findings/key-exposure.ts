@@ -5,14 +5,16 @@ import type { Evidence, Mend } from './finding.ts'
 import { approvedMend, loginOf, newKeyMend } from './mends.ts'
 import { evidenceOf } from './words.ts'
 
+type Attributes = Pick<HsmKeyFacts, 'fixed' | 'mutable'>
+
 export const isPublic = ({ fixed }: HsmKeyFacts): boolean => fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
 
 /** Whether C_GetAttributeValue gives the key's value, with these attributes. */
-export const isReadable = ({ fixed }: HsmKeyFacts, { CKA_EXTRACTABLE }: MutableAttributes): boolean =>
+export const isReadable = ({ fixed }: Attributes, { CKA_EXTRACTABLE }: MutableAttributes): boolean =>
   fixed.CKA_CLASS === 'CKO_SECRET_KEY' && !fixed.CKA_SENSITIVE && CKA_EXTRACTABLE
 
 /** Whether its owner gets the key's value without any trusted key, with these attributes. */
-export const isExposed = (key: HsmKeyFacts, mutable = key.mutable): boolean =>
+export const isExposed = (key: Attributes, mutable = key.mutable): boolean =>
   isReadable(key, mutable) || (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
 
 const ORIGINS = { import: 'imported', unwrap: 'unwrapped', derive: 'derived', copy: 'copied' } as const

@@ -5,7 +5,7 @@ import { dependantsOf } from '../keys/dependants.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { scanTrail } from '../keys/scan-trail.ts'
+import { scanTrail, type TrailEventAt, trailEventAt } from '../keys/scan-trail.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Moment } from '../replay/moment.ts'
 import { callerOf, keyArnsOf } from '../story/call-line.ts'
@@ -23,7 +23,7 @@ type Calls = {
   readonly callers: Map<string, string>
   readonly attempts: UseMark[]
   attemptCount: number
-  lastUse?: UseMark
+  lastUse?: () => TrailEventAt
 }
 
 const callerText = (record: TrailRecord): string => {
@@ -34,15 +34,29 @@ const callerText = (record: TrailRecord): string => {
 const lastStep = ({ steps }: KmsKeyHistory, type: KmsEvent['type']) =>
   steps.findLast(({ event }) => event.type === type)
 
-const noteCall = (calls: Calls, arn: string, record: TrailRecord, mark: Mark): void => {
-  const { eventName: operation, errorCode, errorMessage = '' } = record
-  const by = callerText(record)
+const useMark = ({ record, reference, atMicros }: TrailEventAt): UseMark => ({
+  atMicros,
+  reference,
+  by: callerText(record),
+  operation: record.eventName,
+})
+
+/** The key of a successful use with one key and one account, as nearly all events are. Parsing them all takes much longer. */
+const keyOfPlainUse = (text: string): string | undefined => {
+  const name = /"eventName":"(\w+)"/.exec(text)?.[1] ?? ''
+  if (!USES.test(name) || name === 'ReEncrypt' || text.includes('"errorCode":')) return undefined
+  const resources = text.slice(text.lastIndexOf('"resources":['))
+  return resources.includes('"sharedEventID":') ? undefined : /"ARN":"([^"]+)"/.exec(resources)?.[1]
+}
+
+const noteCall = (calls: Calls, arn: string, event: TrailEventAt): void => {
+  const { eventName: operation, errorCode, errorMessage = '' } = event.record
   if (!USES.test(operation)) {
-    if (errorCode === undefined) calls.callers.set(operation, by)
-  } else if (errorCode === undefined) calls.lastUse = { ...mark, by, operation }
-  else if (mark.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {
+    if (errorCode === undefined) calls.callers.set(operation, callerText(event.record))
+  } else if (errorCode === undefined) calls.lastUse = () => event
+  else if (event.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {
     calls.attemptCount += 1
-    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push({ ...mark, by, operation })
+    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push(useMark(event))
   }
 }
 
@@ -59,7 +73,7 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
     aliases,
     state: keyStateOf(kms, key),
     made: markOf('KeyCreated', 'CreateKey') ?? { atMicros: key.createdAt },
-    lastUse: calls.lastUse ?? noted,
+    lastUse: calls.lastUse === undefined ? noted : useMark(calls.lastUse()),
     policyMark: markOf('KeyPolicyPut', 'PutKeyPolicy'),
     rotationMark: markOf('KeyRotationDisabled', 'DisableKeyRotation'),
     deletionMark: markOf('KeyDeletionScheduled', 'ScheduleKeyDeletion'),
@@ -109,10 +123,16 @@ export const kmsFactsIn = async (
   )
   const stores = await storesIn(logs, index, endMicros)
   if (keys.size === 0) return { kmsKeys: [], stores, broken: [] }
-  const scanned = await scanTrail(logs, { mark: OF_KMS }, ({ record, reference, atMicros }) => {
-    for (const arn of atMicros > endMicros ? [] : keyArnsOf(record)) {
+  const takes = (line: Buffer, number: number, writtenMicros: number): boolean => {
+    const text = line.toString('latin1')
+    const calls = writtenMicros > endMicros ? undefined : keys.get(keyOfPlainUse(text) ?? '')?.calls
+    if (calls !== undefined) calls.lastUse = () => trailEventAt(Buffer.from(text, 'latin1'), number, writtenMicros)
+    return calls !== undefined
+  }
+  const scanned = await scanTrail(logs, { mark: OF_KMS, takes }, (event) => {
+    for (const arn of event.atMicros > endMicros ? [] : keyArnsOf(event.record)) {
       const calls = keys.get(arn)?.calls
-      if (calls !== undefined) noteCall(calls, arn, record, { atMicros, reference })
+      if (calls !== undefined) noteCall(calls, arn, event)
     }
   })
   const isDoomed = (arn: string): boolean => keys.get(arn)?.history.key.deletion !== undefined

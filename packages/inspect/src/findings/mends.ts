@@ -27,11 +27,13 @@ export const anyAdmin = (cluster: ClusterFacts): Login => {
 
 /** Runs commands of CloudHSM CLI as a user. `lines` hold no users' text but users' names, which need no quotes. */
 export const cloudhsmMend = (
-  { clusterId, isOnlyOne }: ClusterFacts,
+  { clusterId, isOnlyOne, hsms }: ClusterFacts,
   { username, role, hasMfa }: Login,
-  text: string,
+  advice: string,
   lines: ReadonlyArray<string>,
 ): Mend => {
+  const isAlone = hsms.length < 2 && lines.some((line) => line.startsWith('key '))
+  const text = isAlone ? `${advice} First add an HSM: the key availability check asks for two.` : advice
   const cluster = isOnlyOne ? '' : ` --cluster-id ${clusterId}`
   if (!hasMfa) {
     const login = `CLOUDHSM_ROLE=${role} CLOUDHSM_PIN=${username}:${variable('PASSWORD')}`

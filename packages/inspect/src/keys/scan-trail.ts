@@ -47,20 +47,31 @@ export const trailLines = async (
 /** An event of CloudTrail. `atMicros`: the Region's time, within the second that the event names. */
 export type TrailEventAt = Readonly<{ record: TrailRecord; reference: Reference; atMicros: number }>
 
-/** Passes on CloudTrail's events whose JSON contains `mark`, oldest first. Of a call between accounts, only the caller's copy. */
+/** Parses what `trailLines` passes on. */
+export const trailEventAt = (line: Buffer, index: number, writtenMicros: number): TrailEventAt => {
+  const record = JSON.parse(line.toString()) as TrailRecord
+  const second = Date.parse(record.eventTime) * 1000
+  const atMicros = Math.max(second, Math.min(writtenMicros, second + 999_999))
+  return { record, reference: referenceTo('cloudtrail', index), atMicros }
+}
+
+/**
+ * Passes on CloudTrail's events whose JSON contains `mark`, oldest first. Of a call between accounts, only the caller's copy.
+ * `takes` sees each of them first, and true saves the parsing: the event is not passed on.
+ */
 export const scanTrail = (
   logs: Logs,
-  options: Parameters<typeof trailLines>[1],
+  options: Parameters<typeof trailLines>[1] &
+    Readonly<{ takes?: (...line: Parameters<typeof trailEventAt>) => boolean }>,
   visit: (event: TrailEventAt) => void,
 ): Answer<void> => {
   let shared: string | undefined
   return trailLines(logs, options, (line, index, writtenMicros) => {
-    const record = JSON.parse(line.toString()) as TrailRecord
-    const isCopy = record.sharedEventID !== undefined && record.sharedEventID === shared
-    shared = record.sharedEventID
-    if (isCopy) return
-    const second = Date.parse(record.eventTime) * 1000
-    const atMicros = Math.max(second, Math.min(writtenMicros, second + 999_999))
-    visit({ record, reference: referenceTo('cloudtrail', index), atMicros })
+    if (options.takes?.(line, index, writtenMicros) === true) return
+    const event = trailEventAt(line, index, writtenMicros)
+    const { sharedEventID } = event.record
+    const isCopy = sharedEventID !== undefined && sharedEventID === shared
+    shared = sharedEventID
+    if (!isCopy) visit(event)
   })
 }
