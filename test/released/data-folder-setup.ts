@@ -25,7 +25,7 @@ export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
 
-const unpacked = async (t: ExecutionContext, release: string): Promise<Home> => {
+export const unpacked = async (t: ExecutionContext, release: string): Promise<Home> => {
   const home = await makeHome(t)
   await mkdir(home.data, { mode: 0o700 })
   const archive = join(root, `test/released/${release}.tar.gz`)

@@ -1,0 +1,58 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { readAccepted } from '../../src/findings/accepted.ts'
+import { judgeFacts } from '../../src/findings/judge-facts.ts'
+import { factsWith, keyFacts } from '../support/facts.ts'
+
+const FACTS = factsWith([keyFacts(1, 'pay roll'), keyFacts(2, 'caf\u{e9}'), keyFacts(3, 'key#3')])
+const FIRST_ID = 'extractable-key/cluster-aaaaaaaaaaa/0x0000000000000001'
+
+const judged = (text: string) => {
+  const accepted = readAccepted(utf8Bytes(text))
+  if (E.isLeft(accepted)) throw new Error(JSON.stringify(accepted.left))
+  return judgeFacts(FACTS, { accepted: accepted.right })
+}
+
+const acceptedBy = (text: string): ReadonlyArray<string> => judged(text).accepted.map(({ subject }) => subject.name)
+
+test('a line accepts by rule, name, pattern or id', (t) => {
+  t.is(acceptedBy('extractable-key').length, 3)
+  t.deepEqual(acceptedBy('extractable-key/pay roll'), ['pay roll'])
+  t.deepEqual(acceptedBy('extractable-key/pay'), [])
+  t.deepEqual(acceptedBy('extractable-key/p*'), ['pay roll'])
+  t.deepEqual(acceptedBy('extractable-key/key#3'), ['key#3'])
+  t.deepEqual(acceptedBy('extractable-key/cafe\u{301}'), ['caf\u{e9}'])
+  t.deepEqual(acceptedBy(FIRST_ID), ['pay roll'])
+  t.deepEqual(acceptedBy('extractable-through-trusted-key/*'), [])
+})
+
+test('a file is read as people save and paste it', (t) => {
+  const forms = [
+    `\u{feff}${FIRST_ID}\r\n`,
+    `- ${FIRST_ID}`,
+    `  "${FIRST_ID}",`,
+    `\`\`\`\n${FIRST_ID}\n\`\`\`\n`,
+    `${FIRST_ID}\u{a0}\t# why`,
+  ]
+  for (const text of forms) t.deepEqual(acceptedBy(text), ['pay roll'], JSON.stringify(text))
+  for (const text of ['', '\n', '# none yet\n']) t.is(judged(text).findings.length, 3)
+})
+
+test('a finding names the line that accepts it, and lines that accept none are stale', (t) => {
+  const { accepted, stale } = judged(
+    '# ours\nextractable-key/pay* # for backups\nextractable-key/gone\nextractable-key/pay r*',
+  )
+  t.like(accepted, [{ acceptedBy: { line: 2, reason: 'for backups' } }])
+  t.deepEqual(stale, [{ line: 3, pattern: 'extractable-key/gone', reason: '' }])
+})
+
+test('a line without a rule is refused with its number, and is not repeated', (t) => {
+  t.deepEqual(
+    readAccepted(utf8Bytes('one-admin\nextractible-key/a\nPASSWORD=hunter2')),
+    E.left([
+      { line: 2, message: 'this line begins with no rule: did you mean extractable-key?' },
+      { line: 3, message: 'this line begins with no rule: a line is RULE, RULE/NAME or an id, and # begins a comment' },
+    ]),
+  )
+})

@@ -1,0 +1,118 @@
+import test from 'ava'
+import { type InnerTemplate, toTemplateText } from '@hsmlab/domain/hsm'
+import type { HsmKeyFacts } from '../../src/findings/facts.ts'
+import { judgeFacts } from '../../src/findings/judge-facts.ts'
+import { findingsSarif } from '../../src/findings/sarif.ts'
+import { factsWith, keyFacts } from '../support/facts.ts'
+
+const NO_USES = { CKA_ENCRYPT: false, CKA_DECRYPT: false, CKA_SIGN: false, CKA_VERIFY: false, CKA_EXTRACTABLE: false }
+const TRUSTED = { ...NO_USES, CKA_WRAP: true, CKA_TRUSTED: true }
+const GUARDED = keyFacts(9, 'guarded', { mutable: { CKA_WRAP_WITH_TRUSTED: true } })
+
+const namesOf = (keys: ReadonlyArray<HsmKeyFacts>, keyManagers?: ReadonlyArray<string>): ReadonlyArray<string> =>
+  judgeFacts(factsWith(keys), { keyManagers }).findings.map(({ rule, subject }) => `${rule}/${subject.name}`)
+
+test('an unwrap template protects only if it keeps keys unextractable, or sensitive and for trusted keys', (t) => {
+  const under = (template: InnerTemplate) =>
+    namesOf([
+      GUARDED,
+      keyFacts(1, 'vault', {
+        mutable: { ...TRUSTED, CKA_UNWRAP: true, CKA_UNWRAP_TEMPLATE: toTemplateText(template) },
+      }),
+    ])
+  t.deepEqual(under({ CKA_EXTRACTABLE: false }), [])
+  t.deepEqual(under({ CKA_WRAP_WITH_TRUSTED: true, CKA_SENSITIVE: true }), [])
+  t.deepEqual(under({ CKA_WRAP_WITH_TRUSTED: true }), ['extractable-through-trusted-key/guarded'])
+})
+
+test('an unsafe trusted key exposes no key that its wrap template excludes', (t) => {
+  const CKA_WRAP_TEMPLATE = toTemplateText({ CKA_KEY_TYPE: 'CKK_RSA' })
+  const vault = keyFacts(1, 'vault', { mutable: { ...TRUSTED, CKA_DECRYPT: true, CKA_WRAP_TEMPLATE } })
+  t.deepEqual(namesOf([GUARDED, vault]), ['trusted-key-with-other-uses/vault'])
+})
+
+test('a trusted public key is judged by its private key', (t) => {
+  const half = { fixed: { CKA_CLASS: 'CKO_PUBLIC_KEY' }, mutable: { ...TRUSTED, CKA_EXTRACTABLE: true } } as const
+  const pairWith = (CKA_DECRYPT: boolean) => [
+    GUARDED,
+    keyFacts(1, 'public', { ...half, otherHalf: 2 }),
+    keyFacts(2, 'private', { fixed: { CKA_CLASS: 'CKO_PRIVATE_KEY' }, mutable: { ...NO_USES, CKA_DECRYPT } }),
+  ]
+  const through = 'extractable-through-trusted-key/guarded'
+  t.deepEqual(namesOf(pairWith(false)), [])
+  t.deepEqual(namesOf(pairWith(true)), [through, 'trusted-key-with-other-uses/public'])
+  t.deepEqual(namesOf([GUARDED, keyFacts(1, 'public', { ...half, origin: 'import' })]), [
+    through,
+    'trusted-key-not-generated/public',
+  ])
+})
+
+test('once key managers are named, no other user is one', (t) => {
+  const keys = [keyFacts(1, 'vault', { mutable: TRUSTED })]
+  t.regex(judgeFacts(factsWith(keys)).notes.join(), /^Taken as key managers.*: user1\./)
+  t.deepEqual(namesOf(keys, ['user1']), [])
+  t.deepEqual(namesOf(keys, ['keeper']), ['trusted-key-of-application/vault'])
+})
+
+test('a wrap stays a finding when its unsafe trusted key is deleted', (t) => {
+  const wrapped = { ...GUARDED, exports: [{ atMicros: 20, under: 1 }] }
+  const vault = (CKA_DECRYPT: boolean) =>
+    keyFacts(1, 'vault', { isDeleted: true, mutable: { ...TRUSTED, CKA_DECRYPT } })
+  t.deepEqual(namesOf([wrapped, vault(false)]), [])
+  t.deepEqual(namesOf([wrapped, vault(true)]), ['exported-key/guarded'])
+})
+
+test('an unextractable copy of an extractable key was once extractable', (t) => {
+  const copy = keyFacts(1, 'copy', { origin: 'copy', fixed: { CKA_NEVER_EXTRACTABLE: false }, mutable: NO_USES })
+  t.deepEqual(namesOf([copy]), ['once-extractable-key/copy'])
+})
+
+test('a mend fits the type of HSM, the quorum of the key, and the number of clusters', (t) => {
+  const findingOf = (...facts: Parameters<typeof factsWith>) => judgeFacts(factsWith(...facts)).findings[0]
+  const onHsm1 = findingOf([keyFacts(1, 'plain')], { hsmType: 'hsm1.medium', isOnlyOne: false })
+  t.regex(onHsm1?.mend.commands.join() ?? '', /--name wrap-with-trusted --value true --cluster-id cluster-aaaaaaaaaaa$/)
+  const approved = findingOf([keyFacts(1, 'plain', { fixed: { quorum: { manage: 2, use: 2 } } })])
+  t.is(approved?.severity, 'medium')
+  t.regex(approved?.mend.commands.join() ?? '', /--approval approval\.json$/)
+  t.like(findingOf([keyFacts(1, 'plain', { mutable: { CKA_MODIFIABLE: false } })]), { mend: { needsNewKey: true } })
+})
+
+test('a pair counts as used when its public key was used', (t) => {
+  const pair = (isUsed: boolean) => [
+    keyFacts(1, 'public', {
+      fixed: { CKA_CLASS: 'CKO_PUBLIC_KEY' },
+      otherHalf: 2,
+      ...(!isUsed && { lastUse: undefined }),
+    }),
+    keyFacts(2, 'private', {
+      fixed: { CKA_CLASS: 'CKO_PRIVATE_KEY' },
+      mutable: NO_USES,
+      otherHalf: 1,
+      lastUse: undefined,
+    }),
+  ]
+  t.deepEqual(namesOf(pair(true)), [])
+  t.deepEqual(namesOf(pair(false)), ['unused-key/private'])
+})
+
+type Result = Readonly<{ message: { text: string }; partialFingerprints: object }>
+
+const resultsOf = (keys: ReadonlyArray<HsmKeyFacts>): ReadonlyArray<Result> => {
+  const log = findingsSarif(judgeFacts(factsWith(keys)), { version: '1.0.0', uri: 'hsmlab.yaml' })
+  return (log as Readonly<{ runs: [{ results: ReadonlyArray<Result> }] }>).runs[0].results
+}
+
+test("SARIF's fingerprints survive new handles, and tell keys of one label apart", (t) => {
+  const fingerprintsOf = (first: number) =>
+    resultsOf([keyFacts(first, 'twin'), keyFacts(first + 1, 'twin')]).map(
+      ({ partialFingerprints }) => partialFingerprints,
+    )
+  const [one, other] = fingerprintsOf(1)
+  t.deepEqual(fingerprintsOf(7), [one, other])
+  t.notDeepEqual(one, other)
+})
+
+test('a label makes no link and no placeholder in SARIF', (t) => {
+  const [result] = resultsOf([keyFacts(1, String.raw`\[a](b){0}`)])
+  t.true(result?.message.text.startsWith(String.raw`The key \\\[a\](b){{0}} can`))
+})

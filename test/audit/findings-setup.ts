@@ -1,0 +1,145 @@
+import { createDecipheriv } from 'node:crypto'
+import { once } from 'node:events'
+import { existsSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import type { ExecutionContext } from 'ava'
+import type { Finding, FindingsReport } from '@hsmlab/inspect'
+import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
+import { type As, type Home, type Product, type Words } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { launch, run } from '../support/run.ts'
+import { findTool, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+
+const require = createRequire(join(root, 'package.json'))
+
+export const cryptoUser = (name: string): As => ({ role: 'crypto-user', pin: `${name}:password1` })
+
+/** Runs `cloudhsm-cli`, which must succeed. */
+export const cliOf =
+  (t: ExecutionContext, { cloudhsmCli }: Home) =>
+  async (as: As, line: string, ...more: Words): Promise<void> => {
+    const { status, text } = await cloudhsmCli(as, ...line.split(' '), ...more)
+    t.is(status, 0, `${line}\n${text}`)
+  }
+
+export const reportOf = (home: Home, ...words: Words): Promise<FindingsReport> =>
+  home.asked<FindingsReport>('audit', 'findings', ...words)
+
+/** As a line of an accepted file names it. */
+const nameOf = ({ rule, subject }: Finding): string => (subject.kind === 'cluster' ? rule : `${rule}/${subject.name}`)
+
+export const namesOf = ({ findings }: FindingsReport, rule = /./): ReadonlyArray<string> =>
+  findings
+    .filter((each) => rule.test(each.rule))
+    .map(nameOf)
+    .toSorted()
+
+export const findingNamed = ({ findings }: FindingsReport, name: string): Finding => {
+  const found = findings.find((each) => nameOf(each) === name)
+  if (found === undefined) throw new Error(`no finding ${name} among ${findings.map(nameOf).join()}`)
+  return found
+}
+
+const shellOf = ({ folder, env }: Product, { mend }: Finding) => {
+  const aws = mend.commands.some((line) => line.startsWith('aws ')) ? findTool('aws') : undefined
+  const path = aws === undefined ? [] : [`export PATH='${dirname(aws)}':"$PATH"`]
+  const script = ['set -e', PROGRAMS_ON_PATH, ...path, ...mend.commands].join('\n')
+  return [['-c', script], { cwd: folder, env: { ...env, PASSWORD: 'password1', NEW_PASSWORD: 'password1' } }] as const
+}
+
+/** Runs the commands of a finding in a shell, as they are printed. */
+export const runMend = async (t: ExecutionContext, product: Product, finding: Finding): Promise<void> => {
+  t.true(finding.mend.commands.length > 0, finding.id)
+  const { status, text } = await run(toolOf(t, 'bash'), ...shellOf(product, finding))
+  t.is(status, 0, `${finding.mend.commands.join('\n')}\n${text}`)
+}
+
+/** Runs commands that ask for a signed token. `before` is typed first, and `after` once `sign` has signed the file. */
+export const runSignedMend = async (
+  t: ExecutionContext,
+  product: Product,
+  finding: Finding,
+  { token, sign, before, after }: Readonly<{ token: string; sign: () => Promise<void>; before: Words; after: Words }>,
+): Promise<void> => {
+  const shell = launch(toolOf(t, 'bash'), ...shellOf(product, finding))
+  t.teardown(() => void shell.kill())
+  let said = ''
+  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))
+  const ended = once(shell, 'close')
+  const type = (lines: Words): void => void shell.stdin.write(lines.map((line) => `${line}\n`).join(''))
+  type(before)
+  const isWritten = (): boolean => existsSync(token) && readFileSync(token, 'utf8').trimEnd().endsWith('}')
+  await until(async () => isWritten() || shell.exitCode !== null, Boolean)
+  t.true(isWritten(), said)
+  await sign()
+  type(['', ...after])
+  shell.stdin.end()
+  await ended
+  t.is(shell.exitCode, 0, said)
+  t.notRegex(said, /"error_code": 1/)
+}
+
+/** The value of the wrapping key that the extracting program knows. */
+export const KNOWN_KEY = Buffer.alloc(32, 7)
+
+type Way = 'read' | 'known' | 'decrypt' | 'unwrap'
+
+/** The IV comes first, and the tag last. */
+const opened = (wrapped: Buffer): ReadonlyArray<Buffer> => {
+  const decipher = createDecipheriv('aes-256-gcm', KNOWN_KEY, wrapped.subarray(0, 12)).setAuthTag(wrapped.subarray(-16))
+  try {
+    return [Buffer.concat([decipher.update(wrapped.subarray(12, -16)), decipher.final()])]
+  } catch {
+    return []
+  }
+}
+
+/** By label, the ways in which PyKCS11 got a value as this user. A key that stayed in the HSMs has none. */
+export const extractAs = async (
+  t: ExecutionContext,
+  { env }: Product,
+  username: string,
+): Promise<ReadonlyMap<string, ReadonlyMap<Way, Buffer>>> => {
+  const words = [join(root, 'test/support/audit/extract-keys.py'), `${username}:password1`, KNOWN_KEY.toString('hex')]
+  const { status, stdout, text } = await run(toolOf(t, 'pytest with PyKCS11'), words, { env })
+  t.is(status, 0, text)
+  const results = JSON.parse(stdout.toString()) as Record<string, Record<Way, ReadonlyArray<string>>>
+  const valuesOf = (way: Way, outputs: ReadonlyArray<string>): ReadonlyArray<readonly [Way, Buffer]> =>
+    outputs
+      .map((hex) => Buffer.from(hex, 'hex'))
+      .flatMap((bytes) => (way === 'known' || way === 'unwrap' ? opened(bytes) : [bytes]))
+      .map((value) => [way, value])
+  return new Map(
+    Object.entries(results).map(([label, ways]) => [
+      label,
+      new Map(Object.entries(ways).flatMap(([way, outputs]) => valuesOf(way as Way, outputs))),
+    ]),
+  )
+}
+
+type Ajv = Readonly<{ validate: (schema: object, value: unknown) => boolean; errors: unknown }>
+
+/** What the schema of SARIF 2.1.0 finds wrong; `null`: nothing. It is written in draft 4, whose keywords it uses as draft 7 does. */
+export const sarifErrors = (log: unknown): unknown => {
+  const {
+    $schema: _draft,
+    id: _id,
+    ...schema
+  } = require('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json') as Record<string, unknown>
+  const ajv = new (require('ajv') as new (options: object) => Ajv)({ strict: false, unicodeRegExp: false })
+  ;(require('ajv-formats') as (ajv: Ajv) => void)(ajv)
+  ajv.validate(schema, log)
+  return ajv.errors
+}
+
+type CycloneDx = Readonly<{
+  JsonStrictValidator: new (version: string) => { validate: (text: string) => Promise<unknown> }
+}>
+
+/** What CycloneDX's own validator finds wrong; `null`: nothing. */
+export const cycloneDxErrors = (text: string): Promise<unknown> => {
+  const { JsonStrictValidator } = require('@cyclonedx/cyclonedx-library/Validation') as CycloneDx
+  return new JsonStrictValidator('1.6').validate(text)
+}

@@ -1,0 +1,256 @@
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { CloudHSMV2Client, DeleteHsmCommand } from '@aws-sdk/client-cloudhsm-v2'
+import * as kms from '@aws-sdk/client-kms'
+import { CreateBucketCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3'
+import test from 'ava'
+import type { Inventory } from '@hsmlab/inspect'
+import { unpacked } from '../released/data-folder-setup.ts'
+import { agreement, hsmsOf, succeeds } from '../support/cluster.ts'
+import { followSection } from '../support/page.ts'
+import { ADMIN, type Product, startProduct, up, USER1 } from '../support/product.ts'
+import { hasTools } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+import { cliOf, cycloneDxErrors, findingNamed, namesOf, reportOf, runMend, sarifErrors } from './findings-setup.ts'
+
+const settingsOf = ({ ready }: Product, accessKeyId = '000000000000') => ({
+  endpoint: ready.endpoint,
+  region: 'us-east-1',
+  credentials: { accessKeyId, secretAccessKey: 'anything' },
+  maxAttempts: 1,
+})
+
+const HELLO = Buffer.from('hello')
+const OF_KMS = /policy|deleting|rotation|store|unused/
+
+const OPEN_POLICY = JSON.stringify({
+  Version: '2012-10-17',
+  Statement: [
+    { Effect: 'Allow', Principal: { AWS: 'arn:aws:iam::000000000000:root' }, Action: 'kms:*', Resource: '*' },
+    { Sid: "it's $(open) für `all`", Effect: 'Allow', Principal: '*', Action: 'kms:Encrypt', Resource: '*' },
+  ],
+})
+
+test.serial("KMS's findings go when their commands are run", async (t) => {
+  if (!hasTools(t, 'aws', 'bash')) return
+  const product = await startProduct(t)
+  const client = new kms.KMSClient(settingsOf(product))
+  const s3 = new S3Client({ ...settingsOf(product), forcePathStyle: true })
+  const create = async (name: string, input: kms.CreateKeyCommandInput = {}): Promise<string> => {
+    const arn = (await client.send(new kms.CreateKeyCommand(input))).KeyMetadata?.Arn ?? ''
+    await client.send(new kms.CreateAliasCommand({ AliasName: `alias/${name}`, TargetKeyId: arn }))
+    return arn
+  }
+  const encrypt = (KeyId: string) => client.send(new kms.EncryptCommand({ KeyId, Plaintext: HELLO }))
+  await encrypt(await create('open', { Policy: OPEN_POLICY }))
+  await create('idle', { KeySpec: 'ECC_NIST_P256', KeyUsage: 'SIGN_VERIFY' })
+  const [withData, inUse, retired] = [await create('with-data'), await create('in-use'), await create('retired')]
+  await s3.send(new CreateBucketCommand({ Bucket: 'books' }))
+  const object = { Bucket: 'books', Body: HELLO, ServerSideEncryption: 'aws:kms' } as const
+  await s3.send(new PutObjectCommand({ ...object, Key: 'ledger', SSEKMSKeyId: withData }))
+  await s3.send(new PutObjectCommand({ ...object, Key: 'under-a-managed-key' }))
+  for (const KeyId of [inUse, retired, 'alias/hsmlab']) await encrypt(KeyId)
+  for (const KeyId of [withData, inUse, retired]) await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId }))
+  await t.throwsAsync(encrypt('alias/in-use'), { name: 'KMSInvalidStateException' })
+  const [store] = (await client.send(new kms.DescribeCustomKeyStoresCommand({}))).CustomKeyStores ?? []
+  await client.send(new kms.DisconnectCustomKeyStoreCommand({ CustomKeyStoreId: store?.CustomKeyStoreId }))
+
+  const report = await until(
+    () => reportOf(product),
+    ({ findings }) =>
+      ['is DISCONNECTED', 'has refused'].every((text) => findings.some(({ message }) => message.includes(text))),
+  )
+  t.deepEqual(namesOf(report, OF_KMS), [
+    'deleting-key-in-use/alias/in-use',
+    'deleting-key-with-data/alias/with-data',
+    'key-store-disconnected/hsmlab',
+    'open-key-policy/alias/open',
+    'rotation-off/alias/open',
+    'unused-key/alias/idle',
+  ])
+  t.regex(findingNamed(report, 'deleting-key-with-data/alias/with-data').message, /the object s3:\/\/books\/ledger\.$/)
+  const { who, evidence } = findingNamed(report, 'deleting-key-in-use/alias/in-use')
+  t.regex(who, /arn:aws:iam::000000000000:root$/)
+  t.deepEqual(
+    evidence.map(({ reference }) => reference?.split('/')[0]),
+    ['kms', 'cloudtrail'],
+  )
+  t.deepEqual(
+    report.findings.flatMap((each) => each.evidence).filter(({ reference }) => reference === undefined),
+    [],
+  )
+  t.is(sarifErrors(await product.asked('audit', 'findings', '--sarif')), null)
+
+  for (const each of report.findings) if (OF_KMS.test(each.rule)) await runMend(t, product, each)
+  t.deepEqual(namesOf(await reportOf(product), OF_KMS), ['rotation-off/alias/in-use', 'rotation-off/alias/with-data'])
+  const { Policy = '' } = await client.send(
+    new kms.GetKeyPolicyCommand({
+      KeyId: findingNamed(report, 'open-key-policy/alias/open').subject.key,
+      PolicyName: 'default',
+    }),
+  )
+  t.like(JSON.parse(Policy), { Statement: [{ Action: 'kms:*' }, { Sid: "it's $(open) für `all`" }] })
+})
+
+test.serial('users that missed an HSM, and a cluster in one zone, are found and mended', async (t) => {
+  if (!hasTools(t, 'aws', 'bash')) return
+  const product = await startProduct(t)
+  const cli = cliOf(t, product)
+  const [, second, third] = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+  await cli(ADMIN, 'user create --username leaver --role crypto-user --password password1')
+  await succeeds(t, product, 'chaos', 'kill-hsm', third ?? '')
+  await cli(ADMIN, 'user create --username joiner --role crypto-user --password password1')
+  await cli(ADMIN, 'user delete --username leaver --role crypto-user')
+  await cli(ADMIN, 'user change-password --username user1 --role crypto-user --password password2')
+  await succeeds(t, product, 'chaos', 'heal')
+  await agreement(product, 3)
+  await until(
+    () => product.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
+    ({ text }) => text.match(/serial-number/g)?.length === 3,
+  )
+  const report = await reportOf(product)
+  t.deepEqual(
+    namesOf(report, /step/),
+    ['joiner', 'leaver', 'user1'].map((name) => `users-out-of-step/${name}`),
+  )
+  t.regex(findingNamed(report, 'users-out-of-step/joiner').message, new RegExp(`is missing on ${third}`))
+  for (const each of report.findings) if (each.rule === 'users-out-of-step') await runMend(t, product, each)
+  t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
+  t.notRegex((await product.cloudhsmCli(USER1, 'user', 'list')).text, /inconsistent|leaver/)
+
+  const cloudhsm = new CloudHSMV2Client(settingsOf(product))
+  const ClusterId = product.ready.clusters[0]?.clusterId
+  for (const HsmId of [second, third]) await cloudhsm.send(new DeleteHsmCommand({ ClusterId, HsmId: HsmId ?? '' }))
+  await agreement(product, 1)
+  await runMend(t, product, findingNamed(await reportOf(product), 'one-zone'))
+  await agreement(product, 2)
+  t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
+})
+
+test.serial('the page of findings works as it is written', async (t) => {
+  const product = await startProduct(t)
+  for (const heading of ['Find and mend', 'Accept findings', 'List all keys']) {
+    await followSection(t, product, 'docs/findings.md', heading)
+    await rm(join(product.data, 'page-findings'), { recursive: true, force: true })
+  }
+})
+
+test.serial('a released data folder is judged while stopped, and its old keys are not called unused', async (t) => {
+  if (!hasTools(t, 'tar')) return
+  const home = await unpacked(t, '0.2.0')
+  const stopped = await reportOf(home)
+  const extractable = ['away', 'released-ec', 'released-rsa'].map((label) => `extractable-key/${label}`)
+  t.deepEqual(namesOf(stopped, /key$/), [...extractable, 'unused-key/alias/signer'])
+  t.regex(stopped.notes.join(), /were not counted in this history, so 4 keys/)
+
+  const statusOf = async (...words: ReadonlyArray<string>) => (await home.hsmlab('audit', 'findings', ...words)).status
+  await writeFile(
+    home.file('accepted'),
+    Buffer.from('\u{feff}extractable-key/released-* # old\r\nextractable-key/away\r\none-zone\r\n', 'utf16le'),
+  )
+  t.is(await statusOf('--fail-on', 'high'), 4)
+  t.is(await statusOf('--fail-on', 'never'), 0)
+  t.is(await statusOf('--fail-on', 'medium', '--accepted', 'accepted'), 4)
+  const accepting = await home.hsmlab(
+    'audit',
+    'findings',
+    '--fail-on',
+    'high',
+    '--accepted',
+    'accepted',
+    '--sarif',
+    'out.sarif',
+  )
+  t.is(accepting.status, 0)
+  t.regex(accepting.text, /^accepted:3: one-zone matches no finding\.[^]* 3 accepted\.$/m)
+  const sarif = JSON.parse(await readFile(home.file('out.sarif'), 'utf8')) as object
+  t.is(sarifErrors(sarif), null)
+  t.not(sarifErrors({ ...sarif, runs: [{ results: [] }] }), null)
+  t.like(sarif, {
+    runs: [
+      {
+        results: [
+          {
+            ruleId: 'one-admin',
+            level: 'warning',
+            locations: [{ physicalLocation: { artifactLocation: { uri: 'accepted' } } }],
+          },
+        ],
+      },
+    ],
+  })
+  t.like(await home.hsmlab('audit', 'findings', '--key-manager', 'user2'), {
+    status: 1,
+    stderr: 'hsmlab: The key manager user2 is no crypto user of any cluster. Did you mean user1?\n',
+  })
+
+  await up(t, home)
+  const running = await reportOf(home)
+  t.deepEqual(running.findings, stopped.findings)
+  t.regex(running.notes.join(), /are counted since .* 4 keys/)
+})
+
+test.serial("the inventory has every kind of key, and CycloneDX's validator accepts it", async (t) => {
+  const product = await startProduct(t, '--mode', 'NON_FIPS')
+  const cli = cliOf(t, product)
+  const pair = (name: string) => `--public-label ${name}.pub --private-label ${name}`
+  await cli(USER1, 'key generate-symmetric aes --key-length-bytes 16 --label', 'say "hi"\u{1b}[2J')
+  await cli(USER1, 'key generate-symmetric generic-secret --key-length-bytes 48 --label mac')
+  await cli(USER1, 'key generate-symmetric aes --key-length-bytes 32 --label gone')
+  await cli(USER1, 'key delete --filter attr.label=gone')
+  await cli(USER1, `key generate-asymmetric-pair rsa --modulus-size-bits 2048 --public-exponent 65537 ${pair('rsa')}`)
+  await cli(USER1, `key generate-asymmetric-pair ec --curve ed25519 ${pair('ed')}`)
+  await cli(USER1, `key generate-asymmetric-pair ml-dsa --mldsa-algorithm ML-DSA-65 ${pair('pq')}`)
+  await cli(USER1, `key generate-asymmetric-pair ec --curve secp384r1 ${pair('ec')} --private-attributes sign=true`)
+  await cli(USER1, 'crypto sign ecdsa --key-filter attr.label=ec --hash-function sha384 --data aGk=')
+  const client = new kms.KMSClient(settingsOf(product))
+  const { KeyMetadata } = await client.send(
+    new kms.CreateKeyCommand({ KeySpec: 'ECC_SECG_P256K1', KeyUsage: 'SIGN_VERIFY' }),
+  )
+  await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/wallet', TargetKeyId: KeyMetadata?.Arn }))
+  await client.send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext: HELLO }))
+  await succeeds(t, product, 'clock', 'forward', '3d')
+  await product.stop()
+
+  const { keys } = await product.asked<Inventory>('audit', 'inventory', '--cyclonedx', 'cbom.json')
+  const rows = keys
+    .filter(({ type }) => type !== 'public-key')
+    .map(({ name, algorithm, owner, ageDays, lastUse }) => [
+      name,
+      algorithm.name,
+      algorithm.bits,
+      algorithm.isQuantumVulnerable,
+      owner,
+      ageDays,
+      lastUse?.operation,
+    ])
+  t.deepEqual(rows, [
+    ['say "hi"\u{1b}[2J', 'AES-128', 128, false, 'user1', 3, undefined],
+    ['mac', 'HMAC-384', 384, false, 'user1', 3, undefined],
+    ['rsa', 'RSA-2048', 2048, true, 'user1', 3, undefined],
+    ['ed', 'Ed25519', 256, true, 'user1', 3, undefined],
+    ['pq', 'ML-DSA-65', 15_616, false, 'user1', 3, undefined],
+    ['ec', 'EC secp384r1', 384, true, 'user1', 3, 'sign'],
+    ['alias/wallet', 'EC secp256k1', 256, true, '000000000000', 3, undefined],
+    ['alias/hsmlab', 'AES-256', 256, false, '000000000000', 3, 'Encrypt'],
+  ])
+  t.is(keys.at(-1)?.clusterId, product.ready.clusters[0]?.clusterId)
+  const { text } = await product.hsmlab('audit', 'inventory')
+  t.false(text.includes('\u{1b}'))
+  t.regex(text, /^12 keys\. A quantum computer would break 7\.$/m)
+
+  const cbom = await readFile(product.file('cbom.json'), 'utf8')
+  t.is(await cycloneDxErrors(cbom), null)
+  t.not(await cycloneDxErrors(cbom.replace('"secret-key"', '"secret"')), null)
+  type Component = Readonly<{
+    'bom-ref': string
+    cryptoProperties: { relatedCryptoMaterialProperties?: { algorithmRef: string } }
+  }>
+  const { components } = JSON.parse(cbom) as Readonly<{ components: ReadonlyArray<Component> }>
+  const refs = components.map((each) => each['bom-ref'])
+  const used = components.flatMap(
+    ({ cryptoProperties }) => cryptoProperties.relatedCryptoMaterialProperties?.algorithmRef ?? [],
+  )
+  t.is(new Set(refs).size, refs.length)
+  t.is(used.filter((ref) => refs.includes(ref)).length, keys.length)
+})
