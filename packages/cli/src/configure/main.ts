@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles, readInstanceFile, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
+import { clientFiles, readInstanceFile, readNamedFileIfAny, tryFile } from '@hsmlab/adapter-node/local'
 import {
   ClientConfiguration,
   initialConfiguration,
@@ -100,12 +100,10 @@ const copyCertificate = async (
 ): Attempt<void> => {
   const isNeeded =
     isOutside && local !== undefined && clusterId !== undefined && hsmCaFile === undefined && !existsSync(path)
-  const certificate = isNeeded
-    ? await clientFiles(local.dataDirectory)
-        .customerCa(clusterId)
-        .catch(() => undefined)
-    : undefined
-  return certificate === undefined ? E.right(undefined) : home.write(path, certificate)
+  if (!isNeeded) return E.right(undefined)
+  const certificate = await tryFile(`Cannot read the CA certificate of ${clusterId}`, () => clientFiles(local.dataDirectory).customerCa(clusterId))
+  if (E.isLeft(certificate)) return E.left(`${certificate.left}. Name its file with --hsm-ca-cert.`)
+  return certificate.right === undefined ? E.right(undefined) : home.write(path, certificate.right)
 }
 
 type Verb = keyof ReturnType<typeof configureSyntax>
