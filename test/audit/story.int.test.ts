@@ -4,6 +4,7 @@ import * as kms from '@aws-sdk/client-kms'
 import test from 'ava'
 import type { KeyStory } from '@hsmlab/inspect'
 import { checkedClient } from '../kms/clients.ts'
+import { actsIn, storyOf } from '../support/audit/key-story.ts'
 import { followSection } from '../support/page.ts'
 import { ADMIN, dataOf, makeHome, type Product, startProduct, USER1, type Words } from '../support/product.ts'
 import { run } from '../support/run.ts'
@@ -13,9 +14,6 @@ import { until } from '../support/until.ts'
 
 const shared = shareProduct(test)
 
-const story = (product: Product, ...args: Words) => product.asked<KeyStory>('audit', 'key', ...args)
-const told = ({ lines }: KeyStory) =>
-  lines.filter(({ kind, what }) => kind !== 'read' && what !== 'replicated').map(({ by, what }) => `${by} ${what}`)
 const as = (t: Parameters<typeof checkedClient>[0], { ready }: Product, accessKeyId = '000000000000') =>
   checkedClient(t, ready.endpoint, undefined, { accessKeyId })
 const entryOf = (proof: string) => Buffer.from(/^extra (.*)$/m.exec(proof)?.[1] ?? '', 'base64').toString()
@@ -73,9 +71,9 @@ test.serial(
     t.not((await wrap('attr.label=kek', filter)).status, 0)
     await cli('key', 'delete', '--filter', filter)
 
-    const found = await story(product, '=final')
+    const found = await storyOf(product, '=final')
     t.deepEqual(
-      [...new Set(told(found))].sort(),
+      [...new Set(actsIn(found))].sort(),
       ['changed', 'deleted', 'exported', 'generated', 'shared', 'wrap'].map((what) => `user1 ${what}`),
     )
     const detail = (what: string) => found.lines.find((line) => line.what === what)?.detail ?? ''
@@ -86,9 +84,9 @@ test.serial(
     t.like(found.keys, [{ algorithm: 'AES-256', id: '0a1b', hsms: [], sharedWith: ['alice'] }])
     const handle = made.key['key-reference']
     for (const name of ['draft', '0x0A1B', handle, String(Number(handle))])
-      t.deepEqual(await story(product, name), found, name)
+      t.deepEqual(await storyOf(product, name), found, name)
 
-    const kek = await story(product, 'kek')
+    const kek = await storyOf(product, 'kek')
     t.like(kek.dependants, [{ kind: 'wrapped key', name: `${handle} "=final"` }])
     t.like(kek.totals, [{ kind: 'use', by: 'user1', what: 'wrap', count: 1 }])
     t.regex((await product.hsmlab('replay', '--key', 'kek')).text, /generated +by user1 +reference hsm-\w+\/\d+/)
@@ -118,9 +116,9 @@ test.serial(
     const { status, text } = await product.hsmlab('audit', 'key', 'twin')
     t.is(status, 1)
     const [first = '', second = ''] = text.match(/cluster-\w+\/0x\w+/g) ?? []
-    t.is((await story(product, first)).keys[0]?.name, first.split('/')[1])
+    t.is((await storyOf(product, first)).keys[0]?.name, first.split('/')[1])
     await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${first.split('/')[1]}`)
-    t.like(await story(product, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
+    t.like(await storyOf(product, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
     t.regex(
       (await product.hsmlab('audit', 'key', 'twim')).text,
       /No key was ever called "twim"\. Did you mean "twin"\?/,
@@ -217,11 +215,11 @@ test.serial(
     await product.hsmlab('clock', 'forward', '8d')
     await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
     const whole = await until(
-      () => story(product, 'alias/old'),
+      () => storyOf(product, 'alias/old'),
       ({ totals }) => totals.length === 3,
     )
     const root = 'arn:aws:iam::000000000000:root'
-    t.deepEqual(told(whole), [
+    t.deepEqual(actsIn(whole), [
       `${root} created`,
       `${root} alias added`,
       `${GranteePrincipal} Encrypt`,
@@ -235,7 +233,7 @@ test.serial(
       whole.totals.map(({ detail }) => detail.split(':')[0]),
       ['AccessDenied', '', 'NotFoundException'],
     )
-    t.deepEqual(told(await story(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
+    t.deepEqual(actsIn(await storyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
 
     const csv = (await product.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
     t.is(csv.length, whole.lines.length + 1)
@@ -246,7 +244,7 @@ test.serial(
     }
 
     await product.stop()
-    t.deepEqual(await story(product, KeyId ?? ''), whole)
+    t.deepEqual(await storyOf(product, KeyId ?? ''), whole)
     await rm(join(product.data, 'cloudtrail-events'), { recursive: true })
     const damaged = await product.hsmlab('audit', 'key', 'old')
     t.is(damaged.status, 4)

@@ -10,6 +10,7 @@ import {
   paginateDescribeBackups,
 } from '@aws-sdk/client-cloudhsm-v2'
 import { until } from '../support/until.ts'
+import { actsIn, storyOf } from '../support/audit/key-story.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import type { Product } from '../support/product.ts'
 import { type ProductWithAwsCli, DEFAULT_ACCOUNT, subnetsIn } from './with-aws-cli.ts'
@@ -108,4 +109,12 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   await programs.asUser(...sign, '--input-file', file('message'), '--output-file', file('signature'))
   const verify = ['dgst', '-sha256', '-verify', publicKey, '-signature', file('signature'), file('message')]
   t.regex(await programs.openssl(...verify), /Verified OK/)
+
+  // The key in both clusters is one story.
+  const story = await storyOf(product, 'traveller')
+  t.deepEqual([...new Set(actsIn(story))].sort(), [' restored', 'user1 deleted', 'user1 generated', 'user1 sign'])
+  const holders = story.keys.flatMap((key) =>
+    key.kind === 'hsm' && key.algorithm.endsWith('private key') ? [[key.clusterId, key.hsms.length]] : [],
+  )
+  t.deepEqual(Object.fromEntries(holders), { [clusterId]: 0, [ClusterId]: 2 })
 }

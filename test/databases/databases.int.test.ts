@@ -1,6 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
+import { storyOf } from '../support/audit/key-story.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { CANARY, databaseTools, hasBytes, untilSaid } from './database-tools.ts'
@@ -32,6 +33,9 @@ test.serial('RDS: psql writes and reads, and the key is taken away and given bac
   t.is(await aws('rds', 'wait', 'db-instance-available', ...named), '')
   const [address, ...more] = (await described('[Endpoint.Address, Endpoint.Port, KmsKeyId]')).split('\t')
   t.deepEqual(more, [String(port), key])
+  const { dependants, totals } = await storyOf(product, key)
+  t.deepEqual(dependants, [{ kind: 'database', name: await described('DBInstanceArn') }])
+  t.regex(totals[0]?.through ?? '', /^rds\./)
 
   const url = `owner:pass-word-1@${address}:${port}/shop`
   t.is(await sql(url, ...WRITE), CANARY)

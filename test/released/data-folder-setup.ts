@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
 import type { ExecutionContext } from 'ava'
+import { actsIn, storyOf } from '../support/audit/key-story.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
@@ -72,10 +73,30 @@ const backupCount = async ({ ready }: Product): Promise<number> => {
   return Backups.length
 }
 
+/** Before this release has run on the folder. */
+const keysHaveStories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
+  const gone = await storyOf(home, 'gone')
+  t.deepEqual(actsIn(gone), ['user1 generated', 'user1 deleted', 'user1 deleted', 'user1 deleted'])
+  t.is(gone.usesCountedSinceMicros, null)
+  await succeeds(t, home, 'audit', 'key', release === '0.1.0' ? 'released-aes' : 'alias/hsmlab', '--bundle', 'story')
+  await succeeds(t, home, 'audit', 'check', 'story')
+  if (release === '0.1.0') return
+  const { lines, dependants } = await storyOf(home, 'alias/rotated')
+  t.deepEqual(
+    lines.filter(({ kind }) => kind === 'change').map(({ reference, what }) => `${reference} ${what}`),
+    ['cloudtrail/13 created', 'cloudtrail/14 alias added', 'cloudtrail/16 rotated', 'cloudtrail/18 granted'],
+  )
+  t.deepEqual(
+    dependants.map(({ kind }) => kind),
+    ['object', 'snapshot'],
+  )
+}
+
 export const opensWhole = async (t: ExecutionContext, release: string, words: Words): Promise<void> => {
   if (!hasTools(t, 'tar')) return
   const home = await unpacked(t, release)
   await succeeds(t, home, 'replay', '--verify')
+  await keysHaveStories(t, home, release)
   const product = { ...home, ...(await up(t, home, ...words)) }
   t.like(product.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
   await agreement(home, 3)
@@ -87,6 +108,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, words: Wo
   const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, home, programs)
   t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+  t.regex((await home.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
   if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
 
   await makeKey(t, home, 'later')

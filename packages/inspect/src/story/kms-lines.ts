@@ -95,7 +95,7 @@ const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
 }
 
 /**
- * The changes of a KMS key. One that a call made has that call's event as its reference. Others have the record in KMS's log:
+ * The changes of a KMS key. One that a call made has the time and the reference of that call's event. Others have the record in KMS's log:
  * those of fixtures, and what KMS does by itself. `calls`: oldest first.
  */
 export const kmsLines = ({ key, steps }: KmsKeyHistory, calls: ReadonlyArray<ChangeCall>): ReadonlyArray<StoryLine> => {
@@ -105,7 +105,7 @@ export const kmsLines = ({ key, steps }: KmsKeyHistory, calls: ReadonlyArray<Cha
     if (words === undefined) return []
     const call = finder.take(step, words.calls)
     const { by, through } = call ?? (step.call === undefined ? { by: '', through: 'KMS' } : callerOf(step.call))
-    const [{ atMicros }, { reference }] = [step, call ?? step]
+    const { atMicros, reference } = call ?? step
     const { what, detail = '' } = words
     return [{ atMicros, reference, kind: 'change', key: key.arn, by, through, what, detail, count: 1 }]
   })

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type FoundKey, findKey } from '../keys/find-key.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
+import type { Reference } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { isWithin, type Span } from '../replay/when.ts'
@@ -24,7 +25,13 @@ const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<StoryDep
   return [...wrapped.values()]
 }
 
-export const byTime = (a: StoryLine, b: StoryLine): number => a.atMicros - b.atMicros
+const numberIn = (reference: Reference): number => Number(reference.slice(reference.indexOf('/') + 1))
+
+const isEvent = ({ reference }: StoryLine): boolean => reference.startsWith('cloudtrail/')
+
+/** Events of CloudTrail that were written together have one time: their numbers tell their order. */
+export const byTime = (a: StoryLine, b: StoryLine): number =>
+  a.atMicros - b.atMicros || (isEvent(a) && isEvent(b) ? numberIn(a.reference) - numberIn(b.reference) : 0)
 
 /** Puts a story together. The lines of `beyond` are those of the span already. */
 export const tellStory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Beyond): KeyStory => {

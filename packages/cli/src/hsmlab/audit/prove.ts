@@ -99,7 +99,7 @@ const asked = (
   if (since !== undefined) return proveGrowth(dataDirectory, since, until)
   if (hsm !== undefined && record !== undefined) return proveRecord(dataDirectory, { log: hsm, index: record })
   return invalid(
-    'Name a record by its reference or with --hsm HSM --record N, or an earlier checkpoint with --since FILE.',
+    'Name a record with --hsm HSM --record N or by its reference, or an earlier checkpoint with --since FILE.',
   )
 }
 

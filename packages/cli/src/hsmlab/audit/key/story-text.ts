@@ -16,8 +16,8 @@ import {
 /** Rows of a table, without `--all`. */
 const ROWS_MAX = 40
 
-const tableText = ({ title, columns, rows }: Table, leftOut = 0, which = ''): string => {
-  if (rows.length === 0) return `${title}: nothing`
+const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut = 0, which = ''): string => {
+  if (rows.length === 0) return `${title}: ${empty}`
   const table = textTable([columns.map((column) => column.toUpperCase()), ...rows.map((row) => row.map(visible))], '  ')
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
 }

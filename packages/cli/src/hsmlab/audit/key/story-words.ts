@@ -5,6 +5,8 @@ import { timeText } from '../report/words.ts'
 
 export type Table = Readonly<{
   title: string
+  /** What to say if there are no rows. */
+  empty?: string
   columns: ReadonlyArray<string>
   rows: ReadonlyArray<ReadonlyArray<string>>
 }>
@@ -12,6 +14,14 @@ export type Table = Readonly<{
 const NAMESAKES_MAX = 5
 
 const deletedText = (micros: number | undefined): string => (micros === undefined ? '' : `deleted ${timeText(micros)}`)
+
+/** Where records are missing, no rows do not mean that nothing happened. */
+const emptyText = (story: KeyStory): string => {
+  const isUncounted = story.usesCountedSinceMicros === null && story.keys[0]?.kind === 'hsm'
+  return isUncounted || lackTexts(story).length > 0 ? 'nothing in the records that there are' : 'nothing'
+}
+
+const isPublic = (key: StoryHsmKey | StoryKmsKey): boolean => key.kind === 'hsm' && key.algorithm.endsWith('public key')
 
 const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
 
@@ -25,7 +35,7 @@ const hsmKeyWords = (key: StoryHsmKey): readonly [string, string] => {
       id === '' ? '' : `id ${id}`,
       `owner ${owner}`,
       sharedWith.length === 0 ? '' : `shared with ${sharedWith.join(' and ')}`,
-      attributes['CKA_EXTRACTABLE'] === true && !algorithm.endsWith('public key') ? 'extractable' : '',
+      attributes['CKA_EXTRACTABLE'] === true && !isPublic(key) ? 'extractable' : '',
       deletedText(deletedAtMicros),
       hsms.length === 0 ? nowhere : `on ${hsms.join(' ')}`,
     ),
@@ -60,7 +70,7 @@ const whoText = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::/, '')
 
 /** Says which half of a pair a line is about. */
 const whatOf = ({ keys }: KeyStory): ((line: Pick<StoryLine, 'key' | 'what'>) => string) => {
-  const publicKeys = keys.flatMap((key) => (key.kind === 'hsm' && key.algorithm.endsWith('public key') ? key.name : []))
+  const publicKeys = keys.filter(isPublic).map(({ name }) => name)
   const hasOthers = publicKeys.length < keys.length
   return ({ key, what }) => (hasOthers && publicKeys.includes(key) ? `${what} (public key)` : what)
 }
@@ -78,7 +88,12 @@ export const lineTable = (story: KeyStory, title: string, lines: ReadonlyArray<S
       detail,
     ]
   })
-  return { title, columns: ['Time (UTC)', 'Reference', 'Who', 'Through', 'What', 'Detail'], rows }
+  return {
+    title,
+    empty: emptyText(story),
+    columns: ['Time (UTC)', 'Reference', 'Who', 'Through', 'What', 'Detail'],
+    rows,
+  }
 }
 
 export const TOTAL_COLUMNS = ['Who', 'Through', 'What', 'Times', 'First', 'Last', 'Last reference'] as const
@@ -93,15 +108,22 @@ export const totalTable = (story: KeyStory, kind: 'use' | 'refusal'): Table => {
   const what = whatOf(story)
   const rows = story.totals.filter((total) => total.kind === kind).map((total) => totalCells(total, what(total)))
   return kind === 'use'
-    ? { title: 'Used', columns: TOTAL_COLUMNS, rows }
-    : { title: 'Refused', columns: [...TOTAL_COLUMNS, 'Why'], rows }
+    ? { title: 'Used', empty: emptyText(story), columns: TOTAL_COLUMNS, rows }
+    : { title: 'Refused', empty: emptyText(story), columns: [...TOTAL_COLUMNS, 'Why'], rows }
 }
 
 export const changesOf = ({ lines }: KeyStory): ReadonlyArray<StoryLine> =>
   lines.filter(({ kind }) => kind === 'change' || kind === 'export')
 
-export const dependantTable = ({ keys }: KeyStory, dependants: ReadonlyArray<StoryDependant>): Table => ({
-  title: keys[0]?.deletedAtMicros === undefined ? 'Would be lost with it' : 'Lost with it',
+/** A KMS key decides for its key in the HSMs. A public key protects nothing. */
+const isGone = ({ keys }: KeyStory): boolean =>
+  (keys[0]?.kind === 'kms' ? keys.slice(0, 1) : keys).every(
+    (key) => key.deletedAtMicros !== undefined || (keys.length > 1 && isPublic(key)),
+  )
+
+export const dependantTable = (story: KeyStory, dependants: ReadonlyArray<StoryDependant>): Table => ({
+  empty: story.broken.length === 0 ? 'nothing' : emptyText(story),
+  title: isGone(story) ? 'Lost with it' : 'Would be lost with it',
   columns: ['What', 'Name', 'Reference'],
   rows: dependants.map(({ kind, name, reference = '' }) => [kind, name, reference]),
 })
@@ -111,10 +133,12 @@ export const periodText = ({ fromMicros, toMicros }: Pick<KeyStory, 'fromMicros'
 
 type Limits = Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
-export const countedText = ({ usesCountedSinceMicros: since }: Limits): string =>
-  since === null
+export const countedText = ({ usesCountedSinceMicros: since, broken }: Limits): string => {
+  if (broken.some(({ log }) => log === 'key-uses')) return 'Uses by PKCS#11 are not all known: their log is damaged.'
+  return since === null
     ? 'Uses by PKCS#11 are not on record in this data folder. They are counted from the first start of 0.3.0 or later.'
     : `Uses by PKCS#11 are counted since ${timeText(since)}, by the minute. This is beyond AWS: CloudHSM logs none.`
+}
 
 /** What the answer lacks. */
 export const lackTexts = ({ gaps, broken }: Limits): ReadonlyArray<string> => [

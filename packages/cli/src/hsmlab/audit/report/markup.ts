@@ -49,7 +49,7 @@ const cell = (text: string): Markup =>
   html`<td class="${text.length > UNBROKEN_MAX ? 'key' : 'user'}">${person(text)}</td>`
 
 /** A table of texts under its title. */
-export const wordsTable = ({ title, columns, rows }: Table): Markup => {
+export const wordsTable = ({ title, empty = 'nothing', columns, rows }: Table): Markup => {
   const shown = rows.slice(0, ROWS_MAX).map(
     (row) =>
       html`<tr>
@@ -57,7 +57,7 @@ export const wordsTable = ({ title, columns, rows }: Table): Markup => {
       </tr>`,
   )
   return html`<h2>${title}</h2>
-    ${table(columns, shown, 'Nothing.', rows.length)}`
+    ${table(columns, shown, `There is ${empty}.`, rows.length)}`
 }
 
 export const notes = (texts: ReadonlyArray<string>): ReadonlyArray<Markup> =>
