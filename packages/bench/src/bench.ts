@@ -9,6 +9,7 @@ import type { Figures, HandshakeRate } from './figures.ts'
 import { keyInFile, keyOfEngine, keyOfProvider } from './key-places.ts'
 import { loadGenerator } from './load.ts'
 import { fullLoad, measureHalfLoad } from './measure-half-load.ts'
+import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
 import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts'
 import { measureKms } from './measure-kms.ts'
@@ -151,6 +152,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   await embedded.stop()
   say('replay …\n')
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
+  const counting = await measureCounting(join(folder, 'counting'))
   say('the story of a key …\n')
   const story = await measureStory(join(folder, 'story'), quick ? STORY_EVENTS / 10 : STORY_EVENTS)
   say('a cluster full of keys …\n')
@@ -177,6 +179,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     zoneCut,
     replay,
     story,
+    counting,
     kms,
     s3,
     databases,

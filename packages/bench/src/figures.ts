@@ -67,6 +67,9 @@ export type ZoneLoss = Readonly<{
  */
 export type ReplaySpeed = Readonly<{ events: number; sessions: number; mixed: number; keys: number }>
 
+/** Processor time to count one use of a key, and to write one key's count. */
+export type CountingCost = Readonly<{ useMicros: number; writeMicros: number }>
+
 /** `hsmlab audit key` among `events` of CloudTrail, of which `uses` are the key's. `peakBytes`: the command's resident memory. */
 export type StorySpeed = Readonly<{ events: number; uses: number; millis: number; peakBytes: number }>
 
@@ -172,6 +175,7 @@ export type Figures = Readonly<{
   largeCluster: LargeCluster
   replay: ReplaySpeed
   story: StorySpeed
+  counting: CountingCost
   memoryPerThousandKeysBytes: number
 }>
 

@@ -159,6 +159,15 @@ const machineText = ({ cores, processor, node, loadBefore, stolen }: Machine): s
 export const runningFiguresText = (figures: RunningFigures): string =>
   [textTable(lossRows(figures)), '', machineText(figures.machine)].join('\n')
 
+const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): ReadonlyArray<string> => {
+  const one = rates.find(({ operation, workers }) => operation === 'ecdsa' && workers === 1)?.ownModule?.p50Micros
+  const share = one === undefined ? '' : `, ${((100 * useMicros) / one).toFixed(2)} % of a P-256 signature`
+  return [
+    'Counting a use of a key',
+    `${useMicros.toFixed(2)} µs${share}; ${whole(writeMicros)} µs for a write, every 2 s`,
+  ]
+}
+
 /** All figures as text. */
 export const figuresText = (figures: Figures): string => {
   const { machine, rounds, secondsEach, rates, readyMillis, ownProgram, replay, story, publish } = figures
@@ -189,6 +198,7 @@ export const figuresText = (figures: Figures): string => {
       `A key's story among ${whole(story.events)} events`,
       `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
     ],
+    countingRow(figures),
     ['Resident memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
       ? []

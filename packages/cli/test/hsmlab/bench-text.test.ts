@@ -18,6 +18,7 @@ const figures: Figures = {
   databases: [],
   manyKeys: [],
   largeCluster: { hsms: 28, addMillis: 200, signaturesPerSecond: 2000, failed: 0, residentBytes: 0 },
+  counting: { useMicros: 1, writeMicros: 1 },
   story: { events: 1, uses: 1, millis: 1, peakBytes: 1 },
   replay: { events: 1, sessions: 1, mixed: 1, keys: 1 },
   memoryPerThousandKeysBytes: 0,

@@ -8,7 +8,8 @@ import {
   quorumPolicyOf,
   type UserRecord,
 } from '@hsmlab/domain/hsm'
-import { algorithmText, handleText, hexOf, labelText } from '../keys/hsm-key.ts'
+import { hsmAlgorithm } from '../inventory/algorithms.ts'
+import { handleText, hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
 /** HSMs do not synchronize users and settings. CloudHSM CLI has this word for what they disagree on. */
@@ -41,7 +42,7 @@ const keyItem = (within: string, record: KeyRecord): Item => {
   const label = labelText(CKA_LABEL)
   const fields = {
     label,
-    algorithm: algorithmText(record),
+    algorithm: hsmAlgorithm(record.fixed).name,
     class: cliName(fixed.CKA_CLASS),
     owner,
     id: CKA_ID === '' ? '' : `0x${hexOf(CKA_ID)}`,

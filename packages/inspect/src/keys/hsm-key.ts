@@ -1,4 +1,3 @@
-import { curveOfEcParams, isEd25519Params, ML_DSA_PARAMETER_SETS } from '@hsmlab/crypto'
 import type { KeyOrigin, KeyRecord, MutableAttributes } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
 import { bytesToHex } from '@noble/hashes/utils.js'
@@ -71,24 +70,3 @@ export const labelText = (label: Base64): string => utf8Text(fromBase64(label)) 
 /** Empty for a session key. */
 export const labelOf = ({ record }: Pick<HsmKey, 'record'>): string =>
   record === undefined ? '' : labelText(record.mutable.CKA_LABEL)
-
-/** Such as `AES-256`, `RSA-2048`, `EC secp256r1` or `ML-DSA-65`. */
-export const algorithmText = ({ fixed }: KeyRecord): string => {
-  const bits = (fixed.CKA_VALUE_LEN ?? 0) * 8
-  switch (fixed.CKA_KEY_TYPE) {
-    case 'CKK_AES':
-      return `AES-${bits}`
-    case 'CKK_DES3':
-      return '3DES'
-    case 'CKK_GENERIC_SECRET':
-      return `generic secret of ${bits} bits`
-    case 'CKK_RSA':
-      return `RSA-${fixed.CKA_MODULUS_BITS ?? 0}`
-    case 'CKK_CLOUDHSM_ML_DSA':
-      return ML_DSA_PARAMETER_SETS[(fixed.CKA_CLOUDHSM_PARAMETER_SET ?? 0) - 1] ?? 'ML-DSA'
-    case 'CKK_EC': {
-      const named = fixed.CKA_EC_PARAMS === undefined ? new Uint8Array(0) : fromBase64(fixed.CKA_EC_PARAMS)
-      return isEd25519Params(named) ? 'Ed25519' : `EC ${curveOfEcParams(named) ?? ''}`
-    }
-  }
-}

@@ -1,6 +1,7 @@
 import { keyStateOf, type KmsState } from '@hsmlab/aws-kms'
 import { sharedWith } from '@hsmlab/domain/hsm'
-import { algorithmText, handleText, hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
+import { hsmAlgorithm } from '../inventory/algorithms.ts'
+import { handleText, hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import type { StoryHsmKey, StoryKmsKey } from './story.ts'
 
@@ -17,7 +18,8 @@ export const describedHsmKey = (key: HsmKey): StoryHsmKey => {
     clusterId,
     label: labelOf(key),
     id: record === undefined ? '' : hexOf(record.mutable.CKA_ID),
-    algorithm: record === undefined ? 'session key' : `${algorithmText(record)}${HALF[record.fixed.CKA_CLASS]}`,
+    algorithm:
+      record === undefined ? 'session key' : `${hsmAlgorithm(record.fixed).name}${HALF[record.fixed.CKA_CLASS]}`,
     owner: record?.owner ?? made?.by ?? '',
     sharedWith: record === undefined ? [] : sharedWith(record),
     attributes: Object.fromEntries(Object.entries({ ...record?.fixed, ...record?.mutable }).filter(isPlain)),

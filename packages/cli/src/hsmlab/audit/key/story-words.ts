@@ -17,11 +17,13 @@ const deletedText = (micros: number | undefined): string => (micros === undefine
 
 /** Where records are missing, no rows do not mean that nothing happened. */
 const emptyText = (story: KeyStory): string => {
-  const isUncounted = story.usesCountedSinceMicros === null && story.keys[0]?.kind === 'hsm'
+  const isUncounted = story.keys[0]?.kind === 'hsm' && (story.usesCountedSinceMicros === null || isSessionKey(story))
   return isUncounted || lackTexts(story).length > 0 ? 'nothing in the records that there are' : 'nothing'
 }
 
 const isPublic = (key: StoryHsmKey | StoryKmsKey): boolean => key.kind === 'hsm' && key.algorithm.endsWith('public key')
+
+const isSessionKey = ({ keys: [key] }: KeyStory): boolean => key?.kind === 'hsm' && key.algorithm === 'session key'
 
 const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
 
@@ -154,6 +156,7 @@ export const notesOf = (story: KeyStory): ReadonlyArray<string> => {
     ...(namesakes.length === 0
       ? []
       : [`Other keys have or had this name: ${namesakes.slice(0, NAMESAKES_MAX).join(', ')}${more}`]),
+    ...(isSessionKey(story) ? ['The uses of all session keys are counted together. See: hsmlab audit report'] : []),
     ...lackTexts(story),
   ]
 }
