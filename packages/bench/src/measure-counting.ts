@@ -2,6 +2,7 @@ import { levelLogStorage } from '@hsmlab/adapter-leveldb'
 import { opensslPrimitives, systemClock } from '@hsmlab/adapter-node'
 import { openKeyUses } from '@hsmlab/client-proxy/key-uses'
 import type { CountingCost } from './figures.ts'
+import { quiet } from './measure-publish.ts'
 
 const USES = 2_000_000
 const WRITES = 200
@@ -17,7 +18,7 @@ const microsEach = async (times: number, work: () => Promise<void>): Promise<num
 
 /** Measures the counting of key uses alone, in this process: its cost is too small to show in a rate of signatures. */
 export const measureCounting = async (folder: string): Promise<CountingCost> => {
-  const env = { primitives: opensslPrimitives(), clock: systemClock, logger: { log: () => undefined } }
+  const env = { primitives: opensslPrimitives(), clock: systemClock, logger: quiet }
   const uses = await openKeyUses({ ...env, ...levelLogStorage(folder), create: true }, new Uint8Array(32))
   const count = uses.counter.of({ clusterId: 'cluster-aaaaaaaaaaa', user: 'user1', program: 'signer' })
   const useMicros = await microsEach(USES, async () => {

@@ -9,7 +9,7 @@ const EVENT_BYTES = 1000
 const RUN_EVENTS = 64
 const STREAM = subject('log.cluster-benchmarking.us-east-1a.hsm-benchmarking')
 
-const quiet: Logger = { log: () => undefined, with: () => quiet }
+export const quiet: Logger = { log: () => undefined, with: () => quiet }
 
 /** Measures the events per second that a NATS server with `sync_interval: always` accepts, by events per message. */
 export const measurePublish = async (
