@@ -62,11 +62,11 @@ const describedCalls = async (t: ExecutionContext, parser: string) => {
     t.true(ajv.validate(at(part, 'content', 'application/json', 'schema'), value), ajv.errorsText())
   }
   const called = new Set<string>()
-  const call = async (id: keyof ApiOperations, given?: Json, what = ''): Promise<Json> => {
+  const call = async (id: keyof ApiOperations, given?: Json, what = '', query = ''): Promise<Json> => {
     const { method, path } = API_OPERATIONS[id]
     const operation = at(description, 'paths', path, method.toLowerCase())
     if (given !== undefined) fits(at(operation, 'requestBody'), given)
-    const { status, body } = await ask(method, path.replace('{what}', what), given)
+    const { status, body } = await ask(method, path.replace('{what}', what) + query, given)
     t.is(status, 200, JSON.stringify(body))
     fits(at(operation, 'responses', '200'), body)
     called.add(id)
@@ -102,6 +102,12 @@ test.serial('the description is valid OpenAPI, and every operation does what it 
   const { done } = await call('forwardClock', { millis })
   t.true(JSON.stringify(done).includes(KeyId))
   t.true(Number((await call('getClock'))['aheadMicros']) > (millis - 60_000) * 1000)
+  const query = new URLSearchParams({ name: KeyId, fromMicros: String((Date.now() - 3_600_000) * 1000) })
+  t.like(await call('getKeyStory', undefined, '', `?${query.toString()}`), {
+    story: { keys: [{ state: 'Deleted' }] },
+    omitted: { lines: 0 },
+  })
+  t.like(await call('listFindings'), { omitted: { findings: 0 } })
   t.deepEqual([...called].toSorted(), Object.keys(API_OPERATIONS).toSorted())
 })
 
@@ -117,6 +123,10 @@ test.serial('a wrong request gets its status, a code and a reason, and changes n
     [['POST', '/v1/faults', { ...kill, zone: 'eu-west-1a' }], 400, 'ZoneUnknown', /there are us-east-1a/],
     [['POST', '/v1/faults', { fault: 'kill-service', service: 'proxy' }], 409, 'NotPossibleHere', /--nats/],
     [['POST', '/v1/clock/forward', {}], 400, 'InvalidArgument', /millis must be/],
+    [['GET', '/v1/key-story'], 400, 'InvalidArgument', /name must be/],
+    [['GET', '/v1/key-story?name=100%'], 400, 'InvalidArgument', /%25/],
+    [['GET', '/v1/key-story?name=alias%2Fno+such'], 404, 'KeyUnknown', /alias\/no such/],
+    [['GET', '/v1/findings?atMicros=today'], 400, 'InvalidArgument', /atMicros must be/],
     [['GET', '/v1/recording?from=x'], 400, 'InvalidArgument', /from must be/],
     [['DELETE', '/v1/faults?id=f1'], 400, 'InvalidArgument', /no query/],
     [['DELETE', '/v1/faults/f999'], 404, 'NothingToHeal', /f999/],

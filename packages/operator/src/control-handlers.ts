@@ -21,6 +21,7 @@ import type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  HistoryReader,
   LogOwner,
   ProxyHandle,
   HsmNodeHandle,
@@ -55,6 +56,7 @@ export type OperatorParts = Readonly<{
   logOwners: ReadonlyArray<LogOwner>
   dueWork: ReadonlyArray<DueWorkHandle>
   awsCalls: AwsCallReader
+  history: HistoryReader
   /** Of the services that programs call. */
   recorders: ReadonlyArray<ProgramCallRecorder>
   refusals: ReadonlyArray<RefusalSource>
@@ -174,6 +176,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     ...logHandlers(everyLog, parts.engine),
     ...auditHandlers(parts.audit),
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
+    keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),
+    findings: (params, { onGone }) => parts.history('findings', params, onGone),
     calls: () => proxy.calls(),
     refusals: joinedRefusals(parts.clock, parts.refusals),
     ...joinedRecorder(parts.recorders),

@@ -26,6 +26,7 @@ export type {
   FixtureMaker,
   LogOwner,
   ProxyHandle,
+  HistoryReader,
   ScenarioRunner,
   HsmNodeHandle,
   ServiceHandle,

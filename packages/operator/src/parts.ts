@@ -10,6 +10,7 @@ import type {
   AuditRepair,
   AuditStream,
   AwsCallMethods,
+  HistoryMethods,
   CallMethods,
   Fault,
   FaultState,
@@ -136,6 +137,13 @@ export interface ScenarioRunner {
   /** Resolves to the report. `onGone` is given what ends the scenario early. */
   readonly run: (name: string, tell: (line: string) => void, onGone: (stop: () => void) => void) => Answer<unknown>
 }
+
+/** Answers questions that read all logs. `onGone` is given what ends the work early. */
+export type HistoryReader = <Name extends keyof HistoryMethods>(
+  method: Name,
+  params: ParamsOf<HistoryMethods[Name]>,
+  onGone: (stop: () => void) => void,
+) => Answer<ResultOf<HistoryMethods[Name]>>
 
 /** Reads the records of AWS calls. */
 export interface AwsCallReader {

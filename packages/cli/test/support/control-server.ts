@@ -91,6 +91,8 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   },
   scenarios: notHere,
   runScenario: notHere,
+  keyStory: notHere,
+  findings: notHere,
   chaosInject: async (params) => {
     shown.asked.push(params)
     const { fault } = params

@@ -126,6 +126,7 @@ export const startSimulatedCluster = async ({
     dueWork: [],
     recorders: [],
     refusals: [localRefusals('client-proxy', { all: () => refusals() })],
+    history: refuse,
     awsCalls: { awsCalls: refuse, logStatus: refuse },
     metrics: [
       () => {

@@ -29,9 +29,11 @@ const STATUSES: Readonly<Record<string, number>> = {
   OriginRefused: 403,
   NotFound: 404,
   NothingToHeal: 404,
+  KeyUnknown: 404,
   MethodNotAllowed: 405,
   ConnectionClosed: 503,
   ServiceAway: 503,
+  TooManyQuestions: 503,
 }
 
 const json = (status: number, value: unknown, headers: HttpResponse['headers'] = {}): HttpResponse => ({
@@ -52,6 +54,15 @@ const refuse = ({ code, message }: LocalError, headers?: HttpResponse['headers']
 const isAt = ({ path: pattern }: ApiOperation, path: string): boolean =>
   pattern === path || (pattern.endsWith(WHAT) && pattern === path.replace(/\/[\w-]+$/, `/${WHAT}`))
 
+/** A value of a query, as forms and URLSearchParams write it. */
+const unescaped = (word: string): string | undefined => {
+  try {
+    return decodeURIComponent(word.replaceAll('+', ' '))
+  } catch {
+    return undefined
+  }
+}
+
 const readGiven = async (
   { path, query, body }: ApiOperation,
   incoming: HttpIncoming,
@@ -66,11 +77,14 @@ const readGiven = async (
   const pairs = (incoming.query ?? '').split('&').filter((pair) => pair !== '')
   // `DELETE /v1/faults?id=f1` must not heal all faults.
   if (query === undefined) return pairs.length === 0 ? E.right({}) : invalid(`${path} takes no query.`)
-  const values = pairs.map((pair): readonly [string, unknown] => {
-    const [key = '', word = ''] = pair.split('=')
+  const values: Array<readonly [string, unknown]> = []
+  for (const pair of pairs) {
+    const [key = '', ...rest] = pair.split('=')
+    const word = unescaped(rest.join('='))
+    if (word === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
     const param = Object.hasOwn(query, key) ? query[key] : undefined
-    return [key, param === undefined ? word : valueFromWord(param, word)]
-  })
+    values.push([key, param === undefined ? word : valueFromWord(param, word)])
+  }
   return E.right(Object.fromEntries(values))
 }
 

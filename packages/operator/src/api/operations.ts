@@ -64,6 +64,14 @@ export const apiOperations = (
   },
   startRecording: () => handlers.startRecording({}, collecting()),
   stopRecording: () => handlers.stopRecording({}, collecting()),
+  getKeyStory: async (given) => {
+    const wrong = complaint(API_OPERATIONS.getKeyStory.query, { name: undefined, ...given })
+    return wrong === undefined ? handlers.keyStory({ ...given, name: String(given['name']) }, collecting()) : invalid(wrong)
+  },
+  listFindings: async (given) => {
+    const wrong = complaint(API_OPERATIONS.listFindings.query, given)
+    return wrong === undefined ? handlers.findings(given, collecting()) : invalid(wrong)
+  },
   getRecording: async (given) => {
     const wrong = complaint(API_OPERATIONS.getRecording.query, given)
     return wrong === undefined ? handlers.recordedCalls(given, collecting()) : invalid(wrong)

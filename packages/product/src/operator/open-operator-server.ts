@@ -11,6 +11,7 @@ import { instanceVariables } from '../instance/instance-variables.ts'
 import type { Shown } from '../part/shown.ts'
 import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { historyReader } from './history-reader.ts'
 import { holdWrites } from './hold-writes.ts'
 import { scenarioRunner } from './scenario-runner.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
@@ -80,6 +81,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     readyMadeLogins: READY_MADE_LOGINS,
     stop: part.stop,
     holdWrites: way === 'compose' ? undefined : (pid) => holdWrites(part.root, pid),
+    history: historyReader(part.root),
     scenarios: way === 'compose' ? undefined : scenarioRunner(part.root),
   })
   const control = await listenOnUnixSocket(controlSocket, (connection) =>

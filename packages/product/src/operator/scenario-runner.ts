@@ -1,33 +1,22 @@
-import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { text } from 'node:stream/consumers'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { findAbove, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { ScenarioRunner } from '@hsmlab/operator'
+import { outputOf, startHsmlab } from './start-hsmlab.ts'
 
 const Listed = t.type({ scenarios: t.readonlyArray(t.strict({ name: t.string, description: t.string })) })
 const Problem = t.strict({ code: t.string, message: t.string })
 const Refused = t.union([t.type({ error: Problem }), t.type({ runs: t.tuple([t.type({ problem: Problem })]) })])
 
-/** `hsmlab`, started by its path: the product imports no command line. */
-const start = (words: ReadonlyArray<string>): ChildProcess =>
-  spawn(process.execPath, [findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs'), ...words], {
-    env: { ...MEMORY_ENVIRONMENT, ...process.env, NO_COLOR: '1' },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
-
-const outputOf = ({ stdout }: ChildProcess): Promise<string> => (stdout === null ? Promise.resolve('') : text(stdout))
-
 /** Runs scenarios on the product of a data folder, each as a process of its own. */
 export const scenarioRunner = (root: string): ScenarioRunner => ({
   list: async () => {
-    const listed = Listed.decode(parseJson(await outputOf(start(['chaos', 'scenarios', '--json']))))
+    const listed = Listed.decode(parseJson(await outputOf(startHsmlab(['chaos', 'scenarios', '--json']))))
     return E.isRight(listed)
       ? E.right(listed.right.scenarios)
       : E.left({ code: 'NoScenarios', message: 'The scenarios of hsmlab cannot be listed.' })
@@ -37,7 +26,7 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
     try {
       const report = join(folder, 'report.json')
       const paths = ['--json-report', report, '--html', join(folder, 'report.html')]
-      const child = start(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
+      const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
       // It heals its faults before it ends.
       onGone(() => void child.kill('SIGINT'))
       if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', tell)

@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import type { OwnKey } from '@hsmlab/aws-front'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
+import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import { READY_MADE } from './facts.ts'
 
 const ANSWER_MILLIS_MAX = 10_000
@@ -91,7 +92,7 @@ const post = async (
   // Node's own client: `fetch` would take a tenth of the start to be loaded.
   const outgoing = request(endpoint, {
     method: 'POST',
-    headers: await headersOf(endpoint, service, operation, body, key),
+    headers: { ...(await headersOf(endpoint, service, operation, body, key)), 'user-agent': OWN_USER_AGENT },
     signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
   })
   const answered = once(outgoing, 'response') as Promise<[IncomingMessage]>

@@ -7,6 +7,7 @@ import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
+import { HISTORY_METHODS } from './history-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
 import { RECORDING_METHODS } from './recording-methods.ts'
@@ -269,6 +270,7 @@ export const CONTROL_METHODS = {
   },
   ...AWS_CALL_METHODS,
   ...CALL_METHODS,
+  ...HISTORY_METHODS,
   ...REFUSAL_METHODS,
   ...METRIC_METHODS,
   ...RECORDING_METHODS,

@@ -165,4 +165,4 @@ export const flagParam = (summary: string) =>
 
 /** Converts a value from text. An invalid number stays text, which the codec then refuses. */
 export const valueFromWord = ({ kind }: FaultParam, word: string): unknown =>
-  kind === 'number' && /^-?\d{1,15}$/.test(word) ? Number(word) : word
+  kind === 'number' && /^-?\d{1,16}$/.test(word) ? Number(word) : word

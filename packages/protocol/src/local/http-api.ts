@@ -2,6 +2,7 @@ import * as t from 'io-ts'
 import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
 import { type FaultParams, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
+import { FINDINGS_PARAMS, STORY_PARAMS } from './history-methods.ts'
 import { FROM_PARAM } from './recording-methods.ts'
 
 /** One operation of the operator's HTTP API. */
@@ -10,8 +11,9 @@ export type ApiOperation = Readonly<{
   /** It may end in `{what}`. */
   path: string
   summary: string
-  /** Optional parameters in the query. */
+  /** Parameters in the query. Those that `required` does not name are optional. */
   query?: FaultParams
+  required?: ReadonlyArray<string>
   /** The members of its JSON body, all required; or a fault, with `forMillis` among its values. */
   body?: FaultParams | 'fault'
   result: t.Mixed
@@ -87,6 +89,21 @@ export const API_OPERATIONS = {
     summary: 'List the recorded calls in order, one page at a time',
     query: { from: FROM_PARAM },
     result: recordedCalls.result,
+  },
+  getKeyStory: {
+    method: 'GET',
+    path: '/v1/key-story',
+    summary: 'Tell the story of a key; `story` is what `hsmlab audit key --json` prints, less what `omitted` counts',
+    query: STORY_PARAMS,
+    required: ['name'],
+    result: CONTROL_METHODS.keyStory.result,
+  },
+  listFindings: {
+    method: 'GET',
+    path: '/v1/findings',
+    summary: 'List what is unsafe; `report` is what `hsmlab audit findings --json` prints, less what `omitted` counts',
+    query: FINDINGS_PARAMS,
+    result: CONTROL_METHODS.findings.result,
   },
 } as const satisfies Readonly<Record<string, ApiOperation>>
 export type ApiOperations = typeof API_OPERATIONS

@@ -1,4 +1,4 @@
-export { AWS_CALL_METHODS, type AwsCallMethods } from './aws-call-methods.ts'
+export { AWS_CALL_METHODS, type AwsCallMethods, OWN_USER_AGENT } from './aws-call-methods.ts'
 export { PKCS11_FUNCTIONS, type Pkcs11Function } from './call-fault-params.ts'
 export {
   AWS_METHODS,
@@ -142,3 +142,4 @@ export {
   REFUSAL_METHODS,
   type RefusalMethods,
 } from './refusals.ts'
+export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'

@@ -18,6 +18,7 @@ const PLAIN = new Map<t.Any, string>([
   [t.string, 'string'],
   [t.number, 'number'],
   [t.boolean, 'boolean'],
+  [t.UnknownRecord, 'object'],
   [AvailabilityZoneCodec, 'string'],
   [ClusterIdCodec, 'string'],
   [HsmIdCodec, 'string'],

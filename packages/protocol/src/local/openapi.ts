@@ -52,10 +52,11 @@ const json = (schema: JsonSchema): JsonSchema => ({ content: { 'application/json
 const bodySchema = (body: FaultParams | 'fault'): JsonSchema =>
   body === 'fault' ? schemaOf(Fault) : { type: 'object', properties: propertiesOf(body), required: Object.keys(body) }
 
-const operationOf = (operationId: string, { path, summary, query = {}, body, result }: ApiOperation): JsonSchema => {
+const operationOf = (operationId: string, operation: ApiOperation): JsonSchema => {
+  const { path, summary, query = {}, required = [], body, result } = operation
   const parameters = [
     ...(path.endsWith('{what}') ? [{ name: 'what', in: 'path', required: true, schema: { type: 'string' } }] : []),
-    ...Object.entries(query).map(([name, param]) => ({ name, in: 'query', schema: paramSchema(param) })),
+    ...Object.entries(query).map(([name, param]) => ({ name, in: 'query', ...(required.includes(name) && { required: true }), schema: paramSchema(param) })),
   ]
   return {
     operationId,

@@ -1,0 +1,69 @@
+import type { FindingsReport, KeyStory, StoryLine } from '@hsmlab/inspect'
+import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
+
+/** Of one list. A story has at most five, and stays below the longest line of the operator's socket. */
+const ITEMS_MAX = 250
+const LIST_BYTES_MAX = 140_000
+const FINDINGS_MAX = 1000
+const FINDINGS_BYTES_MAX = 800_000
+const NAMES_MAX = 20
+const GRANTS_MAX = 50
+
+/** The first items that fit. */
+const fitting = <A>(items: ReadonlyArray<A>, itemsMax = ITEMS_MAX, bytesMax = LIST_BYTES_MAX): ReadonlyArray<A> => {
+  const first = items.slice(0, itemsMax)
+  let bytes = 0
+  return first.filter((item) => (bytes += Buffer.byteLength(JSON.stringify(item))) <= bytesMax)
+}
+
+const isRare = ({ kind }: StoryLine): boolean => kind === 'change' || kind === 'export'
+
+/** The newest lines. Uses do not push out the changes, however many they are. */
+const newestLines = (lines: ReadonlyArray<StoryLine>): ReadonlyArray<StoryLine> => {
+  const newestFirst = lines.toReversed()
+  const kept = new Set([
+    ...fitting(newestFirst.filter(isRare)),
+    ...fitting(newestFirst.filter((line) => !isRare(line))),
+  ])
+  return lines.filter((line) => kept.has(line))
+}
+
+const grantsIn = (keys: KeyStory['keys']): number =>
+  keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)
+
+/** A story of any length, cut to less than a megabyte. */
+export const boundedStory = (whole: KeyStory): ResultOf<HistoryMethods['keyStory']> => {
+  const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
+  const story: KeyStory = {
+    ...whole,
+    keys: fitting(
+      whole.keys.map((key) => (key.kind === 'kms' ? { ...key, grants: key.grants.slice(0, GRANTS_MAX) } : key)),
+    ),
+    lines: newestLines(whole.lines),
+    totals: whole.totals.filter((total) => newestTotals.has(total)),
+    dependants: fitting(whole.dependants),
+    namesakes: whole.namesakes.slice(0, NAMES_MAX),
+    gaps: whole.gaps.slice(0, NAMES_MAX),
+    broken: whole.broken.slice(0, NAMES_MAX),
+  }
+  const omitted = (list: 'keys' | 'lines' | 'totals' | 'dependants'): number => whole[list].length - story[list].length
+  return {
+    story,
+    omitted: {
+      keys: omitted('keys'),
+      grants: grantsIn(whole.keys) - grantsIn(story.keys),
+      lines: omitted('lines'),
+      totals: omitted('totals'),
+      dependants: omitted('dependants'),
+    },
+  }
+}
+
+/** Any number of findings, cut to less than a megabyte. The most severe stay. */
+export const boundedFindings = (whole: FindingsReport): ResultOf<HistoryMethods['findings']> => {
+  const findings = fitting(whole.findings, FINDINGS_MAX, FINDINGS_BYTES_MAX)
+  return {
+    report: { ...whole, findings, notes: whole.notes.slice(0, NAMES_MAX), broken: whole.broken.slice(0, NAMES_MAX) },
+    omitted: { findings: whole.findings.length - findings.length },
+  }
+}

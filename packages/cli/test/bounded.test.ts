@@ -1,0 +1,43 @@
+import test from 'ava'
+import type { KeyStory, StoryLine } from '@hsmlab/inspect'
+import { boundedStory } from '../src/hsmlab/audit/bounded.ts'
+
+const line = (atMicros: number, kind: StoryLine['kind'], detail = ''): StoryLine => ({
+  atMicros,
+  reference: `cloudtrail/${atMicros}`,
+  kind,
+  key: 'k',
+  by: 'alice',
+  through: 'KMS',
+  what: 'Decrypt',
+  detail,
+  count: 1,
+})
+
+const NONE: KeyStory = {
+  keys: [],
+  lines: [],
+  totals: [],
+  dependants: [],
+  usesCountedSinceMicros: null,
+  namesakes: [],
+  gaps: [],
+  broken: [],
+}
+
+test('a long story keeps its changes and its newest uses, and counts the rest', (t) => {
+  const uses = Array.from({ length: 10_000 }, (_, i) => line(i + 1, 'use'))
+  const { story, omitted } = boundedStory({ ...NONE, lines: [line(0, 'change'), ...uses] })
+  t.deepEqual(story['lines'], [line(0, 'change'), ...uses.slice(-250)])
+  t.is(omitted.lines, 9750)
+})
+
+test("long texts do not make an answer longer than a line of the operator's socket", (t) => {
+  const text = '鍵'.repeat(1024)
+  const lines = Array.from({ length: 1000 }, (_, i) => line(i, i % 2 === 0 ? 'change' : 'refusal', text))
+  const totals = lines.map((each) => ({ ...each, firstMicros: 0, lastMicros: each.atMicros }))
+  const dependants = lines.map(() => ({ kind: 'object' as const, name: text }))
+  const answer = boundedStory({ ...NONE, lines, totals, dependants })
+  t.true(Buffer.byteLength(JSON.stringify(answer)) < 2 ** 20)
+  t.is((answer.story as KeyStory).dependants.length + answer.omitted.dependants, 1000)
+})

@@ -1,0 +1,41 @@
+import * as t from 'io-ts'
+import { struct } from '@hsmlab/event-sourcing'
+import { numberParam, words } from './fault-params.ts'
+
+const moment = (summary: string) =>
+  numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)
+
+const NAME_LENGTH_MAX = 2048
+
+export const STORY_PARAMS = {
+  name: words(
+    'NAME',
+    'a label, id, handle, alias or ARN of a key',
+    (value): value is string => typeof value === 'string' && value !== '' && value.length <= NAME_LENGTH_MAX,
+  ),
+  fromMicros: moment('the first moment'),
+  toMicros: moment('the first moment that is left out'),
+} as const
+
+export const FINDINGS_PARAMS = { atMicros: moment('the moment') } as const
+
+/** Questions that read all logs. Their answers have a bounded size: `omitted` counts what did not fit. */
+export const HISTORY_METHODS = {
+  /** `story` is what `hsmlab audit key --json` prints, with the newest lines if they are many. */
+  keyStory: {
+    params: struct(
+      { name: STORY_PARAMS.name.codec },
+      { fromMicros: STORY_PARAMS.fromMicros.codec, toMicros: STORY_PARAMS.toMicros.codec },
+    ),
+    result: t.strict({
+      story: t.UnknownRecord,
+      omitted: t.strict({ keys: t.number, grants: t.number, lines: t.number, totals: t.number, dependants: t.number }),
+    }),
+  },
+  /** `report` is what `hsmlab audit findings --json` prints, with the most severe findings if they are many. */
+  findings: {
+    params: t.exact(t.partial({ atMicros: FINDINGS_PARAMS.atMicros.codec })),
+    result: t.strict({ report: t.UnknownRecord, omitted: t.strict({ findings: t.number }) }),
+  },
+} as const
+export type HistoryMethods = typeof HISTORY_METHODS
