@@ -8,6 +8,9 @@ import { bin, startProduct } from '../support/product.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
+/** What bash, hsmlab, cloudhsm-cli and aws say to a wrong command. Some steps are meant to be refused, so a status does not tell. */
+const MISTYPED = /command not found|syntax error|^error: |^usage: /im
+
 /** A command that goes on until somebody stops it has a terminal of its own. */
 const asTyped = (command: string): string =>
   command.includes('do :; done')
@@ -35,8 +38,10 @@ for (const { name, steps, own } of EXERCISES) {
     // One shell for all steps: later ones use the variables of earlier ones.
     const shell = launch(toolOf(t, 'bash'), [], options)
     t.teardown(() => killGroup(shell))
+    let complaints = ''
     shell.stdout.resume()
-    shell.stderr.resume()
+    shell.stderr.on('data', (chunk: Buffer) => (complaints += chunk.toString()))
+    const closed = once(shell, 'exit')
     shell.stdin.write(`${PROGRAMS_ON_PATH}\n${useProduct}\n`)
     for (const { title, command, look = '' } of steps) {
       shell.stdin.write(`{\n${asTyped(command)}\n${look}\n} < /dev/null\n`)
@@ -44,5 +49,8 @@ for (const { name, steps, own } of EXERCISES) {
     }
     t.deepEqual(await ended, [0, null])
     t.regex(said, /All steps are done/)
+    shell.stdin.end()
+    await closed
+    t.notRegex(complaints, MISTYPED)
   })
 }
