@@ -63,9 +63,9 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
   // A signature in the first second after the fault does not count: it may have been under way.
   await until(async () => {
     t.is((await asUser1(SIGN)).status, 0)
-    return step('Take a zone away').getByText('kill-az us-east-1c', { exact: true }).isVisible()
+    return step('See that signing continues').getByRole('img', { name: 'done' }).isVisible()
   }, Boolean)
-  await step('See that signing continues').getByRole('img', { name: 'done' }).waitFor()
+  await step('Take a zone away').getByText('kill-az us-east-1c', { exact: true }).waitFor()
   await makeKey(t, product, 'away')
   await step('Make a key while the zone is gone').getByText('Key away').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
@@ -102,6 +102,7 @@ test.serial('every view passes the accessibility checks, in a wide and a narrow 
       'Keys',
       'Users',
       'Audit',
+      'Findings',
       'KMS',
       'Backups',
       'AWS calls',

@@ -103,6 +103,18 @@ test.serial('what is broken and healed by mouse comes into the link', async (t) 
   t.deepEqual(errors, [])
 })
 
+test.serial('a key has its page without a server, and the findings say what they need', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page, errors } = await openPage(browser, `${address}?seed=7#keys`)
+  await page.getByRole('link', { name: 'orders' }).first().click()
+  await page.getByText(/^EC secp256r1 private key$/).waitFor()
+  await page.getByRole('region', { name: 'Story' }).getByRole('button', { name: /^hsm-\w+\/\d+$/ }).first().waitFor()
+  await page.getByRole('link', { name: 'Findings' }).click()
+  await page.getByText('This page has no server').waitFor()
+  t.deepEqual(errors, [])
+})
+
 test.serial('the playground can be used with a keyboard, a screen reader and weak eyes, wide and narrow', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return

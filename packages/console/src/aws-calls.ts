@@ -1,42 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
+import { type AwsCall, callOf } from './aws-call.ts'
 import { keepLooking } from './keep-looking.ts'
 import type { Call } from './operator/http-calls.ts'
-
-/** The record of an AWS call, as far as the list needs it ("CloudTrail record contents"). */
-type CallRecord = Readonly<{
-  eventID: string
-  eventTime: string
-  eventSource: string
-  eventName: string
-  errorCode?: string
-  errorMessage?: string
-  userIdentity: Readonly<{ arn?: string; userName?: string; invokedBy?: string }>
-  resources?: ReadonlyArray<Readonly<{ ARN?: string }>>
-}>
-
-/** `text`: what a search looks through. `regionMicros`: its time, by the Region's clock. `line`: the whole record. */
-export type AwsCall = Pick<CallRecord, 'eventName' | 'errorCode' | 'errorMessage'> &
-  Readonly<Record<'id' | 'text' | 'service' | 'caller' | 'line', string> & { regionMicros: number }>
-
-const callOf = (line: string): AwsCall => {
-  const record = JSON.parse(line) as CallRecord
-  const { eventID, eventTime, eventSource, eventName, errorCode, errorMessage, resources = [] } = record
-  const { userName, invokedBy, arn = '' } = record.userIdentity
-  const service = eventSource.replace('.amazonaws.com', '')
-  const caller = userName ?? invokedBy ?? /[^:/]*$/.exec(arn)?.[0] ?? arn
-  return {
-    id: eventID,
-    text: [service, eventName, caller, errorCode, ...resources.map(({ ARN }) => ARN)].join(' ').toLowerCase(),
-    regionMicros: Date.parse(eventTime) * 1000,
-    service,
-    caller,
-    eventName,
-    line,
-    ...(errorCode !== undefined && { errorCode }),
-    ...(errorMessage !== undefined && { errorMessage }),
-  }
-}
 
 /** Calls without a gap, the newest first. `before`: where the next older page begins, if there is one. */
 export type AwsCalls = Readonly<{ calls: ReadonlyArray<AwsCall>; before?: number | undefined }>

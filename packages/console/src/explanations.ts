@@ -1,4 +1,5 @@
 import { type Fault, FAULTS } from '@hsmlab/protocol/local'
+import { STATUS } from './commands.ts'
 
 /** What the product's words mean, in a line each. States are spelled as AWS and the command line print them. */
 const EXPLANATIONS = {
@@ -18,7 +19,7 @@ const EXPLANATIONS = {
   hsm: {
     ACTIVE: 'It answers, and takes its part of the calls.',
     CREATE_IN_PROGRESS: 'It gets users and keys from a backup of another HSM.',
-    DEGRADED: 'It does not answer, cannot write, or could not be made. hsmlab status says which.',
+    DEGRADED: `It does not answer, cannot write, or could not be made. ${STATUS} says which.`,
     DELETE_IN_PROGRESS: 'It is being removed from the cluster.',
     'no answer': 'It is ACTIVE, but does not answer at the moment.',
     killed: 'Somebody took its power away on purpose. Its log stays.',

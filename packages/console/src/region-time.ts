@@ -1,18 +1,28 @@
 import { computed } from '@preact/signals'
 import { momentAtMachineTime, momentAtRegionTime } from '@hsmlab/inspect/replay'
+import { replayAt, type ShownCommand } from './commands.ts'
 import { shownHistory } from './history/past.ts'
-import { exactly } from './time-text.ts'
+import { dateAndClock } from './time-text.ts'
 import { isLive, shownMicros } from './time.ts'
 
 /** The page has the machine's time. AWS's services have the Region's, which `hsmlab clock forward` moves ahead. */
 
 const moves = computed(() => shownHistory.value?.timeMoves ?? [])
 
-export const shownRegionMicros = computed(() => momentAtMachineTime(moves.value, shownMicros.value).regionMicros)
+export const shownRegionMicros = computed(() => atRegionTime(shownMicros.value))
+
+export const atRegionTime = (machineMicros: number): number =>
+  momentAtMachineTime(moves.value, machineMicros).regionMicros
+
+/** `undefined`: the present is shown. */
+export const pastRegionMicros = computed(() => (isLive.value ? undefined : shownRegionMicros.value))
 
 export const atMachineTime = (regionMicros: number): number =>
   momentAtRegionTime(moves.value, regionMicros).machineMicros
 
+/** The date and time that the page shows for a moment of the Region. */
+export const timeOf = (regionMicros: number): string => dateAndClock(atMachineTime(regionMicros))
+
 /** `now` in the present. In the past, the command that replays the moment. */
-export const commandOfMoment = (now: string): string =>
-  isLive.value ? now : `hsmlab replay --at ${exactly(shownRegionMicros.value)}`
+export const commandOfMoment = (now: ShownCommand): ShownCommand =>
+  isLive.value ? now : replayAt(shownRegionMicros.value)

@@ -6,8 +6,10 @@ import { moment } from './time.ts'
 export const VIEWS = [
   'region',
   'keys',
+  'key',
   'users',
   'audit',
+  'findings',
   'kms',
   'backups',
   'aws',
@@ -20,24 +22,36 @@ export const VIEWS = [
 export type View = (typeof VIEWS)[number]
 
 export const view = signal<View>('region')
-/** What the view is about: the handle of a key, or the name of an exercise. */
+/** What the view is about: a name of a key, or the name of an exercise. */
 export const subject = signal('')
 
 const isView = (text: string): text is View => VIEWS.some((name) => name === text)
 
-/** `#keys/0x0000611d82000005?at=2026-12-22T14:12:50.000000Z`: the view, its subject and the moment. */
+/** A stray `%` stays as it is. */
+const decoded = (text: string): string => {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
+/** ARNs and aliases stay readable. */
+const encoded = (text: string): string => encodeURIComponent(text).replaceAll('%3A', ':').replaceAll('%2F', '/')
+
+/** `#key/0x0000611d82000005?at=2026-12-22T14:12:50.000000Z`: the view, its subject and the moment. */
 const read = (): void => {
-  const [, name = '', about = '', at = ''] = /^#?(\w*)(?:\/([\w-]+))?(?:\?at=(.+))?$/.exec(location.hash) ?? []
+  const [, name = '', about = '', at = ''] = /^#?(\w*)(?:\/([^?]+))?(?:\?at=(.+))?$/.exec(location.hash) ?? []
   batch(() => {
-    view.value = isView(name) ? name : 'region'
-    subject.value = about
+    view.value = name === 'key' && about === '' ? 'keys' : isView(name) ? name : 'region'
+    subject.value = decoded(about)
     moment.value = readMicros(at)
   })
 }
 
 export const hrefOf = (name: View, about = ''): string => {
   const at = moment.value === undefined ? '' : `?at=${exactly(moment.value)}`
-  return `#${name}${about === '' ? '' : `/${about}`}${at}`
+  return `#${name}${about === '' ? '' : `/${encoded(about)}`}${at}`
 }
 
 /** Browsers drop or refuse changes of the address that come faster, as those of a dragged handle do. */

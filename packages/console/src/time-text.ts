@@ -4,15 +4,18 @@ const two = (value: number): string => String(value).padStart(2, '0')
 
 /** `14:32:01`, in the time of the reader's machine. */
 export const clock = (micros: number): string => {
-  const date = new Date(micros / 1000)
-  return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}`
+  const time = new Date(micros / 1000)
+  return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`
+}
+
+/** `2026-12-22`, in the time of the reader's machine. */
+export const date = (micros: number): string => {
+  const day = new Date(micros / 1000)
+  return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`
 }
 
 /** `2026-12-22 14:32:01`. */
-export const dateAndClock = (micros: number): string => {
-  const date = new Date(micros / 1000)
-  return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())} ${clock(micros)}`
-}
+export const dateAndClock = (micros: number): string => `${date(micros)} ${clock(micros)}`
 
 /** `2026-12-22T14:32:01.123456Z`, as `hsmlab replay --at` takes it. */
 export const exactly = (micros: number): string =>

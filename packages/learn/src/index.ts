@@ -1,6 +1,6 @@
 /** Exercises that tick themselves off. Pure: the console and `hsmlab learn` bring the logs. */
 export { type Action, hsmAction, type What } from './action.ts'
-export { AWS, createCluster, enterProduct, isOwnProduct, preparation } from './exercises/commands.ts'
+export { AS_ADMIN, AWS, createCluster, enterProduct, isOwnProduct, preparation } from './exercises/commands.ts'
 export { EXERCISES } from './exercises/index.ts'
 export { actionReader, inOrder } from './gather.ts'
 export { type Exercise, type Progress, progressOf, type Step, type StepDone } from './progress.ts'

@@ -17,6 +17,7 @@ export type AuditRow = Readonly<{
   userName: string
   /** The label of the key, or its reference. */
   key: string
+  keyHandle: number | undefined
   responseCode: number
 }>
 
@@ -70,6 +71,7 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
       opcode: opcode as AuditOpcode,
       userName,
       key,
+      keyHandle,
       responseCode,
     }
   }

@@ -1,5 +1,6 @@
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { KeyStep, LineEvent } from '@hsmlab/inspect/replay'
+import type { Answer, KeyStep, KeyStory, LineEvent } from '@hsmlab/inspect/replay'
+import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { ShownHistory } from './shown-history.ts'
@@ -16,6 +17,8 @@ export type Question =
   | (Readonly<{ kind: 'history' }> & At)
   | (Readonly<{ kind: 'keys' }> & At & KeyQuery)
   | Readonly<{ kind: 'keyLife'; handle: number }>
+  /** From the logs of the HSMs alone. */
+  | (Readonly<{ kind: 'keyStory' }> & ParamsOf<HistoryMethods['keyStory']>)
   /** The labels that these keys were made with. */
   | Readonly<{ kind: 'labels'; handles: ReadonlyArray<number> }>
   /** Read new audit records, and some older ones if the last page wanted them. */
@@ -41,6 +44,7 @@ export type Answers = Readonly<{
   /** `undefined`: as above. */
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
+  keyStory: Awaited<Answer<KeyStory>>
   /** Without keys that have none. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading

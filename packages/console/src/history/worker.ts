@@ -1,7 +1,8 @@
 /// <reference lib="webworker" />
+import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { actionReader, responsibilities } from '@hsmlab/learn'
-import { eventsUpTo, keptHistory, type LineEvent, replayedHsm } from '@hsmlab/inspect/replay'
+import { eventsUpTo, hsmKeyStoryIn, keptHistory, keptLogs, type LineEvent, replayedHsm } from '@hsmlab/inspect/replay'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { type Call, httpCalls } from '../operator/http-calls.ts'
 import { portCalls } from '../playground/port-calls.ts'
@@ -28,6 +29,18 @@ const newestOf = (
     if (username === undefined || ('username' in event.what && event.what.username === username)) found.push(event)
   }
   return found
+}
+
+const storyOf = async (
+  call: Call,
+  { name, fromMicros = 0, toMicros = Infinity }: Asks<'keyStory'>,
+): Promise<Answers['keyStory']> => {
+  const kept = keptLogs({ primitives: { sha256 } }, call)
+  await kept.update(() => undefined)
+  const told = await hsmKeyStoryIn(kept.logs(), name)
+  if (E.isLeft(told)) return told
+  const lines = told.right.lines.filter(({ atMicros }) => fromMicros <= atMicros && atMicros < toMicros)
+  return E.right({ ...told.right, lines })
 }
 
 const answererFor = (call: Call): Answerer => {
@@ -92,6 +105,8 @@ const answererFor = (call: Call): Answerer => {
         )
       case 'keyLife':
         return kept.keyLife(question.handle as KeyHandle)
+      case 'keyStory':
+        return storyOf(call, question)
       case 'labels':
         return question.handles
           .map((handle) => [handle, keys.labelOf(handle)] as const)

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { type ShownCommand } from '../commands.ts'
 import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { Command } from './command.tsx'
@@ -8,7 +9,7 @@ export const Head = ({
   title,
   command,
   children,
-}: Readonly<{ title: string; command: string; children: ComponentChildren }>): JSX.Element => (
+}: Readonly<{ title: string; command: ShownCommand; children: ComponentChildren }>): JSX.Element => (
   <div class="head">
     <div>
       <h1>

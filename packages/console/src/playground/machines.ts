@@ -6,6 +6,7 @@ import { type Clock, sleep } from '@hsmlab/ports'
 import { compareBytes } from '@hsmlab/ports/memory'
 import { type FaultState, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
 import type { Cluster, Machine } from '@hsmlab/simulation/cluster'
+import { UP } from '../commands.ts'
 
 /** The handles of the operator over simulated machines. Looking at a machine takes no simulated time and changes no history. */
 
@@ -55,7 +56,7 @@ export const machineHandle = (
     harmHsm: async ({ fault, hsm }) => {
       const hsmNode = machine.hsmNode()
       if (fault === 'tamper' && hsmNode !== undefined) return hsmNode.zeroizeHsm(hsm)
-      return E.left({ code: 'NotPossibleHere', message: `${fault} needs files. Open a terminal: hsmlab up` })
+      return E.left({ code: 'NotPossibleHere', message: `${fault} needs files. Open a terminal: ${UP}` })
     },
   }
 }

@@ -1,5 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { UP } from '../commands.ts'
 import { Choice } from '../parts/choice.tsx'
 import { Command } from '../parts/command.tsx'
 import { type Link, SPEEDS, writeLink } from './link.ts'
@@ -30,7 +31,7 @@ export const Notice = ({
       </div>
       <div class="row">
         <p>Commands, AWS services and PKCS#11 need a cluster on your machine. Open a terminal:</p>
-        <Command text="hsmlab up" />
+        <Command text={UP} />
       </div>
       {problems.value.map((problem) => (
         <p key={problem} class="bad" role="alert">

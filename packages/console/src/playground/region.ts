@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/local'
+import { UP } from '../commands.ts'
 import { type Action, ACTIONS_MAX, type Link, whichOf, writeAction } from './link.ts'
 import { renewKeysForever, signForever } from './programs.ts'
 import { refuse, type SimulatedClusterPart, startSimulatedCluster } from './simulated-cluster.ts'
@@ -25,7 +26,7 @@ export type RegionPart = Omit<SimulatedClusterPart, 'seed'> &
 
 const FULL = E.left({
   code: 'LinkFull',
-  message: `The link of this page holds ${ACTIONS_MAX} actions. Begin another history, or open a terminal: hsmlab up`,
+  message: `The link of this page holds ${ACTIONS_MAX} actions. Begin another history, or open a terminal: ${UP}`,
 })
 
 /** Runs the history of a link. The same disks, seed and actions give the same history. */

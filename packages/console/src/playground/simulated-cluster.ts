@@ -24,6 +24,7 @@ import {
   resumeCluster,
   type World,
 } from '@hsmlab/simulation/cluster'
+import { UP } from '../commands.ts'
 import { faultsBetween } from './faults-between.ts'
 import { keepAudit, machineHandle, readDisk } from './machines.ts'
 
@@ -45,7 +46,7 @@ export type SimulatedClusterPart = Readonly<{
 const OPTIONS = { syncPeriodMillis: 1000, waivedFor: [], hasSecondProxy: false, snapshots: false }
 const LOOK_MILLIS = 10
 
-const NO_SERVER = 'This page has no server, and cannot do that. Open a terminal: hsmlab up'
+const NO_SERVER = `This page has no server, and cannot do that. Open a terminal: ${UP}`
 export const refuse = async () => E.left({ code: 'NoServer', message: NO_SERVER })
 
 const controllerOf = ({ world, controller }: Cluster): ReturnType<typeof localController> => {

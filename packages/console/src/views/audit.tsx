@@ -3,6 +3,7 @@ import { signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
+import { SHOW_AUDIT, VERIFY_AUDIT } from '../commands.ts'
 import { keepLooking } from '../keep-looking.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
@@ -12,8 +13,9 @@ import { holders } from '../holding-hsms.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
+import { KeyLink } from '../parts/key-link.tsx'
 import { clock } from '../time-text.ts'
-import { counted } from '../words.ts'
+import { counted, reference } from '../words.ts'
 import { PageList } from './page-list.tsx'
 
 const page = signal<AuditPage | undefined>(undefined)
@@ -33,8 +35,11 @@ const watchAudit = (ask: Ask): (() => void) =>
     return told.isNew && told.unread > 0 ? BETWEEN_PARTS_MILLIS : LOOK_MILLIS
   })
 
+const Key = ({ row: { key, keyHandle } }: Readonly<{ row: AuditRow }>): JSX.Element | undefined =>
+  keyHandle === undefined ? undefined : <KeyLink name={reference(keyHandle)}>{key}</KeyLink>
+
 const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>): JSX.Element => {
-  const { atMicros, opcode, userName, key, responseCode, hsmId } = row
+  const { atMicros, opcode, userName, responseCode, hsmId } = row
   return (
     <>
       <td class="m">{clock(atMicros)}</td>
@@ -45,7 +50,7 @@ const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>)
       </td>
       <td class="opt cut">{userName}</td>
       <td class="opt cut action">{auditActionText(row)}</td>
-      <td class="opt cut">{key}</td>
+      <td class="opt cut"><Key row={row} /></td>
       <td>{responseCode === 0 ? <span class="f">success</span> : <span class="no">refused {responseCode}</span>}</td>
       <td class="opt">
         <Holders hsms={holders.value} has={new Set([hsmId])} isRefused={responseCode !== 0} />
@@ -75,7 +80,7 @@ const REASONS: Readonly<Record<number, string>> = {
   [HSM_RETURN.busy]: 'The HSM was busy.',
 }
 
-/** One record as its HSM wrote it. */
+/** One record as its HSM wrote it. Each record needs a `key` of its own, or it shows the text of the one before until its own comes. */
 const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX.Element => {
   const text = useSignal('')
   const { hsmId, sequence } = row
@@ -98,6 +103,7 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
     <section class="card pane" aria-label="Record">
       <h2 class="m">{row.opcode}</h2>
       <p>{`${row.userName || 'Somebody'} ${auditActionText(row)}.`}</p>
+      {row.keyHandle !== undefined && <p>Key: <Key row={row} /></p>}
       {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode]}</p>}
       <pre tabIndex={0}>{text}</pre>
       <small class="f">As {hsmId} wrote it.</small>
@@ -124,7 +130,7 @@ const Completeness = (): JSX.Element => (
         </li>
       ))}
     </ul>
-    <Command text="hsmlab audit verify" />
+    <Command text={VERIFY_AUDIT} />
   </section>
 )
 
@@ -133,7 +139,7 @@ export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
   useEffect(() => watchAudit(ask), [ask])
   return (
     <>
-      <Head title="Audit" command="hsmlab audit show">
+      <Head title="Audit" command={SHOW_AUDIT}>
         What users did to keys and users, as each HSM wrote it down. As on AWS, signing and encrypting are not in it.{' '}
         {unread.value !== undefined &&
           unread.value > 0 &&
@@ -150,7 +156,7 @@ export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
         cells={(row, choose) => <Cells row={row} choose={choose} />}
         pane={(row) => (
           <>
-            <RecordPane row={row} call={call} />
+            <RecordPane key={row.id} row={row} call={call} />
             <Completeness />
           </>
         )}

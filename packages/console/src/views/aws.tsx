@@ -1,22 +1,37 @@
-import { computed } from '@preact/signals'
+import { computed, signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { AWS } from '@hsmlab/learn'
-import { type AwsCall, awsCalls, awsCallsProblem, CALLS_MAX, NOT_READ, watchAwsCalls } from '../aws-calls.ts'
+import { shortNameOf } from '@hsmlab/aws-cloudtrail'
+import { aliasesOfKeys, type AwsCall } from '../aws-call.ts'
+import { awsCalls, awsCallsProblem, CALLS_MAX, NOT_READ, watchAwsCalls } from '../aws-calls.ts'
+import { lookupEvents } from '../commands.ts'
+import { shownHistory } from '../history/past.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../parts/head.tsx'
-import { atMachineTime, shownRegionMicros } from '../region-time.ts'
-import { clock } from '../time-text.ts'
+import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
+import { atMachineTime, shownRegionMicros, timeOf } from '../region-time.ts'
+import { clock, date } from '../time-text.ts'
 import { isLive } from '../time.ts'
 import { counted } from '../words.ts'
 import { SearchList } from './search-list.tsx'
 
-const rows = computed(() => {
-  const { calls } = awsCalls.value
-  if (isLive.value) return calls
+const showsOwn = signal(false)
+
+const calls = computed(() => {
+  if (isLive.value) return awsCalls.value.calls
   const until = shownRegionMicros.value
-  return calls.filter(({ regionMicros }) => regionMicros <= until)
+  return awsCalls.value.calls.filter(({ regionMicros }) => regionMicros <= until)
 })
+const own = computed(() => calls.value.filter(({ isOwn }) => isOwn).length)
+const aliases = computed(() => aliasesOfKeys(shownHistory.value?.kms?.keys ?? [], calls.value))
+
+/** An alias finds the calls of its key, however they name it. */
+const withAliases = (call: AwsCall): AwsCall => {
+  const names = call.keys.flatMap((key) => aliases.value.get(key) ?? [])
+  return names.length === 0 ? call : { ...call, text: `${call.text} ${names.join(' ').toLowerCase()}` }
+}
+
+const rows = computed(() => calls.value.filter(({ isOwn }) => showsOwn.value || !isOwn).map(withAliases))
 
 const isRefused = ({ errorCode }: AwsCall): boolean => errorCode !== undefined
 const refused = computed(() => rows.value.filter(isRefused).length)
@@ -26,61 +41,103 @@ const HEADS = [
   { text: 'Operation' },
   { text: 'Service', isOptional: true },
   { text: 'Caller', isOptional: true },
+  { text: 'Key', isOptional: true },
   { text: 'Answer' },
 ]
 
 const summary = (): string => {
   if (awsCallsProblem.value !== undefined) return awsCallsProblem.value
   if (awsCalls.value === NOT_READ) return 'Reading the log …'
-  const { calls, before } = awsCalls.value
+  const { calls: read, before } = awsCalls.value
   const told = `${counted(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
   if (before === undefined) return told
-  return `${told} ${calls.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
+  return `${told} ${read.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
 }
 
-/** Every call of the AWS endpoint, as CloudTrail records it. */
+const Keys = ({ keys }: Pick<AwsCall, 'keys'>): JSX.Element => (
+  <>
+    {keys.map((key, i) => (
+      <span key={key}>
+        {i > 0 && ', '}
+        <KeyLink name={key}>{aliases.value.get(key)?.[0] ?? shortNameOf(key)}</KeyLink>
+      </span>
+    ))}
+  </>
+)
+
+const Cells = ({ row, choose }: Readonly<{ row: AwsCall; choose: () => void }>): JSX.Element => {
+  const { regionMicros, eventName, errorCode, service, caller, keys } = row
+  const atMicros = atMachineTime(regionMicros)
+  return (
+    <>
+      <td class="m">
+        <span class="opt f">{date(atMicros)} </span>
+        {clock(atMicros)}
+      </td>
+      <td class="wide">
+        <button type="button" class="plain cut" onClick={choose} title={eventName}>
+          {eventName}
+        </button>
+      </td>
+      <td class="opt">{service}</td>
+      <td class="opt cut action" title={caller}>
+        {caller}
+      </td>
+      <td class="opt cut">
+        <Keys keys={keys} />
+      </td>
+      <td class="answer cut">
+        {errorCode === undefined ? <span class="f">success</span> : <span class="no">{errorCode}</span>}
+      </td>
+    </>
+  )
+}
+
+const Pane = ({ eventName, errorMessage, line, caller, keys, regionMicros }: AwsCall): JSX.Element => (
+  <section class="card pane" aria-label="Record">
+    <h2>{eventName}</h2>
+    <p>
+      {`By ${caller}, at ${timeOf(regionMicros)}`}
+      {keys.length > 0 && ', with the key '}
+      <Keys keys={keys} />
+    </p>
+    {errorMessage !== undefined && (
+      <p class="bad">
+        <WithKeyLinks text={errorMessage} />
+      </p>
+    )}
+    <pre tabIndex={0}>{JSON.stringify(JSON.parse(line), undefined, 2)}</pre>
+  </section>
+)
+
+/** The calls of the AWS endpoint, as CloudTrail records them. */
 export const Aws = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const isAtEnd = useRef(false)
   useEffect(() => watchAwsCalls(call, () => isAtEnd.current), [call])
   return (
     <>
-      <Head title="AWS calls" command={`${AWS} cloudtrail lookup-events`}>
+      <Head title="AWS calls" command={lookupEvents()}>
         {summary()}
       </Head>
       <SearchList
         items={rows.value}
         isReading={awsCalls.value === NOT_READ && awsCallsProblem.value === undefined}
         heads={HEADS}
-        hint="Operation, service, caller, key or error"
+        hint="Operation, service, caller, key, alias or error"
         label="AWS calls"
         kinds={[
           { value: 'all', text: 'All', count: rows.value.length },
           { value: 'refused', text: 'Refused', count: refused.value },
         ]}
         isOf={isRefused}
+        besideSearch={
+          <button type="button" aria-pressed={showsOwn.value} onClick={() => (showsOwn.value = !showsOwn.value)}>
+            Show hsmlab's own <span class="f">{own.value.toLocaleString('en')}</span>
+          </button>
+        }
         seeEnd={(isSeen) => (isAtEnd.current = isSeen)}
-        cells={({ regionMicros, eventName, errorCode, service, caller }, choose) => (
-          <>
-            <td class="m">{clock(atMachineTime(regionMicros))}</td>
-            <td class="wide">
-              <button type="button" class="plain cut" onClick={choose}>
-                {eventName}
-              </button>
-            </td>
-            <td class="opt">{service}</td>
-            <td class="opt cut">{caller}</td>
-            <td class="answer cut">
-              {errorCode === undefined ? <span class="f">success</span> : <span class="no">{errorCode}</span>}
-            </td>
-          </>
-        )}
-        pane={({ eventName, errorMessage, line }) => (
-          <section class="card pane" aria-label="Record">
-            <h2>{eventName}</h2>
-            {errorMessage !== undefined && <p class="bad">{errorMessage}</p>}
-            <pre tabIndex={0}>{JSON.stringify(JSON.parse(line), undefined, 2)}</pre>
-          </section>
-        )}
+        cells={(row, choose) => <Cells row={row} choose={choose} />}
+        pane={(row) => <Pane {...row} />}
       />
     </>
   )

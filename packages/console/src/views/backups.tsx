@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
-import { AWS } from '@hsmlab/learn'
+import { listBackups, restoreBackup } from '../commands.ts'
 import { shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
@@ -33,7 +33,7 @@ const HEADS = [{ text: 'Backup' }, { text: 'State' }, { text: 'Cluster', isOptio
 /** The backups of all clusters. A new cluster can be restored from one. */
 export const Backups = (): JSX.Element => (
   <>
-    <Head title="Backups" command={`${AWS} cloudhsmv2 describe-backups`}>
+    <Head title="Backups" command={listBackups()}>
       {shownHistory.value === undefined
         ? 'Reading the logs …'
         : `${counted(rows.value.length, 'backup')}. CloudHSM makes them by itself, and before an HSM joins or leaves.`}
@@ -68,7 +68,7 @@ export const Backups = (): JSX.Element => (
           <Why subject="backup" word={state} />
           <p class="f">Restore it into a new cluster:</p>
           <Command
-            text={`${AWS} cloudhsmv2 create-cluster --hsm-type ${hsmType} --mode ${mode} --source-backup-id ${backupId} --subnet-ids ${subnetIds}`}
+            text={restoreBackup({ backupId, hsmType, mode, subnetIds })}
           />
         </section>
       )}

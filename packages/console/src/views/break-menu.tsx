@@ -2,27 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { HsmId } from '@hsmlab/domain'
-import { type Fault, FAULTS, faultWords, type HsmStatus } from '@hsmlab/protocol/local'
+import { type Fault, FAULTS } from '@hsmlab/protocol/local'
+import { BREAKS, type Target } from '../breaks.ts'
+import { injectFault } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Choice } from '../parts/choice.tsx'
-
-type Target = Pick<HsmStatus, 'hsmId' | 'availabilityZone'>
-type Entry = Readonly<{ text: string; fault: (target: Target) => Fault }>
-
-/** What can be done to an HSM from here. The command line has more. */
-const ENTRIES: ReadonlyArray<Entry> = [
-  { text: 'Kill', fault: ({ hsmId }) => ({ fault: 'kill-hsm', hsm: hsmId }) },
-  { text: 'Pause', fault: ({ hsmId }) => ({ fault: 'pause-hsm', hsm: hsmId }) },
-  { text: 'Kill the zone', fault: ({ availabilityZone: zone }) => ({ fault: 'kill-az', zone }) },
-  { text: 'Cut off the zone', fault: ({ availabilityZone }) => ({ fault: 'cut', places: [availabilityZone] }) },
-  {
-    text: 'Slow down the way',
-    fault: ({ availabilityZone }) => ({ fault: 'latency', places: [availabilityZone], millis: 40 }),
-  },
-  { text: 'Fill the disk', fault: ({ hsmId }) => ({ fault: 'disk-full', place: hsmId }) },
-  { text: 'Slow down the processor', fault: ({ hsmId }) => ({ fault: 'slow-hsm', place: hsmId, millis: 50 }) },
-  { text: 'Tamper', fault: ({ hsmId }) => ({ fault: 'tamper', hsm: hsmId }) },
-]
 
 const SECONDS = [
   { value: 10, text: '10 s' },
@@ -47,11 +31,6 @@ export const openBreakMenu = (hsm: Target): void => {
 
 const isAtOnce = (fault: Fault): boolean => FAULTS[fault.fault].atOnce
 
-const commandOf = (fault: Fault): string => {
-  const lasts = seconds.value === 0 || isAtOnce(fault) ? '' : ` --for ${seconds.value}s`
-  return `hsmlab chaos ${faultWords(fault)}${lasts}`
-}
-
 const inject = async (call: Call, fault: Fault): Promise<void> => {
   const forMillis = seconds.value === 0 || isAtOnce(fault) ? {} : { forMillis: seconds.value * 1000 }
   const done = await call('chaosInject', { fault, ...forMillis })
@@ -62,7 +41,7 @@ const inject = async (call: Call, fault: Fault): Promise<void> => {
 /** Faults for an HSM or its zone, with the command of each before it is done. */
 export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const hsm = target.value ?? { hsmId: '' as HsmId, availabilityZone: '' as Target['availabilityZone'] }
-  const faults = ENTRIES.map((entry) => ({ ...entry, fault: entry.fault(hsm) }))
+  const faults = BREAKS.map((entry) => ({ ...entry, fault: entry.fault(hsm) }))
   const chosen = faults[looked.value]
   return (
     <div id={MENU} popover="auto" role="dialog" aria-label={`Break ${hsm.hsmId}`}>
@@ -87,7 +66,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           </button>
         ))}
       </div>
-      <p class="m f">{chosen && commandOf(chosen.fault)}</p>
+      <p class="m f">{chosen && injectFault(chosen.fault, seconds.value)}</p>
       {refused.value !== '' && (
         <p class="bad" role="alert">
           {refused.value}

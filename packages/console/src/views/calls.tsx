@@ -1,12 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { RecordedCall } from '@hsmlab/protocol/local'
+import { CALLS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { labelOf } from '../history/key-labels.ts'
 import { Head } from '../parts/head.tsx'
+import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
 import { microsText, titleOf, Waterfall } from '../parts/waterfall.tsx'
 import { callsProblem, programCalls, watchProgramCalls } from '../program-calls.ts'
-import { hrefOf, subject } from '../route.ts'
+import { subject } from '../route.ts'
 import { clock } from '../time-text.ts'
 import { isLive, shownMicros } from '../time.ts'
 import { nameOf, reference } from '../words.ts'
@@ -30,7 +32,7 @@ const About = ({ call }: Readonly<{ call: RecordedCall }>): JSX.Element => {
       {keyHandle !== undefined && (
         <>
           {' with '}
-          <a href={hrefOf('keys', reference(keyHandle))}>{nameOf(label, keyHandle)}</a>
+          <KeyLink name={reference(keyHandle)}>{nameOf(label, keyHandle)}</KeyLink>
         </>
       )}
       {username !== undefined && ` by ${username}`}
@@ -75,7 +77,7 @@ const One = ({ call }: Readonly<{ call: RecordedCall }>): JSX.Element => (
         <h2>
           {call.name} <About call={call} />
         </h2>
-        <p class={call.kind === 'refused' ? 'bad' : 'f'}>{call.summary}</p>
+        <p class={call.kind === 'refused' ? 'bad' : 'f'}><WithKeyLinks text={call.summary} /></p>
       </div>
       <Waterfall steps={call.steps} micros={call.micros} />
     </div>
@@ -103,7 +105,7 @@ export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const chosen = calls.find((each) => keyOf(each) === subject.value) ?? calls[0]
   return (
     <>
-      <Head title="Calls" command="hsmlab calls">
+      <Head title="Calls" command={CALLS}>
         {chosen === undefined ? noneText() : leadText(calls)}
       </Head>
       {chosen && (

@@ -4,11 +4,12 @@ import { FAULTS } from '@hsmlab/protocol/local'
 import { EVENTS_SHOWN, lastEvents } from '../history/events.ts'
 import { labelOf } from '../history/key-labels.ts'
 import { faults } from '../live.ts'
+import { hrefOf } from '../route.ts'
 import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
-import { type Mark, markOf, sentence } from '../words.ts'
+import { type Mark, markOf, nameOf, reference, sentence } from '../words.ts'
 
-type Line = Readonly<{ atMicros: number; text: string; mark: Mark }>
+type Line = Readonly<{ atMicros: number; text: string; mark: Mark; handle?: number }>
 
 const lines = computed<ReadonlyArray<Line>>(() => {
   const until = moment.value ?? Infinity
@@ -19,26 +20,28 @@ const lines = computed<ReadonlyArray<Line>>(() => {
       : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
   ])
   return [
-    ...lastEvents.value.map(({ atMicros, what }) => ({ atMicros, text: sentence(what, labelOf), mark: markOf(what) })),
+    ...lastEvents.value.map(({ atMicros, what }) => ({ atMicros, text: sentence(what, labelOf), mark: markOf(what), ...('handle' in what && { handle: what.handle }) })),
     ...onPurpose.filter(({ atMicros }) => atMicros <= until),
   ]
     .sort((a, b) => b.atMicros - a.atMicros)
     .slice(0, EVENTS_SHOWN)
 })
 
-/** The last events before the moment that is shown. Each leads to its moment. */
+/** The last events before the moment that is shown. Each leads to its moment, and to its key. */
 export const Happened = (): JSX.Element => (
   <section>
     <h2>What happened</h2>
     {lines.value.length === 0 && <p class="f">Nothing yet.</p>}
     <ul class="log">
-      {lines.value.map(({ atMicros, text, mark }) => (
+      {lines.value.map(({ atMicros, text, mark, handle }) => (
         <li key={`${atMicros} ${text}`}>
           <button type="button" onClick={() => (moment.value = atMicros + 1)}>
             <small class="f m">{clock(atMicros)}</small>
             <i class={`mark ${mark}`} />
             <span>{text}</span>
           </button>
+          {handle !== undefined && (
+<a href={hrefOf('key', reference(handle))} aria-label={`Story of ${nameOf(labelOf(handle), handle)}`}>Story</a>)}
         </li>
       ))}
     </ul>

@@ -1,14 +1,17 @@
+import { useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { KeyEvent, KeyStep } from '@hsmlab/inspect/replay'
+import type { Ask } from '../history/ask.ts'
+import { news } from '../history/past.ts'
 import { holders } from '../holding-hsms.ts'
 import { faults } from '../live.ts'
 import { besides } from '../parts/holders.tsx'
 import { namesAny } from '../shown-faults.ts'
 import { clock } from '../time-text.ts'
-import { isLive, shownMicros } from '../time.ts'
+import { isLive, moment, shownMicros } from '../time.ts'
 
 const BEGINS: ReadonlySet<KeyEvent['_tag']> = new Set(['Generated', 'Created', 'Inserted'])
-export const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestroyed', 'HsmZeroized'])
+const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestroyed', 'HsmZeroized'])
 
 type Period = readonly [fromMicros: number, toMicros: number]
 
@@ -20,8 +23,15 @@ const periodsOf = (steps: ReadonlyArray<KeyStep>, endMicros: number): ReadonlyAr
       : [],
   )
 
-/** A line for each HSM while it held the key, over the faults of that HSM. The list of steps says the same in words. */
-export const KeyLanes = ({ steps }: Readonly<{ steps: ReadonlyArray<KeyStep> }>): JSX.Element | undefined => {
+/** A line for each HSM while it held the key, over the faults of that HSM. The key's page says the same in words. */
+export const KeyLanes = ({ handle, ask }: Readonly<{ handle: number; ask: Ask }>): JSX.Element | undefined => {
+  const life = useSignal<ReadonlyArray<KeyStep>>([])
+  useSignalEffect(() => {
+    // Asked again when the logs have grown.
+    void news.value
+    void ask({ kind: 'keyLife', handle }).then((all) => (life.value = all))
+  })
+  const steps = life.value.filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
   const from = steps[0]?.atMicros
   if (from === undefined) return undefined
   const to = Math.max(shownMicros.value, steps.at(-1)?.atMicros ?? 0, from + 1)

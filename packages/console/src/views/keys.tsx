@@ -1,15 +1,17 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { REPLAY } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { KeyKind, KeyPage, KeyRow } from '../history/key-list.ts'
 import { isReading, shownHistory } from '../history/past.ts'
 import { holders, unreadText } from '../holding-hsms.ts'
 import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
+import { KeyLink } from '../parts/key-link.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { subject } from '../route.ts'
 import { counted, nameOf } from '../words.ts'
-import { KeyLifePane } from './key-life.tsx'
+import { KeyLanes } from './key-lanes.tsx'
 import { PageList } from './page-list.tsx'
 
 const page = signal<KeyPage | undefined>(undefined)
@@ -19,12 +21,10 @@ const Cells = ({ row, choose }: Readonly<{ row: KeyRow; choose: () => void }>): 
   const name = nameOf(label, handle)
   return (
     <>
-      <td class="wide">
-        <button type="button" class="plain cut" onClick={choose} title={name}>
-          {isDeleted ? <s>{name}</s> : name}
-        </button>
+      <td class="wide cut">
+        <KeyLink name={id}>{isDeleted ? <s>{name}</s> : name}</KeyLink>
       </td>
-      <td>{type}</td>
+      <td><button type="button" class="plain" onClick={choose}>{type || 'unknown'}</button></td>
       <td class="opt">{row.class}</td>
       <td class="opt cut">{owner}</td>
       <td class="opt m">{id}</td>
@@ -58,10 +58,22 @@ const Summary = (): string => {
   return `${gone}${past}${unreadText.value}`
 }
 
-/** Which keys there are, on which HSMs, and one key's life. */
+const Pane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): JSX.Element => (
+  <section class="card pane" aria-label={nameOf(row.label, row.handle)}>
+    <div>
+      <h2>{nameOf(row.label, row.handle)}</h2>
+      <p class="f m">{row.id}</p>
+    </div>
+    <p>{`${row.type} ${row.class} of ${row.owner}`.trim()}</p>
+    <KeyLanes key={row.id} handle={row.handle} ask={ask} />
+    <KeyLink name={row.id}>Its story, its attributes, and what depends on it</KeyLink>
+  </section>
+)
+
+/** Which keys there are, and on which HSMs. */
 export const Keys = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
   <>
-    <Head title="Keys" command={commandOfMoment('hsmlab replay')}>
+    <Head title="Keys" command={commandOfMoment(REPLAY)}>
       <Summary />
     </Head>
     <PageList
@@ -74,7 +86,7 @@ export const Keys = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
       kinds={KINDS}
       chosen={subject}
       cells={(row, choose) => <Cells row={row} choose={choose} />}
-      pane={(row) => <KeyLifePane row={row} ask={ask} />}
+      pane={(row) => <Pane row={row} ask={ask} />}
     />
   </>
 )

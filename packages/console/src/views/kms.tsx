@@ -1,9 +1,10 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
-import { AWS } from '@hsmlab/learn'
+import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
 import { shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
+import { KeyLink } from '../parts/key-link.tsx'
 import { Why } from '../parts/why.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { counted } from '../words.ts'
@@ -49,7 +50,7 @@ const Stores = (): JSX.Element => (
         </li>
       ))}
     </ul>
-    <Command text={`${AWS} kms describe-custom-key-stores`} />
+    <Command text={listKeyStores()} />
   </section>
 )
 
@@ -101,14 +102,14 @@ const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
       ))}
     </ul>
     {row.grants.length > GRANTS_SHOWN && <p class="f">{`${row.grants.length - GRANTS_SHOWN} more.`}</p>}
-    <Command text={`${AWS} kms list-grants --key-id ${row.arn}`} />
+    <Command text={listGrants(row.arn)} />
   </section>
 )
 
 /** The keys of KMS, and its key stores in CloudHSM clusters. */
 export const Kms = (): JSX.Element => (
   <>
-    <Head title="KMS" command={commandOfMoment(`${AWS} kms list-keys`)}>
+    <Head title="KMS" command={commandOfMoment(listKmsKeys())}>
       {shownHistory.value === undefined
         ? 'Reading the logs …'
         : `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
@@ -128,12 +129,10 @@ export const Kms = (): JSX.Element => (
         isOf={isInHsms}
         cells={(row, choose) => (
           <>
-            <td class="wide">
-              <button type="button" class="plain cut" onClick={choose} title={row.arn}>
-                {row.name}
-              </button>
+            <td class="wide cut">
+<KeyLink name={row.arn}>{row.name}</KeyLink>
             </td>
-            <td>{row.state}</td>
+            <td><button type="button" class="plain" onClick={choose}>{row.state}</button></td>
             <td class="opt">{row.spec}</td>
             <td>{isInHsms(row) ? 'your HSMs' : row.origin === 'EXTERNAL' ? 'imported' : 'KMS'}</td>
           </>
@@ -146,7 +145,7 @@ export const Kms = (): JSX.Element => (
               <p>{`${row.spec}, ${row.usage}, ${row.state}`}</p>
               <Why subject="kmsKey" word={row.state} />
               {row.description !== '' && <p>{row.description}</p>}
-              <Command text={`hsmlab replay --key ${row.arn}`} />
+              <KeyLink name={row.arn}>Its story, its policy, and what depends on it</KeyLink>
             </section>
             <Grants row={row} />
             <Stores />

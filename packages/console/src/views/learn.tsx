@@ -2,14 +2,17 @@ import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { preparation, type Progress, type Step, type StepDone } from '@hsmlab/learn'
+import { learn, ofStep, prepareExercise } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
 import { progress, shownActions, watchActions } from '../learning.ts'
 import { status } from '../live.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
+import { KeyLink } from '../parts/key-link.tsx'
 import { hrefOf, subject } from '../route.ts'
 import { clock } from '../time-text.ts'
+import { reference } from '../words.ts'
 import { Responsibilities } from './responsibilities.tsx'
 import { SmallCluster } from './small-cluster.tsx'
 
@@ -47,6 +50,13 @@ const List = ({ shown }: Readonly<{ shown: string }>): JSX.Element => (
   </nav>
 )
 
+/** What was done. Where that concerns a key, it leads there. */
+const Note = ({ atMicros, note }: StepDone): JSX.Element => {
+  const what = shownActions.value.find((action) => action.atMicros === atMicros)?.what
+  const key = what && ('handle' in what ? reference(what.handle) : 'arn' in what ? what.arn : undefined)
+  return <small class="f">{key === undefined ? note : <KeyLink name={key}>{note}</KeyLink>}</small>
+}
+
 const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone; isNext: boolean }>): JSX.Element => (
   <li class={done === undefined && !isNext ? 'later' : ''} {...(isNext && { 'aria-current': 'step' })}>
     <Tick state={done !== undefined ? 'done' : isNext ? 'next' : 'later'} />
@@ -55,19 +65,19 @@ const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone;
         <h2>{step.title}</h2>
         {done && <small class="f">{clock(done.atMicros)}</small>}
       </div>
-      {done ? <small class="f">{done.note}</small> : <p class="f">{step.text}</p>}
-      {isNext && <Command text={step.command} />}
+      {done ? <Note {...done} /> : <p class="f">{step.text}</p>}
+      {isNext && <Command text={ofStep(step, 'command')} />}
       {done && (
         // Another program may have done the step, and later commands need its variables.
         <details>
           <summary>Command</summary>
-          <Command text={step.look === undefined ? step.command : `${step.command}\n${step.look}`} />
+          <Command text={ofStep(step, 'command', 'look')} />
         </details>
       )}
       {isNext && step.look !== undefined && (
         <>
           <small class="f">Then look:</small>
-          <Command text={step.look} />
+          <Command text={ofStep(step, 'look')} />
         </>
       )}
     </div>
@@ -76,18 +86,18 @@ const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone;
 
 const ShownExercise = ({ shown, call }: Readonly<{ shown: Progress; call: Call }>): JSX.Element => {
   const { exercise, done } = shown
-  const { text, command } = preparation(exercise, status.value?.dataDirectory ?? '.hsmlab')
+  const dataDirectory = status.value?.dataDirectory ?? '.hsmlab'
   return (
     <>
-      <Head title={exercise.title} command={`hsmlab learn ${exercise.name}`}>
+      <Head title={exercise.title} command={learn(exercise)}>
         {exercise.about} <span role="status">{`${done.length} of ${exercise.steps.length} steps done.`}</span>
       </Head>
       <div class="learn">
         <List shown={exercise.name} />
         <div>
           <section class="own" aria-label="Before the first step">
-            <p class="f">{text}</p>
-            <Command text={command} />
+            <p class="f">{preparation(exercise, dataDirectory).text}</p>
+            <Command text={prepareExercise(exercise, dataDirectory)} />
           </section>
           <ol class="steps">
             {exercise.steps.map((step, i) => (

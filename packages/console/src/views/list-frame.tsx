@@ -12,6 +12,7 @@ export type ListWords<Item, Kind> = Readonly<{
   pane: (item: Item) => ComponentChildren
   hint: string
   label: string
+  besideSearch?: ComponentChildren
   /** More items may come. */
   isReading?: boolean
   /** The first one shows all. */
@@ -32,6 +33,7 @@ export const ListFrame = <Item extends Identified, Kind extends string>({
   hint,
   label,
   kinds,
+  besideSearch,
   isReading = false,
 }: ListWords<Item, Kind> &
   Readonly<{
@@ -55,6 +57,7 @@ export const ListFrame = <Item extends Identified, Kind extends string>({
         {kinds.length > 1 && (
           <Choice options={kinds} chosen={kind.value} choose={(to) => (kind.value = to)} label="Which" />
         )}
+        {besideSearch}
       </div>
       <LongList
         slice={slice}

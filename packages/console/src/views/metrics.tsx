@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { METRICS } from '../commands.ts'
 import { type Chart, CHARTS, type Lines, lines, measuredSince, type Point } from '../metrics.ts'
 import { Curve } from '../parts/curve.tsx'
 import { Head } from '../parts/head.tsx'
@@ -82,7 +83,7 @@ export const Metrics = (): JSX.Element => {
   const seconds = Math.min(SPAN_SECONDS.most, Math.max(SPAN_SECONDS.least, seen / 1e6))
   return (
     <>
-      <Head title="Metrics" command="hsmlab metrics">
+      <Head title="Metrics" command={METRICS}>
         {since === undefined && 'Measuring …'}
         {since !== undefined &&
           (seen < 0

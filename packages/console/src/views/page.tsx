@@ -1,10 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { PRINT_ADDRESS, UP } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { healProblem } from '../heal.ts'
 import type { Ask } from '../history/ask.ts'
 import { connection, status } from '../live.ts'
 import { ExplainButton } from '../parts/why.tsx'
-import { hrefOf, type View, view, VIEWS } from '../route.ts'
+import { hrefOf, subject, type View, view, VIEWS } from '../route.ts'
 import { isLive } from '../time.ts'
 import { counted } from '../words.ts'
 import { Audit } from './audit.tsx'
@@ -12,6 +13,8 @@ import { Aws } from './aws.tsx'
 import { Backups } from './backups.tsx'
 import { BreakMenu } from './break-menu.tsx'
 import { Calls } from './calls.tsx'
+import { Findings } from './findings.tsx'
+import { Key } from './key.tsx'
 import { Keys } from './keys.tsx'
 import { Kms } from './kms.tsx'
 import { Learn } from './learn.tsx'
@@ -22,11 +25,12 @@ import { Scenarios } from './scenarios.tsx'
 import { TimeBar } from './time-bar.tsx'
 import { Users } from './users.tsx'
 
-const TITLES: Readonly<Record<View, string>> = {
+const TITLES: Readonly<Record<Exclude<View, 'key'>, string>> = {
   region: 'Region',
   keys: 'Keys',
   users: 'Users',
   audit: 'Audit',
+  findings: 'Findings',
   kms: 'KMS',
   backups: 'Backups',
   aws: 'AWS calls',
@@ -39,8 +43,8 @@ const TITLES: Readonly<Record<View, string>> = {
 
 const PROBLEMS = {
   connecting: 'Connecting …',
-  lost: 'hsmlab does not answer. This page reconnects when it runs again: hsmlab up',
-  refused: 'This browser has no token of this hsmlab. Open the address that this command prints: hsmlab open --print',
+  lost: `hsmlab does not answer. This page reconnects when it runs again: ${UP}`,
+  refused: `This browser has no token of this hsmlab. Open the address that this command prints: ${PRINT_ADDRESS}`,
 } as const
 
 /** The present, in all views. Screen readers tell when it changes. */
@@ -64,7 +68,7 @@ export const Page = ({
     <header>
       <strong>hsmlab</strong>
       <nav aria-label="Views">
-        {VIEWS.map((name) => (
+        {VIEWS.filter((name) => name !== 'key').map((name) => (
           <a key={name} href={hrefOf(name)} {...(name === view.value && { 'aria-current': 'page' })}>
             {TITLES[name]}
           </a>
@@ -89,8 +93,10 @@ export const Page = ({
       )}
       {view.value === 'region' && <Region call={call} />}
       {view.value === 'keys' && <Keys ask={ask} />}
+      {view.value === 'key' && <Key key={subject.value} name={subject.value} call={call} ask={ask} />}
       {view.value === 'users' && <Users call={call} ask={ask} />}
       {view.value === 'audit' && <Audit call={call} ask={ask} />}
+      {view.value === 'findings' && <Findings call={call} />}
       {view.value === 'kms' && <Kms />}
       {view.value === 'backups' && <Backups />}
       {view.value === 'aws' && <Aws call={call} />}

@@ -1,11 +1,13 @@
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
+import { LIST_QUORUM_VALUES, listTokens } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { shownHistory } from '../history/past.ts'
 import type { ShownCluster } from '../history/shown-users.ts'
 import { holders } from '../holding-hsms.ts'
 import { Command } from '../parts/command.tsx'
 import { Holders } from '../parts/holders.tsx'
+import { KeyLink } from '../parts/key-link.tsx'
 import { Why } from '../parts/why.tsx'
 import { quorumTokens, type SpreadToken, watchQuorumTokens } from '../quorum-tokens.ts'
 import { isLive } from '../time.ts'
@@ -41,7 +43,7 @@ const TokenRow = ({ token }: Readonly<{ token: SpreadToken }>): JSX.Element => {
     <li>
       <div class="row">
         <span>
-          <b>{username}</b> {service} {key !== 0 && <span class="m">{reference(key)}</span>}
+          <b>{username}</b> {service} {key !== 0 && <KeyLink name={reference(key)} />}
         </span>
         <Holders hsms={holders.value} has={new Set(hsmIds)} />
       </div>
@@ -64,7 +66,7 @@ const Tokens = (): JSX.Element => (
         <TokenRow key={`${token.username} ${token.service} ${token.key}`} token={token} />
       ))}
     </ul>
-    <Command text="cloudhsm-cli quorum token-sign list" />
+    <Command text={listTokens()} />
   </>
 )
 
@@ -81,7 +83,7 @@ export const Quorum = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           <Values cluster={cluster} />
         </div>
       ))}
-      <Command text="cloudhsm-cli quorum token-sign list-quorum-values" />
+      <Command text={LIST_QUORUM_VALUES} />
       {isLive.value ? <Tokens /> : <p class="f">Tokens are only in the memory of HSMs: the past has none.</p>}
     </section>
   )

@@ -3,9 +3,11 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Refusal } from '@hsmlab/protocol/local'
+import { WHY } from '../commands.ts'
 import { keepLooking } from '../keep-looking.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../parts/head.tsx'
+import { WithKeyLinks } from '../parts/key-link.tsx'
 import { clock } from '../time-text.ts'
 import { isLive, shownMicros } from '../time.ts'
 import { counted } from '../words.ts'
@@ -29,10 +31,10 @@ const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.
     <h2>
       {call} <span class="f">{count === 1 ? code : `${code}, ${counted(count, 'time')}`}</span>
     </h2>
-    <p class="bad">{cause}</p>
-    {cure !== undefined && <p>{cure}</p>}
+    <p class="bad"><WithKeyLinks text={cause} /></p>
+    {cure !== undefined && <p><WithKeyLinks text={cure} /></p>}
     {caller !== undefined && <p class="f">{`Caller: ${caller}`}</p>}
-    {resource !== undefined && <p class="f">{`About: ${resource}`}</p>}
+    {resource !== undefined && <p class="f">About: <WithKeyLinks text={resource} /></p>}
   </section>
 )
 
@@ -57,7 +59,7 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const rows = (all.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= shownMicros.value)
   return (
     <>
-      <Head title="Refusals" command="hsmlab why">
+      <Head title="Refusals" command={WHY}>
         {problem.value || 'The latest refused calls since hsmlab started, with cause and cure.'}
       </Head>
       <SearchList

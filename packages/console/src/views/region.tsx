@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { createCluster, enterProduct } from '@hsmlab/learn'
+import { makeCluster, STATUS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { status } from '../live.ts'
 import { Command } from '../parts/command.tsx'
@@ -83,7 +83,7 @@ const NoCluster = (): JSX.Element => (
   <section class="card pane">
     <p>Make one with the AWS CLI, an SDK or Terraform, and watch it appear here:</p>
     <Command
-      text={`${enterProduct(status.value?.dataDirectory ?? '.hsmlab')}\n${createCluster('hsm2m.medium --mode FIPS')}`}
+      text={makeCluster(status.value?.dataDirectory ?? '.hsmlab')}
     />
     <p>
       <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps that follow.
@@ -99,7 +99,7 @@ export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const clusters = shownClusters.value
   return (
     <>
-      <Head title={regionsOf(clusters ?? [])} command={commandOfMoment('hsmlab status')}>
+      <Head title={regionsOf(clusters ?? [])} command={commandOfMoment(STATUS)}>
         <Summary />
       </Head>
       <div class="region">

@@ -3,6 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { type Cell, SERVICES } from '@hsmlab/learn'
+import { RESPONSIBILITIES } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
 import { news } from '../history/past.ts'
@@ -61,7 +62,7 @@ export const Responsibilities = ({
   })
   return (
     <>
-      <Head title="Who is responsible for what" command="hsmlab learn responsibilities">
+      <Head title="Who is responsible for what" command={RESPONSIBILITIES}>
         CloudHSM gives you machines, KMS a service. The small print shows the values of this hsmlab.
       </Head>
       <div class="learn who">

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { Report } from '@hsmlab/scenario'
+import { scenarioCommand } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { connection } from '../live.ts'
 import { Head } from '../parts/head.tsx'
@@ -93,7 +94,7 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const isBusy = run !== undefined && isRunning(run)
   return (
     <>
-      <Head title="Scenarios" command={`hsmlab chaos run ${run?.name ?? 'az-outage'}`}>
+      <Head title="Scenarios" command={scenarioCommand(run?.name)}>
         {scenariosProblem.value ??
           'Programs sign while something breaks, and a report says what they saw. The scenario heals what it broke.'}
       </Head>

@@ -1,6 +1,7 @@
 import { computed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { LineEvent } from '@hsmlab/inspect/replay'
+import { LIST_USERS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
 import { news, shownHistory } from '../history/past.ts'
@@ -101,7 +102,7 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
 /** Who may log in to the HSMs, on which of them, and who must approve what. */
 export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => (
   <>
-    <Head title="Users" command={commandOfMoment('cloudhsm-cli user list')}>
+    <Head title="Users" command={commandOfMoment(LIST_USERS)}>
       {shownHistory.value === undefined
         ? 'Reading the logs …'
         : `${counted(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.${unreadText.value}`}

@@ -1,0 +1,136 @@
+import type { JSX } from 'preact'
+import type { Finding, FindingsReport, Mend } from '@hsmlab/inspect/replay'
+import { listFindings, mendCommand, prove } from '../commands.ts'
+import type { Call } from '../operator/http-calls.ts'
+import { Command } from '../parts/command.tsx'
+import { Head } from '../parts/head.tsx'
+import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
+import { pastRegionMicros, timeOf } from '../region-time.ts'
+import { useSlowAnswer } from '../slow-answer.ts'
+import { counted } from '../words.ts'
+import { type Found, SearchList } from './search-list.tsx'
+
+const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About' }]
+const SEVERITIES = ['high', 'medium', 'low'] as const
+const TONES = { high: 'bad', medium: 'mid', low: 'low' } as const
+
+const rowOf = (finding: Finding): Finding & Found => {
+  const { id, title, severity, subject, who } = finding
+  return { ...finding, text: [id, title, severity, subject.name, who].join(' ').toLowerCase() }
+}
+
+const About = ({ subject: { key, name } }: Pick<Finding, 'subject'>): JSX.Element =>
+  key === undefined ? <>{name}</> : <KeyLink name={key}>{name}</KeyLink>
+
+const Mending = ({ mend }: Readonly<{ mend: Mend }>): JSX.Element => {
+  const command = mendCommand(mend)
+  const variables = new Set(command.match(/\b(NEW_)?PASSWORD(?=:\?)/g))
+  return (
+    <section class="card pane" aria-label="How to mend it">
+      <h2>How to mend it</h2>
+      <p>
+        <WithKeyLinks text={mend.text} />
+      </p>
+      {variables.size > 0 && <p class="f">{`Set ${[...variables].join(' and ')} in the shell first.`}</p>}
+      {command !== '' && <Command text={command} />}
+      {mend.typed !== undefined && (
+        <>
+          <p class="f">Then type at its prompt:</p>
+          <pre tabIndex={0}>{mend.typed.join('\n')}</pre>
+        </>
+      )}
+    </section>
+  )
+}
+
+const Pane = ({ title, subject, message, who, evidence, mend }: Finding): JSX.Element => (
+  <>
+    <section class="card pane" aria-label="Finding">
+      <h2>
+        {title}: <About subject={subject} />
+      </h2>
+      <p>
+        <WithKeyLinks text={message} />
+      </p>
+      <p>
+        <span class="f">Who:</span> {who}
+      </p>
+      <ul class="entries">
+        {evidence.map(({ text, atMicros, reference }, i) => (
+          <li key={i}>
+            {atMicros !== undefined && <span class="m f">{timeOf(atMicros)} </span>}
+            <WithKeyLinks text={text} />
+            {reference !== undefined && <Command text={prove(reference)} />}
+          </li>
+        ))}
+      </ul>
+    </section>
+    <Mending mend={mend} />
+  </>
+)
+
+const summaryOf = ({ findings, notes }: FindingsReport, omitted: number): string =>
+  [
+    findings.length === 0
+      ? 'Nothing unsafe was found.'
+      : `${counted(findings.length + omitted, 'finding')}, from the whole history.`,
+    ...(omitted > 0 ? [`The command also has the ${omitted.toLocaleString('en')} least severe.`] : []),
+    ...notes,
+  ].join(' ')
+
+/** What is unsafe, with its evidence and the command that mends it. */
+export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
+  const atMicros = pastRegionMicros.value
+  const { answer, problem, isReading, askAgain } = useSlowAnswer(String(atMicros), (until) =>
+    call('findings', atMicros === undefined ? {} : { atMicros: Math.round(atMicros) }, undefined, until),
+  )
+  const report = answer?.report as FindingsReport | undefined
+  const rows = report?.findings.map(rowOf) ?? []
+  return (
+    <>
+      <Head title="Findings" command={listFindings(atMicros)}>
+        {isReading ? 'Reading the logs …' : (problem ?? (report && summaryOf(report, answer?.omitted.findings ?? 0)))}
+      </Head>
+      {report?.broken.map(({ log, message }) => (
+        <p key={log} class="notice">{`Findings may be missing. ${message}`}</p>
+      ))}
+      <SearchList
+        items={rows}
+        isReading={isReading}
+        heads={HEADS}
+        hint="Rule, key or user"
+        label="Findings"
+        kinds={[
+          { value: 'all', text: 'All', count: rows.length },
+          ...SEVERITIES.map((value) => ({
+            value,
+            text: value,
+            count: rows.filter(({ severity }) => severity === value).length,
+          })),
+        ]}
+        isOf={({ severity }, kind) => severity === kind}
+        besideSearch={
+          <button type="button" onClick={askAgain} disabled={isReading}>
+            Read again
+          </button>
+        }
+        cells={({ severity, title, subject }, choose) => (
+          <>
+            <td>
+              <span class={`dot ${TONES[severity]}`}>{severity}</span>
+            </td>
+            <td class="wide">
+              <button type="button" class="plain cut" onClick={choose} title={title}>
+                {title}
+              </button>
+            </td>
+            <td class="answer cut">
+              <About subject={subject} />
+            </td>
+          </>
+        )}
+        pane={(row) => <Pane {...row} />}
+      />
+    </>
+  )
+}

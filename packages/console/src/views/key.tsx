@@ -1,0 +1,118 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Signal, useSignal } from '@preact/signals'
+import type { JSX } from 'preact'
+import type { KeyStory } from '@hsmlab/inspect/replay'
+import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
+import { tellStory } from '../commands.ts'
+import type { Ask } from '../history/ask.ts'
+import type { Call } from '../operator/http-calls.ts'
+import { Head } from '../parts/head.tsx'
+import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
+import { atRegionTime, pastRegionMicros, timeOf } from '../region-time.ts'
+import { useSlowAnswer } from '../slow-answer.ts'
+import { isLive } from '../time.ts'
+import { counted } from '../words.ts'
+import { KeyCards } from './key-cards.tsx'
+import { Lines, Uses } from './key-story.tsx'
+
+type Asked = ParamsOf<HistoryMethods['keyStory']>
+type Told = Readonly<{ story: KeyStory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
+
+const NOTHING_OMITTED: Told['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
+
+/** The playground has no server: its page reads the logs of the HSMs itself. */
+const storyOf = async (call: Call, ask: Ask, asked: Asked, until: AbortSignal): Promise<E.Either<LocalError, Told>> => {
+  const told = await call('keyStory', asked, undefined, until)
+  if (E.isRight(told)) return E.right({ ...told.right, story: told.right.story as KeyStory })
+  if (told.left.code !== 'NoServer') return told
+  const own = await ask({ kind: 'keyStory', ...asked })
+  return E.isLeft(own) ? own : E.right({ story: own.right, omitted: NOTHING_OMITTED })
+}
+
+const titleOf = ({ keys: [key] }: KeyStory): string | undefined =>
+  key?.kind === 'kms' ? (key.aliases[0] ?? key.name.replace(/^.*\//, '')) : key?.label || key?.name
+
+const summaryOf = ({ story: { keys, lines, dependants }, omitted }: Told): string => {
+  const isDeleted = keys.every(({ deletedAtMicros }) => deletedAtMicros !== undefined)
+  const counts = `${counted(lines.length + omitted.lines, 'record')}, ${counted(dependants.length + omitted.dependants, 'dependant')}.`
+  return `${isDeleted ? 'This key is deleted. ' : ''}${counts}${isLive.value ? '' : ' Attributes and dependants are those of now.'}`
+}
+
+const TimeField = ({ label, text }: Readonly<{ label: string; text: Signal<string> }>): JSX.Element => (
+  <label>
+    {label}{' '}
+    <input
+      type="datetime-local"
+      value={text.value}
+      onChange={({ currentTarget }) => (text.value = currentTarget.value)}
+    />
+  </label>
+)
+
+/** Of a `TimeField`, in the Region's time. */
+const microsIn = (text: string): number | undefined => {
+  const millis = Date.parse(text)
+  return Number.isNaN(millis) ? undefined : Math.max(0, atRegionTime(millis * 1000))
+}
+
+/** What the story lacks, and what else the name may mean. */
+const Remarks = ({ story: { broken, gaps, namesakes }, omitted }: Told): JSX.Element => (
+  <>
+    {broken.map(({ log, message }) => (
+      <p key={log} class="notice">{`The story may lack records. ${message}`}</p>
+    ))}
+    {gaps.map(({ log, why, fromMicros, toMicros }) => (
+      <p key={`${log} ${toMicros}`} class="notice">
+        {`${log} has lost records ${fromMicros === 0 ? 'before' : `from ${timeOf(fromMicros)} to`} ${timeOf(toMicros)}. ${why}`}
+      </p>
+    ))}
+    {omitted.keys + omitted.grants > 0 && (
+      <p class="notice">{`The command has ${counted(omitted.keys, 'more key')} and ${counted(omitted.grants, 'more grant')}.`}</p>
+    )}
+    {namesakes.length > 0 && (
+      <p class="notice">
+        Other keys have or had this name:{' '}
+        {namesakes.map((name) => (
+          <span key={name}>
+            <KeyLink name={name} />{' '}
+          </span>
+        ))}
+      </p>
+    )}
+  </>
+)
+
+/** One key of the HSMs or of KMS, also a deleted one: what it is, what depends on it, and its story. */
+export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; ask: Ask }>): JSX.Element => {
+  const [from, to] = [useSignal(''), useSignal('')]
+  const fromMicros = microsIn(from.value)
+  const end = Math.min(microsIn(to.value) ?? Infinity, pastRegionMicros.value ?? Infinity)
+  const toMicros = end === Infinity ? undefined : Math.round(end)
+  const asked = { name, ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) }
+  const { answer, problem, isReading, askAgain } = useSlowAnswer(JSON.stringify(asked), (until) =>
+    storyOf(call, ask, asked, until),
+  )
+  return (
+    <div class="key" aria-busy={isReading}>
+      <Head title={`Key ${(answer && titleOf(answer.story)) ?? name}`} command={tellStory(name, fromMicros, toMicros)}>
+        {isReading ? 'Reading the logs …' : answer && summaryOf(answer)}
+      </Head>
+      {problem !== undefined && (
+        <p class="notice lines" role="alert">
+          <WithKeyLinks text={problem} />
+        </p>
+      )}
+      {answer && <Remarks {...answer} />}
+      {answer && <KeyCards story={answer.story} omittedDependants={answer.omitted.dependants} />}
+      <div class="bar period">
+        <TimeField label="From" text={from} />
+        <TimeField label="To" text={to} />
+        <button type="button" onClick={askAgain} disabled={isReading}>
+          Read again
+        </button>
+      </div>
+      {answer && <Uses story={answer.story} omitted={answer.omitted.totals} />}
+      {answer && <Lines story={answer.story} omitted={answer.omitted.lines} />}
+    </div>
+  )
+}

@@ -1,0 +1,179 @@
+import { once } from 'node:events'
+import { readdirSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { BREAKS } from '@hsmlab/console/breaks'
+import * as commands from '@hsmlab/console/commands'
+import type { Finding, FindingsReport, History, KeyStory } from '@hsmlab/inspect/replay'
+import { EXERCISES } from '@hsmlab/learn/exercises'
+import { callJson } from '../cloudtrail/calls.ts'
+import { makeKey } from '../support/make-key.ts'
+import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
+import { makeHome, type Product, startProduct } from '../support/product.ts'
+import { read, root } from '../support/repository.ts'
+import { killGroup, launch } from '../support/run.ts'
+import { sharedOwner } from '../support/shared-product.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+
+const owner = sharedOwner(test)
+let product: Product
+test.before(async () => {
+  product = await startProduct(owner)
+})
+
+type Place = Pick<Product, 'folder' | 'data'>
+
+/** A shell as docs/console.md prepares it. It ends at the first command that fails. */
+const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place) => {
+  const aws = command.includes('aws ') ? `PATH='${dirname(toolOf(t, 'aws'))}':"$PATH"` : ''
+  const env = { ...(data === product.data ? product.env : process.env), HSMLAB_DATA: data }
+  const script = ['set -e', PROGRAMS_ON_PATH, aws, command].join('\n')
+  const shell = launch(toolOf(t, 'bash'), ['-c', script], { cwd: folder, env })
+  t.teardown(() => killGroup(shell))
+  shell.stdin.end()
+  const seen = { said: '', hasEnded: false }
+  for (const stream of [shell.stdout, shell.stderr])
+    stream.on('data', (chunk: Buffer) => (seen.said += chunk.toString()))
+  const ended = once(shell, 'close').finally(() => (seen.hasEnded = true))
+  return { shell, seen, ended }
+}
+
+/** The command ends with `status`, and has printed `shown`. */
+const ends = async (t: ExecutionContext, command: string, shown: RegExp, status = 0): Promise<void> => {
+  const { seen, ended } = shellWith(t, command, product)
+  t.deepEqual(await ended, [status, null], `${command}\n${seen.said}`)
+  t.regex(seen.said, shown, command)
+}
+
+/** For a command that goes on: it prints `shown`, and then gets Ctrl-C. */
+const begins = async (t: ExecutionContext, command: string, shown: RegExp, place: Place = product): Promise<void> => {
+  const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
+  await until(
+    async () => seen,
+    ({ said, hasEnded }) => hasEnded || shown.test(said),
+  )
+  t.regex(seen.said, shown, command)
+  shell.kill('SIGINT')
+  await ended
+}
+
+const createKmsKey = async (): Promise<string> =>
+  (await callJson<{ KeyMetadata: { Arn: string } }>(product.ready.endpoint, 'kms', 'CreateKey')).KeyMetadata.Arn
+
+const nowMicros = (): number => Date.now() * 1000
+
+/** How each command is tried, in this order. The compiler asks for a row for each new one. */
+const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Promise<void>>> = {
+  UP: async (t) => {
+    const home = await makeHome(t)
+    await writeFile(home.file('hsmlab.yaml'), 'port: 0\nconsole-port: 0\n')
+    await begins(t, commands.UP, /ready/, home)
+  },
+  PRINT_ADDRESS: (t) => ends(t, commands.PRINT_ADDRESS, /^http:/),
+  STATUS: (t) => ends(t, commands.STATUS, /ACTIVE/),
+  REPLAY: (t) => ends(t, commands.REPLAY, /user1/),
+  CALLS: (t) => ends(t, commands.CALLS, /program|µs/),
+  WHY: (t) => ends(t, commands.WHY, /refus/i),
+  METRICS: (t) => ends(t, commands.METRICS, /^hsmlab_/m),
+  SHOW_AUDIT: (t) => ends(t, commands.SHOW_AUDIT, /CN_CREATE_USER/),
+  VERIFY_AUDIT: (t) => ends(t, commands.VERIFY_AUDIT, /hsm-/),
+  RESPONSIBILITIES: (t) => ends(t, commands.RESPONSIBILITIES, /KMS/),
+  LIST_USERS: (t) => ends(t, commands.LIST_USERS, /user1/),
+  listTokens: (t) => ends(t, commands.listTokens(), /"tokens"/),
+  LIST_QUORUM_VALUES: (t) => ends(t, commands.LIST_QUORUM_VALUES, /"user": 1/),
+  lookupEvents: (t) => ends(t, commands.lookupEvents(), /CreateCluster/),
+  listKmsKeys: (t) => ends(t, commands.listKmsKeys(), /"Keys"/),
+  listKeyStores: (t) => ends(t, commands.listKeyStores(), /"CustomKeyStores"/),
+  listBackups: (t) => ends(t, commands.listBackups(), /backup-/),
+  listGrants: async (t) => ends(t, commands.listGrants(await createKmsKey()), /"Grants"/),
+  replayAt: (t) => ends(t, commands.replayAt(nowMicros()), /user1/),
+  tellStory: async (t) => {
+    const label = "it's $HOME"
+    const handle = await makeKey(t, product, label)
+    await ends(t, commands.tellStory(label), new RegExp(handle))
+    await ends(t, commands.tellStory(handle, 0, nowMicros()), /user1/)
+    await ends(t, commands.tellStory(await createKmsKey()), /root/)
+  },
+  prove: async (t) => {
+    for (const name of [await makeKey(t, product, 'proved'), await createKmsKey()]) {
+      const { lines } = await product.asked<KeyStory>('audit', 'key', name)
+      await ends(t, commands.prove(lines[0]?.reference ?? ''), /\S/)
+    }
+  },
+  listFindings: async (t) => {
+    for (const micros of [undefined, nowMicros()]) await ends(t, commands.listFindings(micros), /admin/, 4)
+  },
+  learn: async (t) => {
+    const exercise = EXERCISES.find(({ name }) => name === 'lose-a-zone')
+    await begins(t, exercise === undefined ? '' : commands.learn(exercise), /○/)
+  },
+  prepareExercise: async (t) => {
+    // For the others it is the command of `learn`.
+    const shared = EXERCISES.filter(({ own }) => own === undefined)
+    for (const command of new Set(shared.map((each) => commands.prepareExercise(each, product.data)))) {
+      await ends(t, `unset AWS_ENDPOINT_URL\n${command}\necho "$AWS_ENDPOINT_URL"`, /^http:/)
+    }
+  },
+  // The steps of all exercises take minutes: test/learn/exercises.long.ts runs them.
+  ofStep: async (t) => {
+    const [step] = EXERCISES.find(({ name }) => name === 'read-the-audit')?.steps.slice(1) ?? []
+    await ends(t, step === undefined ? '' : commands.ofStep(step, 'command', 'look'), /CN_CREATE_USER/)
+  },
+  scenarioCommand: (t) => begins(t, commands.scenarioCommand(), /kill-az/),
+  mendCommand: async (t) => {
+    await Promise.all([makeKey(t, product, 'loose'), createKmsKey(), createKmsKey()])
+    const { findings } = await product.asked<FindingsReport>('audit', 'findings')
+    const tried: Finding[] = []
+    for (const finding of findings) {
+      const { rule, subject, mend } = finding
+      // One mend may end another finding of the same key.
+      const isLikeOne = tried.some((other) => other.rule === rule || (subject.key && other.subject.key === subject.key))
+      if (isLikeOne || mend.commands.length === 0) continue
+      tried.push(finding)
+      const command = `PASSWORD=password1 NEW_PASSWORD=password1\n${commands.mendCommand(mend)}`
+      // It waits for a signature, which only the admin's own key can make.
+      if (rule === 'admin-without-mfa') await ends(t, command, /No signed token file/, 1)
+      else await ends(t, command, /^/)
+    }
+    t.true(tried.length > 4)
+  },
+  injectFault: async (t) => {
+    const [hsm] = (await product.status()).clusters[0]?.hsms ?? []
+    if (hsm === undefined) return t.fail('there is no HSM')
+    for (const [i, { fault }] of BREAKS.entries()) {
+      await ends(t, commands.injectFault(fault(hsm), i % 2 === 0 ? 120 : 0), /hsm-|us-east-1/)
+      await product.hsmlab('chaos', 'heal')
+    }
+  },
+  restoreBackup: async (t) => {
+    const [cluster] = (await product.asked<History>('replay')).clusters
+    const backup = cluster?.backups.find(({ state }) => state === 'READY')
+    if (cluster === undefined || backup === undefined) return t.fail('there is no backup')
+    const subnetIds = cluster.subnets.map(({ subnetId }) => subnetId).join(' ')
+    await ends(t, commands.restoreBackup({ ...backup, mode: cluster.mode, subnetIds }), /SourceBackupId/)
+  },
+  makeCluster: (t) => ends(t, `${commands.makeCluster(product.data)}\necho "$cluster"`, /^cluster-/),
+}
+
+for (const [name, trial] of Object.entries(TRIALS)) {
+  test.serial(`the console's command ${name} runs`, async (t) => {
+    if (hasTools(t, 'aws', 'bash')) await trial(t)
+  })
+}
+
+const SOURCES = 'packages/console/src'
+/** A program with a word after it, but for sentences about hsmlab; or a way around the type of commands. */
+const COMMAND =
+  /(?<!alias\/)\bhsmlab (?!(?:does|said|keeps|started)\b)[a-z$-]|\b(?:cloudhsm-cli|aws|npx|npm|configure-\w+|pkcs11-tool) [a-z$-]|\$\{AWS\}|as ShownCommand/
+
+test('no other file of the console has a command', (t) => {
+  const files = readdirSync(join(root, SOURCES), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.tsx?$/.test(name),
+  )
+  const having = files.filter((name) =>
+    COMMAND.test(read(join(SOURCES, name)).replaceAll(/\/\*[^]*?\*\/|^\s*\/\/.*/gm, '')),
+  )
+  t.deepEqual(having, ['commands.ts'])
+})
