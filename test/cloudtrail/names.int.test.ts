@@ -1,6 +1,9 @@
+import { gunzipSync } from 'node:zlib'
 import test from 'ava'
-import { bucketWith, s3At } from '../s3/sdk.ts'
+import { bucketWith, keysIn, s3At } from '../s3/sdk.ts'
+import { startProduct } from '../support/product.ts'
 import { shareProduct } from '../support/shared-product.ts'
+import { until } from '../support/until.ts'
 import { callJson, callQuery, deliveryPolicy, history } from './calls.ts'
 
 const product = shareProduct(test, '--empty')
@@ -82,4 +85,35 @@ test('trails, clusters and databases are found by their names, also in refused c
   t.deepEqual(await changes('ResourceName', 'shop'), ['CreateDBSnapshot'])
   t.deepEqual(await changes('ResourceName', 'monday'), ['CreateDBSnapshot'])
   t.deepEqual(await changes('ResourceName', 'sales'), ['PauseCluster'])
+})
+
+/** The log files of a trail that selects the operation ListObjectsV2, after such a call. */
+const delivered = async (endpoint: string): Promise<string> => {
+  const s3 = s3At(endpoint)
+  const [logs, Bucket] = [await bucketWith(s3), await bucketWith(s3)]
+  await s3.putBucketPolicy({ Bucket: logs, Policy: deliveryPolicy(logs) })
+  await callJson(endpoint, 'cloudtrail', 'CreateTrail', { Name: 'lists', S3BucketName: logs })
+  const FieldSelectors = [
+    { Field: 'eventCategory', Equals: ['Data'] },
+    { Field: 'resources.type', Equals: ['AWS::S3::Object'] },
+    { Field: 'eventName', Equals: ['ListObjectsV2', 'DeleteObject'] },
+  ]
+  await callJson(endpoint, 'cloudtrail', 'PutEventSelectors', {
+    TrailName: 'lists',
+    AdvancedEventSelectors: [{ FieldSelectors }],
+  })
+  await callJson(endpoint, 'cloudtrail', 'StartLogging', { Name: 'lists' })
+  await s3.listObjectsV2({ Bucket })
+  await s3.deleteObject({ Bucket, Key: 'last' })
+  const textOf = async (Key: string): Promise<string> =>
+    gunzipSync((await (await s3.getObject({ Bucket: logs, Key })).Body?.transformToByteArray()) ?? '').toString()
+  const read = async (): Promise<string> =>
+    (await Promise.all((await keysIn(s3, logs)).filter((key) => key.endsWith('.gz')).map(textOf))).join()
+  return until(read, (text) => text.includes('"DeleteObject"'))
+}
+
+test("a trail that selects an operation gets its events under CloudTrail's name, but not in strict mode", async (t) => {
+  const [usual, strict] = await Promise.all([product(), startProduct(t, '--empty', '--strict')])
+  t.regex(await delivered(usual.ready.endpoint), /"eventName":"ListObjects"/)
+  t.notRegex(await delivered(strict.ready.endpoint), /ListObjects/)
 })
