@@ -75,10 +75,13 @@ const readString = (reading: Reading, shape: Shape, value: Json, path: string, i
   return text
 }
 
+/** No whole number of AWS has more than 64 bits. So products of them stay finite. */
+const fitsLong = (number: number): boolean => Number.isInteger(number) && Math.abs(number) <= 2 ** 63
+
 const readNumber = (reading: Reading, shape: Shape, value: Json, path: string) => {
   const isWhole = shape.type === 'integer' || shape.type === 'long'
   const number = reading.options.isText && typeof value === 'string' && value.trim() !== '' ? Number(value) : value
-  if (typeof number !== 'number' || !(isWhole ? Number.isInteger(number) : Number.isFinite(number))) {
+  if (typeof number !== 'number' || !(isWhole ? fitsLong(number) : Number.isFinite(number))) {
     return wrongType(reading, value, isWhole ? 'Integer' : 'Double')
   }
   checkRange(reading, shape, number, 'value', () => ({ path, value: shown(String(number)) }))

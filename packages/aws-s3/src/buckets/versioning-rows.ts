@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ObjectLockConfiguration } from '../model.ts'
+import { RETENTION_DAYS_MAX, retentionDays } from '../objects/lock-rules.ts'
 import { malformedXml, refuse } from '../refusals.ts'
 import type { Rows, S3 } from '../s3.ts'
 import { changes, reads } from '../settings/setting-row.ts'
@@ -44,6 +45,8 @@ export const versioningRows = (
     if ((days ?? years ?? 1) < 1) {
       return refuse('InvalidArgument', 'Default retention period must be a positive integer value.')
     }
+    if (retentionDays(days, years) > RETENTION_DAYS_MAX)
+      return refuse('InvalidArgument', 'Default retention period is too large.')
     return settings.versioning === 'Enabled'
       ? E.right(input.ObjectLockConfiguration)
       : refuse(

@@ -8,6 +8,10 @@ import type { Bucket } from '../state/state.ts'
 import type { Version } from '../state/versions.ts'
 
 const YEAR_DAYS = 365
+/** 100 years ("Object Lock considerations"). */
+export const RETENTION_DAYS_MAX = 100 * YEAR_DAYS
+
+export const retentionDays = (days = 0, years = 0): number => days + years * YEAR_DAYS
 
 type Asked = Readonly<{
   ObjectLockMode?: Retention['mode'] | undefined
@@ -40,8 +44,10 @@ export const retentionAsked = (
 
 const byDefault = ({ settings }: Bucket, now: number): Retention | undefined => {
   const { Rule: rule } = (settings.objectLock ?? {}) as ObjectLockConfiguration
-  const { Mode: mode, Days: days = 0, Years: years = 0 } = rule?.DefaultRetention ?? {}
-  return mode === undefined ? undefined : { mode, until: now + (days + years * YEAR_DAYS) * DAY_MICROS }
+  const { Mode: mode, Days: days, Years: years } = rule?.DefaultRetention ?? {}
+  // Earlier releases stored any period.
+  const kept = Math.min(retentionDays(days, years), RETENTION_DAYS_MAX)
+  return mode === undefined ? undefined : { mode, until: now + kept * DAY_MICROS }
 }
 
 /** How a new object is protected: as the request says, else as the bucket does by default. */
