@@ -6,9 +6,18 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 /** By character code. */
 const VALUES = new Uint8Array(128)
 for (let value = 0; value < ALPHABET.length; value++) VALUES[ALPHABET.charCodeAt(value)] = value
+/** By character code: 1 for what is not in the alphabet. */
+const FOREIGN = Uint8Array.from(VALUES, (_, code) => Number(!ALPHABET.includes(String.fromCharCode(code))))
 /** The last character before padding has no bits to spare: a byte string has one text (RFC 4648 §3.5). */
-const BASE64 = /^[A-Za-z0-9+/]*(?:[AQgw]==|[AEIMQUYcgkosw048]=)?$/
-const isBase64 = (u: unknown): u is Base64 => typeof u === 'string' && u.length % 4 === 0 && BASE64.test(u)
+const LAST_GROUP = /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/
+
+const isBase64 = (u: unknown): u is Base64 => {
+  if (typeof u !== 'string' || u.length % 4 !== 0) return false
+  // On random characters, a table takes a quarter of the time of a pattern.
+  let foreign = 0
+  for (let at = 0; at < u.length - 4; at += 1) foreign |= FOREIGN[u.charCodeAt(at)] ?? 1
+  return foreign === 0 && LAST_GROUP.test(u.slice(-4))
+}
 
 /** Bytes as RFC 4648 §4 base64 text: the one way in which bytes stand in an event or a message. */
 export type Base64 = string & { readonly Base64: unique symbol }
