@@ -1,4 +1,4 @@
-import { cp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, lstat, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as kms from '@aws-sdk/client-kms'
 import test from 'ava'
@@ -141,6 +141,10 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   const elsewhere = await makeHome(t)
   const path = elsewhere.file('story.json')
   const { key } = await product.asked<{ key: string }>('audit', 'key', 'alias/hsmlab', '--bundle', path)
+  // A link is written to and stays, as /dev/stdout must.
+  await symlink(path, elsewhere.file('link'))
+  t.is((await product.hsmlab('audit', 'key', 'alias/hsmlab', '--bundle', elsewhere.file('link'))).status, 0)
+  t.true((await lstat(elsewhere.file('link'))).isSymbolicLink())
   const text = await readFile(path, 'utf8')
   const bundle = JSON.parse(text) as Bundle
   t.deepEqual(

@@ -1,9 +1,11 @@
 import { createReadStream, existsSync } from 'node:fs'
+import { lstat, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { tryFile } from './try-file.ts'
+import { writeWholeFile } from './whole-file.ts'
 
 /** Of text that people write by hand, and of certificates; megabytes are another file that was taken for it. */
 const TEXT_BYTES_MAX = 4 * 1024 * 1024
@@ -47,3 +49,14 @@ export const readNamedFile = async (path: string, bytesMax = TEXT_BYTES_MAX): Pr
 /** The same for a file that need not be there: `undefined` when it is not. */
 export const readNamedFileIfAny = async (path: string): Promise<E.Either<string, string | undefined>> =>
   existsSync(withHome(path)) ? readNamedFile(path) : E.right(undefined)
+
+/**
+ * Writes a file that a person named, whole or not at all. A link, a pipe or a device such as /dev/stdout is written to, and
+ * not replaced. Left: why it is not written, with the path.
+ */
+export const writeNamedFile = (path: string, content: string | Iterable<string>): Promise<E.Either<string, void>> =>
+  tryFile(`Cannot write ${path}`, async () => {
+    const file = namedPath(path)
+    const present = await lstat(file).catch(() => undefined)
+    await (present === undefined || present.isFile() ? writeWholeFile(file, content, 0o644) : writeFile(file, content))
+  })

@@ -1,6 +1,5 @@
-import { writeFile } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { tryFile, withHome } from '@hsmlab/adapter-node/local'
+import { writeNamedFile } from '@hsmlab/adapter-node/local'
 import { type Outcome, type Told, told } from '../outcome.ts'
 
 /** The value of an option such as `--sarif [FILE]`. */
@@ -12,6 +11,6 @@ export const withDocument = async (result: Told, flag: DocumentFlag, make: () =>
   const document = make()
   const text = JSON.stringify(document, undefined, 2)
   if (flag === true || flag === '-') return E.right(told(document, text, result.exit))
-  const written = await tryFile(`Cannot write ${flag}`, () => writeFile(withHome(flag), `${text}\n`))
+  const written = await writeNamedFile(flag, `${text}\n`)
   return E.isLeft(written) ? E.left({ code: 'ReportUnwritten', message: written.left }) : E.right(result)
 }

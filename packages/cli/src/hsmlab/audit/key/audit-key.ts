@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import { namedPath, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { writeNamedFile } from '@hsmlab/adapter-node/local'
 import { bundleStory, isCurrent, type KeyStory, keyStory, type Period } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../../outcome.ts'
 import type { HsmlabIo } from '../../program/context.ts'
@@ -47,7 +47,7 @@ export const auditKeyBundle = (
     const bundle = await bundleStory(dataDirectory, story.right, progress)
     if (E.isLeft(bundle)) return bundle
     const { text, key, proofs, unproved } = bundle.right
-    const written = await tryFile(`Cannot write ${file}`, () => writeWholeFile(namedPath(file), text, 0o644))
+    const written = await writeNamedFile(file, text)
     if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
     const lines = [
       `Wrote ${file}: the story, with proofs of ${proofs} records.`,

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { writeNamedFile } from '@hsmlab/adapter-node/local'
 import { type Answer, auditPeriod, keyStory, type Period, type Progress, provableFolder } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../../outcome.ts'
 import { exitOfStory } from '../key/audit-key.ts'
@@ -19,7 +19,7 @@ const csvBeside = (page: string, suffix = ''): string => `${page.replace(/\.html
 
 const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]>): Answer<void> => {
   for (const [path, texts] of files) {
-    const written = await tryFile(`Cannot write ${path}`, () => writeWholeFile(path, inChunks(texts), 0o644))
+    const written = await writeNamedFile(path, inChunks(texts))
     if (E.isLeft(written)) return E.left({ code: 'ReportUnwritten', message: written.left })
   }
   return E.right(undefined)
