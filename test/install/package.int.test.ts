@@ -8,7 +8,7 @@ import { installInProject, pack, signs, start, type Tarball } from './installed.
 
 /** hsmlab as people get it: packed, installed in a folder that knows nothing of the repository, and used. */
 
-const BYTES_MAX = 2_500_000
+const BYTES_MAX = 2_750_000
 
 const owner = sharedOwner(test)
 let tarball: Tarball

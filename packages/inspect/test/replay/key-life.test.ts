@@ -39,24 +39,32 @@ test('the life of a key is told in the order of time, without the sealed key', a
     life,
     E.right({
       steps: [
-        { atMicros: 20, hsmId: FIRST, position: 1, event: { _tag: 'Generated', owner: 'user1' } },
+        {
+          atMicros: 20,
+          hsmId: FIRST,
+          position: 1,
+          reference: `${FIRST}/0`,
+          event: { _tag: 'Generated', owner: 'user1' },
+        },
         {
           atMicros: 30,
           hsmId: SECOND,
           position: 1,
+          reference: `${SECOND}/0`,
           event: { _tag: 'Inserted', source: 'client', generation: 1, superseded: [] },
         },
         {
           atMicros: 40,
           hsmId: FIRST,
           position: 3,
+          reference: `${FIRST}/2`,
           event: {
             _tag: 'SharesChanged',
             change: { stamp, attributes: [], shares: [{ username: 'bob', isShared: true }] },
             superseded: ['CKA_LABEL'],
           },
         },
-        { atMicros: 50, hsmId: SECOND, position: 2, event: { _tag: 'HsmZeroized' } },
+        { atMicros: 50, hsmId: SECOND, position: 2, reference: `${SECOND}/1`, event: { _tag: 'HsmZeroized' } },
       ],
       broken: [],
     }),
