@@ -109,7 +109,11 @@ test.serial('a key has its page without a server, and the findings say what they
   const { page, errors } = await openPage(browser, `${address}?seed=7#keys`)
   await page.getByRole('link', { name: 'orders' }).first().click()
   await page.getByText(/^EC secp256r1 private key$/).waitFor()
-  await page.getByRole('region', { name: 'Story' }).getByRole('button', { name: /^hsm-\w+\/\d+$/ }).first().waitFor()
+  await page
+    .getByRole('region', { name: 'Story' })
+    .getByRole('button', { name: /^hsm-\w+\/\d+$/ })
+    .first()
+    .waitFor()
   await page.getByRole('link', { name: 'Findings' }).click()
   await page.getByText('This page has no server').waitFor()
   t.deepEqual(errors, [])

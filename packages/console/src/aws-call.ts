@@ -55,14 +55,26 @@ export const callOf = (line: string): AwsCall => {
   const record = JSON.parse(line) as TrailRecord
   const { eventID, eventTime, eventSource, errorCode, errorMessage } = record
   const identity: Identity = record.userIdentity
-  const [service, caller, eventName] = [eventSource.replace('.amazonaws.com', ''), callerOf(identity), eventNameOf(record)]
+  const [service, caller, eventName] = [
+    eventSource.replace('.amazonaws.com', ''),
+    callerOf(identity),
+    eventNameOf(record),
+  ]
   const resources = namedResources(record)
   const names = resources.flatMap(({ type, name }) => (type === KMS_KEY ? [name] : []))
   const [alias] = names.filter(isAlias).map(shortNameOf)
   const ids = names.filter((name) => !isAlias(name))
   const arns = ids.filter((name) => name.startsWith('arn:'))
   const keys = arns.length > 0 ? arns : ids.length > 0 ? ids : [alias ?? []].flat()
-  const words = [service, eventName, caller, identity.arn, identity.invokedBy, errorCode, ...resources.map(({ name }) => name)]
+  const words = [
+    service,
+    eventName,
+    caller,
+    identity.arn,
+    identity.invokedBy,
+    errorCode,
+    ...resources.map(({ name }) => name),
+  ]
   return {
     id: eventID,
     text: words.join(' ').toLowerCase(),

@@ -44,12 +44,16 @@ test("hsmlab's own calls are told from those of users, and no call with a key is
     service,
   ]
   for (const each of own) t.true(call(each).isOwn)
-  for (const each of [describe, { ...service, resources }, { ...service, errorCode: 'AccessDenied' }]) t.false(call(each).isOwn)
+  for (const each of [describe, { ...service, resources }, { ...service, errorCode: 'AccessDenied' }])
+    t.false(call(each).isOwn)
 })
 
 test('a key has its aliases of now, and then those that calls gave it', (t) => {
   const calls = [call({ resources, requestParameters: { keyId: 'alias/old' } }), call({ resources })]
-  t.deepEqual(calls.map(({ keys }) => keys), [[ARN], [ARN]])
+  t.deepEqual(
+    calls.map(({ keys }) => keys),
+    [[ARN], [ARN]],
+  )
   const aliases = aliasesOfKeys([{ arn: ARN, aliases: ['alias/new'] }], calls)
   for (const name of [ARN, '1234']) t.deepEqual(aliases.get(name), ['alias/new', 'alias/old'])
 })

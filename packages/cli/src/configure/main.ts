@@ -101,7 +101,9 @@ const copyCertificate = async (
   const isNeeded =
     isOutside && local !== undefined && clusterId !== undefined && hsmCaFile === undefined && !existsSync(path)
   if (!isNeeded) return E.right(undefined)
-  const certificate = await tryFile(`Cannot read the CA certificate of ${clusterId}`, () => clientFiles(local.dataDirectory).customerCa(clusterId))
+  const certificate = await tryFile(`Cannot read the CA certificate of ${clusterId}`, () =>
+    clientFiles(local.dataDirectory).customerCa(clusterId),
+  )
   if (E.isLeft(certificate)) return E.left(`${certificate.left}. Name its file with --hsm-ca-cert.`)
   return certificate.right === undefined ? E.right(undefined) : home.write(path, certificate.right)
 }

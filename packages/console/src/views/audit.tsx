@@ -50,7 +50,9 @@ const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>)
       </td>
       <td class="opt cut">{userName}</td>
       <td class="opt cut action">{auditActionText(row)}</td>
-      <td class="opt cut"><Key row={row} /></td>
+      <td class="opt cut">
+        <Key row={row} />
+      </td>
       <td>{responseCode === 0 ? <span class="f">success</span> : <span class="no">refused {responseCode}</span>}</td>
       <td class="opt">
         <Holders hsms={holders.value} has={new Set([hsmId])} isRefused={responseCode !== 0} />
@@ -103,7 +105,11 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
     <section class="card pane" aria-label="Record">
       <h2 class="m">{row.opcode}</h2>
       <p>{`${row.userName || 'Somebody'} ${auditActionText(row)}.`}</p>
-      {row.keyHandle !== undefined && <p>Key: <Key row={row} /></p>}
+      {row.keyHandle !== undefined && (
+        <p>
+          Key: <Key row={row} />
+        </p>
+      )}
       {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode]}</p>}
       <pre tabIndex={0}>{text}</pre>
       <small class="f">As {hsmId} wrote it.</small>

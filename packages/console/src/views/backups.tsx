@@ -67,9 +67,7 @@ export const Backups = (): JSX.Element => (
           <p>{`Of ${clusterId}, taken at ${dateAndClock(takenAtMicros)}, for HSMs of type ${hsmType}.`}</p>
           <Why subject="backup" word={state} />
           <p class="f">Restore it into a new cluster:</p>
-          <Command
-            text={restoreBackup({ backupId, hsmType, mode, subnetIds })}
-          />
+          <Command text={restoreBackup({ backupId, hsmType, mode, subnetIds })} />
         </section>
       )}
     />

@@ -77,7 +77,9 @@ const One = ({ call }: Readonly<{ call: RecordedCall }>): JSX.Element => (
         <h2>
           {call.name} <About call={call} />
         </h2>
-        <p class={call.kind === 'refused' ? 'bad' : 'f'}><WithKeyLinks text={call.summary} /></p>
+        <p class={call.kind === 'refused' ? 'bad' : 'f'}>
+          <WithKeyLinks text={call.summary} />
+        </p>
       </div>
       <Waterfall steps={call.steps} micros={call.micros} />
     </div>

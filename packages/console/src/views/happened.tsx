@@ -20,7 +20,12 @@ const lines = computed<ReadonlyArray<Line>>(() => {
       : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
   ])
   return [
-    ...lastEvents.value.map(({ atMicros, what }) => ({ atMicros, text: sentence(what, labelOf), mark: markOf(what), ...('handle' in what && { handle: what.handle }) })),
+    ...lastEvents.value.map(({ atMicros, what }) => ({
+      atMicros,
+      text: sentence(what, labelOf),
+      mark: markOf(what),
+      ...('handle' in what && { handle: what.handle }),
+    })),
     ...onPurpose.filter(({ atMicros }) => atMicros <= until),
   ]
     .sort((a, b) => b.atMicros - a.atMicros)
@@ -41,7 +46,10 @@ export const Happened = (): JSX.Element => (
             <span>{text}</span>
           </button>
           {handle !== undefined && (
-<a href={hrefOf('key', reference(handle))} aria-label={`Story of ${nameOf(labelOf(handle), handle)}`}>Story</a>)}
+            <a href={hrefOf('key', reference(handle))} aria-label={`Story of ${nameOf(labelOf(handle), handle)}`}>
+              Story
+            </a>
+          )}
         </li>
       ))}
     </ul>

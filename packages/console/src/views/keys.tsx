@@ -24,7 +24,11 @@ const Cells = ({ row, choose }: Readonly<{ row: KeyRow; choose: () => void }>): 
       <td class="wide cut">
         <KeyLink name={id}>{isDeleted ? <s>{name}</s> : name}</KeyLink>
       </td>
-      <td><button type="button" class="plain" onClick={choose}>{type || 'unknown'}</button></td>
+      <td>
+        <button type="button" class="plain" onClick={choose}>
+          {type || 'unknown'}
+        </button>
+      </td>
       <td class="opt">{row.class}</td>
       <td class="opt cut">{owner}</td>
       <td class="opt m">{id}</td>

@@ -130,9 +130,13 @@ export const Kms = (): JSX.Element => (
         cells={(row, choose) => (
           <>
             <td class="wide cut">
-<KeyLink name={row.arn}>{row.name}</KeyLink>
+              <KeyLink name={row.arn}>{row.name}</KeyLink>
             </td>
-            <td><button type="button" class="plain" onClick={choose}>{row.state}</button></td>
+            <td>
+              <button type="button" class="plain" onClick={choose}>
+                {row.state}
+              </button>
+            </td>
             <td class="opt">{row.spec}</td>
             <td>{isInHsms(row) ? 'your HSMs' : row.origin === 'EXTERNAL' ? 'imported' : 'KMS'}</td>
           </>

@@ -31,10 +31,20 @@ const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.
     <h2>
       {call} <span class="f">{count === 1 ? code : `${code}, ${counted(count, 'time')}`}</span>
     </h2>
-    <p class="bad"><WithKeyLinks text={cause} /></p>
-    {cure !== undefined && <p><WithKeyLinks text={cure} /></p>}
+    <p class="bad">
+      <WithKeyLinks text={cause} />
+    </p>
+    {cure !== undefined && (
+      <p>
+        <WithKeyLinks text={cure} />
+      </p>
+    )}
     {caller !== undefined && <p class="f">{`Caller: ${caller}`}</p>}
-    {resource !== undefined && <p class="f">About: <WithKeyLinks text={resource} /></p>}
+    {resource !== undefined && (
+      <p class="f">
+        About: <WithKeyLinks text={resource} />
+      </p>
+    )}
   </section>
 )
 

@@ -82,9 +82,7 @@ const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call
 const NoCluster = (): JSX.Element => (
   <section class="card pane">
     <p>Make one with the AWS CLI, an SDK or Terraform, and watch it appear here:</p>
-    <Command
-      text={makeCluster(status.value?.dataDirectory ?? '.hsmlab')}
-    />
+    <Command text={makeCluster(status.value?.dataDirectory ?? '.hsmlab')} />
     <p>
       <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps that follow.
     </p>

@@ -66,7 +66,9 @@ export const apiOperations = (
   stopRecording: () => handlers.stopRecording({}, collecting()),
   getKeyStory: async (given) => {
     const wrong = complaint(API_OPERATIONS.getKeyStory.query, { name: undefined, ...given })
-    return wrong === undefined ? handlers.keyStory({ ...given, name: String(given['name']) }, collecting()) : invalid(wrong)
+    return wrong === undefined
+      ? handlers.keyStory({ ...given, name: String(given['name']) }, collecting())
+      : invalid(wrong)
   },
   listFindings: async (given) => {
     const wrong = complaint(API_OPERATIONS.listFindings.query, given)

@@ -2,7 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import { findAbove, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
 
-export const outputOf = ({ stdout }: ChildProcess): Promise<string> => (stdout === null ? Promise.resolve('') : text(stdout))
+export const outputOf = ({ stdout }: ChildProcess): Promise<string> =>
+  stdout === null ? Promise.resolve('') : text(stdout)
 
 /** `hsmlab`, started by its path: the product imports no command line. */
 export const startHsmlab = (words: ReadonlyArray<string>): ChildProcess =>

@@ -56,7 +56,12 @@ const operationOf = (operationId: string, operation: ApiOperation): JsonSchema =
   const { path, summary, query = {}, required = [], body, result } = operation
   const parameters = [
     ...(path.endsWith('{what}') ? [{ name: 'what', in: 'path', required: true, schema: { type: 'string' } }] : []),
-    ...Object.entries(query).map(([name, param]) => ({ name, in: 'query', ...(required.includes(name) && { required: true }), schema: paramSchema(param) })),
+    ...Object.entries(query).map(([name, param]) => ({
+      name,
+      in: 'query',
+      ...(required.includes(name) && { required: true }),
+      schema: paramSchema(param),
+    })),
   ]
   return {
     operationId,
