@@ -62,3 +62,10 @@ test.serial('a page of tags may end between two tags of a volume', async (t) => 
   t.is(second.Tags.length, 3)
   await close()
 })
+
+test.serial('tags are listed also when their keys are halves of surrogate pairs', async (t) => {
+  const { ask, close } = await memoryEbs().open(true)
+  await ask('CreateVolume', { ...VOLUME, TagSpecifications: [{ Tags: [{ Key: '\ud800' }, { Key: '\ud801' }] }] })
+  t.is((await ask<Tags>('DescribeTags', { MaxResults: 5 })).Tags.length, 2)
+  await close()
+})

@@ -12,6 +12,7 @@ import { changed, returnTrue } from './changed.ts'
 import { described, listed } from './described.ts'
 import { networksOf, type Run } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
+import { tagId } from './tag-id.ts'
 
 /** Names of resources in tags, in ARNs, and in IAM's policies. */
 const TYPES: Readonly<Partial<Record<NetworkResource, string>>> = {
@@ -74,8 +75,7 @@ export const describeTags: Run<'DescribeTags'> = async (call, input) => {
     'resource-id': ({ resourceId }) => resourceId,
     'resource-type': ({ resourceId }) => typeOf(resourceId),
   }
-  const idOf = ({ resourceId, key }: TagOf): string => `${resourceId}/${encodeURIComponent(key)}`
-  const kind = { ids: undefined, missing: 'InvalidID', filters, idOf }
+  const kind = { ids: undefined, missing: 'InvalidID', filters, idOf: tagId }
   const view = ({ resourceId, key, value }: TagOf) => ({
     ResourceId: resourceId,
     ResourceType: typeOf(resourceId),

@@ -12,6 +12,7 @@ import {
 } from '@hsmlab/aws-kit'
 import { type Collection, described, listed } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
+import { tagId as idOf } from '../../network/tag-id.ts'
 import { tagsFault } from '../../network/tagging.ts'
 import { type AccountRegion, isOf, TAGS_MAX } from '@hsmlab/domain/cluster'
 import { askAbout, typeOfId } from '../asks.ts'
@@ -23,8 +24,6 @@ import { networkClient } from '../zones.ts'
 
 type Resources = Readonly<{ Resources: ReadonlyArray<string> }>
 type TagOf = Readonly<{ resourceId: string; resourceType: string; key: string; value: string }>
-
-const idOf = ({ resourceId, key }: TagOf): string => `${resourceId}/${encodeURIComponent(key)}`
 
 /** The tags of volumes, snapshots and instances, and `others`. */
 const allTags = (state: EbsState, scope: AccountRegion, others: ReadonlyArray<TagOf>): Collection<TagOf> => {
