@@ -71,7 +71,7 @@ export const extension = (extnID: string, critical: boolean, value: unknown): Ex
 const usageOf = (isCa: boolean): number =>
   isCa ? KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign : KeyUsageFlags.digitalSignature
 
-const extensionsOf = (subjectKey: KeyObject, issuerKey: KeyObject, isCa: boolean): Extensions =>
+const extensionsOf = ({ subjectKey, issuerKey, isCa, moreExtensions = [] }: CertificateOrder): Extensions =>
   new Extensions([
     extension(id_ce_basicConstraints, true, new BasicConstraints({ cA: isCa })),
     extension(id_ce_keyUsage, true, new KeyUsage(usageOf(isCa))),
@@ -81,6 +81,7 @@ const extensionsOf = (subjectKey: KeyObject, issuerKey: KeyObject, isCa: boolean
       false,
       new AuthorityKeyIdentifier({ keyIdentifier: new KeyIdentifier(keyIdentifier(issuerKey)) }),
     ),
+    ...moreExtensions,
   ])
 
 /** Positive, 16 bytes of entropy less one bit (RFC 5280 §4.1.2.2). */
@@ -102,13 +103,15 @@ export type CertificateOrder = Readonly<{
   notAfterMicros: number
   /** In the place of the usual ones. */
   extensions?: Extensions
+  /** Beside the usual ones. */
+  moreExtensions?: ReadonlyArray<Extension>
 }>
 
 const dateOf = (micros: number): Date => new Date(Math.floor(micros / 1_000_000) * 1000)
 
 /** A version 3 certificate, as PEM. */
 export const issueCertificate = (order: CertificateOrder): string => {
-  const { subject, subjectKey, issuer, issuerKey, isCa } = order
+  const { subject, subjectKey, issuer, issuerKey } = order
   const signatureAlgorithm = signatureAlgorithmOf(issuerKey)
   const tbsCertificate = new TBSCertificate({
     version: Version.v3,
@@ -118,7 +121,7 @@ export const issueCertificate = (order: CertificateOrder): string => {
     validity: new Validity({ notBefore: dateOf(order.notBeforeMicros), notAfter: dateOf(order.notAfterMicros) }),
     subject: toName(subject),
     subjectPublicKeyInfo: spkiOf(subjectKey),
-    extensions: order.extensions ?? extensionsOf(subjectKey, issuerKey, isCa),
+    extensions: order.extensions ?? extensionsOf(order),
   })
   const signatureValue = signed(AsnConvert.serialize(tbsCertificate), issuerKey)
   const certificate = new Certificate({ tbsCertificate, signatureAlgorithm, signatureValue })
