@@ -1,16 +1,8 @@
-import { readFile } from 'node:fs/promises'
 import type { Logger, Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import {
-  connect,
-  type ConnectionOptions,
-  ErrorCode,
-  Events,
-  type NatsConnection,
-  NatsError,
-  nkeyAuthenticator,
-} from 'nats'
+import { connect, type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError } from 'nats'
 import { CONNECT_WITHIN_MILLIS, inboxOf, type NatsBusOptions } from './options.ts'
+import { securityOptions } from './security-options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 /** One connection to one of the servers, and whether it stands at the moment. */
@@ -40,7 +32,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
  * The client's own defaults give up after ten attempts and notice a silent server after four minutes. These keep
  * trying, and notice within nine seconds.
  */
-const clientOptions = (options: NatsBusOptions, nkeySeed: Uint8Array | undefined): ConnectionOptions => ({
+const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
   servers: [...options.servers],
   name: options.name,
   inboxPrefix: inboxOf(options.name),
@@ -56,35 +48,20 @@ const clientOptions = (options: NatsBusOptions, nkeySeed: Uint8Array | undefined
   maxPingOut: 2,
   timeout: 3000,
   noAsyncTraces: true,
-  ...(options.tls === undefined ? {} : { tls: { ...options.tls } }),
-  ...(nkeySeed === undefined ? {} : { authenticator: nkeyAuthenticator(nkeySeed) }),
-  ...(options.user === undefined ? {} : { user: options.user.name, pass: options.user.password }),
+  ...securityOptions(options),
 })
 
 export const delay = (millis: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, millis))
 
 const isRefusal = (cause: unknown): boolean => cause instanceof NatsError && REFUSALS.has(cause.code)
 
-const readSeed = async (path: string | undefined): Promise<E.Either<NatsStartFailure, Uint8Array | undefined>> => {
-  if (path === undefined) return E.right(undefined)
-  try {
-    const text = await readFile(path, 'utf8')
-    return E.right(new TextEncoder().encode(text.trim()))
-  } catch (cause) {
-    return E.left({ _tag: 'NkeyUnreadable', path, cause })
-  }
-}
-
 /** Tries until a server is there: services start in any order. */
-const dial = async (
-  options: NatsBusOptions,
-  nkeySeed: Uint8Array | undefined,
-): Promise<E.Either<NatsStartFailure, NatsConnection>> => {
+const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, NatsConnection>> => {
   const deadline = performance.now() + (options.connectWithinMillis ?? CONNECT_WITHIN_MILLIS)
   const { servers } = options
   for (;;) {
     try {
-      return E.right(await connect(clientOptions(options, nkeySeed)))
+      return E.right(await connect(clientOptions(options)))
     } catch (cause) {
       if (isRefusal(cause)) return E.left({ _tag: 'NatsRefused', servers, cause })
       if (performance.now() + RETRY_MILLIS > deadline) return E.left({ _tag: 'NatsUnreachable', servers, cause })
@@ -164,8 +141,6 @@ const watched = (nats: NatsConnection, logger: Logger): Connection => {
 
 /** Connects, and from then on reconnects for ever. */
 export const openConnection = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, Connection>> => {
-  const seed = await readSeed(options.nkeyFile)
-  if (E.isLeft(seed)) return seed
-  const nats = await dial(options, seed.right)
+  const nats = await dial(options)
   return E.isLeft(nats) ? nats : E.right(watched(nats.right, options.logger))
 }

@@ -4,7 +4,6 @@ import { type Tagged } from '@hsmlab/event-sourcing'
 export type NatsStartFailure =
   | Tagged<'NatsUnreachable', { servers: ReadonlyArray<string>; cause: unknown }>
   | Tagged<'NatsRefused', { servers: ReadonlyArray<string>; cause: unknown }>
-  | Tagged<'NkeyUnreadable', { path: string; cause: unknown }>
   | Tagged<'NatsTooOld', { server: string; version: string }>
   | Tagged<'NatsMessagesTooSmall', { server: string; bytes: number }>
   | Tagged<'JetStreamMissing', { server: string }>
@@ -23,8 +22,6 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
       return `No NATS server answers at ${failure.servers.join(', ')} (${because(failure.cause)}). Start one, or correct the address.`
     case 'NatsRefused':
       return `The NATS server at ${failure.servers.join(', ')} refuses the connection (${because(failure.cause)}). Check user, nkey and TLS.`
-    case 'NkeyUnreadable':
-      return `The nkey seed in ${failure.path} cannot be read (${because(failure.cause)}).`
     case 'NatsTooOld':
       return `The NATS server at ${failure.server} is version ${failure.version}: 2.10.23 or newer is needed, because older ones lose acknowledged messages.`
     case 'NatsMessagesTooSmall':

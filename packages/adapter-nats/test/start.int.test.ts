@@ -128,11 +128,11 @@ test(
   'a wrong password is refused at once, and stands in no message',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: 'authorization { user: "hsm", password: "canary-right" }' })
-    const wrong = { ...optionsFor(server), user: { name: 'hsm', password: 'canary-wrong' } }
+    const wrong = { ...optionsFor(server), user: 'hsm', password: 'canary-wrong' }
     const [tag, message] = await refusal(t, wrong)
     t.is(tag, 'NatsRefused')
     t.notRegex(message, /canary/)
-    const bus = await busFor(t, server, { user: { name: 'hsm', password: 'canary-right' } })
+    const bus = await busFor(t, server, { user: 'hsm', password: 'canary-right' })
     t.true(bus.isConnected())
   }),
 )

@@ -11,9 +11,9 @@ export type NatsSettings = Readonly<{
   /** `HSMLAB_NATS_MONITOR_URL`: where the servers show `/varz`; their port 8222 by default. */
   monitors?: ReadonlyArray<string>
   /** `HSMLAB_NATS_CA`: file of the CA whose certificates the servers have; given, connections are encrypted. */
-  tls?: Readonly<{ caFile: string }>
+  ca?: string
   /** `HSMLAB_NATS_NKEY`: file of the seed by which this service proves who it is. */
-  nkeyFile?: string
+  nkeySeed?: string
 }>
 
 /** What every service of the distributed product is told by its environment. */
@@ -80,8 +80,8 @@ const natsSettings = (environment: Environment, urls: string): NatsSettings => {
   return {
     servers: list(urls),
     ...(monitors.length === 0 ? {} : { monitors }),
-    ...(caFile === undefined ? {} : { tls: { caFile } }),
-    ...(nkeyFile === undefined ? {} : { nkeyFile }),
+    ...(caFile === undefined ? {} : { ca: readFileSync(caFile, 'utf8') }),
+    ...(nkeyFile === undefined ? {} : { nkeySeed: readFileSync(nkeyFile, 'utf8') }),
   }
 }
 

@@ -236,8 +236,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     natsServers.length > 0
       ? await startProcesses({
           ...common,
-          natsServers,
-          natsMonitors: natsMonitors.length > 0 ? natsMonitors : undefined,
+          nats: { servers: natsServers, ...(natsMonitors.length > 0 ? { monitors: natsMonitors } : {}) },
           timeScale: realTime ? 'real' : 'fast',
           hsmQuota,
           allowHsm1,

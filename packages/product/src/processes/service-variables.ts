@@ -21,8 +21,8 @@ const textOf = (value: string | number | undefined): string => (value === undefi
 /** What every service is told by its environment of how the product was started. */
 const commonVariables = (options: ProcessesOptions, root: string): Variables => ({
   HSMLAB_DATA: root,
-  HSMLAB_NATS_URL: options.natsServers.join(','),
-  HSMLAB_NATS_MONITOR_URL: (options.natsMonitors ?? []).join(','),
+  HSMLAB_NATS_URL: options.nats.servers.join(','),
+  HSMLAB_NATS_MONITOR_URL: (options.nats.monitors ?? []).join(','),
   HSMLAB_ZONES: DEFAULT_ZONES.join(','),
   HSMLAB_TIME_SCALE: options.timeScale,
   HSMLAB_STRICT: String(options.strict === true),
@@ -51,7 +51,7 @@ export const serviceVariables = (options: ProcessesOptions, instance: Instance, 
     const place = zones.indexOf(zone)
     return {
       HSMLAB_ZONE: zone,
-      HSMLAB_NATS_URL: nearestFirst(options.natsServers, place).join(','),
+      HSMLAB_NATS_URL: nearestFirst(options.nats.servers, place).join(','),
       HSMLAB_ZONES: nearestFirst(DEFAULT_ZONES, place).join(','),
     }
   }

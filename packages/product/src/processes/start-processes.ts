@@ -4,6 +4,7 @@ import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { takePidFile } from '@hsmlab/adapter-node/local'
 import type { Chaos } from '@hsmlab/operator'
 import type { Logger, LogLevel } from '@hsmlab/ports'
+import type { NatsAccess } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../instance-file.ts'
 import { clearUnfinished, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
@@ -19,9 +20,7 @@ import { faultVariables, serviceVariables } from './service-variables.ts'
 
 export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam' | 'isRealTime' | 'tracer'> &
   Readonly<{
-    natsServers: ReadonlyArray<string>
-    /** Where the servers show `/varz`; their port 8222 by default. */
-    natsMonitors?: ReadonlyArray<string> | undefined
+    nats: NatsAccess
     timeScale: 'fast' | 'real'
     /** HSMs that one account may have in a Region; default: CloudHSM's. */
     hsmQuota?: number | undefined

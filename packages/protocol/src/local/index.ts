@@ -71,6 +71,7 @@ export {
 export { API_OPERATIONS, type ApiOperation, type ApiOperations, FOR_MILLIS_PARAM, OPENAPI_PATH } from './http-api.ts'
 export { paramSchema } from './json-schema.ts'
 export { openApiDescription } from './openapi.ts'
+export { NatsAccess } from './nats-access.ts'
 export { InstanceFile } from './instance-file.ts'
 export { CallKind, type CallMethods, CallPlace, CallStep, RecordedCall } from './call-methods.ts'
 

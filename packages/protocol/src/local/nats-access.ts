@@ -1,0 +1,31 @@
+import * as t from 'io-ts'
+
+/** How a service reaches the NATS servers. It has secrets and the contents of files, but no paths: other hosts can use it. */
+export const NatsAccess = t.intersection([
+  t.type({
+    /** `nats://host:port` or `tls://host:port` each, without credentials, the nearest first. */
+    servers: t.readonlyArray(t.string),
+  }),
+  t.partial({
+    /** Addresses (`http://host:port` or `https://…`) that show `/varz`; default: port 8222 of each server. */
+    monitors: t.readonlyArray(t.string),
+    /** The user says that the servers sync every write. No monitoring page has to prove it. */
+    assumeSynced: t.boolean,
+    /** PEM: the CAs of the servers and of their monitoring pages. Given, the connection is encrypted or fails. */
+    ca: t.string,
+    /** PEM: the client's certificate, with its chain. */
+    certificate: t.string,
+    /** PEM: the private key of `certificate`, not encrypted. */
+    key: t.string,
+    /** The TLS handshake comes before the server's greeting, as with the server's `handshake_first`. */
+    tlsFirst: t.boolean,
+    /** The seed (`SU…`) of the user's nkey. */
+    nkeySeed: t.string,
+    /** A `.creds` file: the user's JWT and seed. */
+    creds: t.string,
+    user: t.string,
+    password: t.string,
+    token: t.string,
+  }),
+])
+export type NatsAccess = Readonly<t.TypeOf<typeof NatsAccess>>
