@@ -43,6 +43,8 @@ export type InstanceFacts = Readonly<{
   variables: () => ReadonlyArray<Readonly<{ name: string; value: string }>>
   /** The URL of the console, if there is one. */
   console: () => string | undefined
+  /** PEM: the CA of the console's certificate. */
+  consoleCa?: () => string | undefined
 }>
 
 export type OperatorParts = Readonly<{
@@ -142,7 +144,10 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
   return {
     status,
     watch: watchHandler(status, parts.clock),
-    env: async () => E.right({ variables: facts.variables() }),
+    env: async () => {
+      const ca = facts.consoleCa?.()
+      return E.right({ variables: facts.variables(), ...(ca !== undefined && { ca }) })
+    },
     readyMadeLogins: async () =>
       E.right({ clusters: await clusterLogins(controller, hsmNodes, parts.readyMadeLogins) }),
     quorumTokens: async () => {

@@ -9,7 +9,12 @@ export type HttpHead = Readonly<{
   headers: Readonly<Record<string, string | undefined>>
   /** The IP address that the request came from, where a network brought it. */
   sourceIp?: string | undefined
+  /** It came over TLS. */
+  isTls?: boolean
 }>
+
+/** Where a connection comes from. `published-port`: through the host of the container in which this process runs. */
+export type Peer = 'this-machine' | 'published-port' | 'other-machine'
 
 /** A request with its whole body. */
 export type HttpRequest = HttpHead & Readonly<{ body: Uint8Array }>

@@ -52,6 +52,7 @@ export {
   type HttpHead,
   type HttpIncoming,
   type HttpRequest,
+  type Peer,
   type HttpResponse,
   isForAws,
   readWhole,

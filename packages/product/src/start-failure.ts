@@ -27,6 +27,7 @@ export type StartFailure =
   /** A service of the distributed product did not start; what it said. */
   | Tagged<'ServiceFailed', { complaint: string }>
   | Tagged<'ConsoleUnavailable', { port: number; cause: HttpUnavailable }>
+  | Tagged<'ConsoleSettingInvalid', { why: string }>
   /** The TLS listener of `--listen` cannot listen. `--json` shows this code. */
   | Tagged<'DoorUnavailable', { host: string; port: number; cause: unknown }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
@@ -105,6 +106,8 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return describeEndpoint(failure.host, failure.port, failure.cause)
     case 'ConsoleUnavailable':
       return describeConsole(failure.port, failure.cause)
+    case 'ConsoleSettingInvalid':
+      return failure.why
     case 'DoorUnavailable':
       return describeListener(failure.host, failure.port, failure.cause)
     case 'ServiceFailed':

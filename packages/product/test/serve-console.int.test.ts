@@ -29,12 +29,11 @@ test('a console in a container tells the address that its host has published', a
   t.teardown(() => rmSync(root, { recursive: true, force: true }))
   const port = await freePort()
   const served = await serveConsole(
-    root,
+    { root, version: '0.3.0', logger: memoryLogger() },
     { port, isChosen: true, publishedAt: 'http://127.0.0.1:4581' },
     {
       status,
     } as unknown as LocalHandlers<ControlMethods>,
-    memoryLogger(),
   )
   if (E.isLeft(served)) return t.fail(served.left._tag)
   t.teardown(served.right.close)

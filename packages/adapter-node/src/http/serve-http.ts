@@ -14,6 +14,8 @@ import {
   logBug,
   type Logger,
 } from '@hsmlab/ports'
+import type { TlsIdentity } from '../local/tls-server.ts'
+import { acceptTls } from './accept-tls.ts'
 
 export type HttpUnavailable = Tagged<'HttpUnavailable', { host: string; port: number; cause: unknown }>
 
@@ -29,6 +31,8 @@ export type HttpOptions = Readonly<{
    * limit is for each part of it: an upload of many gigabytes takes its time.
    */
   requestMillisMax?: number
+  /** Given: the port speaks TLS as well as plain HTTP. It is called once, at the first handshake. */
+  tls?: (() => TlsIdentity) | undefined
 }>
 
 export type HttpServer = Readonly<{
@@ -190,7 +194,8 @@ const receive =
     const body = bodyOf(incoming, sender)
     const whole = wholeOf(incoming, sender)
     const sourceIp = incoming.socket.remoteAddress
-    const asked = { method: incoming.method ?? 'GET', path, headers: headersOf(incoming), body, whole, sourceIp }
+    const isTls = 'encrypted' in incoming.socket
+    const asked = { method: incoming.method ?? 'GET', path, headers: headersOf(incoming), body, whole, sourceIp, isTls }
     const response = await handler(query === undefined ? asked : { ...asked, query })
     // An answer in chunks may be made of what the client still sends.
     const isWhole = typeof response.body === 'string' || response.body instanceof Uint8Array
@@ -213,13 +218,14 @@ const listening = async (server: Server, { host, port }: HttpOptions): Promise<n
   return typeof address === 'object' && address !== null ? address.port : port
 }
 
-const closed = async (server: Server, underWay: Answers): Promise<void> => {
+const closed = async (server: Server, underWay: Answers, endOthers?: () => void): Promise<void> => {
   const free = once(server, 'close')
   server.close()
   const asked = [...underWay].flatMap(([{ complete }, answering]) => (complete ? [answering] : []))
   await Promise.allSettled(asked)
   // The other connections have sent no request, or not yet all of it.
   server.closeAllConnections()
+  endOthers?.()
   await free
 }
 
@@ -252,8 +258,9 @@ export const serveHttp = (
       // A client that asks before it sends too much need not send it.
       server.on('checkContinue', serve(true))
       server.on('connect', refuseTunnel)
+      const endOthers = options.tls && acceptTls(server, options.tls, millisMax)
       const port = await listening(server, options)
-      return { url: urlOf(options.host, port), port, close: () => closed(server, underWay) }
+      return { url: urlOf(options.host, port), port, close: () => closed(server, underWay, endOthers) }
     },
     (cause) => ({ _tag: 'HttpUnavailable', host: options.host, port: options.port, cause }),
   )

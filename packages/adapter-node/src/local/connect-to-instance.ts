@@ -10,12 +10,11 @@ import {
   type LocalError,
   type LocalMethods,
 } from '@hsmlab/protocol/local'
+import { NOT_RUNNING } from '../remote/connect-failure.ts'
+import { isRemote, type ProductAddress } from '../remote/remote-product.ts'
 import { findInstance } from './instance.ts'
 import { systemReason } from './system-reason.ts'
 import { connectToUnixSocket } from './unix-socket.ts'
-
-/** Code of the failure when no product runs on the data folder. */
-export const NOT_RUNNING = 'NotRunning'
 
 const notRunning = (dataDirectory: string): E.Either<LocalError, never> =>
   E.left({
@@ -66,16 +65,18 @@ export const connectToInstance = async <Methods extends LocalMethods>(
 
 export type ControlClient = LocalClient<ControlMethods>
 
-/** Connects to the control socket of the product that runs on `dataDirectory`. */
-export const connectControl = (dataDirectory: string): Promise<E.Either<LocalError, ControlClient>> =>
-  connectToInstance(dataDirectory, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
+/** Connects to the operator of a product: at the control socket of its data folder, or over the network. */
+export const connectControl = async (product: ProductAddress): Promise<E.Either<LocalError, ControlClient>> =>
+  isRemote(product)
+    ? (await import('../remote/connect-to-url.ts')).connectToUrl(product)
+    : connectToInstance(product, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
 
 /** Hands `use` a connection to the running product, and closes it afterwards. */
 export const withControl = async <A>(
-  dataDirectory: string,
+  product: ProductAddress,
   use: (control: ControlClient) => Promise<E.Either<LocalError, A>>,
 ): Promise<E.Either<LocalError, A>> => {
-  const control = await connectControl(dataDirectory)
+  const control = await connectControl(product)
   if (E.isLeft(control)) return control
   try {
     return await use(control.right)

@@ -1,11 +1,14 @@
 export { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from './instance.ts'
+export { connectControl, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
+export { NOT_RUNNING } from '../remote/connect-failure.ts'
+export { pinOf } from '../remote/pin.ts'
 export {
-  connectControl,
-  connectToInstance,
-  type ControlClient,
-  NOT_RUNNING,
-  withControl,
-} from './connect-to-instance.ts'
+  addressText,
+  isRemote,
+  type ProductAddress,
+  remoteAccess,
+  type RemoteProduct,
+} from '../remote/remote-product.ts'
 export { serviceClient, type ServiceClientOptions } from './service-client.ts'
 export { socketPath } from './socket-path.ts'
 export type { Listening, ListenFailure } from './listen.ts'

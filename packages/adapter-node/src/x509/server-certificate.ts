@@ -19,9 +19,9 @@ import { pemBlocks } from './pem.ts'
 /** As long as AWS's own example has it: "Initialize the cluster in AWS CloudHSM". */
 const VALID_DAYS = 3652
 
-const validity = (nowMicros: number) => ({
+const validity = (nowMicros: number, days = VALID_DAYS) => ({
   notBeforeMicros: nowMicros - DAY_MICROS,
-  notAfterMicros: nowMicros + VALID_DAYS * DAY_MICROS,
+  notAfterMicros: nowMicros + days * DAY_MICROS,
 })
 
 const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey
@@ -40,20 +40,26 @@ export const createCa = (commonName: string, nowMicros: number): Root => {
   return { certificate: issueCertificate({ ...order, ...validity(nowMicros) }), privateKey: pemOf(key) }
 }
 
-/** Issues a certificate under `ca`, valid for ten years. */
+/** Issues a certificate under `ca`, valid for ten years or for `days`. */
 export const issueUnder = (
   ca: Root,
   order: Pick<CertificateOrder, 'subject' | 'subjectKey' | 'moreExtensions'>,
   nowMicros: number,
+  days?: number,
 ): string => {
   const [der = Buffer.alloc(0)] = pemBlocks(ca.certificate, 'CERTIFICATE')
   const issuer = AsnConvert.parse(der, Certificate).tbsCertificate.subject
   const issuerKey = createPrivateKey(ca.privateKey)
-  return issueCertificate({ ...order, issuer, issuerKey, isCa: false, ...validity(nowMicros) })
+  return issueCertificate({ ...order, issuer, issuerKey, isCa: false, ...validity(nowMicros, days) })
 }
 
 /** A new key, and its certificate for TLS under host names and IP addresses. It serves as a client's too. */
-export const issueServerCertificate = (ca: Root, hosts: ReadonlyArray<string>, nowMicros: number): Root => {
+export const issueServerCertificate = (
+  ca: Root,
+  hosts: ReadonlyArray<string>,
+  nowMicros: number,
+  days?: number,
+): Root => {
   const key = newKey()
   const names = hosts.map((host) => new GeneralName(isIP(host) === 0 ? { dNSName: host } : { iPAddress: host }))
   const moreExtensions = [
@@ -61,5 +67,5 @@ export const issueServerCertificate = (ca: Root, hosts: ReadonlyArray<string>, n
     extension(id_ce_extKeyUsage, false, new ExtendedKeyUsage([id_kp_serverAuth, id_kp_clientAuth])),
   ]
   const order = { subject: nameOf('hsmlab server'), subjectKey: key, moreExtensions }
-  return { certificate: issueUnder(ca, order, nowMicros), privateKey: pemOf(key) }
+  return { certificate: issueUnder(ca, order, nowMicros, days), privateKey: pemOf(key) }
 }

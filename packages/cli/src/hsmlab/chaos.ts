@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
   ActiveFault,
   type Fault,
@@ -13,8 +13,8 @@ import { textTable } from '../shared/table.ts'
 import { type Outcome, told } from './outcome.ts'
 
 /** Injects a fault. It lasts `forMillis`, or until it is healed. */
-export const inject = (dataDirectory: string, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const inject = (product: ProductAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const limit = forMillis === undefined ? {} : { forMillis }
     const answer = await control.call('chaosInject', { fault, ...limit })
     if (E.isLeft(answer)) return answer
@@ -35,8 +35,8 @@ const healedText = ({ healed, hsmIds }: Healed): string => {
 }
 
 /** Heals the faults that `what` names by id, place or kind. `undefined`: all faults. */
-export const heal = (dataDirectory: string, what: string | undefined): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const heal = (product: ProductAddress, what: string | undefined): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
     if (E.isLeft(answer)) return answer
     const { healed, hsmIds } = answer.right
@@ -56,8 +56,8 @@ export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: 
     ]),
   )
 
-export const chaosList = (dataDirectory: string): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const chaosList = (product: ProductAddress): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosList', {})
     if (E.isLeft(answer)) return answer
     const { active } = answer.right

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, told } from './outcome.ts'
 
@@ -47,15 +47,19 @@ const timeJson = ({ nowMicros, aheadMicros, nextDueMicros }: RegionTime) => ({
 })
 
 /** `hsmlab clock`: the Region's time. */
-export const showClock = (dataDirectory: string): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const showClock = (product: ProductAddress): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const time = await control.call('clock', {})
     return E.isLeft(time) ? time : E.right(told(timeJson(time.right), timeLines(time.right).join('\n')))
   })
 
 /** `hsmlab clock forward`: moves the Region's time. `print` is told each piece of work when it is done. */
-export const forwardClock = (dataDirectory: string, millis: number, print: (line: string) => void): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const forwardClock = (
+  product: ProductAddress,
+  millis: number,
+  print: (line: string) => void,
+): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const work: WorkDone[] = []
     const moved = await control.call('clockForward', { millis }, (done) => {
       work.push(done)

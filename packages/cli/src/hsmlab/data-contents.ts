@@ -35,7 +35,7 @@ export const PID_FILE = 'pid'
 
 /** The product's own files in a data folder, with unfinished drafts of them. */
 const FILES =
-  /^(customerCA\.(crt|key)|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
+  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders of ours that a product can start without. NATS's feeds are filled again from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set(['jetstream', 'keys.draft', 'log', RESTORE_DRAFT])

@@ -148,7 +148,7 @@ const startWatched = async (
 const consolePort = ({ console: asked = true, environment }: UpOptions): ConsolePort | undefined => {
   if (asked === false) return undefined
   const host = environment['HSMLAB_CONSOLE_HOST'] || undefined
-  return asked === true ? { host, port: DEFAULT_CONSOLE_PORT, isChosen: false } : { host, port: asked, isChosen: true }
+  return { host, environment, port: asked === true ? DEFAULT_CONSOLE_PORT : asked, isChosen: asked !== true }
 }
 
 /** The cause of a failed start, with what the options add to it. */

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import { type ControlClient, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
 
@@ -49,12 +49,12 @@ const readRange = async (
 
 /** `hsmlab volume read`: the bytes of a volume, as they are. */
 export const readVolume = (
-  dataDirectory: string,
+  product: ProductAddress,
   place: VolumePlace,
   length: number | undefined,
   output: Writable,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const take = async (bytes: Uint8Array): Promise<void> => {
       if (!output.write(bytes)) await once(output, 'drain')
     }
@@ -63,11 +63,11 @@ export const readVolume = (
 
 /** The same as JSON, with the bytes in Base64. */
 export const readVolumeJson = (
-  dataDirectory: string,
+  product: ProductAddress,
   place: VolumePlace,
   length: number | undefined,
 ): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+  withControl(product, async (control): Promise<Outcome> => {
     const size = await control.call('volumeSize', { volumeId: place.volumeId })
     if (E.isLeft(size)) return size
     if ((length ?? size.right.bytes - place.offset) > JSON_BYTES_MAX) {
@@ -106,8 +106,8 @@ async function* inBlocks(
 }
 
 /** `hsmlab volume write`: puts all of `input` on a volume. When it answers, the bytes are on the disk. */
-export const writeVolume = (dataDirectory: string, place: VolumePlace, input: Readable): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const writeVolume = (product: ProductAddress, place: VolumePlace, input: Readable): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const { volumeId, offset } = place
     const size = await control.call('volumeSize', { volumeId })
     if (E.isLeft(size)) return size

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, type Refusal } from '@hsmlab/protocol/local'
 import type { Colour } from '../shared/colour.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
@@ -31,11 +31,11 @@ const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<
   refusals.slice(Math.max(0, refusals.length - count))
 
 /** `last`: how many refusals are shown at first. */
-export type WhyOptions = Readonly<{ dataDirectory: string; last: number; colour: Colour }>
+export type WhyOptions = Readonly<{ product: ProductAddress; last: number; colour: Colour }>
 
 /** `hsmlab why`. */
-export const showRefusals = ({ dataDirectory, last, colour }: WhyOptions): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const showRefusals = ({ product, last, colour }: WhyOptions): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('refusals', {})
     if (E.isLeft(answer)) return answer
     const { refusals: all, silent } = answer.right
@@ -60,10 +60,10 @@ export type Following = Readonly<{
 
 /** `hsmlab why --follow`: prints each refusal once, until Ctrl-C or the end of the product. */
 export const followRefusals = (
-  { dataDirectory, last, colour }: WhyOptions,
+  { product, last, colour }: WhyOptions,
   { json, print, warn, onStop }: Following,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const stopping = new AbortController()
     onStop(() => stopping.abort())
     let known: ReadonlySet<string> | undefined

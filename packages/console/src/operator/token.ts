@@ -1,6 +1,6 @@
 const KEPT = 'hsmlab-token'
 
-const tokenInAddress = (): string | undefined => /(?:^#|&)token=([\da-f]+)/.exec(location.hash)?.[1]
+const tokenInAddress = (): string | undefined => /(?:^#|&)token=([\w.~+/=-]+)/.exec(location.hash)?.[1]
 
 /**
  * The token that the server wants with every question. It comes with the address that `hsmlab open` prints, stays in this browser, and

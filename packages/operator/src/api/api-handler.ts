@@ -12,7 +12,7 @@ import {
   openApiDescription,
   valueFromWord,
 } from '@hsmlab/protocol/local'
-import { hasToken, isFromOtherOrigin } from '../console/guard.ts'
+import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
 import { apiOperations, type Given, invalid } from './operations.ts'
 
 const BODY_SIZE_MAX = 65_536
@@ -27,6 +27,7 @@ const STATUSES: Readonly<Record<string, number>> = {
   ZoneUnknown: 400,
   Unauthorized: 401,
   OriginRefused: 403,
+  TlsRequired: 403,
   NotFound: 404,
   NothingToHeal: 404,
   KeyUnknown: 404,
@@ -92,7 +93,11 @@ const readGiven = async (
  * The operator's HTTP API, for paths that begin with `/v1/`. It answers under any host name, such as that of a container: a web page
  * that gives its own name this address still lacks the token.
  */
-export const apiHandler = (handlers: LocalHandlers<ControlMethods>, token: string): HttpHandler<HttpIncoming> => {
+export const apiHandler = (
+  handlers: LocalHandlers<ControlMethods>,
+  token: string,
+  peerAt: PeerAt,
+): HttpHandler<HttpIncoming> => {
   const operations = apiOperations(handlers)
   const all = Object.entries(API_OPERATIONS) as ReadonlyArray<[keyof ApiOperations, ApiOperation]>
   return async (incoming) => {
@@ -101,6 +106,7 @@ export const apiHandler = (handlers: LocalHandlers<ControlMethods>, token: strin
       return refuse({ code: 'OriginRefused', message: 'The API does not answer web pages of other origins.' })
     }
     if (path === OPENAPI_PATH && method === 'GET') return json(200, openApiDescription())
+    if (isInTheClear(incoming, peerAt)) return refuse({ code: 'TlsRequired', message: TLS_REQUIRED })
     if (!hasToken(incoming, token)) {
       const message = 'Send the header "Authorization: Bearer TOKEN". hsmlab env prints the token as HSMLAB_API_TOKEN.'
       return refuse({ code: 'Unauthorized', message }, { 'www-authenticate': 'Bearer' })

@@ -1,9 +1,20 @@
-import type { HttpHandler, HttpIncoming, HttpResponse } from '@hsmlab/ports'
-import { readWhole } from '@hsmlab/ports'
-import { CONTROL_METHODS, type ControlMethods, type LocalHandlers, serveLocal } from '@hsmlab/protocol/local'
+import * as t from 'io-ts'
+import { joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
+import { type Clock, type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
+import {
+  CA_PATH,
+  CALL_PATH,
+  CONTROL_METHODS,
+  type ControlMethods,
+  HEARTBEAT_MILLIS,
+  LOCAL_LINE_SIZE_MAX,
+  type LocalHandlers,
+  serveLocal,
+  VERSION_HEADER,
+} from '@hsmlab/protocol/local'
 import { apiHandler } from '../api/api-handler.ts'
 import { replyStream } from './reply-stream.ts'
-import { refuseStranger, refuseWithoutToken } from './guard.ts'
+import { type PeerAt, refuseStranger, refuseWithoutToken } from './guard.ts'
 
 /** A file of the page, with its media type. */
 export type ConsoleFile = Readonly<{ type: string; bytes: Uint8Array }>
@@ -11,6 +22,11 @@ export type ConsoleFile = Readonly<{ type: string; bytes: Uint8Array }>
 export type ConsolePart = Readonly<{
   handlers: LocalHandlers<ControlMethods>
   token: string
+  version: string
+  clock: Clock
+  peerAt: PeerAt
+  /** PEM: the CA of the port's certificate. */
+  ca: string
   /** By name; `index.html` is the page itself. `undefined`: there is no such file. */
   file: (name: string) => Promise<ConsoleFile | undefined>
 }>
@@ -21,7 +37,6 @@ export type Console = Readonly<{
   close: () => void
 }>
 
-const REQUEST_SIZE_MAX = 65_536
 const FILE = /^[\w.-]+$/
 
 /** The page has its own scripts and styles, asks its own server, and stands in no frame of another page. */
@@ -55,18 +70,28 @@ const plain = (status: number, body: string, headers: HttpResponse['headers'] = 
 /** The last line of an answer is a result or an error; events come before it. */
 const isEvent = (line: string): boolean => /^\{"id":\d+,"event":/.test(line)
 
+/** What such a request starts ends with its connection, which stays open after the result. */
+const Lasting = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
+
 /**
  * The console: its page, the HTTP API behind `/v1/`, and behind `/door` the methods of the operator's socket. A request to that route
  * is one line as on the socket; the answer has its lines, the last one with the result.
  */
-export const openConsole = ({ handlers, token, file }: ConsolePart): Console => {
-  const api = apiHandler(handlers, token)
+export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file }: ConsolePart): Console => {
+  const api = apiHandler(handlers, token, peerAt)
   const open = new Set<() => void>()
 
   const answerCall = async (incoming: HttpIncoming): Promise<HttpResponse> => {
-    const { body } = await readWhole(incoming, REQUEST_SIZE_MAX)
-    if (body.length > REQUEST_SIZE_MAX) return plain(413, `A request has at most ${REQUEST_SIZE_MAX} bytes.\n`)
+    const { body } = await readWhole(incoming, LOCAL_LINE_SIZE_MAX)
+    if (body.length > LOCAL_LINE_SIZE_MAX) return plain(413, `A request has at most ${LOCAL_LINE_SIZE_MAX} bytes.\n`)
+    const isLasting = Lasting.is(parseJson(utf8Text(body)))
+    const beat = (): void => {
+      stream.beat()
+      stopBeating = clock.after(HEARTBEAT_MILLIS, beat)
+    }
+    let stopBeating = clock.after(HEARTBEAT_MILLIS, beat)
     const stream = replyStream(() => {
+      stopBeating()
       open.delete(stream.connection.close)
       peer.ended()
     })
@@ -78,13 +103,13 @@ export const openConsole = ({ handlers, token, file }: ConsolePart): Console => 
         ...connection,
         send: async (line) => {
           const sent = connection.send(line)
-          if (!isEvent(line)) connection.close()
+          if (!isEvent(line) && !isLasting) connection.close()
           await sent
         },
       },
     )
     open.add(connection.close)
-    peer.receive(body.at(-1) === 10 ? body : Uint8Array.of(...body, 10))
+    peer.receive(body.at(-1) === 10 ? body : joinBytes([body, utf8Bytes('\n')]))
     return { status: 200, headers: { ...HEADERS, 'content-type': 'application/x-ndjson' }, body: stream.body }
   }
 
@@ -95,18 +120,24 @@ export const openConsole = ({ handlers, token, file }: ConsolePart): Console => 
     return { status: 200, headers, body: method === 'HEAD' ? '' : found.bytes }
   }
 
+  const route = async (incoming: HttpIncoming): Promise<HttpResponse> => {
+    const { method, path } = incoming
+    if (path === CA_PATH && method === 'GET') return plain(200, ca)
+    const refused = refuseStranger(incoming, peerAt)
+    if (refused !== undefined) return refused
+    if (path === CALL_PATH) {
+      if (method !== 'POST') return plain(405, 'Use POST.\n', { allow: 'POST' })
+      return refuseWithoutToken(incoming, token) ?? answerCall(incoming)
+    }
+    if (method !== 'GET' && method !== 'HEAD') return plain(405, 'Use GET.\n', { allow: 'GET, HEAD' })
+    return giveFile(path === '/' ? 'index.html' : path.slice(1), method)
+  }
+
   return {
     handler: async (incoming) => {
-      const { method, path } = incoming
-      if (path.startsWith('/v1/')) return api(incoming)
-      const refused = refuseStranger(incoming)
-      if (refused !== undefined) return refused
-      if (path === '/door') {
-        if (method !== 'POST') return plain(405, 'Use POST.\n', { allow: 'POST' })
-        return refuseWithoutToken(incoming, token) ?? answerCall(incoming)
-      }
-      if (method !== 'GET' && method !== 'HEAD') return plain(405, 'Use GET.\n', { allow: 'GET, HEAD' })
-      return giveFile(path === '/' ? 'index.html' : path.slice(1), method)
+      if (incoming.path.startsWith('/v1/')) return api(incoming)
+      const response = await route(incoming)
+      return { ...response, headers: { ...response.headers, [VERSION_HEADER]: version } }
     },
     close: () => {
       for (const end of open) end()

@@ -1,4 +1,4 @@
-import type { HttpHead, HttpResponse } from '@hsmlab/ports'
+import type { HttpHead, HttpResponse, Peer } from '@hsmlab/ports'
 
 /** Names of this machine. A page of another site can give its own name our address, but not our name its address. */
 const OWN_NAMES: ReadonlySet<string> = new Set(['127.0.0.1', 'localhost', '[::1]'])
@@ -10,14 +10,36 @@ const plain = (status: number, why: string): HttpResponse => ({
   body: `${why}\n`,
 })
 
-export const isFromOtherOrigin = ({ headers: { origin, host = '' } }: HttpHead): boolean =>
-  origin !== undefined && origin !== `http://${host}`
+export const isFromOtherOrigin = ({ headers: { origin, host = '' }, isTls }: HttpHead): boolean =>
+  origin !== undefined && origin !== `${isTls === true ? 'https' : 'http'}://${host}`
 
-/** `undefined`: the request comes from this machine's browser, and not from a page of another origin. */
-export const refuseStranger = (head: HttpHead): HttpResponse | undefined => {
-  const host = head.headers['host'] ?? ''
-  const name = HOST.exec(host)?.groups?.['name']?.toLowerCase() ?? ''
-  if (!OWN_NAMES.has(name)) return plain(421, 'The console answers at 127.0.0.1, localhost and [::1] only.')
+const hasOwnName = ({ headers: { host = '' } }: HttpHead): boolean =>
+  OWN_NAMES.has(HOST.exec(host)?.groups?.['name']?.toLowerCase() ?? '')
+
+/** Tells who has an IP address. */
+export type PeerAt = (sourceIp: string) => Peer
+
+/**
+ * Whether a network has seen the request unencrypted. Behind a published port the address does not tell: then the client must have
+ * asked for its own loopback.
+ */
+export const isInTheClear = (head: HttpHead, peerAt: PeerAt): boolean => {
+  if (head.isTls === true || head.sourceIp === undefined) return false
+  const peer = peerAt(head.sourceIp)
+  return peer === 'other-machine' || (peer === 'published-port' && !hasOwnName(head))
+}
+
+export const TLS_REQUIRED = 'Other hosts and containers must use https://, at the same port. Its CA is at /ca.crt'
+
+/**
+ * `undefined`: the request comes over TLS or from this machine's browser, and not from a page of another origin. Over TLS any
+ * name will do, because a browser has compared it with the certificate.
+ */
+export const refuseStranger = (head: HttpHead, peerAt: PeerAt): HttpResponse | undefined => {
+  if (head.isTls !== true && !hasOwnName(head)) {
+    return plain(421, `Without TLS, the console answers at 127.0.0.1, localhost and [::1] only. ${TLS_REQUIRED}`)
+  }
+  if (isInTheClear(head, peerAt)) return plain(403, TLS_REQUIRED)
   return isFromOtherOrigin(head) ? plain(403, 'The console does not answer pages of other origins.') : undefined
 }
 

@@ -4,6 +4,8 @@ import type { LocalConnection } from '@hsmlab/protocol/local'
 /** An answer in lines: bytes that are sent on `connection` come out of `body`, at the pace of its reader. */
 export type ReplyStream = Readonly<{
   connection: LocalConnection
+  /** Sends a space, unless lines are waiting. */
+  beat: () => void
   body: AsyncIterable<Uint8Array>
 }>
 
@@ -49,6 +51,11 @@ export const replyStream = (onGone: () => void): ReplyStream => {
         isEnded = true
         wake()
       },
+    },
+    beat: () => {
+      if (lines.length > 0 || isEnded) return
+      lines.push({ bytes: utf8Bytes(' '), sent: () => undefined })
+      wake()
     },
     // Not a generator: its `return` would wait for the next line.
     body: {

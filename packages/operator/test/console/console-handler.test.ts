@@ -1,16 +1,22 @@
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import type { HttpIncoming, HttpResponse } from '@hsmlab/ports'
+import type { HttpIncoming, HttpResponse, Peer } from '@hsmlab/ports'
 import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import { openConsole } from '../../src/console/console-handler.ts'
 
 const TOKEN = 'a'.repeat(32)
 
+const PEERS: Readonly<Record<string, Peer>> = { '172.17.0.1': 'published-port', '172.17.0.3': 'other-machine' }
+
 const open = (handlers: Partial<LocalHandlers<ControlMethods>> = {}) =>
   openConsole({
     handlers: handlers as LocalHandlers<ControlMethods>,
     token: TOKEN,
+    version: '0.3.0',
+    clock: { wallMicros: () => 0, monotonicMillis: () => 0, after: () => () => undefined },
+    peerAt: (sourceIp) => PEERS[sourceIp] ?? 'this-machine',
+    ca: 'a certificate',
     file: async (name) => (name === 'index.html' ? { type: 'text/html', bytes: utf8Bytes('<p>page') } : undefined),
   })
 
@@ -62,6 +68,26 @@ test('a page of another origin is refused, with the token too', (t) =>
 
 test('nothing is told without the token', (t) =>
   refuses(t, { ...asked('status'), headers: { host: 'localhost' } }, 401, /hsmlab open --print/))
+
+test('beyond the loopback only TLS is answered, and a published port counts as the loopback that its client asked for', async (t) => {
+  const { handler } = open({ chaosList: async () => E.right({ active: [], ended: [] }) })
+  const statuses = (sourceIp: string, host: string, isTls = false): Promise<ReadonlyArray<number>> => {
+    const headers = { host, authorization: `Bearer ${TOKEN}` }
+    const requests = [asked('chaosList'), request('GET', '/'), request('GET', '/v1/faults'), request('GET', '/ca.crt')]
+    return Promise.all(requests.map(async (each) => (await handler({ ...each, headers, sourceIp, isTls })).status))
+  }
+  t.deepEqual(await statuses('172.17.0.1', '127.0.0.1:4581'), [200, 200, 200, 200])
+  t.deepEqual(await statuses('172.17.0.1', 'lab.example:4581'), [421, 421, 403, 200])
+  t.deepEqual(await statuses('172.17.0.3', 'localhost:4581'), [403, 403, 403, 200])
+  t.deepEqual(await statuses('172.17.0.3', 'lab.example:4581', true), [200, 200, 200, 200])
+})
+
+test("over TLS, only the console's own https origin is answered", async (t) => {
+  const from = async (origin: string): Promise<number> =>
+    (await open().handler({ ...request('GET', '/', { host: 'lab.example:4581', origin }), isTls: true })).status
+  t.is(await from('https://lab.example:4581'), 200)
+  t.is(await from('http://lab.example:4581'), 403)
+})
 
 test('paths lead to no other files', async (t) => {
   await refuses(t, request('GET', '/../keys/region.json'), 404, /nothing here/)

@@ -73,6 +73,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
       startedAtMicros: systemClock.wallMicros(),
       variables: () => [...variables, ...(served?.variables ?? [])],
       console: () => served?.url,
+      consoleCa: () => served?.ca,
     },
     ...shown,
     metrics: part.metrics,
@@ -97,7 +98,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     await control.right.close()
   }
   if (part.console !== undefined) {
-    const opened = await serveConsole(part.root, part.console, handlers, part.logger)
+    const opened = await serveConsole(part, part.console, handlers)
     if (E.isLeft(opened)) {
       await close()
       return opened

@@ -1,22 +1,32 @@
 import { readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { serveHttp, systemRandom } from '@hsmlab/adapter-node'
-import { findAboveIfAny, readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { isInContainer, peerAt, serveHttp, systemClock } from '@hsmlab/adapter-node'
+import { findAboveIfAny } from '@hsmlab/adapter-node/local'
 import { type ConsoleFile, openConsole } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
+import { consoleAccess, type Environment } from './console-access.ts'
 
 /**
  * `isChosen`: a person wants this port and no other. Otherwise any free one does where it is taken. `publishedAt`: this process runs in a
- * container, whose host has published the port there. `host`: the address to listen on, for the HTTP API's clients elsewhere.
+ * container, whose host has published the port there. `host`: the address to listen on, for clients elsewhere. `environment`: has the
+ * token and the names of the certificate; the default is that of this process.
  */
-export type ConsolePort = Readonly<{ port: number; isChosen: boolean; publishedAt?: string; host?: string | undefined }>
+export type ConsolePort = Readonly<{
+  port: number
+  isChosen: boolean
+  publishedAt?: string
+  host?: string | undefined
+  environment?: Environment
+}>
 
 export type ServedConsole = Readonly<{
   /** With the token that changes need. */
   url: string
+  /** PEM: the CA of its certificate. */
+  ca: string
   /** Address and token of the HTTP API, for `hsmlab env`. */
   variables: ReadonlyArray<Readonly<{ name: string; value: string }>>
   close: () => Promise<void>
@@ -25,21 +35,11 @@ export type ServedConsole = Readonly<{
 const LOOPBACK = '127.0.0.1'
 /** Docker publishes ports of a container's own addresses. */
 const EVERY_ADDRESS = '0.0.0.0'
-const TOKEN_BYTES = 16
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.svg': 'image/svg+xml',
-}
-
-/** The token outlives the product, so that open tabs find the next one. */
-const keptToken = async (path: string): Promise<string> => {
-  const kept = (await readFileIfAny(path))?.trim() ?? ''
-  if (/^[\da-f]{32}$/.test(kept)) return kept
-  const drawn = Buffer.from(systemRandom.bytes(TOKEN_BYTES)).toString('hex')
-  await writeSecretFile(path, `${drawn}\n`)
-  return drawn
 }
 
 const fileIn =
@@ -51,28 +51,35 @@ const fileIn =
     return bytes && { type, bytes }
   }
 
-/** Serves the console and the HTTP API. `root`: the data folder, which keeps the token. */
+/** Serves the console, the HTTP API and commands, with TLS and without. `root`: the data folder, which keeps token and CA. */
 export const serveConsole = async (
-  root: string,
-  { port, isChosen, publishedAt, host: ownHost = LOOPBACK }: ConsolePort,
+  { root, version, logger }: Readonly<{ root: string; version: string; logger: Logger }>,
+  { port, isChosen, publishedAt, host: ownHost = LOOPBACK, environment = process.env }: ConsolePort,
   handlers: LocalHandlers<ControlMethods>,
-  logger: Logger,
 ): Promise<E.Either<StartFailure, ServedConsole>> => {
-  const token = await keptToken(join(root, 'keys', 'console-token'))
+  const access = await consoleAccess(root, ownHost, environment)
+  if (E.isLeft(access)) return E.left({ _tag: 'ConsoleSettingInvalid', why: access.left })
+  const { token, ca, identity: tls } = access.right
+  const isContained = publishedAt !== undefined || isInContainer()
   const page = openConsole({
     handlers,
     token,
+    version,
+    ca,
+    clock: systemClock,
+    peerAt: (sourceIp) => peerAt(sourceIp, isContained),
     file: fileIn(findAboveIfAny(import.meta.url, 'packages/cli/dist/bundle/console')),
   })
   const host = publishedAt === undefined ? ownHost : EVERY_ADDRESS
-  let server = await serveHttp(page.handler, { host, port, logger })()
-  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger })()
+  let server = await serveHttp(page.handler, { host, port, logger, tls })()
+  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger, tls })()
   if (E.isLeft(server)) {
     return E.left({ _tag: 'ConsoleUnavailable', port, cause: server.left })
   }
   const { url, close } = server.right
   return E.right({
     url: `${publishedAt ?? url}/#token=${token}`,
+    ca,
     variables: [
       { name: 'HSMLAB_API_URL', value: publishedAt ?? url },
       { name: 'HSMLAB_API_TOKEN', value: token },

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec, UsernameCodec } from '@hsmlab/domain'
 import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { TokenView } from '../session/quorum-bodies.ts'
@@ -165,10 +165,10 @@ export const CONTROL_METHODS = {
   status: { params: Nothing, result: ProductStatus },
   /** The status now, and again whenever it has changed, until the client goes. */
   watch: { params: Nothing, event: ProductStatus, result: Nothing },
-  /** The lines of `hsmlab env`, in the order in which they are printed. */
+  /** The lines of `hsmlab env`, in the order in which they are printed. `ca`: the CA of the console's certificate, in PEM. */
   env: {
     params: Nothing,
-    result: t.strict({ variables: t.readonlyArray(t.strict({ name: t.string, value: t.string })) }),
+    result: struct({ variables: t.readonlyArray(t.strict({ name: t.string, value: t.string })) }, { ca: t.string }),
   },
   /**
    * Checks that the users of the ready-made cluster still have their first passwords, on each cluster whose HSMs

@@ -144,3 +144,5 @@ export {
   type RefusalMethods,
 } from './refusals.ts'
 export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'
+export { CA_PATH, CALL_PATH, HEARTBEAT_MILLIS, isToken, TOKEN_EXPECTED, VERSION_HEADER } from './network-access.ts'
+export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'

@@ -1,7 +1,7 @@
 import { joinBytes, utf8Text } from '@hsmlab/event-sourcing'
 
 /** The longest line, in bytes without its end. Longer answers are streamed as events. */
-const LOCAL_LINE_SIZE_MAX = 1 << 20
+export const LOCAL_LINE_SIZE_MAX = 1 << 20
 
 /** `undefined` stands for a line that is not UTF-8. `overflow`: the line is too long, and nothing more will be read. */
 export type LineReader = Readonly<{

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, RecordedCall } from '@hsmlab/protocol/local'
 import type { Colour } from '../../shared/colour.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
@@ -9,8 +9,8 @@ import { callText } from './text.ts'
 const NONE = `No program has used a key since hsmlab started. Try: cloudhsm-cli, or pkcs11-tool (see hsmlab env).`
 
 /** `hsmlab calls`. */
-export const showCalls = (dataDirectory: string, colour: Colour): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const showCalls = (product: ProductAddress, colour: Colour): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('calls', {})
     if (E.isLeft(answer)) return answer
     const { calls } = answer.right
@@ -29,10 +29,10 @@ const LOOK_MILLIS = 500
 
 /** `hsmlab calls --watch`: prints each call once, until Ctrl-C or the end of the product. */
 export const watchCalls = (
-  dataDirectory: string,
+  product: ProductAddress,
   { print, colour, json, onStop }: Watching,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const stopped = new Promise<'stopped'>((resolve) => onStop(() => resolve('stopped')))
     const shown = new Set<string>()
     for (;;) {

@@ -26,10 +26,13 @@ export interface Host {
 
 /** These variables name the sockets and addresses of another product. */
 const OF_ANOTHER_PRODUCT: ReadonlySet<string> = new Set([
+  'HSMLAB_API_TOKEN',
+  'HSMLAB_CA',
   'HSMLAB_ENDPOINT',
   'HSMLAB_LISTEN',
   'HSMLAB_PKCS11_SOCKET',
   'HSMLAB_SHARE',
+  'HSMLAB_URL',
 ])
 
 const COMPLAINT_SIZE_MAX = 4096

@@ -2,13 +2,14 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { isIP } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { NOT_RUNNING } from '@hsmlab/adapter-node/local'
+import { NOT_RUNNING, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { When } from '@hsmlab/inspect'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 import { type Colour, colourFor } from '../../shared/colour.ts'
 import { dataDirectory, type Environment } from '../../shared/data-directory.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem } from '../outcome.ts'
+import { FolderNeeded, remoteProductOf } from '../product-address.ts'
 import { TIME_EXPECTED, typedTime } from '../typed-time.ts'
 
 export type HsmlabIo = Readonly<{
@@ -33,7 +34,12 @@ export interface Context {
   readonly words: ReadonlyArray<string>
   readonly colour: Colour
   readonly print: (text: string) => void
+  /** The product that the user means: `--data`, else `HSMLAB_URL`, else the usual data folder. */
+  readonly product: (options: Common) => ProductAddress
+  /** The data folder of that product. Throws `FolderNeeded`, which ends the command, if the product is on the network. */
   readonly data: (options: Common) => string
+  /** The data folder in which to start a product. `HSMLAB_URL` does not count. */
+  readonly dataHere: (options: Common) => string
   readonly tell: (outcome: Outcome, options: Common) => void
   readonly fail: (problem: Problem, options: Common) => void
   /** Ends a command that printed its results itself. */
@@ -51,13 +57,22 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, words: Readonl
     if (json === true) print(`${JSON.stringify({ error: { code, message } })}\n`)
     else errors.write(`hsmlab: ${message}\n`)
   }
+  const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
+  const product = (options: Common): ProductAddress =>
+    ((options.data ?? '') === '' ? remoteProductOf(environment) : undefined) ?? dataHere(options)
   return {
     io,
     words,
     colour: colourFor(output.isTTY === true, environment),
     print,
     fail,
-    data: ({ data }) => dataDirectory(data, settled),
+    product,
+    dataHere,
+    data: (options) => {
+      const meant = product(options)
+      if (typeof meant !== 'string') throw new FolderNeeded(meant)
+      return meant
+    },
     tell: (outcome, options) => {
       if (E.isLeft(outcome)) return fail(outcome.left, options)
       exit = outcome.right.exit ?? EXIT.done

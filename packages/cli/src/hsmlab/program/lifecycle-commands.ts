@@ -106,7 +106,7 @@ const upInBackground = async (
   typed: ReadonlyArray<string>,
   settled: Settled,
 ): Promise<void> => {
-  const folder = context.data(options)
+  const folder = context.dataHere(options)
   const others = [...typed, ...settled.words].filter((word) => word !== '--detach' && word !== '--json')
   announce(context, await startDetached(folder, [...others, '--no-config', '--data', folder]), options, settled)
 }
@@ -160,7 +160,7 @@ const upHere = async (context: Context, options: Up, settled: Settled): Promise<
   const signals = watchStopSignals(context.io.onStopSignal)
   // Loaded only here: loading the whole product takes longer than the other commands take to run.
   const { runUntilStopped, startHere } = await import('../up.ts')
-  const dataDirectory = context.data(options)
+  const dataDirectory = context.dataHere(options)
   const { environment, errors } = context.io
   const embedded = await startHere({ ...upOptionsOf(options, environment), dataDirectory })
   if (E.isLeft(embedded)) return context.fail(embedded.left, options)

@@ -3,6 +3,7 @@ import { isSystemError, systemComplaint } from '@hsmlab/adapter-node/local'
 import { packageVersion } from '../../shared/version.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
+import { FolderNeeded } from '../product-address.ts'
 import { addBenchCommand } from './bench-command.ts'
 import { addCallsCommand } from './calls-command.ts'
 import { addChaosCommands } from './chaos-commands.ts'
@@ -22,8 +23,10 @@ import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
 
 const EXIT_CODES = `
+A product on the network: HSMLAB_URL and HSMLAB_API_TOKEN take the place of the data folder. See: hsmlab env --help
+
 Exit codes: 0 done, 1 refused or failed, 2 invalid arguments, or a scenario that cannot run,
-            3 hsmlab is not running on the data folder,
+            3 hsmlab is not running on the data folder, or at HSMLAB_URL,
             4 a verification found a difference, or an audit a finding, 130 stopped at once by a second Ctrl-C`
 
 const programOf = (context: Context): Command => {
@@ -62,9 +65,11 @@ export const runHsmlab = async (words: ReadonlyArray<string>, io: HsmlabIo): Pro
     return context.exit()
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage
-    if (!isSystemError(error)) throw error
+    const options = words.includes('--json') ? ({ json: true } as const) : {}
+    if (error instanceof FolderNeeded) context.fail(error, options)
     // A system error that the command did not handle, such as an unreadable file.
-    context.fail({ code: error.code, message: systemComplaint(error) }, words.includes('--json') ? { json: true } : {})
+    else if (isSystemError(error)) context.fail({ code: error.code, message: systemComplaint(error) }, options)
+    else throw error
     return context.exit()
   }
 }

@@ -1,0 +1,59 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { isToken, type LocalError, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
+import { isLoopback } from '../http/peers.ts'
+
+/** A product on the network, as `HSMLAB_URL`, `HSMLAB_API_TOKEN` and `HSMLAB_CA` name it. `version`: that of the caller. */
+export type RemoteProduct = Readonly<{
+  url: string
+  token: string | undefined
+  ca: string | undefined
+  version: string
+}>
+
+/** Where a product is: its data folder, or its address on the network. */
+export type ProductAddress = string | RemoteProduct
+
+export const isRemote = (product: ProductAddress): product is RemoteProduct => typeof product !== 'string'
+
+/** `url` is an origin. */
+export type RemoteAccess = Readonly<{ url: URL; token: string }>
+
+const problem = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
+
+const parsed = (text: string): URL | undefined => {
+  const url = URL.canParse(text) ? new URL(text) : undefined
+  const isPlain = url?.pathname === '/' && `${url.username}${url.password}${url.search}` === ''
+  return isPlain && /^https?:$/.test(url.protocol) ? url : undefined
+}
+
+/** The data folder or the URL, for messages. It never has the token. */
+export const addressText = (product: ProductAddress): string =>
+  isRemote(product) ? (parsed(product.url)?.origin ?? 'HSMLAB_URL') : product
+
+/** Checks URL and token. The URL may have the token, as `hsmlab open --print` prints it. No message repeats either text. */
+export const remoteAccess = (remote: RemoteProduct): E.Either<LocalError, RemoteAccess> => {
+  const url = parsed(remote.url)
+  if (url === undefined) {
+    return problem(
+      'UrlInvalid',
+      "HSMLAB_URL must be the address of hsmlab's console, without a path: https://HOST:4581, or http://127.0.0.1:4581",
+    )
+  }
+  if (url.protocol === 'http:' && !isLoopback(url.hostname)) {
+    return problem(
+      'TlsRequired',
+      `HSMLAB_URL is ${url.origin}, so the token would cross the network in the clear. Nothing was sent. ` +
+        `The same port speaks TLS: set HSMLAB_URL=https://${url.host}, and HSMLAB_CA as this command prints it there: hsmlab env --remote`,
+    )
+  }
+  const token = /[#&]token=([^&]+)/.exec(url.hash)?.[1] ?? remote.token?.trim()
+  if (token === undefined) {
+    return problem(
+      'TokenMissing',
+      `hsmlab at ${url.origin} needs its token in HSMLAB_API_TOKEN. This command prints it there: hsmlab env --remote`,
+    )
+  }
+  return isToken(token)
+    ? E.right({ url: new URL(url.origin), token })
+    : problem('TokenInvalid', `HSMLAB_API_TOKEN is no token. ${TOKEN_EXPECTED}`)
+}
