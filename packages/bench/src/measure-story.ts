@@ -5,7 +5,7 @@ import { opensslEngine } from '@hsmlab/adapter-node'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { eventFold, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { openEventStore } from '@hsmlab/event-store'
-import { type KeyStory, storedMacKeys } from '@hsmlab/inspect'
+import { type KeyStory, serviceMacKey } from '@hsmlab/inspect'
 import type { StorySpeed } from './figures.ts'
 import { askKms } from './kms-load.ts'
 import { got } from './replay-speed.ts'
@@ -37,7 +37,7 @@ const repeated = (event: string): string =>
   event.replace(/"requestID":"[^"]*","eventID":"[^"]*"/, `"requestID":"${randomUUID()}","eventID":"${randomUUID()}"`)
 
 const appendEvents = async (data: string, events: number, own: string, other: string): Promise<void> => {
-  const macKey = await storedMacKeys(data)(EVENTS_LOG)
+  const macKey = await serviceMacKey(data, EVENTS_LOG)
   if (macKey === undefined) throw new BenchFailure(`the key of ${EVENTS_LOG} cannot be read`)
   const env = { disk: levelDisk(instancePaths(data).regionLog(EVENTS_LOG)), primitives: opensslEngine() }
   const store = got('opening a log', await openEventStore(env, { macKey, identity: EVENTS_LOG, create: false })())

@@ -4,7 +4,7 @@ export { auditRecords, followAudit } from './audit/records.ts'
 export type { AuditSelection } from './audit/kept-audit.ts'
 export { type AuditVerdict, isSound } from './audit/judge.ts'
 export { type AuditReport, verifyAudit } from './audit/verify.ts'
-export type { FileFlaw, FilesVerdict } from './audit/verify-files.ts'
+export type { FilesVerdict } from './audit/verify-files.ts'
 export type { LogVerdict } from './audit/verify-region.ts'
 export type { Change, FieldChange } from './diff/changes.ts'
 export { type Diff, replayDiff } from './diff/diff.ts'
@@ -16,11 +16,17 @@ export { withAllLogs, withLogs } from './logs/with-logs.ts'
 export type { Answer, Problem } from './problem.ts'
 export { checkProofs } from './provable/check.ts'
 export type { Checked } from './provable/checked.ts'
-export { provableFolder, type PublishedLog } from './provable/publish.ts'
-export { type Signed, signLogs } from './provable/sign-logs.ts'
-export { bundleStory } from './provable/story-bundle.ts'
+export {
+  answerSigning,
+  bundleKeyStory,
+  type Checkpointed,
+  type CheckpointedLog,
+  checkpointLogs,
+  proveGrowth,
+  proveRecord,
+} from './provable/signer.ts'
 export { parseReference } from './keys/reference.ts'
-export { type Proof, proveGrowth, proveRecord } from './provable/prove.ts'
+export type { Proof } from './provable/prove.ts'
 export { type BrokenLog, type Departure, isCurrent } from './replay/departures.ts'
 export type { History, Replayed, ReplayedCluster, ReplayedHsm } from './replay/history.ts'
 export type { KeyChangeMade, KeyEvent } from './replay/key-event.ts'
@@ -40,4 +46,6 @@ export { findingsSarif } from './findings/sarif.ts'
 export { countText, secondText } from './findings/words.ts'
 export { inventoryCycloneDx } from './inventory/cyclonedx.ts'
 export type { Inventory, InventoryKey } from './inventory/inventory.ts'
-export { storedMacKeys } from './logs/stored-logs.ts'
+export { clientSettingsIn } from './findings/client-settings.ts'
+export { isUsesLog } from './logs/log-names.ts'
+export { serviceMacKey } from './logs/service-mac-key.ts'

@@ -7,3 +7,6 @@ export type Answer<A> = Promise<Either<Problem, A>>
 /** Whether a log cannot be read because it is damaged. Other problems may pass: a disk that is full, a service that is starting. */
 export const isDamage = ({ code }: Problem): boolean =>
   /Damaged$|^Log(RolledBack|Missing|Foreign)$|^StoreMissing$/.test(code)
+
+/** Whether a service, or the operator itself, does not answer. */
+export const isAway = ({ code }: Problem): boolean => /^(?:ServiceAway|ConnectionClosed|ConnectionLost)$/.test(code)

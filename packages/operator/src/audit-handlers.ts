@@ -43,6 +43,9 @@ export const auditHandlers = (audit: AuditHandle): Omit<LocalHandlers<AuditMetho
     const streams = await audit.streams()
     return E.isLeft(streams) ? streams : E.right({ streams: streams.right })
   },
-  auditHeads: async () => E.right({ heads: await audit.signedHeads() }),
-  auditRepairs: async () => E.right(await audit.repairs()),
+  auditHeads: async () => {
+    const heads = await audit.signedHeads()
+    return E.isLeft(heads) ? heads : E.right({ heads: heads.right })
+  },
+  auditRepairs: () => audit.repairs(),
 })

@@ -4,7 +4,6 @@ import { type Clock, inTime, type MetricSource } from '@hsmlab/ports'
 import {
   type ControlMethods,
   type LocalHandlers,
-  type LogName,
   type LogStatus,
   mergedMetrics,
   type ProgramCallRecorder,
@@ -14,18 +13,19 @@ import { auditHandlers } from './audit-handlers.ts'
 import { clockHandlers } from './clock/clock-handlers.ts'
 import type { Chaos } from './faults/fault-control.ts'
 import { clusterLogins } from './cluster-logins.ts'
-import { logHandlers } from './log-handlers.ts'
+import { everyLogHandlers, type EveryLogPart } from './every-log.ts'
 import type {
-  Answer,
   AuditHandle,
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  FileVerifier,
   HistoryReader,
   LogOwner,
   ProxyHandle,
   HsmNodeHandle,
   ScenarioRunner,
+  SettingsReader,
   VolumeDisks,
 } from './parts.ts'
 import { joinedRecorder } from './recording.ts'
@@ -43,8 +43,8 @@ export type InstanceFacts = Readonly<{
   variables: () => ReadonlyArray<Readonly<{ name: string; value: string }>>
   /** The URL of the console, if there is one. */
   console: () => string | undefined
-  /** PEM: the CA of the console's certificate. */
-  consoleCa?: () => string | undefined
+  /** The address that the console listens on, and its CA in PEM. */
+  listener?: () => Readonly<{ host: string; ca: string }> | undefined
 }>
 
 export type OperatorParts = Readonly<{
@@ -59,6 +59,10 @@ export type OperatorParts = Readonly<{
   dueWork: ReadonlyArray<DueWorkHandle>
   awsCalls: AwsCallReader
   history: HistoryReader
+  sign: LocalHandlers<ControlMethods>['sign']
+  macKeyOf: EveryLogPart['macKeyOf']
+  verifyFiles: FileVerifier
+  clientSettings: ReadonlyArray<SettingsReader>
   /** Of the services that programs call. */
   recorders: ReadonlyArray<ProgramCallRecorder>
   refusals: ReadonlyArray<RefusalSource>
@@ -87,30 +91,9 @@ const noScenariosHere = E.left({
   message: 'This product runs in containers. Start scenarios on the host: hsmlab chaos run NAME --data DIR',
 })
 
-const noSuchLog = (log: LogName) => E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` })
-
 /** Answers the commands of `hsmlab` to the running product. Services may be in this process or in others. */
 export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMethods> => {
   const { facts, hsmNodes, controller, proxy, chaos } = parts
-  const owners: ReadonlyArray<LogOwner> = [controller, ...parts.logOwners, ...hsmNodes]
-
-  const logs = async () => (await Promise.all(owners.map((owner) => owner.logs()))).flat()
-
-  const ownerOf = async (log: LogName): Promise<LogOwner | undefined> => {
-    for (const owner of owners) if ((await owner.logs()).some((each) => each.log === log)) return owner
-    return undefined
-  }
-
-  const withOwner = async <A>(log: LogName, use: (owner: LogOwner) => Answer<A>): Answer<A> => {
-    const owner = await ownerOf(log)
-    return owner === undefined ? noSuchLog(log) : use(owner)
-  }
-
-  const everyLog: LogOwner = {
-    logs,
-    readLog: (log, from, to, visit) => withOwner(log, (owner) => owner.readLog(log, from, to, visit)),
-    liveState: (log) => withOwner(log, (owner) => owner.liveState(log)),
-  }
 
   /** As the region told them last. */
   let region: LogStatus = { losses: [], repairs: [], problems: [] }
@@ -118,7 +101,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     const { version, pid, dataDirectory, startedAtMicros } = facts
     const url = facts.console()
     const { controllerProblems, ...status } = await clustersStatus({ controller, hsmNodes, proxy }, chaos.killed())
-    const { lost, repairs } = await parts.audit.repairs()
+    const repaired = await parts.audit.repairs()
+    const { lost = [], repairs = [] } = E.isRight(repaired) ? repaired.right : {}
     const told = await inTime(parts.clock, REGION_MILLIS_MAX, parts.awsCalls.logStatus())
     if (told !== undefined && E.isRight(told)) region = told.right
     const logProblems = [...controllerProblems, ...region.problems, ...(await proxy.logProblems())]
@@ -145,8 +129,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     status,
     watch: watchHandler(status, parts.clock),
     env: async () => {
-      const ca = facts.consoleCa?.()
-      return E.right({ variables: facts.variables(), ...(ca !== undefined && { ca }) })
+      const listener = facts.listener?.()
+      return E.right({ variables: facts.variables(), ...(listener !== undefined && { listener }) })
     },
     readyMadeLogins: async () =>
       E.right({ clusters: await clusterLogins(controller, hsmNodes, parts.readyMadeLogins) }),
@@ -178,7 +162,14 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     chaosList: async () => E.right({ active: chaos.active(), ended: chaos.ended() }),
     chaosHeal: (which) => chaos.heal(which),
     ...clockHandlers(parts),
-    ...logHandlers(everyLog, parts.engine),
+    ...everyLogHandlers({ ...parts, owners: [controller, ...parts.logOwners] }),
+    verifyFiles: parts.verifyFiles,
+    clientSettings: async () => {
+      const answers = await Promise.all(parts.clientSettings.map((read) => read()))
+      const proxies = answers.filter(E.isRight).map(({ right }) => right)
+      return E.right({ proxies, silent: answers.length - proxies.length })
+    },
+    sign: parts.sign,
     ...auditHandlers(parts.audit),
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
     keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),

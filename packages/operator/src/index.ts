@@ -5,6 +5,7 @@ export { type Chaos, startChaos } from './faults/fault-control.ts'
 export { remoteRecorder } from './recording.ts'
 export { localStateLogs, type StateLogShown } from './local-state-logs.ts'
 export { logHandlers } from './log-handlers.ts'
+export { relayed } from './relayed.ts'
 export { readStore } from './read-store.ts'
 export { localAudit } from './local-audit.ts'
 export { localController, stoppedController } from './local-controller.ts'
@@ -23,6 +24,7 @@ export type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  FileVerifier,
   FixtureMaker,
   LogOwner,
   ProxyHandle,
@@ -31,6 +33,7 @@ export type {
   HsmNodeHandle,
   ServiceHandle,
   ServicePower,
+  SettingsReader,
   VolumeDisks,
 } from './parts.ts'
 export {

@@ -15,6 +15,6 @@ export const localAudit = (sink: AuditSink): AuditHandle => ({
   },
   streams: async () => E.right(sink.streams()),
   onRecords: sink.onRecords,
-  signedHeads: async () => sink.signedHeads(),
-  repairs: async () => ({ repairs: sink.repairs(), lost: sink.lost() }),
+  signedHeads: async () => E.right(sink.signedHeads()),
+  repairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

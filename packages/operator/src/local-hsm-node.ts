@@ -1,10 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
+import type { DeviceStorage } from '@hsmlab/ports'
 import type { FaultState } from '@hsmlab/protocol/local'
 import { type HsmEnv, type HsmNode, type HsmNodePart, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
 import { rollBackStore } from '@hsmlab/event-store'
 import type { Answer, Harm, HsmNodeHandle } from './parts.ts'
 import { shownHsmNode } from './shown-hsm-node.ts'
+import { storedHsmLogs } from './stored-hsm-logs.ts'
 
 /** An hsm-node of this process. It can lose its power and get it back. */
 export interface LocalHsmNode extends HsmNodeHandle {
@@ -18,6 +20,8 @@ export type FileHarm =
 /** Injects faults into the hsm-node and its files. */
 export type HsmNodeFaults = Readonly<{
   set: (state: FaultState) => void
+  /** The files without injected faults. */
+  storage: DeviceStorage
   /** Damages the files of a stopped HSM. Rejects if there are none. */
   harmFiles: (hsmId: HsmId, harm: FileHarm) => Promise<void>
 }>
@@ -38,6 +42,19 @@ const fileHarm = (harm: Exclude<Harm, Readonly<{ fault: 'tamper' | 'roll-back' }
 
 export const localHsmNode = async (env: HsmEnv, part: HsmNodePart, faults: HsmNodeFaults): Promise<LocalHsmNode> => {
   let hsmNode: HsmNode | undefined = await startHsmNode(env, part)
+  const shown = shownHsmNode(() => hsmNode)
+  /** Whatever opens or closes logs outside a running hsm-node does so one at a time. */
+  let turn: Promise<unknown> = Promise.resolve()
+  const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
+    const done = turn.then(work, work)
+    turn = done
+    return done
+  }
+  const end = async (how: 'crash' | 'stop'): Promise<void> => {
+    const ending = hsmNode?.[how]()
+    hsmNode = undefined
+    await Promise.all([ending, inTurn(async () => ending)])
+  }
   const rollBack = async (hsmId: HsmId, records: number): Answer<void> => {
     const { disk, deviceKey } = part.storage.home(hsmId)
     const keys = await readDeviceKeys(deviceKey)()
@@ -62,7 +79,13 @@ export const localHsmNode = async (env: HsmEnv, part: HsmNodePart, faults: HsmNo
 
   return {
     availabilityZone: part.availabilityZone,
-    ...shownHsmNode(() => hsmNode),
+    ...shown,
+    ...storedHsmLogs({
+      engine: env.engine,
+      storage: faults.storage,
+      running: shown,
+      whileOff: (hsmId, work) => inTurn(() => (hsmNode === undefined ? work() : hsmNode.whileOff(hsmId, work))),
+    }),
     setFaults: async (state) => faults.set(state),
     harmHsm: async (harm) => {
       const { hsm } = harm
@@ -71,22 +94,15 @@ export const localHsmNode = async (env: HsmEnv, part: HsmNodePart, faults: HsmNo
       }
       if (harm.fault === 'tamper') return hsmNode.zeroizeHsm(hsm)
       await hsmNode.crashHsm(hsm)
-      const harmed = await harmOff(harm)
+      const harmed = await inTurn(() => harmOff(harm))
       await hsmNode.restartHsm(hsm)
       return harmed
     },
-    crash: async () => {
-      const before = hsmNode
-      hsmNode = undefined
-      await before?.crash()
-    },
-    restart: async () => {
-      hsmNode ??= await startHsmNode(env, part)
-    },
-    stop: async () => {
-      const before = hsmNode
-      hsmNode = undefined
-      await before?.stop()
-    },
+    crash: () => end('crash'),
+    restart: () =>
+      inTurn(async () => {
+        hsmNode ??= await startHsmNode(env, part)
+      }),
+    stop: () => end('stop'),
   }
 }

@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
+import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { ProgramLoss, Unsubscribe } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
@@ -12,14 +12,18 @@ import type {
   AwsCallMethods,
   HistoryMethods,
   CallMethods,
+  ClientSettings,
+  ControlMethods,
   Fault,
   FaultState,
   GivenBucket,
   GivenKmsKey,
   HeldToken,
   LocalError,
+  LocalHandlers,
   LoginState,
   LogName,
+  LogOffer,
   LogProblem,
   LogStatus,
   NatsName,
@@ -42,11 +46,21 @@ export type LiveState = Readonly<{ length: number; state: string }>
 
 /** A service with logs. */
 export interface LogOwner {
-  readonly logs: () => Promise<ReadonlyArray<Readonly<{ log: LogName; clusterId?: ClusterId; length: number }>>>
+  /** One that does not answer offers its logs as `away`. */
+  readonly logs: () => Promise<ReadonlyArray<LogOffer>>
   /** Reads records `from` (inclusive) to `to` (exclusive). Answers with the length of the log. */
   readonly readLog: (log: LogName, from: number, to: number, visit: VisitLog) => Answer<number>
   readonly liveState: (log: LogName) => Answer<LiveState>
 }
+
+/** The logs and MAC keys on the disk of an hsm-node. */
+export type StoredLogs = Pick<LocalHandlers<ControlMethods>, 'storedLog' | 'logKey'>
+
+/** Checks the files of S3 and EBS. */
+export type FileVerifier = LocalHandlers<ControlMethods>['verifyFiles']
+
+/** Reads the settings of one client proxy's clients. */
+export type SettingsReader = () => Answer<ClientSettings>
 
 /** A service that applies its part of a list of faults. */
 export interface FaultReceiver {
@@ -61,6 +75,7 @@ export type Harm = Extract<
 
 /** A zone's hsm-node, in this process or another one. */
 export interface HsmNodeHandle extends LogOwner, FaultReceiver {
+  readonly stored: StoredLogs
   readonly availabilityZone: AvailabilityZone
   /** The running HSMs. An hsm-node without power has none. */
   readonly describe: () => Promise<ReadonlyArray<HsmDescription>>
@@ -181,6 +196,6 @@ export type AuditRepairs = Readonly<{ repairs: ReadonlyArray<AuditRepair>; lost:
 
 export interface AuditHandle extends AuditReader {
   readonly onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void) => Unsubscribe
-  readonly signedHeads: () => Promise<ReadonlyArray<SignedAuditHead>>
-  readonly repairs: () => Promise<AuditRepairs>
+  readonly signedHeads: () => Answer<ReadonlyArray<SignedAuditHead>>
+  readonly repairs: () => Answer<AuditRepairs>
 }

@@ -10,9 +10,9 @@ import type {
   FaultMethods,
   LocalClient,
   LogMethods,
+  LogName,
   ProxyMethods,
   HsmNodeMethods,
-  SignedAuditHead,
 } from '@hsmlab/protocol/local'
 import type {
   AuditHandle,
@@ -23,16 +23,17 @@ import type {
   ProxyHandle,
   HsmNodeHandle,
 } from './parts.ts'
+import { relayed } from './relayed.ts'
 
 /** Both tables include `LogMethods`, but the compiler cannot see this through the generic type. */
 const logClient = (client: LocalClient<HsmNodeMethods> | LocalClient<ControllerMethods>): LocalClient<LogMethods> =>
   client as unknown as LocalClient<LogMethods>
 
-/** The logs of another process. */
-export const remoteLogs = ({ call }: LocalClient<LogMethods>): LogOwner => ({
+/** The logs of another process. `names`: what it is known to keep, for the time when it does not answer. */
+export const remoteLogs = ({ call }: LocalClient<LogMethods>, names: ReadonlyArray<LogName>): LogOwner => ({
   logs: async () => {
     const answer = await call('logs', {})
-    return E.isLeft(answer) ? [] : answer.right.logs
+    return E.isLeft(answer) ? names.map((log) => ({ log, length: 0, is: 'away' })) : answer.right.logs
   },
   readLog: async (log, from, to, visit) => {
     let visiting: Promise<boolean> = Promise.resolve(true)
@@ -76,7 +77,11 @@ export const remoteHsmNode = (
   client: LocalClient<HsmNodeMethods>,
   power: HsmNodePower = remotePower(client),
 ): HsmNodeHandle => ({
-  ...remoteLogs(logClient(client)),
+  ...remoteLogs(logClient(client), [availabilityZone]),
+  stored: {
+    storedLog: (params, events) => relayed(events, (receive) => client.call('storedLog', params, receive)),
+    logKey: (params) => client.call('logKey', params),
+  },
   ...power,
   availabilityZone,
   describe: async () => {
@@ -109,7 +114,7 @@ export const remoteHsmNode = (
 
 /** The controller in another process. */
 export const remoteController = (client: LocalClient<ControllerMethods>): ControllerHandle => ({
-  ...remoteLogs(logClient(client)),
+  ...remoteLogs(logClient(client), ['controller']),
   clusters: async () => {
     const answer = await client.call('clusters', {})
     return E.isLeft(answer) ? { position: 0, clusters: [], problems: [], isAway: true } : answer.right
@@ -167,12 +172,9 @@ export const remoteAudit = (
       following?.close()
     }
   },
-  signedHeads: async (): Promise<ReadonlyArray<SignedAuditHead>> => {
+  signedHeads: async () => {
     const answer = await client.call('auditHeads', {})
-    return E.isLeft(answer) ? [] : answer.right.heads
+    return E.isLeft(answer) ? answer : E.right(answer.right.heads)
   },
-  repairs: async () => {
-    const answer = await client.call('auditRepairs', {})
-    return E.isLeft(answer) ? { repairs: [], lost: [] } : answer.right
-  },
+  repairs: () => client.call('auditRepairs', {}),
 })

@@ -41,6 +41,7 @@ export const hsmNodeHandlers = (
   engine: Pick<Primitives, 'sha256'>,
 ): Omit<LocalHandlers<HsmNodeMethods>, keyof HealthMethods> => ({
   ...logHandlers(hsmNode, engine),
+  ...hsmNode.stored,
   ...faultHandlers(hsmNode),
   describe: async () => E.right({ hsms: await hsmNode.describe() }),
   keyHandles: async ({ hsmId }) => E.right({ handles: await hsmNode.keyHandles(hsmId) }),
@@ -79,7 +80,10 @@ export const controllerHandlers = (
 /** Handlers of a client proxy in its own process. */
 export const proxyHandlers = (
   proxy: ProxyHandle & FaultReceiver,
-): Omit<LocalHandlers<ProxyMethods>, keyof HealthMethods | keyof RecordingMethods | keyof LogMethods | 'refusals'> => ({
+): Omit<
+  LocalHandlers<ProxyMethods>,
+  keyof HealthMethods | keyof RecordingMethods | keyof LogMethods | 'refusals' | 'clientSettings'
+> => ({
   ...faultHandlers(proxy),
   traffic: async () => E.right(await proxy.traffic()),
   logProblems: async () => E.right({ problems: await proxy.logProblems() }),

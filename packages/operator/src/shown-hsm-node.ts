@@ -10,7 +10,7 @@ const switchedOff = (log: LogName) => E.left({ code: 'SwitchedOff', message: `${
 /** What an hsm-node of this process tells of its HSMs, and their power. `running` is undefined while it has no power itself. */
 export const shownHsmNode = (
   running: () => HsmNode | undefined,
-): Omit<HsmNodeHandle, 'availabilityZone' | 'setFaults' | 'harmHsm' | 'crash' | 'restart'> => {
+): Omit<HsmNodeHandle, 'availabilityZone' | 'stored' | 'setFaults' | 'harmHsm' | 'crash' | 'restart'> => {
   const hsmOf = (log: LogName): Hsm | undefined => (HsmIdCodec.is(log) ? running()?.hsm(log) : undefined)
   return {
     describe: async () => running()?.describe() ?? [],

@@ -14,12 +14,19 @@ import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
-import { type AwsCallReader, type FixtureMaker, localStateLogs, type LogOwner } from '@hsmlab/operator'
+import {
+  type AwsCallReader,
+  type FileVerifier,
+  type FixtureMaker,
+  localStateLogs,
+  type LogOwner,
+} from '@hsmlab/operator'
 import type { ByteFiles, DueWork, HttpHandler, HttpIncoming, Logger, MayTrace, MetricSource } from '@hsmlab/ports'
 import { type LatestRefusals, latestRefusals } from '@hsmlab/protocol/local'
 import { awsCallMetrics } from './aws-call-metrics.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
+import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
 import { logStatus, shownLogs } from './log-status.ts'
 import { regionServices, type StateLogFailed } from './open-services.ts'
@@ -63,6 +70,7 @@ export type Region = Readonly<{
   serve: (serving: Serving) => HttpHandler<HttpIncoming>
   dueWork: DueWork
   logs: LogOwner
+  verifyFiles: FileVerifier
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
   refusals: LatestRefusals
@@ -158,6 +166,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     dueWork: regionDueWork(now, kmsLog, all),
     logs: localStateLogs(shownLogs(services)),
+    verifyFiles: fileVerifier(env, services),
     fixtures: {
       makeKmsKey: (key) => answerOf(kms.makeKey(key)),
       makeBucket: (bucket) => answerOf(s3.makeBucket(bucket)),

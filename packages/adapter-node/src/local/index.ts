@@ -1,5 +1,6 @@
 export { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from './instance.ts'
 export { connectControl, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
+export { isLoopback } from '../http/peers.ts'
 export { NOT_RUNNING } from '../remote/connect-failure.ts'
 export { pinOf } from '../remote/pin.ts'
 export {

@@ -64,6 +64,7 @@ const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Age
   const call: Control['call'] = async (method, params, receive) => {
     if (isClosed) return E.left(closed)
     let failure: LocalError | undefined
+    let [isOver, isEndedInOrder] = [false, false]
     const request = (url.protocol === 'https:' ? https : http).request(new URL(CALL_PATH, url), {
       method: 'POST',
       headers,
@@ -73,19 +74,25 @@ const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Age
       send: async (line) => void request.end(line),
       close: () => request.destroy(),
     })
+    const end = (): void => {
+      isOver = true
+      peer.ended()
+    }
     request.on('response', (response) => {
       failure = refusalOf(url, version, response)
       if (failure !== undefined) return void request.destroy()
       wasReached = true
-      response.on('data', peer.receive).on('close', peer.ended)
+      response.on('end', () => (isEndedInOrder = true))
+      response.on('data', peer.receive).on('close', end)
     })
     request.on('error', (cause) => (failure ??= connectFailure(url, cause)))
     // What has arrived is delivered first.
-    request.on('close', () => setImmediate(peer.ended))
+    request.on('close', () => setImmediate(end))
     endWhenSilent(request)
     const answer = await peer.call(method, params, receive)
-    if (E.isRight(answer) || answer.left.code !== LOCAL_ERROR.connectionClosed || !request.destroyed) return answer
+    if (E.isRight(answer) || answer.left.code !== LOCAL_ERROR.connectionClosed || !isOver) return answer
     if (isClosed) return E.left(closed)
+    if (isEndedInOrder) return E.left({ ...closed, message: `hsmlab at ${url.origin} has stopped.` })
     return E.left(failure === undefined || (wasReached && failure.code === NOT_RUNNING) ? lost : failure)
   }
 

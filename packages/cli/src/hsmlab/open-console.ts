@@ -1,7 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
+import {
+  isRemote,
+  type ProductAddress,
+  remoteAccess,
+  type RemoteProduct,
+  withControl,
+} from '@hsmlab/adapter-node/local'
 import { type Outcome, told } from './outcome.ts'
 
 /** The program that opens an address in the user's browser. */
@@ -22,12 +28,18 @@ const openInBrowser = async (url: string): Promise<boolean> => {
   }
 }
 
+/** The product knows only the address that it has on its own host. */
+const consoleUrlOf = (remote: RemoteProduct): string | undefined => {
+  const access = remoteAccess(remote)
+  return E.isLeft(access) ? undefined : `${access.right.url.origin}/#token=${access.right.token}`
+}
+
 /** Opens the console in the user's browser, or prints its address. */
-export const openConsole = (dataDirectory: string, isPrintedOnly: boolean): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
+export const openConsole = (product: ProductAddress, isPrintedOnly: boolean): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('status', {})
     if (E.isLeft(answer)) return answer
-    const { console: url } = answer.right
+    const url = isRemote(product) ? consoleUrlOf(product) : answer.right.console
     if (url === undefined) {
       const message = 'The product runs without a console. Start it without --no-console.'
       return E.left({ code: 'NoConsole', message })

@@ -1,11 +1,14 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { withControl } from '@hsmlab/adapter-node/local'
-import { type ClusterStatus, type HsmStatus, ProductStatus } from '@hsmlab/protocol/local'
+import { addressText, type ControlClient, isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, ProductStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../shared/colour.ts'
 import { textTable } from '../shared/table.ts'
 import { isControllerStopped, lossTexts } from './audit/loss-text.ts'
+import type { Watching } from './calls/calls.ts'
 import { activeFaultsText } from './chaos.ts'
-import { type Outcome, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
 
 const DIGEST_SHOWN = 12
 const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DIGEST']
@@ -61,9 +64,10 @@ const duration = (millis: number): string => {
 }
 
 /** The text of `hsmlab status`. */
-const statusText = (status: ProductStatus, nowMillis: number, colour: Colour): string => {
+const statusText = (product: ProductAddress, status: ProductStatus, nowMillis: number, colour: Colour): string => {
   const up = duration(nowMillis - status.startedAtMicros / 1000)
-  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}  data ${status.dataDirectory}`
+  const where = isRemote(product) ? `at ${addressText(product)}` : `data ${status.dataDirectory}`
+  const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}  ${where}`
   const clusters = status.clusters.map((cluster) => clusterText(cluster, colour))
   const none =
     status.controllerAway === true
@@ -91,14 +95,44 @@ const statusText = (status: ProductStatus, nowMillis: number, colour: Colour): s
 const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =>
   problems.length === 0 ? '' : `\n\n${colour.bad('Client settings:')}\n${problems.join('\n').replaceAll(/^/gm, '  ')}`
 
-export const status = (dataDirectory: string, colour: Colour): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
-    const answer = await control.call('status', {})
+/** The client proxies know them. A data folder with settings of its own needs no proxy that answers. */
+const settingsProblems = async (product: ProductAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
+  if (!isRemote(product) && existsSync(join(product, 'etc'))) {
+    return (await import('../shared/settings-problems.ts')).settingsProblems(product)
+  }
+  const answer = await control.call('clientSettings', {})
+  return E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
+}
+
+export const status = (product: ProductAddress, colour: Colour): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
+    const [answer, problems] = await Promise.all([control.call('status', {}), settingsProblems(product, control)])
     if (E.isLeft(answer)) return answer
-    const { settingsProblems } = await import('../shared/settings-problems.ts')
-    const problems = await settingsProblems(answer.right.dataDirectory)
-    const text = `${statusText(answer.right, Date.now(), colour)}${settingsText(problems, colour)}`
+    const text = `${statusText(product, answer.right, Date.now(), colour)}${settingsText(problems, colour)}`
     return E.right(
       told({ ...ProductStatus.encode(answer.right), ...(problems.length > 0 && { settingsProblems: problems }) }, text),
     )
+  })
+
+const CLEAR_SCREEN = '\u001b[H\u001b[2J'
+
+/** `hsmlab status --watch`: prints the status whenever it has changed, until Ctrl-C or the end of the product. */
+export const watchStatus = (
+  product: ProductAddress,
+  { print, colour, json, onStop }: Watching,
+  isTerminal: boolean,
+): Promise<E.Either<Problem, ExitCode>> =>
+  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
+    onStop(control.close)
+    let shownLast = ''
+    const ended = await control.call('watch', {}, (seen) => {
+      if (json) return print(`${JSON.stringify(ProductStatus.encode(seen))}\n`)
+      // Neither the passing of time nor the traffic is a change of the text.
+      const timeless = statusText(product, seen, 0, colour)
+      if (timeless === shownLast) return
+      shownLast = timeless
+      const text = statusText(product, seen, Date.now(), colour)
+      print(isTerminal ? `${CLEAR_SCREEN}${text}\n` : `${text}\n\n`)
+    })
+    return E.isLeft(ended) && ended.left.code !== LOCAL_ERROR.connectionClosed ? ended : E.right(EXIT.done)
   })

@@ -60,7 +60,15 @@ test('labels of keys stay text in a page and in a spreadsheet', (t) => {
   const facts = { madeAt: 1, csvName: 'a.csv', usesCsvName: 'b.csv', folder: 'audit-log' }
   const shown = (label: string) => {
     const uses = { lines: [], totals: [], names: new Map(), usesCountedSinceMicros: null, gaps: [], broken: [] }
-    const period: AuditPeriod = { fromMicros: 0, toMicros: 1, acts, uses, labels: () => label, logs: [] }
+    const period: AuditPeriod = {
+      fromMicros: 0,
+      toMicros: 1,
+      acts,
+      uses,
+      labels: () => label,
+      logs: [],
+      folder: 'audit-log',
+    }
     return { page: auditPage(period, facts), csv: auditCsv(period).split('\r\n')[2] ?? '' }
   }
   const script = shown('<script>alert("1")</script>')

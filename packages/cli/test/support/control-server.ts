@@ -114,6 +114,11 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   logs: async () => E.right({ logs: [] }),
   streamLog: notHere,
   liveState: notHere,
+  storedLog: notHere,
+  logKey: notHere,
+  verifyFiles: notHere,
+  clientSettings: notHere,
+  sign: notHere,
   audit: async ({ follow, hsmId, from = 0 }, { emit, onGone }) => {
     const wanted = (records: ReadonlyArray<ChainedAuditRecord>) =>
       records.filter(({ record }) => (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from)

@@ -34,6 +34,8 @@ export const readDisk = async (
   return E.right(length)
 }
 
+const noFiles = async () => E.left({ code: 'NotPossibleHere', message: `This needs files. Open a terminal: ${UP}` })
+
 export const machineHandle = (
   machine: Machine,
   clock: Clock,
@@ -43,6 +45,7 @@ export const machineHandle = (
   return {
     ...shown,
     availabilityZone: machine.zone,
+    stored: { storedLog: noFiles, logKey: noFiles },
     readLog: async (log, from, to, visit) => {
       const offered = (await shown.logs()).find((each) => each.log === log)
       return readDisk(machine.disks().get(log), offered?.length, [from, to], visit)

@@ -128,6 +128,10 @@ export const startSimulatedCluster = async ({
     recorders: [],
     refusals: [localRefusals('client-proxy', { all: () => refusals() })],
     history: refuse,
+    sign: refuse,
+    macKeyOf: async () => undefined,
+    verifyFiles: refuse,
+    clientSettings: [],
     awsCalls: { awsCalls: refuse, logStatus: refuse },
     metrics: [
       () => {

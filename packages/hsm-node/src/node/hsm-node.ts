@@ -8,7 +8,7 @@ import { type ControlHandlers, serveControl } from '@hsmlab/control-channel'
 import { backupTransfers } from '../backup/backup-transfers.ts'
 import { type Hsm, type HsmAnswer, refusal } from '../device/hsm.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
-import { hsmSlots } from './slots.ts'
+import { hsmSlots, type Slots } from './slots.ts'
 
 export type HsmNodePart = Readonly<{
   availabilityZone: AvailabilityZone
@@ -30,6 +30,7 @@ export interface HsmNode {
   readonly crashHsm: (hsmId: HsmId) => Promise<void>
   /** Starts it again, on its own log. */
   readonly restartHsm: (hsmId: HsmId) => Promise<void>
+  readonly whileOff: Slots['whileOff']
   /** Simulates an opened case: the HSM destroys its key, and the controller is notified. */
   readonly zeroizeHsm: (hsmId: HsmId) => HsmAnswer<void>
   /** Cuts the power of the whole hsm-node: its HSMs and the control channel. */
@@ -105,6 +106,7 @@ export const startHsmNode = async (env: HsmEnv, part: HsmNodePart): Promise<HsmN
     hsmIds: slots.ids,
     crashHsm: slots.crash,
     restartHsm: slots.restart,
+    whileOff: slots.whileOff,
     zeroizeHsm,
     crash: async () => {
       control.close()

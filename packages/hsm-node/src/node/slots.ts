@@ -63,6 +63,8 @@ export interface Slots {
   readonly decommission: (hsmId: HsmId) => HsmAnswer<void>
   readonly crash: (hsmId: HsmId) => Promise<void>
   readonly restart: (hsmId: HsmId) => Promise<void>
+  /** Runs `work` while nobody opens the HSM's log. `undefined`: the HSM runs. */
+  readonly whileOff: <A>(hsmId: HsmId, work: () => Promise<A>) => Promise<A | undefined>
   /** Ends all HSMs: `crash` as after a power cut, `stop` in order. */
   readonly end: (how: 'crash' | 'stop') => Promise<void>
 }
@@ -261,6 +263,8 @@ export const hsmSlots = (
         slot.failures = 0
         await open(slot, hsmId)
       }),
+    whileOff: (hsmId, work) =>
+      slots.has(hsmId) ? inTurn(hsmId, async ({ running }) => (running === undefined ? work() : undefined)) : work(),
     end: async (how) => {
       hasEnded = true
       const ending = [...slots.keys()].map((hsmId) =>

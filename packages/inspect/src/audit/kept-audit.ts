@@ -1,12 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient, NOT_RUNNING } from '@hsmlab/adapter-node/local'
+import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { Answer } from '../problem.ts'
+import { serviceAway } from '../logs/out-of-reach.ts'
+import { withProduct } from '../logs/with-logs.ts'
+import { type Answer, isAway, type Problem } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 
 /** Selects the records of one HSM or of all, from a sequence number on. */
 export type AuditSelection = Readonly<{ hsmId?: HsmId; from?: number }>
+
+/** While the operator answers, what is away is the audit sink. */
+export const namingSink = async <A>(control: ControlClient, answer: E.Either<Problem, A>): Answer<A> =>
+  E.isLeft(answer) && isAway(answer.left) && E.isRight(await control.call('env', {}))
+    ? E.left(serviceAway('audit-sink', 'the audit log'))
+    : answer
 
 /** Asks the running product for the records that it has now. Those of each HSM are in the order of its log. */
 export const collectAudit = async (
@@ -29,12 +37,5 @@ const runningAudit = async (control: ControlClient): Answer<KeptAudit> => {
 }
 
 /** The whole audit log: from the running product, otherwise from the disk. */
-export const keptAudit = async (dataDirectory: string): Answer<KeptAudit> => {
-  const control = await connectControl(dataDirectory)
-  if (E.isLeft(control)) return control.left.code === NOT_RUNNING ? storedAudit(dataDirectory) : control
-  try {
-    return await runningAudit(control.right)
-  } finally {
-    control.right.close()
-  }
-}
+export const keptAudit = (product: ProductAddress): Answer<KeptAudit> =>
+  withProduct(product, async (control) => namingSink(control, await runningAudit(control)), storedAudit)

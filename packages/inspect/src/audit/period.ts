@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { keyIndexIn } from '../keys/key-index.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
-import { hsmLogs } from '../provable/provable-logs.ts'
-import { type Signed, signEach } from '../provable/sign-logs.ts'
+import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { isWithin, type Period, regionNow, spanOf } from '../replay/when.ts'
 import { type AllUses, allUsesIn } from '../story/all-uses.ts'
@@ -22,22 +22,30 @@ export type AuditPeriod = Readonly<{
   /** The last label of a key, by an HSM that had it and its handle. Audit records have no labels. */
   labels: (hsmId: string, handle: number) => string | undefined
   /** How complete each HSM's whole log is, and its newest checkpoint. */
-  logs: ReadonlyArray<Signed>
+  logs: Checkpoints['logs']
+  /** Where the product keeps these logs, on its own host. */
+  folder: string
 }>
 
 /** Reads a period; without ends, from the first record until now. It signs a checkpoint of each HSM's log. */
-export const auditPeriod = async (dataDirectory: string, period: Period, progress?: Progress): Answer<AuditPeriod> => {
-  const kept = await keptAudit(dataDirectory)
+export const auditPeriod = async (
+  product: ProductAddress,
+  period: Period,
+  progress?: Progress,
+): Answer<AuditPeriod> => {
+  const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
-  return withAllLogs(dataDirectory, async (all) => {
+  return withAllLogs(product, async (all) => {
     const logs = withProgress(all, progress)
     const index = await keyIndexIn(logs)
     const span = spanOf(period, index.moves)
     if (E.isLeft(span)) return span
-    const signed = await signEach(dataDirectory, hsmLogs(kept.right))
+    const { records, heads } = kept.right
+    const hsmIds = new Set([...records.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
+    const signed = await checkpointLogs(product, [...hsmIds])
     if (E.isLeft(signed)) return signed
     const timeOf = ({ record }: AuditAct): number => momentAtMachineTime(index.moves, record.timeMicros).regionMicros
-    const acts = auditActs(kept.right.records).filter((act) => isWithin(span.right, timeOf(act)))
+    const acts = auditActs(records).filter((act) => isWithin(span.right, timeOf(act)))
     const uses = await allUsesIn(logs, index, span.right)
     const { toMicros = regionNow(index.moves) } = span.right
     const first = Math.min(acts[0] === undefined ? toMicros : timeOf(acts[0]), uses.lines[0]?.atMicros ?? toMicros)
@@ -45,6 +53,6 @@ export const auditPeriod = async (dataDirectory: string, period: Period, progres
       const key = index.hsmKey(index.clusterOf.get(hsmId) ?? '', handle)
       return key?.record === undefined ? undefined : labelOf(key)
     }
-    return E.right({ fromMicros: span.right.fromMicros ?? first, toMicros, acts, uses, labels, logs: signed.right })
+    return E.right({ fromMicros: span.right.fromMicros ?? first, toMicros, acts, uses, labels, ...signed.right })
   })
 }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient } from '@hsmlab/adapter-node/local'
+import { connectControl, type ControlClient, type ProductAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { LOCAL_ERROR } from '@hsmlab/protocol/local'
@@ -8,14 +8,19 @@ import type { Answer } from '../problem.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import { isWithin, type Period, spanOf } from '../replay/when.ts'
 import { byTime } from './by-time.ts'
-import { type AuditSelection, collectAudit, keptAudit } from './kept-audit.ts'
+import { type AuditSelection, collectAudit, keptAudit, namingSink } from './kept-audit.ts'
 
 const isSelected = ({ hsmId, from = 0 }: AuditSelection, { record }: ChainedAuditRecord): boolean =>
   (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from
 
-const periodTest = async (dataDirectory: string, period: Period): Answer<(chained: ChainedAuditRecord) => boolean> => {
+const periodTest = async (
+  product: ProductAddress,
+  period: Period,
+): Answer<(chained: ChainedAuditRecord) => boolean> => {
   if (period.from === undefined && period.to === undefined) return E.right(() => true)
-  return withLogs(dataDirectory, async (logs) => {
+  return withLogs(product, async (logs) => {
+    const absent = logs.sources.find(({ log }) => log === 'controller')?.absent
+    if (absent !== undefined) return E.left(absent)
     const moves = await timeMovesIn(logs)
     const span = spanOf(period, moves)
     if (E.isLeft(span)) return span
@@ -25,13 +30,13 @@ const periodTest = async (dataDirectory: string, period: Period): Answer<(chaine
 
 /** The audit records of a data folder in the order of time, whether the product runs or not. */
 export const auditRecords = async (
-  dataDirectory: string,
+  product: ProductAddress,
   selection: AuditSelection = {},
   period: Period = {},
 ): Answer<ReadonlyArray<ChainedAuditRecord>> => {
-  const isInPeriod = await periodTest(dataDirectory, period)
+  const isInPeriod = await periodTest(product, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
-  const kept = await keptAudit(dataDirectory)
+  const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
   return E.right(
     byTime(kept.right.records.filter((chained) => isSelected(selection, chained) && isInPeriod.right(chained))),
@@ -78,17 +83,17 @@ const followFrom = async (
  * Passes on the newest records of the running product, then each new one, until `stop` is called or the product ends.
  */
 export const followAudit = async (
-  dataDirectory: string,
+  product: ProductAddress,
   selection: AuditSelection,
   { newest, period = {}, see, onFollowing }: AuditFollower,
 ): Answer<void> => {
-  const isInPeriod = await periodTest(dataDirectory, period)
+  const isInPeriod = await periodTest(product, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
-  const control = await connectControl(dataDirectory)
+  const control = await connectControl(product)
   if (E.isLeft(control)) return control
   try {
     const records = await collectAudit(control.right, selection)
-    if (E.isLeft(records)) return records
+    if (E.isLeft(records)) return await namingSink(control.right, records)
     if (newest > 0) byTime(records.right).filter(isInPeriod.right).slice(-newest).forEach(see)
     onFollowing(control.right.close)
     return await followFrom(control.right, selection, highest(records.right), see)

@@ -9,6 +9,7 @@ import type { HsmId } from '@hsmlab/domain'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { auditDamageText, type AuditRepair, AuditSinkKeys, type SignedAuditHead } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
+import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
 import type { Answer, Problem } from '../problem.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
@@ -37,6 +38,9 @@ const withKept = (
 /** The audit log in a data folder, read from the disk. Reading changes nothing. */
 export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
   const paths = instancePaths(dataDirectory)
+  if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
+    return E.left(keptElsewhere('audit-sink', 'the audit log'))
+  }
   if (!existsSync(paths.audit)) {
     return problem('NoHistory', `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`)
   }

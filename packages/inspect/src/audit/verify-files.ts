@@ -1,21 +1,19 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { nodeByteFiles, nodeChecksums, opensslPrimitives, systemRandom } from '@hsmlab/adapter-node'
-import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { type ControlClient, instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { type BlockHolder, blockFilesIn, EBS } from '@hsmlab/aws-ec2'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import type { FileState, NamedFile } from '@hsmlab/event-store'
-import { RegionKeys } from '@hsmlab/protocol/local'
+import { checkFiles, type FilesChecked, type NamedFile } from '@hsmlab/event-store'
+import { type FileFlaw, RegionKeys } from '@hsmlab/protocol/local'
 import { type ObjectHolder, objectFilesIn, S3 } from '@hsmlab/aws-s3'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
+import { type Answer, isDamage } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 
 type Holder = ObjectHolder | BlockHolder
-export type FileFlaw = Holder & Readonly<{ file: string; is: Exclude<FileState, 'sound' | 'unchecked'> }>
-
-/** `unchecked`: files of which only the size is known to be right. */
-export type FilesVerdict = Readonly<{ files: number; unchecked: number; flaws: ReadonlyArray<FileFlaw> }>
+export type FilesVerdict = FilesChecked<Holder>
 
 /** Told how many files of a service are checked. */
 export type TellProgress = (what: string, done: number, total: number) => void
@@ -38,27 +36,32 @@ const filesNamedBy = async (
   return E.isLeft(ebs) ? undefined : blockFilesIn({ ...env, files, random: systemRandom }, ebs.right.state)
 }
 
-/** Reads every file that the log of S3 or of EBS names. The product may run meanwhile. */
-export const verifyFiles = async (
+/** Reads every file in a data folder that the log of S3 or of EBS names. */
+export const verifyStoredFiles = async (
   dataDirectory: string,
   source: LogSource,
   tell: TellProgress,
 ): Promise<FilesVerdict | undefined> => {
   const named = await filesNamedBy(dataDirectory, source)
   if (named === undefined) return undefined
-  const flawed = new Map<string, FileFlaw['is']>()
-  let unchecked = 0
-  for (const [at, { id, check }] of named.entries()) {
-    const state = await check()
-    if (state === 'unchecked') unchecked += 1
-    else if (state !== 'sound') flawed.set(id, state)
-    tell(source.log, at + 1, named.length)
-  }
-  // A file whose object was deleted in the meantime is not missing.
-  const stillNamed = flawed.size === 0 ? [] : ((await filesNamedBy(dataDirectory, source)) ?? named)
-  const flaws = stillNamed.flatMap(({ id: file, holders }) => {
-    const is = flawed.get(file)
-    return is === undefined ? [] : holders.map((holder) => ({ ...holder, file, is }))
+  const namedNow = async () => (await filesNamedBy(dataDirectory, source)) ?? named
+  return checkFiles(named, namedNow, async (done, total) => {
+    tell(source.log, done, total)
+    return true
   })
-  return { files: named.length, unchecked, flaws }
+}
+
+/** Has the running region do the same. `undefined`: the log is damaged, which its own verdict says. */
+export const verifyServedFiles = async (
+  control: ControlClient,
+  log: string,
+  tell: TellProgress,
+): Answer<FilesVerdict | undefined> => {
+  const flaws: FileFlaw[] = []
+  const answer = await control.call('verifyFiles', { log }, ({ done, total, flaws: more }) => {
+    if (more.length === 0) tell(log, done, total)
+    flaws.push(...more)
+  })
+  if (E.isRight(answer)) return E.right({ ...answer.right, flaws })
+  return isDamage(answer.left) ? E.right(undefined) : answer
 }

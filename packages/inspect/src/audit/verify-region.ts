@@ -7,10 +7,11 @@ import {
   shortLogText,
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
-import { KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
+import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
 import type { CallLoss, LogRepair } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
-import { readUses } from '../keys/uses.ts'
+import { readUsesOf } from '../keys/uses.ts'
+import { isUsesLog } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { isDamage, type Problem } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
@@ -26,7 +27,7 @@ export type LogVerdict = Readonly<{
   losses?: ReadonlyArray<CallLoss>
 }>
 
-/** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged. */
+/** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged. Further client proxies add `key-uses-2` and so on. */
 export type RegionVerdicts = Readonly<
   Partial<Record<ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | 'controller', LogVerdict>>
 >
@@ -45,9 +46,9 @@ const judge = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): 
 }
 
 /** The log of key uses records its own losses. */
-const judgeUses = async (logs: Logs): Promise<LogVerdict> => {
+const judgeUses = async (source: LogSource): Promise<LogVerdict> => {
   let records = 0
-  const read = await readUses(logs, () => void (records += 1))
+  const read = await readUsesOf(source, () => void (records += 1))
   if (E.isLeft(read)) return failed(records, read.left)
   const { losses } = read.right
   return losses.length === 0 ? { records } : { records, damage: losses.map(usesLossText).join('\n') }
@@ -71,11 +72,11 @@ const judgeEvents = async (events: LogSource, state: TrailState | undefined): Pr
   }
 }
 
-/** Reads the region's logs, and that of key uses. Their hash chains and MACs are checked on the way. `logRepairs`: what `hsmlab repair` has replaced. */
+/** Reads the region's logs, and those of key uses. Their hash chains and MACs are checked on the way. `logRepairs`: what `hsmlab repair` has replaced. */
 export const verifyRegion = async (
   logs: Logs,
 ): Promise<Readonly<{ verdicts: RegionVerdicts; logRepairs: ReadonlyArray<LogRepair> }>> => {
-  const { sources } = logs
+  const sources = logs.sources.filter(({ absent }) => absent === undefined)
   const trails = sources.find(({ log }) => log === CLOUDTRAIL.name)
   const folded = trails && (await foldLog(CLOUDTRAIL, trails))
   const state = folded !== undefined && E.isRight(folded) ? folded.right.state : undefined
@@ -86,6 +87,6 @@ export const verifyRegion = async (
   for (const source of sources.filter(({ log }) => REGION_LOGS.includes(log))) {
     verdicts.push([source.log, await (source.log === EVENTS_LOG ? judgeEvents(source, state) : judge(source))])
   }
-  if (sources.some(({ log }) => log === KEY_USES_LOG)) verdicts.push([KEY_USES_LOG, await judgeUses(logs)])
+  for (const source of sources.filter(({ log }) => isUsesLog(log))) verdicts.push([source.log, await judgeUses(source)])
   return { verdicts: Object.fromEntries(verdicts), logRepairs: state?.repairs ?? [] }
 }

@@ -1,11 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import type { AuditGap, AuditRepair, LogRepair } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
+import type { BrokenLog } from '../replay/departures.ts'
 import { type AuditVerdict, isSound, judgeAudit } from './judge.ts'
 import { keptAudit } from './kept-audit.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
-import { type FilesVerdict, type TellProgress, verifyFiles } from './verify-files.ts'
+import { type FilesVerdict, type TellProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
 /**
@@ -20,6 +22,10 @@ export type AuditReport = RegionVerdicts &
     auditLost: ReadonlyArray<AuditGap>
     /** Logs that `hsmlab repair` has replaced; left out where there are none. */
     logRepairs?: ReadonlyArray<LogRepair>
+    /** Logs whose services are out of reach. With any of them, the report is not sound. */
+    unreached?: ReadonlyArray<BrokenLog>
+    /** Services that do not answer, and whose logs were checked in the data folder. */
+    readFromFolder?: ReadonlyArray<string>
     objects?: FilesVerdict | undefined
     blocks?: FilesVerdict | undefined
   }>
@@ -28,20 +34,30 @@ export type AuditReport = RegionVerdicts &
  * Checks the audit records of a data folder against their hash chain and against the heads that the HSMs signed, the logs of the
  * region, and the files of objects and blocks.
  */
-export const verifyAudit = async (dataDirectory: string, tell: TellProgress = () => undefined): Answer<AuditReport> => {
-  const kept = await keptAudit(dataDirectory)
+export const verifyAudit = async (
+  product: ProductAddress,
+  tell: TellProgress = () => undefined,
+): Answer<AuditReport> => {
+  const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
   const { records, heads, repairs } = kept.right
   const hsms = judgeAudit(records, heads)
-  return withAllLogs(dataDirectory, async (logs) => {
-    const filesOf = async (name: string): Promise<FilesVerdict | undefined> => {
-      const source = logs.sources.find(({ log }) => log === name)
-      return source && verifyFiles(dataDirectory, source, tell)
+  return withAllLogs(product, async (logs, control) => {
+    const filesOf = async (name: string): Answer<FilesVerdict | undefined> => {
+      const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)
+      if (source?.live !== undefined && control !== undefined) return verifyServedFiles(control, name, tell)
+      return E.right(
+        source === undefined || isRemote(product) ? undefined : await verifyStoredFiles(product, source, tell),
+      )
     }
     const { verdicts: region, logRepairs } = await verifyRegion(logs)
-    const [objects, blocks] = [await filesOf('s3'), await filesOf('ebs')]
+    const files = E.sequenceArray([await filesOf('s3'), await filesOf('ebs')])
+    if (E.isLeft(files)) return files
+    const [objects, blocks] = files.right
+    const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
     const auditLost = await lostOfDeparted(logs, kept.right)
     const sound =
+      unreached.length === 0 &&
       hsms.every(isSound) &&
       auditLost.length === 0 &&
       logRepairs.length === 0 &&
@@ -55,6 +71,8 @@ export const verifyAudit = async (dataDirectory: string, tell: TellProgress = ()
       blocks,
       repairs,
       auditLost,
+      ...(unreached.length > 0 && { unreached }),
+      ...(logs.readFromFolder !== undefined && { readFromFolder: logs.readFromFolder }),
       ...(logRepairs.length > 0 && { logRepairs }),
     })
   })

@@ -1,11 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { controllerFold } from '@hsmlab/controller'
-import { HsmIdCodec } from '@hsmlab/domain'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
@@ -66,7 +67,7 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   }
   const planes = await statesOf('controller', controllerFold)
   const hsms = [new Map<string, HsmState>(), new Map<string, HsmState>()] as const
-  for (const { log } of logs.sources.filter((source) => HsmIdCodec.is(source.log))) {
+  for (const { log } of logs.sources.filter((source) => isOfHsms(source.log))) {
     for (const [side, state] of (await statesOf(log, hsmFold)).entries()) hsms[side]?.set(log, state)
   }
   const kms = (await statesOf(KMS.name, foldOf(KMS))).map(kmsItems)
@@ -102,5 +103,5 @@ const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined
  * What differs between two places in the history of a data folder. `undefined` is the present. The product may be running or
  * stopped. Fails if `from` is later than `to`.
  */
-export const replayDiff = (dataDirectory: string, from: Place | undefined, to: Place | undefined): Answer<Diff> =>
-  withLogs(dataDirectory, (logs) => diffIn(logs, from, to))
+export const replayDiff = (product: ProductAddress, from: Place | undefined, to: Place | undefined): Answer<Diff> =>
+  withLogs(product, (logs) => diffIn(logs, from, to))

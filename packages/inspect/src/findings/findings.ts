@@ -1,38 +1,37 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientConfigurationPath, clientFiles } from '@hsmlab/adapter-node/local'
-import { readClientConfiguration } from '@hsmlab/client'
+import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { closest } from '@hsmlab/event-sourcing'
-import type { ClientTool } from '@hsmlab/ports'
-import { problemText } from '@hsmlab/user-files'
+import type { ClientSettings } from '@hsmlab/protocol/local'
 import { type Inventory, inventoryOf } from '../inventory/inventory.ts'
+import { serviceOf } from '../logs/log-names.ts'
+import type { Logs } from '../logs/log-source.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer, Problem } from '../problem.ts'
-import type { Facts, WaivedCheck } from './facts.ts'
+import { clientSettingsIn } from './client-settings.ts'
+import type { Facts } from './facts.ts'
 import { factsIn, type FactsOptions } from './facts-in.ts'
 import type { FindingsReport } from './finding.ts'
 import { judgeFacts, type JudgeOptions } from './judge-facts.ts'
 
 export type FindingsOptions = FactsOptions & Pick<JudgeOptions, 'keyManagers' | 'accepted'>
 
-const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider']
-
-/** Left: why the client's settings cannot be read. */
-const waivedChecksOf = async (
-  dataDirectory: string,
-  tool: ClientTool,
-): Promise<E.Either<string, ReadonlyArray<WaivedCheck>>> => {
-  const file = clientConfigurationPath(dataDirectory, tool)
-  const text = await clientFiles(dataDirectory).configuration(tool)
-  if (E.isLeft(text)) return text
-  if (text.right === undefined) return E.right([])
-  const read = readClientConfiguration(text.right)
-  if (E.isLeft(read)) return E.left(problemText(file, [read.left]))
-  const { clusters } = read.right.configuration
-  return E.right(
-    clusters
-      .filter(({ cluster }) => cluster.options?.disable_key_availability_check === true)
-      .map(({ cluster }) => ({ tool, file, clusterId: clusters.length > 1 ? cluster.cluster_id : undefined })),
-  )
+/** The settings of all client proxies. `isWhole` false: one of them is out of reach. */
+const settingsOf = async (
+  product: ProductAddress,
+  { sources, readFromFolder = [] }: Logs,
+  control: ControlClient | undefined,
+): Answer<Readonly<{ proxies: ReadonlyArray<ClientSettings>; isWhole: boolean }>> => {
+  const isFirstHere =
+    control === undefined
+      ? sources.every(({ log, absent }) => log !== KEY_USES_LOG || absent === undefined)
+      : readFromFolder.includes(serviceOf(KEY_USES_LOG))
+  const here = isFirstHere && !isRemote(product) ? [await clientSettingsIn(product)] : []
+  const answer = await control?.call('clientSettings', {})
+  if (answer === undefined) return E.right({ proxies: here, isWhole: isFirstHere })
+  if (E.isLeft(answer)) return answer
+  const { proxies, silent } = answer.right
+  return E.right({ proxies: [...here, ...proxies], isWhole: silent <= here.length })
 }
 
 /** A mistyped name would turn the true key manager's keys into findings. */
@@ -48,31 +47,31 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${cure}` }
 }
 
-const factsOf = (dataDirectory: string, options: FactsOptions): Answer<Facts> =>
-  withAllLogs(dataDirectory, (logs) => factsIn(logs, options))
-
 /**
  * What is unsafe in a data folder, now or `at` a place in its history. The product may be running or stopped. Fails as `factsIn`
  * does, and with `UserUnknown` for a key manager that no cluster has now.
  */
-export const findings = async (dataDirectory: string, options: FindingsOptions = {}): Answer<FindingsReport> => {
-  const facts = await factsOf(dataDirectory, options)
-  if (E.isLeft(facts)) return facts
-  if (options.at !== undefined) {
-    const report = judgeFacts(facts.right, options)
-    const note = "The key availability check is not judged: the clients' settings have no history."
-    const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
-    return E.right({ ...report, stale, notes: [...report.notes, note] })
-  }
-  const unknown = unknownManager(facts.right, options.keyManagers ?? [])
-  if (unknown !== undefined) return E.left(unknown)
-  const settings = await Promise.all(TOOLS.map((tool) => waivedChecksOf(dataDirectory, tool)))
-  const waivedChecks = settings.flatMap((each) => (E.isRight(each) ? each.right : []))
-  const unread = settings.flatMap((each) => (E.isLeft(each) ? `A client's settings are not judged: ${each.left}` : []))
-  const report = judgeFacts(facts.right, { ...options, waivedChecks })
-  return E.right({ ...report, notes: [...report.notes, ...unread] })
-}
+export const findings = (product: ProductAddress, options: FindingsOptions = {}): Answer<FindingsReport> =>
+  withAllLogs(product, async (logs, control) => {
+    const facts = await factsIn(logs, options)
+    if (E.isLeft(facts)) return facts
+    if (options.at !== undefined) {
+      const report = judgeFacts(facts.right, options)
+      const note = "The key availability check is not judged: the clients' settings have no history."
+      const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
+      return E.right({ ...report, stale, notes: [...report.notes, note] })
+    }
+    const unknown = unknownManager(facts.right, options.keyManagers ?? [])
+    if (unknown !== undefined) return E.left(unknown)
+    const settings = await settingsOf(product, logs, control)
+    if (E.isLeft(settings)) return settings
+    const { proxies, isWhole } = settings.right
+    const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
+    const report = judgeFacts(facts.right, { ...options, waivedChecks: proxies.flatMap(({ waived }) => waived) })
+    const notes = unread.map((why) => `A client's settings are not judged: ${why}`)
+    return E.right({ ...report, notes: [...report.notes, ...notes] })
+  })
 
 /** All keys of a data folder, now or `at` a place in its history. It fails as `factsIn` does. */
-export const inventory = async (dataDirectory: string, options: FactsOptions = {}): Answer<Inventory> =>
-  E.map(inventoryOf)(await factsOf(dataDirectory, options))
+export const inventory = async (product: ProductAddress, options: FactsOptions = {}): Answer<Inventory> =>
+  E.map(inventoryOf)(await withAllLogs(product, (logs) => factsIn(logs, options)))

@@ -1,8 +1,7 @@
-import * as E from 'fp-ts/lib/Either.js'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { readUses } from '../keys/uses.ts'
+import { readAllUses } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
@@ -46,11 +45,11 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const endMicros = end?.machineMicros ?? Infinity
   auditedUses(index, note)
-  const read = await readUses(
+  const read = await readAllUses(
     logs,
-    ({ minuteMicros, clusterId, handle, user, program, operation, refusal }, number) => {
+    ({ minuteMicros, clusterId, handle, user, program, operation, refusal }, number, _entry, log) => {
       if (operation === 'lost' || minuteMicros > endMicros) return
-      const mark = { atMicros: inRegion(minuteMicros), reference: referenceTo('key-uses', number), by: user }
+      const mark = { atMicros: inRegion(minuteMicros), reference: referenceTo(log, number), by: user }
       const key = index.hsmKey(clusterId, handle)
       // A count has only its minute, in which the key may have been made.
       const atMicros = Math.max(mark.atMicros, key?.made?.atMicros ?? 0)
@@ -62,7 +61,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
       )
     },
   )
-  const { countedSinceMicros: since = Infinity, losses = [] } = E.isRight(read) ? read.right : {}
+  const { countedSinceMicros: since = Infinity, losses, broken } = read
   const isCounted = Number.isFinite(since) && since <= endMicros
   const gaps = losses.filter(({ fromMicros }) => fromMicros <= endMicros).map(({ toMicros }) => toMicros)
   return {
@@ -70,7 +69,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
     wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps)) : Infinity,
     last,
     applications,
-    broken: E.isLeft(read) ? [{ log: 'key-uses', ...read.left }] : [],
+    broken,
   }
 }
 

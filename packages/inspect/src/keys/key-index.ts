@@ -1,4 +1,5 @@
 import type { KmsState } from '@hsmlab/aws-kms'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, type TimeMove, timeMovesIn } from '../replay/moment.ts'
@@ -38,7 +39,11 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
     const first = made?.event.record ?? record
     return first === undefined ? undefined : backed.get(`${handle} ${hexOf(first.mutable.CKA_ID)}`)
   }
-  const broken = [...hsms.broken, ...kms.broken]
+  // Without the controller's log, the Region's time and the departures of HSMs are unknown. Zones stand for their HSMs.
+  const absent = logs.sources.flatMap(({ log, absent: why }) =>
+    why !== undefined && (log === 'controller' || isOfHsms(log)) ? [{ log, ...why }] : [],
+  )
+  const broken = [...absent, ...hsms.broken, ...kms.broken]
   return {
     hsmKeys: hsms.keys,
     kmsKeys: kms.keys,

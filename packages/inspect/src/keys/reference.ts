@@ -1,8 +1,9 @@
 import { HsmIdCodec } from '@hsmlab/domain'
+import { isUsesLog } from '../logs/log-names.ts'
 
 /**
  * Names one provable record as `LOG/N`, counted from 0: `hsm-abcdefghijk/23` is the HSM's audit record with that sequence
- * number, `cloudtrail/7` an event, `kms/7` a change in KMS, and `key-uses/7` a count.
+ * number, `cloudtrail/7` an event, `kms/7` a change in KMS, and `key-uses/7` a count, or `key-uses-2/7` of a further client proxy.
  */
 export type Reference = string
 
@@ -10,7 +11,7 @@ export type Reference = string
 export const OTHER_PROVABLE_LOGS = ['cloudtrail', 'kms', 'key-uses'] as const
 
 export const isProvableLog = (name: string): boolean =>
-  HsmIdCodec.is(name) || OTHER_PROVABLE_LOGS.some((log) => log === name)
+  isUsesLog(name) || HsmIdCodec.is(name) || OTHER_PROVABLE_LOGS.some((log) => log === name)
 
 export const referenceTo = (log: string, index: number): Reference => `${log}/${index}`
 

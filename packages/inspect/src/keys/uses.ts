@@ -2,8 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Count, KEY_USES_LOG, type NoticedLoss, useFacts } from '@hsmlab/client-proxy/key-uses'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
-import type { Logs } from '../logs/log-source.ts'
+import type { LogName } from '@hsmlab/protocol/local'
+import { isUsesLog, serviceOf } from '../logs/log-names.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
 import { type Answer, isDamage, type Problem } from '../problem.ts'
+import type { BrokenLog } from '../replay/departures.ts'
 
 /**
  * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
@@ -13,29 +16,30 @@ import { type Answer, isDamage, type Problem } from '../problem.ts'
 export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['operation'] | 'lost' }>
 
 /** A loss of counts. `usesLossText` tells it. */
-export type UseLoss = NoticedLoss
+export type UseLoss = NoticedLoss & Readonly<{ log: LogName }>
 
 /** `countedSinceMicros`: by the machine's clock; `undefined`: the data folder has no log of uses. */
 export type UsesRead = Readonly<{ countedSinceMicros: number | undefined; losses: ReadonlyArray<UseLoss> }>
 
-/** `index` counts from 0 without a gap. `entry` gives the canonical JSON of `use`. */
-export type VisitUse = (use: KeyUse, index: number, entry: () => Uint8Array) => void
+/** `index` counts from 0 without a gap, in each `log`. `entry` gives the canonical JSON of `use`. */
+export type VisitUse = (use: KeyUse, index: number, entry: () => Uint8Array, log: LogName) => void
 
 const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
 
-/** Passes every count of the log `key-uses` to `visit`, oldest first. Fails if the log is damaged or cannot be read. */
-export const readUses = async ({ sources }: Logs, visit: VisitUse): Answer<UsesRead> => {
+/** Passes every count of one client proxy's log to `visit`, oldest first. Fails if the log is damaged or cannot be read. */
+export const readUsesOf = async (source: LogSource, visit: VisitUse): Answer<UsesRead> => {
+  const { log } = source
   let countedSinceMicros: number | undefined
   const losses: UseLoss[] = []
   let unreadable: Problem | undefined
-  const pass = (use: KeyUse, position: number): void => visit(use, position - 1, () => utf8Bytes(canonicalJson(use)))
+  const pass = (use: KeyUse, position: number): void =>
+    visit(use, position - 1, () => utf8Bytes(canonicalJson(use)), log)
 
-  const source = sources.find(({ log }) => log === KEY_USES_LOG)
-  const read = await source?.read(undefined, (position, payload) => {
+  const read = await source.read(undefined, (position, payload) => {
     const fact = useFacts.decode(payload)
     if (E.isLeft(fact)) {
       const failure = { _tag: 'RecordUnreadable', position, cause: fact.left } as const
-      unreadable = { code: failure._tag, message: describeOpenFailure(failure, KEY_USES_LOG) }
+      unreadable = { code: failure._tag, message: describeOpenFailure(failure, log) }
       return false
     }
     const { at, event } = fact.right
@@ -46,15 +50,39 @@ export const readUses = async ({ sources }: Logs, visit: VisitUse): Answer<UsesR
     } else pass(LOST, position)
     if (event.type === 'UsesLost') {
       const { type: _, ...loss } = event
-      losses.push({ ...loss, atMicros: at })
+      losses.push({ ...loss, atMicros: at, log })
     }
     return true
   })
-  if (read !== undefined && E.isLeft(read)) {
+  if (E.isLeft(read)) {
     const { code, message } = read.left
+    const where = log === KEY_USES_LOG ? '' : `, on the host of ${serviceOf(log)}`
     return isDamage(read.left)
-      ? E.left({ code, message: `${message} To keep what is sound: hsmlab repair ${KEY_USES_LOG} --stop` })
+      ? E.left({ code, message: `${message} To keep what is sound${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
       : read
   }
   return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
+}
+
+/** The same for all client proxies, one after the other. Counting began with the first. `broken`: the logs that fail. */
+export const readAllUses = async (
+  { sources }: Logs,
+  visit: VisitUse,
+): Promise<UsesRead & Readonly<{ broken: ReadonlyArray<BrokenLog> }>> => {
+  const reads: UsesRead[] = []
+  const broken: BrokenLog[] = []
+  for (const source of sources.filter(({ log }) => isUsesLog(log))) {
+    const read = await readUsesOf(source, visit)
+    if (E.isRight(read)) reads.push(read.right)
+    else broken.push({ log: source.log, ...read.left })
+  }
+  const begun = reads.flatMap(({ countedSinceMicros }) => countedSinceMicros ?? [])
+  const countedSinceMicros = begun.length === 0 || broken.length > 0 ? undefined : Math.min(...begun)
+  return { countedSinceMicros, losses: reads.flatMap(({ losses }) => losses), broken }
+}
+
+/** The same, failing with the first log that cannot be read. */
+export const readUses = async (logs: Logs, visit: VisitUse): Answer<UsesRead> => {
+  const { broken, ...read } = await readAllUses(logs, visit)
+  return broken[0] === undefined ? E.right(read) : E.left(broken[0])
 }

@@ -1,5 +1,5 @@
 import type { LogName } from '@hsmlab/protocol/local'
-import type { Answer } from '../problem.ts'
+import type { Answer, Problem } from '../problem.ts'
 
 /** Receives the payload of one record. The records arrive in order; returning false ends the reading. */
 export type VisitPayload = (position: number, payload: Uint8Array) => boolean
@@ -16,9 +16,15 @@ export type LogSource = Readonly<{
   /** How many records it has, where that is known without reading them. */
   length?: number
   read: (length: number | undefined, visit: VisitPayload) => Answer<void>
+  /** Set where its service is out of reach. `read` fails with it. */
+  absent?: Problem
   /** `undefined` when the product or the HSM is not running. */
   live: (() => Answer<LiveState>) | undefined
 }>
 
-/** All logs of a data folder. */
-export type Logs = Readonly<{ isRunning: boolean; sources: ReadonlyArray<LogSource> }>
+/** All logs of a product. `readFromFolder`: the services that do not answer, and whose logs the data folder has. */
+export type Logs = Readonly<{
+  isRunning: boolean
+  sources: ReadonlyArray<LogSource>
+  readFromFolder?: ReadonlyArray<string>
+}>

@@ -1,43 +1,47 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { emptyLog, type HasSha256, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
-import { fromBase64 } from '@hsmlab/event-sourcing'
-import type { LogName } from '@hsmlab/protocol/local'
+import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
+import type { LogName, LogOffer } from '@hsmlab/protocol/local'
 import type { Answer, Problem } from '../problem.ts'
+import { identityOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
+import { absentLog, serviceAway } from './out-of-reach.ts'
 
-/** The MAC key of a log. `undefined` when it cannot be read: then only the hash chain is checked. */
-export type MacKeyOf = (log: LogName) => Promise<Uint8Array | undefined>
+type Control = Pick<ControlClient, 'call'>
 
 const damaged = (log: LogName, position: number, what: string): E.Either<Problem, never> =>
   E.left({ code: 'LogDamaged', message: `The log of ${log} is damaged at record ${position} (${what}).` })
 
 const readFrom =
-  (control: ControlClient, env: HasSha256, log: LogName, macKeyOf: MacKeyOf): LogSource['read'] =>
+  (control: Control, env: HasSha256, { log, is }: LogOffer): LogSource['read'] =>
   async (length, visit) => {
-    const macKey = await macKeyOf(log)
-    const mac = macKey === undefined ? undefined : macUnder(env, macKey)
-    const verifier = recordVerifier(env, mac, emptyLog(env, log))
+    const key = await control.call('logKey', { log })
+    if (E.isLeft(key)) return key
+    const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), emptyLog(env, identityOf(log)))
+    const to = length ?? Number.MAX_SAFE_INTEGER
     let flaw: E.Either<Problem, never> | undefined
     let wanted = true
-    const params = { log, from: 0, to: length ?? Number.MAX_SAFE_INTEGER }
-    const answer = await control.call('streamLog', params, ({ records }) => {
+    const take = ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {
       for (const text of records) {
-        if (!wanted || flaw !== undefined) return
-        const record = fromBase64(text)
         const position = verifier.revision()
+        if (!wanted || flaw !== undefined || position >= to) return
+        const record = fromBase64(text)
         const what = verifier.check(record)
         if (what === undefined) wanted = visit(position, payloadOf(record))
         else flaw = damaged(log, position, what)
       }
-    })
+    }
+    const answer = await (is === 'stored'
+      ? control.call('storedLog', { log }, take)
+      : control.call('streamLog', { log, from: 0, to }, take))
     if (flaw !== undefined) return flaw
     if (E.isLeft(answer)) return answer
-    const missing = wanted && length !== undefined && verifier.revision() < length
+    const missing = is === undefined && wanted && length !== undefined && verifier.revision() < length
     return missing ? damaged(log, verifier.revision(), 'gap') : E.right(undefined)
   }
 
-const liveOf = (control: ControlClient, log: LogName): LogSource['live'] => {
+const liveOf = (control: Control, log: LogName): LogSource['live'] => {
   return async () => {
     const chunks: Uint8Array[] = []
     const answer = await control.call('liveState', { log }, ({ bytes }) => chunks.push(fromBase64(bytes)))
@@ -46,15 +50,17 @@ const liveOf = (control: ControlClient, log: LogName): LogSource['live'] => {
   }
 }
 
-/** The logs that the running product streams. */
-export const runningLogs = async (control: ControlClient, env: HasSha256, macKeyOf: MacKeyOf): Answer<Logs> => {
-  const answer = await control.call('logs', {})
+const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource => {
+  const { log, length, is } = offer
+  if (is === 'away') return absentLog(log, serviceAway)
+  const read = readFrom(control, env, offer)
+  return is === 'stored' ? { log, read, live: undefined } : { log, length, read, live: liveOf(control, log) }
+}
+
+/** The logs that the services of the running product stream, those with a live state first. */
+export const runningLogs = async (control: Control, env: HasSha256): Answer<Logs> => {
+  const answer = await control.call('logs', { all: true })
   if (E.isLeft(answer)) return answer
-  const sources = answer.right.logs.map(({ log, length }): LogSource => ({
-    log,
-    length,
-    read: readFrom(control, env, log, macKeyOf),
-    live: liveOf(control, log),
-  }))
-  return E.right({ isRunning: true, sources })
+  const offers = answer.right.logs.toSorted((a, b) => Number(a.is !== undefined) - Number(b.is !== undefined))
+  return E.right({ isRunning: true, sources: offers.map((offer) => sourceOf(control, env, offer)) })
 }

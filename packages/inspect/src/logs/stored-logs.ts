@@ -1,69 +1,30 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelDisk, levelStorage } from '@hsmlab/adapter-leveldb'
-import { logMacKey } from '@hsmlab/aws-kit'
-import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { describeOpenFailure, type HasSha256, inspectLog, payloadOf } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
-import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { opensslPrimitives } from '@hsmlab/adapter-node'
+import { HsmIdCodec } from '@hsmlab/domain'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
-import { fromBase64 } from '@hsmlab/event-sourcing'
-import type { DeviceHome, Disk } from '@hsmlab/ports'
-import { ClientProxyKeys, ControllerKeys, type LogName, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
+import type { Disk } from '@hsmlab/ports'
+import { type LogName, LogsKept } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import type { Answer, Problem } from '../problem.ts'
+import { logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
-import type { MacKeyOf } from './running-logs.ts'
+import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
+import { serviceMacKey } from './service-mac-key.ts'
 
-type Homes = ReadonlyMap<HsmId, DeviceHome>
-
-/** The folders of all HSMs; they lie in the folder of their zone. */
-const hsmHomes = async (folder: string): Promise<Homes> => {
-  const zones = await readdir(folder).catch((): string[] => [])
-  const homes = new Map<HsmId, DeviceHome>()
-  for (const zone of zones.sort()) {
-    const storage = levelStorage(join(folder, zone))
-    for (const name of await storage.list()) {
-      if (HsmIdCodec.is(name)) homes.set(name, storage.home(name))
-    }
-  }
-  return homes
-}
-
-const controllerMacKey = async (dataDirectory: string): Promise<Uint8Array | undefined> => {
-  const keys = await readServiceKeys(instancePaths(dataDirectory).controllerKeys, ControllerKeys)
-  return E.isLeft(keys) ? undefined : fromBase64(keys.right.logMacKey)
-}
-
-const regionMacKey = async (dataDirectory: string, log: string): Promise<Uint8Array | undefined> => {
-  const keys = await readServiceKeys(instancePaths(dataDirectory).keyFile('region'), RegionKeys)
-  return E.isLeft(keys) ? undefined : logMacKey(opensslPrimitives(), fromBase64(keys.right.rootKey), log)
-}
-
-const proxyMacKey = async (dataDirectory: string): Promise<Uint8Array | undefined> => {
-  const keys = await readServiceKeys(instancePaths(dataDirectory).keyFile('client-proxy'), ClientProxyKeys)
-  return E.isLeft(keys) ? undefined : usesMacKey(opensslPrimitives(), keys.right)
-}
-
-/** The MAC keys in the data folder. */
-export const storedMacKeys = (dataDirectory: string): MacKeyOf => {
-  const homes = hsmHomes(instancePaths(dataDirectory).hsms)
-  return async (log) => {
-    if (log === 'controller') return controllerMacKey(dataDirectory)
-    if (log === KEY_USES_LOG) return proxyMacKey(dataDirectory)
-    if (REGION_LOGS.includes(log)) return regionMacKey(dataDirectory, log)
-    const home = HsmIdCodec.is(log) ? (await homes).get(log) : undefined
-    const keys = home === undefined ? undefined : await readDeviceKeys(home.deviceKey)()
-    return keys === undefined || E.isLeft(keys) ? undefined : keys.right.macKey
-  }
-}
-
-const readStored =
-  (env: HasSha256, log: LogName, disk: Disk, macKey: () => Promise<Uint8Array | undefined>): LogSource['read'] =>
-  async (length = Infinity, visit) => {
+const storedLog = (
+  env: HasSha256,
+  log: LogName,
+  disk: Disk,
+  macKey: () => Promise<Uint8Array | undefined>,
+): LogSource => ({
+  log,
+  live: undefined,
+  read: async (length = Infinity, visit) => {
     const key = await macKey()
     if (key === undefined) {
       return E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })
@@ -86,7 +47,19 @@ const readStored =
     const { left } = inspected
     const problem: Problem = { code: left._tag, message: describeOpenFailure(left, log) }
     return E.left(problem)
-  }
+  },
+})
+
+const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<LogSource>> => {
+  const storage = levelStorage(folder)
+  return (await storage.list()).filter(HsmIdCodec.is).map((hsmId) => {
+    const { disk, deviceKey } = storage.home(hsmId)
+    return storedLog(env, hsmId, disk, async () => {
+      const keys = await readDeviceKeys(deviceKey)()
+      return E.isLeft(keys) ? undefined : keys.right.macKey
+    })
+  })
+}
 
 /** The logs that the key file of a service names. */
 const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
@@ -94,34 +67,40 @@ const logsMade = async (dataDirectory: string, service: string): Promise<Readonl
   return E.isLeft(read) ? [] : read.right.logs
 }
 
-/** The logs in a data folder, read from the disk. Reading changes nothing. */
-export const storedLogs = async (dataDirectory: string, env: HasSha256): Answer<Logs> => {
+/** The logs in a data folder, by the titles of their services. What a service left behind when it moved away does not count. */
+export const logsInFolder = async (
+  dataDirectory: string,
+  env: HasSha256,
+): Promise<ReadonlyMap<string, ReadonlyArray<LogSource>>> => {
   const paths = instancePaths(dataDirectory)
-  if (!existsSync(paths.controller)) {
+  const source = (log: LogName, folder: string): LogSource =>
+    storedLog(env, log, levelDisk(folder), () => serviceMacKey(dataDirectory, log))
+  // Folders of earlier versions lack some. One that is gone is a log that cannot be read.
+  const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
+  const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
+  const hasUses = made.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
+  const logs = new Map<string, ReadonlyArray<LogSource>>([
+    ['controller', [source('controller', paths.controller)]],
+    ['region', ofRegion.map((log) => source(log, paths.regionLog(log)))],
+    ['client-proxy', hasUses ? [source(KEY_USES_LOG, paths.keyUses)] : []],
+  ])
+  for (const zone of (await readdir(paths.hsms).catch((): string[] => [])).sort()) {
+    logs.set(serviceOf(zone), await hsmLogs(paths.hsmsIn(zone), env))
+  }
+  for (const service of await servicesElsewhere(dataDirectory)) logs.delete(service)
+  return logs
+}
+
+/** The logs of a stopped product, read from the disk. Reading changes nothing. */
+export const storedLogs = async (dataDirectory: string, env: HasSha256): Answer<Logs> => {
+  const elsewhere = await servicesElsewhere(dataDirectory)
+  if (!existsSync(instancePaths(dataDirectory).controller) && !elsewhere.includes('controller')) {
     return E.left({
       code: 'NoHistory',
       message: `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`,
     })
   }
-  const macKeyOf = storedMacKeys(dataDirectory)
-  const source = (log: LogName, disk: Disk): LogSource => ({
-    log,
-    read: readStored(env, log, disk, () => macKeyOf(log)),
-    live: undefined,
-  })
-  const homes = await hsmHomes(paths.hsms)
-  const sources = [...homes].map(([hsmId, { disk }]) => source(hsmId, disk))
-  // Folders of earlier versions lack some. One that is gone is a log that cannot be read.
-  const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
-  const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
-  const hasUses = made.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
-  return E.right({
-    isRunning: false,
-    sources: [
-      source('controller', levelDisk(paths.controller)),
-      ...ofRegion.map((log) => source(log, levelDisk(paths.regionLog(log)))),
-      ...(hasUses ? [source(KEY_USES_LOG, levelDisk(paths.keyUses))] : []),
-      ...sources,
-    ],
-  })
+  const here = [...(await logsInFolder(dataDirectory, env)).values()].flat()
+  const absent = elsewhere.flatMap(logsOf).map((log) => absentLog(log, keptElsewhere))
+  return E.right({ isRunning: false, sources: [...here, ...absent] })
 }

@@ -1,44 +1,80 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient, NOT_RUNNING } from '@hsmlab/adapter-node/local'
+import {
+  connectControl,
+  type ControlClient,
+  isRemote,
+  NOT_RUNNING,
+  type ProductAddress,
+} from '@hsmlab/adapter-node/local'
 import { HASHES } from '../hashes.ts'
-import type { Answer } from '../problem.ts'
+import { type Answer, isAway, type Problem } from '../problem.ts'
 import { foldsToState } from './folds-to-state.ts'
+import { serviceOf } from './log-names.ts'
 import type { Logs } from './log-source.ts'
+import { problemOfLog, serviceAway } from './out-of-reach.ts'
 import { runningLogs } from './running-logs.ts'
-import { storedLogs, storedMacKeys } from './stored-logs.ts'
+import { logsInFolder, storedLogs } from './stored-logs.ts'
 
-/** The logs of the running product. Those of stopped and removed HSMs come from the disk. */
-const everyLog = async (dataDirectory: string, control: ControlClient): Answer<Logs> => {
-  const running = await runningLogs(control, HASHES, storedMacKeys(dataDirectory))
-  if (E.isLeft(running)) return running
-  const stored = await storedLogs(dataDirectory, HASHES)
-  if (E.isLeft(stored)) return stored
-  const owned = new Set(running.right.sources.map(({ log }) => log))
-  const others = stored.right.sources.filter(({ log }) => !owned.has(log))
-  return E.right({ isRunning: true, sources: [...running.right.sources, ...others] })
-}
-
-type Use<A> = (logs: Logs) => Answer<A>
-
-/**
- * Passes the logs of a data folder to `use`. The product streams them while it runs; otherwise they are read from the
- * disk. They can be read until `use` resolves.
- */
-export const withAllLogs = async <A>(dataDirectory: string, use: Use<A>): Answer<A> => {
-  const control = await connectControl(dataDirectory)
-  if (E.isLeft(control) && control.left.code !== NOT_RUNNING) return control
-  if (E.isLeft(control)) {
-    const stored = await storedLogs(dataDirectory, HASHES)
-    return E.isLeft(stored) ? stored : use(stored.right)
-  }
+/** Asks the running product with `running`. Only where a data folder's product is stopped, `stopped` reads that folder. */
+export const withProduct = async <A>(
+  product: ProductAddress,
+  running: (control: ControlClient) => Answer<A>,
+  stopped: (dataDirectory: string) => Answer<A>,
+): Answer<A> => {
+  const control = await connectControl(product)
+  if (E.isLeft(control)) return control.left.code === NOT_RUNNING && !isRemote(product) ? stopped(product) : control
   try {
-    const logs = await everyLog(dataDirectory, control.right)
-    return E.isLeft(logs) ? logs : await use(logs.right)
+    return await running(control.right)
   } finally {
     control.right.close()
   }
 }
 
+/** The logs of a service that does not answer come from the data folder, if they are there. */
+const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
+  const away = new Set(logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : serviceOf(log))))
+  if (away.size === 0) return logs
+  const found = new Map([...(await logsInFolder(dataDirectory, HASHES))].filter(([service]) => away.has(service)))
+  if (found.size === 0) return logs
+  const others = logs.sources.filter(({ log }) => !found.has(serviceOf(log)))
+  return { ...logs, sources: [...others, ...[...found.values()].flat()], readFromFolder: [...found.keys()] }
+}
+
+/** `control`: the connection, if the product runs. */
+type Use<A> = (logs: Logs, control?: ControlClient) => Answer<A>
+
+/** Many readers take what a log has up to its first failure. That must not be a moment at which a service went away. */
+const useRunning = async <A>(product: ProductAddress, control: ControlClient, use: Use<A>): Answer<A> => {
+  let lost: Problem | undefined
+  const call: ControlClient['call'] = async (method, params, receive) => {
+    const answer = await control.call(method, params, receive)
+    if (E.isRight(answer) || !('log' in params) || !isAway(answer.left)) return answer
+    // The operator passes on that its own connection to a service was closed.
+    const operator = lost === undefined ? await control.call('env', {}) : E.left(lost)
+    lost = E.isLeft(operator) ? operator.left : problemOfLog(params.log, serviceAway)
+    return E.left(lost)
+  }
+  const logs = await runningLogs({ call }, HASHES)
+  if (E.isLeft(logs)) return logs
+  const all = isRemote(product) ? logs.right : await completedFrom(product, logs.right)
+  const used = await use(all, { ...control, call })
+  return lost === undefined ? used : E.left(lost)
+}
+
+/**
+ * Passes the logs of a product to `use`. Its services stream them while it runs; otherwise they are read from the
+ * disk. They can be read until `use` resolves. Fails if a service goes away meanwhile.
+ */
+export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): Answer<A> =>
+  withProduct(
+    product,
+    (control) => useRunning(product, control, use),
+    async (dataDirectory) => {
+      const stored = await storedLogs(dataDirectory, HASHES)
+      return E.isLeft(stored) ? stored : use(stored.right)
+    },
+  )
+
 /** The same without the records of AWS calls and the counts of key uses, which fold to nothing. */
-export const withLogs = <A>(dataDirectory: string, use: Use<A>): Answer<A> =>
-  withAllLogs(dataDirectory, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))
+export const withLogs = <A>(product: ProductAddress, use: (logs: Logs) => Answer<A>): Answer<A> =>
+  withAllLogs(product, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { KMS } from '@hsmlab/aws-kms'
-import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import type { AuditFinding, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
@@ -11,7 +10,8 @@ import type { KeptAudit } from '../audit/stored-audit.ts'
 import { HASHES } from '../hashes.ts'
 import { callOf } from '../keys/kms-keys.ts'
 import { trailLines } from '../keys/scan-trail.ts'
-import { readUses } from '../keys/uses.ts'
+import { readUsesOf } from '../keys/uses.ts'
+import { isUsesLog } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 
@@ -73,11 +73,12 @@ const kmsEntry = (payload: Uint8Array): Uint8Array => {
 
 const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => {
   const named = (name: string, read: ProvableLog['read']) => [{ name, findings: [], read }]
+  if (isUsesLog(source.log)) {
+    return named(source.log, (visit) => readUsesOf(source, (_use, index, entry) => visit(entry(), index)))
+  }
   switch (source.log) {
     case EVENTS_LOG:
       return named('cloudtrail', (visit) => trailLines(logs, {}, (line, index) => visit(fitting(line), index)))
-    case KEY_USES_LOG:
-      return named(KEY_USES_LOG, (visit) => readUses(logs, (_use, index, entry) => visit(entry(), index)))
     case KMS.name:
       return named(KMS.name, (visit) =>
         source.read(undefined, (position, payload) => {

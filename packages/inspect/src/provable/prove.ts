@@ -50,7 +50,7 @@ export const proveRecords = async (
 }
 
 /** The same for one record. */
-export const proveRecord = async (
+export const proveRecordIn = async (
   dataDirectory: string,
   record: ReferencedRecord,
   progress?: Progress,
@@ -59,15 +59,23 @@ export const proveRecord = async (
   return E.isLeft(signed) ? signed : inclusion(signed.right, record)
 }
 
-type Given = Readonly<{ path: string; text: string; checkpoint: Checkpoint }>
+type GivenCheckpoint = Readonly<{ path: string; text: string; checkpoint: Checkpoint }>
 
-const readCheckpoint = async (path: string): Answer<Given> => {
-  const read = await readNamedFile(path)
-  if (E.isLeft(read)) return problem('CheckpointUnreadable', read.left)
-  const text = `${read.right.trimEnd()}\n`
+/** A file that the user has named, and its text. */
+export type CheckpointFile = Readonly<{ path: string; text: string }>
+
+const checkpointIn = ({ path, text }: CheckpointFile): E.Either<Problem, GivenCheckpoint> => {
   const parsed = parseCheckpoint(text)
   if (E.isLeft(parsed)) return problem('CheckpointUnreadable', `${path} is no checkpoint: ${parsed.left}`)
   return E.right({ path, text, checkpoint: parsed.right.checkpoint })
+}
+
+/** Left also where the file is no checkpoint, so that no other file is sent to an operator. */
+export const readCheckpointFile = async (path: string): Answer<CheckpointFile> => {
+  const read = await readNamedFile(path)
+  if (E.isLeft(read)) return problem('CheckpointUnreadable', read.left)
+  const file = { path, text: `${read.right.trimEnd()}\n` }
+  return E.map(() => file)(checkpointIn(file))
 }
 
 /** Whether the log had this head. */
@@ -75,8 +83,13 @@ const had = ({ records, tree }: PublishedLog, { size, root }: Checkpoint): boole
   size <= records && toBase64(tree.rootAt(size)) === toBase64(root)
 
 /** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
-export const proveGrowth = async (dataDirectory: string, since: string, until?: string): Answer<Proof> => {
-  const older = await readCheckpoint(since)
+export const proveGrowthIn = async (
+  dataDirectory: string,
+  first: CheckpointFile,
+  last?: CheckpointFile,
+): Answer<Proof> => {
+  const [since, until] = [first.path, last?.path]
+  const older = checkpointIn(first)
   if (E.isLeft(older)) return older
   const { origin, size } = older.right.checkpoint
   const name = logOfOrigin(origin)
@@ -87,7 +100,7 @@ export const proveGrowth = async (dataDirectory: string, since: string, until?: 
   const published = E.isLeft(signed) ? signed : logIn(signed.right, name)
   if (E.isLeft(published)) return published
   const log = published.right
-  const newer = until === undefined ? undefined : await readCheckpoint(until)
+  const newer = last && checkpointIn(last)
   if (newer !== undefined && E.isLeft(newer)) return newer
   const later = newer?.right
   if (later !== undefined && (later.checkpoint.origin !== origin || later.checkpoint.size < size)) {

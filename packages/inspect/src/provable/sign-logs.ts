@@ -20,7 +20,7 @@ export type SignOptions = Readonly<{
 }>
 
 /** Signs checkpoints of these logs, and writes the keys that verify them. */
-export const signEach = async (
+const signEach = async (
   dataDirectory: string,
   logs: ReadonlyArray<ProvableLog>,
   { only, exportsAll = false }: SignOptions = {},

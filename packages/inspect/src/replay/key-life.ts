@@ -3,6 +3,7 @@ import { HsmIdCodec, type KeyHandle } from '@hsmlab/domain'
 import { decodeHsmFact } from '@hsmlab/domain/hsm'
 import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { Reference } from '../keys/reference.ts'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { type BrokenLog, withDepartures } from './departures.ts'
@@ -28,6 +29,7 @@ export const keyLifeIn = async (logs: Logs, handle: KeyHandle): Answer<KeyLife> 
   const broken: BrokenLog[] = []
   for (const source of logs.sources) {
     const { log } = source
+    if (source.absent !== undefined && isOfHsms(log)) broken.push({ log, ...source.absent })
     if (!HsmIdCodec.is(log)) continue
     let isKnown = false
     const hsm = hsmFollower(log)

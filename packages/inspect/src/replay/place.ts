@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogName } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
+import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { Answer } from '../problem.ts'
 import { kindOf } from './fold.ts'
@@ -25,7 +26,10 @@ export const momentOf = async (logs: Logs, place: Place): Answer<Moment> => {
   if (place._tag === 'time') return E.right(momentAtRegionTime(moves, microsOf(place.atMicros, moves)))
   const { log, length } = place
   const source = logs.sources.find((each) => each.log === log)
-  if (source === undefined) return E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` })
+  if (source === undefined) {
+    const absent = logs.sources.find((each) => each.absent !== undefined && isOfHsms(each.log))?.absent
+    return E.left(absent ?? { code: 'LogUnknown', message: `There is no log of ${log} here.` })
+  }
   let atMicros = 0
   let seen = 0
   const read = await source.read(undefined, (_position, payload) => {

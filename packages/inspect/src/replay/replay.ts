@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import { findKey } from '../keys/find-key.ts'
 import { keyIndexIn } from '../keys/key-index.ts'
@@ -14,19 +15,19 @@ import { type ReplayReport, verifyLogs } from './verify.ts'
  * Clusters, HSMs, users and keys of a data folder as they were at `place`; without a place, as they are now. All logs
  * are replayed from their first record. The product may be running or stopped.
  */
-export const historyAt = (dataDirectory: string, place?: Place): Answer<History> =>
-  withLogs(dataDirectory, (logs) => historyIn(logs, place))
+export const historyAt = (product: ProductAddress, place?: Place): Answer<History> =>
+  withLogs(product, (logs) => historyIn(logs, place))
 
 /** The life of one key on all HSMs of a data folder. The product may be running or stopped. */
-export const keyLife = (dataDirectory: string, handle: KeyHandle): Answer<KeyLife> =>
-  withLogs(dataDirectory, (logs) => keyLifeIn(logs, handle))
+export const keyLife = (product: ProductAddress, handle: KeyHandle): Answer<KeyLife> =>
+  withLogs(product, (logs) => keyLifeIn(logs, handle))
 
 /** The key that has or had a name; see `findKey`. Of a pair, the private key. `arn`: it is a key of KMS. */
 export const keyNamed = (
-  dataDirectory: string,
+  product: ProductAddress,
   name: string,
 ): Answer<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
-  withLogs(dataDirectory, async (logs) => {
+  withLogs(product, async (logs) => {
     const found = findKey(await keyIndexIn(logs), name)
     if (E.isLeft(found)) return found
     const { kms, hsm } = found.right
@@ -34,10 +35,10 @@ export const keyNamed = (
   })
 
 /** The life of one key of KMS, by its ARN, its id or an alias. */
-export const kmsKeyLife = (dataDirectory: string, name: string): Answer<KmsKeyLife> =>
-  withLogs(dataDirectory, (logs) => kmsKeyLifeIn(logs, name))
+export const kmsKeyLife = (product: ProductAddress, name: string): Answer<KmsKeyLife> =>
+  withLogs(product, (logs) => kmsKeyLifeIn(logs, name))
 
 /**
  * Replays all logs of a data folder. While the product runs, each state is compared with the live one, byte for byte.
  */
-export const verifyReplay = (dataDirectory: string): Answer<ReplayReport> => withLogs(dataDirectory, verifyLogs)
+export const verifyReplay = (product: ProductAddress): Answer<ReplayReport> => withLogs(product, verifyLogs)

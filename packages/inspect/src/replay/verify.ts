@@ -24,7 +24,8 @@ export type ReplayVerdict =
  * `same`: no log is broken, and no state differs. `compared`: the product runs, so there were live states to compare
  * with.
  */
-export type ReplayReport = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<ReplayVerdict> }>
+export type ReplayReport = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<ReplayVerdict> }> &
+  Pick<Logs, 'readFromFolder'>
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
 
@@ -69,5 +70,6 @@ export const verifyLogs = async (logs: Logs): Answer<ReplayReport> => {
   for (const source of logs.sources) judged.push(await judge(source))
   const verdicts = await withGone(logs, judged)
   const same = verdicts.every(({ state }) => state !== 'different' && state !== 'broken')
-  return E.right({ same, compared: logs.isRunning, logs: verdicts })
+  const { isRunning: compared, readFromFolder } = logs
+  return E.right({ same, compared, logs: verdicts, ...(readFromFolder !== undefined && { readFromFolder }) })
 }

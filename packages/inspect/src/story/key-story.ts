@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { dependantsOf } from '../keys/dependants.ts'
 import { findKey } from '../keys/find-key.ts'
 import { handleText } from '../keys/hsm-key.ts'
@@ -70,8 +71,8 @@ const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyS
  * streamed: memory holds the keys and the story. Left: there is no such key or several, or the period is empty.
  */
 export const keyStory = (
-  dataDirectory: string,
+  product: ProductAddress,
   name: string,
   period: Period = {},
   progress?: Progress,
-): Answer<KeyStory> => withAllLogs(dataDirectory, (logs) => keyStoryIn(withProgress(logs, progress), name, period))
+): Answer<KeyStory> => withAllLogs(product, (logs) => keyStoryIn(withProgress(logs, progress), name, period))

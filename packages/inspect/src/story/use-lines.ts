@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { CLOUDTRAIL, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
-import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { referenceTo } from '../keys/reference.ts'
 import { scanTrail } from '../keys/scan-trail.ts'
-import { type KeyUse, readUses } from '../keys/uses.ts'
+import { type KeyUse, readAllUses } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { foldLog } from '../replay/fold.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
@@ -30,7 +29,11 @@ export const countedLines = async (
 ): Promise<Counted> => {
   const inRegion = (machineMicros: number): number => momentAtMachineTime(moves, machineMicros).regionMicros
   const lines: StoryLine[] = []
-  const read = await readUses(logs, (use, index) => {
+  const {
+    countedSinceMicros: since,
+    losses,
+    broken,
+  } = await readAllUses(logs, (use, index, _entry, log) => {
     const { user: by, program: through, operation: what, count, refusal } = use
     const own = what === 'lost' ? undefined : keyOf(use)
     const minute = inRegion(use.minuteMicros)
@@ -39,14 +42,11 @@ export const countedLines = async (
     const [kind, detail] = refusal
       ? (['refusal', `${refusal.code}: ${refusal.reason}`] as const)
       : (['use', ''] as const)
-    const [atMicros, reference] = [Math.max(minute, own.sinceMicros), referenceTo(KEY_USES_LOG, index)]
+    const [atMicros, reference] = [Math.max(minute, own.sinceMicros), referenceTo(log, index)]
     lines.push({ atMicros, reference, kind, key: own.key, by, through, what, detail, count })
   })
-  if (E.isLeft(read))
-    return { lines, usesCountedSinceMicros: null, gaps: [], broken: [{ log: KEY_USES_LOG, ...read.left }] }
-  const { countedSinceMicros: since, losses } = read.right
-  const gaps = losses.map(({ why, fromMicros, toMicros }) => ({
-    log: KEY_USES_LOG,
+  const gaps = losses.map(({ log, why, fromMicros, toMicros }) => ({
+    log,
     why,
     fromMicros: inRegion(fromMicros),
     toMicros: inRegion(toMicros),
@@ -55,7 +55,7 @@ export const countedLines = async (
     lines,
     usesCountedSinceMicros: since === undefined ? null : inRegion(since),
     gaps: overlapping(span, gaps),
-    broken: [],
+    broken,
   }
 }
 

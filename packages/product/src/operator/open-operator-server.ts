@@ -3,6 +3,7 @@ import { systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import type { Primitives } from '@hsmlab/crypto'
+import { serviceMacKey } from '@hsmlab/inspect'
 import { type Chaos, clusterLogins, controlHandlers, type ServiceHandle, startChaos } from '@hsmlab/operator'
 import type { Logger, MetricSource } from '@hsmlab/ports'
 import { CONTROL_METHODS, type InstanceFile, serveLocal, type WayToRun } from '@hsmlab/protocol/local'
@@ -73,7 +74,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
       startedAtMicros: systemClock.wallMicros(),
       variables: () => [...variables, ...(served?.variables ?? [])],
       console: () => served?.url,
-      consoleCa: () => served?.ca,
+      listener: () => served?.listener,
     },
     ...shown,
     metrics: part.metrics,
@@ -82,7 +83,8 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     readyMadeLogins: READY_MADE_LOGINS,
     stop: part.stop,
     holdWrites: way === 'compose' ? undefined : (pid) => holdWrites(part.root, pid),
-    history: historyReader(part.root),
+    ...historyReader(part.root),
+    macKeyOf: (log) => serviceMacKey(part.root, log),
     scenarios: way === 'compose' ? undefined : scenarioRunner(part.root),
   })
   const control = await listenOnUnixSocket(controlSocket, (connection) =>

@@ -25,8 +25,8 @@ export type ConsolePort = Readonly<{
 export type ServedConsole = Readonly<{
   /** With the token that changes need. */
   url: string
-  /** PEM: the CA of its certificate. */
-  ca: string
+  /** The address that it listens on, and the CA of its certificate in PEM. */
+  listener: Readonly<{ host: string; ca: string }>
   /** Address and token of the HTTP API, for `hsmlab env`. */
   variables: ReadonlyArray<Readonly<{ name: string; value: string }>>
   close: () => Promise<void>
@@ -79,7 +79,7 @@ export const serveConsole = async (
   const { url, close } = server.right
   return E.right({
     url: `${publishedAt ?? url}/#token=${token}`,
-    ca,
+    listener: { host, ca },
     variables: [
       { name: 'HSMLAB_API_URL', value: publishedAt ?? url },
       { name: 'HSMLAB_API_TOKEN', value: token },

@@ -3,11 +3,13 @@ import type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  FileVerifier,
   FixtureMaker,
   HsmNodeHandle,
   LogOwner,
   ProxyHandle,
   RefusalSource,
+  SettingsReader,
   VolumeDisks,
 } from '@hsmlab/operator'
 import type { ProgramCallRecorder } from '@hsmlab/protocol/local'
@@ -21,6 +23,8 @@ export type Shown = Readonly<{
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
   volumes: VolumeDisks
+  verifyFiles: FileVerifier
+  clientSettings: ReadonlyArray<SettingsReader>
   /** Owners of logs beside the controller and the HSMs. */
   logOwners: ReadonlyArray<LogOwner>
   /** Owners of work that `hsmlab clock forward` brings about. */
@@ -45,6 +49,8 @@ export const allShown = (each: ReadonlyArray<Partial<Shown>>): Shown => {
     fixtures: last('fixtures'),
     awsCalls: last('awsCalls'),
     volumes: last('volumes'),
+    verifyFiles: last('verifyFiles'),
+    clientSettings: each.flatMap(({ clientSettings = [] }) => clientSettings),
     logOwners: each.flatMap(({ logOwners = [] }) => logOwners),
     dueWork: each.flatMap(({ dueWork = [] }) => dueWork),
     recorders: each.flatMap(({ recorders = [] }) => recorders),

@@ -6,6 +6,7 @@ import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
+import { clientSettingsIn } from '@hsmlab/inspect'
 import {
   healthHandlers,
   localRefusals,
@@ -16,11 +17,14 @@ import {
   remoteProxy,
   remoteRecorder,
   remoteRefusals,
+  type SettingsReader,
 } from '@hsmlab/operator'
 import type { ByteServer, ProgramLoss } from '@hsmlab/ports'
 import {
+  CLIENT_SETTINGS_METHODS,
   ClientProxyKeys,
   type FaultState,
+  type LocalClient,
   LOG_METHODS,
   PROXY_METHODS,
   RECORDING_METHODS,
@@ -73,6 +77,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   )
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
   const refusals = localRefusals('client-proxy', proxy.notebook.latest)
+  const clientSettings = async () => E.right(await clientSettingsIn(paths.root))
   const shown = {
     traffic: async () => proxy.traffic(),
     logProblems: async () => uses.problems(),
@@ -100,7 +105,13 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   }
 
   return E.right({
-    shows: { proxy: shown, logOwners: [logs], recorders: [recorder], refusals: [refusals] },
+    shows: {
+      proxy: shown,
+      logOwners: [logs],
+      clientSettings: [clientSettings],
+      recorders: [recorder],
+      refusals: [refusals],
+    },
     setFaults,
     metrics,
     servers: (isConnected) => {
@@ -108,6 +119,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
         ...logHandlers(logs, env.engine),
         ...recorder,
+        clientSettings,
         refusals: refusals.refusals,
         ...healthHandlers(isConnected, metrics),
       }
@@ -122,6 +134,11 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
   })
 }
+
+const settingsAt =
+  ({ call }: LocalClient<typeof CLIENT_SETTINGS_METHODS>): SettingsReader =>
+  () =>
+    call('clientSettings', {})
 
 /**
  * What CloudHSM's client SDK does: programs that use keys talk to it. It needs no JetStream, and goes on over any NATS
@@ -154,7 +171,8 @@ export const clientProxy: Part = {
   open,
   remoteView: ({ client }) => ({
     proxy: remoteProxy(client(PROXY_METHODS)),
-    logOwners: [remoteLogs(client(LOG_METHODS))],
+    logOwners: [remoteLogs(client(LOG_METHODS), [KEY_USES_LOG])],
+    clientSettings: [settingsAt(client(CLIENT_SETTINGS_METHODS))],
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
     refusals: [remoteRefusals('client-proxy', client(REFUSAL_METHODS))],
   }),

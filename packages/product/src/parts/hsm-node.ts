@@ -49,7 +49,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       storage: faulty.storage(levelStorage(hsms)),
       envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...faulty.device(hsmId, engine) }),
     },
-    { set: faulty.set, harmFiles: (hsmId, harm) => harmLevelLog(join(hsms, hsmId), harm) },
+    { set: faulty.set, storage: levelStorage(hsms), harmFiles: (hsmId, harm) => harmLevelLog(join(hsms, hsmId), harm) },
   )
   const metrics = async () => hsmNodeMetrics(availabilityZone, await hsmNode.describe())
   return E.right({

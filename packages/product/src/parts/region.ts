@@ -22,6 +22,7 @@ import {
   localDueWork,
   localRefusals,
   logHandlers,
+  relayed,
   remoteDueWork,
   remoteLogs,
   remoteRecorder,
@@ -32,6 +33,7 @@ import {
   DUE_WORK_METHODS,
   FAULT_METHODS,
   type FaultState,
+  FILE_METHODS,
   FIXTURE_METHODS,
   HEALTH_METHODS,
   type LocalClient,
@@ -95,7 +97,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     await checksums.close()
     return opened
   }
-  const { logs, fixtures, awsCalls, metrics } = opened.right
+  const { logs, fixtures, awsCalls, metrics, verifyFiles } = opened.right
 
   /** The AWS API, and `/metrics`, on the port that people chose. */
   const serve: OpenPart['serve'] = async () => {
@@ -122,6 +124,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     shows: {
       dueWork: [dueWork],
       logOwners: [logs],
+      verifyFiles,
       fixtures,
       awsCalls,
       volumes,
@@ -136,6 +139,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...healthHandlers(isConnected, metrics),
         ...dueWorkHandlers(dueWork),
         ...logHandlers(logs, env.engine),
+        verifyFiles,
         ...awsCalls,
         ...volumes,
         ...recorder,
@@ -158,6 +162,7 @@ const OPERATOR_METHODS = {
   ...HEALTH_METHODS,
   ...DUE_WORK_METHODS,
   ...LOG_METHODS,
+  ...FILE_METHODS,
   ...FIXTURE_METHODS,
   ...AWS_CALL_METHODS,
   ...LOG_STATUS_METHODS,
@@ -217,7 +222,11 @@ export const region: Part = {
   open,
   remoteView: ({ client }) => ({
     dueWork: [remoteDueWork('region', client(DUE_WORK_METHODS, RESTART_MILLIS))],
-    logOwners: [remoteLogs(client(LOG_METHODS, RESTART_MILLIS))],
+    logOwners: [remoteLogs(client(LOG_METHODS, RESTART_MILLIS), REGION_LOGS)],
+    verifyFiles: async (params, events) => {
+      const files = client(FILE_METHODS, RESTART_MILLIS)
+      return relayed(events, (receive) => files.call('verifyFiles', params, receive)).finally(files.close)
+    },
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
     refusals: [remoteRefusals('region', client(REFUSAL_METHODS))],
     awsCalls: {

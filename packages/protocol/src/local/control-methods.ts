@@ -15,6 +15,7 @@ import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
 import { HsmTraffic, ProgramTraffic } from './traffic.ts'
 import { SignedAuditHead } from './signed-audit-head.ts'
+import { ClientSettings, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 import { VOLUME_METHODS } from './volume-methods.ts'
 
 const Nothing = t.strict({})
@@ -122,10 +123,14 @@ export type ProductStatus = t.TypeOf<typeof ProductStatus>
 export const AuditRange = optional({ hsmId: HsmIdCodec, from: t.number, to: t.number })
 export type AuditRange = t.TypeOf<typeof AuditRange>
 
-/** A stored log. Its first `length` records are durable. `identity` and `kind` decide how to fold it. */
+/**
+ * A stored log. Its first `length` records are durable. `is` marks one without a live state, whose length is unknown:
+ * - `stored`: its HSM is switched off or removed. `storedLog` reads it.
+ * - `away`: its service does not answer. The name of a zone stands for the logs of all its HSMs.
+ */
 export const LogOffer = t.intersection([
   t.strict({ log: LogName, length: t.number }),
-  optional({ clusterId: ClusterIdCodec }),
+  optional({ clusterId: ClusterIdCodec, is: t.keyof({ stored: null, away: null }) }),
 ])
 export type LogOffer = t.TypeOf<typeof LogOffer>
 
@@ -165,10 +170,13 @@ export const CONTROL_METHODS = {
   status: { params: Nothing, result: ProductStatus },
   /** The status now, and again whenever it has changed, until the client goes. */
   watch: { params: Nothing, event: ProductStatus, result: Nothing },
-  /** The lines of `hsmlab env`, in the order in which they are printed. `ca`: the CA of the console's certificate, in PEM. */
+  /** The lines of `hsmlab env`, in the order in which they are printed. `listener`: the address that the console listens on, and its CA in PEM. */
   env: {
     params: Nothing,
-    result: struct({ variables: t.readonlyArray(t.strict({ name: t.string, value: t.string })) }, { ca: t.string }),
+    result: struct(
+      { variables: t.readonlyArray(t.strict({ name: t.string, value: t.string })) },
+      { listener: t.strict({ host: t.string, ca: t.string }) },
+    ),
   },
   /**
    * Checks that the users of the ready-made cluster still have their first passwords, on each cluster whose HSMs
@@ -241,7 +249,8 @@ export const CONTROL_METHODS = {
     result: t.intersection([t.strict({ isComplete: t.boolean }), RegionTime]),
   },
 
-  logs: { params: Nothing, result: t.strict({ logs: t.readonlyArray(LogOffer) }) },
+  /** The logs that have a live state; with `all`, the others too. */
+  logs: { params: optional({ all: t.boolean }), result: t.strict({ logs: t.readonlyArray(LogOffer) }) },
   /** The records `from` (inclusive) to `to` (exclusive), as they lie on the log, with hash chain and MAC. */
   streamLog: {
     params: t.strict({ log: LogName, from: t.number, to: t.number }),
@@ -268,6 +277,15 @@ export const CONTROL_METHODS = {
     params: Nothing,
     result: t.strict({ repairs: t.readonlyArray(AuditRepair), lost: t.readonlyArray(AuditGap) }),
   },
+  /** The settings of each client proxy that answers. `silent` counts the others. */
+  clientSettings: { params: Nothing, result: t.strict({ proxies: t.readonlyArray(ClientSettings), silent: t.number }) },
+  /**
+   * Signs checkpoints, proofs or a story with the key in the operator's folder, which keeps what it has signed. The events are the
+   * parts of one JSON text. `@hsmlab/inspect` defines question and answer.
+   */
+  sign: { params: t.strict({ question: t.UnknownRecord }), event: t.strict({ text: t.string }), result: Nothing },
+  ...STORED_LOG_METHODS,
+  ...FILE_METHODS,
   ...AWS_CALL_METHODS,
   ...CALL_METHODS,
   ...HISTORY_METHODS,

@@ -12,6 +12,7 @@ import { RECORDING_METHODS } from './recording-methods.ts'
 import { ProxyTraffic } from './traffic.ts'
 import { LogProblem } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
+import { CLIENT_SETTINGS_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
 
 const Nothing = t.strict({})
 const OneHsm = t.strict({ hsmId: HsmIdCodec })
@@ -88,6 +89,7 @@ export type DueWorkMethods = typeof DUE_WORK_METHODS
 export const HSM_NODE_METHODS = {
   ...HEALTH_METHODS,
   ...LOG_METHODS,
+  ...STORED_LOG_METHODS,
   describe: { params: Nothing, result: t.strict({ hsms: t.readonlyArray(HsmDescription) }) },
   keyHandles: { params: OneHsm, result: t.strict({ handles: t.readonlyArray(t.number) }) },
   quorumTokens: { params: OneHsm, result: t.strict({ tokens: t.readonlyArray(HeldToken) }) },
@@ -125,6 +127,7 @@ export const PROXY_METHODS = {
   ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
   ...LOG_METHODS,
+  ...CLIENT_SETTINGS_METHODS,
   traffic: { params: Nothing, result: ProxyTraffic },
   /** What is wrong with the log of key uses. */
   logProblems: { params: Nothing, result: t.strict({ problems: t.readonlyArray(LogProblem) }) },

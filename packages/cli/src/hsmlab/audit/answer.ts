@@ -1,12 +1,19 @@
 import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { parseJson } from '@hsmlab/event-sourcing'
-import { findings, keyStory } from '@hsmlab/inspect'
+import { answerSigning, findings, keyStory } from '@hsmlab/inspect'
 import { HISTORY_METHODS } from '@hsmlab/protocol/local'
-import type { Outcome } from '../outcome.ts'
+import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
 import { boundedFindings, boundedStory } from './bounded.ts'
 
-const told = (json: object): Outcome => E.right({ json, text: JSON.stringify(json) })
+const told = (json: object): Outcome =>
+  E.right(
+    toldOnDemand(
+      () => json,
+      () => JSON.stringify(json),
+      EXIT.done,
+    ),
+  )
 
 /** The calls of programs come first. */
 const stepBack = (): void => {
@@ -17,10 +24,14 @@ const stepBack = (): void => {
   }
 }
 
-/** Answers one of the operator's `HISTORY_METHODS`. `params`: JSON. */
+/** Answers one of the operator's `HISTORY_METHODS`, or `sign`. `params`: JSON. */
 export const auditAnswer = async (dataDirectory: string, method: string, params: string): Promise<Outcome> => {
   stepBack()
   const given = parseJson(params)
+  if (method === 'sign') {
+    const signed = await answerSigning(dataDirectory, given)
+    return E.isLeft(signed) ? signed : told(signed.right)
+  }
   if (method === 'keyStory' && HISTORY_METHODS.keyStory.params.is(given)) {
     const story = await keyStory(dataDirectory, given.name, { from: given.fromMicros, to: given.toMicros })
     return E.isLeft(story) ? story : told(boundedStory(story.right))

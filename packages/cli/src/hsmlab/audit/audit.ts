@@ -1,5 +1,6 @@
 import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { auditRecords, type AuditSelection, followAudit, type Period, verifyAudit } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
@@ -12,12 +13,12 @@ type Ended = Promise<E.Either<Problem, ExitCode>>
 
 /** `hsmlab audit show`. */
 export const auditShow = async (
-  dataDirectory: string,
+  product: ProductAddress,
   selection: AuditSelection,
   period: Period,
   { print, json }: AuditOutput,
 ): Ended => {
-  const records = await auditRecords(dataDirectory, selection, period)
+  const records = await auditRecords(product, selection, period)
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
   return E.right(EXIT.done)
@@ -25,7 +26,7 @@ export const auditShow = async (
 
 /** `hsmlab audit tail`: ends with Ctrl-C, or when the product ends. */
 export const auditTail = async (
-  dataDirectory: string,
+  product: ProductAddress,
   selection: AuditSelection,
   period: Period,
   newest: number,
@@ -33,14 +34,14 @@ export const auditTail = async (
   onInterrupt: (run: () => void) => void,
 ): Ended => {
   const see = auditPrinter(print, json, selection.hsmId !== undefined)
-  const followed = await followAudit(dataDirectory, selection, { newest, period, see, onFollowing: onInterrupt })
+  const followed = await followAudit(product, selection, { newest, period, see, onFollowing: onInterrupt })
   return E.isLeft(followed) ? followed : E.right(EXIT.done)
 }
 
 /** `hsmlab audit verify`. On a terminal, `errors` gets a progress bar while files are read. */
-export const auditVerify = async (dataDirectory: string, errors: HsmlabIo['errors']): Promise<Outcome> => {
+export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
   const bar = new SingleBar({ stream: errors, format: '{what} {bar} {value}/{total} files', clearOnComplete: true })
-  const report = await verifyAudit(dataDirectory, (what, done, total) => {
+  const report = await verifyAudit(product, (what, done, total) => {
     if (done === 1) bar.start(total, 0, { what })
     if (done === total) bar.stop()
     else bar.update(done)

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { readNamedBytes } from '@hsmlab/adapter-node/local'
+import { type ProductAddress, readNamedBytes } from '@hsmlab/adapter-node/local'
 import {
   type Acceptance,
   findings,
@@ -55,7 +55,7 @@ const exitOf = ({ findings: open, broken }: FindingsReport, failOn: FindingsFlag
 
 /** `hsmlab audit findings`. */
 export const auditFindings = async (
-  dataDirectory: string,
+  product: ProductAddress,
   flags: FindingsFlags,
   { colour, io }: Context,
 ): Promise<Outcome> => {
@@ -71,7 +71,7 @@ export const auditFindings = async (
     return E.left({ code: 'InvalidArgument', message: '--sarif would overwrite the accepted file. Name another file.' })
   }
   const options = { at: at.right, accepted: accepted.right, keyManagers: flags.keyManager }
-  const found = await whileReading(io.errors, (progress) => findings(dataDirectory, { ...options, progress }))
+  const found = await whileReading(io.errors, (progress) => findings(product, { ...options, progress }))
   if (E.isLeft(found)) return found
   const report = found.right
   const text = (): string => findingsText(report, flags, colour)

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import {
   countText,
   inventory,
@@ -48,13 +49,13 @@ const inventoryText = ({ keys, broken, usesCountedSinceMicros: since }: Inventor
 
 /** `hsmlab audit inventory`. */
 export const auditInventory = async (
-  dataDirectory: string,
+  product: ProductAddress,
   flags: InventoryFlags,
   { io }: Context,
 ): Promise<Outcome> => {
   const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
   if (E.isLeft(at)) return at
-  const found = await whileReading(io.errors, (progress) => inventory(dataDirectory, { at: at.right, progress }))
+  const found = await whileReading(io.errors, (progress) => inventory(product, { at: at.right, progress }))
   if (E.isLeft(found)) return found
   const listed = found.right
   const exit = listed.broken.some(isCurrent) ? EXIT.failed : EXIT.done

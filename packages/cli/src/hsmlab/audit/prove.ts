@@ -1,19 +1,19 @@
 import { join, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { addressText, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
 import {
   type Answer,
   type Checked,
+  type CheckpointedLog,
+  checkpointLogs,
   checkProofs,
   parseReference,
   type Progress,
   type Proof,
-  provableFolder,
   proveGrowth,
   proveRecord,
-  type PublishedLog,
-  signLogs,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../outcome.ts'
 import { visible } from './report/words.ts'
@@ -24,15 +24,15 @@ const shown = (path: string): string => {
   return near.startsWith('..') ? path : near
 }
 
-const logText = ({ name, records, folder, findings }: PublishedLog): string =>
+const logText = ({ name, records, folder, findings }: CheckpointedLog, pathText: typeof shown): string =>
   [
-    `${name.padEnd(15)}  ${records} records  ${shown(join(folder, 'checkpoint'))}`,
+    `${name.padEnd(15)}  ${records} records  ${pathText(join(folder, 'checkpoint'))}`,
     ...findings.map(
       (finding) => `  NOT SOUND: ${describeAuditFinding(finding)}. Only the records before it are signed.`,
     ),
   ].join('\n')
 
-const logJson = ({ name, folder, records, checkpoint, key, findings }: PublishedLog) => ({
+const logJson = ({ name, folder, records, checkpoint, key, findings }: CheckpointedLog) => ({
   ...(HsmIdCodec.is(name) ? { hsmId: name } : { name }),
   folder,
   records,
@@ -43,30 +43,34 @@ const logJson = ({ name, folder, records, checkpoint, key, findings }: Published
 
 /** `hsmlab audit checkpoint`. It fails for an HSM's log that cannot be signed, and reports any other one. */
 export const auditCheckpoint = async (
-  dataDirectory: string,
+  product: ProductAddress,
   hsmId: HsmId | undefined,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const only = hsmId && new Map([[hsmId, new Set<number>()]])
-  const signed = await signLogs(dataDirectory, { only, exportsAll: true, progress })
-  if (E.isLeft(signed)) return signed
-  if (signed.right.length === 0) {
+  const answer = await checkpointLogs(product, hsmId && [hsmId], progress)
+  if (E.isLeft(answer)) return answer
+  const { folder, logs: signed } = answer.right
+  if (signed.length === 0) {
     return E.left({
       code: 'NoRecords',
       message: `There are no audit records ${hsmId === undefined ? 'yet' : `of ${hsmId}`}.`,
     })
   }
-  const ofHsms = E.sequenceArray(signed.right.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? published : [])))
+  const ofHsms = E.sequenceArray(signed.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? published : [])))
   if (E.isLeft(ofHsms)) return ofHsms
-  const others = signed.right.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? [] : published))
+  const others = signed.flatMap(({ name, published }) => (HsmIdCodec.is(name) ? [] : published))
   const otherLogs = others.filter(E.isRight).map(({ right }) => right)
   const unsigned = others.filter(E.isLeft).map(({ left }) => left.message)
-  const keys = join(provableFolder(dataDirectory), 'keys')
+  const keys = join(folder, 'keys')
+  const pathText = isRemote(product) ? (path: string): string => path : shown
   const text = [
-    ...[...ofHsms.right, ...otherLogs].map(logText),
+    ...[...ofHsms.right, ...otherLogs].map((log) => logText(log, pathText)),
     ...unsigned.map((why) => `NOT SIGNED: ${why}`),
     '',
-    `Keys, for hsmlab audit check --key: ${shown(keys)}`,
+    `Keys, for hsmlab audit check --key: ${pathText(keys)}`,
+    ...(isRemote(product)
+      ? [`These files are on the host of ${addressText(product)}. --json prints each checkpoint and its key.`]
+      : []),
   ].join('\n')
   const isSound = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
   const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
@@ -84,20 +88,20 @@ export type ProveOptions = Readonly<{
 const invalid = async (message: string): Answer<never> => E.left({ code: 'InvalidArgument', message })
 
 const asked = (
-  dataDirectory: string,
+  product: ProductAddress,
   { reference, hsm, record, since, until }: ProveOptions,
   progress?: Progress,
 ): Answer<Proof> => {
   if (reference !== undefined) {
     if ((hsm ?? record ?? since) !== undefined) return invalid('A reference goes without --hsm, --record and --since.')
     const named = parseReference(reference.trim())
-    if (named !== undefined) return proveRecord(dataDirectory, named, progress)
+    if (named !== undefined) return proveRecord(product, named, progress)
     return invalid(
       `${JSON.stringify(reference)} is no reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
     )
   }
-  if (since !== undefined) return proveGrowth(dataDirectory, since, until)
-  if (hsm !== undefined && record !== undefined) return proveRecord(dataDirectory, { log: hsm, index: record })
+  if (since !== undefined) return proveGrowth(product, since, until)
+  if (hsm !== undefined && record !== undefined) return proveRecord(product, { log: hsm, index: record })
   return invalid(
     'Name a record with --hsm HSM --record N or by its reference, or an earlier checkpoint with --since FILE.',
   )
@@ -105,11 +109,11 @@ const asked = (
 
 /** `hsmlab audit prove`: the text is the proof, for a file. */
 export const auditProve = async (
-  dataDirectory: string,
+  product: ProductAddress,
   options: ProveOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const proof = await asked(dataDirectory, options, progress)
+  const proof = await asked(product, options, progress)
   return E.map((found: Proof) => told(found, found.proof.trimEnd()))(proof)
 }
 

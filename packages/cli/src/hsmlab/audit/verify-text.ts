@@ -1,12 +1,7 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
-import {
-  type AuditReport,
-  type AuditVerdict,
-  type FileFlaw,
-  type FilesVerdict,
-  isSound,
-  type LogVerdict,
-} from '@hsmlab/inspect'
+import { type AuditReport, type AuditVerdict, type FilesVerdict, isSound, type LogVerdict } from '@hsmlab/inspect'
+import type { FileFlaw } from '@hsmlab/protocol/local'
+import { readFromFolderText } from '../replay/broken-text.ts'
 import { auditLostTexts, callLossText, logRepairText, repairText } from './loss-text.ts'
 
 const verdictText = (verdict: AuditVerdict): string => {
@@ -51,7 +46,18 @@ const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArr
 
 /** The result for each HSM, for each log of the region and for their files, then past repairs of the audit log. */
 export const auditReportText = (report: AuditReport): string => {
-  const { sound: _, hsms, repairs, auditLost, objects, blocks, logRepairs = [], ...verdicts } = report
+  const {
+    sound: _,
+    hsms,
+    repairs,
+    auditLost,
+    objects,
+    blocks,
+    logRepairs = [],
+    unreached = [],
+    readFromFolder = [],
+    ...verdicts
+  } = report
   const found = hsms.length === 0 ? ['There are no audit records yet.'] : hsms.map(verdictText)
   const logs = Object.entries(verdicts).map(([log, verdict]) => logText(log, verdict))
   const files = [...filesText('s3/objects', objects), ...filesText('ebs/blocks', blocks)]
@@ -59,6 +65,8 @@ export const auditReportText = (report: AuditReport): string => {
     ...found,
     ...logs,
     ...files,
+    ...unreached.map(({ log, message }) => `${log}  NOT CHECKED: ${message}`),
+    ...readFromFolder.map(readFromFolderText),
     ...repairs.map(repairText),
     ...auditLostTexts(auditLost),
     ...logRepairs.map(logRepairText),

@@ -25,7 +25,7 @@ Examples:
 Exits with 4 if a log cannot be read, or a record cannot be proved.`
 
 /** `audit key`, `checkpoint`, `prove`, `check` and `report`. */
-export const addAuditProofCommands = (audit: Command, { tell, end, data, io }: Context): void => {
+export const addAuditProofCommands = (audit: Command, { tell, end, product, io }: Context): void => {
   const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
     (await import('../audit/reading.ts')).whileReading(io.errors, work)
 
@@ -37,14 +37,14 @@ export const addAuditProofCommands = (audit: Command, { tell, end, data, io }: C
     .addHelpText('after', KEY_EXAMPLES)
     .action(async (name: string, options: Common & KeyOptions & Readonly<{ bundle?: string }>) => {
       const { auditKey, auditKeyBundle } = await import('../audit/key/audit-key.ts')
-      if (options.bundle === undefined) end(await auditKey(data(options), name, options, io), options)
-      else tell(await auditKeyBundle(data(options), name, options, options.bundle, io), options)
+      if (options.bundle === undefined) end(await auditKey(product(options), name, options, io), options)
+      else tell(await auditKeyBundle(product(options), name, options, options.bundle, io), options)
     })
   commandUnder(audit, 'checkpoint', 'Sign checkpoints of all audit logs, and export the logs for other verifiers')
     .option('--hsm <HSM>', 'only the log of this HSM', hsmIdArgument)
     .action(async (options: Common & Readonly<{ hsm?: HsmId }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
-      tell(await reading((progress) => auditCheckpoint(data(options), options.hsm, progress)), options)
+      tell(await reading((progress) => auditCheckpoint(product(options), options.hsm, progress)), options)
     })
   commandUnder(audit, 'prove', 'Print a proof that a record is in its log, or that a log has only grown')
     .argument('[REFERENCE]', 'the record, as hsmlab audit key names it: cloudtrail/7, hsm-abcdefghijk/7')
@@ -54,7 +54,7 @@ export const addAuditProofCommands = (audit: Command, { tell, end, data, io }: C
     .option('--until <FILE>', 'with --since: a later checkpoint [the newest]')
     .action(async (reference: string | undefined, options: Common & ProveOptions) => {
       const { auditProve } = await import('../audit/prove.ts')
-      tell(await reading((progress) => auditProve(data(options), { ...options, reference }, progress)), options)
+      tell(await reading((progress) => auditProve(product(options), { ...options, reference }, progress)), options)
     })
   audit
     .command('check')
@@ -77,6 +77,6 @@ export const addAuditProofCommands = (audit: Command, { tell, end, data, io }: C
     .option('--out <FILE>', 'the page [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report/report.ts')
-      tell(await reading((progress) => auditReport(data(options), options, progress)), options)
+      tell(await reading((progress) => auditReport(product(options), options, progress)), options)
     })
 }

@@ -34,6 +34,8 @@ export interface Context {
   readonly words: ReadonlyArray<string>
   readonly colour: Colour
   readonly print: (text: string) => void
+  /** Prints a line on standard error. */
+  readonly warn: (text: string) => void
   /** The product that the user means: `--data`, else `HSMLAB_URL`, else the usual data folder. */
   readonly product: (options: Common) => ProductAddress
   /** The data folder of that product. Throws `FolderNeeded`, which ends the command, if the product is on the network. */
@@ -66,6 +68,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, words: Readonl
     colour: colourFor(output.isTTY === true, environment),
     print,
     fail,
+    warn: (text) => void errors.write(`hsmlab: ${text}\n`),
     product,
     dataHere,
     data: (options) => {
@@ -92,7 +95,7 @@ export const commandUnder = (parent: Command, name: string, summary: string): Co
     .command(name)
     .description(summary)
     .option('--json', 'print JSON')
-    .option('--data <DIR>', 'the data folder [HSMLAB_DATA, else .hsmlab here or in a parent folder]')
+    .option('--data <DIR>', 'the data folder [HSMLAB_URL, else HSMLAB_DATA, else .hsmlab here or in a parent folder]')
 
 export const wholeNumber =
   (least: number, most: number) =>

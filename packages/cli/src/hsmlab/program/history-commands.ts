@@ -26,7 +26,7 @@ const NEWEST_DEFAULT = 10
 
 /** `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, context: Context): void => {
-  const { tell, end, data, print, io } = context
+  const { tell, end, product, print, io } = context
   commandUnder(program, 'replay', 'Show clusters, users and keys now or at an earlier time')
     .addOption(
       new Option('--verify', 'replay all logs, and compare with the live state byte for byte').conflicts(['at', 'key']),
@@ -47,7 +47,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--key <NAME>', 'the events of one key in the logs of the HSMs or of KMS; see also: audit key')
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')
-      tell(await replay(data(options), options), options)
+      tell(await replay(product(options), options), options)
     })
 
   const audit = program
@@ -62,7 +62,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--to <TIME>', 'the last time; a whole day is included', timeArgument(true))
     .action(async (options: Selection) => {
       const { auditShow } = await import('../audit/audit.ts')
-      end(await auditShow(data(options), selectionOf(options), periodOf(options), printing(options)), options)
+      end(await auditShow(product(options), selectionOf(options), periodOf(options), printing(options)), options)
     })
   selecting('tail', 'Print the newest records, then new ones, until Ctrl-C')
     .option('-n, --lines <N>', 'number of newest records', wholeNumber(0, 1_000_000), NEWEST_DEFAULT)
@@ -70,14 +70,21 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
       const { auditTail } = await import('../audit/audit.ts')
       const selection = selectionOf(options)
       end(
-        await auditTail(data(options), selection, periodOf(options), options.lines, printing(options), io.onStopSignal),
+        await auditTail(
+          product(options),
+          selection,
+          periodOf(options),
+          options.lines,
+          printing(options),
+          io.onStopSignal,
+        ),
         options,
       )
     })
   commandUnder(audit, 'verify', 'Find changed, removed or lost records, and damaged objects and blocks').action(
     async (options: Common) => {
       const { auditVerify } = await import('../audit/audit.ts')
-      tell(await auditVerify(data(options), io.errors), options)
+      tell(await auditVerify(product(options), io.errors), options)
     },
   )
   addAuditProofCommands(audit, context)
@@ -89,6 +96,6 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--data <DIR>')
     .action(async (method: string, params: string, options: Common) => {
       const { auditAnswer } = await import('../audit/answer.ts')
-      tell(await auditAnswer(data(options), method, params), options)
+      tell(await auditAnswer(context.data(options), method, params), options)
     })
 }

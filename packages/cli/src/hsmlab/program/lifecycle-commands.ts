@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import { isRemote } from '@hsmlab/adapter-node/local'
 import {
   type ClientSwitches,
   DEFAULT_PORT,
@@ -13,14 +14,14 @@ import type { LogLevel } from '@hsmlab/ports'
 import type { Environment } from '../../shared/data-directory.ts'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
-import { env } from '../env.ts'
+import { env, type EnvOptions } from '../env.ts'
 import { openConsole } from '../open-console.ts'
-import { ENV_FORMATS, type EnvFormat } from '../env-format.ts'
+import { ENV_FORMATS } from '../env-format.ts'
 import { CLUSTER_GROUP, type ClientPlace, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
 import type { Problem } from '../outcome.ts'
 import { type Started, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
-import { status } from '../status.ts'
+import { status, watchStatus } from '../status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import type { UpOptions } from '../up.ts'
 import { switchesOf, switchOptions } from './switch-options.ts'
@@ -195,7 +196,11 @@ For the later steps of a CI job:
   hsmlab env --format dotenv > hsmlab.env          GitLab's dotenv reports, docker --env-file, dotenv
 Other shells:
   hsmlab env --format fish | source
-  hsmlab env --format powershell | Out-String | Invoke-Expression`
+  hsmlab env --format powershell | Out-String | Invoke-Expression
+Commands on another host use these variables in place of a data folder. --data overrides them:
+  HSMLAB_URL         https://HOST:4581; http:// only for the loopback. Start hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0
+  HSMLAB_API_TOKEN   the token. Set it at the start of hsmlab to choose one
+  HSMLAB_CA          the file consoleCA.crt of the data folder, or its pin`
 
 const upCommand = (program: Command): Command =>
   commandUnder(program, 'up', 'Start hsmlab; Ctrl-C stops it')
@@ -291,6 +296,11 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     const settled = await withSettings(command, context.io.environment)
     if (E.isLeft(settled)) return context.fail(settled.left, typed)
     const options = command.opts<Up>()
+    if (isRemote(context.product(command.getOptionValueSource('data') === 'cli' ? options : {}))) {
+      context.warn(
+        'HSMLAB_URL is set. This starts hsmlab here, but other commands go to that URL unless you give --data.',
+      )
+    }
     if (options.detach === true) await upInBackground(context, options, program.args.slice(1), settled.right)
     else await upHere(context, options, settled.right)
   })
@@ -298,18 +308,24 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   commandUnder(program, 'open', 'Open the console in your browser')
     .option('--print', 'print its address instead')
     .action(async (options: Common & Readonly<{ print?: true }>) =>
-      context.tell(await openConsole(context.data(options), options.print === true), options),
+      context.tell(await openConsole(context.product(options), options.print === true), options),
     )
   commandUnder(program, 'down', 'Stop hsmlab').action(async (options: Common) =>
     context.tell(await down(context.data(options)), options),
   )
-  commandUnder(program, 'status', 'Show clusters, zones and HSMs').action(async (options: Common) =>
-    context.tell(await status(context.data(options), context.colour), options),
-  )
+  commandUnder(program, 'status', 'Show clusters, zones and HSMs')
+    .option('--watch', 'show each change, until Ctrl-C; --json prints one status per line')
+    .action(async (options: Common & Readonly<{ watch?: true }>) => {
+      const { print, colour, io } = context
+      if (options.watch !== true) return context.tell(await status(context.product(options), colour), options)
+      const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
+      context.end(await watchStatus(context.product(options), watching, io.output.isTTY === true), options)
+    })
   commandUnder(program, 'env', 'Print the environment variables for programs: eval "$(hsmlab env)"')
     .addOption(new Option('--format <FORMAT>', 'output format').choices(ENV_FORMATS).default('shell'))
+    .option('--remote [HOST]', 'print URL, token and CA for commands on another host [the name of this host]')
     .addHelpText('after', ENV_EXAMPLES)
-    .action(async (options: Common & Readonly<{ format: EnvFormat }>) =>
-      context.tell(await env(context.data(options), options.format, context.io.environment), options),
+    .action(async (options: Common & EnvOptions) =>
+      context.tell(await env(context.product(options), options, context.io.environment, context.warn), options),
     )
 }

@@ -16,3 +16,6 @@ export const brokenText = ({ log, message, departure }: BrokenLog): string =>
   departure === undefined
     ? `${log}  NOT REPLAYED: ${message}`
     : `${log}  ${departureText(departure)}, its log cannot be replayed: ${message}`
+
+export const readFromFolderText = (service: string): string =>
+  `The service ${service} does not answer. Its logs were read from the data folder.`

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type BrokenLog,
@@ -26,8 +27,8 @@ export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: stri
 
 const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCurrent) ? EXIT.failed : EXIT.done)
 
-const showHistory = async (dataDirectory: string, place?: Place): Promise<Outcome> => {
-  const history = await historyAt(dataDirectory, place)
+const showHistory = async (product: ProductAddress, place?: Place): Promise<Outcome> => {
+  const history = await historyAt(product, place)
   if (E.isLeft(history)) return history
   const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
   return E.right(toldOnDemand(json, text, exitOf(history.right.broken)))
@@ -37,7 +38,7 @@ const showHistory = async (dataDirectory: string, place?: Place): Promise<Outcom
 const placeOrNow = (text: string): E.Either<Problem, Place | undefined> =>
   text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(text)
 
-const showDiff = async (dataDirectory: string, places: ReadonlyArray<string>): Promise<Outcome> => {
+const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>): Promise<Outcome> => {
   const [first = '', second = 'now', ...more] = places
   if (more.length > 0) {
     const message = `--diff takes FROM and TO, and got ${places.length} values. Put a time with blanks in quotes: --diff "yesterday 09:00" now`
@@ -46,7 +47,7 @@ const showDiff = async (dataDirectory: string, places: ReadonlyArray<string>): P
   const [from, to] = [placeOrNow(first), placeOrNow(second)]
   if (E.isLeft(from)) return from
   if (E.isLeft(to)) return to
-  const diff = await replayDiff(dataDirectory, from.right, to.right)
+  const diff = await replayDiff(product, from.right, to.right)
   if (E.isLeft(diff)) return diff
   return E.right(
     toldOnDemand(
@@ -60,11 +61,11 @@ const showDiff = async (dataDirectory: string, places: ReadonlyArray<string>): P
 /** How keys of KMS are named; references of HSM keys are numbers. */
 const KMS_KEY = /^(?:arn:|alias\/|mrk-|[0-9a-f]{8}-)/
 
-const showKmsKey = async (dataDirectory: string, name: string): Promise<Outcome> => {
-  const found = await kmsKeyLife(dataDirectory, name)
+const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcome> => {
+  const found = await kmsKeyLife(product, name)
   if (E.isLeft(found)) return found
   const { arn, steps } = found.right
-  if (arn === undefined) return showNamed(dataDirectory, name, `KMS never had a key ${name}.`)
+  if (arn === undefined) return showNamed(product, name, `KMS never had a key ${name}.`)
   const rows = steps.map(({ atMicros, reference, what, detail }) => [
     timeText(atMicros),
     reference,
@@ -74,8 +75,8 @@ const showKmsKey = async (dataDirectory: string, name: string): Promise<Outcome>
   return E.right(told({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
 }
 
-const showKey = async (dataDirectory: string, handle: KeyHandle): Promise<Outcome> => {
-  const found = await keyLife(dataDirectory, handle)
+const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outcome> => {
+  const found = await keyLife(product, handle)
   if (E.isLeft(found)) return found
   const life = found.right
   const exit = exitOf(life.broken)
@@ -86,21 +87,21 @@ const showKey = async (dataDirectory: string, handle: KeyHandle): Promise<Outcom
 }
 
 /** Finds labels, and the former names of keys. `unknown`: what to say if there is no such key. */
-const showNamed = async (dataDirectory: string, name: string, unknown?: string): Promise<Outcome> => {
-  const found = await keyNamed(dataDirectory, name)
+const showNamed = async (product: ProductAddress, name: string, unknown?: string): Promise<Outcome> => {
+  const found = await keyNamed(product, name)
   if (E.isLeft(found))
     return found.left.code === 'KeyUnknown' ? E.left({ ...found.left, message: unknown ?? found.left.message }) : found
-  return 'arn' in found.right ? showKmsKey(dataDirectory, found.right.arn) : showKey(dataDirectory, found.right.handle)
+  return 'arn' in found.right ? showKmsKey(product, found.right.arn) : showKey(product, found.right.handle)
 }
 
-const showLife = (dataDirectory: string, name: string): Promise<Outcome> => {
-  if (KMS_KEY.test(name)) return showKmsKey(dataDirectory, name)
+const showLife = (product: ProductAddress, name: string): Promise<Outcome> => {
+  if (KMS_KEY.test(name)) return showKmsKey(product, name)
   const handle = handleOf(name)
-  return handle === undefined ? showNamed(dataDirectory, name) : showKey(dataDirectory, handle)
+  return handle === undefined ? showNamed(product, name) : showKey(product, handle)
 }
 
-const showVerified = async (dataDirectory: string): Promise<Outcome> => {
-  const report = await verifyReplay(dataDirectory)
+const showVerified = async (product: ProductAddress): Promise<Outcome> => {
+  const report = await verifyReplay(product)
   if (E.isLeft(report)) return report
   const { same, logs } = report.right
   const failure = logs.some(({ state }) => state === 'broken') ? EXIT.failed : EXIT.differs
@@ -108,11 +109,11 @@ const showVerified = async (dataDirectory: string): Promise<Outcome> => {
 }
 
 /** `hsmlab replay`: the history now or at a place, what changed between two places, the life of one key, or a comparison with the live state. */
-export const replay = async (dataDirectory: string, { verify, at, key, diff }: ReplayOptions): Promise<Outcome> => {
-  if (verify === true) return showVerified(dataDirectory)
-  if (diff !== undefined) return showDiff(dataDirectory, diff)
-  if (key !== undefined) return showLife(dataDirectory, key)
-  if (at === undefined) return showHistory(dataDirectory)
+export const replay = async (product: ProductAddress, { verify, at, key, diff }: ReplayOptions): Promise<Outcome> => {
+  if (verify === true) return showVerified(product)
+  if (diff !== undefined) return showDiff(product, diff)
+  if (key !== undefined) return showLife(product, key)
+  if (at === undefined) return showHistory(product)
   const place = placeOf(at)
-  return E.isLeft(place) ? place : showHistory(dataDirectory, place.right)
+  return E.isLeft(place) ? place : showHistory(product, place.right)
 }

@@ -1,5 +1,5 @@
 import type { ReplayedState, ReplayReport, ReplayVerdict } from '@hsmlab/inspect'
-import { brokenText } from './broken-text.ts'
+import { brokenText, readFromFolderText } from './broken-text.ts'
 
 const stateText = ({ log, records, stateBytes, digest }: ReplayedState): string =>
   `${log}  ${records} records, ${stateBytes} bytes of state, sha256 ${digest.slice(0, 16)}`
@@ -21,7 +21,8 @@ const verdictText = (verdict: ReplayVerdict): string => {
 /** The result of `replay --verify` for all logs together, in one line. */
 export const replaySummary = ({ compared, logs }: ReplayReport): string => {
   const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
-  const [different, unchecked, broken, gone] = [count('different'), count('unchecked'), count('broken'), count('gone')]
+  const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
+  const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
   if (broken > 0) return `${broken} of ${logs.length} logs cannot be replayed.`
   const left =
     ['', ' One damaged log is that of an HSM that is gone.'][gone] ??
@@ -37,4 +38,8 @@ export const replaySummary = ({ compared, logs }: ReplayReport): string => {
 
 /** One line for each log, then the summary. */
 export const replayReportText = (report: ReplayReport): string =>
-  [...report.logs.map(verdictText), replaySummary(report)].join('\n')
+  [
+    ...report.logs.map(verdictText),
+    ...(report.readFromFolder ?? []).map(readFromFolderText),
+    replaySummary(report),
+  ].join('\n')

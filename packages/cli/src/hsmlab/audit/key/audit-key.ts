@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import { writeNamedFile } from '@hsmlab/adapter-node/local'
-import { bundleStory, isCurrent, type KeyStory, keyStory, type Period } from '@hsmlab/inspect'
+import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { bundleKeyStory, isCurrent, type KeyStory, keyStory, type Period } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../../outcome.ts'
 import type { HsmlabIo } from '../../program/context.ts'
 import { whileReading } from '../reading.ts'
@@ -21,12 +21,12 @@ const textsOf = (story: KeyStory, { all, csv, json }: KeyOptions): Iterable<stri
 
 /** `hsmlab audit key`. */
 export const auditKey = async (
-  dataDirectory: string,
+  product: ProductAddress,
   name: string,
   options: KeyOptions,
   { output, errors }: HsmlabIo,
 ): Promise<E.Either<Problem, ExitCode>> => {
-  const story = await whileReading(errors, (progress) => keyStory(dataDirectory, name, options, progress))
+  const story = await whileReading(errors, (progress) => keyStory(product, name, options, progress))
   if (E.isLeft(story)) return story
   for (const chunk of inChunks(textsOf(story.right, options))) if (!output.write(chunk)) await once(output, 'drain')
   if (options.csv === true) for (const lack of lackTexts(story.right)) errors.write(`${lack}\n`)
@@ -35,16 +35,14 @@ export const auditKey = async (
 
 /** `hsmlab audit key --bundle`. */
 export const auditKeyBundle = (
-  dataDirectory: string,
+  product: ProductAddress,
   name: string,
   period: Period,
   file: string,
   { errors }: HsmlabIo,
 ): Promise<Outcome> =>
   whileReading(errors, async (progress) => {
-    const story = await keyStory(dataDirectory, name, period, progress)
-    if (E.isLeft(story)) return story
-    const bundle = await bundleStory(dataDirectory, story.right, progress)
+    const bundle = await bundleKeyStory(product, name, period, progress)
     if (E.isLeft(bundle)) return bundle
     const { text, key, proofs, unproved } = bundle.right
     const written = await writeNamedFile(file, text)
@@ -52,9 +50,9 @@ export const auditKeyBundle = (
     const lines = [
       `Wrote ${file}: the story, with proofs of ${proofs} records.`,
       `Whoever checks it needs this key from you, by another way than the file:\n  hsmlab audit check FILE --key ${key}`,
-      ...lackTexts(story.right),
+      ...lackTexts(bundle.right),
       ...unproved.map((why) => `NOT PROVED: ${why}`),
     ]
-    const exit = unproved.length > 0 ? EXIT.differs : exitOfStory(story.right)
+    const exit = unproved.length > 0 ? EXIT.differs : exitOfStory(bundle.right)
     return E.right(told({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
   })

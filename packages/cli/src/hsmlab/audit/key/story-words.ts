@@ -1,4 +1,12 @@
-import type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from '@hsmlab/inspect'
+import {
+  isUsesLog,
+  type KeyStory,
+  type StoryDependant,
+  type StoryHsmKey,
+  type StoryKmsKey,
+  type StoryLine,
+  type StoryTotal,
+} from '@hsmlab/inspect'
 import { timeText } from '../report/words.ts'
 
 /** The parts of a story as words, for the terminal and for the report. */
@@ -136,7 +144,7 @@ export const periodText = ({ fromMicros, toMicros }: Pick<KeyStory, 'fromMicros'
 type Limits = Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 export const countedText = ({ usesCountedSinceMicros: since, broken }: Limits): string => {
-  if (broken.some(({ log }) => log === 'key-uses')) return 'Uses by PKCS#11 are not all known: their log is damaged.'
+  if (broken.some(({ log }) => isUsesLog(log))) return 'Uses by PKCS#11 are not all known: their log cannot be read.'
   return since === null
     ? 'Uses by PKCS#11 are not on record in this data folder. They are counted from the first start of 0.3.0 or later.'
     : `Uses by PKCS#11 are counted since ${timeText(since)}, by the minute. This is beyond AWS: CloudHSM logs none.`

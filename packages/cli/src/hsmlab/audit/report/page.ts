@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { AUDIT_ACTIONS, auditActionText, describeAuditFinding } from '@hsmlab/domain/hsm'
-import type { AuditAct, AuditPeriod, Signed } from '@hsmlab/inspect'
+import type { AuditAct, AuditPeriod, Checkpointed } from '@hsmlab/inspect'
 import { html, type Markup, NOTHING } from '@hsmlab/scenario'
 import { countedText, lackTexts, TOTAL_COLUMNS, totalCells } from '../key/story-words.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
@@ -51,7 +51,7 @@ const refusalRow = ({ record, by }: AuditAct): Markup =>
 
 const standingRow =
   (acts: ReadonlyArray<AuditAct>) =>
-  ({ name: hsmId, findings, published: checkpoint }: Signed): Markup => {
+  ({ name: hsmId, findings, published: checkpoint }: Checkpointed): Markup => {
     const own = acts.filter(({ record }) => record.hsmId === hsmId).map(({ record }) => record.sequence)
     const range =
       own.length === 0 ? 'none' : `${own.length}: ${Math.min(...bounds(own))} to ${Math.max(...bounds(own))}`
@@ -80,13 +80,13 @@ const figures = ({ acts, logs }: AuditPeriod, { users, keys, refusals }: Summary
   </div>`
 }
 
-const checkpointOf = ({ published: checkpoint }: Signed): Markup =>
+const checkpointOf = ({ published: checkpoint }: Checkpointed): Markup =>
   E.isRight(checkpoint)
     ? html`<pre>${checkpoint.right.checkpoint}</pre>
         <p>Its key: <code>${checkpoint.right.key}</code></p>`
     : NOTHING
 
-const howToCheck = (logs: ReadonlyArray<Signed>, { folder }: PageFacts): Markup =>
+const howToCheck = (logs: ReadonlyArray<Checkpointed>, { folder }: PageFacts): Markup =>
   html`<h2>Check it without hsmlab</h2>
     <section class="card">
       <p>
@@ -139,7 +139,7 @@ export const auditPage = (period: AuditPeriod, facts: PageFacts): string => {
     </p>
     ${figures(period, summary)}
     <h2>Is the log complete?</h2>
-    ${table(['HSM', 'Records in this period', 'Whole log', 'Signed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
+    ${table(['HSM', 'Records in this period', 'Whole log', 'Checkpointed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
     ${notes([countedText(uses), ...lackTexts(uses)])}
     <h2>Who did what to which key</h2>
     ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody made, changed, replicated or deleted a key.')}

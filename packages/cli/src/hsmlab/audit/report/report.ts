@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { writeNamedFile } from '@hsmlab/adapter-node/local'
-import { type Answer, auditPeriod, keyStory, type Period, type Progress, provableFolder } from '@hsmlab/inspect'
+import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { type Answer, auditPeriod, keyStory, type Period, type Progress } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../../outcome.ts'
 import { exitOfStory } from '../key/audit-key.ts'
 import { inChunks, storyCsv } from '../key/story-text.ts'
@@ -26,12 +26,12 @@ const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]
 }
 
 const keyReport = async (
-  dataDirectory: string,
+  product: ProductAddress,
   name: string,
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const found = await keyStory(dataDirectory, name, options, progress)
+  const found = await keyStory(product, name, options, progress)
   if (E.isLeft(found)) return found
   const story = found.right
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
@@ -50,12 +50,12 @@ const keyReport = async (
 
 /** `hsmlab audit report`: writes a page, and CSV files beside it. */
 export const auditReport = async (
-  dataDirectory: string,
+  product: ProductAddress,
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  if (options.key !== undefined) return keyReport(dataDirectory, options.key, options, progress)
-  const period = await auditPeriod(dataDirectory, options, progress)
+  if (options.key !== undefined) return keyReport(product, options.key, options, progress)
+  const period = await auditPeriod(product, options, progress)
   if (E.isLeft(period)) return period
   const { acts, logs, uses, fromMicros, toMicros } = period.right
   const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`
@@ -64,7 +64,7 @@ export const auditReport = async (
     madeAt: Date.now() * 1000,
     csvName: basename(csv),
     usesCsvName: basename(usesCsv),
-    folder: provableFolder(dataDirectory),
+    folder: period.right.folder,
   }
   const written = await writeAll([
     [csv, [auditCsv(period.right)]],

@@ -1,0 +1,38 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { clientConfigurationPath, readNamedFileIfAny } from '@hsmlab/adapter-node/local'
+import { readClientConfiguration } from '@hsmlab/client'
+import type { ClientTool } from '@hsmlab/ports'
+import type { ClientSettings } from '@hsmlab/protocol/local'
+import { problemText } from '@hsmlab/user-files'
+
+const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider']
+
+const unreadable = (why: string): ClientSettings => ({ waived: [], unread: [why], mistakes: [why] })
+
+const settingsOf = async (file: string, tool: ClientTool): Promise<ClientSettings | undefined> => {
+  const text = await readNamedFileIfAny(file)
+  if (E.isLeft(text)) return unreadable(text.left)
+  if (text.right === undefined) return undefined
+  const read = readClientConfiguration(text.right)
+  if (E.isLeft(read)) return unreadable(problemText(file, [read.left]))
+  const { configuration, unknown } = read.right
+  const { clusters } = configuration
+  return {
+    waived: clusters
+      .filter(({ cluster }) => cluster.options?.disable_key_availability_check === true)
+      .map(({ cluster }) => ({ tool, file, clusterId: clusters.length > 1 ? cluster.cluster_id : undefined })),
+    unread: [],
+    mistakes: unknown.length === 0 ? [] : [problemText(file, unknown)],
+  }
+}
+
+/** What the settings of all clients in a data folder's `etc/` say. */
+export const clientSettingsIn = async (dataDirectory: string): Promise<ClientSettings> => {
+  const read = await Promise.all(TOOLS.map((tool) => settingsOf(clientConfigurationPath(dataDirectory, tool), tool)))
+  const all = read.flatMap((each) => each ?? [])
+  return {
+    waived: all.flatMap(({ waived }) => waived),
+    unread: all.flatMap(({ unread }) => unread),
+    mistakes: all.flatMap(({ mistakes }) => mistakes),
+  }
+}

@@ -1,0 +1,25 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { opensslPrimitives } from '@hsmlab/adapter-node'
+import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { logMacKey } from '@hsmlab/aws-kit'
+import { usesMacKey } from '@hsmlab/client-proxy/key-uses'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { ClientProxyKeys, ControllerKeys, type LogName, RegionKeys } from '@hsmlab/protocol/local'
+import { REGION_LOGS } from '@hsmlab/region/services'
+import { isUsesLog } from './log-names.ts'
+
+/** The MAC key of a log of the controller, the region or a client proxy, from `keys/`. `undefined`: it cannot be read. */
+export const serviceMacKey = async (dataDirectory: string, log: LogName): Promise<Uint8Array | undefined> => {
+  const paths = instancePaths(dataDirectory)
+  if (log === 'controller') {
+    const keys = await readServiceKeys(paths.controllerKeys, ControllerKeys)
+    return E.isLeft(keys) ? undefined : fromBase64(keys.right.logMacKey)
+  }
+  if (isUsesLog(log)) {
+    const keys = await readServiceKeys(paths.keyFile('client-proxy'), ClientProxyKeys)
+    return E.isLeft(keys) ? undefined : usesMacKey(opensslPrimitives(), keys.right)
+  }
+  if (!REGION_LOGS.includes(log)) return undefined
+  const keys = await readServiceKeys(paths.keyFile('region'), RegionKeys)
+  return E.isLeft(keys) ? undefined : logMacKey(opensslPrimitives(), fromBase64(keys.right.rootKey), log)
+}

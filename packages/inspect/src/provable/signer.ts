@@ -1,0 +1,141 @@
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { parseJson, struct } from '@hsmlab/event-sourcing'
+import { LocalError } from '@hsmlab/protocol/local'
+import type { ReferencedRecord } from '../keys/reference.ts'
+import type { Progress } from '../logs/progress.ts'
+import { withLogs } from '../logs/with-logs.ts'
+import type { Answer, Problem } from '../problem.ts'
+import { timeMovesIn } from '../replay/moment.ts'
+import { type Period, spanOf } from '../replay/when.ts'
+import { keyStory } from '../story/key-story.ts'
+import type { KeyStory } from '../story/story.ts'
+import { type Proof, proveGrowthIn, proveRecordIn, readCheckpointFile } from './prove.ts'
+import { provableFolder, type PublishedLog } from './publish.ts'
+import { type Signed, signLogs } from './sign-logs.ts'
+import { bundleStory, type StoryBundle } from './story-bundle.ts'
+
+/** A log with its new checkpoint. */
+export type CheckpointedLog = Omit<PublishedLog, 'tree' | 'entries'>
+
+/** The new checkpoint of a log, or why there is none. */
+export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.Either<Problem, CheckpointedLog> }>
+
+/** `folder`: where the product keeps its provable logs, on its own host. */
+export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
+
+/** A signed story, and what it lacks. */
+export type BundledStory = StoryBundle & Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+
+const File = t.strict({ path: t.string, text: t.string })
+
+/** It names what to sign, and brings nothing to sign: the signer reads the logs itself. */
+const Question = t.union([
+  struct({ type: t.literal('checkpoints') }, { only: t.readonlyArray(t.string) }),
+  t.strict({ type: t.literal('record'), log: t.string, index: t.number }),
+  struct({ type: t.literal('growth'), since: File }, { until: File }),
+  struct({ type: t.literal('story'), name: t.string }, { fromMicros: t.number, toMicros: t.number }),
+])
+type Question = t.TypeOf<typeof Question>
+
+type Answers = Readonly<{ checkpoints: Checkpoints; record: Proof; growth: Proof; story: BundledStory }>
+
+const Refused = t.type({ error: LocalError })
+const Answered = t.type({ signed: t.UnknownRecord })
+
+const checkpointsIn = async (
+  dataDirectory: string,
+  names?: ReadonlyArray<string>,
+  progress?: Progress,
+): Answer<Checkpoints> => {
+  const only = names && new Map(names.map((name) => [name, new Set<number>()]))
+  const signed = await signLogs(dataDirectory, { only, exportsAll: true, progress })
+  if (E.isLeft(signed)) return signed
+  const lighter = E.map(({ tree: _tree, entries: _entries, ...log }: PublishedLog) => log)
+  const logs = signed.right.map((each) => ({ ...each, published: lighter(each.published) }))
+  return E.right({ folder: provableFolder(dataDirectory), logs })
+}
+
+const storyIn = async (
+  dataDirectory: string,
+  name: string,
+  period: Period,
+  progress?: Progress,
+): Answer<BundledStory> => {
+  const story = await keyStory(dataDirectory, name, period, progress)
+  if (E.isLeft(story)) return story
+  const { usesCountedSinceMicros, gaps, broken } = story.right
+  const bundle = await bundleStory(dataDirectory, story.right, progress)
+  return E.isLeft(bundle) ? bundle : E.right({ ...bundle.right, usesCountedSinceMicros, gaps, broken })
+}
+
+const signIn = (dataDirectory: string, question: Question, progress?: Progress): Answer<Answers[Question['type']]> => {
+  switch (question.type) {
+    case 'checkpoints':
+      return checkpointsIn(dataDirectory, question.only, progress)
+    case 'record':
+      return proveRecordIn(dataDirectory, question, progress)
+    case 'growth':
+      return proveGrowthIn(dataDirectory, question.since, question.until)
+    case 'story':
+      return storyIn(dataDirectory, question.name, { from: question.fromMicros, to: question.toMicros }, progress)
+  }
+}
+
+/** Answers the operator's method `sign` in its data folder. The result is what the caller expects as JSON. */
+export const answerSigning = async (dataDirectory: string, question: unknown): Answer<object> =>
+  Question.is(question)
+    ? E.map((signed: object) => ({ signed }))(await signIn(dataDirectory, question))
+    : E.left({ code: 'InvalidArgument', message: 'The operator does not know what to sign.' })
+
+/** The signing key never leaves its data folder, so a product on the network is asked to sign. */
+const sign = <Asked extends Question>(
+  product: ProductAddress,
+  question: Asked,
+  progress?: Progress,
+): Answer<Answers[Asked['type']]> => {
+  type Expected = Answers[Asked['type']]
+  if (!isRemote(product)) return signIn(product, question, progress) as Answer<Expected>
+  return withControl(product, async (control) => {
+    const texts: string[] = []
+    const answer = await control.call('sign', { question }, ({ text }) => texts.push(text))
+    if (E.isLeft(answer)) return answer
+    const printed = parseJson(texts.join(''))
+    if (Answered.is(printed)) return E.right(printed.signed as Expected)
+    return E.left(
+      Refused.is(printed) ? printed.error : { code: 'HistoryNotRead', message: "The operator's answer is not whole." },
+    )
+  })
+}
+
+/** Signs checkpoints of all logs, or of those in `only`, and exports them. A log that the product lacks is not among the results. */
+export const checkpointLogs = (
+  product: ProductAddress,
+  only?: ReadonlyArray<string>,
+  progress?: Progress,
+): Answer<Checkpoints> => sign(product, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
+
+/** Proves that a record is in its log. The proof has the record with it. */
+export const proveRecord = (product: ProductAddress, record: ReferencedRecord, progress?: Progress): Answer<Proof> =>
+  sign(product, { type: 'record', ...record }, progress)
+
+/** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
+export const proveGrowth = async (product: ProductAddress, since: string, until?: string): Answer<Proof> => {
+  const older = await readCheckpointFile(since)
+  if (E.isLeft(older)) return older
+  const newer = until === undefined ? undefined : await readCheckpointFile(until)
+  if (newer !== undefined && E.isLeft(newer)) return newer
+  return sign(product, { type: 'growth', since: older.right, ...(newer !== undefined && { until: newer.right }) })
+}
+
+/** One key's story, signed, with a proof for each of its records. Fails as `keyStory` does, and above 50,000 records. */
+export const bundleKeyStory = async (
+  product: ProductAddress,
+  name: string,
+  period: Period,
+  progress?: Progress,
+): Answer<BundledStory> => {
+  const span = await withLogs(product, async (logs) => spanOf(period, await timeMovesIn(logs)))
+  return E.isLeft(span) ? span : sign(product, { type: 'story', name, ...span.right }, progress)
+}
