@@ -1,7 +1,10 @@
-import type { Logger, Unsubscribe } from '@hsmlab/ports'
+import type { Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import { connect, type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError } from 'nats'
+import { connect, type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError, type Status } from 'nats'
 import { CONNECT_WITHIN_MILLIS, inboxOf, type NatsBusOptions } from './options.ts'
+import { member } from './member.ts'
+import { probeTls } from './probe-tls.ts'
+import { credentialsRefusal, refusalText } from './refusal.ts'
 import { securityOptions } from './security-options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
@@ -19,13 +22,10 @@ export type Connection = Readonly<{
 
 const RETRY_MILLIS = 250
 const CLOSE_MILLIS_MAX = 1000
-const REFUSALS: ReadonlySet<string> = new Set([
+const CREDENTIALS_REFUSED: ReadonlySet<string> = new Set([
   ErrorCode.AuthorizationViolation,
   ErrorCode.AuthenticationExpired,
-  ErrorCode.BadAuthentication,
-  ErrorCode.BadCreds,
-  ErrorCode.ServerOptionNotAvailable,
-  ErrorCode.Tls,
+  ErrorCode.AccountExpired,
 ])
 
 /**
@@ -53,7 +53,18 @@ const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
 
 export const delay = (millis: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, millis))
 
-const isRefusal = (cause: unknown): boolean => cause instanceof NatsError && REFUSALS.has(cause.code)
+/** `undefined`: no server refuses us, and a later attempt may succeed. */
+const refusedBy = async (options: NatsBusOptions, cause: unknown): Promise<NatsStartFailure | undefined> => {
+  const { servers } = options
+  if (cause instanceof NatsError && CREDENTIALS_REFUSED.has(cause.code)) {
+    return { _tag: 'NatsRefused', servers, refusal: credentialsRefusal(options, Date.now()) }
+  }
+  if (member(cause, 'chainedError', 'code') === 'ECONNREFUSED') return undefined
+  // The client reports the failure of the last server that it has tried.
+  const last = servers.slice(-1)
+  const refusal = await probeTls(last[0] ?? '', options)
+  return refusal && { _tag: 'NatsRefused', servers: last, refusal }
+}
 
 /** Tries until a server is there: services start in any order. */
 const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, NatsConnection>> => {
@@ -63,14 +74,21 @@ const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure,
     try {
       return E.right(await connect(clientOptions(options)))
     } catch (cause) {
-      if (isRefusal(cause)) return E.left({ _tag: 'NatsRefused', servers, cause })
+      const refused = await refusedBy(options, cause)
+      if (refused !== undefined) return E.left(refused)
       if (performance.now() + RETRY_MILLIS > deadline) return E.left({ _tag: 'NatsUnreachable', servers, cause })
       await delay(RETRY_MILLIS)
     }
   }
 }
 
-const watched = (nats: NatsConnection, logger: Logger): Connection => {
+const errorText = (options: NatsBusOptions, code: string, { permissionContext: denied }: Status): string => {
+  if (denied !== undefined) return `${code}: ${denied.operation} to ${denied.subject}`
+  return CREDENTIALS_REFUSED.has(code) ? `It ${refusalText(credentialsRefusal(options, Date.now()))}` : code
+}
+
+const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
+  const { logger } = options
   let up = true
   let closed = false
   const lostListeners = new Set<() => void>()
@@ -85,7 +103,10 @@ const watched = (nats: NatsConnection, logger: Logger): Connection => {
   }
 
   const watch = async (): Promise<void> => {
-    for await (const { type, data } of nats.status()) {
+    /** Each attempt to reconnect meets the same refusal. */
+    let lastError = ''
+    for await (const status of nats.status()) {
+      const { type, data } = status
       const what = typeof data === 'string' ? data : type
       if (type === Events.Disconnect) {
         if (up) logger.log('warn', 'NATS connection lost', { server: what })
@@ -93,10 +114,14 @@ const watched = (nats: NatsConnection, logger: Logger): Connection => {
       }
       if (type === Events.Reconnect) {
         up = true
+        lastError = ''
         logger.log('info', 'NATS connection is back', { server: what })
         callAll(upListeners)
       }
-      if (type === Events.Error) logger.log('warn', 'NATS server reports an error', { error: what })
+      if (type !== Events.Error) continue
+      const error = errorText(options, what, status)
+      if (error !== lastError) logger.log('warn', 'NATS server reports an error', { error })
+      lastError = error
     }
   }
   const untilClosed = async (): Promise<void> => {
@@ -142,5 +167,5 @@ const watched = (nats: NatsConnection, logger: Logger): Connection => {
 /** Connects, and from then on reconnects for ever. */
 export const openConnection = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, Connection>> => {
   const nats = await dial(options)
-  return E.isLeft(nats) ? nats : E.right(watched(nats.right, options.logger))
+  return E.isLeft(nats) ? nats : E.right(watched(nats.right, options))
 }

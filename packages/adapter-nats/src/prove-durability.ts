@@ -1,4 +1,12 @@
+import { get as getPlain, type IncomingMessage } from 'node:http'
+import { get as getSecure } from 'node:https'
+import { text } from 'node:stream/consumers'
+import { rootCertificates } from 'node:tls'
+import { parseJson } from '@hsmlab/event-sourcing'
+import type { NatsAccess } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
+import { member } from './member.ts'
+import { tlsFilesOf } from './security-options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 import { isRecentEnough } from './server-version.ts'
 
@@ -8,25 +16,35 @@ const MONITOR_WITHIN_MILLIS = 10_000
 /** What `/varz` of a server says of it. */
 type ServerFacts = Readonly<{ id: string; version: string; syncAlways: boolean }>
 
-const member = (value: unknown, ...path: ReadonlyArray<string>): unknown => {
-  let at: unknown = value
-  for (const key of path) at = typeof at === 'object' && at !== null ? Reflect.get(at, key) : undefined
-  return at
-}
-
 const factsOf = (varz: unknown): ServerFacts => ({
   id: String(member(varz, 'server_id')),
   version: String(member(varz, 'version')),
   syncAlways: member(varz, 'jetstream', 'config', 'sync_always') === true,
 })
 
-const readFacts = async (monitor: string): Promise<E.Either<unknown, ServerFacts>> => {
+/** A page behind a proxy may have a user and a password in its address. */
+const withoutLogin = (monitor: string): string => monitor.replace(/\/\/.*@/, '//')
+
+/** `fetch` takes no CA. */
+const getPage = (monitor: string, access: NatsAccess): Promise<IncomingMessage> =>
+  new Promise((resolve, reject) => {
+    const url = new URL(monitor)
+    if (!url.pathname.endsWith('/varz')) url.pathname = '/varz'
+    const { ca, ...client } = tlsFilesOf(access)
+    const trusted = ca === undefined ? {} : { ca: [ca, ...rootCertificates] }
+    const options = { ...client, ...trusted, agent: false, signal: AbortSignal.timeout(MONITOR_WITHIN_MILLIS) }
+    const get = url.protocol === 'https:' ? getSecure : getPlain
+    get(url, options, resolve).on('error', reject)
+  })
+
+const readFacts = async (monitor: string, access: NatsAccess): Promise<E.Either<unknown, ServerFacts>> => {
   try {
-    const response = await fetch(new URL('/varz', monitor), { signal: AbortSignal.timeout(MONITOR_WITHIN_MILLIS) })
-    if (!response.ok) return E.left(`${monitor} answers with status ${response.status}`)
-    return E.right(factsOf(await response.json()))
+    const response = await getPage(monitor, access)
+    const page = parseJson(await text(response))
+    if (member(page, 'server_id') !== undefined) return E.right(factsOf(page))
+    return E.left(`${withoutLogin(monitor)} answers with status ${response.statusCode ?? 0}, and not with that page`)
   } catch (cause) {
-    return E.left(cause instanceof Error && cause.cause instanceof Error ? cause.cause : cause)
+    return E.left(cause)
   }
 }
 
@@ -43,16 +61,19 @@ export type Server = Readonly<{ id: string; address: string }>
 /**
  * Proves that `server` has a message on its disk before it acknowledges it. JetStream's default is to sync every two
  * minutes, which loses acknowledged messages when the power goes. A client cannot ask for the setting; the monitoring
- * page shows it. Every page that answers must show it, for the stream's other replicas may be there.
+ * page shows it. Every page that answers must show it, for the stream's other replicas may be there. With
+ * `assumeSynced` no proof is needed, but a page that is named and shows the opposite still counts.
  */
 export const proveDurability = async (
   server: Server,
-  monitors: ReadonlyArray<string>,
+  access: NatsAccess,
 ): Promise<E.Either<NatsStartFailure, void>> => {
-  let proven = false
+  const { assumeSynced = false, monitors = assumeSynced ? [] : defaultMonitors(access.servers) } = access
+  let proven = assumeSynced
   let cause: unknown = 'none of them shows this server'
-  for (const monitor of monitors) {
-    const facts = await readFacts(monitor)
+  for (const address of monitors) {
+    const monitor = withoutLogin(address)
+    const facts = await readFacts(address, access)
     if (E.isLeft(facts)) {
       cause = facts.left
       continue
@@ -62,5 +83,7 @@ export const proveDurability = async (
     if (!syncAlways) return E.left({ _tag: 'JetStreamNotSynced', server: server.address, monitor })
     proven ||= id === server.id
   }
-  return proven ? E.right(undefined) : E.left({ _tag: 'JetStreamUnproven', server: server.address, monitors, cause })
+  return proven
+    ? E.right(undefined)
+    : E.left({ _tag: 'JetStreamUnproven', server: server.address, monitors: monitors.map(withoutLogin), cause })
 }

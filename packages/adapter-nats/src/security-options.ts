@@ -1,23 +1,50 @@
+import { isIP } from 'node:net'
+import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import { type ConnectionOptions, credsAuthenticator, nkeyAuthenticator } from 'nats'
 
+export type Address = Readonly<{ host: string; port: number }>
+export type TlsFiles = Readonly<{ ca?: string; cert?: string; key?: string }>
+
+const DEFAULT_PORT = 4222
+
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
+
+/** An IPv6 address is returned without its brackets. */
+export const addressOf = (server: string): Address => {
+  const { hostname, port } = new URL(/^\w+:\/\//.test(server) ? server : `nats://${server}`)
+  return { host: hostname.replace(/^\[(.*)]$/, '$1'), port: port === '' ? DEFAULT_PORT : Number(port) }
+}
 
 /** The client ignores `tls://`, and would send the credentials in the clear to a server without TLS. */
 export const needsTls = ({ servers, ca, certificate, tlsFirst }: NatsAccess): boolean =>
   ca !== undefined || certificate !== undefined || tlsFirst === true || servers.some((url) => url.startsWith('tls://'))
 
-const tlsOptions = ({ ca, certificate, key, tlsFirst = false }: NatsAccess): NonNullable<ConnectionOptions['tls']> => ({
-  handshakeFirst: tlsFirst,
+/** The certificates and the key, as `node:tls` takes them. */
+export const tlsFilesOf = ({ ca, certificate, key }: NatsAccess): TlsFiles => ({
   ...(ca === undefined ? {} : { ca }),
   ...(certificate === undefined || key === undefined ? {} : { cert: certificate, key }),
 })
 
+/**
+ * The client does not tell Node which IP address it has dialled, and Node then expects the name `localhost`. So such a
+ * certificate is compared with the addresses that were given.
+ */
+const identityCheck =
+  (servers: ReadonlyArray<string>) =>
+  (name: string, certificate: PeerCertificate): Error | undefined => {
+    const hosts = servers.map((server) => addressOf(server).host)
+    const meant = name === 'localhost' ? hosts.filter((host) => host === name || isIP(host) !== 0) : []
+    const errors = (meant.length > 0 ? meant : [name]).map((host) => checkServerIdentity(host, certificate))
+    return errors.includes(undefined) ? undefined : errors[0]
+  }
+
 /** TLS and credentials, as the NATS client takes them. */
 export const securityOptions = (access: NatsAccess): ConnectionOptions => {
-  const { nkeySeed, creds, user, password = '', token } = access
+  const { servers, tlsFirst = false, nkeySeed, creds, user, password = '', token } = access
+  const tls = { ...tlsFilesOf(access), handshakeFirst: tlsFirst, checkServerIdentity: identityCheck(servers) }
   return {
-    ...(needsTls(access) ? { tls: tlsOptions(access) } : {}),
+    ...(needsTls(access) ? { tls } : {}),
     ...(nkeySeed === undefined ? {} : { authenticator: nkeyAuthenticator(bytesOf(nkeySeed.trim())) }),
     ...(creds === undefined ? {} : { authenticator: credsAuthenticator(bytesOf(creds)) }),
     ...(user === undefined ? {} : { user, pass: password }),

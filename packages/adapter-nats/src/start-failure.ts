@@ -1,9 +1,12 @@
 import { type Tagged } from '@hsmlab/event-sourcing'
+import { type Refusal, refusalText } from './refusal.ts'
 
 /** Why the bus does not start. */
 export type NatsStartFailure =
   | Tagged<'NatsUnreachable', { servers: ReadonlyArray<string>; cause: unknown }>
-  | Tagged<'NatsRefused', { servers: ReadonlyArray<string>; cause: unknown }>
+  | Tagged<'NatsRefused', { servers: ReadonlyArray<string>; refusal: Refusal }>
+  | Tagged<'NatsDenies', { server: string; publish: ReadonlyArray<string>; subscribe: ReadonlyArray<string> }>
+  | Tagged<'JetStreamNotForAccount'>
   | Tagged<'NatsTooOld', { server: string; version: string }>
   | Tagged<'NatsMessagesTooSmall', { server: string; bytes: number }>
   | Tagged<'JetStreamMissing', { server: string }>
@@ -15,13 +18,24 @@ export type NatsStartFailure =
 
 const because = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
 
+const SUBJECTS_SHOWN_MAX = 3
+
+const denied = (operation: string, subjects: ReadonlyArray<string>): ReadonlyArray<string> => {
+  const more = subjects.length > SUBJECTS_SHOWN_MAX ? ` and ${subjects.length - SUBJECTS_SHOWN_MAX} more` : ''
+  return subjects.length === 0 ? [] : [`${operation} to ${subjects.slice(0, SUBJECTS_SHOWN_MAX).join(', ')}${more}`]
+}
+
 /** The message for the operator: the cause and the cure. */
 export const describeStartFailure = (failure: NatsStartFailure): string => {
   switch (failure._tag) {
     case 'NatsUnreachable':
       return `No NATS server answers at ${failure.servers.join(', ')} (${because(failure.cause)}). Start one, or correct the address.`
     case 'NatsRefused':
-      return `The NATS server at ${failure.servers.join(', ')} refuses the connection (${because(failure.cause)}). Check user, nkey and TLS.`
+      return `The NATS server at ${failure.servers.join(', ')} ${refusalText(failure.refusal)}`
+    case 'NatsDenies':
+      return `The NATS server at ${failure.server} does not let this user ${[...denied('publish', failure.publish), ...denied('subscribe', failure.subscribe)].join(', or ')}. Allow it to publish to hsmlab.>, hsmlab-feed.>, $JS.API.> and _INBOX.>, and to subscribe to hsmlab.> and _INBOX.>. docs/nats.md has a narrower list.`
+    case 'JetStreamNotForAccount':
+      return "The account of this NATS user has no JetStream. Set jetstream: enabled for the account in the server's configuration, or give it storage with: nsc edit account --js-disk-storage 8G"
     case 'NatsTooOld':
       return `The NATS server at ${failure.server} is version ${failure.version}: 2.10.23 or newer is needed, because older ones lose acknowledged messages.`
     case 'NatsMessagesTooSmall':
@@ -31,7 +45,7 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
     case 'JetStreamNotSynced':
       return `The NATS server at ${failure.monitor} acknowledges messages before they are on its disk. Set in its configuration: jetstream { sync_interval: always }`
     case 'JetStreamUnproven':
-      return `Nothing proves that the NATS server at ${failure.server} has its messages on the disk before it acknowledges them: its /varz page is not at ${failure.monitors.join(', ')} (${because(failure.cause)}). Set http_port: 8222 in its configuration, or say where its monitoring address is.`
+      return `Nothing proves that the NATS server at ${failure.server} has its messages on the disk before it acknowledges them: its /varz page is not at ${failure.monitors.join(', ')} (${because(failure.cause)}). Set http_port: 8222 in its configuration, or name the page with --nats-monitor, and the CA of an https page with --nats-tlsca. If the page is hidden, and you know that the servers have sync_interval: always, add --nats-assume-synced.`
     case 'FeedMisconfigured':
       return `The JetStream stream ${failure.stream} has a setting that hsmlab cannot use: ${failure.setting} is ${failure.found}, not ${failure.wanted}. Change it with the nats tool, or remove the stream (it holds copies only).`
     case 'FeedNotMade':

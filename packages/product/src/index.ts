@@ -1,4 +1,5 @@
 export { awsModels } from '@hsmlab/region'
+export { busRights } from './bus-rights.ts'
 export { SHARED_MODULE } from './instance/instance-variables.ts'
 export { type AwsApiClient, awsApiClient, type DescribedCluster } from './ready-made/aws-api-client.ts'
 export { finishCluster } from './ready-made/make-ready-made.ts'

@@ -49,6 +49,17 @@ export type ClusterOptions = Readonly<{
   /** URLs of NATS servers. Each service is then a process, and `login` is not available. */
   nats?: Several
   natsMonitor?: Several
+  /** From here to `natsTokenFile`: for a NATS cluster of your own (docs/nats.md). */
+  natsAssumeSynced?: boolean
+  natsTlsca?: string
+  natsTlscert?: string
+  natsTlskey?: string
+  natsTlsfirst?: boolean
+  natsCreds?: string
+  natsNkey?: string
+  natsUser?: string
+  natsPasswordFile?: string
+  natsTokenFile?: string
   metricsPort?: number
   otlp?: string
   logLevel?: 'debug' | 'info' | 'warn' | 'error'

@@ -17,6 +17,7 @@ export const MESSAGE_NOT_FOUND = 10_037
 export const STREAM_NOT_FOUND = 10_059
 const STREAM_NAME_IN_USE = 10_058
 export const NO_SUITABLE_PEERS = 10_005
+const NOT_FOR_ACCOUNT = 10_039
 const STORE_FAILED = 10_077
 const NO_ROOM: ReadonlySet<number> = new Set([10_002, 10_023, 10_028, 10_047, 10_122])
 /**
@@ -107,6 +108,7 @@ const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise
 
 /** No answer, no leader yet, or too few of the cluster's servers so far. */
 const mayPass = (cause: unknown): boolean => {
+  if (cause instanceof NatsError && cause.isPermissionError()) return false
   const error = cause instanceof NatsError ? cause.api_error : undefined
   return error === undefined || error.code === 503 || error.code === 408 || error.err_code === NO_SUITABLE_PEERS
 }
@@ -136,6 +138,7 @@ export const ensureStream = async (
       return await addOrFind(manager, config)
     } catch (cause) {
       const now = performance.now()
+      if (errorCodeOf(cause) === NOT_FOR_ACCOUNT) return E.left({ _tag: 'JetStreamNotForAccount' })
       if (!mayPass(cause)) return E.left({ _tag: 'FeedNotMade', stream: config.stream, cause })
       if (now + RETRY_MILLIS > deadline) return E.left(tooLate(config, cause))
       if (now > reportAt) {

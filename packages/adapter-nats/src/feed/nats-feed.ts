@@ -1,7 +1,7 @@
 import type { Feed, FeedFailure, Subject } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Connection } from '../connection.ts'
-import { defaultMonitors, proveDurability, type Server } from '../prove-durability.ts'
+import { proveDurability, type Server } from '../prove-durability.ts'
 import { feedOf, type NatsBusOptions, replicasFor } from '../options.ts'
 import type { NatsStartFailure } from '../start-failure.ts'
 import { ensureStream, type FeedConfig } from './feed-stream.ts'
@@ -37,7 +37,7 @@ export const openFeed = async (
   namespace: string,
 ): Promise<E.Either<NatsStartFailure, LosableFeed>> => {
   const { logger } = options
-  const monitors = options.monitors ?? defaultMonitors(options.servers)
+  if (options.assumeSynced === true) logger.log('warn', 'it is assumed, not proven, that NATS syncs every write')
   const config = configOf(options, namespace)
   const manager = await connection.nats.jetstreamManager({ checkAPI: false, timeout: API_MILLIS })
   const client = connection.nats.jetstream()
@@ -45,7 +45,7 @@ export const openFeed = async (
 
   const makeReady = async (withinMillis: number): Promise<E.Either<NatsStartFailure, void>> => {
     const server = serverOf(connection)
-    const proven = await proveDurability(server, monitors)
+    const proven = await proveDurability(server, options)
     if (E.isLeft(proven)) return proven
     const stream = await ensureStream(manager, config, withinMillis, (cause) =>
       logger.log('warn', 'waiting until the NATS servers can keep the feed', { error: cause }),

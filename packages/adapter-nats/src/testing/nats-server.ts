@@ -28,6 +28,8 @@ export type NatsServerOptions = Readonly<{
   binary: string
   /** `always` (default) or a time such as `2m`, which is what the product refuses. */
   syncInterval?: string
+  /** Serves the monitoring page by https, with the certificate of the `tls` block in `configuration`. */
+  isMonitorSecure?: boolean
   /** Further lines of configuration. */
   configuration?: string
 }>
@@ -45,12 +47,12 @@ const READY_WITHIN_MILLIS = 20_000
 
 const configurationOf = (
   folder: string,
-  { syncInterval = 'always', configuration = '' }: NatsServerOptions,
+  { syncInterval = 'always', configuration = '', isMonitorSecure = false }: NatsServerOptions,
   ports: Ports,
 ) => `
 host: "127.0.0.1"
 port: ${ports.client}
-http: "127.0.0.1:${ports.monitor}"
+${isMonitorSecure ? 'https' : 'http'}: "127.0.0.1:${ports.monitor}"
 jetstream { store_dir: "${join(folder, 'js')}", sync_interval: ${syncInterval}, max_file_store: 1GB }
 ${configuration}
 `
@@ -98,7 +100,7 @@ export const launchNatsServer = async (options: NatsServerOptions): Promise<Nats
   })
   return {
     url: `nats://127.0.0.1:${ports.client}`,
-    monitor: `http://127.0.0.1:${ports.monitor}`,
+    monitor: `${options.isMonitorSecure === true ? 'https' : 'http'}://127.0.0.1:${ports.monitor}`,
     folder,
     kill: () => end(child),
     restart: async (changes) => {

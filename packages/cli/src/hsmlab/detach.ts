@@ -88,6 +88,7 @@ const untilReady = async (
 export const startDetached = async (
   dataDirectory: string,
   words: ReadonlyArray<string>,
+  variables: Readonly<Record<string, string>> = {},
 ): Promise<E.Either<Problem, Started>> => {
   const begin = performance.now()
   const problem = await dataFolderProblem(dataDirectory)
@@ -96,7 +97,7 @@ export const startDetached = async (
   const errors = openReserved(errorsPath(dataDirectory))
   const child = spawn(process.execPath, [BIN, 'up', ...words, '--json'], {
     detached: true,
-    env: { ...MEMORY_ENVIRONMENT, ...process.env },
+    env: { ...MEMORY_ENVIRONMENT, ...process.env, ...variables },
     stdio: ['ignore', result, errors],
   })
   closeSync(result)

@@ -11,6 +11,7 @@ import {
 import type { Iam } from '@hsmlab/aws-front'
 import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
 import {
+  busRights,
   type ConsolePort,
   describeStartFailure,
   type Embedded,
@@ -31,10 +32,12 @@ import {
   readOrigins,
 } from '@hsmlab/product/facts'
 import type { Logger, LogLevel } from '@hsmlab/ports'
+import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { Environment } from '../shared/data-directory.ts'
 import { packageVersion } from '../shared/version.ts'
 import { dataFolderProblem } from './data-folder.ts'
 import { logPath } from './log-path.ts'
+import { type NatsOptions, natsWords } from './nats/nats-options.ts'
 import { EXIT, type ExitCode, type Problem } from './outcome.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
 import type { StopSignals } from './stop-signals.ts'
@@ -62,9 +65,7 @@ export type UpOptions = Readonly<{
   /** State changes take as long as on AWS. */
   realTime: boolean
   /** With these servers each service runs in its own process, connected over NATS. */
-  natsServers?: ReadonlyArray<string>
-  /** Monitoring addresses of the NATS servers. The default is their port 8222. */
-  natsMonitors?: ReadonlyArray<string>
+  nats?: NatsOptions
   /** Limits each HSM to the rates that AWS publishes for this type. */
   capacity?: string | undefined
   /** Allows ML-DSA keys in FIPS mode. */
@@ -116,6 +117,16 @@ const readFixturesFile = async (
   )
 }
 
+const natsAccessOf = async ({
+  nats,
+  environment,
+  regions = [],
+}: UpOptions): Promise<E.Either<Problem, NatsAccess | undefined>> => {
+  if (nats === undefined || natsWords(nats).length === 0) return E.right(undefined)
+  const { readNatsAccess } = await import('./nats/read-nats-access.ts')
+  return readNatsAccess(nats, environment, busRights(regions))
+}
+
 const loggers = new Map<string, Logger>()
 
 /** A logger keeps its file open, so a process that starts many products in one folder has one for all of them. */
@@ -165,7 +176,7 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
 
 /** Starts the product in this process, or with NATS servers as child processes. */
 export const startHere = async (options: UpOptions): Promise<E.Either<Problem, Embedded>> => {
-  const { dataDirectory, port, empty, realTime, natsServers = [], natsMonitors = [], environment } = options
+  const { dataDirectory, port, empty, realTime, environment } = options
   const {
     capacity,
     mlDsaInFips,
@@ -206,6 +217,8 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (namedMode !== '' && mode === undefined) {
     return E.left({ code: 'ModeInvalid', message: `HSMLAB_MODE: ${namedMode}. ${MODE_EXPECTED}` })
   }
+  const nats = await natsAccessOf(options)
+  if (E.isLeft(nats)) return nats
   if (options.stateFile !== undefined) {
     const { restore } = await import('./state/restore.ts')
     const problem = await restore({ file: options.stateFile, dataDirectory, isTemporary: options.isTemporary === true })
@@ -233,10 +246,10 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }
   const started =
-    natsServers.length > 0
+    nats.right !== undefined
       ? await startProcesses({
           ...common,
-          nats: { servers: natsServers, ...(natsMonitors.length > 0 ? { monitors: natsMonitors } : {}) },
+          nats: nats.right,
           timeScale: realTime ? 'real' : 'fast',
           hsmQuota,
           allowHsm1,

@@ -15,6 +15,8 @@ import type { Environment } from '../../shared/data-directory.ts'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
 import { env, type EnvOptions } from '../env.ts'
+import { hideLogins } from '../nats/nats-address.ts'
+import { type NatsOptions, natsOptions, natsOptionsIn } from '../nats/nats-options.ts'
 import { openConsole } from '../open-console.ts'
 import { ENV_FORMATS } from '../env-format.ts'
 import { CLUSTER_GROUP, type ClientPlace, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
@@ -36,14 +38,16 @@ import {
   modeOption,
   regionArgument,
   textArgument,
-  urlArgument,
   wholeNumber,
 } from './context.ts'
 
 const DAY_MILLIS = 86_400_000
+const ASSUMED_SYNCED =
+  '\nNot proven: that NATS syncs every write. If it does not, a power cut can lose audit records that only NATS had.\n'
 
 export type Up = Common &
   ClientSwitches &
+  NatsOptions &
   Readonly<{
     empty?: true
     mode?: ClusterMode
@@ -73,8 +77,6 @@ export type Up = Common &
     clientAccount?: string
     backupDay?: number
     region: ReadonlyArray<string>
-    nats: ReadonlyArray<string>
-    natsMonitor: ReadonlyArray<string>
   }>
 
 const announce = (context: Context, started: E.Either<Problem, Started>, options: Up, { file }: Settled): void => {
@@ -86,7 +88,8 @@ const announce = (context: Context, started: E.Either<Problem, Started>, options
   }
   if (E.isLeft(started)) context.fail(started.left, options)
   else if (options.json === true) context.print(`${JSON.stringify(startedJson(started.right), undefined, 2)}\n`)
-  else context.print(`${startText(started.right, invocation)}\n`)
+  else
+    context.print(`${startText(started.right, invocation)}\n${options.natsAssumeSynced === true ? ASSUMED_SYNCED : ''}`)
 }
 
 /** Clients are in the cluster's security group unless another one is given. */
@@ -109,7 +112,11 @@ const upInBackground = async (
 ): Promise<void> => {
   const folder = context.dataHere(options)
   const others = [...typed, ...settled.words].filter((word) => word !== '--detach' && word !== '--json')
-  announce(context, await startDetached(folder, [...others, '--no-config', '--data', folder]), options, settled)
+  const { words, variables } = hideLogins(
+    [...others, '--no-config', '--data', folder],
+    [...options.nats, ...options.natsMonitor],
+  )
+  announce(context, await startDetached(folder, words, variables), options, settled)
 }
 
 /** What the typed options ask of the product. */
@@ -151,8 +158,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     clientPlace: clientPlaceOf(options),
     backupDay,
     regions: options.region,
-    natsServers: options.nats,
-    natsMonitors: options.natsMonitor,
+    nats: natsOptionsIn(options),
     environment,
   }
 }
@@ -232,18 +238,6 @@ const upCommand = (program: Command): Command =>
       listenAddressArgument,
     )
     .option(
-      '--nats <URL>',
-      'run each service as a process, connected by this NATS server; repeat for each server',
-      urlArgument(['nats:', 'tls:']),
-      [],
-    )
-    .option(
-      '--nats-monitor <URL>',
-      'monitoring address of a NATS server [its port 8222]; repeat for each server',
-      urlArgument(['http:', 'https:']),
-      [],
-    )
-    .option(
       '--metrics-port <N>',
       'with --nats: first port for /metrics of HSM nodes, audit sink and client proxy',
       wholeNumber(1, 65_531),
@@ -288,7 +282,10 @@ const upCommand = (program: Command): Command =>
 
 /** Adds `up` with its options, without an action. */
 export const addUpCommand = (program: Command): Command =>
-  switchOptions().reduce((up, option) => up.addOption(option), upCommand(program))
+  [...natsOptions('run each service as a process, connected by this NATS server'), ...switchOptions()].reduce(
+    (up, option) => up.addOption(option),
+    upCommand(program),
+  )
 
 /** `up`, `open`, `down`, `status` and `env`. */
 export const addLifecycleCommands = (program: Command, context: Context): void => {

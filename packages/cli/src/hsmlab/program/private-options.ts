@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '../../shared/data-directory.ts'
+import { natsOptions } from '../nats/nats-options.ts'
 import type { Problem } from '../outcome.ts'
 import type { PrivateOptions } from '../private/messages.ts'
 import { wholeNumber } from './context.ts'
@@ -17,8 +18,7 @@ export const EXCLUSIVE = [
   '--metrics-port',
   '--listen',
   '--share',
-  '--nats',
-  '--nats-monitor',
+  ...natsOptions('').map(({ long = '' }) => long),
 ]
 
 const optionsOfUp = (command: Command): ReadonlyArray<Option> =>

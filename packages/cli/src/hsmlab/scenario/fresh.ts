@@ -6,6 +6,7 @@ import { findAbove, lastWill } from '@hsmlab/adapter-node/local'
 import { type Product, type Scenario, wantsStrict } from '@hsmlab/scenario'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
+import { NO_NATS_CREDENTIALS } from '../nats/nats-options.ts'
 import type { Problem } from '../outcome.ts'
 import { type NatsServers, startNatsServers } from './nats-servers.ts'
 
@@ -26,7 +27,11 @@ const onProduct = async <A>(
   const bin = findAbove(import.meta.url, 'bin/hsmlab.mjs')
   const will = lastWill('"$1" "$2" down --data "$3"; rm -rf "$3"', process.execPath, bin, folder)
   try {
-    const started = await startDetached(folder, [...words, '--data', folder, '--port', '0'])
+    const started = await startDetached(
+      folder,
+      [...words, '--data', folder, '--port', '0'],
+      nats && NO_NATS_CREDENTIALS,
+    )
     return E.isLeft(started) ? started : await use(folder, nats?.around ?? ((product) => product))
   } finally {
     await down(folder)

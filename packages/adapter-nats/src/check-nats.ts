@@ -1,0 +1,95 @@
+import type { Logger } from '@hsmlab/ports'
+import type { NatsAccess } from '@hsmlab/protocol/local'
+import * as E from 'fp-ts/lib/Either.js'
+import { Empty, headers, type NatsConnection } from 'nats'
+import { delay, openConnection } from './connection.ts'
+import { checkServer } from './nats-bus.ts'
+import { CONNECT_WITHIN_MILLIS, inboxOf } from './options.ts'
+import { type BusRights, natsPermissions } from './permissions.ts'
+import type { NatsStartFailure } from './start-failure.ts'
+
+type Checked = E.Either<NatsStartFailure, void>
+type Denied = Readonly<{ publish: ReadonlyArray<string>; subscribe: ReadonlyArray<string> }>
+
+/** Stands for the wildcards of a subject. No HSM, proxy or consumer has this name. */
+const PROBE = 'permission-probe'
+
+const silent: Logger = { log: () => undefined, with: () => silent }
+
+const probesOf = (subjects: ReadonlyArray<string>): ReadonlySet<string> =>
+  new Set(subjects.map((subject) => subject.replaceAll(/[*>]/g, PROBE)))
+
+/**
+ * A server tells a user's permissions only by refusing, so each subject is tried once. The messages are empty, and name a stream
+ * that is not there: nothing is stored or changed. Deleting the feed is not tried.
+ */
+const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRights>): Promise<Denied> => {
+  const needed = rights.map((each) => natsPermissions(each))
+  const denied = { publish: new Set<string>(), subscribe: new Set<string>() }
+  const watch = async (): Promise<void> => {
+    for await (const { permissionContext: what } of nats.status()) {
+      if (what === undefined) continue
+      denied[what.operation === 'publish' ? 'publish' : 'subscribe'].add(what.subject.replaceAll(PROBE, '*'))
+    }
+  }
+  void watch()
+  const reply = `${inboxOf(rights[0]?.name ?? '')}.${PROBE}.reply`
+  for (const subject of probesOf(needed.flatMap(({ subscribe }) => subscribe))) {
+    nats.subscribe(subject, {
+      callback: (error, asked) => void (error === null && asked.reply === reply && asked.respond()),
+    })
+  }
+  const noStream = headers()
+  noStream.set('Nats-Expected-Stream', PROBE)
+  for (const subject of probesOf(needed.flatMap(({ publish }) => publish))) {
+    if (!subject.includes('.STREAM.DELETE.')) nats.publish(subject, Empty, { reply, headers: noStream })
+  }
+  // The first brings our own requests, and the second the refusals of our answers.
+  await nats.flush()
+  await nats.flush()
+  await new Promise(setImmediate)
+  return { publish: [...denied.publish], subscribe: [...denied.subscribe] }
+}
+
+const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArray<BusRights>): Promise<Checked> => {
+  const opened = await openConnection({
+    ...access,
+    servers: [server],
+    name: 'hsmlab check',
+    logger: silent,
+    connectWithinMillis: 0,
+  })
+  if (E.isLeft(opened)) return opened
+  try {
+    const checked = checkServer(opened.right, false)
+    if (E.isLeft(checked)) return checked
+    const denied = await deniedSubjects(opened.right.nats, rights)
+    const isAllowed = denied.publish.length + denied.subscribe.length === 0
+    return isAllowed ? checked : E.left({ _tag: 'NatsDenies', server, ...denied })
+  } catch (cause) {
+    return E.left({ _tag: 'NatsUnreachable', servers: [server], cause })
+  } finally {
+    await opened.right.nats.close()
+  }
+}
+
+const RETRY_MILLIS = 250
+
+/**
+ * Checks TLS, credentials and the permissions for `rights` at each server, before services start. Left: the first refusal, or
+ * no server has answered within ten seconds. A server may be away while another one answers.
+ */
+export const checkNats = async (access: NatsAccess, rights: ReadonlyArray<BusRights>): Promise<Checked> => {
+  const { servers } = access
+  const deadline = performance.now() + CONNECT_WITHIN_MILLIS
+  for (;;) {
+    const results = await Promise.all(servers.map((server) => checkOne(access, server, rights)))
+    const failures = results.filter(E.isLeft).map(({ left }) => left)
+    const refusal = failures.find(({ _tag }) => _tag !== 'NatsUnreachable')
+    if (refusal !== undefined) return E.left(refusal)
+    const [first] = failures
+    if (first?._tag !== 'NatsUnreachable' || failures.length < servers.length) return E.right(undefined)
+    if (performance.now() > deadline) return E.left({ ...first, servers })
+    await delay(RETRY_MILLIS)
+  }
+}

@@ -1,0 +1,98 @@
+import { createConnection, isIP, type Socket } from 'node:net'
+import { connect } from 'node:tls'
+import { parseJson } from '@hsmlab/event-sourcing'
+import type { NatsAccess } from '@hsmlab/protocol/local'
+import { member } from './member.ts'
+import type { Refusal } from './refusal.ts'
+import { addressOf, needsTls, tlsFilesOf } from './security-options.ts'
+
+const STEP_MILLIS = 2500
+const GREETING_SIZE_MAX = 65_536
+
+/** OpenSSL's reasons for a chain that ends at no known CA. */
+const UNKNOWN_CA = /UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)|SELF_SIGNED|CERT_SIGNATURE_FAILURE|CERT_UNTRUSTED|INVALID_CA/
+/** The alerts of a server that does not take the client's certificate (RFC 8446 §6.2). */
+const CLIENT_REFUSED = /ALERT_(\w*CERTIFICATE\w*|UNKNOWN_CA)/
+
+/** The first line that arrives, or the error. Empty when the socket ends or stays silent. */
+const firstLine = (socket: Socket): Promise<string | Error> =>
+  new Promise((resolve) => {
+    let text = ''
+    const done = (result: string | Error): void => {
+      clearTimeout(timer)
+      socket.off('data', take)
+      resolve(result)
+    }
+    const take = (bytes: Buffer): void => {
+      text += bytes.toString('latin1')
+      if (text.includes('\n') || text.length > GREETING_SIZE_MAX) done(text)
+    }
+    const timer = setTimeout(() => done(''), STEP_MILLIS)
+    socket
+      .on('data', take)
+      .on('error', done)
+      .on('close', () => done(''))
+  })
+
+const refusalOf = (error: Error, access: NatsAccess, host: string): Refusal | undefined => {
+  const code = String(member(error, 'code'))
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
+    const names = member(error, 'cert', 'subjectaltname') ?? member(error, 'cert', 'subject', 'CN')
+    return { _tag: 'WrongName', host, names: typeof names === 'string' ? names : 'no name' }
+  }
+  if (UNKNOWN_CA.test(code)) return { _tag: 'UnknownCa', hasCa: access.ca !== undefined }
+  if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID') return { _tag: 'ServerCertificateOutOfDate' }
+  if (!CLIENT_REFUSED.test(code)) return undefined
+  return { _tag: access.certificate === undefined ? 'ClientCertificateMissing' : 'ClientCertificateRefused' }
+}
+
+/** Makes a handshake, over `socket` if one is given. With TLS 1.3 the server's verdict comes only after the handshake. */
+const shakeHands = async (server: string, access: NatsAccess, socket?: Socket): Promise<string | Error> => {
+  const { host, port } = addressOf(server)
+  const name = isIP(host) === 0 ? { servername: host } : {}
+  const secure = connect({ ...tlsFilesOf(access), ...name, host, port, ...(socket === undefined ? {} : { socket }) })
+  secure.once('secureConnect', () => secure.write('PING\r\n'))
+  const answer = await firstLine(secure)
+  secure.destroy()
+  return answer
+}
+
+const afterGreeting = async (
+  server: string,
+  access: NatsAccess,
+  socket: Socket,
+  greeting: string,
+): Promise<Refusal | undefined> => {
+  const info = parseJson(greeting.slice('INFO '.length))
+  const hasTls = member(info, 'tls_required') === true || member(info, 'tls_available') === true
+  if (!hasTls) return needsTls(access) ? { _tag: 'TlsMissing' } : undefined
+  const answer = await shakeHands(server, access, socket)
+  if (answer instanceof Error) return refusalOf(answer, access, addressOf(server).host)
+  return undefined
+}
+
+/**
+ * Finds what is wrong with TLS between us and one server; `undefined`: nothing that can be named. The NATS client reports most
+ * of these as a time-out. No credentials are sent.
+ */
+export const probeTls = async (server: string, access: NatsAccess): Promise<Refusal | undefined> => {
+  const address = addressOf(server)
+  if (access.tlsFirst === true) {
+    const answer = await shakeHands(server, access)
+    if (!(answer instanceof Error)) return undefined
+    const isPlain = member(answer, 'code') === 'ERR_SSL_WRONG_VERSION_NUMBER'
+    return isPlain ? { _tag: 'TlsNotFirst' } : refusalOf(answer, access, address.host)
+  }
+  const socket = createConnection(address)
+  try {
+    const greeting = await firstLine(socket)
+    if (greeting instanceof Error || socket.connecting) return undefined
+    if (greeting.startsWith('INFO ')) return await afterGreeting(server, access, socket, greeting)
+    if (greeting !== '') return undefined
+    const answer = await shakeHands(server, access)
+    const speaksTls = answer instanceof Error ? refusalOf(answer, access, address.host) !== undefined : answer !== ''
+    return speaksTls ? { _tag: 'TlsFirst' } : undefined
+  } finally {
+    socket.destroy()
+  }
+}

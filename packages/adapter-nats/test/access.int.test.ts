@@ -1,0 +1,190 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
+import type { NatsAccess } from '@hsmlab/protocol/local'
+import * as E from 'fp-ts/lib/Either.js'
+import { connect } from 'nats'
+import { type BusRights, checkNats, describeStartFailure, natsBus, newNkeySeed, nkeyOf } from '../src/index.ts'
+import { type NatsServer, natsOperator } from '../src/testing/index.ts'
+import { optionsFor, serverFor, withNats } from './support/real-server.ts'
+
+const NOW_MICROS = Date.now() * 1000
+const CA = createCa('test CA', NOW_MICROS)
+const OTHER_CA = createCa('other CA', NOW_MICROS)
+const ca = CA.certificate
+const STARTS = 'starts'
+const RIGHTS: BusRights = { name: 'test', receives: ['a.*'], sends: ['a.*'], publishes: ['log.*'], manages: true }
+
+const clientOf = (issuer: typeof CA): Partial<NatsAccess> => {
+  const { certificate, privateKey } = issueServerCertificate(issuer, ['client'], NOW_MICROS)
+  return { certificate, key: privateKey }
+}
+
+const tlsBlock = async (t: ExecutionContext, more = '', host = '127.0.0.1', atMicros = NOW_MICROS): Promise<string> => {
+  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-nats-tls-'))
+  t.teardown(() => rm(folder, { recursive: true }))
+  const { certificate, privateKey } = issueServerCertificate(CA, [host], atMicros)
+  const files = Object.entries({ cert_file: certificate, key_file: privateKey, ca_file: ca })
+  await Promise.all(files.map(([name, text]) => writeFile(join(folder, name), text)))
+  return `tls {\n${files.map(([name]) => `${name}: "${join(folder, name)}"\n`).join('')}${more}\n}`
+}
+
+/** What the user reads, after the check and the start of a bus. */
+const outcome = async (server: NatsServer, access: Partial<NatsAccess> = {}): Promise<string> => {
+  const options = { ...optionsFor(server), ...access }
+  const checked = await checkNats(options, [RIGHTS])
+  const bus = E.isLeft(checked) ? checked : await natsBus(options)()
+  if (E.isLeft(bus)) return describeStartFailure(bus.left)
+  await bus.right.close()
+  return STARTS
+}
+
+test(
+  'an unknown CA, a wrong CA, and a missing or foreign client certificate are told apart',
+  withNats(async (t) => {
+    const server = await serverFor(t, { configuration: await tlsBlock(t, 'verify: true') })
+    const [unknown, wrong, missing, foreign, right] = await Promise.all([
+      outcome(server),
+      outcome(server, { ca: OTHER_CA.certificate }),
+      outcome(server, { ca }),
+      outcome(server, { ca, ...clientOf(OTHER_CA) }),
+      outcome(server, { ca: OTHER_CA.certificate + ca, ...clientOf(CA) }),
+    ])
+    t.regex(unknown, /a CA that is not known here.*--nats-tlsca/)
+    t.regex(wrong, /the given CA has not issued/)
+    t.regex(missing, /asks for a client certificate.*--nats-tlscert/)
+    t.regex(foreign, /refuses the client certificate/)
+    t.is(right, STARTS)
+  }),
+)
+
+test(
+  'a certificate for localhost does not count for an IP address',
+  withNats(async (t) => {
+    const server = await serverFor(t, { configuration: await tlsBlock(t, '', 'localhost') })
+    t.regex(await outcome(server, { ca }), /a certificate for DNS:localhost, and not for 127\.0\.0\.1/)
+  }),
+)
+
+test(
+  'an expired certificate of the server is named',
+  withNats(async (t) => {
+    const server = await serverFor(t, { configuration: await tlsBlock(t, '', '127.0.0.1', Date.UTC(2001, 0) * 1000) })
+    t.regex(await outcome(server, { ca }), /has expired/)
+  }),
+)
+
+test(
+  'tls:// fails at a server without TLS',
+  withNats(async (t) => {
+    const server = await serverFor(t)
+    t.regex(await outcome(server, { servers: [server.url.replace('nats:', 'tls:')] }), /offers no TLS/)
+  }),
+)
+
+test(
+  'a handshake in the wrong order is refused with the option that helps',
+  withNats(async (t) => {
+    const first = await serverFor(t, { configuration: await tlsBlock(t, 'handshake_first: true') })
+    const second = await serverFor(t, { configuration: await tlsBlock(t) })
+    t.regex(await outcome(first, { ca }), /Add --nats-tlsfirst/)
+    t.is(await outcome(first, { ca, tlsFirst: true }), STARTS)
+    t.regex(await outcome(second, { ca, tlsFirst: true }), /Leave out --nats-tlsfirst/)
+  }),
+)
+
+test(
+  'missing credentials, a wrong password, token and nkey are told apart',
+  withNats(async (t) => {
+    const [nkeySeed, stranger] = [newNkeySeed(), newNkeySeed()]
+    const users = await serverFor(t, {
+      configuration: `authorization { users: [{ user: hsm, password: canary }, { nkey: ${nkeyOf(nkeySeed)} }] }`,
+    })
+    t.regex(await outcome(users), /asks for credentials/)
+    t.regex(await outcome(users, { user: 'hsm', password: 'other' }), /refuses the user hsm or its password/)
+    t.true((await outcome(users, { nkeySeed: stranger })).includes(`no user with the nkey ${nkeyOf(stranger)}`))
+    t.is(await outcome(users, { nkeySeed }), STARTS)
+    const tokens = await serverFor(t, { configuration: 'authorization { token: canary }' })
+    const refused = await outcome(tokens, { token: 'canary-wrong' })
+    t.regex(refused, /refuses the token/)
+    t.notRegex(refused, /canary/)
+    t.is(await outcome(tokens, { token: 'canary' }), STARTS)
+  }),
+)
+
+test(
+  'an expired JWT is told from one of an unknown account',
+  withNats(async (t) => {
+    const { configuration, creds } = natsOperator()
+    const server = await serverFor(t, { configuration })
+    t.is(await outcome(server, { creds: creds() }), STARTS)
+    t.regex(await outcome(server, { creds: creds(1_000_000_000) }), /expired at 2001-09-09T01:46:40/)
+    t.regex(await outcome(server, { creds: natsOperator().creds() }), /does not know the account/)
+  }),
+)
+
+test(
+  'an account without JetStream is refused',
+  withNats(async (t) => {
+    const server = await serverFor(t, { configuration: 'accounts { A { users: [{ user: a, password: a }] } }' })
+    t.regex(await outcome(server, { user: 'a', password: 'a' }), /account of this NATS user has no JetStream/)
+  }),
+)
+
+test(
+  'missing permissions are named by their subjects',
+  withNats(async (t) => {
+    const publish = 'publish: ["hsmlab.>", "hsmlab-feed.>", "$JS.API.>"]'
+    const permissions = {
+      deaf: 'subscribe: "_INBOX.>"',
+      nofeed: 'publish { deny: "hsmlab-feed.>" }',
+      mute: publish,
+      enough: `${publish}, allow_responses: true`,
+    }
+    const users = Object.entries(permissions).map(
+      ([user, text]) => `{ user: ${user}, password: p, permissions { ${text} } }`,
+    )
+    const server = await serverFor(t, { configuration: `authorization { users: [${users.join(', ')}] }` })
+    const as = (user: string): Promise<string> => outcome(server, { user, password: 'p' })
+    t.regex(await as('deaf'), /does not let this user subscribe to hsmlab\.a\.\*\. Allow/)
+    t.regex(await as('nofeed'), /does not let this user publish to hsmlab-feed\.log\.\*\. Allow/)
+    t.regex(await as('mute'), /does not let this user publish to _INBOX\./)
+    t.is(await as('enough'), STARTS)
+  }),
+)
+
+test(
+  'the check leaves the feed as it is',
+  withNats(async (t) => {
+    const server = await serverFor(t)
+    await outcome(server)
+    const nats = await connect({ servers: server.url })
+    t.teardown(() => nats.close())
+    const { streams } = await nats.jetstreamManager()
+    const { created } = await streams.info('hsmlab-feed')
+    t.deepEqual(await checkNats(optionsFor(server), [{ ...RIGHTS, follows: true }]), E.right(undefined))
+    t.like(await streams.info('hsmlab-feed'), { created, state: { last_seq: 0, consumer_count: 0 } })
+  }),
+)
+
+test(
+  'a monitoring page is read by https with the CA of the servers',
+  withNats(async (t) => {
+    const server = await serverFor(t, { configuration: await tlsBlock(t), isMonitorSecure: true })
+    t.is(await outcome(server, { ca }), STARTS)
+    const unproven = await outcome(server, { ca, monitors: [server.monitor.replace('https://', 'http://me:canary@')] })
+    t.regex(unproven, /Nothing proves.*--nats-assume-synced/)
+    t.notRegex(unproven, /canary/)
+  }),
+)
+
+test(
+  'assumed syncing needs no page, and does not overrule one',
+  withNats(async (t) => {
+    const server = await serverFor(t, { syncInterval: '2m' })
+    t.is(await outcome(server, { assumeSynced: true, monitors: [] }), STARTS)
+    t.regex(await outcome(server, { assumeSynced: true }), /acknowledges messages before they are on its disk/)
+  }),
+)
