@@ -284,7 +284,10 @@ const PARTS = {
   publish: () =>
     withNats(async (serverOf) => {
       const publish = async (side) => {
-        const { single, inRuns } = await side.measurePublish([serverOf(side).url], [serverOf(side).monitor], MILLIS)
+        const access = { servers: [serverOf(side).url], monitors: [serverOf(side).monitor] }
+        // Older checkouts take the two lists one by one.
+        const where = side.measurePublish.length === 3 ? Object.values(access) : [access]
+        const { single, inRuns } = await side.measurePublish(...where, MILLIS)
         return { 'feed, one by one /s': single, 'feed, in runs /s': inRuns }
       }
       for (let round = 0; round < 2 * ROUNDS; round += 1) note(await onOneCore(() => atOnce(publish)))

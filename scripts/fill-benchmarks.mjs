@@ -3,7 +3,8 @@ import { format, resolveConfig } from 'prettier'
 
 /**
  * `node scripts/fill-benchmarks.mjs FILE`: puts one run into docs/benchmarks.md. FILE is the standard output of `hsmlab bench`.
- * Its tables replace the rows of the page's tables, in order. Its last paragraph, the machine, replaces the quotation.
+ * Its tables replace the rows of the page's tables, in order. Its last paragraph, the machine, replaces the quotations. The output
+ * of `hsmlab bench --distributed` has one table, and replaces only the section "Over NATS".
  */
 
 const PAGE = new URL('../docs/benchmarks.md', import.meta.url).pathname
@@ -17,12 +18,13 @@ const fail = (why) => {
 const [file = fail('name a file with the output of hsmlab bench')] = process.argv.slice(2)
 const paragraphs = readFileSync(file, 'utf8').trim().split('\n\n')
 const machine = paragraphs.pop().replaceAll(/^/gm, '> ')
-const page = readFileSync(PAGE, 'utf8')
+const whole = readFileSync(PAGE, 'utf8')
+const page = paragraphs.length === 1 ? /^## Over NATS\n.*?(?=^## )/ms.exec(whole)[0] : whole
 const tables = page.match(TABLE).length
 if (tables !== paragraphs.length) fail(`${file} has ${paragraphs.length} tables, and the page has ${tables}`)
 
 const filled = page
-  .replace(/^(> .*\n)+/m, () => `${machine}\n`)
+  .replaceAll(/^(> .*\n)+/gm, () => `${machine}\n`)
   .replaceAll(TABLE, (_table, header) => {
     const [names, ...rows] = paragraphs
       .shift()
@@ -33,4 +35,10 @@ const filled = page
       fail(`the table "${names[0]}" has ${names.length} columns, and the page's has ${columns}`)
     return header + rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('')
   })
-writeFileSync(PAGE, await format(filled, { ...(await resolveConfig(PAGE)), filepath: PAGE }))
+writeFileSync(
+  PAGE,
+  await format(
+    whole.replace(page, () => filled),
+    { ...(await resolveConfig(PAGE)), filepath: PAGE },
+  ),
+)

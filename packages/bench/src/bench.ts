@@ -3,14 +3,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import { findNatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
 import type { LocalError } from '@hsmlab/protocol/local'
-import type { Figures, HandshakeRate } from './figures.ts'
+import { type BenchNats, startBenchNats } from './bench-nats.ts'
+import type { DistributedFigures, Figures, HandshakeRate } from './figures.ts'
 import { keyInFile, keyOfEngine, keyOfProvider } from './key-places.ts'
 import { loadGenerator } from './load.ts'
 import { fullLoad, measureHalfLoad } from './measure-half-load.ts'
 import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
+import { measureDistributed } from './measure-distributed.ts'
 import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
@@ -34,8 +35,7 @@ export type BenchOptions = Readonly<{
   /** Measure fewer rows, each once. */
   quick: boolean
   /** Use these NATS servers instead of a new one. */
-  nats: ReadonlyArray<string>
-  natsMonitors: ReadonlyArray<string>
+  nats?: BenchNats | undefined
 }>
 
 type Say = (text: string) => void
@@ -54,30 +54,24 @@ const MANY_KEYS: ReadonlyArray<ClusterSize> = [
   { keys: 16_666, records: 200_000 },
 ]
 
-type NatsAddresses = Readonly<{ servers: ReadonlyArray<string>; monitors: ReadonlyArray<string> }>
+const NO_NATS = 'No nats-server (2.10.23 or newer) is installed, and --nats names none'
+/** The ratios over NATS change from second to second, so they take more and shorter rounds. */
+const DISTRIBUTED_ROUNDS = 7
 
-const natsAddresses = async (
-  { nats, natsMonitors }: BenchOptions,
-  closers: Closers,
-  say: Say,
-): Promise<NatsAddresses | undefined> => {
-  if (nats.length > 0) return { servers: nats, monitors: natsMonitors }
-  const binary = findNatsServer()
-  if (binary === undefined) {
-    say('No nats-server (2.10.23 or newer) is installed, and --nats names none: nothing is measured over NATS.\n')
-    return undefined
+const stopper =
+  (closers: Closers) =>
+  <A extends Stoppable | undefined>(target: A): A => {
+    if (target !== undefined) closers.push(() => target.stop())
+    return target
   }
-  const server = await startNatsServer({ binary })
-  closers.push(() => server.stop())
-  return { servers: [server.url], monitors: [server.monitor] }
-}
 
-const overNats = async (folder: string, addresses: NatsAddresses | undefined): Promise<Product | undefined> => {
-  if (addresses === undefined) return undefined
-  const { servers, monitors } = addresses
-  const words = [...servers.flatMap((url) => ['--nats', url]), ...monitors.flatMap((url) => ['--nats-monitor', url])]
-  return startProduct(join(folder, 'nats'), words)
-}
+const overNats = (folder: string, { words, variables }: BenchNats): Promise<Product> =>
+  startProduct(join(folder, 'nats'), words, variables)
+
+const distributedRounds = ({ seconds, quick }: BenchOptions) => ({
+  rounds: quick ? 1 : DISTRIBUTED_ROUNDS,
+  millis: seconds * 500,
+})
 
 const handshakesOf = async (
   folder: string,
@@ -107,10 +101,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const { seconds, quick } = options
   const times = (count: number): number => (quick ? 1 : count)
   const machine = watchMachine()
-  const stopAtEnd = <A extends Stoppable | undefined>(target: A): A => {
-    if (target !== undefined) closers.push(() => target.stop())
-    return target
-  }
+  const stopAtEnd = stopper(closers)
   const load = await loadGenerator(folder)
 
   say('start to ready …\n')
@@ -118,13 +109,19 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const embedded = stopAtEnd(product)
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
   if (softHsm === undefined) say('SoftHSM2 or p11-kit is not installed: nothing to compare with.\n')
-  const addresses = await natsAddresses(options, closers, say)
-  const nats = stopAtEnd(await overNats(folder, addresses))
+  const servers = options.nats ?? stopAtEnd(await startBenchNats())
+  if (servers === undefined) say(`${NO_NATS}: nothing is measured over NATS.\n`)
+  const nats = servers && stopAtEnd(await overNats(folder, servers))
   const rounds = { rounds: times(ROUNDS), millis: seconds * 1000, rows: quick ? QUICK_ROWS : ALL_ROWS }
   const module = pkcs11Module()
   const ownModule = module === undefined ? undefined : { ...embedded, module }
   const targets = { embedded, ownModule, softHsm, softHsmInProcess: softHsm?.inProcess, overNats: nats }
   const rates = await measureRates(load, targets, rounds, say)
+  if (nats !== undefined) say('signatures over NATS …\n')
+  const distributed =
+    servers &&
+    nats &&
+    (await measureDistributed(load, { embedded, overNats: nats }, servers, distributedRounds(options)))
   await nats?.stop()
   const full = fullLoad(rates)
   if (full !== undefined) say('half load …\n')
@@ -157,9 +154,8 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const story = await measureStory(join(folder, 'story'), quick ? STORY_EVENTS / 10 : STORY_EVENTS)
   say('a cluster full of keys …\n')
   const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)
-  if (addresses !== undefined) say('events that are published …\n')
-  const publish =
-    addresses === undefined ? undefined : await measurePublish(addresses.servers, addresses.monitors, rounds.millis)
+  if (servers !== undefined) say('events that are published …\n')
+  const publish = servers && (await measurePublish(servers.access, rounds.millis))
   say('a cluster of many HSMs …\n')
   const largeCluster = await measureLargeCluster(load, join(folder, 'large'), rounds.millis)
   say('saved states and chaos explore …\n')
@@ -170,6 +166,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     rounds: roundsRun,
     secondsEach: seconds,
     rates,
+    ...(distributed === undefined ? {} : { distributed }),
     ...(halfLoad === undefined ? {} : { halfLoad }),
     ...(network === undefined ? {} : { network }),
     handshakes,
@@ -190,13 +187,13 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   }
 }
 
-/** Measures a new product in a temporary folder. */
-export const bench = async (options: BenchOptions, say: Say): Promise<E.Either<LocalError, Figures>> => {
+const inFolder = async <A>(
+  work: (folder: string, closers: Closers) => Promise<A>,
+): Promise<E.Either<LocalError, A>> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-bench-'))
   const closers: Closers = []
   try {
-    const figures = await measure(options, folder, closers, say)
-    return E.right(figures)
+    return E.right(await work(folder, closers))
   } catch (error) {
     if (error instanceof BenchFailure) return E.left({ code: 'BenchFailed', message: error.message })
     throw error
@@ -205,3 +202,24 @@ export const bench = async (options: BenchOptions, say: Say): Promise<E.Either<L
     await rm(folder, { recursive: true, force: true })
   }
 }
+
+/** Measures a new product in a temporary folder. */
+export const bench = (options: BenchOptions, say: Say): Promise<E.Either<LocalError, Figures>> =>
+  inFolder((folder, closers) => measure(options, folder, closers, say))
+
+/** Measures only how a new product over NATS compares with an embedded one. */
+export const benchDistributed = (options: BenchOptions, say: Say): Promise<E.Either<LocalError, DistributedFigures>> =>
+  inFolder(async (folder, closers) => {
+    const machine = watchMachine()
+    const stopAtEnd = stopper(closers)
+    const servers = options.nats ?? stopAtEnd(await startBenchNats())
+    if (servers === undefined) throw new BenchFailure(`${NO_NATS}.`)
+    const load = await loadGenerator(folder)
+    const embedded = stopAtEnd(await startProduct(join(folder, 'embedded')))
+    const nats = stopAtEnd(await overNats(folder, servers))
+    for (const product of [embedded, nats]) await load.makeKeys(product)
+    say('signatures over NATS …\n')
+    const rounds = distributedRounds(options)
+    const distributed = await measureDistributed(load, { embedded, overNats: nats }, servers, rounds)
+    return { machine: machine(), rounds: rounds.rounds, secondsEach: rounds.millis / 1000, distributed }
+  })

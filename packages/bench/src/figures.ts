@@ -118,6 +118,35 @@ export type ManyKeys = Readonly<{
   residentBytes: number
 }>
 
+/** Of the embedded product, and of the processes over NATS. `hsmNodes`: all three together. 0: not known. */
+export type ProcessorTimes = Readonly<{ embedded: number; proxy: number; server: number; hsmNodes: number }>
+
+/** What goes on without load. The frames between clients and three HSMs are nearly all heartbeats. */
+export type Upkeep = Readonly<{ framesPerSecond: number; processorMicrosPerSecond: ProcessorTimes }>
+
+/** P-256 signatures over NATS, after a warm-up. Ratios are medians of each round's ratio. `processorMicros`: of one signature. */
+export type Distributed = Readonly<{
+  /** Median latencies. `bareMicros`: a NATS request to another process. `ratio`: over NATS to the sum of the other two. */
+  oneThread: Readonly<{
+    bareMicros: number
+    embeddedMicros: number
+    overNatsMicros: number
+    ratio: number
+    processorMicros: ProcessorTimes
+  }>
+  /** `ratio`: over NATS to embedded. */
+  eightThreads: Readonly<{
+    embeddedPerSecond: number
+    overNatsPerSecond: number
+    ratio: number
+    processorMicros: ProcessorTimes
+  }>
+  failed: number
+  /** One program is logged in, and signs once a second. */
+  withProgram: Upkeep
+  idle: Upkeep
+}>
+
 /** Events per second that the feed acknowledged: with one event in a message, and with `runEvents`. */
 export type PublishRate = Readonly<{ single: number; inRuns: number; runEvents: number }>
 
@@ -150,11 +179,19 @@ export type Machine = Readonly<{
 /** The figures for the loss of zones on a running product. */
 export type RunningFigures = Readonly<{ machine: Machine; zoneLoss: ZoneLoss; zoneCut: ZoneLoss }>
 
+export type DistributedFigures = Readonly<{
+  machine: Machine
+  rounds: number
+  secondsEach: number
+  distributed: Distributed
+}>
+
 export type Figures = Readonly<{
   machine: Machine
   rounds: number
   secondsEach: number
   rates: ReadonlyArray<Rate>
+  distributed?: Distributed
   halfLoad?: HalfLoad
   network?: NetworkCost
   /** Empty when nginx or OpenSSL's engine for PKCS#11 is not installed. */

@@ -1,5 +1,6 @@
-export { bench } from './bench.ts'
+export { bench, benchDistributed } from './bench.ts'
 export { benchRunning } from './bench-running.ts'
 export * from './figures.ts'
 export { NAMES } from './load.ts'
 export { TLS_KEYS, type TlsKey } from './nginx.ts'
+export type { BenchNats } from './bench-nats.ts'

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure, natsBus } from '@hsmlab/adapter-nats'
 import { type Logger, subject } from '@hsmlab/ports'
+import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { PublishRate } from './figures.ts'
 import { BenchFailure } from './run-tool.ts'
 
@@ -12,13 +13,8 @@ const STREAM = subject('log.cluster-benchmarking.us-east-1a.hsm-benchmarking')
 export const quiet: Logger = { log: () => undefined, with: () => quiet }
 
 /** Measures the events per second that a NATS server with `sync_interval: always` accepts, by events per message. */
-export const measurePublish = async (
-  servers: ReadonlyArray<string>,
-  monitors: ReadonlyArray<string>,
-  millis: number,
-): Promise<PublishRate> => {
-  const options = { servers, name: 'hsmlab bench', logger: quiet, namespace: `bench-${Date.now()}` }
-  const bus = await natsBus(monitors.length > 0 ? { ...options, monitors } : options)()
+export const measurePublish = async (access: NatsAccess, millis: number): Promise<PublishRate> => {
+  const bus = await natsBus({ ...access, name: 'hsmlab bench', logger: quiet, namespace: `bench-${Date.now()}` })()
   if (E.isLeft(bus)) throw new BenchFailure(describeStartFailure(bus.left))
   let from = 0
   const rateOf = async (events: number): Promise<number> => {

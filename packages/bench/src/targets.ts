@@ -18,6 +18,7 @@ const SOFTHSM_PIN = '1234'
 /** The measured product, in its own process. */
 export type Product = Target &
   Readonly<{
+    pid: number
     socket: string
     data: string
     /** Address of the AWS API. */
@@ -29,16 +30,24 @@ export type Product = Target &
   }>
 
 /** Starts the product on `data`. `readyMillis` counts from the start of its process. */
-export const startProduct = async (data: string, more: ReadonlyArray<string> = []): Promise<Product> => {
+export const startProduct = async (
+  data: string,
+  more: ReadonlyArray<string> = [],
+  variables: Readonly<Record<string, string>> = {},
+): Promise<Product> => {
   const begun = performance.now()
   const words = [HSMLAB, 'up', '--json', '--data', data, '--port', '0', ...more]
-  const { child, output } = await startServer(process.execPath, words, MEMORY_ENVIRONMENT, (text) =>
-    text.endsWith('}\n'),
+  const { child, output } = await startServer(
+    process.execPath,
+    words,
+    { ...MEMORY_ENVIRONMENT, ...variables },
+    (text) => text.endsWith('}\n'),
   )
   const readyMillis = performance.now() - begun
   const { pkcs11Socket, endpoint } = JSON.parse(output) as { pkcs11Socket: string; endpoint: string }
   const { username, password } = READY_MADE.cryptoUser
   return {
+    pid: child.pid ?? 0,
     socket: pkcs11Socket,
     pin: `${username}:${password}`,
     data,

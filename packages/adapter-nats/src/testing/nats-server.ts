@@ -14,6 +14,7 @@ export type NatsServer = Readonly<{
   monitor: string
   /** Where its configuration and its store lie. */
   folder: string
+  pid: () => number | undefined
   /** kill -9 */
   kill: () => Promise<void>
   /** Kills it if it runs, and starts it on its ports and its files, with other settings where some are given. */
@@ -102,6 +103,7 @@ export const launchNatsServer = async (options: NatsServerOptions): Promise<Nats
     url: `nats://127.0.0.1:${ports.client}`,
     monitor: `${options.isMonitorSecure === true ? 'https' : 'http'}://127.0.0.1:${ports.monitor}`,
     folder,
+    pid: () => child.pid,
     kill: () => end(child),
     restart: async (changes) => {
       await end(child)

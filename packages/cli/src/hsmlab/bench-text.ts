@@ -1,6 +1,10 @@
 import { textTable } from '../shared/table.ts'
 import {
+  type Distributed,
+  type DistributedFigures,
   type Figures,
+  type ProcessorTimes,
+  type Upkeep,
   type DatabaseRate,
   type HalfLoad,
   type HandshakeRate,
@@ -159,6 +163,38 @@ const machineText = ({ cores, processor, node, loadBefore, stolen }: Machine): s
 export const runningFiguresText = (figures: RunningFigures): string =>
   [textTable(lossRows(figures)), '', machineText(figures.machine)].join('\n')
 
+const processorText = ({ proxy, server, hsmNodes }: ProcessorTimes, text: (micros: number) => string): string =>
+  `proxy ${text(proxy)}, NATS server ${server === 0 ? '-' : text(server)}, HSM nodes ${text(hsmNodes)}`
+
+const microsText = (micros: number): string => `${whole(micros)} µs`
+
+const signatureCost = (times: ProcessorTimes): string =>
+  `${processorText(times, microsText)}; embedded ${microsText(times.embedded)}`
+
+const upkeepText = ({ framesPerSecond, processorMicrosPerSecond: times }: Upkeep): string =>
+  `${whole(framesPerSecond)} frames/s; of a core: ${processorText(times, (micros) => `${(micros / 10_000).toFixed(1)} %`)}`
+
+const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withProgram, idle }: Distributed): string =>
+  textTable([
+    ['OVER NATS', 'FIGURE'],
+    ['A bare NATS request and reply', `p50 ${microsText(one.bareMicros)}`],
+    ['P-256 from 1 thread', `p50 ${microsText(one.overNatsMicros)}, embedded ${microsText(one.embeddedMicros)}`],
+    ['Its ratio to bare request plus embedded', `${one.ratio.toFixed(2)}; the aim is at most 1.5`],
+    [
+      'P-256 from 8 threads',
+      `${whole(eight.overNatsPerSecond)}/s, embedded ${whole(eight.embeddedPerSecond)}/s; ${failed} failed`,
+    ],
+    ['Its ratio to embedded', `${eight.ratio.toFixed(2)}; the aim is at least 0.5`],
+    ['Processor time of a signature, 1 thread', signatureCost(one.processorMicros)],
+    ['Processor time of a signature, 8 threads', signatureCost(eight.processorMicros)],
+    ['No program is connected', upkeepText(idle)],
+    ['A program signs once a second', upkeepText(withProgram)],
+  ])
+
+/** The figures over NATS, as text. */
+export const distributedFiguresText = ({ distributed, machine, rounds, secondsEach }: DistributedFigures): string =>
+  [distributedTable(distributed), '', `${machineText(machine)} Medians of ${rounds} × ${secondsEach} s.`].join('\n')
+
 const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): ReadonlyArray<string> => {
   const one = rates.find(({ operation, workers }) => operation === 'ecdsa' && workers === 1)?.ownModule?.p50Micros
   const share = one === undefined ? '' : `, ${((100 * useMicros) / one).toFixed(2)} % of a P-256 signature`
@@ -173,6 +209,10 @@ export const figuresText = (figures: Figures): string => {
   const { machine, rounds, secondsEach, rates, readyMillis, ownProgram, replay, story, publish } = figures
   const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
     figures
+  const storyRow = [
+    `A key's story among ${whole(story.events)} events`,
+    `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
+  ]
   const others = [
     halfLoadRow(halfLoad),
     networkRow(network),
@@ -194,11 +234,6 @@ export const figuresText = (figures: Figures): string => {
       'Replay with every integrity check',
       `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
     ],
-    [
-      `A key's story among ${whole(story.events)} events`,
-      `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
-    ],
-    countingRow(figures),
     ['Resident memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
       ? []
@@ -214,6 +249,9 @@ export const figuresText = (figures: Figures): string => {
     textTable([HEADER, ...rates.map(row)]),
     '',
     textTable([['MEASURE', 'FIGURE'], ...others]),
+    '',
+    ...(figures.distributed === undefined ? [] : [distributedTable(figures.distributed), '']),
+    textTable([['AUDIT', 'FIGURE'], storyRow, countingRow(figures)]),
     '',
     textTable([KMS_HEADER, ...kms.map(kmsRow)]),
     '',

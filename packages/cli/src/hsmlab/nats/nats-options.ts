@@ -67,8 +67,3 @@ export const natsWords = (options: NatsOptions): ReadonlyArray<string> =>
     const value = options[option.attributeName() as keyof NatsOptions] ?? []
     return value === true ? [option.long ?? ''] : [value].flat().map((each) => `${option.long ?? ''}=${each}`)
   })
-
-/** For a product on NATS servers that hsmlab has started: the user's credentials are not meant for them. */
-export const NO_NATS_CREDENTIALS: Readonly<Record<string, string>> = Object.fromEntries(
-  ['CA', 'CERT', 'KEY', 'CREDS', 'NKEY', 'USER', 'PASSWORD', 'TOKEN'].map((name) => [`HSMLAB_NATS_${name}`, '']),
-)

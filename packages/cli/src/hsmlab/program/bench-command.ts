@@ -1,24 +1,31 @@
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { told } from '../outcome.ts'
-import { commandUnder, type Common, type Context, urlArgument, wholeNumber } from './context.ts'
+import { hideLogins } from '../nats/nats-address.ts'
+import { type NatsOptions, natsOptions, natsWords } from '../nats/nats-options.ts'
+import { type Problem, told } from '../outcome.ts'
+import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 
 type Bench = Common &
+  NatsOptions &
   Readonly<{
     seconds?: number
     quick?: true
     running?: true
     docker?: true
-    nats: ReadonlyArray<string>
-    natsMonitor: ReadonlyArray<string>
+    distributed?: true
+    echo?: string
   }>
 
 const SECONDS_DEFAULT = 2
 const SECONDS_QUICK = 1
 
 /** `bench`. */
-export const addBenchCommand = (program: Command, { tell, data, io }: Context): void => {
-  commandUnder(program, 'bench', 'Measure a new instance: signatures, replay, start, memory, loss of a zone')
+export const addBenchCommand = (program: Command, { tell, print, data, io }: Context): void => {
+  const command = commandUnder(
+    program,
+    'bench',
+    'Measure a new instance: signatures, replay, start, memory, loss of a zone',
+  )
     .option(
       '--seconds <N>',
       `duration of each measurement [${SECONDS_DEFAULT}, with --quick ${SECONDS_QUICK}]`,
@@ -27,35 +34,36 @@ export const addBenchCommand = (program: Command, { tell, data, io }: Context): 
     .option('--quick', 'fewer figures, each measured once')
     .option('--running', 'measure only the loss of a zone, on the running product')
     .option('--docker', 'the same for a product in containers; docker stops the zones')
-    .option(
-      '--nats <URL>',
-      'use this NATS server instead of a new one; repeat for each server',
-      urlArgument(['nats:', 'tls:']),
-      [],
-    )
-    .option(
-      '--nats-monitor <URL>',
-      'monitoring address of a NATS server [its port 8222]; repeat for each server',
-      urlArgument(['http:', 'https:']),
-      [],
-    )
-    .action(async (options: Bench) => {
-      // Loaded only here, like the product in `up`.
-      const [{ bench, benchRunning }, { figuresText, runningFiguresText }] = await Promise.all([
-        import('@hsmlab/bench'),
-        import('../bench-text.ts'),
-      ])
-      const { quick = false, running = false, docker = false, nats, natsMonitor } = options
-      const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
-      const say = (text: string): void => void io.errors.write(text)
-      if (running || docker) {
-        const figures = await benchRunning({ dataDirectory: data(options), docker, quick }, say)
-        return tell(
-          E.isLeft(figures) ? figures : E.right(told(figures.right, runningFiguresText(figures.right))),
-          options,
-        )
-      }
-      const figures = await bench({ seconds, quick, nats, natsMonitors: natsMonitor }, say)
-      tell(E.isLeft(figures) ? figures : E.right(told(figures.right, figuresText(figures.right))), options)
-    })
+    .option('--distributed', 'measure only signatures over NATS, beside embedded ones and a bare NATS request')
+    .addOption(new Option('--echo <SUBJECT>', 'answer the bare requests of another hsmlab bench').hideHelp())
+  for (const option of natsOptions('use this NATS server instead of a new one')) command.addOption(option)
+  command.action(async (options: Bench) => {
+    // Loaded only here, like the product in `up`.
+    const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
+      import('@hsmlab/bench'),
+      import('../bench-text.ts'),
+      import('../nats/read-nats-access.ts'),
+    ])
+    const { quick = false, running = false, docker = false } = options
+    const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
+    const say = (text: string): void => void io.errors.write(text)
+    const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
+      tell(E.isLeft(figures) ? figures : E.right(told(figures.right, text(figures.right))), options)
+    if (running || docker)
+      return show(await benchRunning({ dataDirectory: data(options), docker, quick }, say), texts.runningFiguresText)
+    const access = await readNatsAccess(options, io.environment, [])
+    if (E.isLeft(access)) return tell(access, options)
+    if (options.echo !== undefined && access.right !== undefined) {
+      const { bareClient } = await import('@hsmlab/adapter-nats/testing')
+      await (await bareClient(access.right)).echo(options.echo)
+      return print('ready\n')
+    }
+    const nats = access.right && {
+      access: access.right,
+      ...hideLogins(natsWords(options), [...options.nats, ...options.natsMonitor]),
+    }
+    if (options.distributed === true)
+      return show(await benchDistributed({ seconds, quick, nats }, say), texts.distributedFiguresText)
+    show(await bench({ seconds, quick, nats }, say), texts.figuresText)
+  })
 }

@@ -124,19 +124,6 @@ export const textArgument =
     throw new InvalidArgumentError(expected)
   }
 
-/** Collects the addresses of a repeated option. One value may hold several, separated by commas. */
-export const urlArgument =
-  (protocols: ReadonlyArray<string>) =>
-  (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
-    const urls = text
-      .split(',')
-      .map((each) => each.trim())
-      .filter((each) => each !== '')
-    const isOne = (url: string): boolean => URL.canParse(url) && protocols.includes(new URL(url).protocol)
-    if (urls.length > 0 && urls.every(isOne)) return [...before, ...urls]
-    throw new InvalidArgumentError(`An address that begins with ${protocols.map((each) => `${each}//`).join(' or ')}.`)
-  }
-
 export const hsmIdArgument = (text: string): HsmId => {
   const hsmId = HsmIdCodec.decode(text)
   if (E.isRight(hsmId)) return hsmId.right

@@ -2,11 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import { findAbove, lastWill } from '@hsmlab/adapter-node/local'
 import { type Product, type Scenario, wantsStrict } from '@hsmlab/scenario'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
-import { NO_NATS_CREDENTIALS } from '../nats/nats-options.ts'
 import type { Problem } from '../outcome.ts'
 import { type NatsServers, startNatsServers } from './nats-servers.ts'
 
@@ -30,7 +30,7 @@ const onProduct = async <A>(
     const started = await startDetached(
       folder,
       [...words, '--data', folder, '--port', '0'],
-      nats && NO_NATS_CREDENTIALS,
+      nats && withoutNatsCredentials(),
     )
     return E.isLeft(started) ? started : await use(folder, nats?.around ?? ((product) => product))
   } finally {
