@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import { type Duplex, Readable } from 'node:stream'
+import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import { joinBytes, type Tagged } from '@hsmlab/event-sourcing'
@@ -16,6 +16,7 @@ import {
 } from '@hsmlab/ports'
 import type { TlsIdentity } from '../local/tls-server.ts'
 import { acceptTls } from './accept-tls.ts'
+import { serveTunnel, type Tunnels } from './tunnel.ts'
 
 export type HttpUnavailable = Tagged<'HttpUnavailable', { host: string; port: number; cause: unknown }>
 
@@ -33,6 +34,8 @@ export type HttpOptions = Readonly<{
   requestMillisMax?: number
   /** Given: the port speaks TLS as well as plain HTTP. It is called once, at the first handshake. */
   tls?: (() => TlsIdentity) | undefined
+  /** Left out: `CONNECT` is refused. It needs `tls`, which ends its connections when the server closes. */
+  tunnels?: Tunnels | undefined
 }>
 
 export type HttpServer = Readonly<{
@@ -170,14 +173,6 @@ const giveUp = (logger: Logger, outgoing: ServerResponse, cause: unknown): void 
   outgoing.end(FAILED)
 }
 
-/** Node would close the connection without an answer. */
-const refuseTunnel = (_: IncomingMessage, socket: Duplex): void => {
-  socket.on('error', () => socket.destroy())
-  socket.end('HTTP/1.1 405 hsmlab is not a proxy\r\nContent-Length: 0\r\nConnection: close\r\n\r\n', () =>
-    socket.destroy(),
-  )
-}
-
 /** Requests that are being answered. */
 type Answers = Map<IncomingMessage, Promise<void>>
 
@@ -257,7 +252,7 @@ export const serveHttp = (
       const server = createServer(times, serve(false))
       // A client that asks before it sends too much need not send it.
       server.on('checkContinue', serve(true))
-      server.on('connect', refuseTunnel)
+      server.on('connect', serveTunnel(options.tunnels))
       const endOthers = options.tls && acceptTls(server, options.tls, millisMax)
       const port = await listening(server, options)
       return { url: urlOf(options.host, port), port, close: () => closed(server, underWay, endOthers) }

@@ -2,6 +2,7 @@ export { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstan
 export { connectControl, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
 export { isLoopback } from '../http/peers.ts'
 export { NOT_RUNNING } from '../remote/connect-failure.ts'
+export { withStandInFolder } from '../remote/stand-in-folder.ts'
 export { pinOf } from '../remote/pin.ts'
 export {
   addressText,

@@ -1,6 +1,13 @@
 import * as t from 'io-ts'
 import { joinBytes, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import { type Clock, type HttpHandler, type HttpIncoming, type HttpResponse, readWhole } from '@hsmlab/ports'
+import {
+  type Clock,
+  type HttpHandler,
+  type HttpHead,
+  type HttpIncoming,
+  type HttpResponse,
+  readWhole,
+} from '@hsmlab/ports'
 import {
   CA_PATH,
   CALL_PATH,
@@ -32,6 +39,8 @@ export type ConsolePart = Readonly<{
 }>
 
 export type Console = Readonly<{
+  /** The HTTP status for a request that may not control the product. `undefined`: it may. */
+  refusal: (head: HttpHead) => number | undefined
   handler: HttpHandler<HttpIncoming>
   /** Ends the answers that go on for as long as somebody reads them. */
   close: () => void
@@ -134,6 +143,7 @@ export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file 
   }
 
   return {
+    refusal: (head) => (refuseStranger(head, peerAt) ?? refuseWithoutToken(head, token))?.status,
     handler: async (incoming) => {
       if (incoming.path.startsWith('/v1/')) return api(incoming)
       const response = await route(incoming)

@@ -16,6 +16,7 @@ import { historyReader } from './history-reader.ts'
 import { holdWrites } from './hold-writes.ts'
 import { scenarioRunner } from './scenario-runner.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
+import { tunnelTargets } from './tunnel-targets.ts'
 
 export type OperatorServerPart = Readonly<{
   engine: Pick<Primitives, 'sha256'>
@@ -31,6 +32,8 @@ export type OperatorServerPart = Readonly<{
   console?: ConsolePort | undefined
   /** Where the control socket is, as this process sees it. */
   controlSocket: string
+  /** The AWS endpoint as this process sees it, where `file` has another address. */
+  endpoint?: string
   /** What people are told: the data folder, and where everything is. */
   dataDirectory: string
   file: InstanceFile
@@ -100,7 +103,8 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     await control.right.close()
   }
   if (part.console !== undefined) {
-    const opened = await serveConsole(part, part.console, handlers)
+    const targets = tunnelTargets(file, part.root, part.endpoint ?? file.endpoint)
+    const opened = await serveConsole({ ...part, targets }, part.console, handlers)
     if (E.isLeft(opened)) {
       await close()
       return opened

@@ -1,13 +1,15 @@
 import { readFile } from 'node:fs/promises'
+import type { NetConnectOpts } from 'node:net'
 import { extname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { isInContainer, peerAt, serveHttp, systemClock } from '@hsmlab/adapter-node'
 import { findAboveIfAny } from '@hsmlab/adapter-node/local'
 import { type ConsoleFile, openConsole } from '@hsmlab/operator'
-import type { Logger } from '@hsmlab/ports'
+import type { HttpHead, Logger } from '@hsmlab/ports'
 import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 import { consoleAccess, type Environment } from './console-access.ts'
+import type { TunnelTargets } from './tunnel-targets.ts'
 
 /**
  * `isChosen`: a person wants this port and no other. Otherwise any free one does where it is taken. `publishedAt`: this process runs in a
@@ -53,7 +55,12 @@ const fileIn =
 
 /** Serves the console, the HTTP API and commands, with TLS and without. `root`: the data folder, which keeps token and CA. */
 export const serveConsole = async (
-  { root, version, logger }: Readonly<{ root: string; version: string; logger: Logger }>,
+  {
+    root,
+    version,
+    logger,
+    targets,
+  }: Readonly<{ root: string; version: string; logger: Logger; targets?: TunnelTargets }>,
   { port, isChosen, publishedAt, host: ownHost = LOOPBACK, environment = process.env }: ConsolePort,
   handlers: LocalHandlers<ControlMethods>,
 ): Promise<E.Either<StartFailure, ServedConsole>> => {
@@ -70,9 +77,13 @@ export const serveConsole = async (
     peerAt: (sourceIp) => peerAt(sourceIp, isContained),
     file: fileIn(findAboveIfAny(import.meta.url, 'packages/cli/dist/bundle/console')),
   })
+  const tunnels = (head: HttpHead): E.Either<number, NetConnectOpts> => {
+    const refused = page.refusal(head)
+    return refused === undefined ? E.fromNullable(404)(targets?.(head.path)) : E.left(refused)
+  }
   const host = publishedAt === undefined ? ownHost : EVERY_ADDRESS
-  let server = await serveHttp(page.handler, { host, port, logger, tls })()
-  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger, tls })()
+  let server = await serveHttp(page.handler, { host, port, logger, tls, tunnels })()
+  if (E.isLeft(server) && !isChosen) server = await serveHttp(page.handler, { host, port: 0, logger, tls, tunnels })()
   if (E.isLeft(server)) {
     return E.left({ _tag: 'ConsoleUnavailable', port, cause: server.left })
   }

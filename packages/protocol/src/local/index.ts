@@ -144,6 +144,14 @@ export {
   type RefusalMethods,
 } from './refusals.ts'
 export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'
-export { CA_PATH, CALL_PATH, HEARTBEAT_MILLIS, isToken, TOKEN_EXPECTED, VERSION_HEADER } from './network-access.ts'
+export {
+  CA_PATH,
+  CALL_PATH,
+  HEARTBEAT_MILLIS,
+  isToken,
+  TOKEN_EXPECTED,
+  type TunnelName,
+  VERSION_HEADER,
+} from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
 export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileFlaw } from './stored-methods.ts'

@@ -14,3 +14,6 @@ export const HEARTBEAT_MILLIS = 3000
 export const isToken = (text: string): boolean => /^[\w.~+/=-]{16,256}$/.test(text)
 
 export const TOKEN_EXPECTED = 'A token has 16 to 256 letters, digits and . _ ~ + / = -'
+
+/** What `CONNECT` reaches at the console's port, with the token: the three sockets of the data folder, and the AWS endpoint. */
+export type TunnelName = 'control' | 'client' | 'pkcs11' | 'aws'

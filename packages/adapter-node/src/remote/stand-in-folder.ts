@@ -1,0 +1,83 @@
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import * as http from 'node:http'
+import * as https from 'node:https'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { LocalError, TunnelName } from '@hsmlab/protocol/local'
+import { joinSockets } from '../http/tunnel.ts'
+import { writeInstanceFile } from '../local/instance.ts'
+import { lastWill } from '../local/last-will.ts'
+import { socketPath, makeSocketFolder } from '../local/socket-path.ts'
+import { remoteAccess, type RemoteAccess, type RemoteProduct } from './remote-product.ts'
+import { type Trust, trustOf } from './trust.ts'
+
+/** A connection that the product refuses is closed, as one to a product that has ended. */
+const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, socket: Socket): void => {
+  const options = { method: 'CONNECT', path: name, headers: { authorization: `Bearer ${token}` }, agent: false }
+  const request =
+    url.protocol === 'https:'
+      ? https.request(url, { ...options, rejectUnauthorized: true, ...trust })
+      : http.request(url, options)
+  socket.on('error', () => socket.destroy())
+  request.on('error', () => socket.destroy())
+  request.on('connect', ({ statusCode }, far, early) => {
+    if (statusCode !== 200 || socket.destroyed) return [far, socket].forEach((each) => each.destroy())
+    far.setNoDelay().unshift(early)
+    joinSockets(socket, far)
+  })
+  request.end()
+}
+
+/**
+ * Gives `use` a temporary data folder whose sockets and AWS endpoint lead to a product on the network, through the port of its
+ * console. So programs on this host need nothing but its URL and token. The folder has no logs.
+ */
+export const withStandInFolder = async <A>(
+  remote: RemoteProduct,
+  region: string,
+  use: (folder: string) => Promise<E.Either<LocalError, A>>,
+): Promise<E.Either<LocalError, A>> => {
+  const access = remoteAccess(remote)
+  if (E.isLeft(access)) return access
+  const trust = await trustOf(access.right.url, remote.ca)
+  if (E.isLeft(trust)) return trust
+  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-remote-'))
+  const will = lastWill('rm -rf "$1"', folder)
+  const closing = new AbortController()
+  const open = new Set<Socket>()
+  const listen = async (name: TunnelName, at: object): Promise<string | AddressInfo | null> => {
+    const server = createServer({ noDelay: true }, (socket) => {
+      open.add(socket.once('close', () => open.delete(socket)))
+      passOn(access.right, trust.right, name, socket)
+    })
+    await once(server.listen({ ...at, signal: closing.signal }), 'listening')
+    return server.address()
+  }
+  const socketOf = async (name: TunnelName): Promise<string> => {
+    const path = socketPath(folder, `${name}.sock`)
+    await makeSocketFolder(path)
+    await listen(name, { path })
+    return path
+  }
+  try {
+    const { port } = (await listen('aws', { host: '127.0.0.1', port: 0 })) as AddressInfo
+    await writeInstanceFile(folder, {
+      version: 1,
+      pid: process.pid,
+      controlSocket: await socketOf('control'),
+      clientSocket: await socketOf('client'),
+      pkcs11Socket: await socketOf('pkcs11'),
+      endpoint: `http://127.0.0.1:${port}`,
+      region,
+    })
+    return await use(folder)
+  } finally {
+    closing.abort()
+    for (const socket of open) socket.destroy()
+    await rm(folder, { recursive: true, force: true })
+    will.revoke()
+  }
+}
