@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, readInstanceFile } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { LocalError } from '@hsmlab/protocol/local'
+import type { Composition } from '@hsmlab/scenario'
 import { byDocker } from './containers.ts'
 import type { RunningFigures } from './figures.ts'
 import { loadGenerator } from './load.ts'
@@ -14,8 +15,8 @@ import { BenchFailure } from './run-tool.ts'
 
 export type BenchRunningOptions = Readonly<{
   dataDirectory: string
-  /** docker stops the zones, instead of faults of the product. */
-  docker: boolean
+  /** Given: docker stops its zones, instead of faults of the product. */
+  composition?: Composition
   /** Measure each zone only once. */
   quick: boolean
 }>
@@ -26,7 +27,7 @@ const LOSSES_QUICK = 3
 const LOOP_MILLIS = 6000
 
 const measure = async (
-  { dataDirectory, docker, quick }: BenchRunningOptions,
+  { dataDirectory, composition, quick }: BenchRunningOptions,
   pkcs11Socket: string,
   folder: string,
   say: (text: string) => void,
@@ -38,7 +39,7 @@ const measure = async (
   const load = await loadGenerator(folder)
   await load.makeKeys(product)
   const lost = (loss: Loss) => {
-    const breaker = docker ? byDocker(loss, data) : byChaos(loss)
+    const breaker = composition === undefined ? byChaos(loss) : byDocker(loss, composition)
     return measureZoneLoss(load, product, breaker, quick ? LOSSES_QUICK : LOSSES, LOOP_MILLIS)
   }
   say('zones die …\n')

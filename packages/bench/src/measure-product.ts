@@ -52,7 +52,7 @@ export type ZoneBreaker = Readonly<{
   giveBack: (zone: AvailabilityZone) => Promise<void>
 }>
 
-const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
+export const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
   loss === 'cut' ? { fault: 'cut', places: [zone] } : { fault: 'kill-az', zone }
 
 /** Uses the faults of the product. */

@@ -1,12 +1,13 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
-import { withPort } from '../file/own-programs.ts'
+import { type Command, PORT, withPort } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { seconds } from '../judge/words.ts'
 import { request } from '../load/request.ts'
 import { OK, type Result } from '../load/samples.ts'
 import { poll } from '../run/clock.ts'
+import type { Containers } from '../run/product.ts'
 import type { Commands } from './commands.ts'
 
 const READY_MILLIS = 30_000
@@ -37,18 +38,48 @@ const listens = async (port: number): Promise<boolean> => {
 const endText = ({ code, why }: Result): string =>
   `the program ended: ${code === OK ? 'exit 0' : code}${why === undefined ? '' : `: ${why}`}`
 
+export type ProgramParts = Readonly<{
+  commands: Commands
+  containers: Containers | undefined
+  /** A URL of the scenario names the program's port. */
+  needsPort: boolean
+  /** Hears when the program ends before it is stopped. */
+  onEnd: (text: string) => void
+  signal: AbortSignal
+}>
+
+type Program = NonNullable<Scenario['program']>
+type Launch = Readonly<{ command: Command; port: number; leave?: () => Promise<void> }>
+
+/** What starts a program, or follows its container. */
+const launchOf = async (
+  { command, service = '', ready }: Program,
+  { containers, needsPort }: ProgramParts,
+): Promise<E.Either<string, Launch>> => {
+  if (command !== undefined) return E.right({ command, port: await freePort() })
+  if (containers === undefined) return E.left(`the program is the container of ${service}. Add --docker`)
+  const container = await containers.program(service, ready?.output !== undefined)
+  if (E.isLeft(container)) return E.left(container.left.message)
+  const { follow, port, leave } = container.right
+  if (port !== undefined || !needsPort) return E.right({ command: follow, port: port ?? 0, leave })
+  await leave()
+  return E.left(
+    `${PORT} needs a published port, and the container of ${service} has none or has ended. Give it ports in the compose file, or see: docker compose logs ${service}`,
+  )
+}
+
 /**
- * Starts the `program` of a scenario with a free port in PORT, and waits until it is ready. `onEnd` hears when it ends before it is
- * stopped. Left: why it did not become ready.
+ * Starts the `program` of a scenario with its port in PORT, and waits until it is ready. Left: why it did not become ready.
  */
 export const startProgram = async (
-  { command, ready = {} }: NonNullable<Scenario['program']>,
-  commands: Commands,
-  onEnd: (text: string) => void,
-  signal: AbortSignal,
+  program: Program,
+  parts: ProgramParts,
 ): Promise<E.Either<string, RunningProgram>> => {
-  const { url, port: fixedPort, output, within = READY_MILLIS } = ready
-  const port = await freePort()
+  const { commands, onEnd, signal } = parts
+  const { url, port: fixedPort, output, within = READY_MILLIS } = program.ready ?? {}
+  const launch = await launchOf(program, parts)
+  if (E.isLeft(launch)) return launch
+  const { command, port, leave } = launch.right
   commands.set('PORT', String(port))
   let lines: ReadonlyArray<string> = []
   let hasSaid = output === undefined
@@ -79,6 +110,7 @@ export const startProgram = async (
   const stop = async (): Promise<void> => {
     isWatched = false
     await started.stop()
+    await leave?.()
   }
   isWatched = end === undefined && lack === undefined
   if (isWatched) return E.right({ port, stop })

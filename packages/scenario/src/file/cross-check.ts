@@ -234,8 +234,10 @@ const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: numb
 
 /** Finds the mistakes between values with which no run can pass. */
 export const crossCheck = (scenario: Scenario): ReadonlyArray<Mistake> => {
-  const { load = [], assertions = [] } = scenario
+  const { program, load = [], assertions = [] } = scenario
+  const isUnclear = program !== undefined && (program.command === undefined) === (program.service === undefined)
   return [
+    ...mistakeIf(isUnclear, ['program'], 'program needs command or service, and not both'),
     ...checkSetup(scenario),
     ...twice(
       ['load'],

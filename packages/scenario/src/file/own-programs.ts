@@ -62,9 +62,15 @@ export const REQUEST = {
 /** How long a command or a request may take unless the scenario says otherwise, in milliseconds. */
 export const TIMEOUT_MILLIS = 60_000
 
-/** A program that runs as long as the load. It is ready when all that `ready` names is so. */
+const SERVICE = /^[\w.-]+$/
+
+const service = written('the name of a service in a compose file', form(SERVICE), (value) =>
+  typeof value === 'string' && SERVICE.test(value) ? value : undefined,
+)
+
+/** A command or a container that runs as long as the load. It is ready when all that `ready` names is so. */
 export const program = object(
   'program',
-  { command },
-  { ready: object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration }) },
+  {},
+  { command, service, ready: object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration }) },
 )

@@ -1,3 +1,4 @@
+import { PORT } from './own-programs.ts'
 import type { LoadClient, Scenario } from './scenario.ts'
 import type { Action } from './steps.ts'
 
@@ -17,13 +18,17 @@ export const runsCommands = (scenario: Scenario): boolean =>
 export const testsOwnProgram = (scenario: Scenario): boolean =>
   runsCommands(scenario) || (scenario.load ?? []).some(isOwnClient)
 
+/** Whether a URL of a scenario names the port of its program. */
+export const usesPort = ({ program, load = [] }: Scenario): boolean =>
+  [program?.ready, ...load].some((each) => each?.url?.includes(PORT) === true)
+
 /** Whether a scenario wants a product that is as strict as AWS. */
 export const wantsStrict = (scenario: Scenario): boolean => scenario.strict ?? testsOwnProgram(scenario)
 
-/** Why a scenario needs a product of its own. `undefined`: it can use any product. */
-export const needsFresh = (scenario: Scenario): string | undefined => {
+/** Why a scenario needs a product of its own. `undefined`: it can use any product. `hasDocker`: docker does its faults. */
+export const needsFresh = (scenario: Scenario, hasDocker = false): string | undefined => {
   const { requires, setup } = scenario
-  if (requires === 'nats') return 'it stops NATS servers, which a running product cannot do'
+  if (requires === 'nats' && !hasDocker) return 'it stops NATS servers, which a running product cannot do'
   if (setup?.product === 'empty') return 'it starts with an empty product'
   if (setup?.options !== undefined) return 'it sets options of the product'
   if (setup?.hsms !== undefined) return 'it sets the number of HSMs'

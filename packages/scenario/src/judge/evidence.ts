@@ -38,7 +38,8 @@ export type Evidence = Readonly<{
   convergedMillis: number | undefined
   replay: Verified
   audit: Verified
-  files: Verified
+  /** `undefined`: the files of the product are out of reach. */
+  files: Verified | undefined
   /** How many passwords this run created. */
   passwords: number
   pidBefore: number

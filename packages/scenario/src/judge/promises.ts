@@ -145,6 +145,7 @@ export const judgePromises = (evidence: Evidence): ReadonlyArray<JudgedPromise> 
   const { replay, audit, files, passwords } = evidence
   const verified = ({ holds, found }: Readonly<{ holds: boolean; found: string }>): Finding =>
     holds ? held(found) : broken(found)
+  const searched = files === undefined ? notChecked("this run cannot read the product's files") : verified(files)
   return [
     {
       id: 'P1',
@@ -161,7 +162,7 @@ export const judgePromises = (evidence: Evidence): ReadonlyArray<JudgedPromise> 
     {
       id: 'P5',
       text: 'No secret in the clear outside the HSM',
-      ...(passwords === 0 ? notChecked('this run created no password to search for') : verified(files)),
+      ...(passwords === 0 ? notChecked('this run created no password to search for') : searched),
     },
     { id: 'P6', text: 'The audit log is complete; every alteration is found', ...verified(audit) },
     {

@@ -44,12 +44,17 @@ const setHsmCount = async (product: Product, wanted: number): Answer<unknown> =>
 /** Gives the product the HSMs and settings of a scenario. Left also when a product that ran already does not suit it. */
 export const prepareProduct = async (scenario: Scenario, product: Product, isFresh: boolean): Answer<unknown> => {
   const { name, setup } = scenario
-  const fresh = isFresh ? undefined : needsFresh(scenario)
-  if (fresh !== undefined) return notRun(`${name} needs a product of its own, because ${fresh}. Add --fresh`)
+  const hasDocker = product.containers !== undefined
+  const fresh = isFresh ? undefined : needsFresh(scenario, hasDocker)
+  if (fresh !== undefined) {
+    const cure = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
+    return notRun(`${name} needs a product of its own, because ${fresh}. ${cure}`)
+  }
   if (wantsStrict(scenario) && (await statusOf(product))?.strict !== true) {
-    return notRun(
-      `${name} is a strict run, and the running product is more lenient than AWS. Start it with: hsmlab up --strict, or add --fresh or --no-strict`,
-    )
+    const cure = hasDocker
+      ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
+      : 'hsmlab up --strict, or add --fresh or --no-strict'
+    return notRun(`${name} is a strict run, and the running product is more lenient than AWS. Start it with: ${cure}`)
   }
   const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(product, setup.hsms)
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? product.setKeyAvailabilityCheck(false) : set

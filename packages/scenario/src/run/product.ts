@@ -21,6 +21,23 @@ export type HsmContent = Readonly<{
 /** The result of a check, with its reason. */
 export type Verified = Readonly<{ holds: boolean; found: string }>
 
+/** The user's container, while it is the program of a run. */
+export type ProgramContainer = Readonly<{
+  /** A line for the shell that prints its output, and ends as it does. */
+  follow: string
+  /** The port that the host has published for it. */
+  port: number | undefined
+  /** Stops it, unless it ran before. */
+  leave: () => Promise<void>
+}>
+
+/** The containers of a product whose faults are done by docker. */
+export interface Containers {
+  readonly untilHealthy: () => Answer<void>
+  /** Starts the container of a compose service, unless it runs. `wantsPast`: `follow` prints its earlier output too. */
+  readonly program: (service: string, wantsPast: boolean) => Answer<ProgramContainer>
+}
+
 /** The running product. Scenarios use the same sockets and AWS API as people do. */
 export interface Product {
   readonly pkcs11Socket: string
@@ -56,6 +73,7 @@ export interface Product {
   readonly inventory: () => Answer<Inventory>
   readonly verifyReplay: () => Promise<Verified>
   readonly verifyAudit: () => Promise<Verified>
-  /** Checks that none of the texts is in a file of the product. */
-  readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<Verified>
+  /** Checks that none of the texts is in a file of the product. `undefined`: its files are out of reach. */
+  readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<Verified | undefined>
+  readonly containers?: Containers
 }

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { commands as commandsOf } from '../command/commands.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { isOwnClient } from '../file/uses.ts'
+import { isOwnClient, usesPort } from '../file/uses.ts'
 import type { Evidence } from '../judge/evidence.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
@@ -95,6 +95,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     ended: loadEnd.signal,
   }
   const { setup, duration, load = [] } = scenario
+  const { containers } = product
   const isEmpty = setup?.product === 'empty'
 
   phase('steady state')
@@ -119,7 +120,13 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   if (E.isLeft(made)) return stopAll(made)
   if (scenario.program !== undefined) {
     const onEnd = (text: string): void => tell({ at: clock.now(), kind: 'problem', text, isUnexpected: true })
-    const started = await startProgram(scenario.program, commands, onEnd, signal)
+    const started = await startProgram(scenario.program, {
+      commands,
+      containers,
+      needsPort: usesPort(scenario),
+      onEnd,
+      signal,
+    })
     if (E.isLeft(started)) return stopAll(notRun(started.left))
     program = started.right
   }
@@ -162,6 +169,8 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   await watching.done
 
   phase('promises')
+  const healthy = await containers?.untilHealthy()
+  if (healthy !== undefined && E.isLeft(healthy)) return healthy
   const contents = await product.contents()
   if (E.isLeft(contents)) return contents
   const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true

@@ -27,6 +27,8 @@ for (const [lines, message] of [
   ['setup: { keys: [{ name: k }] }\nload: [{ name: s, kind: sign-rsa, key: k }]', /key of type ec/],
   ['timeline: [{ at: 1s, do: sign, key: k }, { at: 2s, do: create-key, key: k }]', /k is made later/],
   ['timeline: [{ at: 1s, fault: kill-hsm, hsm: creator of k }, { at: 2s, do: create-key, key: k }]', /made later/],
+  ['program: { ready: { port: 80 } }', /needs command or service/],
+  ['program: { command: sh, service: mine }', /not both/],
   ['load: [{ name: s, kind: command }]', /needs command/],
   ['load: [{ name: s, kind: command, command: [] }]', /a line for the shell/],
   ['load: [{ name: s, kind: command, command: ls, sessions: 2 }]', /has no sessions/],

@@ -20,7 +20,7 @@ const SECONDS_DEFAULT = 2
 const SECONDS_QUICK = 1
 
 /** `bench`. */
-export const addBenchCommand = (program: Command, { tell, print, data, io }: Context): void => {
+export const addBenchCommand = (program: Command, { tell, print, data, dataHere, io }: Context): void => {
   const command = commandUnder(
     program,
     'bench',
@@ -49,8 +49,12 @@ export const addBenchCommand = (program: Command, { tell, print, data, io }: Con
     const say = (text: string): void => void io.errors.write(text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
       tell(E.isLeft(figures) ? figures : E.right(told(figures.right, text(figures.right))), options)
-    if (running || docker)
-      return show(await benchRunning({ dataDirectory: data(options), docker, quick }, say), texts.runningFiguresText)
+    if (docker) {
+      const { benchComposition } = await import('../bench-composition.ts')
+      const chosen = { data: dataHere(options), isDataNamed: options.data !== undefined, environment: io.environment }
+      return show(await benchComposition({ ...chosen, quick }, say), texts.runningFiguresText)
+    }
+    if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, say), texts.runningFiguresText)
     const access = await readNatsAccess(options, io.environment, [])
     if (E.isLeft(access)) return tell(access, options)
     if (options.echo !== undefined && access.right !== undefined) {

@@ -1,11 +1,13 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import { isRemote } from '@hsmlab/adapter-node/local'
 import { told } from '../outcome.ts'
 import { commandUnder, type Common, type Context, durationArgument, modeOption, wholeNumber } from './context.ts'
 
 type Run = Common &
   Readonly<{
     fresh?: true
+    docker?: true
     strict?: boolean
     timeout?: number
     from?: string
@@ -27,10 +29,12 @@ const RUN_HELP = `
 A COMMAND takes the place of the scenario's clients, and runs again and again:
   hsmlab chaos run az-outage -- python3 sign.py
 
+With --docker, the scenario's program may be your container: program: { service: NAME }
+
 Exit codes: 0 passed, 1 an assertion or a promise is broken, 2 a scenario could not run`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (chaos: Command, { tell, data, io, words }: Context): void => {
+export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, io, words }: Context): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../scenario/files.ts')
     tell(await shippedScenarios(), options)
@@ -53,7 +57,13 @@ export const addScenarioCommands = (chaos: Command, { tell, data, io, words }: C
     .usage('[options] <SCENARIO...> [-- COMMAND...]')
     .option(
       '--fresh',
-      'start a new product for each scenario, and remove it afterwards [for commands, unless --data is given]',
+      'start a new product for each scenario, and remove it afterwards [for commands, unless --data or HSMLAB_URL is given]',
+    )
+    .addOption(
+      new Option(
+        '--docker',
+        'use the composition of this folder; docker kills, pauses and disconnects its containers',
+      ).conflicts(['fresh', 'from', 'fixtures', 'mode']),
     )
     .option('--from <FILE>', 'start that product on a state that hsmlab save wrote')
     .option('--fixtures <FILE>', 'give that product the users and keys of this file')
@@ -78,15 +88,28 @@ export const addScenarioCommands = (chaos: Command, { tell, data, io, words }: C
       // With nothing before it, -- only ends the options.
       const [program, ...rest] = behind.length < all.length ? behind : []
       const command = program === undefined ? undefined : ([program, ...rest] as const)
-      const { fresh, strict, timeout, seed, report, html, jsonReport, junit, fromConsole = false } = options
+      const {
+        fresh,
+        docker = false,
+        strict,
+        timeout,
+        seed,
+        report,
+        html,
+        jsonReport,
+        junit,
+        fromConsole = false,
+      } = options
       const upWords = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
         options[name] === undefined ? [] : [`--${name}=${options[name]}`],
       )
+      const isChosen = docker || options.data !== undefined || isRemote(product(options))
       const run = {
         upWords,
         files: all.slice(0, all.length - (command?.length ?? 0)),
-        dataDirectory: data(options),
-        fresh: fresh ?? (options.data === undefined ? undefined : false),
+        product: product(options),
+        docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
+        fresh: fresh ?? (isChosen ? false : undefined),
         isFromConsole: fromConsole,
         reportFolder: report,
       }

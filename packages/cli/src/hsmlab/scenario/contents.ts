@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient } from '@hsmlab/adapter-node/local'
+import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, type ReplayedHsm } from '@hsmlab/inspect'
 import type { Answer, HsmContent } from '@hsmlab/scenario'
 import { keyReference } from '../../cloudhsm/key/view.ts'
@@ -14,11 +14,11 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
 })
 
 /** What each HSM holds, by its log. HSMs that are stopped or have left the cluster are included. */
-export const contents = async (dataDirectory: string, control: ControlClient): Answer<ReadonlyArray<HsmContent>> => {
+export const contents = async (address: ProductAddress, control: ControlClient): Answer<ReadonlyArray<HsmContent>> => {
   const status = await control.call('status', {})
   if (E.isLeft(status)) return status
   const members = new Set<string>(status.right.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
-  const history = await historyAt(dataDirectory)
+  const history = await historyAt(address)
   if (E.isLeft(history)) return history
   return E.right(history.right.hsms.map((hsm) => contentOf(hsm, members.has(hsm.hsmId))))
 }

@@ -1,10 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { historyAt } from '@hsmlab/inspect'
 import type { Answer, Inventory } from '@hsmlab/scenario'
 
 /** Counts what a product holds. HSMs in `staleZones` are left out: they may not know of a deletion yet. */
-export const inventoryOf = async (dataDirectory: string, staleZones: ReadonlyArray<string> = []): Answer<Inventory> => {
-  const history = await historyAt(dataDirectory)
+export const inventoryOf = async (
+  address: ProductAddress,
+  staleZones: ReadonlyArray<string> = [],
+): Answer<Inventory> => {
+  const history = await historyAt(address)
   if (E.isLeft(history)) return history
   const { clusters, kms, s3, ebs, databases } = history.right
   const members = new Set<string>(clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))

@@ -1,12 +1,12 @@
 import { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { type ControlClient, NOT_RUNNING, readInstanceFile } from '@hsmlab/adapter-node/local'
+import { isRemote, NOT_RUNNING, type ProductAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { verifyAudit, verifyReplay } from '@hsmlab/inspect'
 import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/product'
 import { wholeRecording } from '@hsmlab/protocol/local'
-import type { Answer, Problem, Product, Verified } from '@hsmlab/scenario'
+import { type Answer, type Problem, type Product, rdsClient, type Verified } from '@hsmlab/scenario'
 import { runConfigure } from '../../configure/main.ts'
 import { auditReportText } from '../audit/verify-text.ts'
 import { replayReportText, replaySummary } from '../replay/verify-text.ts'
@@ -14,23 +14,23 @@ import { awsClusters } from './clusters.ts'
 import { contents } from './contents.ts'
 import { faultCalls } from './inject.ts'
 import { inventoryOf } from './inventory.ts'
-import { rdsClient } from '@hsmlab/scenario'
+import type { Reached } from './reach.ts'
 import { searchFiles } from './search-files.ts'
 
 const refused =
   (code: string) =>
   (message: string): Problem => ({ code, message })
 
-const auditOf = async (dataDirectory: string): Promise<Verified> => {
-  const report = await verifyAudit(dataDirectory)
+const auditOf = async (address: ProductAddress): Promise<Verified> => {
+  const report = await verifyAudit(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
   const { sound, hsms } = report.right
   const complete = `the logs of ${hsms.length} HSMs are complete and unaltered`
   return { holds: sound, found: sound ? complete : auditReportText(report.right) }
 }
 
-const replayOf = async (dataDirectory: string): Promise<Verified> => {
-  const report = await verifyReplay(dataDirectory)
+const replayOf = async (address: ProductAddress): Promise<Verified> => {
+  const report = await verifyReplay(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
   const { same } = report.right
   return { holds: same, found: (same ? replaySummary : replayReportText)(report.right) }
@@ -38,8 +38,8 @@ const replayOf = async (dataDirectory: string): Promise<Verified> => {
 
 const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() })
 
-/** The product that runs on a data folder, for scenarios. */
-export const runningProduct = async (dataDirectory: string, control: ControlClient): Answer<Product> => {
+/** A running product, for scenarios. */
+export const runningProduct = async ({ address, control, folder: dataDirectory }: Reached): Answer<Product> => {
   const instance = await readInstanceFile(dataDirectory)
   if (instance === undefined)
     return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })
@@ -75,10 +75,10 @@ export const runningProduct = async (dataDirectory: string, control: ControlClie
       const code = await runConfigure('pkcs11', [word], io)
       return code === 0 ? E.right(undefined) : E.left(refused('NotConfigured')('The availability check cannot be set'))
     },
-    contents: () => contents(dataDirectory, control),
-    inventory: () => inventoryOf(dataDirectory),
-    verifyReplay: () => replayOf(dataDirectory),
-    verifyAudit: () => auditOf(dataDirectory),
-    searchFiles: (texts) => searchFiles(dataDirectory, texts),
+    contents: () => contents(address, control),
+    inventory: () => inventoryOf(address),
+    verifyReplay: () => replayOf(address),
+    verifyAudit: () => auditOf(address),
+    searchFiles: async (texts) => (isRemote(address) ? undefined : searchFiles(address, texts)),
   })
 }

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { cpus, release, type } from 'node:os'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/product/facts'
 import {
   type Command,
@@ -18,19 +18,22 @@ import {
   withCommand,
 } from '@hsmlab/scenario'
 import { packageVersion } from '../../shared/version.ts'
-import { variablesOf } from '../env.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
+import { type MeantFolder, withComposition } from './composition.ts'
 import { doubtsText, openScenario, type ScenarioFile } from './files.ts'
 import { withFreshProduct } from './fresh.ts'
 import { runningProduct } from './product.ts'
 import { progressOn } from './progress.ts'
+import { type Reached, withReached } from './reach.ts'
 import { canStart } from './surroundings.ts'
 
 export type ScenarioOptions = Readonly<{
   files: ReadonlyArray<string>
-  /** The data folder of the product. Unused with `fresh`. */
-  dataDirectory: string
+  /** Unused with `fresh` and `docker`. */
+  product: ProductAddress
+  /** Given: the product is a composition, and docker does the faults that it can do. */
+  docker?: MeantFolder | undefined
   /** `undefined`: only for a scenario that starts commands. */
   fresh: boolean | undefined
   /** `undefined`: as the scenario says. */
@@ -55,37 +58,40 @@ export type ScenarioOptions = Readonly<{
 /** The result of one scenario file. */
 export type Ran = Readonly<{ file: string; html?: string; json?: string; report?: Report; problem?: Problem }>
 
-const environmentOf = (isFresh: boolean): Readonly<Record<string, string>> => ({
+const productText = ({ fresh, docker }: ScenarioOptions): string => {
+  if (docker !== undefined) return 'in docker compose, with faults by docker'
+  return fresh === true ? 'started for this run' : 'already running'
+}
+
+const environmentOf = (options: ScenarioOptions): Readonly<Record<string, string>> => ({
   hsmlab: packageVersion(),
   node: process.versions.node,
   system: `${type()} ${release()}`,
   machine: `${cpus().length} × ${cpus()[0]?.model ?? 'unknown'}`,
-  product: isFresh ? 'started for this run' : 'already running',
+  product: productText(options),
+  ...(options.command !== undefined && { command: commandText(options.command) }),
 })
 
 const onProduct = async (
   { file, source, scenario }: ScenarioFile,
-  { seed, fresh = false, command }: ScenarioOptions,
-  dataDirectory: string,
-  control: ControlClient,
+  options: ScenarioOptions,
+  reached: Reached,
   around: (product: Product) => Product,
   io: Pick<HsmlabIo, 'errors'>,
   signal: AbortSignal,
 ): Promise<E.Either<Problem, Report>> => {
-  const product = await runningProduct(dataDirectory, control)
+  const product = await runningProduct(reached)
   if (E.isLeft(product)) return product
-  const variables = await variablesOf(dataDirectory)
-  if (E.isLeft(variables)) return variables
   const progress = progressOn(io.errors, scenario)
   const { admin, cryptoUser } = READY_MADE
   try {
     return await runScenario(scenario, around(product.right), {
       file,
       source,
-      seed,
-      isFresh: fresh,
-      environment: { ...environmentOf(fresh), ...(command !== undefined && { command: commandText(command) }) },
-      variables: { ...process.env, ...Object.fromEntries(variables.right.map(({ name, value }) => [name, value])) },
+      seed: options.seed,
+      isFresh: options.fresh === true,
+      environment: environmentOf(options),
+      variables: reached.variables,
       pin: `${cryptoUser.username}:${cryptoUser.password}`,
       admin,
       tell: progress.tell,
@@ -124,7 +130,7 @@ const asAsked = (opened: ScenarioFile, { command, timeout, strict, upWords }: Sc
 const runOne = async (
   word: string,
   asked: ScenarioOptions,
-  io: Pick<HsmlabIo, 'errors'>,
+  io: Pick<HsmlabIo, 'environment' | 'errors'>,
   signal: AbortSignal,
 ): Promise<Ran> => {
   const opened = await openScenario(word)
@@ -136,10 +142,17 @@ const runOne = async (
   }
   const doubts = await doubtsText(opened.right)
   if (doubts !== undefined) io.errors.write(`${doubts.replaceAll(/^/gm, 'warning: ')}\n`)
+  const { docker, product } = asked
+  const { service } = one.scenario.program ?? {}
+  if (service !== undefined && docker === undefined) {
+    const message = `Its program is the container of the service ${service}. Run it in the folder of the compose project, with --docker`
+    return { file: word, problem: { code: 'ScenarioNotRun', message } }
+  }
   const options = { ...asked, fresh: asked.fresh ?? runsCommands(one.scenario) }
-  const use = (dataDirectory: string, around: (product: Product) => Product = (product) => product) =>
-    withControl(dataDirectory, (control) => onProduct(one, options, dataDirectory, control, around, io, signal))
-  const ran = options.fresh ? await withFreshProduct(one.scenario, use) : await use(options.dataDirectory)
+  const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
+    withReached(address, (reached) => onProduct(one, options, reached, around, io, signal))
+  const onRunning = () => (docker === undefined ? use(product) : withComposition(docker, io, use))
+  const ran = options.fresh ? await withFreshProduct(one.scenario, use) : await onRunning()
   if (E.isLeft(ran)) return { file: word, problem: ran.left }
   return { file: word, report: ran.right, ...(await keep(ran.right, options)) }
 }
@@ -165,7 +178,7 @@ const summary = (all: ReadonlyArray<Ran>): ReadonlyArray<string> => {
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */
 export const runScenarios = async (
   options: ScenarioOptions,
-  io: Pick<HsmlabIo, 'errors' | 'onStopSignal'>,
+  io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
 ): Promise<Outcome> => {
   const { files, html, jsonReport } = options
   if (files.length > 1 && (html !== undefined || jsonReport !== undefined)) {

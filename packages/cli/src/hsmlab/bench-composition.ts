@@ -1,0 +1,24 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { withStandInFolder } from '@hsmlab/adapter-node/local'
+import { benchRunning } from '@hsmlab/bench'
+import { READY_MADE } from '@hsmlab/product/facts'
+import type { Environment } from '../shared/data-directory.ts'
+import { isOfContainers } from './data-contents.ts'
+import { meantComposition, operatorOf } from './scenario/composition.ts'
+
+type Options = Readonly<{ data: string; isDataNamed: boolean; quick: boolean; environment: Environment }>
+
+/** `bench --docker`. The load uses the sockets of a composition in a folder, and else goes through the operator. */
+export const benchComposition = async (
+  { data, isDataNamed, quick, environment }: Options,
+  say: (text: string) => void,
+): ReturnType<typeof benchRunning> => {
+  const isNamed = isDataNamed || isOfContainers(data)
+  const found = await meantComposition({ path: data, isNamed }, environment)
+  if (E.isLeft(found)) return found
+  const measure = (dataDirectory: string): ReturnType<typeof benchRunning> =>
+    benchRunning({ dataDirectory, composition: found.right, quick }, say)
+  if (isNamed) return measure(data)
+  const operator = await operatorOf(found.right, environment)
+  return E.isLeft(operator) ? operator : withStandInFolder(operator.right, READY_MADE.region, measure)
+}

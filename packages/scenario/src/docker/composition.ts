@@ -1,0 +1,85 @@
+import { realpathSync } from 'node:fs'
+import { sep } from 'node:path'
+import type { Answer } from '../run/product.ts'
+import { byDocker, type Container, containersWith, labelled } from './containers.ts'
+import { type Docker, DockerFailure } from './docker.ts'
+
+/** The running product of docker-compose.yml. */
+export type Composition = Readonly<{
+  docker: Docker
+  project: string
+  /** The id of the operator's container. */
+  operator: string
+  /** The ids of the containers that faults can strike, by their services. */
+  containers: ReadonlyMap<string, string>
+  /** The name of the network between the zones. */
+  network: string
+}>
+
+/** What tells compositions apart. The first that is given decides. */
+export type CompositionChoice = Readonly<{
+  /** The name of the compose project. */
+  project?: string | undefined
+  /** The data folder that its containers mount. */
+  data?: string | undefined
+  /** The folder of the compose project, or one below it. */
+  folder: string
+}>
+
+const OF_PRODUCT = /^(?:(?:nats|hsm-node)-[a-z\d-]+-\d[a-z]|controller|region|audit-sink|client-proxy)$/
+
+/** A path of another machine stays as it is. */
+const real = (path: string): string => {
+  try {
+    return realpathSync(path)
+  } catch {
+    return path
+  }
+}
+
+const chosen = (
+  operators: ReadonlyArray<Container>,
+  { project, data, folder }: CompositionChoice,
+): readonly [words: string, found: ReadonlyArray<Container>] => {
+  if (project !== undefined) return [`named ${project}`, operators.filter((each) => each.project === project)]
+  if (data !== undefined) {
+    return [`on ${data}`, operators.filter(({ mounts }) => mounts.map(real).includes(real(data)))]
+  }
+  const around = operators.filter((each) => `${real(folder)}${sep}`.startsWith(`${real(each.folder)}${sep}`))
+  const nearest = Math.max(...around.map((each) => each.folder.length))
+  return [`in ${folder}`, around.filter((each) => each.folder.length === nearest)]
+}
+
+const listed = (operators: ReadonlyArray<Container>): string =>
+  operators.map(({ project, folder }) => `${project} in ${folder}`).join(', ')
+
+const operatorOf = async (docker: Docker, choice: CompositionChoice): Promise<Container> => {
+  const running = (await containersWith(docker, { service: 'operator' })).filter(
+    ({ isRunning, variableNames }) => isRunning && variableNames.includes('HSMLAB_CONTROLLER_URL'),
+  )
+  const [words, found] = chosen(running, choice)
+  const [operator, another] = found
+  if (another !== undefined) {
+    throw new DockerFailure(`Several compositions run ${words}: ${listed(found)}. Name one in COMPOSE_PROJECT_NAME.`)
+  }
+  if (operator !== undefined) return operator
+  const others =
+    running.length === 0 ? '' : `\nTo use another one, go to its folder or set COMPOSE_PROJECT_NAME: ${listed(running)}`
+  throw new DockerFailure(`No composition of hsmlab runs ${words}. Start it with: docker compose up --wait${others}`)
+}
+
+/** Asks docker for a running composition. Left: there is none, there are several, or docker does not answer. */
+export const findComposition = (docker: Docker, choice: CompositionChoice): Answer<Composition> =>
+  byDocker(async () => {
+    const { id: operator, project } = await operatorOf(docker, choice)
+    const own = (await containersWith(docker, { project })).filter(({ service }) => OF_PRODUCT.test(service))
+    const network = await docker([
+      'network',
+      'ls',
+      '--format',
+      '{{.Name}}',
+      ...labelled({ project, network: 'region' }),
+    ])
+    if (network === '') throw new DockerFailure(`The composition ${project} has no network named region.`)
+    return { docker, project, operator, network, containers: new Map(own.map(({ service, id }) => [service, id])) }
+  })

@@ -1,0 +1,161 @@
+import { mutex } from '@hsmlab/event-sourcing'
+import { type Fault, faultWords, isLasting, type ServiceName } from '@hsmlab/protocol/local'
+import { poll } from '../run/clock.ts'
+import type { Answer, Product } from '../run/product.ts'
+import type { Composition } from './composition.ts'
+import { byDocker, type Container, inspect } from './containers.ts'
+import { DockerFailure } from './docker.ts'
+
+type Harm = 'killed' | 'paused' | 'disconnected'
+type Strike = Readonly<{ harm: Harm; services: ReadonlyArray<string> }>
+
+/** The faults that docker does to the containers of a composition. Left: what docker says against it. */
+export interface DockerFaults extends Pick<Product, 'inject' | 'heal'> {
+  /** Whether docker can do this fault. The others are the product's own. */
+  readonly canDo: (fault: Fault) => boolean
+  /** Whether `inject` gave this id. */
+  readonly has: (id: string) => boolean
+  /** Starts, resumes and connects every container, whoever struck it. Answers with what it found: `region was paused`. */
+  readonly healAll: () => Answer<ReadonlyArray<string>>
+  /** Waits until all containers pass their health checks. */
+  readonly untilHealthy: () => Answer<void>
+}
+
+const HEALTHY_MILLIS_MAX = 120_000
+const LISTENING_MILLIS_MAX = 20_000
+const NATS_PAGE = 'http://127.0.0.1:8222/varz'
+
+const COMPOSE_SERVICES: Readonly<Record<ServiceName, string>> = {
+  controller: 'controller',
+  proxy: 'client-proxy',
+  audit: 'audit-sink',
+  region: 'region',
+}
+
+const isNats = (service: string): boolean => service.startsWith('nats')
+const ofZone = (zone: string): ReadonlyArray<string> => [`nats-${zone}`, `hsm-node-${zone}`]
+
+const strikeOf = (fault: Fault, all: ReadonlyArray<string>): Strike | undefined => {
+  const harm = fault.fault.startsWith('pause') ? 'paused' : 'killed'
+  if ('zone' in fault) return { harm, services: ofZone(fault.zone) }
+  if ('service' in fault) {
+    const names: Readonly<Record<string, string>> = COMPOSE_SERVICES
+    return { harm, services: fault.service === 'nats' ? all.filter(isNats) : [names[fault.service] ?? fault.service] }
+  }
+  // docker takes a container off a network for all others, and both ways.
+  if (fault.fault !== 'cut' || fault.from !== undefined || fault.oneWay === true) return undefined
+  // Several zones of one cut still reach each other.
+  const [zone = '', another] = fault.places
+  return another === undefined && all.includes(`nats-${zone}`)
+    ? { harm: 'disconnected', services: ofZone(zone) }
+    : undefined
+}
+
+const harmsOf = ({ isRunning, isPaused, networks }: Container, network: string): ReadonlyArray<Harm> => [
+  ...(isRunning ? [] : (['killed'] as const)),
+  ...(isPaused ? (['paused'] as const) : []),
+  ...(networks.includes(network) ? [] : (['disconnected'] as const)),
+]
+
+/** Brings containers into the state that `strikes` ask for. Faults may overlap, and an earlier run may have left some. */
+const bringAbout = async (
+  { docker, network }: Composition,
+  containers: ReadonlyArray<Container>,
+  strikes: ReadonlyArray<Strike>,
+): Promise<void> => {
+  const wants = ({ service }: Container, harm: Harm): boolean =>
+    strikes.some((each) => each.harm === harm && each.services.includes(service))
+  const has = (one: Container, harm: Harm): boolean => harmsOf(one, network).includes(harm)
+  const toGet = (harm: Harm): ReadonlyArray<Container> =>
+    containers.filter((one) => wants(one, harm) && !has(one, harm))
+  const toLose = (harm: Harm): ReadonlyArray<Container> =>
+    containers.filter((one) => !wants(one, harm) && has(one, harm))
+  const each = (some: ReadonlyArray<Container>, ...words: ReadonlyArray<string>): Promise<unknown> =>
+    Promise.all(some.map(({ id }) => docker([...words, id])))
+
+  await each(toLose('paused'), 'unpause')
+  await each(toGet('killed'), 'kill')
+  await each(toGet('disconnected'), 'network', 'disconnect', network)
+  for (const { id, service } of toLose('disconnected')) {
+    await docker(['network', 'connect', '--alias', service, network, id])
+  }
+  // An HSM node that finds its own server away stays with another zone's.
+  const servers = toLose('killed').filter(({ service }) => isNats(service))
+  const others = toLose('killed').filter(({ service }) => !isNats(service))
+  await each(servers, 'start')
+  if (others.length > 0) {
+    const listen = (): Promise<unknown> =>
+      Promise.all(servers.map(({ id }) => docker(['exec', id, 'wget', '-q', '-O', '/dev/null', NATS_PAGE])))
+    await poll(LISTENING_MILLIS_MAX, new AbortController().signal, () => listen().catch(() => undefined))
+  }
+  await each(others, 'start')
+  await each(
+    toGet('paused').filter((one) => !wants(one, 'killed')),
+    'pause',
+  )
+}
+
+export const dockerFaults = (composition: Composition): DockerFaults => {
+  const { docker, containers, project, network } = composition
+  const all = [...containers.keys()]
+  const active = new Map<string, Strike>()
+  const inTurn = mutex()
+  let count = 0
+
+  const idOf = (service: string): string => {
+    const id = containers.get(service)
+    if (id === undefined) throw new DockerFailure(`The composition ${project} has no container of ${service}.`)
+    return id
+  }
+  /** Answers with the containers as they were. */
+  const apply = (services: ReadonlyArray<string>): Promise<ReadonlyArray<Container>> =>
+    inTurn(async () => {
+      const found = await inspect(docker, services.map(idOf))
+      await bringAbout(composition, found, [...active.values()])
+      return found
+    })
+  const heal = async (id: string): Promise<void> => {
+    const services = active.get(id)?.services ?? []
+    active.delete(id)
+    await apply(services)
+  }
+
+  return {
+    canDo: (fault) => strikeOf(fault, all) !== undefined,
+    has: (id) => active.has(id),
+    inject: (fault) =>
+      byDocker(async () => {
+        const strike = strikeOf(fault, all)
+        if (strike === undefined) throw new DockerFailure(`docker cannot do ${faultWords(fault)}`)
+        const id = `docker-${(count += 1)}`
+        active.set(id, strike)
+        await apply(strike.services).catch(async (cause: unknown) => {
+          await heal(id)
+          throw cause
+        })
+        if (!isLasting(fault)) await heal(id)
+        return { id: isLasting(fault) ? id : undefined, text: faultWords(fault) }
+      }),
+    heal: (id) => byDocker(() => heal(id)),
+    healAll: () =>
+      byDocker(async () => {
+        active.clear()
+        return (await apply(all)).flatMap((one) =>
+          harmsOf(one, network).map((harm) => `${one.service} was ${harm === 'killed' ? 'stopped' : harm}`),
+        )
+      }),
+    untilHealthy: () =>
+      byDocker(async () => {
+        let ill: ReadonlyArray<string> = []
+        await poll(HEALTHY_MILLIS_MAX, new AbortController().signal, async () => {
+          const found = await inspect(docker, [composition.operator, ...containers.values()])
+          ill = found.filter(({ isHealthy }) => !isHealthy).map(({ service }) => service)
+          return ill.length === 0 ? true : undefined
+        })
+        if (ill.length === 0) return
+        throw new DockerFailure(
+          `Not healthy after ${HEALTHY_MILLIS_MAX / 1000} s: ${ill.join(', ')}. See: docker compose logs ${ill.join(' ')}`,
+        )
+      }),
+  }
+}

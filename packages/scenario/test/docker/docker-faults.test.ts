@@ -1,0 +1,117 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Fault, readFault } from '@hsmlab/protocol/local'
+import { type CompositionChoice, type DockerFaults, dockerFaults, findComposition } from '../../src/index.ts'
+import { fakeDocker } from './fake-docker.ts'
+
+const got = <A>(answer: E.Either<unknown, A>): A => {
+  if (E.isLeft(answer)) throw new Error(JSON.stringify(answer.left))
+  return answer.right
+}
+const faultOf = (values: object): Fault => got(readFault(values))
+const inject = async (faults: DockerFaults, values: object): Promise<string> =>
+  got(await faults.inject(faultOf(values))).id ?? ''
+
+const started = async () => {
+  const fake = fakeDocker({ project: 'a', folder: '/a' }, { project: 'b', folder: '/b' })
+  const composition = got(await findComposition(fake.docker, { folder: '/a' }))
+  return { ...fake, composition, faults: dockerFaults(composition) }
+}
+
+const ZONE = 'us-east-1a'
+const OF_ZONE = ['a/nats-us-east-1a', 'a/hsm-node-us-east-1a']
+
+test('a zone is its NATS server and its HSM node, and the server comes back first', async (t) => {
+  const { faults, done, harmed } = await started()
+  const id = await inject(faults, { fault: 'kill-az', zone: ZONE })
+  t.deepEqual(harmed(), OF_ZONE)
+  got(await faults.heal(id))
+  t.deepEqual(
+    done.slice(2),
+    OF_ZONE.map((each) => `start ${each}`),
+  )
+})
+
+test('a container stays struck until the last of its faults is healed, in any order', async (t) => {
+  const all = [
+    { fault: 'kill-az', zone: ZONE },
+    { fault: 'pause-az', zone: ZONE },
+    { fault: 'cut', places: ZONE },
+  ]
+  const orders = [
+    [0, 1, 2],
+    [0, 2, 1],
+    [1, 0, 2],
+    [1, 2, 0],
+    [2, 0, 1],
+    [2, 1, 0],
+  ]
+  for (const [begins, ends] of orders.flatMap((one) => orders.map((other) => [one, other] as const))) {
+    const { faults, harmed } = await started()
+    const ids: string[] = []
+    for (const i of begins) ids[i] = await inject(faults, all[i] ?? {})
+    for (const i of ends) {
+      t.deepEqual(harmed(), OF_ZONE)
+      got(await faults.heal(ids[i] ?? ''))
+    }
+    t.deepEqual(harmed(), [])
+  }
+})
+
+test('a restart leaves nothing to heal', async (t) => {
+  const { faults, done } = await started()
+  t.is(await inject(faults, { fault: 'restart-service', service: 'proxy' }), '')
+  t.deepEqual(done, ['kill a/client-proxy', 'start a/client-proxy'])
+})
+
+test('a later run heals what an earlier one left, and names it', async (t) => {
+  const { faults, composition, harmed } = await started()
+  await inject(faults, { fault: 'kill-service', service: 'nats' })
+  await inject(faults, { fault: 'pause-service', service: 'proxy' })
+  t.deepEqual(got(await dockerFaults(composition).healAll()), [
+    'client-proxy was paused',
+    'nats-us-east-1a was stopped',
+    'nats-us-east-1b was stopped',
+  ])
+  t.deepEqual(harmed(), [])
+})
+
+test('faults that docker cannot do exactly are left to the product', async (t) => {
+  const { faults } = await started()
+  for (const values of [
+    { fault: 'cut', places: ZONE, oneWay: true },
+    { fault: 'cut', places: ZONE, from: 'proxy' },
+    { fault: 'cut', places: 'us-east-1a,us-east-1b' },
+    { fault: 'cut', places: 'controller' },
+    { fault: 'latency', places: ZONE, millis: 5 },
+    { fault: 'kill-hsm', hsm: 'hsm-abcdefghijk' },
+  ]) {
+    t.false(faults.canDo(faultOf(values)), JSON.stringify(values))
+  }
+})
+
+test('a zone that the composition lacks is refused by name', async (t) => {
+  const { faults } = await started()
+  t.like(await faults.inject(faultOf({ fault: 'kill-az', zone: 'us-west-2a' })), {
+    left: { message: 'The composition a has no container of nats-us-west-2a.' },
+  })
+})
+
+test('the composition is that of the name, the data folder or the nearest folder, and never a guess', async (t) => {
+  const { docker } = fakeDocker(
+    { project: 'root', folder: '/lab', data: '/data' },
+    { project: 'example', folder: '/lab/example' },
+    { project: 'one', folder: '/twice' },
+    { project: 'two', folder: '/twice' },
+  )
+  const found = async (choice: CompositionChoice): Promise<string> => {
+    const answer = await findComposition(docker, choice)
+    return E.isRight(answer) ? answer.right.project : answer.left.message
+  }
+  t.is(await found({ folder: '/lab/docs' }), 'root')
+  t.is(await found({ folder: '/lab/example' }), 'example')
+  t.is(await found({ folder: '/lab/example', data: '/data' }), 'root')
+  t.is(await found({ folder: '/twice', project: 'two' }), 'two')
+  t.regex(await found({ folder: '/twice' }), /^Several compositions run in \/twice: one .* COMPOSE_PROJECT_NAME/)
+  t.regex(await found({ folder: '/laboratory' }), /^No composition .* docker compose up[^]* root in \/lab,/)
+})

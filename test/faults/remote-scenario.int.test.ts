@@ -1,0 +1,58 @@
+import { readFile, writeFile } from 'node:fs/promises'
+import { request } from 'node:http'
+import test from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import type { Report } from '@hsmlab/scenario'
+import { temporaryFolder } from '../support/ci/machine.ts'
+import { bin, startProduct } from '../support/product.ts'
+import { run } from '../support/run.ts'
+import { requireTool } from '../support/tools.ts'
+
+const scenario = (tool: string): string => `name: remote
+duration: 2s
+strict: false
+setup: { users: [{ name: bob }] }
+load: [{ name: signers, kind: sign-p256, rate: 10/s }]
+timeline:
+  - { at: 0s, fault: kill-az, zone: zone-1, for: 1s }
+  - { at: 0s, do: run, command: '${tool} --module "$HSMLAB_PKCS11_MODULE" -l -p user1:password1 --keygen --key-type AES:32' }
+  - { at: 1s, do: create-hsm, zone: zone-2 }
+  - { at: 1s, do: wait-until-agreed }
+assertions: [{ successRate: { atLeast: 100% } }, { hsms: { active: 4 } }, { audit: complete }, { replay: verifies }]
+`
+
+test('a scenario and its commands need only the URL of a product, its token and its CA', async (t) => {
+  const tool = requireTool(t, 'pkcs11-tool')
+  if (tool === undefined) return
+  const product = await startProduct(t)
+  const cwd = await temporaryFolder(t)
+  await writeFile(`${cwd}/remote.yaml`, scenario(tool))
+  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN } = product.env
+  const remote = { HSMLAB_URL: HSMLAB_API_URL.replace('http:', 'https:'), HSMLAB_CA: `${product.data}/consoleCA.crt` }
+  const env = { ...process.env, ...remote, HSMLAB_API_TOKEN }
+  const ran = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'remote.yaml'], { cwd, env })
+  t.is(ran.status, 0, ran.text)
+  t.is((await product.status()).clusters[0]?.hsms.length, 4)
+  const report = JSON.parse(await readFile(`${cwd}/hsmlab-reports/remote.json`, 'utf8')) as Report
+  t.like(
+    report.promises.find(({ id }) => id === 'P5'),
+    { verdict: 'not checked' },
+  )
+})
+
+test("the console's port connects to the product's sockets with the token only, and to nothing else", async (t) => {
+  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN = '' } = (await startProduct(t)).env
+  const statusOf = (path: string, token: string): Promise<number | undefined> =>
+    new Promise((resolve, reject) => {
+      request(HSMLAB_API_URL, { method: 'CONNECT', path, headers: { authorization: `Bearer ${token}` } })
+        .on('connect', ({ statusCode }, socket) => {
+          socket.destroy()
+          resolve(statusCode)
+        })
+        .on('error', reject)
+        .end()
+    })
+  t.is(await statusOf('pkcs11', HSMLAB_API_TOKEN), 200)
+  t.is(await statusOf('pkcs11', 'another-token'), 401)
+  t.is(await statusOf(new URL(HSMLAB_API_URL).host, HSMLAB_API_TOKEN), 404)
+})
