@@ -8,6 +8,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HasLogger } from '@hsmlab/ports'
 import { type Answer, failed } from './failed.ts'
 import { type Installation, installationsIn } from './find-postgres.ts'
+import { listenAddress } from './listen-address.ts'
 
 const FETCH_MILLIS_MAX = 600_000
 const OUTPUT_BYTES_MAX = 1 << 26
@@ -35,6 +36,11 @@ const isThere = async (program: string): Promise<boolean> =>
 /** The program that fetches PostgreSQL, where there is one. Left: what to do. */
 export const findFetcher = async (major: number): Answer<string> => {
   for (const program of ['micromamba', 'conda']) if (await isThere(program)) return E.right(program)
+  if (listenAddress() !== undefined) {
+    return failed(
+      `PostgreSQL ${major} is not installed. In docker compose, one version comes with: docker compose --profile postgres up --detach`,
+    )
+  }
   return failed(
     `PostgreSQL ${major} is not installed. Install it (Debian: apt-get install postgresql), or name the folder of its programs in HSMLAB_POSTGRES and start hsmlab again, or install micromamba, by which hsmlab fetches it.`,
   )

@@ -2,6 +2,7 @@ import { createServer } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import type { DatabaseServer } from '@hsmlab/ports'
 import { type Answer, failed } from './failed.ts'
+import { listenAddress } from './listen-address.ts'
 
 type Address = Omit<DatabaseServer, 'version'>
 
@@ -23,8 +24,10 @@ export const freeAddress = async (
   isTaken: (address: Address) => boolean,
 ): Answer<Address> => {
   const last = isFixed ? number : Math.min(PORT_MAX, number + PORTS)
+  // Servers that listen on all addresses differ by their ports alone.
+  const hosts = listenAddress() === undefined ? ADDRESSES : 1
   for (let port = number; port <= last; port += 1) {
-    for (let host = 1; host <= ADDRESSES; host += 1) {
+    for (let host = 1; host <= hosts; host += 1) {
       const found = { address: `127.0.0.${host}`, port }
       if (!isTaken(found) && (await isFree(found))) return E.right(found)
       // A program that listens on all addresses has this port on each of them.

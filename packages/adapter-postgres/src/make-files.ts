@@ -13,9 +13,10 @@ import { name, text } from './sql.ts'
 /** Roles that let their members use files and programs of the machine. CREATEROLE could give them away. */
 const OF_THE_MACHINE = ['pg_read_server_files', 'pg_write_server_files', 'pg_execute_server_program']
 
-/** Connections come over the network interface, with a password. */
+/** Connections come over the network interface, with a password. `samenet` is for servers that listen in a container. */
 const ACCESS = `# TYPE  DATABASE  USER  ADDRESS      METHOD
 host      all       all   127.0.0.0/8  scram-sha-256
+host      all       all   samenet      scram-sha-256
 `
 
 const statements = (login: DatabaseLogin, database: string | undefined): ReadonlyArray<string> => [

@@ -50,6 +50,7 @@ export const runProgram = (
     env: {
       LANG: 'C.UTF-8',
       PATH: process.env['PATH'],
+      LD_LIBRARY_PATH: process.env['LD_LIBRARY_PATH'],
       LD_PRELOAD: LIBRARY,
       HSMLAB_DATABASE: dataKey === undefined ? 'plain' : 'encrypted',
     },

@@ -10,6 +10,7 @@ import { backUp } from './back-up.ts'
 import { takeOverFolder } from './copy-files.ts'
 import { type Answer, failed } from './failed.ts'
 import { majorOf } from './find-postgres.ts'
+import { listenAddress } from './listen-address.ts'
 import { masterUserStatements } from './master-user.ts'
 import { complaintOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
 
@@ -22,7 +23,7 @@ const STOP_MILLIS_MAX = 30_000
 
 const settingsFor = ({ version, address, port }: DatabaseServer): ReadonlyArray<string> =>
   Object.entries({
-    listen_addresses: address,
+    listen_addresses: listenAddress() ?? address,
     port,
     unix_socket_directories: '',
     // Ways around the library that encrypts the files.
