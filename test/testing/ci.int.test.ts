@@ -15,14 +15,17 @@ type Linter = Readonly<{
   createLinter: () => Promise<(text: string, path: string) => ReadonlyArray<Readonly<{ message: string }>>>
 }>
 
-test('actionlint accepts the workflows of the page and of the repository', async (t) => {
+test('actionlint accepts the workflows of the page, the repository and its examples', async (t) => {
   const path = requireTool(t, 'actionlint')
   if (path === undefined) return
   const { createLinter } = (await import(pathToFileURL(path).href)) as Linter
   const lint = await createLinter()
   const workflows = pageFiles().filter((file) => file.path.startsWith('.github/'))
   t.is(workflows.length, 4)
-  const own = filesUnder('.github/workflows').map((file) => ({ path: file, text: read(file) }))
+  const own = [...filesUnder('.github/workflows'), 'examples/compose/workflow.yml'].map((file) => ({
+    path: file,
+    text: read(file),
+  }))
   for (const file of [...workflows, ...own]) t.deepEqual(lint(file.text, file.path), [], file.path)
 })
 

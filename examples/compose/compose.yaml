@@ -1,0 +1,24 @@
+# hsmlab's composition, and an application beside it. It needs Compose 2.20 or newer.
+name: hsmlab-example
+
+include:
+  - path: ../../docker-compose.yml # In your project: where you keep hsmlab's repository.
+    env_file: hsmlab.env
+
+services:
+  signer:
+    build:
+      context: .
+      args:
+        BASE_IMAGE: ${BASE_IMAGE:-debian:trixie-slim}
+    depends_on:
+      operator:
+        condition: service_healthy
+    environment:
+      CLOUDHSM_PIN: user1:password1
+    volumes:
+      - programs:/opt/cloudhsm:ro # hsmlab's client, set up for this cluster, in the place of AWS's.
+    ports:
+      - '127.0.0.1::8080'
+    networks: [programs]
+    init: true
