@@ -25,18 +25,22 @@ export const auditHandlers = (audit: AuditHandle): Omit<LocalHandlers<AuditMetho
       for (const { record } of news) told.set(record.hsmId, record.sequence)
       return emitAll(news)
     }
-    const gone = new Promise<void>((resolve) => onGone(resolve))
+    let finish = (_isLost: boolean): void => undefined
+    const finished = new Promise<boolean>((resolve) => (finish = resolve))
+    onGone(() => finish(false))
     let busy: Promise<unknown> = Promise.resolve()
-    const end = audit.onRecords((records) => {
+    const hear = (records: ReadonlyArray<ChainedAuditRecord>): void => {
       const wanted = records.filter(isWanted)
-      if (follow && wanted.length > 0) busy = busy.then(() => tell(wanted))
-    })
+      if (wanted.length > 0) busy = busy.then(() => tell(wanted))
+    }
+    const end = follow ? audit.onRecords(hear, () => finish(true)) : undefined
     const read = audit.read(range, tell)
     busy = read
     const answer = await read
-    if (E.isRight(answer) && follow) await gone
-    end()
+    const isLost = E.isRight(answer) && follow && (await finished)
+    end?.()
     await busy
+    if (isLost) return E.left({ code: 'ServiceAway', message: 'The audit sink has gone.' })
     return E.isLeft(answer) ? answer : E.right({})
   },
   auditStreams: async () => {

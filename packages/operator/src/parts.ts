@@ -195,7 +195,8 @@ export interface AuditReader {
 export type AuditRepairs = Readonly<{ repairs: ReadonlyArray<AuditRepair>; lost: ReadonlyArray<AuditGap> }>
 
 export interface AuditHandle extends AuditReader {
-  readonly onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void) => Unsubscribe
+  /** `lost` is called when no more records will come, because the sink has gone. */
+  readonly onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void, lost: () => void) => Unsubscribe
   readonly signedHeads: () => Answer<ReadonlyArray<SignedAuditHead>>
   readonly repairs: () => Answer<AuditRepairs>
 }

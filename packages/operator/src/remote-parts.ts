@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type {
   AuditMethods,
@@ -156,7 +155,7 @@ export const remoteAudit = (
   follow: () => Promise<LocalClient<AuditMethods> | undefined>,
 ): AuditHandle => ({
   ...remoteAuditReader(client),
-  onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void) => {
+  onRecords: (listener, lost) => {
     let ended = false
     let following: LocalClient<AuditMethods> | undefined
     const start = async (): Promise<void> => {
@@ -165,6 +164,7 @@ export const remoteAudit = (
       await following?.call('audit', { follow: true }, ({ records }) => {
         if (!ended) listener(records)
       })
+      if (!ended) lost()
     }
     void start()
     return () => {

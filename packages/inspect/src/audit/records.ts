@@ -75,7 +75,7 @@ const followFrom = async (
     }
   })
   // Following ends when the product ends, or when `stop` closes the connection.
-  if (E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.connectionClosed) return answer
+  if (E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.connectionClosed) return namingSink(control, answer)
   return E.right(undefined)
 }
 

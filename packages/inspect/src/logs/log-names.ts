@@ -17,7 +17,7 @@ export const identityOf = (log: LogName): string => (isUsesLog(log) ? KEY_USES_L
 /** The title of the service that keeps a log. The name of an HSM does not tell its zone. */
 export const serviceOf = (log: LogName): string => {
   if (isUsesLog(log)) return log.replace(KEY_USES_LOG, PROXY)
-  if (isOfHsms(log)) return HsmIdCodec.is(log as string) ? 'hsm-node' : `${HSM_NODE}${log}`
+  if (isOfHsms(log)) return HsmIdCodec.is(log) ? 'hsm-node' : `${HSM_NODE}${log}`
   return REGION_LOGS.includes(log) ? 'region' : log
 }
 
