@@ -112,7 +112,8 @@ export const startCluster = async ({
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
-    environment: { ...process.env, ...variables },
+    // An inherited HSMLAB_URL would lead `hsmlab` to another product.
+    environment: { ...process.env, ...(process.env['HSMLAB_URL'] && { HSMLAB_URL: '' }), ...variables },
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
       const target = (await call('operator', 'openClient', [])) as number
       const client = hsmClient((method, args) => call(target, method, args))
