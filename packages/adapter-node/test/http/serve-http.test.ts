@@ -1,6 +1,7 @@
 import { connect } from 'node:net'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
+import { connect as connectTls } from 'node:tls'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import {
@@ -13,7 +14,7 @@ import {
 } from '@hsmlab/ports'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import type { HttpServer } from '../../src/http/serve-http.ts'
-import { serveHttp } from '../../src/index.ts'
+import { createCa, issueServerCertificate, serveHttp } from '../../src/index.ts'
 
 const LIMIT = 1000
 
@@ -298,4 +299,24 @@ test('a client that takes the endpoint for a proxy is told so', async (t) => {
   const socket = connect(server.port, '127.0.0.1')
   socket.write('CONNECT localhost:443 HTTP/1.1\r\nHost: localhost:443\r\n\r\n')
   t.regex(await text(socket), /^HTTP\/1.1 405 hsmlab is not a proxy/)
+})
+
+test('with a certificate, one port speaks HTTP and TLS, and closes although a client has sent nothing', async (t) => {
+  const ca = createCa('test', Date.now() * 1000)
+  const { privateKey, certificate } = issueServerCertificate(ca, ['127.0.0.1'], Date.now() * 1000)
+  const options = {
+    host: '127.0.0.1',
+    port: 0,
+    logger: memoryLogger(),
+    tls: () => ({ privateKey, certificates: certificate }),
+  }
+  const server = await serveHttp(async ({ isTls }) => ({ status: 200, headers: {}, body: `TLS ${isTls}` }), options)()
+  if (E.isLeft(server)) throw new Error('the port is not free')
+  const { port, url, close } = server.right
+  const silent = connect(port, '127.0.0.1')
+  const secure = connectTls({ host: '127.0.0.1', port, ca: ca.certificate })
+  secure.write('GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n')
+  t.regex(await text(secure), /\r\n\r\nTLS true$/)
+  t.is(await (await fetch(url)).text(), 'TLS false')
+  await Promise.all([close(), once(silent, 'close')])
 })

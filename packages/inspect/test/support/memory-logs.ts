@@ -14,7 +14,11 @@ export const CLUSTER = 'cluster-aaaaaaaaaaa' as ClusterId
 
 type Options = Readonly<{ live?: LiveState; broken?: Problem }>
 
-const source = (log: LogName, payloads: ReadonlyArray<Uint8Array>, { live, broken }: Options): LogSource => ({
+export const memoryLog = (
+  log: LogName,
+  payloads: ReadonlyArray<Uint8Array>,
+  { live, broken }: Options = {},
+): LogSource => ({
   log,
   read: async (length = Infinity, visit) => {
     for (const [position, payload] of payloads.entries()) {
@@ -29,14 +33,14 @@ const source = (log: LogName, payloads: ReadonlyArray<Uint8Array>, { live, broke
 type Timed<Event> = readonly [atMicros: number, event: Event]
 
 export const hsmLog = (hsmId: HsmId, events: ReadonlyArray<Timed<HsmEvent>>, options: Options = {}): LogSource =>
-  source(
+  memoryLog(
     hsmId,
     events.map(([at, event]) => encodeHsmFact({ at, event })),
     options,
   )
 
 export const controllerLog = (events: ReadonlyArray<Timed<ControlEvent>>): LogSource =>
-  source(
+  memoryLog(
     'controller',
     events.map(([at, event]) => encodeControlFact({ at, event })),
     {},

@@ -1,0 +1,53 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { useFacts } from '@hsmlab/client-proxy/key-uses'
+import { verifyRegion } from '../src/audit/verify-region.ts'
+import { parseReference } from '../src/keys/reference.ts'
+import type { LogSource } from '../src/logs/log-source.ts'
+import { absentLog, serviceAway } from '../src/logs/out-of-reach.ts'
+import { otherLogs } from '../src/provable/provable-logs.ts'
+import { countedLines } from '../src/story/use-lines.ts'
+import { CLUSTER, logs, memoryLog } from './support/memory-logs.ts'
+
+const usesLog = (log: string, program: string): LogSource => {
+  const count = {
+    minuteMicros: 60e6,
+    clusterId: CLUSTER,
+    handle: 7,
+    user: 'user1',
+    program,
+    operation: 'sign',
+    count: 3,
+  } as const
+  const events = [
+    { type: 'CountingBegan', beyondAws: true },
+    { type: 'KeyUsed', ...count },
+  ] as const
+  return memoryLog(
+    log,
+    events.map((event) => useFacts.encode({ at: 1, event })),
+  )
+}
+
+const TWO = [usesLog('key-uses', 'near'), usesLog('key-uses-2', 'far')]
+
+test('a story has the uses of every client proxy, and names one that does not answer', async (t) => {
+  const all = logs([...TWO, absentLog('key-uses-3', serviceAway)])
+  const { lines, broken } = await countedLines(all, [], {}, () => ({ key: 'k', sinceMicros: 0 }))
+  t.deepEqual(
+    lines.map(({ reference, through }) => `${reference} ${through}`),
+    ['key-uses/0 near', 'key-uses-2/0 far'],
+  )
+  t.regex(broken[0]?.message ?? '', /^The service client-proxy-3 does not answer/)
+})
+
+test('the log of each client proxy is verified and proved by itself', async (t) => {
+  t.deepEqual(Object.keys((await verifyRegion(logs(TWO))).verdicts), ['key-uses', 'key-uses-2'])
+  const { log } = parseReference('key-uses-2/0') ?? {}
+  const entries: string[] = []
+  const provable = otherLogs(logs(TWO)).find(({ name }) => name === log)
+  const read = await provable?.read((entry) => entries.push(Buffer.from(entry).toString()))
+  t.true(read !== undefined && E.isRight(read))
+  t.is(entries.length, 1)
+  t.regex(entries[0] ?? '', /"program":"far"/)
+})

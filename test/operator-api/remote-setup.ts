@@ -1,0 +1,58 @@
+import { once } from 'node:events'
+import { NODE } from '@hsmlab/ports/programs'
+import type { Enter } from '../support/own-network.ts'
+import { bin, type Home, makeHome, type Owner, type Words } from '../support/product.ts'
+import { killGroup, launch, type Ran, run } from '../support/run.ts'
+import { until } from '../support/until.ts'
+
+export type Variables = Readonly<Record<string, string>>
+
+/** A command that goes on. */
+type Following = Readonly<{ shows: (text: RegExp) => Promise<unknown>; ended: Promise<readonly [unknown, string]> }>
+
+/** An empty folder, in which `hsmlab` has nothing but variables. */
+export type Elsewhere = Pick<Home, 'folder' | 'file' | 'hsmlab' | 'asked'> &
+  Readonly<{
+    /** The same folder with other variables. */
+    with: (more: Variables) => Elsewhere
+    follow: (...words: Words) => Following
+  }>
+
+export const elsewhere = async (
+  t: Owner,
+  variables: Variables,
+  enter: Enter = (...line) => line,
+): Promise<Elsewhere> => {
+  const { folder, file } = await makeHome(t)
+  const using = (given: Variables): Elsewhere => {
+    const options = { cwd: folder, env: { ...process.env, ...given } }
+    const hsmlab = (...words: Words): Promise<Ran> => run(...enter(NODE, [bin('hsmlab'), ...words]), options)
+    return {
+      folder,
+      file,
+      hsmlab,
+      asked: async <A>(...words: Words) => JSON.parse((await hsmlab(...words, '--json')).stdout.toString()) as A,
+      with: (more) => using({ ...given, ...more }),
+      follow: (...words) => {
+        const child = launch(...enter(NODE, [bin('hsmlab'), ...words]), options)
+        t.teardown(() => killGroup(child))
+        let [output, errors] = ['', '']
+        child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
+        child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()))
+        return {
+          shows: (text) =>
+            until(
+              async () => output + errors,
+              (said) => text.test(said),
+            ),
+          ended: once(child, 'close').then(([status]) => [status, errors] as const),
+        }
+      },
+    }
+  }
+  return using(variables)
+}
+
+/** What `hsmlab env --remote` hands to another host. */
+export const variablesFor = (product: Home, host = '127.0.0.1'): Promise<Variables> =>
+  product.asked<Variables>('env', '--remote', host)
