@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
 /**
- * Whether what runs in this container does its work, for docker. Of a service: asks at its socket (HSMLAB_SOCKET) as the
- * operator would, and looks at what it says of its connection to the bus where it has one. Of the whole product: asks
+ * Whether what runs in this container does its work, for docker. Of a service: asks at its socket (HSMLAB_HEALTH_SOCKET)
+ * whether it is connected to the bus. Of the whole product: asks
  * `/health` at the AWS endpoint.
  */
 
@@ -18,10 +18,9 @@ const end = (why) => {
 setTimeout(() => end('no answer'), LIMIT_MILLIS)
 
 const askService = async (path) => {
-  const method = process.env.HSMLAB_HEALTH ?? 'health'
   const socket = connect(path)
   socket.once('error', (error) => end(error.message))
-  socket.write(`${JSON.stringify({ id: 1, method, params: {} })}\n`)
+  socket.write(`${JSON.stringify({ id: 1, method: 'health', params: {} })}\n`)
   for await (const line of createInterface(socket)) {
     const { error, result } = JSON.parse(line)
     if (error !== undefined) end(error.message)
@@ -36,7 +35,7 @@ const askProduct = async (folder) => {
   end(answer.status === 503 ? await answer.text() : undefined)
 }
 
-if (process.env.HSMLAB_SOCKET) await askService(process.env.HSMLAB_SOCKET)
+if (process.env.HSMLAB_HEALTH_SOCKET) await askService(process.env.HSMLAB_HEALTH_SOCKET)
 else
   await askProduct(process.env.HSMLAB_DATA).catch((error) =>
     end(error.code === 'ENOENT' ? 'not ready yet' : error.message),

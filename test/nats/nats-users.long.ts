@@ -4,30 +4,27 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { connect, type NatsConnection, nkeyAuthenticator } from 'nats'
 import { type NatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
-import { ownProgram } from '@hsmlab/ports/programs'
-import { root } from '../support/repository.ts'
-import { run } from '../support/run.ts'
+import { prepareVolumes } from '@hsmlab/product/compose'
 import { requireTool } from '../support/tools.ts'
 
 /** A busy machine needs seconds for a TLS handshake. */
 const CONNECT_MILLIS = 60_000
 
-/** Makes the credentials as a person does, and starts one server on the accounts and certificates that it finds there. */
+/** Makes the credentials as the composition does, and starts one server on the accounts and certificates that it finds there. */
 const lab = async (t: ExecutionContext) => {
   const binary = requireTool(t, 'nats-server')
   if (binary === undefined) return undefined
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-credentials-'))
   t.teardown(() => rm(folder, { recursive: true, force: true }))
-  // Not `spawnSync`: the connections of other tests would time out meanwhile.
-  const make = () => run(ownProgram(join(root, 'scripts/make-nats-credentials')), [folder])
-  const made = await make()
-  t.is(made.status, 0, made.text)
+  const make = () =>
+    prepareVolumes({ root: join(folder, 'operator'), others: folder, isOneFolder: false, empty: false })
+  t.is((await make())._tag, 'Right')
   const text = await readFile(join(folder, 'nats/us-east-1a/nats.conf'), 'utf8')
   // One server that knows of no others; where it listens and keeps its messages is the test's affair.
   const configuration = text
     .replace(/^(listen|http|jetstream|server_name).*$/gm, '')
     .replace(/^cluster \{.*?^\}/ms, '')
-    .replaceAll('/etc/nats', join(folder, 'nats/us-east-1a'))
+    .replaceAll('"/data', `"${join(folder, 'nats/us-east-1a')}`)
   const server = await startNatsServer({ binary, configuration })
   t.teardown(server.stop)
   return { folder, make, server }
@@ -35,13 +32,15 @@ const lab = async (t: ExecutionContext) => {
 
 const address = ({ url }: NatsServer): string => url.replace('nats://127.0.0.1', 'tls://localhost')
 
+const credentialsOf = (service: string): string => `services/${service}/services/${service}/credentials.json`
+
 /** Connects as one service, as any NATS client would that has its nkey. */
 const as = async (t: ExecutionContext, server: NatsServer, folder: string, service: string) => {
-  const own = (name: string): string => join(folder, 'services', service, name)
-  const seed = (await readFile(own('nats.nkey'), 'utf8')).trim()
+  const credentials = await readFile(join(folder, credentialsOf(service)), 'utf8')
+  const { ca, nkeySeed: seed } = (JSON.parse(credentials) as { nats: { ca: string; nkeySeed: string } }).nats
   const nats = await connect({
     servers: address(server),
-    tls: { caFile: own('nats-ca.crt') },
+    tls: { ca },
     authenticator: nkeyAuthenticator(new TextEncoder().encode(seed)),
     inboxPrefix: `_INBOX.${service}`,
     timeout: CONNECT_MILLIS,
@@ -82,7 +81,11 @@ const FOREIGN: Readonly<Record<string, Readonly<{ publish: ReadonlyArray<string>
     listen: [`${HSM_OF_B}.frames`, `${HSM_OF_B}.hello`, 'hsmlab.eni.10.0.2.10.hello', '_INBOX.controller.>', '>'],
   },
   'client-proxy': {
-    publish: ['hsmlab-feed.log.us-east-1a.cluster-aaaaaaaaaaa.hsm-aaaaaaaaaaa', 'hsmlab.rack.us-east-1a.frames'],
+    publish: [
+      'hsmlab-feed.log.us-east-1a.cluster-aaaaaaaaaaa.hsm-aaaaaaaaaaa',
+      'hsmlab.rack.us-east-1a.frames',
+      'hsmlab.service.controller.calls',
+    ],
     listen: [`${HSM_OF_B}.frames`, 'hsmlab.controller.memberships', 'hsmlab-feed.>'],
   },
   'audit-sink': {
@@ -142,17 +145,12 @@ test('who has no certificate of the CA or no nkey is not let in, and making cred
   const made = await lab(t)
   if (made === undefined) return
   const { folder, make, server } = made
-  const caFile = join(folder, 'services/controller/nats-ca.crt')
+  const caFile = join(folder, 'nats/us-east-1a/ca.crt')
   await t.throwsAsync(connect({ servers: address(server), tls: { caFile }, timeout: 5000, reconnect: false }))
   await t.throwsAsync(connect({ servers: address(server), timeout: 5000, reconnect: false }))
-  const kept = [
-    'services/controller/nats.nkey',
-    'nats/us-east-1b/server.crt',
-    'nats/us-east-1b/nats.conf',
-    'nats/ca/ca.key',
-  ]
+  const kept = [credentialsOf('controller'), 'nats/us-east-1b/nats.conf', 'operator/nats/ca/ca.key']
   const read = () => Promise.all(kept.map((name) => readFile(join(folder, name), 'utf8')))
   const before = await read()
-  t.is((await make()).status, 0)
+  t.is((await make())._tag, 'Right')
   t.deepEqual(await read(), before)
 })

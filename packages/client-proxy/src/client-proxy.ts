@@ -199,7 +199,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     const authority = { ...part, knownClusters, choose: chooseAndTell }
     const present = await configuredClients(env, authority, tool, warn)
     const configured =
-      E.isLeft(present) || own === undefined ? present : await withOwnSettings(env, part, tool, present.right, own)
+      E.isLeft(present) || own === undefined ? present : await withOwnSettings(authority, tool, present.right, own)
     return E.isLeft(configured) ? configured : E.right(configured.right.map(connected))
   }
 
@@ -209,7 +209,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     own?: OwnSettings,
   ): Promise<string> => {
     if (E.isLeft(configured)) return damagedSettings(configured.left, own !== undefined)
-    return inactive.length === 0 ? noCluster(await knownClusters()) : inactive.flatMap((why) => why ?? []).join(' ')
+    return inactive.length === 0 ? noCluster(await knownClusters.ids()) : inactive.flatMap((why) => why ?? []).join(' ')
   }
 
   /** While no HSM answers, programs on the network connect as those on this machine do. */
@@ -234,7 +234,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
       if (E.isRight(identity)) return identity
       why ??= identity.left
     }
-    return E.left(why ?? noCluster(await knownClusters()))
+    return E.left(why ?? noCluster(await knownClusters.ids()))
   }
 
   /** Each cluster has its own rules for clients, and a program's settings may choose any cluster. */
@@ -304,7 +304,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
       if (clusters.length > 0) return E.right(clusters)
       const [unreached] = asked
       if (unreached !== undefined && E.isLeft(unreached)) return E.left({ code: 'NoCluster', message: unreached.left })
-      return E.left({ code: 'NoCluster', message: noCluster(await knownClusters()) })
+      return E.left({ code: 'NoCluster', message: noCluster(await knownClusters.ids()) })
     }
 
   return {

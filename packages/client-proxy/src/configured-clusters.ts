@@ -36,14 +36,13 @@ const DEFAULTS: Options = { library: librarySettings(), retryMode: 'standard' }
 
 /** Programs without a configuration get the first active cluster, and keep it when others are made. */
 const unconfigured = async (
-  env: HasClientFiles,
   authority: Authority,
   { library, ...options }: Options,
 ): Promise<ReadonlyArray<ConfiguredClient>> => {
   const { controllerKey, knownClusters, choose } = authority
   const clients: ConfiguredClient[] = []
-  for (const clusterId of (await knownClusters()) ?? []) {
-    const hsmCaCertificate = await env.clientFiles.customerCa(clusterId)
+  for (const clusterId of (await knownClusters.ids()) ?? []) {
+    const hsmCaCertificate = await knownClusters.customerCa(clusterId)
     if (hsmCaCertificate === undefined) continue
     clients.push({ settings: { servers: [], hsmCaCertificate, controllerKey, clusterId, ...options }, library })
   }
@@ -60,7 +59,7 @@ export const configuredClients = async (
 ): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
   const text = await env.clientFiles.configuration(tool)
   if (E.isLeft(text)) return text
-  if (text.right === undefined) return E.right(await unconfigured(env, authority, DEFAULTS))
+  if (text.right === undefined) return E.right(await unconfigured(authority, DEFAULTS))
   const file = `cloudhsm-${tool}.cfg`
   const read = readClientConfiguration(text.right)
   if (E.isLeft(read)) return E.left(problemText(file, [read.left]))
@@ -72,7 +71,7 @@ export const configuredClients = async (
     if (E.isLeft(client)) return client
     clients.push(...client.right)
   }
-  return E.right(clients.length > 0 ? clients : await unconfigured(env, authority, DEFAULTS))
+  return E.right(clients.length > 0 ? clients : await unconfigured(authority, DEFAULTS))
 }
 
 /** The certificate with which the client connects, if it has one (mTLS). */
@@ -99,9 +98,10 @@ const oneClient = async (
   if (E.isLeft(credentials)) return credentials
   // Options alone: they are for the cluster that configures itself.
   if (clusterId === undefined && serversOf(configured).length === 0) {
-    return E.right(await unconfigured(env, authority, { library, retryMode, ...credentials.right }))
+    return E.right(await unconfigured(authority, { library, retryMode, ...credentials.right }))
   }
-  const known = clusterId === undefined ? undefined : await env.clientFiles.customerCa(clusterId)
+  const known =
+    E.isRight(named) || clusterId === undefined ? undefined : await authority.knownClusters.customerCa(clusterId)
   const hsmCaCertificate = E.isRight(named) ? named.right : known
   if (hsmCaCertificate === undefined) return E.left(`hsm_ca_file: ${E.isLeft(named) ? named.left : path}`)
   const { controllerKey } = authority

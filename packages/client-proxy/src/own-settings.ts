@@ -7,7 +7,7 @@ import {
   unnamedCluster,
 } from '@hsmlab/client'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { ClientTool, HasClientFiles } from '@hsmlab/ports'
+import type { ClientTool } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
 
@@ -26,14 +26,13 @@ const originOf = (own: OwnSettings, tool: ClientTool): Origin => {
 }
 
 const clusterOf = async (
-  env: HasClientFiles,
-  { controllerKey }: Pick<Authority, 'controllerKey'>,
+  { controllerKey, knownClusters }: Authority,
   present: ReadonlyArray<ConfiguredClient>,
   { cluster: { cluster_id: clusterId } }: ConfiguredCluster,
 ): Promise<E.Either<ConfigurationProblem, ConfiguredClient | undefined>> => {
   const found = clusterId === undefined ? present[0] : present.find(({ settings }) => settings.clusterId === clusterId)
   if (found !== undefined || clusterId === undefined) return E.right(found)
-  const hsmCaCertificate = await env.clientFiles.customerCa(clusterId)
+  const hsmCaCertificate = await knownClusters.customerCa(clusterId)
   if (hsmCaCertificate === undefined) return E.left(`There is no cluster ${clusterId} here`)
   const settings = { servers: [], hsmCaCertificate, controllerKey, clusterId, retryMode: 'standard' } as const
   return E.right({ settings, library: librarySettings() })
@@ -44,8 +43,7 @@ const clusterOf = async (
  * Its addresses and paths are those of the program's machine, and have no meaning here.
  */
 export const withOwnSettings = async (
-  env: HasClientFiles,
-  authority: Pick<Authority, 'controllerKey'>,
+  authority: Authority,
   tool: ClientTool,
   present: ReadonlyArray<ConfiguredClient>,
   own: OwnSettings,
@@ -62,7 +60,7 @@ export const withOwnSettings = async (
   if (clusters.length === 0) return E.right(present)
   const clients: ConfiguredClient[] = []
   for (const configured of clusters) {
-    const client = await clusterOf(env, authority, present, configured)
+    const client = await clusterOf(authority, present, configured)
     if (E.isLeft(client)) return client
     if (client.right === undefined) continue
     const { retryMode } = clientSettings(configured, '')

@@ -4,7 +4,7 @@ import { quickEngine } from '@hsmlab/crypto/testing'
 import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { subject } from '@hsmlab/ports'
 import { memoryBus, seededRandom, virtualClock } from '@hsmlab/ports/memory'
-import { subjects } from '@hsmlab/protocol'
+import { subjects, trustAnchorStatement } from '@hsmlab/protocol'
 import { rememberClusters } from '../src/known-clusters.ts'
 
 const random = seededRandom(7)
@@ -20,9 +20,12 @@ const signed = (clusterId: string, { privateKey } = controller) => {
 const house = () => {
   const clock = virtualClock()
   const bus = memoryBus({ clock })
-  const answerWith = (memberships: ReadonlyArray<ReturnType<typeof signed>>) =>
-    bus.serve(subject(subjects.memberships), async () => utf8Bytes(canonicalJson({ memberships })))
-  return { clock, answerWith, knownClusters: rememberClusters({ bus, clock, engine }, controller.publicKey) }
+  const answerWith = (
+    memberships: ReadonlyArray<ReturnType<typeof signed>>,
+    trustAnchors: ReadonlyArray<Record<string, string>> = [],
+  ) => bus.serve(subject(subjects.memberships), async () => utf8Bytes(canonicalJson({ memberships, trustAnchors })))
+  const known = rememberClusters({ bus, clock, engine }, controller.publicKey)
+  return { clock, answerWith, knownClusters: known.ids, customerCa: known.customerCa }
 }
 
 test("what the controller signed is known, and a stranger's word is not", async (t) => {
@@ -59,4 +62,19 @@ test('a controller that was never heard is waited for, but not for ever', async 
   answerWith([signed('cluster-aaaaaaaaaaa')])
   await clock.advance(3000)
   t.deepEqual(await second, ['cluster-aaaaaaaaaaa'])
+})
+
+test('a CA counts only with the signature of the controller for that cluster, and holds while the controller is away', async (t) => {
+  const { clock, answerWith, customerCa } = house()
+  const [a, b, c] = ['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb', 'cluster-ccccccccccc'] as const
+  const anchor = (clusterId: string, signedFor: string, { privateKey } = controller) => {
+    const signature = toBase64(engine.ed25519.sign(privateKey, trustAnchorStatement(signedFor, 'CA')))
+    return { clusterId, certificate: 'CA', signature }
+  }
+  const end = answerWith([signed(a), signed(b), signed(c)], [anchor(a, a), anchor(b, b, stranger), anchor(c, a)])
+  const asked = Promise.all([a, b, c].map(customerCa))
+  await clock.advance(1000)
+  t.deepEqual(await asked, ['CA', undefined, undefined])
+  end()
+  t.is(await customerCa(a), 'CA')
 })

@@ -18,7 +18,7 @@ import { withHindrances } from './hindrances.ts'
 import { connectHsmNodes } from './hsm-nodes.ts'
 import { controllerRequests } from './requests.ts'
 import { sightings } from './sightings.ts'
-import { signedMembership } from './signed-membership.ts'
+import { signedMembership, signedTrustAnchors } from './signed-membership.ts'
 import { stepExecutor } from './steps.ts'
 import { stepRunner } from './step-runner.ts'
 import { openVault, type Vault } from './vault.ts'
@@ -49,13 +49,15 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
 
   const shown = (cluster: Cluster): Cluster => withHindrances(cluster, { sight, settings })
 
-  const memberships = (): ClusterMemberships => {
+  const memberships = (question: Uint8Array): ClusterMemberships => {
     const clusters = allClusters(log.durable().plane).filter(isReachable)
     const members = clusters.flatMap(({ membership }) => membership.members)
     const fullDisks = members.filter((hsmId) => sight(hsmId).description?.isDiskFull === true)
+    const trustAnchors = signedTrustAnchors(engine, signingKey, clusters, question)
     return {
       memberships: clusters.map((cluster) => signedMembership(engine, signingKey, cluster)),
       ...(fullDisks.length > 0 && { fullDisks }),
+      ...(trustAnchors.length > 0 && { trustAnchors }),
     }
   }
 
@@ -67,8 +69,8 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
       runner.stop()
       watch.stop()
     }),
-    bus.serve(subject(subjects.memberships), async () =>
-      utf8Bytes(canonicalJson(ClusterMemberships.encode(memberships()))),
+    bus.serve(subject(subjects.memberships), async (question) =>
+      utf8Bytes(canonicalJson(ClusterMemberships.encode(memberships(question)))),
     ),
     serveReachability(env, {
       signingKey: signingKey.privateKey,

@@ -1,7 +1,13 @@
 import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
-import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { canonicalJson, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Cluster, targetType } from '@hsmlab/domain/cluster'
-import { Membership, type SignedMembership } from '@hsmlab/protocol'
+import {
+  type ClusterMemberships,
+  Membership,
+  type SignedMembership,
+  trustAnchorStatement,
+  TrustAnchorsWanted,
+} from '@hsmlab/protocol'
 
 const documentOf = (cluster: Cluster): string => {
   const { clusterId, membership, mode, hsmType, hsms } = cluster
@@ -27,4 +33,20 @@ export const signedMembership = (
 ): SignedMembership => {
   const document = documentOf(cluster)
   return { document, signature: toBase64(ed25519.sign(privateKey, utf8Bytes(document))) }
+}
+
+/** The CAs of initialized clusters that a question asks for, each signed. */
+export const signedTrustAnchors = (
+  { ed25519 }: Pick<Primitives, 'ed25519'>,
+  { privateKey }: Ed25519KeyPair,
+  clusters: ReadonlyArray<Cluster>,
+  question: Uint8Array,
+): NonNullable<ClusterMemberships['trustAnchors']> => {
+  const wanted = question.length === 0 ? undefined : parseJsonBytes(question)
+  if (!TrustAnchorsWanted.is(wanted)) return []
+  return clusters.flatMap(({ clusterId, trustAnchor: certificate }) => {
+    if (certificate === undefined || wanted.trustAnchorsBut.includes(clusterId)) return []
+    const signature = toBase64(ed25519.sign(privateKey, trustAnchorStatement(clusterId, certificate)))
+    return [{ clusterId, certificate, signature }]
+  })
 }

@@ -21,6 +21,7 @@ import type {
   DueWorkHandle,
   FileVerifier,
   HistoryReader,
+  Hosts,
   LogOwner,
   ProxyHandle,
   HsmNodeHandle,
@@ -71,6 +72,8 @@ export type OperatorParts = Readonly<{
   volumes: VolumeDisks
   /** Left out: the command line is not where this process is. */
   scenarios?: ScenarioRunner | undefined
+  /** Left out: all services are in this process. */
+  hosts?: Hosts | undefined
   clock: Clock
   chaos: Chaos
   /** The published logins of the ready-made cluster. */
@@ -89,6 +92,11 @@ const REGION_MILLIS_MAX = 1000
 const noScenariosHere = E.left({
   code: 'NotPossibleHere',
   message: 'This product runs in containers. Start scenarios on the host: hsmlab chaos run NAME --data DIR',
+})
+
+const oneProcess = E.left({
+  code: 'NotPossibleHere',
+  message: 'All services share one process here. For several hosts, start with: hsmlab up --nats URL --join-at ADDRESS',
 })
 
 /** Answers the commands of `hsmlab` to the running product. Services may be in this process or in others. */
@@ -115,6 +123,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
       ...status,
       ...(facts.strict === true && { strict: true }),
       faults: chaos.active(),
+      ...(parts.hosts && { services: parts.hosts.services() }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
       ...(lost.length > 0 && { auditLost: lost }),
       ...(repairs.length > 0 && { auditRepairs: repairs }),
@@ -162,7 +171,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     chaosList: async () => E.right({ active: chaos.active(), ended: chaos.ended() }),
     chaosHeal: (which) => chaos.heal(which),
     ...clockHandlers(parts),
-    ...everyLogHandlers({ ...parts, owners: [controller, ...parts.logOwners] }),
+    ...everyLogHandlers({ ...parts, owners: () => [controller, ...parts.logOwners] }),
     verifyFiles: parts.verifyFiles,
     clientSettings: async () => {
       const answers = await Promise.all(parts.clientSettings.map((read) => read()))
@@ -174,6 +183,9 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
     keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),
     findings: (params, { onGone }) => parts.history('findings', params, onGone),
+    customerCa: ({ clusterId }) => controller.customerCa(clusterId),
+    invite: async (params) => parts.hosts?.invite(params) ?? oneProcess,
+    forget: async (params) => parts.hosts?.forget(params) ?? oneProcess,
     calls: () => proxy.calls(),
     refusals: joinedRefusals(parts.clock, parts.refusals),
     ...joinedRecorder(parts.recorders),

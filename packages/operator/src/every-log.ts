@@ -9,7 +9,7 @@ export type EveryLogPart = Readonly<{
   engine: Pick<Primitives, 'sha256'>
   hsmNodes: ReadonlyArray<HsmNodeHandle>
   /** The other owners of logs. */
-  owners: ReadonlyArray<LogOwner>
+  owners: () => ReadonlyArray<LogOwner>
   /** The MAC key of one of their logs. */
   macKeyOf: (log: LogName) => Promise<Uint8Array | undefined>
 }>
@@ -26,10 +26,11 @@ export const everyLogHandlers = ({ engine, hsmNodes, owners, macKeyOf }: EveryLo
     for (const { log } of offers) known.set(log, owner)
     return offers
   }
-  const logs = async () => (await Promise.all([...owners, ...hsmNodes].map(offersOf))).flat()
+  const logs = async () => (await Promise.all([...owners(), ...hsmNodes].map(offersOf))).flat()
 
   const withOwner = async <A>(log: LogName, use: (owner: LogOwner) => Answer<A>): Answer<A> => {
-    if (!known.has(log)) await logs()
+    // A service that has moved to another host is another owner.
+    if (![...owners(), ...hsmNodes].some((each) => each === known.get(log))) await logs()
     const owner = known.get(log)
     return owner === undefined ? E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` }) : use(owner)
   }

@@ -1,9 +1,11 @@
 export { type ConsoleFile, openConsole } from './console/console-handler.ts'
+export { auditHandlers } from './audit-handlers.ts'
 export { clusterLogins } from './cluster-logins.ts'
 export { controlHandlers } from './control-handlers.ts'
 export { type Chaos, startChaos } from './faults/fault-control.ts'
 export { remoteRecorder } from './recording.ts'
 export { localStateLogs, type StateLogShown } from './local-state-logs.ts'
+export { joinedProxies } from './joined-proxies.ts'
 export { logHandlers } from './log-handlers.ts'
 export { relayed } from './relayed.ts'
 export { readStore } from './read-store.ts'
@@ -29,6 +31,7 @@ export type {
   LogOwner,
   ProxyHandle,
   HistoryReader,
+  Hosts,
   ScenarioRunner,
   HsmNodeHandle,
   ServiceHandle,

@@ -33,6 +33,10 @@ export const localController = (controller: Controller, loseFeed: () => Promise<
       problems: controller.problems(),
     }
   },
+  customerCa: async (clusterId) => {
+    const certificate = allClusters(controller.state().plane).find((each) => each.clusterId === clusterId)?.trustAnchor
+    return E.right(certificate === undefined ? {} : { certificate })
+  },
   logs: async () => [{ log: 'controller', length: controller.store.durableHead().revision }],
   readLog: (_log, from, to, visit) => readStore(controller.store, from, to, visit),
   liveState: async () => {
@@ -56,6 +60,7 @@ export const stoppedController = (problem: LogProblem): ControllerHandle => {
     logs: async () => [{ log: problem.log, length: 0 }],
     readLog: refuse,
     liveState: refuse,
+    customerCa: refuse,
     loseFeed: refuse,
   }
 }

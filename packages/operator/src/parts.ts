@@ -11,6 +11,7 @@ import type {
   AuditStream,
   AwsCallMethods,
   HistoryMethods,
+  HostMethods,
   CallMethods,
   ClientSettings,
   ControlMethods,
@@ -31,6 +32,7 @@ import type {
   ProxyTraffic,
   ResultOf,
   ServiceName,
+  ServiceStatus,
   ShownCluster,
   SignedAuditHead,
   VolumeMethods,
@@ -125,6 +127,8 @@ export type ShownClusters = Readonly<{
 export interface ControllerHandle extends LogOwner {
   /** Clusters of every account and Region, and the length of the controller's log. */
   readonly clusters: () => Promise<ShownClusters>
+  /** The customer's CA of an initialized cluster. */
+  readonly customerCa: (clusterId: string) => Answer<Readonly<{ certificate?: string }>>
   /** Deletes all messages of the feed. Only the controller may do this. */
   readonly loseFeed: () => Answer<void>
 }
@@ -159,6 +163,12 @@ export type HistoryReader = <Name extends keyof HistoryMethods>(
   params: ParamsOf<HistoryMethods[Name]>,
   onGone: (stop: () => void) => void,
 ) => Answer<ResultOf<HistoryMethods[Name]>>
+
+/** Where the services run, if each is a process. */
+export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus> }> &
+  Readonly<{
+    [Name in keyof HostMethods]: (params: ParamsOf<HostMethods[Name]>) => Answer<ResultOf<HostMethods[Name]>>
+  }>
 
 /** Reads the records of AWS calls. */
 export interface AwsCallReader {

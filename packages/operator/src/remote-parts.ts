@@ -59,7 +59,7 @@ export const remoteLogs = ({ call }: LocalClient<LogMethods>, names: ReadonlyArr
 /** Switches an hsm-node off and on, and pauses it. */
 export type HsmNodePower = Pick<HsmNodeHandle, 'crash' | 'restart' | 'pause' | 'resume'>
 
-/** Sends faults to the socket of a service. The caller repeats them, because the service may be down. */
+/** Sends faults to a service. The caller repeats them, because the service may be down. */
 export const remoteFaults = (client: Pick<LocalClient<FaultMethods>, 'call'>): FaultReceiver => ({
   setFaults: async (state) => void (await client.call('setFaults', state)),
 })
@@ -118,6 +118,7 @@ export const remoteController = (client: LocalClient<ControllerMethods>): Contro
     const answer = await client.call('clusters', {})
     return E.isLeft(answer) ? { position: 0, clusters: [], problems: [], isAway: true } : answer.right
   },
+  customerCa: (clusterId) => client.call('customerCa', { clusterId }),
   loseFeed: async () => E.map(() => undefined)(await client.call('loseFeed', {})),
 })
 

@@ -74,6 +74,7 @@ export const controllerHandlers = (
   ...logHandlers(controller, engine),
   ...faultHandlers(controller),
   clusters: async () => E.right(await controller.clusters()),
+  customerCa: ({ clusterId }) => controller.customerCa(clusterId),
   loseFeed: async () => E.map(() => ({}))(await controller.loseFeed()),
 })
 

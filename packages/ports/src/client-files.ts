@@ -22,8 +22,6 @@ export interface ClientFiles {
   readonly certificate: (path: string) => Promise<Either<string, string>>
   /** The certificate and key that a configuration names for mTLS. Left: why they cannot be read, or do not match. */
   readonly credentials: (certificatePath: string, keyPath: string) => Promise<Either<string, ClientCredentials>>
-  /** The customer's CA of a cluster of this instance, PEM: what an unconfigured client trusts. */
-  readonly customerCa: (clusterId: string) => Promise<string | undefined>
   /** Writes a line, with the time before it, to the log file at `path`; else gives the reason why it could not. */
   readonly appendLog: (path: string, interval: LogInterval, line: string) => string | undefined
 }

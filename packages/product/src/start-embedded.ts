@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
@@ -10,10 +11,12 @@ import { instanceFileOf } from './instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './instance/instance-folder.ts'
 import { instanceSockets, type SocketFolders } from './instance/instance-sockets.ts'
 import { drawOwnKey } from './instance/open-iam.ts'
+import { readRoster } from './link/roster.ts'
 import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
 import { openParts } from './part/open-parts.ts'
 import type { PartOptions } from './part/open-part.ts'
+import { titleOf } from './part/part.ts'
 import { allShown } from './part/shown.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
@@ -68,6 +71,10 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const opened = await openInstance(options.dataDirectory, plainEngine, systemRandom, zonesWith(options.regions))
   if (E.isLeft(opened)) return abandon(closers, opened.left)
   const instance = opened.right
+  const roster = existsSync(instance.paths.keyFile('operator')) ? await readRoster(instance.paths) : undefined
+  if (roster !== undefined && E.isLeft(roster)) return abandon(closers, roster.left)
+  const titles = instance.parts.map(titleOf).filter((own) => roster?.right.joined.some(({ title }) => title === own))
+  if (titles.length > 0) return abandon(closers, { _tag: 'ServicesElsewhere', titles })
   const engine = instance.isNew && !options.empty ? withClusterKeyAhead(plainEngine) : plainEngine
   await clearUnfinished(instance)
 
@@ -120,7 +127,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     console: options.console,
     controlSocket: file.controlSocket,
     dataDirectory: root,
-    file,
+    file: () => file,
     version: options.version,
     strict: options.strict,
     hasIam: options.iam !== undefined,

@@ -30,6 +30,9 @@ export type StartFailure =
   | Tagged<'ConsoleSettingInvalid', { why: string }>
   /** The TLS listener of `--listen` cannot listen. `--json` shows this code. */
   | Tagged<'DoorUnavailable', { host: string; port: number; cause: unknown }>
+  | Tagged<'JoinPortUnavailable', { host: string; port: number; cause: unknown }>
+  /** One process cannot run a product whose services have moved to other hosts. */
+  | Tagged<'ServicesElsewhere', { titles: ReadonlyArray<string> }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
 
 const describeController = (cause: ControllerOpenFailure): string =>
@@ -110,6 +113,12 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return failure.why
     case 'DoorUnavailable':
       return describeListener(failure.host, failure.port, failure.cause)
+    case 'JoinPortUnavailable':
+      return `Services cannot reach the operator at port ${failure.port} of ${failure.host}: ${systemReason(failure.cause)}. Name an address of this machine and a free port with --join-at ADDRESS:PORT.`
+    case 'ServicesElsewhere':
+      return `Services of ${dataDirectory} have moved to other hosts: ${failure.titles.join(', ')}. Start it as before, with --nats and --join-at.`
+    case 'FolderOfService':
+      return `${failure.path} has the data of a service, and not the keys of a whole product. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
     case 'ServiceFailed':
       return failure.complaint
     case 'SocketFailed':

@@ -50,6 +50,8 @@ export {
   PROXY_ID_SIZE,
   SignedMembership,
   staticKeyStatement,
+  trustAnchorStatement,
+  TrustAnchorsWanted,
 } from './session/handshake.ts'
 export {
   type CreateKeyRequest,

@@ -31,7 +31,9 @@ export const subjects = {
   controlFrames: (availabilityZone: string): string => `rack.${availabilityZone}.frames`,
   controllerFrames: (controllerId: string, availabilityZone: string): string =>
     `controller.${availabilityZone}.${controllerId}.frames`,
-  /** Requests: any bytes → the clusters' signed memberships, for clients without an address. */
+  /** Requests: sealed calls of the region to another service (`@hsmlab/control-channel`). */
+  calls: (service: string): string => `service.${service}.calls`,
+  /** Requests: any bytes, or a `TrustAnchorsWanted` → the clusters' signed memberships, for clients without an address. */
   memberships: 'controller.memberships',
   /** Requests: `ReachQuestion` → `ReachAnswer` (`@hsmlab/reachability`), which HSMs a client reaches. */
   reach: 'controller.reach',

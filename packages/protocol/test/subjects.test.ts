@@ -2,8 +2,18 @@ import test from 'ava'
 import { type HsmPlace, subjects } from '../src/index.ts'
 
 const HSM: HsmPlace = { hsmId: 'hsm-1', availabilityZone: 'zone-1' }
-const { helloAt, proxyFrames, controlHandshake, controlFrames, controllerFrames, memberships, reach, log, ...ofHsm } =
-  subjects
+const {
+  helloAt,
+  proxyFrames,
+  controlHandshake,
+  controlFrames,
+  controllerFrames,
+  memberships,
+  reach,
+  log,
+  calls,
+  ...ofHsm
+} = subjects
 
 /** What the services of one zone serve or say, and nobody else. */
 const ofZone: ReadonlyArray<string> = [
@@ -14,7 +24,7 @@ const ofZone: ReadonlyArray<string> = [
   controllerFrames('controller-1', 'zone-1'),
   log('cluster-1', HSM),
 ]
-const names = [...ofZone, helloAt('10.0.0.12'), memberships, reach]
+const names = [...ofZone, helloAt('10.0.0.12'), memberships, reach, calls('controller')]
 
 test('no two of the product meet under one name by mistake', (t) => {
   t.is(new Set(names).size, names.length)

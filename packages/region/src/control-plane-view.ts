@@ -13,9 +13,17 @@ const clusterIn =
       const seen = sighting(hsmId)
       return state === 'ACTIVE' && seen?.isSilent === false && seen.description?.condition === 'serving'
     })
-    const { clusterId, account, region } = cluster
+    const { clusterId, account, region, trustAnchor } = cluster
     const state = stateOf(cluster, showsTransitions)
-    return { clusterId, account, region, state, hsmsServing: serving.length, hsms: hsms.length }
+    return {
+      clusterId,
+      account,
+      region,
+      state,
+      hsmsServing: serving.length,
+      hsms: hsms.length,
+      ...(trustAnchor !== undefined && { trustAnchor }),
+    }
   }
 
 const vpcIn =

@@ -55,7 +55,7 @@ export const controllerSide = (env: ControllerServicesEnv): ControllerSide => ({
 
 type Row = Service['rows'][string]
 
-/** The process of the controller answers calls at its socket. The front has decided who may make them. */
+/** The process of the controller answers the region's calls. The front has decided who may make them. */
 export const controllerSideHandlers = (
   { logger }: HasLogger,
   { services, view, metrics, causes }: ControllerSide,
@@ -101,7 +101,7 @@ export const controllerSideHandlers = (
 
 const AWAY = awsError(
   'ServiceUnavailableException',
-  'The controller does not answer. If the call changes something, look whether it did before you repeat it.',
+  'The controller does not answer, or NATS is away. If the call changes something, look whether it did before you repeat it.',
   503,
 )
 

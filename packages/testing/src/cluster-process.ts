@@ -1,11 +1,11 @@
 import { mkdir, rm } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { serviceClient } from '@hsmlab/adapter-node/local'
+import { connectControl } from '@hsmlab/adapter-node/local'
 import { readOptions, startHere } from '@hsmlab/cli/from-code'
 import type { Application } from '@hsmlab/client'
 import type { Embedded, EmbeddedHere } from '@hsmlab/product'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import { CONTROL_METHODS, type WorkDone } from '@hsmlab/protocol/local'
+import type { CONTROL_METHODS, WorkDone } from '@hsmlab/protocol/local'
 import type { Answer, Call, ClusterOptions, Failure, Question } from './messages.ts'
 
 /**
@@ -59,7 +59,9 @@ if (E.isLeft(started)) {
 } else {
   const { product, data, keyAvailabilityCheck } = started.right
   const { instance } = product
-  const control = serviceClient(instance.controlSocket, CONTROL_METHODS)
+  const connected = await connectControl(data)
+  if (E.isLeft(connected)) throw new Error(connected.left.message)
+  const control = connected.right
   const status = await control.call('status', {})
   const strict = E.isRight(status) && status.right.strict
   const applications: Application[] = []

@@ -1,36 +1,17 @@
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { hsmNode } from '@hsmlab/product/parts/hsm-node'
 import { startPart } from '@hsmlab/product/start-part'
 
-const SETTINGS = {
-  HSMLAB_DATA: '/nowhere',
-  HSMLAB_NATS_URL: 'nats://127.0.0.1:1',
-  HSMLAB_SOCKET: '/nowhere/hsm-node.sock',
-  HSMLAB_ZONE: 'us-east-1a',
-  HSMLAB_PKCS11_SOCKET: '/nowhere/pkcs11.sock',
-}
-
-const NEEDED: ReadonlyArray<keyof typeof SETTINGS> = ['HSMLAB_DATA', 'HSMLAB_NATS_URL', 'HSMLAB_SOCKET', 'HSMLAB_ZONE']
-
-for (const name of NEEDED) {
-  test(`without ${name} it does not start, and says so`, async (t) => {
-    t.deepEqual(await startPart(hsmNode, { ...SETTINGS, [name]: '' }), E.left(`${name} is not set`))
-  })
-}
-
-test('a capacity of which no rates are known is refused by name', async (t) => {
-  const started = await startPart(hsmNode, { ...SETTINGS, HSMLAB_CAPACITY: 'hsm9.huge' })
-  t.deepEqual(started, E.left('HSMLAB_CAPACITY: of hsm9.huge no rates are known'))
+test('without its data folder it does not start, and says so', async (t) => {
+  t.deepEqual(await startPart(hsmNode, {}), E.left('HSMLAB_DATA is not set'))
 })
 
-test('without the keys of its instance it does not start, and names the file', async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-hsm-node-'))
-  t.teardown(() => rm(folder, { recursive: true, force: true }))
-  const started = await startPart(hsmNode, { ...SETTINGS, HSMLAB_DATA: folder })
-  t.true(E.isLeft(started))
-  if (E.isLeft(started)) t.regex(started.left, /keys\/.*\.json is missing or damaged/)
+test('without its credentials it does not start, and names the file', async (t) => {
+  const started = await startPart(hsmNode, { HSMLAB_DATA: '/nowhere', HSMLAB_ZONE: 'us-east-1a' })
+  t.deepEqual(started, E.left('/nowhere/services/hsm-node-us-east-1a/credentials.json is missing or damaged'))
+})
+
+test('without a zone it does not start, and says so', async (t) => {
+  t.deepEqual(await startPart(hsmNode, { HSMLAB_DATA: '/nowhere' }), E.left('HSMLAB_ZONE is not set'))
 })

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
 import { describeStartFailure } from '@hsmlab/product'
-import { startComposeOperator } from '@hsmlab/product/compose'
+import { serveHealth, startComposeOperator } from '@hsmlab/product/compose'
 import { MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const NAMES = ['HSMLAB_DATA', 'HSMLAB_HOST_DATA', 'HSMLAB_CONTROLLER_URL', 'HSMLAB_ENDPOINT', 'HSMLAB_VERSION'] as const
+const NAMES = ['HSMLAB_DATA', 'HSMLAB_CONTROLLER_URL', 'HSMLAB_ENDPOINT', 'HSMLAB_VERSION'] as const
 
-/** The operator of a composition: `hsmlab` on the host finds it by `HSMLAB_HOST_DATA`. */
+/** The operator of a composition. It is healthy once the product is ready. */
 export const startOperatorService = async (environment: Environment): Promise<E.Either<string, RunningService>> => {
   const values: string[] = []
   for (const name of NAMES) {
@@ -16,7 +16,8 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     if (E.isLeft(value)) return E.left(`${value.left.name} is not set`)
     values.push(value.right)
   }
-  const [folder = '', hostFolder = '', controllerUrl = '', endpoint = '', version = ''] = values
+  const [folder = '', controllerUrl = '', endpoint = '', version = ''] = values
+  const hostFolder = environment['HSMLAB_HOST_DATA'] || undefined
   const empty = environment['HSMLAB_EMPTY'] === 'true'
   const { HSMLAB_MODE: named = '' } = environment
   const mode = readMode(named)
@@ -33,7 +34,12 @@ export const startOperatorService = async (environment: Environment): Promise<E.
     strict: environment['HSMLAB_STRICT'] === 'true',
     version,
   })
-  return E.isLeft(started)
-    ? E.left(describeStartFailure(started.left, hostFolder))
-    : E.right({ stop: started.right.close })
+  if (E.isLeft(started)) return E.left(describeStartFailure(started.left, hostFolder ?? folder))
+  const health = await serveHealth(environment, () => true)
+  if (E.isLeft(health)) return health
+  const stop = async (): Promise<void> => {
+    await health.right.close()
+    await started.right.close()
+  }
+  return E.right({ stop })
 }

@@ -4,7 +4,6 @@ import { startOperatorService } from '../src/start-operator-service.ts'
 
 const SETTINGS = {
   HSMLAB_DATA: '/nowhere',
-  HSMLAB_HOST_DATA: '/nowhere',
   HSMLAB_CONTROLLER_URL: 'http://controller:4580',
   HSMLAB_ENDPOINT: 'http://127.0.0.1:4580',
   HSMLAB_VERSION: '0.0.0',

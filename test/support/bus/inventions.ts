@@ -164,6 +164,11 @@ export const inventions = (engine: CryptoEngine, known: Known): Readonly<Record<
       at: subjects.controllerFrames(known.controllerId, zone),
       says: [sealedBy(known.controllerChannel, notification), Buffer.concat([known.controllerChannel, notification])],
     },
+    calls: {
+      at: subjects.calls('controller'),
+      says: [1, 2].map((kind) => Buffer.concat([Uint8Array.of(kind), randomBytes(56)])),
+      lies: () => [randomBytes(64), Uint8Array.of(0)],
+    },
     memberships: {
       at: subjects.memberships,
       says: [randomBytes(10)],

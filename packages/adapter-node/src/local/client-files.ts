@@ -5,11 +5,6 @@ import type { ClientFiles, ClientTool } from '@hsmlab/ports'
 import { appendLogLine } from './log-file.ts'
 import { namedPath, readNamedFileIfAny } from './named-file.ts'
 import { type PemContent, readPemFile } from './pem-file.ts'
-import { readFileIfAny } from './secret-file.ts'
-
-/** Where the customer's CA certificate of a cluster lies in a data folder. */
-export const clusterCaPath = (dataDirectory: string, clusterId: string): string =>
-  join(dataDirectory, 'clusters', clusterId, 'customerCA.crt')
 
 /** Where the configuration of a client tool lies in a data folder. */
 export const clientConfigurationPath = (dataDirectory: string, tool: ClientTool): string =>
@@ -43,7 +38,6 @@ export const clientFiles = (dataDirectory: string, configurationFile?: string): 
       if (key === undefined) return E.left(`The key ${keyPath} is not that of the certificate ${certificatePath}`)
       return E.right({ certificates: certificates.right, sign: (message) => sign('sha256', message, key) })
     },
-    customerCa: (clusterId) => readFileIfAny(clusterCaPath(dataDirectory, clusterId)),
     appendLog: (path, interval, line) => appendLogLine(namedPath(path, dataDirectory), interval, line),
   }
 }

@@ -11,7 +11,6 @@ export {
   remoteAccess,
   type RemoteProduct,
 } from '../remote/remote-product.ts'
-export { serviceClient, type ServiceClientOptions } from './service-client.ts'
 export { socketPath } from './socket-path.ts'
 export type { Listening, ListenFailure } from './listen.ts'
 export { serveTls, type TlsIdentity } from './tls-server.ts'

@@ -1,4 +1,4 @@
-import { clusterCaPath } from './client-files.ts'
+import { join } from 'node:path'
 import { writeCertificate } from './secret-file.ts'
 
 type KnownCluster = Readonly<{ clusterId: string; trustAnchor?: string | undefined; phase: string }>
@@ -9,14 +9,14 @@ export type ClusterSource = Readonly<{
   onChange: (listener: () => void) => () => void
 }>
 
-/** Writes down the CA of each initialized cluster, for clients that are not configured. */
+/** Writes down the CA of each initialized cluster, for people who configure clients by hand. */
 export const keepCustomerCas = (controller: ClusterSource, dataDirectory: string): void => {
   const written = new Set<string>()
   const look = (): void => {
     for (const { clusterId, trustAnchor, phase } of Object.values(controller.state().plane.clusters)) {
       if (trustAnchor === undefined || phase === 'UNINITIALIZED' || written.has(clusterId)) continue
       written.add(clusterId)
-      void writeCertificate(clusterCaPath(dataDirectory, clusterId), trustAnchor)
+      void writeCertificate(join(dataDirectory, 'clusters', clusterId, 'customerCA.crt'), trustAnchor)
     }
   }
   controller.onChange(look)

@@ -1,4 +1,5 @@
-import { connect, type Socket } from 'node:net'
+import { connect } from 'node:net'
+import type { Duplex } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
@@ -9,7 +10,7 @@ import { codeOf, listenAt, type ListenFailure, type Listening } from './listen.t
 export type ConnectFailure = Tagged<'NobodyListens'> | Tagged<'SocketUnavailable', { cause: unknown }>
 
 /** Resolves when the socket has room again, or is gone. */
-const drained = (socket: Socket): Promise<void> =>
+const drained = (socket: Duplex): Promise<void> =>
   new Promise((resolve) => {
     const settle = (): void => {
       socket.off('drain', settle)
@@ -20,7 +21,7 @@ const drained = (socket: Socket): Promise<void> =>
     socket.on('close', settle)
   })
 
-export const connectionOf = (socket: Socket): LocalConnection => ({
+export const connectionOf = (socket: Duplex): LocalConnection => ({
   send: async (line) => {
     if (!socket.writable) return
     if (!socket.write(`${line}\n`)) await drained(socket)
@@ -28,7 +29,7 @@ export const connectionOf = (socket: Socket): LocalConnection => ({
   close: () => void socket.end(),
 })
 
-export const feed = (socket: Socket, peer: LocalPeer): void => {
+export const feed = (socket: Duplex, peer: LocalPeer): void => {
   socket.on('data', (chunk: Buffer) => peer.receive(chunk))
   socket.on('error', () => socket.destroy()) // `close` follows, and is what the peer hears of.
   socket.on('end', () => peer.ended())

@@ -5,12 +5,14 @@ import * as E from 'fp-ts/lib/Either.js'
 export type RunningService = Readonly<{
   /** Where it serves the AWS API, if it does. */
   endpoint?: string | undefined
+  /** Resolves with the reason when the operator does not want this process. */
+  refused?: Promise<string>
   stop: () => Promise<void>
 }>
 
 /**
- * Starts a service and runs it until SIGTERM, SIGINT, or the end of its parent. What keeps it from starting stands on
- * standard error, and the process ends with status 1; the result is the exit status of a good end, 0.
+ * Starts a service and runs it until SIGTERM, SIGINT, the end of its parent, or a refusal by the operator. What keeps it from starting stands on
+ * standard error, and the process ends with status 1; the result is the exit status of a later end.
  */
 export const runService = async (
   name: string,
@@ -26,9 +28,11 @@ export const runService = async (
   // Tell the parent process over the IPC channel, if there is one.
   process.send?.({ endpoint: started.right.endpoint })
   const ended = process.connected ? once(process, 'disconnect') : new Promise(() => undefined)
-  await Promise.race([once(process, 'SIGTERM'), once(process, 'SIGINT'), ended])
+  const { refused = new Promise<never>(() => undefined) } = started.right
+  const why = await Promise.race([once(process, 'SIGTERM'), once(process, 'SIGINT'), ended, refused])
+  if (typeof why === 'string') process.stderr.write(`${name}: ${why}\n`)
   await started.right.stop()
   // The listener for `disconnect` keeps the channel open, and the channel keeps the process alive.
   if (process.connected) process.disconnect()
-  return 0
+  return typeof why === 'string' ? 1 : 0
 }

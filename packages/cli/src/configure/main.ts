@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles, readInstanceFile, readNamedFileIfAny, tryFile } from '@hsmlab/adapter-node/local'
+import { readInstanceFile, readNamedFileIfAny, withControl } from '@hsmlab/adapter-node/local'
 import {
   ClientConfiguration,
   initialConfiguration,
@@ -101,11 +101,14 @@ const copyCertificate = async (
   const isNeeded =
     isOutside && local !== undefined && clusterId !== undefined && hsmCaFile === undefined && !existsSync(path)
   if (!isNeeded) return E.right(undefined)
-  const certificate = await tryFile(`Cannot read the CA certificate of ${clusterId}`, () =>
-    clientFiles(local.dataDirectory).customerCa(clusterId),
-  )
-  if (E.isLeft(certificate)) return E.left(`${certificate.left}. Name its file with --hsm-ca-cert.`)
-  return certificate.right === undefined ? E.right(undefined) : home.write(path, certificate.right)
+  const answer = await withControl(local.dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+  if (E.isLeft(answer)) {
+    return E.left(
+      `Cannot get the CA certificate of ${clusterId}: ${answer.left.message} Or name its file with --hsm-ca-cert.`,
+    )
+  }
+  const { certificate } = answer.right
+  return certificate === undefined ? E.right(undefined) : home.write(path, certificate)
 }
 
 type Verb = keyof ReturnType<typeof configureSyntax>

@@ -7,21 +7,22 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
 
-/** The product's own folders in a data folder, with the depth of the folders in them that containers mount. */
-const FOLDERS: ReadonlyMap<string, number> = new Map([
-  ['audit', 1],
-  ['audit-log', 0],
-  ['clusters', 1],
-  ['controller', 1],
-  ['hardware', 1],
-  ['hsm', 2],
-  ['jetstream', 2],
-  ['key-uses', 1],
-  ['keys', 0],
-  ['keys.draft', 0],
-  ['log', 0],
-  [RESTORE_DRAFT, 0],
-  ...REGION_LOGS.map((log) => [log, 1] as const),
+/** The product's own folders in a data folder. */
+const FOLDERS: ReadonlySet<string> = new Set([
+  'audit',
+  'audit-log',
+  'clusters',
+  'controller',
+  'hardware',
+  'hsm',
+  'jetstream',
+  'key-uses',
+  'keys',
+  'keys.draft',
+  'log',
+  RESTORE_DRAFT,
+  'services',
+  ...REGION_LOGS,
 ])
 
 /** Folders that may also hold files of the user, with a pattern for the files of our tools. */
@@ -38,7 +39,7 @@ const FILES =
   /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders of ours that a product can start without. NATS's feeds are filled again from the logs. */
-const NOT_STATE: ReadonlySet<string> = new Set(['jetstream', 'keys.draft', 'log', RESTORE_DRAFT])
+const NOT_STATE: ReadonlySet<string> = new Set(['jetstream', 'keys.draft', 'log', RESTORE_DRAFT, 'services'])
 
 /** Whether this name in a data folder belongs to a saved state. */
 export const isState = (name: string): boolean =>
@@ -51,15 +52,6 @@ export const isOfContainers = (dataDirectory: string): boolean => existsSync(joi
 export const isDataFolder = (dataDirectory: string): boolean =>
   isOfContainers(dataDirectory) ||
   ['keys/controller.json', 'hsmlab.log', 'ready-made'].some((name) => existsSync(join(dataDirectory, name)))
-
-/** Empties a folder. Its subfolders are kept down to `depth`, and emptied. */
-const clear = async (folder: string, depth: number): Promise<void> => {
-  if (depth === 0) return rm(folder, { recursive: true, force: true })
-  for (const entry of await readdir(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name)
-    await clear(path, entry.isDirectory() ? depth - 1 : 0)
-  }
-}
 
 /** Removes the files whose names match `ours`. Resolves to true when the folder is then empty. */
 const clearShared = async (folder: string, ours: RegExp): Promise<boolean> => {
@@ -75,12 +67,8 @@ export type Cleared = Readonly<{
   kept: ReadonlyArray<string>
 }>
 
-/**
- * Removes the product's own files from its data folder. Folders that containers mount are kept, because docker would
- * create them as root. Certificates, nkeys, the links to the client proxy's sockets and `.gitignore` are also kept.
- */
+/** Removes the product's own files from its data folder. `.gitignore` stays, and so does `nats`, which marks a folder of containers. */
 export const clearDataFolder = async (dataDirectory: string): Promise<Cleared> => {
-  const ofContainers = isOfContainers(dataDirectory)
   const removed: string[] = []
   const kept: string[] = []
   for (const entry of await readdir(dataDirectory, { withFileTypes: true })) {
@@ -90,17 +78,15 @@ export const clearDataFolder = async (dataDirectory: string): Promise<Cleared> =
     const shared = entry.isDirectory() ? SHARED_FOLDERS.get(name) : undefined
     if (shared !== undefined) {
       const isEmpty = await clearShared(path, shared)
-      if (isEmpty && !ofContainers) await rmdir(path)
+      if (isEmpty) await rmdir(path)
       ;(isEmpty ? removed : kept).push(name)
       continue
     }
-    const depth = entry.isDirectory() ? FOLDERS.get(name) : undefined
-    const isOurs = depth !== undefined || (!entry.isDirectory() && FILES.test(name))
-    if (!isOurs || (ofContainers && entry.isSymbolicLink())) {
+    if (entry.isDirectory() ? !FOLDERS.has(name) : !FILES.test(name)) {
       kept.push(name)
       continue
     }
-    await clear(path, ofContainers ? (depth ?? 0) : 0)
+    await rm(path, { recursive: true, force: true })
     removed.push(name)
   }
   return { removed: removed.sort(), kept: kept.sort() }

@@ -9,8 +9,8 @@ import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
 import { dataFolderProblem } from './data-folder.ts'
 import { logPath } from './log-path.ts'
 import type { Problem } from './outcome.ts'
-import { startedOn } from './started-on.ts'
 import type { Started } from './start-text.ts'
+import { startedOn } from './started-on.ts'
 
 const BIN = findAbove(import.meta.url, 'bin/hsmlab.mjs')
 const POLL_MILLIS = 10
@@ -61,11 +61,14 @@ const whyEnded = (dataDirectory: string, how: string): string => {
   return reason === '' ? `The product ended with ${how} and gave no reason. See ${logPath(dataDirectory)}.` : reason
 }
 
-const untilReady = async (
+type WhenReady<A> = (millis: number) => Promise<E.Either<Problem, A>>
+
+const untilReady = async <A>(
   child: ChildProcess,
   dataDirectory: string,
   begin: number,
-): Promise<E.Either<Problem, Started>> => {
+  whenReady: WhenReady<A>,
+): Promise<E.Either<Problem, A>> => {
   let ended: string | undefined
   child.once('exit', (code, signal) => (ended = signal ?? `exit code ${code}`))
   child.once('error', (error) => (ended = systemReason(error)))
@@ -73,7 +76,7 @@ const untilReady = async (
     const instance = await readInstanceFile(dataDirectory)
     if (instance !== undefined && instance.pid === child.pid) {
       keepErrors(dataDirectory)
-      return startedOn(dataDirectory, performance.now() - begin)
+      return whenReady(performance.now() - begin)
     }
     if (ended !== undefined) return E.left({ code: 'StartFailed', message: whyEnded(dataDirectory, ended) })
     await after(POLL_MILLIS)
@@ -84,18 +87,19 @@ const untilReady = async (
   })
 }
 
-/** Starts the product in a process of its own, and resolves when it is ready or has failed. */
-export const startDetached = async (
+/** Runs `hsmlab up` or `hsmlab join` in a process of its own, and resolves when it is ready or has failed. */
+export const runDetached = async <A>(
   dataDirectory: string,
   words: ReadonlyArray<string>,
+  whenReady: WhenReady<A>,
   variables: Readonly<Record<string, string>> = {},
-): Promise<E.Either<Problem, Started>> => {
+): Promise<E.Either<Problem, A>> => {
   const begin = performance.now()
   const problem = await dataFolderProblem(dataDirectory)
   if (problem !== undefined) return E.left(problem)
   const result = openReserved(resultPath(dataDirectory))
   const errors = openReserved(errorsPath(dataDirectory))
-  const child = spawn(process.execPath, [BIN, 'up', ...words, '--json'], {
+  const child = spawn(process.execPath, [BIN, ...words, '--json'], {
     detached: true,
     env: { ...MEMORY_ENVIRONMENT, ...process.env, ...variables },
     stdio: ['ignore', result, errors],
@@ -104,8 +108,16 @@ export const startDetached = async (
   closeSync(errors)
   child.unref()
   try {
-    return await untilReady(child, dataDirectory, begin)
+    return await untilReady(child, dataDirectory, begin, whenReady)
   } finally {
     rmSync(resultPath(dataDirectory), { force: true })
   }
 }
+
+/** Starts the product in the background. `words`: the options of `hsmlab up`. */
+export const startDetached = (
+  dataDirectory: string,
+  words: ReadonlyArray<string>,
+  variables: Readonly<Record<string, string>> = {},
+): Promise<E.Either<Problem, Started>> =>
+  runDetached(dataDirectory, ['up', ...words], (millis) => startedOn(dataDirectory, millis), variables)

@@ -57,6 +57,18 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
   return [title, table, ...(hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]), ...messages].join('\n')
 }
 
+/** Services on other hosts, and those that do not answer. */
+const servicesText = ({ services = [] }: ProductStatus, colour: Colour): ReadonlyArray<string> => {
+  const rows = services
+    .filter(({ isElsewhere, isConnected }) => isElsewhere || !isConnected)
+    .map(({ title, address = '-', isConnected }) => [
+      title,
+      address,
+      isConnected ? 'connected' : colour.bad('does not answer'),
+    ])
+  return rows.length === 0 ? [] : [textTable([['SERVICE', 'HOST', 'STATE'].map(colour.faint), ...rows], '  ')]
+}
+
 const duration = (millis: number): string => {
   const seconds = Math.max(0, Math.round(millis / 1000))
   if (seconds < 120) return `${seconds} s`
@@ -85,6 +97,7 @@ const statusText = (product: ProductAddress, status: ProductStatus, nowMillis: n
   return [
     first,
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
+    ...servicesText(status, colour),
     ...alone,
     ...lost,
     ...onPurpose,

@@ -24,6 +24,7 @@ import {
 import {
   type ClientSwitches,
   DEFAULT_CONSOLE_PORT,
+  type JoinAddress,
   LISTEN_ADDRESS_EXPECTED,
   MODE_EXPECTED,
   ORIGIN_EXPECTED,
@@ -78,6 +79,8 @@ export type UpOptions = Readonly<{
   backupDay?: number | undefined
   /** Regions for HSMs, besides us-east-1. */
   regions?: ReadonlyArray<string>
+  /** Where services on other hosts reach the operator. */
+  joinAt?: JoinAddress | undefined
   /** First port for the `/metrics` of the service processes. */
   metricsPort?: number | undefined
   /** Address of an OTLP collector for traces. It overrides the environment. */
@@ -96,12 +99,17 @@ export type UpOptions = Readonly<{
   environment: Environment
 }>
 
-const readIam = async (path: string | undefined): Promise<E.Either<Problem, Iam | undefined>> => {
+type IamFile = Readonly<{ name: string; text: string; iam: Iam }>
+
+const readIam = async (path: string | undefined): Promise<E.Either<Problem, IamFile | undefined>> => {
   if (path === undefined) return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return E.left({ code: 'IamFileUnreadable', message: text.left })
   const { readIamFile } = await import('@hsmlab/aws-front')
-  return E.mapLeft((message: string) => ({ code: 'IamFileMalformed', message }))(readIamFile(text.right, path))
+  const iam = readIamFile(text.right, path)
+  return E.isLeft(iam)
+    ? E.left({ code: 'IamFileMalformed', message: iam.left })
+    : E.right({ name: path, text: text.right, iam: iam.right })
 }
 
 const readFixturesFile = async (
@@ -192,9 +200,15 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   } = options
   const folder = await dataFolderProblem(dataDirectory)
   if (folder !== undefined) return E.left(folder)
+  if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
+    return E.left({
+      code: 'NatsNeeded',
+      message: 'Services on several hosts meet on NATS. Add --nats URL to --join-at.',
+    })
+  }
   const iam = await readIam(iamFile)
   if (E.isLeft(iam)) return iam
-  const fixtures = await readFixturesFile(options.fixturesFile, iam.right)
+  const fixtures = await readFixturesFile(options.fixturesFile, iam.right?.iam)
   if (E.isLeft(fixtures)) return fixtures
   const sharedFolder = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
@@ -256,14 +270,15 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
           metricsPort,
           otlpUrl,
           logLevel,
-          iamFile,
+          iamFile: iam.right,
+          joinAt: options.joinAt,
           regions,
           backupDay,
         })
       : await startWatched(
           {
             ...common,
-            iam: iam.right,
+            iam: iam.right?.iam,
             regions,
             isRealTime: realTime,
             controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
@@ -276,7 +291,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
 
 /** Waits for a signal or `hsmlab down`, then stops the product. */
 export const runUntilStopped = async (
-  embedded: Embedded,
+  embedded: Pick<Embedded, 'stop' | 'stopRequested'>,
   signals: StopSignals,
   say: (text: string) => void,
 ): Promise<ExitCode> => {

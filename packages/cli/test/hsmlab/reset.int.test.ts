@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { prepareComposeFolder } from '@hsmlab/product/compose'
 import { temporaryFolder } from '../support/instance.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
@@ -39,13 +38,12 @@ test('reset refuses folders that are not of hsmlab, and has nothing to do in an 
   t.true(existsSync(join(data, 'thesis.tex')))
 })
 
-test('of a folder for containers the mounted folders, credentials and links stay', async (t) => {
+test('a folder for containers stays one, and loses the credentials of its services', async (t) => {
   const data = temporaryFolder(t)
-  await prepareComposeFolder(data, { uid: process.getuid?.() ?? 0, gid: process.getgid?.() ?? 0 })
   const contents = (): ReadonlyArray<string> => readdirSync(data, { recursive: true }).map(String).sort()
+  mkdirSync(join(data, 'nats/ca'), { recursive: true })
   const fresh = contents()
-  t.true(fresh.includes('.gitignore'))
-  for (const folder of ['keys', 'hsm/us-east-1a/hsm-a', 'controller/log', 'jetstream/us-east-1a/jetstream']) {
+  for (const folder of ['keys', 'hsm/us-east-1a/hsm-a', 'controller/log', 'services/region', 'jetstream/us-east-1a']) {
     mkdirSync(join(data, folder), { recursive: true })
     writeFileSync(join(data, folder, 'file'), '')
   }

@@ -1,54 +1,27 @@
-import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { opensslEngine, pinoLogger, systemClock, systemRandom } from '@hsmlab/adapter-node'
-import { serviceClient, takePidFile } from '@hsmlab/adapter-node/local'
+import { pinoLogger, systemClock } from '@hsmlab/adapter-node'
+import { forwardSocket } from '@hsmlab/adapter-node/link'
+import { takePidFile } from '@hsmlab/adapter-node/local'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
-import { sleep } from '@hsmlab/ports'
-import { HEALTH_METHODS } from '@hsmlab/protocol/local'
-import { clearUnfinished, type Instance, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
-import { titleOf } from '../part/part.ts'
+import { type Logger, sleep } from '@hsmlab/ports'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import { instanceFileOf } from '../instance-file.ts'
+import { type Instance, keepInstance } from '../instance/instance-folder.ts'
+import { type OpenLinks, openLinks } from '../link/open-links.ts'
 import { type Operator, startOperator } from '../operator/start-operator.ts'
-import { READY_MADE } from '../ready-made/facts.ts'
+import { titleOf } from '../part/part.ts'
+import { clientProxy } from '../parts/client-proxy.ts'
 import type { StartFailure } from '../start-failure.ts'
-import { DEFAULT_ZONES } from '../zones.ts'
-import { composePaths } from './compose-folder.ts'
-
-const ZONES = DEFAULT_ZONES
-
-const openFolder = async (folder: string): Promise<E.Either<StartFailure, Instance>> => {
-  const engine = opensslEngine()
-  const opened = await openInstance(folder, engine, systemRandom, ZONES)
-  await engine.close()
-  return opened
-}
-
-/** Makes the keys of the instance at its very first start, and puts each service's where it alone finds them. */
-export const prepareInstance = async (folder: string): Promise<E.Either<StartFailure, void>> => {
-  const opened = await openFolder(folder)
-  if (E.isLeft(opened)) return opened
-  const instance = opened.right
-  const paths = composePaths(folder)
-  await clearUnfinished(instance)
-  for (const { folder: log } of instance.logsToMake) {
-    await mkdir(join(paths.root, log), { recursive: true, mode: 0o700 })
-  }
-  await lendKeys(instance)
-  for (const part of instance.parts) {
-    const service = paths.service(titleOf(part))
-    await mkdir(service.folder, { recursive: true, mode: 0o700 })
-    await copyFile(paths.keyFile(part.keyFile), service.keys)
-    const ownLogs = instance.logsToMake.filter((log) => log.part === part)
-    if (ownLogs.length > 0) await writeFile(service.logsToMake, ownLogs.map((log) => `${log.folder}\n`).join(''))
-  }
-  return E.right(undefined)
-}
+import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
+import { natsCa } from './nats-certificates.ts'
+import { openOperatorVolume } from './prepare-volumes.ts'
 
 export type ComposeOptions = Readonly<{
-  /** The data folder as this container sees it. */
+  /** The operator's volume. */
   folder: string
-  /** The same on the host, where its clients are. */
-  hostFolder: string
+  /** Given: all services have this folder of the host as their volume, and programs there use its sockets. */
+  hostFolder: string | undefined
   /** The AWS API for this container, and on the host. */
   controllerUrl: string
   endpoint: string
@@ -64,65 +37,74 @@ export type ComposeOptions = Readonly<{
 /** The port of the console in its container. */
 const CONSOLE_PORT = 4581
 
-const WAIT_MILLIS = 200
+const WAIT_MILLIS = 100
 
-/** Resolves when the service at a socket answers: its log has been made then. */
-const untilItAnswers = async (socket: string): Promise<void> => {
-  const client = serviceClient(socket, HEALTH_METHODS)
-  while (E.isLeft(await client.call('health', {}))) await sleep(systemClock, WAIT_MILLIS)
-  client.close()
+/** Further client proxies can join from containers on the composition's networks. */
+const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
+  const { folder, hostFolder, version, strict, controllerUrl } = options
+  const secrets = { ca: (await natsCa(folder)).certificate, nkeySeed: await nkeySeedOf(folder, clientProxy) }
+  const { nats, variables } = natsSettings(clientProxy, secrets)
+  return openLinks({
+    instance,
+    logger,
+    version,
+    joinAt: OPERATOR_AT,
+    inContainers: hostFolder === undefined ? instance.parts.map(titleOf) : [],
+    surroundings: () => ({
+      nats,
+      variables: { ...variables, HSMLAB_STRICT: String(strict) },
+      shell: { endpoint: controllerUrl, hasIam: false },
+    }),
+  })
 }
 
-/** The operator of a composition: it looks after no process, and reaches every service by a shared folder. */
+/** A service links when it has made its logs. */
+const untilLogsAreMade = async ({ logsToMake }: Instance, { hub }: OpenLinks): Promise<void> => {
+  while (logsToMake.some(({ part }) => hub.of(titleOf(part)) === undefined)) await sleep(systemClock, WAIT_MILLIS)
+}
+
+/** The operator of a composition. It looks after no process: the services dial it. */
 export const startComposeOperator = async (options: ComposeOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { folder, hostFolder, consoleUrl } = options
-  const paths = composePaths(folder)
-  const held = await takePidFile(paths.pid)
+  const logger = pinoLogger({ level: 'info' })
+  const closers: Closers = []
+  const held = await takePidFile(join(folder, 'pid'))
   if (E.isLeft(held)) return held
-  const opened = await openFolder(folder)
-  if (E.isLeft(opened)) return opened
-
-  const socketOf = (title: string): string => paths.service(title).socket
-  const { parts, logsToMake } = opened.right
-  const makers = new Set(logsToMake.map(({ part }) => titleOf(part)))
-  await Promise.all([...makers].map((title) => untilItAnswers(socketOf(title))))
+  closers.push(held.right.release)
+  const opened = await openOperatorVolume(folder)
+  if (E.isLeft(opened)) return abandon(closers, opened.left)
+  const links = await linksOf(opened.right, options, logger)
+  if (E.isLeft(links)) return abandon(closers, links.left)
+  const { hub } = links.right
+  closers.push(hub.close)
+  await untilLogsAreMade(opened.right, links.right)
   await keepInstance(opened.right)
-  for (const part of parts) await rm(paths.service(titleOf(part)).logsToMake, { force: true })
+
+  // Programs in this container reach the client proxy through its link.
+  for (const name of Object.values(clientProxy.sockets ?? {})) {
+    const path = join(OWN_SOCKETS, name)
+    const forwarded = await forwardSocket(path, () => hub.of(titleOf(clientProxy))?.open(name))
+    if (E.isLeft(forwarded)) return abandon(closers, { _tag: 'SocketFailed', path, cause: forwarded.left })
+    closers.push(forwarded.right.close)
+  }
 
   const operator = await startOperator({
+    ...options,
     root: folder,
-    logger: pinoLogger({ level: 'info' }),
+    logger,
     way: 'compose',
     ...(consoleUrl !== undefined && {
       console: { port: CONSOLE_PORT, isChosen: true, publishedAt: consoleUrl },
     }),
-    parts: parts.map((part) => ({ part, socket: socketOf(titleOf(part)) })),
-    clientSocket: join(paths.service('client-proxy').folder, 'client.sock'),
-    controlSocket: join(folder, 'control.sock'),
-    endpoint: options.controllerUrl,
-    dataDirectory: hostFolder,
-    file: {
-      version: 1,
-      pid: process.pid,
-      controlSocket: join(hostFolder, 'control.sock'),
-      clientSocket: join(hostFolder, 'client.sock'),
-      pkcs11Socket: join(hostFolder, 'pkcs11.sock'),
-      endpoint: options.endpoint,
-      region: READY_MADE.region,
-    },
-    version: options.version,
-    empty: options.empty,
-    mode: options.mode,
-    strict: options.strict,
+    links: links.right,
+    clientSocket: join(OWN_SOCKETS, 'client.sock'),
+    controlSocket: join(hostFolder === undefined ? OWN_SOCKETS : folder, 'control.sock'),
+    endpoint: () => options.controllerUrl,
+    dataDirectory: hostFolder ?? folder,
+    file: () => instanceFileOf((name) => join(hostFolder ?? OWN_SOCKETS, name), options.endpoint, undefined),
     stop: 'This product runs in containers: stop it with docker compose down.',
   })
-  if (E.isLeft(operator)) {
-    await held.right.release()
-    return operator
-  }
-  const close = async (): Promise<void> => {
-    await operator.right.close()
-    await held.right.release()
-  }
-  return E.right({ ...operator.right, close })
+  if (E.isLeft(operator)) return abandon(closers, operator.left)
+  closers.push(operator.right.close)
+  return E.right({ ...operator.right, close: () => closeAll(closers) })
 }

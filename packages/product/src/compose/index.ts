@@ -1,2 +1,3 @@
-export { prepareInstance, startComposeOperator } from './compose-operator.ts'
-export { prepareComposeFolder } from './prepare-folder.ts'
+export { startComposeOperator } from './compose-operator.ts'
+export { prepareVolumes } from './prepare-volumes.ts'
+export { serveHealth } from '../part/health-sockets.ts'

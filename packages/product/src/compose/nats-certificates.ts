@@ -1,52 +1,23 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { createCa, issueServerCertificate, systemClock } from '@hsmlab/adapter-node'
+import { readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 
-const DAYS = '3650'
-const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes']
+export type NatsCa = Readonly<{ certificate: string; privateKey: string }>
 
-const openssl = (...words: ReadonlyArray<string>): void => {
-  execFileSync('openssl', words, { stdio: ['ignore', 'ignore', 'pipe'] })
+/** The CA of the NATS servers, from the operator's folder `root`. It is made once, and certifies nothing else. */
+export const natsCa = async (root: string): Promise<NatsCa> => {
+  const [keyPath, certificatePath] = [join(root, 'nats', 'ca', 'ca.key'), join(root, 'nats', 'ca', 'ca.crt')]
+  const [privateKey, certificate] = [await readFileIfAny(keyPath), await readFileIfAny(certificatePath)]
+  if (privateKey !== undefined && certificate !== undefined) return { privateKey, certificate }
+  const made = createCa('hsmlab NATS CA', systemClock.wallMicros())
+  await writeSecretFile(keyPath, made.privateKey)
+  await writeCertificate(certificatePath, made.certificate)
+  return made
 }
 
-/** The CA of the NATS servers. It certifies nothing else. Made once. */
-export const natsCa = async (folder: string): Promise<void> => {
-  const [key, certificate] = [join(folder, 'ca.key'), join(folder, 'ca.crt')]
-  if (existsSync(certificate)) return
-  await mkdir(folder, { recursive: true, mode: 0o700 })
-  openssl('req', '-x509', ...NEW_KEY, '-days', DAYS, '-subj', '/CN=hsmlab NATS CA', '-keyout', key, '-out', certificate)
-  await chmod(key, 0o600)
-}
-
-/** Certificate and key of one server, for the names by which it is reached. Made once. */
-export const natsCertificate = async (
-  caFolder: string,
-  folder: string,
-  names: ReadonlyArray<string>,
-): Promise<void> => {
-  await mkdir(folder, { recursive: true, mode: 0o700 })
-  const at = (name: string): string => join(folder, name)
-  await copyFile(join(caFolder, 'ca.crt'), at('ca.crt'))
-  if (existsSync(at('server.crt'))) return
-  const [name = ''] = names
-  const alternatives = `subjectAltName=${names.map((each) => `DNS:${each}`).join(',')}`
-  await writeFile(at('extensions'), `${alternatives}\nextendedKeyUsage=serverAuth,clientAuth\n`)
-  openssl('req', ...NEW_KEY, '-subj', `/CN=${name}`, '-keyout', at('server.key'), '-out', at('server.csr'))
-  const ca = ['-CA', join(caFolder, 'ca.crt'), '-CAkey', join(caFolder, 'ca.key'), '-CAcreateserial']
-  openssl(
-    'x509',
-    '-req',
-    '-days',
-    DAYS,
-    ...ca,
-    '-in',
-    at('server.csr'),
-    '-extfile',
-    at('extensions'),
-    '-out',
-    at('server.crt'),
-  )
-  await chmod(at('server.key'), 0o600)
-  for (const draft of ['server.csr', 'extensions']) await rm(at(draft), { force: true })
+/** Gives the server with this folder a new key, and a certificate for the names by which it is reached. */
+export const certifyNatsServer = async (ca: NatsCa, folder: string, names: ReadonlyArray<string>): Promise<void> => {
+  const { certificate, privateKey } = issueServerCertificate(ca, names, systemClock.wallMicros())
+  await writeCertificate(join(folder, 'ca.crt'), ca.certificate)
+  await writeSecretFile(join(folder, 'server.pem'), `${certificate}\n${privateKey}`)
 }

@@ -1,15 +1,14 @@
 import { type BusRights, natsPermissions } from '@hsmlab/adapter-nats'
 import type { AvailabilityZone } from '@hsmlab/domain'
 
-/** Paths inside the server's container. */
-const NATS_FOLDER = '/etc/nats'
-const NATS_STORE = '/data'
+/** Its volume, inside the server's container. */
+const NATS_FOLDER = '/data'
 export const natsServerName = (zone: AvailabilityZone): string => `nats-${zone}`
 /** The same server on the network of its own zone. */
 export const natsNearName = (zone: AvailabilityZone): string => `nats.${zone}`
 
 const tls = (indent: string): string =>
-  ['cert_file: "server.crt"', 'key_file: "server.key"', 'ca_file: "ca.crt"']
+  ['cert_file: "server.pem"', 'key_file: "server.pem"', 'ca_file: "ca.crt"']
     .map((line) => `${indent}${line.replace(/"(.*)"/, `"${NATS_FOLDER}/$1"`)}`)
     .join('\n')
 
@@ -39,14 +38,14 @@ export const natsConfiguration = (
   zone: AvailabilityZone,
   zones: ReadonlyArray<AvailabilityZone>,
   users: ReadonlyArray<NatsUser>,
-): string => `# Written by scripts/make-nats-credentials.
+): string => `# Written anew before each start of the composition.
 server_name: ${natsServerName(zone)}
 listen: "0.0.0.0:4222"
 http: "0.0.0.0:8222"
 ping_interval: "3s"
 ping_max: 2
 write_deadline: "2s"
-jetstream { store_dir: "${NATS_STORE}", sync_interval: always, max_memory_store: 64MB, max_file_store: 8GB }
+jetstream { store_dir: "${NATS_FOLDER}", sync_interval: always, max_memory_store: 64MB, max_file_store: 8GB }
 
 tls {
 ${tls('  ')}

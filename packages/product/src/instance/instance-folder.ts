@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { openHardwareRoots, type RootsUnavailable, systemClock } from '@hsmlab/adapter-node'
+import { type HardwareRoots, openHardwareRoots, type RootsUnavailable, systemClock } from '@hsmlab/adapter-node'
 import {
   type InstancePaths,
   instancePaths,
@@ -19,13 +19,17 @@ import { parseJson, type Tagged } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { LogsKept } from '@hsmlab/protocol/local'
 import { partsIn } from '../parts/index.ts'
-import { type Drawing, lacksSecrets, type Secrets, SecretsIn } from '../part/keys.ts'
+import { type Drawing, isOlderThanLogs, type Secrets, SecretsIn } from '../part/keys.ts'
 import { type Part, titleOf } from '../part/part.ts'
 import { makeInstanceKeys, type PartKeys } from './make-instance-keys.ts'
 
 export type InstanceFailure =
   /** HSMs lie there, and the keys by which the services know each other are gone or cannot be read. */
-  ServiceKeysFailure | RootsUnavailable | Tagged<'FolderUnavailable', { path: string; cause: unknown }>
+  | ServiceKeysFailure
+  | RootsUnavailable
+  | Tagged<'FolderUnavailable', { path: string; cause: unknown }>
+  /** It has the data of services, and not the keys of a product. */
+  | Tagged<'FolderOfService', { path: string }>
 
 /** `folder`: in the data folder. */
 export type LogToMake = Readonly<{ part: Part; folder: string }>
@@ -36,6 +40,7 @@ export type Instance = Readonly<{
   zones: ReadonlyArray<AvailabilityZone>
   parts: ReadonlyArray<Part>
   keys: ReadonlyMap<Part, PartKeys>
+  roots: HardwareRoots
   /** Nothing was there before. */
   isNew: boolean
   /** Logs that no start has made yet. */
@@ -79,6 +84,12 @@ const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
   const zones = await entries(hsms)
   const found = await Promise.all(zones.map((zone) => entries(join(hsms, zone))))
   return found.some(({ length }) => length > 0)
+}
+
+const hasCredentials = async ({ root }: InstancePaths): Promise<boolean> => {
+  const services = join(root, 'services')
+  const found = await Promise.all((await entries(services)).map((title) => entries(join(services, title))))
+  return found.flat().includes('credentials.json')
 }
 
 /** Writes the changed files: first the files of new parts, then the files that name those parts. */
@@ -131,7 +142,7 @@ const openKept = async (
   paths: InstancePaths,
   drawing: Drawing,
   wanted: ReadonlyArray<AvailabilityZone>,
-): Promise<E.Either<InstanceFailure, Instance>> => {
+): Promise<E.Either<InstanceFailure, Omit<Instance, 'roots'>>> => {
   const before = await readServiceKeys(paths.controllerKeys, ZonesKept)
   if (E.isLeft(before)) return before
   const zonesBefore = before.right.racks.map(({ availabilityZone }) => availabilityZone)
@@ -141,7 +152,7 @@ const openKept = async (
   if (E.isLeft(kept)) return kept
   const keys = makeInstanceKeys(drawing, parts, kept.right)
 
-  const newParts = parts.filter((part) => lacksSecrets(part, kept.right.get(part) ?? {}) || !kept.right.has(part))
+  const newParts = parts.filter((part) => isOlderThanLogs(part, kept.right.get(part) ?? {}) || !kept.right.has(part))
   const marker = join(paths.keys, LOGS_TO_MAKE)
   const unmade = await readFileIfAny(marker)
   const named = unmade?.split('\n') ?? []
@@ -164,13 +175,14 @@ const openKeys = async (
   engine: Pick<CryptoEngine, 'ed25519' | 'x25519'>,
   random: Random,
   zones: ReadonlyArray<AvailabilityZone>,
-): Promise<E.Either<InstanceFailure, Instance>> => {
+): Promise<E.Either<InstanceFailure, Omit<Instance, 'roots'>>> => {
   const paths = instancePaths(dataDirectory)
   const drawing = { primitives: engine, random }
   try {
     await mkdir(paths.root, { recursive: true, mode: 0o700 })
     await keepOutOfGit(paths.root)
     if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, zones)
+    if (await hasCredentials(paths)) return E.left({ _tag: 'FolderOfService', path: paths.root })
     if (await hasHsms(paths)) return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
     const parts = partsIn(zones)
     const keys = makeInstanceKeys(drawing, parts)
@@ -189,9 +201,8 @@ export const openInstance = async (
 ): Promise<E.Either<InstanceFailure, Instance>> => {
   const opened = await openKeys(...asked)
   if (E.isLeft(opened)) return opened
-  // hsm-nodes that start side by side would each make roots of their own.
   const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())()
-  return E.isLeft(roots) ? roots : opened
+  return E.isLeft(roots) ? roots : E.right({ ...opened.right, roots: roots.right })
 }
 
 /**

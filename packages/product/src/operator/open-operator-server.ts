@@ -4,7 +4,14 @@ import { listenOnUnixSocket } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import type { Primitives } from '@hsmlab/crypto'
 import { serviceMacKey } from '@hsmlab/inspect'
-import { type Chaos, clusterLogins, controlHandlers, type ServiceHandle, startChaos } from '@hsmlab/operator'
+import {
+  type Chaos,
+  clusterLogins,
+  controlHandlers,
+  type Hosts,
+  type ServiceHandle,
+  startChaos,
+} from '@hsmlab/operator'
 import type { Logger, MetricSource } from '@hsmlab/ports'
 import { CONTROL_METHODS, type InstanceFile, serveLocal, type WayToRun } from '@hsmlab/protocol/local'
 import { awsModels } from '@hsmlab/region'
@@ -33,10 +40,12 @@ export type OperatorServerPart = Readonly<{
   /** Where the control socket is, as this process sees it. */
   controlSocket: string
   /** The AWS endpoint as this process sees it, where `file` has another address. */
-  endpoint?: string
+  endpoint?: () => string
   /** What people are told: the data folder, and where everything is. */
   dataDirectory: string
-  file: InstanceFile
+  file: () => InstanceFile
+  /** Left out: all services are in this process. */
+  hosts?: Hosts | undefined
   version: string
   /** The services were started with `--strict`. */
   strict?: boolean | undefined
@@ -65,17 +74,16 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
   // The start ends by printing these logins. The HSMs hash the passwords meanwhile, and remember the results.
   // A failure loses nothing: this only warms the results, and the start asks again.
   clusterLogins(shown.controller, shown.hsmNodes, READY_MADE_LOGINS).catch(() => undefined)
-  const variables = instanceVariables(file, dataDirectory, part.hasIam)
   let served: ServedConsole | undefined
   const handlers = controlHandlers({
     engine,
     facts: {
       version: part.version,
       strict: part.strict,
-      pid: file.pid,
+      pid: file().pid,
       dataDirectory,
       startedAtMicros: systemClock.wallMicros(),
-      variables: () => [...variables, ...(served?.variables ?? [])],
+      variables: () => [...instanceVariables(file(), dataDirectory, part.hasIam), ...(served?.variables ?? [])],
       console: () => served?.url,
       listener: () => served?.listener,
     },
@@ -83,6 +91,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     metrics: part.metrics,
     clock: systemClock,
     chaos,
+    hosts: part.hosts,
     readyMadeLogins: READY_MADE_LOGINS,
     stop: part.stop,
     holdWrites: way === 'compose' ? undefined : (pid) => holdWrites(part.root, pid),
@@ -103,7 +112,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     await control.right.close()
   }
   if (part.console !== undefined) {
-    const targets = tunnelTargets(file, part.root, part.endpoint ?? file.endpoint)
+    const targets = tunnelTargets(file(), part.root, part.endpoint ?? (() => file().endpoint))
     const opened = await serveConsole({ ...part, targets }, part.console, handlers)
     if (E.isLeft(opened)) {
       await close()

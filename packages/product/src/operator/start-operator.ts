@@ -1,82 +1,58 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
-import {
-  serviceClient,
-  type ServiceClientOptions,
-  removeInstanceFile,
-  writeInstanceFile,
-} from '@hsmlab/adapter-node/local'
+import { removeInstanceFile, systemReason, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import type { OwnKey } from '@hsmlab/aws-front'
-import { remoteFaults, type ServiceHandle, type ServicePower } from '@hsmlab/operator'
-import type { MetricSource } from '@hsmlab/ports'
-import { FAULT_METHODS, HEALTH_METHODS } from '@hsmlab/protocol/local'
-import type { Part, RemoteService } from '../part/part.ts'
-import { allShown } from '../part/shown.ts'
+import { sleep } from '@hsmlab/ports'
+import type { Member } from '../join/members.ts'
+import type { OpenLinks } from '../link/open-links.ts'
+import type { Part } from '../part/part.ts'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { ReadyMade } from '../ready-made/make-ready-made.ts'
 import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { openOperatorServer, type OperatorServerPart } from './open-operator-server.ts'
-
-/** A part in another process, and the socket at which the operator reaches it. */
-export type RemotePart = Readonly<{
-  part: Part
-  socket: string
-  /** Given: this process can end and start that one. */
-  power?: (ServicePower & Pick<ServiceClientOptions, 'isPaused' | 'isStarting'>) | undefined
-}>
+import { type PartPower, remoteServices } from './remote-services.ts'
 
 export type OperatorOptions = Omit<OperatorServerPart, 'engine' | 'shown' | 'services' | 'metrics' | 'hasIam'> &
   SetUp &
   Readonly<{
-    parts: ReadonlyArray<RemotePart>
+    links: OpenLinks
+    /** Left out: this process can end and start no other. */
+    powerOf?: (part: Part) => PartPower | undefined
     /** Where `cloudhsm-cli` is served, and the AWS API, as this process sees them. */
     clientSocket: string
-    endpoint: string
+    endpoint: () => string
     /** Where IAM is on: the key by which the endpoint knows the product itself. */
     ownKey?: OwnKey | undefined
   }>
 
 export type Operator = Readonly<{ readyMade: ReadyMade | undefined; close: () => Promise<void> }>
 
-const remoteServiceOf = ({ socket, power }: RemotePart): RemoteService => ({
-  client: (methods, reconnectTimeoutMillis = 0) => serviceClient(socket, methods, { ...power, reconnectTimeoutMillis }),
-  power,
-})
+/** Services on other hosts dial again within a second. Those that get new settings take some more. */
+const LINK_MILLIS_MAX = 10_000
+const LOOK_MILLIS = 20
 
-/** What `hsmlab chaos` calls a service. Hsm-nodes go by their zones. */
-const serviceOf = (remote: RemotePart): ReadonlyArray<ServiceHandle> => {
-  const { place } = remote.part
-  if (place === undefined) return []
-  const { client, power } = remoteServiceOf(remote)
-  return [{ name: place, ...remoteFaults(client(FAULT_METHODS)), ...(power && { power }) }]
-}
-
-/** A service that does not answer has no figures now. */
-const metricsOf = (remote: RemotePart): MetricSource => {
-  const { call } = remoteServiceOf(remote).client(HEALTH_METHODS)
-  return async () => {
-    const answer = await call('metrics', {})
-    return E.isLeft(answer) ? [] : answer.right.metrics
+/** The titles of the services that have not linked in time. */
+const missing = async ({ hosts }: OpenLinks): Promise<ReadonlyArray<string>> => {
+  const end = performance.now() + LINK_MILLIS_MAX
+  for (;;) {
+    const titles = hosts.services().flatMap(({ title, isConnected }) => (isConnected ? [] : [title]))
+    if (titles.length === 0 || performance.now() > end) return titles
+    await sleep(systemClock, LOOK_MILLIS)
   }
 }
 
 /**
- * The operator of a product whose services are processes of their own: it reaches each at a socket of its own, apart
- * from the bus, so that no fault of the bus comes between. It makes the ready-made cluster, and says where all is.
+ * The operator of a product whose services are processes of their own. It reaches each over a link apart from the bus, so that no
+ * fault of the bus comes between. It makes the ready-made cluster, and says where all is.
  */
 export const startOperator = async (options: OperatorOptions): Promise<E.Either<StartFailure, Operator>> => {
-  const { root, parts, file, ownKey } = options
+  const { root, links, file, ownKey, logger, clientSocket, powerOf = () => undefined } = options
+  const away = await missing(links)
   const engine = opensslEngine()
-  const shown = allShown(parts.map((remote) => remote.part.remoteView(remoteServiceOf(remote))))
-  const server = await openOperatorServer({
-    ...options,
-    engine,
-    shown,
-    services: parts.flatMap(serviceOf),
-    metrics: parts.map(metricsOf),
-    hasIam: ownKey !== undefined,
-  })
+  const remote = remoteServices(links, powerOf)
+  const hasIam = ownKey !== undefined
+  const server = await openOperatorServer({ ...options, ...remote, engine, hosts: links.hosts, hasIam })
   if (E.isLeft(server)) {
     await engine.close()
     return server
@@ -86,17 +62,30 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     await server.right.close()
     await engine.close()
   }
-  const { endpoint, clientSocket } = options
-  const zones = parts.flatMap(({ part: { zone } }) => (zone?.startsWith(READY_MADE.region) === true ? [zone] : []))
-  const made = await setUp(
-    options,
-    { clock: systemClock, dataDirectory: root, endpoint, clientSocket, zones, key: ownKey },
-    shown,
-  )
+  if (away.length > 0) logger.log('warn', 'the operator starts without some services', { services: away.join(', ') })
+  const zones = links.members().flatMap(({ part: { zone } }) => (zone?.startsWith(READY_MADE.region) ? [zone] : []))
+  const parts = {
+    clock: systemClock,
+    dataDirectory: root,
+    endpoint: options.endpoint(),
+    clientSocket,
+    zones,
+    key: ownKey,
+  }
+  // People need the operator most when a host is away. Only fixtures, which they have asked for now, make the start fail.
+  const isLost = ({ part, title, isElsewhere }: Member): boolean =>
+    isElsewhere && away.includes(title) && (part.place === 'region' || part.place === 'controller')
+  const cannotLook = options.fixtures === undefined && links.members().some(isLost)
+  const made = await setUp(cannotLook ? { ...options, empty: true } : options, parts, remote.shown)
   if (E.isLeft(made)) {
     await close()
     return made
   }
-  await writeInstanceFile(root, file)
+  await writeInstanceFile(root, file())
+  links.onChange(() => {
+    writeInstanceFile(root, file()).catch((cause: unknown) =>
+      logger.log('error', `instance.json cannot be written: ${systemReason(cause)}`),
+    )
+  })
   return E.right({ readyMade: made.right, close })
 }

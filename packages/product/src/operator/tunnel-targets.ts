@@ -7,11 +7,11 @@ import type { InstanceFile, TunnelName } from '@hsmlab/protocol/local'
 export type TunnelTargets = (name: string) => NetConnectOpts | undefined
 
 /** `root` and `endpoint`: the data folder and the AWS endpoint as this process sees them. */
-export const tunnelTargets = (file: InstanceFile, root: string, endpoint: string): TunnelTargets => {
+export const tunnelTargets = (file: InstanceFile, root: string, endpoint: () => string): TunnelTargets => {
   // A container sees the folder in another place than its host.
   const socket = (path: string) => () => ({ path: existsSync(path) ? path : join(root, basename(path)) })
   const aws = (): NetConnectOpts => {
-    const { hostname, port } = new URL(endpoint)
+    const { hostname, port } = new URL(endpoint())
     return { host: hostname.replaceAll(/[[\]]/g, ''), port: Number(port || 80) }
   }
   const targets: Readonly<Record<TunnelName, () => NetConnectOpts>> = {

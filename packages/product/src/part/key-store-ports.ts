@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles } from '@hsmlab/adapter-node/local'
 import { connectCluster } from '@hsmlab/client'
 import type { FaultyService } from '@hsmlab/faults'
 import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
@@ -32,7 +31,7 @@ const clientOpener =
 
 /** What KMS needs to reach the clusters of its key stores. */
 export const keyStorePorts = (
-  { env, paths, options }: PartHost,
+  { env, options }: PartHost,
   faulty: FaultyService,
   controller: ControllerSide,
   controllerKey: Uint8Array,
@@ -49,7 +48,7 @@ export const keyStorePorts = (
       const found = (E.isRight(seen) ? seen.right.clusters : []).find(
         (cluster) => cluster.account === account && cluster.region === region && cluster.hsms > 0,
       )
-      const trustAnchor = found && (await clientFiles(paths.root).customerCa(found.clusterId))
+      const trustAnchor = found?.trustAnchor
       return found && trustAnchor ? { accountRegion, clusterId: found.clusterId, trustAnchor, admin } : undefined
     },
   }

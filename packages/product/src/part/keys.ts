@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import type { Primitives } from '@hsmlab/crypto'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { type Base64, Base64Codec, toBase64 } from '@hsmlab/event-sourcing'
+import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { KeyPair } from '@hsmlab/protocol/local'
 import type { Part } from './part.ts'
@@ -14,6 +14,8 @@ const secretCodecs = {
   signingKey: KeyPair,
   /** X25519: proves on the control channel who it is. */
   channelKey: KeyPair,
+  /** X25519: proves who it is in the calls of the region to other services. */
+  callKey: KeyPair,
   /** Authenticates the records of its log. */
   logMacKey: Base64Codec,
   /** Backups are encrypted under these two. All hsm-nodes have the same. */
@@ -27,7 +29,7 @@ const secretCodecs = {
 export type SecretName = keyof typeof secretCodecs
 const SHARED: ReadonlyArray<SecretName> = ['manufacturerKey', 'awsKey']
 /** Key files of earlier versions lack these. They are drawn when such a file is opened. */
-const ADDED: ReadonlyArray<SecretName> = ['rootKey', 'doorKey']
+const ADDED: ReadonlyArray<SecretName> = ['rootKey', 'doorKey', 'callKey']
 
 const Secrets = t.exact(t.partial(secretCodecs))
 export type Secrets = t.TypeOf<typeof Secrets>
@@ -56,6 +58,11 @@ const textOf = ({ privateKey, publicKey }: RawKeyPair): KeyPair => ({
   publicKey: toBase64(publicKey),
 })
 
+export const rawPair = ({ privateKey, publicKey }: KeyPair): RawKeyPair => ({
+  privateKey: fromBase64(privateKey),
+  publicKey: fromBase64(publicKey),
+})
+
 const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
   switch (name) {
     case 'signingKey':
@@ -63,7 +70,8 @@ const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
     case 'doorKey':
       return { doorKey: textOf(primitives.ed25519.generate()) }
     case 'channelKey':
-      return { channelKey: textOf(primitives.x25519.generate()) }
+    case 'callKey':
+      return { [name]: textOf(primitives.x25519.generate()) }
     default:
       return { [name]: toBase64(random.bytes(SECRET_BYTES)) }
   }
@@ -77,21 +85,26 @@ export const drawSecrets = (drawing: Drawing, { secrets }: Part, sibling: Secret
   return Object.assign({}, ...drawn) as Secrets
 }
 
-/** Whether an earlier version made these secrets. Its part may have got a log since. */
+/** Whether an earlier version made these secrets. */
 export const lacksSecrets = ({ secrets }: Part, kept: Secrets): boolean =>
   secrets.some((name) => kept[name] === undefined)
+
+/** Whether these secrets are older than the part's first log. Calls over the bus came later than all logs. */
+export const isOlderThanLogs = ({ secrets }: Part, kept: Secrets): boolean =>
+  secrets.some((name) => name !== 'callKey' && kept[name] === undefined)
 
 /** The public keys of an instance, as its parts tell them to each other. */
 export type Others = Readonly<{
   signingKeyOf: (part: string) => Base64
   channelKeyOf: (part: string) => Base64
+  callKeyOf: (part: string) => Base64
   listenerKeyOf: (part: string) => Base64
   /** One for each zone. */
   hsmNodes: ReadonlyArray<Readonly<{ availabilityZone: AvailabilityZone; publicKey: Base64 }>>
 }>
 
 export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
-  const keyOf = (key: 'signingKey' | 'channelKey' | 'doorKey') => (part: string) => {
+  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey') => (part: string) => {
     const found = [...secrets].find(([{ name }]) => name === part)?.[1][key]
     if (found === undefined) throw new Error(`${part} has no ${key}: its entry in the list of parts names none`)
     return found.publicKey
@@ -102,6 +115,7 @@ export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
   return {
     signingKeyOf: keyOf('signingKey'),
     channelKeyOf: keyOf('channelKey'),
+    callKeyOf: keyOf('callKey'),
     listenerKeyOf: keyOf('doorKey'),
     hsmNodes,
   }

@@ -1,6 +1,6 @@
 import type * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
-import type { OpensslEngine } from '@hsmlab/adapter-node'
+import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
 import type { InstancePaths, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
@@ -8,7 +8,7 @@ import type { Controller, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { HsmEnv } from '@hsmlab/hsm-node'
 import type { AuditReader } from '@hsmlab/operator'
-import type { MetricSource } from '@hsmlab/ports'
+import type { MetricSource, Unsubscribe } from '@hsmlab/ports'
 import {
   type FaultState,
   type LocalConnection,
@@ -53,12 +53,25 @@ export type PartOptions = Readonly<{
   listen?: ListenAddress | undefined
 }>
 
+/** The services that the region calls. */
+export type Neighbours = Readonly<{
+  /** The controller's part of the AWS endpoint. In one process the controller opens first. */
+  controllerSide: () => ControllerSide
+  /** For use once all parts are open. */
+  audit: () => AuditReader
+  /** What they measure in other processes, for the endpoint to show. */
+  metrics?: ReadonlyArray<MetricSource>
+  close?: () => void
+}>
+
 /** What a part is given by the process that it runs in, alone or with the others. */
 export type PartHost = Readonly<{
   env: Pick<HsmEnv, 'bus' | 'clock' | 'random' | 'logger' | 'tracer' | 'certificates'> &
     Readonly<{ engine: OpensslEngine }>
   paths: InstancePaths
   keys: Readonly<{ path: string; content: unknown }>
+  /** For an HSM node: the roots under which it certifies its hardware. */
+  hardware: HardwareRoots | undefined
   /** Whether no start has made the log in a folder yet. */
   isLogToMake: (logFolder: string) => boolean
   options: PartOptions
@@ -68,27 +81,21 @@ export type PartHost = Readonly<{
   socketAt: (variable: string) => string
   /** The feed of published events forgets all it has. */
   loseFeed: () => Promise<void>
-  /** The audit log, wherever the audit sink runs. For use once all parts are open. */
-  audit: () => AuditReader
-  /** The controller's part of the AWS endpoint, wherever the controller runs. In one process the controller opens first. */
-  controllerSide: () => ControllerSide
+  /** Given: controller and audit sink run in this process. */
+  neighbours?: Neighbours
   /** Everything that is measured in this process. */
   metrics: () => ReadonlyArray<MetricSource>
   /** The product is not ready yet. */
   isStarting?: () => boolean
 }>
 
-/** A server for other processes, at the socket that a variable names. Within one process nobody needs it. */
-export type SocketServer = Readonly<{ variable: string; serve: (connection: LocalConnection) => LocalPeer }>
+/** Serves one connection of another process. */
+export type Server = (connection: LocalConnection) => LocalPeer
 
-export const serverAt = <Methods extends LocalMethods>(
-  variable: string,
-  methods: Methods,
-  handlers: LocalHandlers<Methods>,
-): SocketServer => ({
-  variable,
-  serve: (connection) => serveLocal(methods, { handlers, ended: () => undefined }, connection),
-})
+export const serverOf =
+  <Methods extends LocalMethods>(methods: Methods, handlers: LocalHandlers<Methods>): Server =>
+  (connection) =>
+    serveLocal(methods, { handlers, ended: () => undefined }, connection)
 
 export type Served = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
 
@@ -97,8 +104,10 @@ export type OpenPart = Readonly<{
   shows: Partial<Shown>
   setFaults: (state: FaultState) => void
   metrics: MetricSource
-  /** `isConnected`: whether the process reaches the bus. */
-  servers: (isConnected: () => boolean) => ReadonlyArray<SocketServer>
+  /** Answers an operator in another process. `isConnected`: whether this one reaches the bus. */
+  forOperator: (isConnected: () => boolean) => Server
+  /** Begins to answer a region in another process. */
+  answerRegion?: () => Unsubscribe
   /** The controller has it. */
   controllerSide?: ControllerSide
   /** Opens what programs of users connect to, once all parts of this process are open. */

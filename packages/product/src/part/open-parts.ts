@@ -55,11 +55,14 @@ export const openParts = async (
     options,
     faults,
     loseFeed: async () => bus.loseFeed(),
-    audit: () => allShown([...open.values()].map(({ shows }) => shows)).audit,
-    controllerSide: () => {
-      const found = [...open.values()].find((part) => part.controllerSide !== undefined)?.controllerSide
-      if (found === undefined) throw new Error('no part in the list has a controller')
-      return found
+    hardware: instance.roots,
+    neighbours: {
+      audit: () => allShown([...open.values()].map(({ shows }) => shows)).audit,
+      controllerSide: () => {
+        const found = [...open.values()].find((part) => part.controllerSide !== undefined)?.controllerSide
+        if (found === undefined) throw new Error('no part in the list has a controller')
+        return found
+      },
     },
     metrics: () => sources,
     isStarting,

@@ -12,6 +12,8 @@ type Environment = Readonly<Record<string, string | undefined>>
 
 /** A part that runs in another process, as the operator reaches it. */
 export type RemoteService = Readonly<{
+  /** The part's title. Further client proxies have a number after it: `client-proxy-2`. */
+  title: string
   /** `reconnectTimeoutMillis`: how long a call waits for a service that died a moment ago; 0 unless told. */
   client: <Methods extends LocalMethods>(methods: Methods, reconnectTimeoutMillis?: number) => LocalClient<Methods>
   /** Given: this process can end and start that one. */
@@ -44,11 +46,9 @@ export type Part = Readonly<{
   /** Earlier versions kept no log for it. Other parts always had their first. */
   beganWithoutLog?: boolean
 
-  /** Variable that says where its socket for the operator is; `HSMLAB_SOCKET` unless told. */
-  socketVariable?: string
-  /** Its other sockets: the variable that says where each is, and the name it has in the data folder. */
+  /** Its sockets for programs: the variable that says where each is, and the name it has in the data folder. */
   sockets?: Readonly<Record<string, string>>
-  /** Programs of users reach HSMs through it: it is stopped first. */
+  /** Programs of users reach HSMs through it: it is stopped first, and each host can have one. */
   isClient?: boolean
   /** It serves the AWS endpoint. */
   hasEndpoint?: boolean
@@ -70,7 +70,7 @@ export type Part = Readonly<{
 
 type Named = Pick<Part, 'name' | 'zone'>
 
-/** `audit-sink`, `hsm-node-us-east-1a`: names its container, its socket and its log file. */
+/** `audit-sink`, `hsm-node-us-east-1a`: names its container, its credentials and its log file. */
 export const titleOf = ({ name, zone }: Named): string => (zone === undefined ? name : `${name}-${zone}`)
 
 /** Name of its connection to NATS. */

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
-import { serviceClient, instancePaths, listenOnUnixSocket, readFileIfAny } from '@hsmlab/adapter-node/local'
+import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
+import { instancePaths } from '@hsmlab/adapter-node/local'
 import {
   initialFaults,
   openServiceLog,
@@ -9,23 +10,30 @@ import {
   required,
   type RunningService,
   serveMetrics,
-  type ServiceSettings,
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
-import { parseJson } from '@hsmlab/event-sourcing'
-import { metricsRoute, remoteAuditReader } from '@hsmlab/operator'
+import { metricsRoute } from '@hsmlab/operator'
 import type { Logger, MetricSource } from '@hsmlab/ports'
-import { AUDIT_READER_METHODS, AWS_METHODS } from '@hsmlab/protocol/local'
-import { remoteControllerSide } from '@hsmlab/region'
+import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
+import { readCredentials, servicePaths } from '../link/credentials.ts'
+import { STREAMS } from '../link/greet-operator.ts'
+import { keepLinked } from '../link/keep-linked.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { describeStartFailure } from '../start-failure.ts'
-import { busNameOf, type Part, RESTART_MILLIS } from './part.ts'
+import { serveHealth } from './health-sockets.ts'
 import type { PartHost } from './open-part.ts'
+import { busNameOf, type Part } from './part.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** A part that follows or publishes no logs needs no JetStream. */
-const openBus = (part: Part, { nats, zones }: ServiceSettings, logger: Logger) => {
+/** A part that follows or publishes no logs needs no JetStream. `zones`: of each server, in their order. */
+export const openBus = (
+  part: Part,
+  nats: NatsAccess,
+  zones: ReadonlyArray<string>,
+  logger: Logger,
+): ReturnType<ReturnType<typeof natsBus>> => {
   const { publishes = [], follows = false, manages = false } = part.rights
   const options = { ...nats, name: busNameOf(part), logger, feed: publishes.length > 0 || follows || manages }
   return part.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
@@ -34,7 +42,7 @@ const openBus = (part: Part, { nats, zones }: ServiceSettings, logger: Logger) =
 /** The sockets of a part, by the variables that say where they are. */
 const readSockets = (part: Part, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
   const sockets = new Map<string, string>()
-  for (const variable of [part.socketVariable ?? 'HSMLAB_SOCKET', ...Object.keys(part.sockets ?? {})]) {
+  for (const variable of Object.keys(part.sockets ?? {})) {
     const socket = required(environment, variable)
     if (E.isLeft(socket)) return E.left(`${variable} is not set`)
     sockets.set(variable, socket.right)
@@ -52,25 +60,18 @@ const partFor = (part: Part | ((zone: AvailabilityZone) => Part), environment: E
     : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
 }
 
-/** Starts one part of the product over NATS, as its environment says. Left: why it did not start, in a sentence. */
-export const startPart = async (
-  named: Part | ((zone: AvailabilityZone) => Part),
+const runPart = async (
+  part: Part,
+  root: string,
+  credentials: ServiceCredentials,
   environment: Environment,
 ): Promise<E.Either<string, RunningService>> => {
-  const read = readServiceSettings(environment)
-  if (E.isLeft(read)) return E.left(`${read.left.name} is not set`)
-  const settings = read.right
-  const found = partFor(named, environment)
-  if (E.isLeft(found)) return found
-  const part = found.right
+  const settings = readServiceSettings(environment)
   const sockets = readSockets(part, environment)
   if (E.isLeft(sockets)) return sockets
   const options = (await part.read?.(environment)) ?? E.right({})
   if (E.isLeft(options)) return options
-  const paths = instancePaths(settings.dataDirectory)
-  const keysPath = settings.keysFile ?? paths.keyFile(part.keyFile)
-  const content = parseJson(await readFileIfAny(keysPath))
-  if (content === undefined) return E.left(`${keysPath} is missing or damaged`)
+  const logsToMake = await readLogsToMake(root, part)
 
   const closers: Closers = []
   const fields = part.zone === undefined ? {} : { zone: part.zone }
@@ -78,15 +79,16 @@ export const startPart = async (
   closers.push(async () => tracer?.close())
   const engine = opensslEngine()
   closers.push(engine.close)
-  const bus = await openBus(part, settings, logger)
-  if (E.isLeft(bus)) return abandon(closers, describeBusFailure(bus.left))
-  closers.push(bus.right.close)
+  const connected = await openBus(part, credentials.nats, settings.zones, logger)
+  if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
+  const bus = connected.right
+  closers.push(bus.close)
 
   const socketAt = (variable: string): string => sockets.right.get(variable) ?? ''
   const sources: MetricSource[] = [processMetrics()]
   const host: PartHost = {
     env: {
-      bus: bus.right,
+      bus,
       clock: systemClock,
       random: systemRandom,
       logger,
@@ -94,53 +96,63 @@ export const startPart = async (
       engine,
       certificates: nodeCertificateVerifier,
     },
-    paths,
-    keys: { path: keysPath, content },
-    isLogToMake: settings.isLogToMake,
+    paths: instancePaths(root),
+    keys: { path: servicePaths(root, part).credentials, content: credentials.keys },
+    hardware: credentials.hardware,
+    isLogToMake: (folder) => logsToMake.includes(folder),
     options: { host: settings.host, ...options.right },
     faults: initialFaults(environment),
     socketAt,
-    loseFeed: bus.right.loseFeed,
-    audit: () => {
-      const client = serviceClient(socketAt('HSMLAB_AUDIT_SOCKET'), AUDIT_READER_METHODS, {
-        reconnectTimeoutMillis: RESTART_MILLIS,
-      })
-      closers.push(async () => client.close())
-      return remoteAuditReader(client)
-    },
-    controllerSide: () => {
-      const client = serviceClient(socketAt('HSMLAB_AWS_SOCKET'), AWS_METHODS, {
-        reconnectTimeoutMillis: RESTART_MILLIS,
-      })
-      closers.push(async () => client.close())
-      const side = remoteControllerSide({ random: systemRandom }, client)
-      sources.push(side.metrics)
-      return side
-    },
+    loseFeed: bus.loseFeed,
     metrics: () => sources,
   }
   const opened = await part.open(host)
-  if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, settings.dataDirectory))
+  if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, root))
   const running = opened.right
   closers.push(running.close)
   sources.push(running.metrics)
+  if (logsToMake.length > 0) await writeLogsToMake(root, part, [])
 
   const served = await running.serve?.()
-  if (served !== undefined && E.isLeft(served))
-    return abandon(closers, describeStartFailure(served.left, settings.dataDirectory))
+  if (served !== undefined && E.isLeft(served)) return abandon(closers, describeStartFailure(served.left, root))
   if (served !== undefined) closers.push(served.right.close)
-  for (const { variable, serve } of running.servers(bus.right.isConnected)) {
-    const path = socketAt(variable)
-    const server = await listenOnUnixSocket(path, serve)()
-    if (E.isLeft(server))
-      return abandon(closers, describeStartFailure({ _tag: 'SocketFailed', path, cause: server.left }, ''))
-    closers.push(server.right.close)
-  }
   if (part.hasMetricsAtEndpoint !== true) {
     const metrics = await serveMetrics(settings, metricsRoute(sources), logger)
     if (E.isLeft(metrics)) return abandon(closers, metrics.left)
     closers.push(metrics.right.close)
   }
+  const stopAnswering = running.answerRegion?.()
+  closers.push(async () => stopAnswering?.())
   await running.clients?.()
-  return E.right({ endpoint: served?.right.endpoint, stop: () => closeAll(closers) })
+  const health = await serveHealth(environment, bus.isConnected)
+  if (E.isLeft(health)) return abandon(closers, health.left)
+  closers.push(health.right.close)
+
+  const { title, secret, operator, digest } = credentials
+  const endpoint = served?.right.endpoint
+  const hello = { purpose: 'serve', title, secret, ...(digest && { digest }), ...(endpoint && { endpoint }) } as const
+  const servers = {
+    [STREAMS.methods]: servingLines(running.forOperator(bus.isConnected)),
+    ...Object.fromEntries(Object.entries(part.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))])),
+  }
+  const linked = await keepLinked({ operator, hello, servers }, logger)
+  closers.push(linked.close)
+  return E.right({ endpoint, refused: linked.refused, stop: () => closeAll(closers) })
+}
+
+/**
+ * Starts one part of the product over NATS, with the credentials in its own data folder. Left: why it did not start, in a
+ * sentence.
+ */
+export const startPart = async (
+  named: Part | ((zone: AvailabilityZone) => Part),
+  environment: Environment,
+): Promise<E.Either<string, RunningService>> => {
+  const root = required(environment, 'HSMLAB_DATA')
+  if (E.isLeft(root)) return E.left(`${root.left.name} is not set`)
+  const part = partFor(named, environment)
+  if (E.isLeft(part)) return part
+  const credentials = await readCredentials(root.right, part.right)
+  if (E.isLeft(credentials)) return credentials
+  return runPart(part.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
 }

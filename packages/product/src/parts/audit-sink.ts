@@ -3,12 +3,20 @@ import { levelDisk, levelReplacement } from '@hsmlab/adapter-leveldb'
 import { openAuditSink } from '@hsmlab/audit-sink'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService } from '@hsmlab/faults'
-import { auditMetrics, auditSinkHandlers, healthHandlers, localAudit, remoteAudit } from '@hsmlab/operator'
+import {
+  auditHandlers,
+  auditMetrics,
+  auditSinkHandlers,
+  healthHandlers,
+  localAudit,
+  remoteAudit,
+} from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
 import { AUDIT_METHODS, AUDIT_READER_METHODS, AUDIT_SINK_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
 import { anyHsm } from '../part/any-subject.ts'
 import { type Part, RESTART_MILLIS } from '../part/part.ts'
-import { serverAt, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
+import { answeringRegion } from '../part/service-calls.ts'
 import type { StartFailure } from '../start-failure.ts'
 
 const PERIOD_MILLIS = 500
@@ -16,6 +24,8 @@ const PERIOD_MILLIS = 500
 const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
   const keys = readPartKeys(host, AuditSinkKeys)
   if (E.isLeft(keys)) return keys
+  const answering = answeringRegion(host, 'audit-sink')
+  if (E.isLeft(answering)) return answering
   const { env, paths, isLogToMake } = host
   const faulty = faultyService('audit', env)
   faulty.set(host.faults)
@@ -35,16 +45,14 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     shows: { audit },
     setFaults: faulty.set,
     metrics: () => auditMetrics(sink.right),
-    servers: (isConnected) => {
+    forOperator: (isConnected) => {
       const handlers = {
         ...auditSinkHandlers({ ...audit, setFaults: async (state) => faulty.set(state) }),
         ...healthHandlers(isConnected, () => auditMetrics(sink.right)),
       }
-      return [
-        serverAt('HSMLAB_SOCKET', AUDIT_SINK_METHODS, handlers),
-        serverAt('HSMLAB_AUDIT_SOCKET', AUDIT_READER_METHODS, handlers),
-      ]
+      return serverOf(AUDIT_SINK_METHODS, handlers)
     },
+    answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, auditHandlers(audit))),
     close: sink.right.close,
   })
 }
@@ -54,12 +62,14 @@ export const auditSink: Part = {
   name: 'audit-sink',
   place: 'audit',
   keyFile: 'audit-sink',
-  secrets: ['logMacKey'],
-  knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
+  secrets: ['logMacKey', 'callKey'],
+  knows: ({ signingKeyOf, callKeyOf }) => ({
+    controllerSigningKey: signingKeyOf('controller'),
+    regionCallKey: callKeyOf('region'),
+  }),
   logFolders: ['audit'],
-  sockets: { HSMLAB_AUDIT_SOCKET: 'audit-reader.sock' },
   rights: {
-    receives: [],
+    receives: [subjects.calls('audit-sink')],
     sends: [subjects.memberships, subjects.logRecords(anyHsm), subjects.auditHead(anyHsm)],
     follows: true,
   },

@@ -36,11 +36,9 @@ import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from '../part/hsm-client-rights.ts'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../part/listen-address.ts'
 import type { Part } from '../part/part.ts'
-import { serverAt, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
-import { shownUses } from './shown-uses.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
+import { shownUses, usesUnder } from './shown-uses.ts'
 import { openTlsListener } from './tls-listener.ts'
-
-const OPERATOR_SOCKET = 'HSMLAB_OPERATOR_SOCKET'
 
 const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
   const keys = readPartKeys(host, ClientProxyKeys)
@@ -114,7 +112,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     setFaults,
     metrics,
-    servers: (isConnected) => {
+    forOperator: (isConnected) => {
       const handlers = {
         ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
         ...logHandlers(logs, env.engine),
@@ -123,7 +121,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         refusals: refusals.refusals,
         ...healthHandlers(isConnected, metrics),
       }
-      return [serverAt(OPERATOR_SOCKET, PROXY_METHODS, handlers)]
+      return serverOf(PROXY_METHODS, handlers)
     },
     serve,
     clients: proxy.warmUp,
@@ -152,7 +150,6 @@ export const clientProxy: Part = {
   knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
   logFolders: [KEY_USES_LOG],
   beganWithoutLog: true,
-  socketVariable: OPERATOR_SOCKET,
   sockets: { HSMLAB_SOCKET: 'client.sock', HSMLAB_PKCS11_SOCKET: 'pkcs11.sock' },
   isClient: true,
   isZoned: true,
@@ -169,11 +166,13 @@ export const clientProxy: Part = {
     }))(readPlaceVariables(environment))
   },
   open,
-  remoteView: ({ client }) => ({
+  remoteView: ({ client, title }) => ({
     proxy: remoteProxy(client(PROXY_METHODS)),
-    logOwners: [remoteLogs(client(LOG_METHODS), [KEY_USES_LOG])],
+    logOwners: [
+      usesUnder(title.replace('client-proxy', KEY_USES_LOG), remoteLogs(client(LOG_METHODS), [KEY_USES_LOG])),
+    ],
     clientSettings: [settingsAt(client(CLIENT_SETTINGS_METHODS))],
     recorders: [remoteRecorder(client(RECORDING_METHODS))],
-    refusals: [remoteRefusals('client-proxy', client(REFUSAL_METHODS))],
+    refusals: [remoteRefusals(title, client(REFUSAL_METHODS))],
   }),
 }

@@ -26,17 +26,14 @@ import {
   stoppedController,
 } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
-import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys, DUE_WORK_METHODS, type KeyPair } from '@hsmlab/protocol/local'
+import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys, DUE_WORK_METHODS } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from '../part/any-subject.ts'
+import { rawPair } from '../part/keys.ts'
+import { answeringRegion } from '../part/service-calls.ts'
 import { type Part, RESTART_MILLIS } from '../part/part.ts'
-import { serverAt, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
-
-const pair = ({ privateKey, publicKey }: KeyPair) => ({
-  privateKey: fromBase64(privateKey),
-  publicKey: fromBase64(publicKey),
-})
+import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
 
 /** While the controller is paused, its calls wait. */
 const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): ControllerSide => {
@@ -61,6 +58,8 @@ const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): Controlle
 const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
   const keys = readPartKeys(host, ControllerKeys)
   if (E.isLeft(keys)) return keys
+  const answering = answeringRegion(host, 'controller')
+  if (E.isLeft(answering)) return answering
   const { env, paths, isLogToMake, options } = host
   const { signingKey, channelKey, racks } = keys.right
   const logMacKey = fromBase64(keys.right.logMacKey)
@@ -75,8 +74,8 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       vault: faulty.disk(levelDisk(paths.vault)),
     },
     {
-      signingKey: pair(signingKey),
-      controllerKey: pair(channelKey),
+      signingKey: rawPair(signingKey),
+      controllerKey: rawPair(channelKey),
       hsmNodes: new Map(racks.map(({ availabilityZone, publicKey }) => [availabilityZone, fromBase64(publicKey)])),
       logMacKey,
       create: isLogToMake('controller'),
@@ -87,17 +86,15 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     shows: { controller, dueWork: [dueWork] },
     setFaults: faulty.set,
     metrics: side.metrics,
-    servers: (isConnected: () => boolean) => {
+    forOperator: (isConnected: () => boolean) => {
       const handlers = {
         ...controllerHandlers({ ...controller, setFaults: async (state) => faulty.set(state) }, env.engine),
         ...dueWorkHandlers(dueWork),
         ...healthHandlers(isConnected, side.metrics),
       }
-      return [
-        serverAt('HSMLAB_SOCKET', CONTROLLER_METHODS, handlers),
-        serverAt('HSMLAB_AWS_SOCKET', AWS_METHODS, controllerSideHandlers(env, side)),
-      ]
+      return serverOf(CONTROLLER_METHODS, handlers)
     },
+    answerRegion: answering.right(() => serverOf(AWS_METHODS, controllerSideHandlers(env, side))),
     controllerSide: side,
   })
   if (E.isLeft(opened)) {
@@ -143,14 +140,13 @@ export const controller: Part = {
   name: 'controller',
   place: 'controller',
   keyFile: 'controller',
-  secrets: ['signingKey', 'channelKey', 'logMacKey'],
+  secrets: ['signingKey', 'channelKey', 'logMacKey', 'callKey'],
   // Key files keep the name `racks`, an older word for hsm-nodes.
-  knows: ({ hsmNodes }) => ({ racks: hsmNodes }),
+  knows: ({ hsmNodes, callKeyOf }) => ({ racks: hsmNodes, regionCallKey: callKeyOf('region') }),
   logFolders: ['controller'],
-  sockets: { HSMLAB_AWS_SOCKET: 'aws.sock' },
   hasMetricsAtEndpoint: true,
   rights: {
-    receives: [subjects.memberships, subjects.reach, subjects.reach, subjects.controllerFrames(ANY, ANY)],
+    receives: [subjects.memberships, subjects.reach, subjects.calls('controller'), subjects.controllerFrames(ANY, ANY)],
     sends: [subjects.controlHandshake(ANY), subjects.controlFrames(ANY)],
     manages: true,
   },

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { harmLevelLog, levelStorage } from '@hsmlab/adapter-leveldb'
-import { createCustomerCa, hardwareIssuer, openHardwareRoots } from '@hsmlab/adapter-node'
+import { createCustomerCa, hardwareIssuer } from '@hsmlab/adapter-node'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
@@ -13,16 +13,16 @@ import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY, anyHsm } from '../part/any-subject.ts'
+import { rawPair } from '../part/keys.ts'
 import type { Part } from '../part/part.ts'
-import { serverAt, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from '../part/open-part.ts'
 
 const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
   const keys = readPartKeys(host, HsmNodeKeys)
   if (E.isLeft(keys)) return keys
-  const { env, paths, options } = host
+  const { env, paths, options, hardware } = host
   const { clock, engine } = env
-  const roots = await openHardwareRoots(paths.hardware, clock.wallMicros())()
-  if (E.isLeft(roots)) return roots
+  if (hardware === undefined) return E.left({ _tag: 'InstanceKeysDamaged', path: host.keys.path })
   const { availabilityZone, channelKey, controllerPublicKey, manufacturerKey, awsKey, doorPublicKey } = keys.right
   const foreignCertificate = (): string => createCustomerCa(clock.wallMicros()).certificate
   const faulty = faultyHsmNode(availabilityZone, env, foreignCertificate)
@@ -30,7 +30,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   const hsmEnv: HsmEnv = {
     ...env,
     ...faulty.ports,
-    hardware: hardwareIssuer(roots.right),
+    hardware: hardwareIssuer(hardware),
     settings: {
       ...DEFAULT_HSM_SETTINGS,
       capacity: CAPACITIES[options.capacity ?? ''],
@@ -44,7 +44,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     hsmEnv,
     {
       availabilityZone,
-      hsmNodeKey: { privateKey: fromBase64(channelKey.privateKey), publicKey: fromBase64(channelKey.publicKey) },
+      hsmNodeKey: rawPair(channelKey),
       controllerKey: fromBase64(controllerPublicKey),
       storage: faulty.storage(levelStorage(hsms)),
       envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...faulty.device(hsmId, engine) }),
@@ -56,9 +56,9 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     shows: { hsmNodes: [hsmNode] },
     setFaults: faulty.set,
     metrics,
-    servers: (isConnected) => {
+    forOperator: (isConnected) => {
       const handlers = { ...hsmNodeHandlers(hsmNode, engine), ...healthHandlers(isConnected, metrics) }
-      return [serverAt('HSMLAB_SOCKET', HSM_NODE_METHODS, handlers)]
+      return serverOf(HSM_NODE_METHODS, handlers)
     },
     close: hsmNode.stop,
   })

@@ -9,7 +9,6 @@ import {
   opensslDiskCipher,
   serveHttp,
 } from '@hsmlab/adapter-node'
-import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
 import { openSessions } from '@hsmlab/aws-front'
 import { fromBase64 } from '@hsmlab/event-sourcing'
@@ -28,6 +27,7 @@ import {
   remoteRecorder,
   remoteRefusals,
 } from '@hsmlab/operator'
+import { subjects } from '@hsmlab/protocol'
 import {
   AWS_CALL_METHODS,
   DUE_WORK_METHODS,
@@ -52,14 +52,18 @@ import { type Part, RESTART_MILLIS } from '../part/part.ts'
 import { HSM_CLIENT_RIGHTS } from '../part/hsm-client-rights.ts'
 import { ORIGIN_EXPECTED, readOrigins } from '../part/allowed-origins.ts'
 import { keyStorePorts } from '../part/key-store-ports.ts'
+import { remoteNeighbours } from '../part/service-calls.ts'
 import { volumeDisks } from '../part/volume-disks.ts'
-import { serverAt, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
+import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
 
 const LOOPBACK = '127.0.0.1'
 
 const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
   const keys = readPartKeys(host, RegionKeys)
   if (E.isLeft(keys)) return keys
+  const reached = host.neighbours === undefined ? remoteNeighbours(host) : E.right(host.neighbours)
+  if (E.isLeft(reached)) return reached
+  const neighbours = reached.right
   const { env, options, paths, isStarting, isLogToMake } = host
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
@@ -69,7 +73,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     setCallFaults(state)
   }
   setFaults(host.faults)
-  const controller = host.controllerSide()
+  const controller = neighbours.controllerSide()
   const sessions = openSessions(env, fromBase64(logMacKey))
   const checksums = checksumThread()
   const opened = await openRegion({
@@ -104,10 +108,10 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     const { host: address = LOOPBACK, port = 0, empty = false, iam, ownKey, allowedOrigins } = options
     const api = opened.right.serve({
       clock: env.clock,
-      audit: host.audit(),
+      audit: neighbours.audit(),
       access: iam && (await openIam(iam, ownKey, sessions, env.logger)),
       allowedOrigins,
-      metrics: host.metrics(),
+      metrics: [...host.metrics(), ...(neighbours.metrics ?? [])],
       gated: (handler) => gatedHttp(faulty.gate, handler),
       health: { isEmpty: empty, ...(isStarting && { isStarting }) },
     })
@@ -133,7 +137,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     setFaults,
     metrics,
-    servers: (isConnected) => {
+    forOperator: (isConnected) => {
       const handlers = {
         ...faultHandlers({ setFaults: async (state) => setFaults(state) }),
         ...healthHandlers(isConnected, metrics),
@@ -146,10 +150,11 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...fixtures,
         refusals: refusals.refusals,
       }
-      return [serverAt('HSMLAB_SOCKET', OPERATOR_METHODS, handlers)]
+      return serverOf(OPERATOR_METHODS, handlers)
     },
     serve,
     close: async () => {
+      neighbours.close?.()
       await opened.right.close()
       await checksums.close()
     },
@@ -173,14 +178,12 @@ const OPERATOR_METHODS = {
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** `HSMLAB_IAM`: the path of the IAM file. `HSMLAB_OWN_KEY`: the access key of the product itself. */
+/** `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: name and text of the IAM file. `HSMLAB_OWN_KEY`: the access key of the product itself. */
 const readIam = async (environment: Environment): Promise<E.Either<string, PartOptions>> => {
   const path = environment['HSMLAB_IAM'] ?? ''
   if (path === '') return E.right({})
-  const text = await readNamedFile(path)
-  if (E.isLeft(text)) return text
   const { readIamFile } = await import('@hsmlab/aws-front')
-  const iam = readIamFile(text.right, path)
+  const iam = readIamFile(environment['HSMLAB_IAM_TEXT'] ?? '', path)
   if (E.isLeft(iam)) return iam
   const [accessKeyId = '', secretAccessKey = ''] = (environment['HSMLAB_OWN_KEY'] ?? '').split(':')
   return E.right({ iam: iam.right, ownKey: accessKeyId === '' ? undefined : { accessKeyId, secretAccessKey } })
@@ -197,14 +200,20 @@ export const region: Part = {
   name: 'region',
   place: 'region',
   keyFile: 'region',
-  secrets: ['logMacKey', 'rootKey'],
-  knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
+  secrets: ['logMacKey', 'rootKey', 'callKey'],
+  knows: ({ signingKeyOf, callKeyOf }) => ({
+    controllerSigningKey: signingKeyOf('controller'),
+    controllerCallKey: callKeyOf('controller'),
+    auditCallKey: callKeyOf('audit-sink'),
+  }),
   logFolders: REGION_LOGS,
-  sockets: { HSMLAB_AUDIT_SOCKET: 'audit-reader.sock', HSMLAB_AWS_SOCKET: 'aws.sock' },
   hasEndpoint: true,
   hasMetricsAtEndpoint: true,
   isZoned: true,
-  rights: HSM_CLIENT_RIGHTS,
+  rights: {
+    ...HSM_CLIENT_RIGHTS,
+    sends: [...HSM_CLIENT_RIGHTS.sends, subjects.calls('controller'), subjects.calls('audit-sink')],
+  },
   read: async (environment) => {
     const iam = await readIam(environment)
     if (E.isLeft(iam)) return iam

@@ -21,3 +21,9 @@ export const shownUses = (uses: KeyUses): LogOwner => {
     liveState: async () => E.right({ length: length(), state: 'null' }),
   }
 }
+
+/** The log of a client proxy in another process, under the name that it has in the product: `key-uses-2`. */
+export const usesUnder = (name: string, owner: LogOwner): LogOwner => ({
+  ...owner,
+  logs: async () => (await owner.logs()).map((offer) => ({ ...offer, log: name })),
+})

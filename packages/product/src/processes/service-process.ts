@@ -13,8 +13,8 @@ export type ServiceProcessPart = Readonly<{
   service: string
   /** What people call it: the service, and its zone. */
   title: string
-  /** Asked at each start. */
-  environment: () => Readonly<Record<string, string>>
+  /** Asked before each start. Left: why it must not start. */
+  environment: () => Promise<E.Either<string, Readonly<Record<string, string>>>>
   /** Where its log lines go. */
   logFile: string
   logger: Logger
@@ -53,7 +53,6 @@ const REVIVE_MILLIS = 1000
 
 export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
   let child: ChildProcess | undefined
-  let wasReady = false
   let paused = false
   let ended = false
   let reviving = false
@@ -78,6 +77,8 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
   }
 
   const launch = async (order: number): Promise<E.Either<string, ReadyMessage>> => {
+    const environment = await part.environment()
+    if (E.isLeft(environment)) return environment
     await mkdir(dirname(part.logFile), { recursive: true, mode: 0o700 })
     const log = await open(part.logFile, 'a', 0o600)
     if (order !== orders) {
@@ -85,13 +86,7 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
       return E.left(`${part.title} is not wanted any more`)
     }
     const started = fork(mainOf(part.service), [], {
-      // Only its very first start may make logs: later a missing one is a failure.
-      env: {
-        ...process.env,
-        ...SERVICE_MEMORY_ENVIRONMENT,
-        ...part.environment(),
-        ...(wasReady ? { HSMLAB_NEW: '' } : {}),
-      },
+      env: { ...process.env, ...SERVICE_MEMORY_ENVIRONMENT, ...environment.right },
       stdio: ['ignore', log.fd, 'pipe', 'ipc'],
     })
     child = started
@@ -106,7 +101,6 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     const ready = once(started, 'message')
     const first = await Promise.race([ready, exited.then(() => 'exited' as const)])
     if (first !== 'exited') {
-      wasReady = true
       void exited.then(() => died(started, () => log.close()))
       const told = ReadyMessage.decode(first[0])
       return E.right(E.isRight(told) ? told.right : {})

@@ -4,19 +4,26 @@ import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { takePidFile } from '@hsmlab/adapter-node/local'
 import type { Chaos } from '@hsmlab/operator'
 import type { Logger, LogLevel } from '@hsmlab/ports'
-import type { NatsAccess } from '@hsmlab/protocol/local'
+import type { InstanceFile, NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../instance-file.ts'
-import { clearUnfinished, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
+import { clearUnfinished, type Instance, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
 import { instanceSockets } from '../instance/instance-sockets.ts'
 import { drawOwnKey } from '../instance/open-iam.ts'
-import { type RemotePart, startOperator } from '../operator/start-operator.ts'
-import { titleOf } from '../part/part.ts'
+import { credentialsOf, writeCredentials } from '../link/credentials.ts'
+import { writeLogsToMake } from '../link/logs-to-make.ts'
+import { hostText, type JoinAddress } from '../link/address.ts'
+import { type OpenLinks, openLinks } from '../link/open-links.ts'
+import { homeSecret } from '../link/roster.ts'
+import type { PartPower } from '../operator/remote-services.ts'
+import { startOperator } from '../operator/start-operator.ts'
+import { type Part, titleOf } from '../part/part.ts'
+import { DEFAULT_PORT } from '../ready-made/facts.ts'
 import type { Embedded, EmbeddedOptions } from '../start-embedded.ts'
-import type { StartFailure } from '../start-failure.ts'
+import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { zonesWith } from '../zones.ts'
 import { type ReadyMessage, type ServiceProcess, serviceProcess } from './service-process.ts'
-import { faultVariables, serviceVariables } from './service-variables.ts'
+import { faultVariables, hostVariables, productSettings } from './service-variables.ts'
 
 export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam' | 'isRealTime' | 'tracer'> &
   Readonly<{
@@ -34,8 +41,10 @@ export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam
     otlpUrl?: string | undefined
     /** Of the services' lines; default `info`. */
     logLevel?: LogLevel | undefined
-    /** Path of the IAM file of the AWS endpoint; left out, every call is allowed. */
-    iamFile?: string | undefined
+    /** The IAM file of the AWS endpoint; left out, every call is allowed. */
+    iamFile?: Readonly<{ name: string; text: string }> | undefined
+    /** Where services on other hosts reach the operator; left out, only this host can. */
+    joinAt?: JoinAddress | undefined
   }>
 
 /** Starts all at once. Left: what the first one said that could not start; no other is waited for then. */
@@ -50,7 +59,7 @@ const startAll = (services: ReadonlyArray<ServiceProcess>): Promise<E.Either<str
     void Promise.all(services.map(startOne)).then((ready) => resolve(E.right(ready)))
   })
 
-const powerOf = (service: ServiceProcess, logger: Logger): RemotePart['power'] => {
+const powerOf = (service: ServiceProcess, logger: Logger): PartPower => {
   const { kill, pause, resume, isPaused, isStarting } = service
   const start = async (): Promise<void> => {
     const back = await service.start()
@@ -63,13 +72,43 @@ const powerOf = (service: ServiceProcess, logger: Logger): RemotePart['power'] =
   return { kill, pause, resume, isPaused, isStarting, start, restart }
 }
 
-const SOCKET_VARIABLE = 'HSMLAB_SOCKET'
+/** `/metrics` of the services that do not have them at the endpoint: one port after another. */
+const metricsPortOf = ({ metricsPort }: ProcessesOptions, { parts }: Instance, part: Part): number | undefined => {
+  const place = parts.filter(({ hasMetricsAtEndpoint }) => hasMetricsAtEndpoint !== true).indexOf(part)
+  return metricsPort === undefined || place < 0 ? undefined : metricsPort + place
+}
+
+/** Gives each service on this host its credentials, and tells it which logs to make. */
+const handOut = async (
+  instance: Instance,
+  { nearAddress: operator, roster, members }: OpenLinks,
+  settingsOf: (part: Part) => Pick<ServiceCredentials, 'nats' | 'variables'>,
+  only?: Part,
+): Promise<E.Either<StartFailure, void>> => {
+  const { root } = instance.paths
+  try {
+    for (const { part, title } of members().filter((each) => !each.isElsewhere && each.part === (only ?? each.part))) {
+      const given = { title, secret: homeSecret(roster(), title), operator, ...settingsOf(part) }
+      await writeCredentials(root, part, credentialsOf(instance, part, given))
+      const logs = instance.logsToMake.flatMap((log) => (log.part === part ? [log.folder] : []))
+      if (only === undefined) await writeLogsToMake(root, part, logs)
+    }
+    return E.right(undefined)
+  } catch (cause) {
+    return E.left({ _tag: 'FolderUnavailable', path: root, cause })
+  }
+}
+
+/** A URL of a server on `host`, as other hosts reach it. */
+const seenFromOutside = (url: string, host: string): string =>
+  url.replace(/\/\/(0\.0\.0\.0|127\.0\.0\.1|\[::1?\]):/, `//${hostText(host)}:`)
 
 /**
- * Starts the product as processes that meet only on NATS: one for each part in the list. This process is the operator,
+ * Starts the product as processes that meet only on NATS: one for each part in the list that has not moved to another host. This process is the operator,
  * and starts again what dies.
  */
 export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, Embedded>> => {
+  const { logger } = options
   const closers: Closers = []
   const held = await takePidFile(join(options.dataDirectory, 'pid'))
   if (E.isLeft(held)) return held
@@ -84,55 +123,84 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
 
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
-  const ownKey = options.iamFile === undefined ? undefined : drawOwnKey(systemRandom)
-  /** 0 until the first process with the AWS endpoint has chosen one; its successors are found at the same. */
-  let port = options.port
+  const iam = options.iamFile && { ...options.iamFile, ownKey: drawOwnKey(systemRandom) }
+  const settingsOf = (part: Part) => productSettings(options, instance, iam, part)
+  /** Of the region on this host. Its port is kept, so that the next process is found at the same. */
+  let ownEndpoint: string | undefined
   let chaos: Chaos | undefined
-  const environment = serviceVariables(options, instance, { socket, ownKey })
-  const services = instance.parts.map((part) => {
-    const own = environment(part)
-    const service = serviceProcess({
-      service: part.name,
-      title: titleOf(part),
-      environment: () => ({ ...own, HSMLAB_PORT: String(port), ...faultVariables(chaos) }),
-      logFile: join(root, 'log', `${titleOf(part)}.log`),
-      logger: options.logger,
-    })
-    return { part, service, socket: own[part.socketVariable ?? SOCKET_VARIABLE] ?? '' }
+  let isStopping = false
+  const services = new Map(
+    instance.parts.map((part) => {
+      const environment = async () => {
+        const port = ownEndpoint === undefined ? options.port : Number(new URL(ownEndpoint).port)
+        const own = { ...options, port, metricsPort: metricsPortOf(options, instance, part) }
+        return E.right({ ...hostVariables(own, root, socket, part), ...faultVariables(chaos) })
+      }
+      const [title, logFile] = [titleOf(part), join(root, 'log', `${titleOf(part)}.log`)]
+      return [part, serviceProcess({ service: part.name, title, environment, logFile, logger })] as const
+    }),
+  )
+  const powers = new Map([...services].map(([part, service]) => [part, powerOf(service, logger)]))
+
+  const endpoint = (): string => {
+    const moved = links.roster().joined.find(({ title }) => title === 'region')
+    if (moved === undefined) return ownEndpoint ?? ''
+    return seenFromOutside(moved.endpoint ?? `http://0.0.0.0:${DEFAULT_PORT}`, moved.address)
+  }
+  const linked = await openLinks({
+    instance,
+    logger,
+    version: options.version,
+    joinAt: options.joinAt,
+    surroundings: (part) => ({
+      ...settingsOf(part),
+      shell: { endpoint: seenFromOutside(endpoint(), options.joinAt?.host ?? '127.0.0.1'), hasIam: iam !== undefined },
+    }),
+    home: {
+      stop: async (part) => services.get(part)?.stop(),
+      start: async (part) => {
+        if (isStopping) return
+        const given = await handOut(instance, links, settingsOf, part)
+        if (E.isLeft(given)) logger.log('error', describeStartFailure(given.left, root))
+        await powers.get(part)?.start()
+      },
+    },
   })
+  if (E.isLeft(linked)) return abandon(closers, linked.left)
+  const links: OpenLinks = linked.right
+  closers.push(links.hub.close)
+  const given = await handOut(instance, links, settingsOf)
+  if (E.isLeft(given)) return abandon(closers, given.left)
+
   closers.push(async () => {
+    isStopping = true
     // Clients first, so that what they end is still heard by the HSMs.
-    const clients = services.filter(({ part }) => part.isClient === true)
-    await Promise.all(clients.map(({ service }) => service.stop()))
-    await Promise.all(services.map(({ service }) => service.stop()))
+    await Promise.all([...services].map(async ([{ isClient }, service]) => isClient === true && service.stop()))
+    await Promise.all([...services.values()].map((service) => service.stop()))
   })
-  const started = await startAll(services.map(({ service }) => service))
+  const here = links.members().flatMap(({ part, isElsewhere }) => (isElsewhere ? [] : (services.get(part) ?? [])))
+  const started = await startAll(here)
   if (E.isLeft(started)) return abandon(closers, { _tag: 'ServiceFailed', complaint: started.left })
   await keepInstance(instance)
-
-  const endpoint = started.right.find((ready) => ready.endpoint !== undefined)?.endpoint ?? ''
-  port = Number(new URL(endpoint).port)
-  const file = instanceFileOf(socket, endpoint, options.listen)
+  ownEndpoint = started.right.find((ready) => ready.endpoint !== undefined)?.endpoint
+  const file = (): InstanceFile => instanceFileOf(socket, endpoint(), options.listen)
 
   let requestStop = (): void => undefined
   const stopRequested = new Promise<void>((resolve) => {
     requestStop = resolve
   })
   const operator = await startOperator({
-    logger: options.logger,
+    logger,
     root,
     console: options.console,
     way: 'processes',
     onChaos: (made) => {
       chaos = made
     },
-    parts: services.map(({ part, service, socket: path }) => ({
-      part,
-      socket: path,
-      power: powerOf(service, options.logger),
-    })),
-    clientSocket: file.clientSocket,
-    controlSocket: file.controlSocket,
+    links,
+    powerOf: (part) => powers.get(part),
+    clientSocket: file().clientSocket,
+    controlSocket: file().controlSocket,
     endpoint,
     dataDirectory: root,
     file,
@@ -142,7 +210,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     mode: options.mode,
     switches: options.switches,
     fixtures: options.fixtures,
-    ownKey,
+    ownKey: iam?.ownKey,
     stop: requestStop,
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
@@ -150,7 +218,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
 
   let ending: Promise<void> | undefined
   return E.right({
-    instance: file,
+    instance: file(),
     readyMade: operator.right.readyMade,
     stopRequested,
     stop: () => (ending ??= closeAll(closers)),

@@ -1,3 +1,4 @@
+export { type JoinAddress, readAddress } from '../link/address.ts'
 export { ORIGIN_EXPECTED, readOrigin, readOrigins } from '../part/allowed-origins.ts'
 export { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../part/listen-address.ts'
 export { CLIENT_SWITCHES, type ClientSwitches } from '../switches/client-switches.ts'

@@ -89,7 +89,7 @@ const waitFor = async (
 }
 
 /** The CA of the ready-made cluster; kept, so that a start that was cut short can go on. */
-const customerCa = async (dataDirectory: string, nowMicros: number) => {
+export const customerCa = async (dataDirectory: string, nowMicros: number) => {
   const paths = {
     certificate: join(dataDirectory, 'customerCA.crt'),
     privateKey: join(dataDirectory, 'customerCA.key'),

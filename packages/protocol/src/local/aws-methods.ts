@@ -26,15 +26,21 @@ const AwsCall = t.strict({
 })
 export type AwsCall = t.TypeOf<typeof AwsCall>
 
-const KnownCluster = t.strict({
-  clusterId: ClusterIdCodec,
-  account: t.string,
-  region: t.string,
-  state: t.string,
-  /** HSMs that serve clients, and all HSMs of the cluster. */
-  hsmsServing: t.number,
-  hsms: t.number,
-})
+const KnownCluster = struct(
+  {
+    clusterId: ClusterIdCodec,
+    account: t.string,
+    region: t.string,
+    state: t.string,
+    /** HSMs that serve clients, and all HSMs of the cluster. */
+    hsmsServing: t.number,
+    hsms: t.number,
+  },
+  {
+    /** The customer's CA, once the cluster is initialized. */
+    trustAnchor: t.string,
+  },
+)
 export type KnownCluster = t.TypeOf<typeof KnownCluster>
 
 const KnownVpc = t.strict({

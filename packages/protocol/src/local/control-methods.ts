@@ -8,6 +8,7 @@ import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
+import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
 import { RECORDING_METHODS } from './recording-methods.ts'
@@ -99,6 +100,8 @@ export const ProductStatus = t.intersection([
     strict: t.boolean,
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
+    /** The services, where each is a process of its own. */
+    services: t.readonlyArray(ServiceStatus),
     /** The id of the fault that has ended last. `chaosList` has it. */
     lastEndedFault: t.string,
     /** The programs of the client proxy. */
@@ -237,6 +240,10 @@ export const CONTROL_METHODS = {
     event: t.strict({ text: t.string }),
     result: t.strict({ report: t.unknown }),
   },
+
+  ...HOST_METHODS,
+  /** The certificate of the customer's CA of an initialized cluster, as PEM. */
+  customerCa: { params: t.strict({ clusterId: t.string }), result: optional({ certificate: t.string }) },
 
   clock: { params: Nothing, result: RegionTime },
   /**

@@ -87,6 +87,8 @@ export { isServiceName, type ServiceName } from './service-names.ts'
 export { SignedAuditHead } from './signed-audit-head.ts'
 export {
   AuditSinkKeys,
+  CalledKeys,
+  CallerKeys,
   ClientProxyKeys,
   ControllerKeys,
   HsmNodeKeys,
@@ -128,6 +130,7 @@ export {
   binMillis,
   countSignature,
   HsmTraffic,
+  joinedTraffic,
   latencyBin,
   ProgramTraffic,
   ProxyTraffic,
@@ -155,3 +158,13 @@ export {
 } from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
 export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileFlaw } from './stored-methods.ts'
+export {
+  FILE_PART_BYTES_MAX,
+  type HostMethods,
+  LINK_METHODS,
+  type LinkHello,
+  type LinkMethods,
+  OperatorAddress,
+  ServiceCredentials,
+  type ServiceStatus,
+} from './link-methods.ts'

@@ -15,7 +15,13 @@ export const InstanceFile = t.intersection([
     endpoint: t.string,
     region: t.string,
   }),
-  /** `192.168.7.10:2223`: where PKCS#11 programs on the network connect, if they may. */
-  t.exact(t.partial({ network: t.string })),
+  t.exact(
+    t.partial({
+      /** `192.168.7.10:2223`: where PKCS#11 programs on the network connect, if they may. */
+      network: t.string,
+      /** The folder has one service of a product elsewhere. `isConnected`: its operator answered at the start. */
+      joined: t.strict({ title: t.string, operator: t.string, isConnected: t.boolean }),
+    }),
+  ),
 ])
 export type InstanceFile = t.TypeOf<typeof InstanceFile>

@@ -34,5 +34,7 @@ export const LOCAL_ERROR = {
   lineTooLong: 'LineTooLong',
   tooManyRequests: 'TooManyRequests',
   connectionClosed: 'ConnectionClosed',
+  /** The service that has the answer does not run, or cannot be reached. */
+  serviceAway: 'ServiceAway',
   internalError: 'InternalError',
 } as const

@@ -43,3 +43,9 @@ export const LogsKept = t.type({ logs: t.readonlyArray(t.string) })
 /** `logMacKey` seals temporary credentials, `rootKey` all that KMS keeps. */
 export const RegionKeys = t.strict({ logMacKey: Base64Codec, rootKey: Base64Codec, controllerSigningKey: Base64Codec })
 export type RegionKeys = t.TypeOf<typeof RegionKeys>
+
+/** X25519, for calls of the region over the bus: its key, and the public keys of the services that it calls. */
+export const CallerKeys = t.strict({ callKey: KeyPair, controllerCallKey: Base64Codec, auditCallKey: Base64Codec })
+
+/** The same for a service that it calls. */
+export const CalledKeys = t.strict({ callKey: KeyPair, regionCallKey: Base64Codec })

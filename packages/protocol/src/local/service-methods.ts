@@ -21,7 +21,7 @@ const Known = t.strict({ known: t.boolean })
 const { logs, streamLog, liveState, audit, auditHeads, auditRepairs } = CONTROL_METHODS
 /** What each service tells of itself. */
 export const HEALTH_METHODS = {
-  /** True if the service reaches the bus. The socket answers while the process runs. */
+  /** True if the service reaches the bus. It answers while the process runs. */
   health: { params: Nothing, result: t.strict({ connected: t.boolean }) },
   ...METRIC_METHODS,
 } as const
@@ -93,7 +93,7 @@ export const HSM_NODE_METHODS = {
   describe: { params: Nothing, result: t.strict({ hsms: t.readonlyArray(HsmDescription) }) },
   keyHandles: { params: OneHsm, result: t.strict({ handles: t.readonlyArray(t.number) }) },
   quorumTokens: { params: OneHsm, result: t.strict({ tokens: t.readonlyArray(HeldToken) }) },
-  /** Compares a password without a login. This is safe, because the socket's users can also read the HSM's folder. */
+  /** Compares a password without a login. This is safe, because only the operator can ask. */
   loginState: {
     params: t.strict({ hsmId: HsmIdCodec, username: t.string, role: Role, password: t.string }),
     result: t.exact(t.partial({ state: LoginState })),
@@ -101,7 +101,7 @@ export const HSM_NODE_METHODS = {
   ...FAULT_METHODS,
   crashHsm: { params: OneHsm, result: Known },
   restartHsm: { params: OneHsm, result: Known },
-  /** The power of the whole hsm-node; its process goes on and answers at this socket. */
+  /** The power of the whole hsm-node; its process goes on and answers the operator. */
   crash: { params: Nothing, result: Nothing },
   restart: { params: Nothing, result: Nothing },
   /** Applies an irreversible fault to an HSM. */
@@ -150,6 +150,7 @@ export const CONTROLLER_METHODS = {
       problems: t.readonlyArray(LogProblem),
     }),
   },
+  customerCa: CONTROL_METHODS.customerCa,
   /** The feed forgets all it has, of all HSMs. */
   loseFeed: { params: Nothing, result: Nothing },
 } as const

@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { HsmIdCodec } from '@hsmlab/domain'
+import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 
 const BINS_PER_DOUBLING = 4
@@ -74,4 +74,26 @@ export const addTraffic = (one: HsmTraffic, other: HsmTraffic): HsmTraffic => {
     latencies: Array.from({ length }, (_, bin) => (one.latencies[bin] ?? 0) + (other.latencies[bin] ?? 0)),
     ...(signing.length > 0 && { signing: signing.slice(-SIGNING_TIMES_MAX).map((time) => ({ ...time })) }),
   }
+}
+
+/** The sum of the traffic of several clients or proxies. Programs of the same kind and user count as one. */
+export const joinedTraffic = (each: ReadonlyArray<ProxyTraffic>): ProxyTraffic => {
+  const hsms = new Map<HsmId, HsmTraffic>()
+  for (const { hsmId, traffic } of each.flatMap((one) => one.hsms)) {
+    const known = hsms.get(hsmId)
+    hsms.set(hsmId, known === undefined ? traffic : addTraffic(known, traffic))
+  }
+  const programs = new Map<string, ProgramTraffic>()
+  for (const { name, username, count, done, failed } of each.flatMap((one) => one.programs)) {
+    const key = `${name} ${username}`
+    const known = programs.get(key) ?? {
+      name,
+      count: 0,
+      done: 0,
+      failed: 0,
+      ...(username !== undefined && { username }),
+    }
+    programs.set(key, { ...known, count: known.count + count, done: known.done + done, failed: known.failed + failed })
+  }
+  return { hsms: [...hsms].map(([hsmId, traffic]) => ({ hsmId, traffic })), programs: [...programs.values()] }
 }

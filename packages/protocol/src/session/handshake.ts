@@ -1,10 +1,19 @@
 import * as t from 'io-ts'
-import { Base64Codec, struct } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct, utf8Bytes } from '@hsmlab/event-sourcing'
 import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 
 /** Canonical JSON of a `Membership`, and the controller's Ed25519 signature over its UTF-8 bytes. */
 export const SignedMembership = t.strict({ document: t.string, signature: Base64Codec })
 export type SignedMembership = t.TypeOf<typeof SignedMembership>
+
+/** Asks for the customer's CA of each cluster, apart from these. */
+export const TrustAnchorsWanted = t.strict({ trustAnchorsBut: t.readonlyArray(t.string) })
+
+/** What the controller signs to say which CA has initialized a cluster. That never changes. */
+export const trustAnchorStatement = (clusterId: string, certificate: string): Uint8Array =>
+  utf8Bytes(`hsmlab trust anchor\n${clusterId}\n${certificate}`)
+
+const SignedTrustAnchor = t.strict({ clusterId: ClusterIdCodec, certificate: t.string, signature: Base64Codec })
 
 /**
  * The answer of `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks`: HSMs that are stopped because
@@ -12,7 +21,7 @@ export type SignedMembership = t.TypeOf<typeof SignedMembership>
  */
 export const ClusterMemberships = struct(
   { memberships: t.readonlyArray(SignedMembership) },
-  { fullDisks: t.readonlyArray(t.string) },
+  { fullDisks: t.readonlyArray(t.string), trustAnchors: t.readonlyArray(SignedTrustAnchor) },
 )
 export type ClusterMemberships = t.TypeOf<typeof ClusterMemberships>
 

@@ -6,6 +6,7 @@ import {
   DEFAULT_PORT,
   LISTEN_ADDRESS_EXPECTED,
   ORIGIN_EXPECTED,
+  readAddress,
   readListenAddress,
   readOrigin,
   READY_MADE,
@@ -65,6 +66,7 @@ export type Up = Common &
     mlDsaInFips?: true
     hsmQuota?: number
     allowHsm1?: true
+    joinAt?: string
     metricsPort?: number
     otlp?: string
     logLevel?: LogLevel
@@ -152,6 +154,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     metricsPort,
     otlpUrl: otlp,
     logLevel,
+    joinAt: options.joinAt === undefined ? undefined : readAddress(options.joinAt),
     stateFile: options.from,
     iamFile: options.iam,
     fixturesFile: options.fixtures,
@@ -179,9 +182,16 @@ const upHere = async (context: Context, options: Up, settled: Settled): Promise<
   context.end(E.right(ended), options)
 }
 
-const listenAddressArgument = (text: string): string => {
+export const listenAddressArgument = (text: string): string => {
   if (readListenAddress(text) !== undefined) return text
   throw new InvalidArgumentError(LISTEN_ADDRESS_EXPECTED)
+}
+
+const joinAtArgument = (text: string): string => {
+  if (readAddress(text) !== undefined) return text
+  throw new InvalidArgumentError(
+    'A name or an address by which other hosts reach this one, such as 10.0.0.1 or 10.0.0.1:4582.',
+  )
 }
 
 const originArgument = (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
@@ -236,6 +246,11 @@ const upCommand = (program: Command): Command =>
       '--listen <ADDRESS>',
       'let PKCS#11 programs in other containers and hosts connect to port 2223 of this address [HSMLAB_LISTEN, else none do]',
       listenAddressArgument,
+    )
+    .option(
+      '--join-at <ADDRESS>',
+      'with --nats: where other hosts reach this one to join, at port 4582 or ADDRESS:PORT',
+      joinAtArgument,
     )
     .option(
       '--metrics-port <N>',

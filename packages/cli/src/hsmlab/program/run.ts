@@ -13,6 +13,7 @@ import { addCompletionCommand } from './completion-command.ts'
 import { type Context, contextOf, type HsmlabIo } from './context.ts'
 import { addDataCommands } from './data-commands.ts'
 import { addHistoryCommands } from './history-commands.ts'
+import { addHostCommands } from './host-commands.ts'
 import { addLearnCommand } from './learn-command.ts'
 import { addLifecycleCommands } from './lifecycle-commands.ts'
 import { addMetricsCommand } from './metrics-command.ts'
@@ -41,6 +42,7 @@ const programOf = (context: Context): Command => {
     .hook('preAction', (_program, command) => expandPathOptions(command))
   addLifecycleCommands(program, context)
   addRunCommands(program, context)
+  addHostCommands(program, context)
   addClientCommands(program, context)
   addDataCommands(program, context)
   addClockCommands(program, context)

@@ -1,6 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles } from '@hsmlab/adapter-node/local'
+import { withControl } from '@hsmlab/adapter-node/local'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
 import type { AwsApiClient, DescribedCluster } from '@hsmlab/product'
@@ -69,7 +69,9 @@ export const awsClusters = (
       const cluster = await first()
       if (E.isLeft(cluster)) return cluster
       const { ClusterId: clusterId } = cluster.right
-      const trustAnchor = await clientFiles(dataDirectory).customerCa(clusterId)
+      const told = await withControl(dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+      if (E.isLeft(told)) return told
+      const trustAnchor = told.right.certificate
       return trustAnchor === undefined
         ? refused(`The CA certificate of ${clusterId} is not there yet`)
         : E.right({ clusterId, trustAnchor })

@@ -1,0 +1,93 @@
+import { createServer, type Http2Session } from 'node:http2'
+import type { Duplex } from 'node:stream'
+import { connect, type TLSSocket } from 'node:tls'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Tagged } from '@hsmlab/event-sourcing'
+import type { OperatorAddress } from '@hsmlab/protocol/local'
+import { systemReason } from '../local/system-reason.ts'
+import {
+  BEAT_MILLIS,
+  endsWithPeer,
+  fingerprintOf,
+  HANDSHAKE_MILLIS_MAX,
+  LINK_OPTIONS,
+  widenWindow,
+} from './link-options.ts'
+
+/** `OtherOperator`: something answers there, but without the pinned certificate. It was told nothing. */
+export type DialFailure = Tagged<'OperatorUnreachable', { why: string }> | Tagged<'OtherOperator'>
+
+/** A service's end of its link to the operator. `ownAddress`: the IP address from which it has dialed. */
+export type Dialed = Readonly<{ ownAddress: string; closed: Promise<void>; close: () => void }>
+
+/** What serves the streams that the operator opens, by their names. */
+export type LinkServers = Readonly<Record<string, (stream: Duplex) => void>>
+
+/** The link is given up after so many beats without a ping. */
+const DEAD_BEATS = 10
+
+const serveOver = (socket: TLSSocket, servers: LinkServers): Dialed => {
+  const ownAddress = socket.localAddress ?? ''
+  const server = createServer(LINK_OPTIONS)
+  let missed = 0
+  let session: Http2Session | undefined
+  const close = (): void => {
+    session?.destroy()
+    socket.destroy()
+  }
+  const beat = setInterval(() => {
+    missed += 1
+    if (missed >= DEAD_BEATS) close()
+  }, BEAT_MILLIS)
+  const closed = new Promise<void>((resolve) => {
+    const end = (): void => {
+      clearInterval(beat)
+      close()
+      resolve()
+    }
+    socket.once('close', end)
+    server.once('session', (opened) => {
+      session = opened.on('ping', () => (missed = 0)).once('close', end)
+      widenWindow(opened)
+    })
+  })
+  server.on('stream', (stream, headers) => {
+    const name = String(headers[':path']).slice(1)
+    const serve = Object.hasOwn(servers, name) ? servers[name] : undefined
+    const opened = endsWithPeer(() => {
+      stream.respond()
+      return stream
+    })
+    if (serve === undefined) opened.destroy()
+    else serve(opened)
+  })
+  server.emit('connection', socket)
+  return { ownAddress, closed, close }
+}
+
+/** Dials the operator, and serves its streams. Nothing is sent before its certificate is found to be the pinned one. */
+export const dialLink = (
+  { host, port, fingerprint }: OperatorAddress,
+  servers: LinkServers,
+): Promise<E.Either<DialFailure, Dialed>> =>
+  new Promise((resolve) => {
+    // The pin takes the place of a CA, of host names and of dates.
+    const socket = connect({ host, port, minVersion: 'TLSv1.3', rejectUnauthorized: false, ALPNProtocols: ['h2'] })
+    const fail = (failure: DialFailure): void => {
+      socket.destroy()
+      resolve(E.left(failure))
+    }
+    const late = setTimeout(() => fail({ _tag: 'OperatorUnreachable', why: 'no answer' }), HANDSHAKE_MILLIS_MAX)
+    socket.on('error', (cause) => fail({ _tag: 'OperatorUnreachable', why: systemReason(cause) }))
+    socket.once('close', () => {
+      clearTimeout(late)
+      fail({ _tag: 'OperatorUnreachable', why: 'it ended the connection' })
+    })
+    socket.once('secureConnect', () => {
+      clearTimeout(late)
+      const shown = socket.getPeerX509Certificate()
+      if (shown === undefined || fingerprintOf(shown.raw) !== fingerprint) return fail({ _tag: 'OtherOperator' })
+      socket.setNoDelay(true)
+      resolve(E.right(serveOver(socket, servers)))
+    })
+  })

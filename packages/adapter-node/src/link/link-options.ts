@@ -1,0 +1,32 @@
+import { createHash, X509Certificate } from 'node:crypto'
+import type { Http2Session } from 'node:http2'
+import { type Duplex, PassThrough } from 'node:stream'
+
+/** The operator pings each service this often. */
+export const BEAT_MILLIS = 1000
+export const HANDSHAKE_MILLIS_MAX = 5000
+
+const WINDOW_BYTES = 1 << 20
+
+/** Both ends of a link. `maxSessionMemory` is in megabytes: several logs may be on their way at once. */
+export const LINK_OPTIONS = { settings: { initialWindowSize: WINDOW_BYTES }, maxSessionMemory: 256 } as const
+
+/** HTTP/2 begins with 64 KiB for all streams together. */
+export const widenWindow = (session: Http2Session): void => {
+  if (!session.destroyed) session.setLocalWindowSize(4 * WINDOW_BYTES)
+}
+
+/** The stream that `open` makes, or a closed one if it throws. It ends when the other side does, as a socket does. */
+export const endsWithPeer = (open: () => Duplex): Duplex => {
+  try {
+    const stream = open()
+    stream.on('error', () => stream.destroy())
+    return stream.on('end', () => stream.end())
+  } catch {
+    return new PassThrough().destroy()
+  }
+}
+
+/** Names a certificate, given as PEM or DER: 128 bits of its SHA-256, in base64url. */
+export const fingerprintOf = (certificate: string | Uint8Array): string =>
+  createHash('sha256').update(new X509Certificate(certificate).raw).digest().subarray(0, 16).toString('base64url')

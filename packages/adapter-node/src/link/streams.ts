@@ -1,0 +1,54 @@
+import { connect } from 'node:net'
+import type { Duplex } from 'node:stream'
+import type * as E from 'fp-ts/lib/Either.js'
+import {
+  type LocalClient,
+  localClient,
+  type LocalConnection,
+  type LocalMethods,
+  type LocalPeer,
+} from '@hsmlab/protocol/local'
+import { listenAt, type ListenFailure, type Listening } from '../local/listen.ts'
+import { connectionOf, feed } from '../local/unix-socket.ts'
+
+/** Serves the lines of a stream. */
+export const servingLines =
+  (serve: (connection: LocalConnection) => LocalPeer) =>
+  (stream: Duplex): void =>
+    feed(stream, serve(connectionOf(stream)))
+
+/** Calls the methods that the other end of a stream serves. */
+export const clientOver = <Methods extends LocalMethods>(stream: Duplex, methods: Methods): LocalClient<Methods> => {
+  const client = localClient(methods, connectionOf(stream))
+  feed(stream, client)
+  if (stream.destroyed) client.ended()
+  return client
+}
+
+const couple = (one: Duplex, other: Duplex): void => {
+  for (const [from, to] of [
+    [one, other],
+    [other, one],
+  ] as const) {
+    from.pipe(to)
+    from.on('error', () => from.destroy())
+    from.on('close', () => to.end(() => to.destroy()))
+  }
+}
+
+/** Hands a stream on to the Unix socket at `path`. */
+export const toSocket =
+  (path: string) =>
+  (stream: Duplex): void =>
+    couple(stream, connect(path))
+
+/** Listens at the Unix socket `path`, and hands each connection on to a stream. Without a stream it is closed. */
+export const forwardSocket = (
+  path: string,
+  open: () => Duplex | undefined,
+): Promise<E.Either<ListenFailure, Listening>> =>
+  listenAt(path, (socket) => {
+    const stream = open()
+    if (stream === undefined) socket.destroy()
+    else couple(socket, stream)
+  })()

@@ -1,0 +1,54 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ProductAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
+import { type Outcome, told } from './outcome.ts'
+
+const ONLY_HERE =
+  'Only this machine can use it. For other hosts, start hsmlab with --join-at and an address that they reach.'
+
+/** Prints the token alone, so that a script can take it. `say` tells a person what to do with it. */
+export const invite = (
+  product: ProductAddress,
+  service: string,
+  forMillis: number,
+  say: (text: string) => void,
+): Promise<Outcome> =>
+  withControl(product, async ({ call }): Promise<Outcome> => {
+    const answer = await call('invite', { service, forMillis })
+    if (E.isLeft(answer)) return answer
+    const { token, title, untilMicros, isLocal } = answer.right
+    const until = new Date(untilMicros / 1000).toISOString().replace(/\.\d+/, '')
+    say(`A token for ${title}. It works once, until ${until}. Keep it secret. On the other host: hsmlab join TOKEN\n`)
+    if (isLocal) say(`${ONLY_HERE}\n`)
+    return E.right(told({ token, service: title, until, isLocal }, token))
+  })
+
+export const forget = (product: ProductAddress, service: string): Promise<Outcome> =>
+  withControl(product, async ({ call }): Promise<Outcome> => {
+    const answer = await call('forget', { service })
+    return E.isLeft(answer) ? answer : E.right(told({ service: answer.right.title }, answer.right.text))
+  })
+
+/** What `hsmlab join` prints when its service runs. */
+export const joinedOn = async (dataDirectory: string): Promise<Outcome> => {
+  const instance = await readInstanceFile(dataDirectory)
+  if (instance?.joined === undefined) {
+    return E.left({ code: 'StartFailed', message: `The service has ended. Its logs are in ${dataDirectory}/log.` })
+  }
+  const { joined, pid, endpoint, pkcs11Socket, network } = instance
+  const { title, operator, isConnected } = joined
+  const isProxy = title.startsWith('client-proxy')
+  const lines = [
+    `${title} runs here, with its data in ${dataDirectory}.`,
+    isConnected
+      ? `Its operator is at ${operator}.`
+      : `Its operator at ${operator} does not answer. It is dialed again.`,
+    ...(isProxy ? [`For programs on this host: eval "$(hsmlab env --data ${dataDirectory})"`] : []),
+    ...(title === 'region' ? [`The AWS endpoint is ${endpoint}`] : []),
+    `Stop it with: hsmlab down --data ${dataDirectory}`,
+    `Start it again with: hsmlab join --data ${dataDirectory}`,
+  ]
+  const own = isProxy ? { pkcs11Socket, network } : {}
+  return E.right(
+    told({ service: title, operator, isConnected, pid, dataDirectory, endpoint, ...own }, lines.join('\n')),
+  )
+}

@@ -1,0 +1,44 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { pinoLogger } from '@hsmlab/adapter-node'
+import { type Joined, type JoinOptions, startJoined } from '@hsmlab/product/join'
+import { readListenAddress } from '@hsmlab/product/facts'
+import type { Environment } from '../shared/data-directory.ts'
+import { packageVersion } from '../shared/version.ts'
+import { dataFolderProblem } from './data-folder.ts'
+import { logPath } from './log-path.ts'
+import type { NatsCredentialOptions } from './nats/nats-options.ts'
+import { readNatsCredentials } from './nats/read-nats-credentials.ts'
+import type { Problem } from './outcome.ts'
+import { prepareSharedFolder } from './shared-folder.ts'
+
+type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort'> &
+  NatsCredentialOptions &
+  Readonly<{ listen?: string; share?: string; environment: Environment; say: (text: string) => void }>
+
+const TOLD_BYTES = 64 * 2 ** 20
+
+/** Starts the service of a token, or the one that has joined with the data folder before. */
+export const startJoinedHere = async (asked: Asked): Promise<E.Either<Problem, Joined>> => {
+  const { dataDirectory, environment, listen, say } = asked
+  const problem = await dataFolderProblem(dataDirectory)
+  if (problem !== undefined) return E.left(problem)
+  const sharedFolder = await prepareSharedFolder(asked.share ?? environment['HSMLAB_SHARE'])
+  if (E.isLeft(sharedFolder)) return sharedFolder
+  const nats = await readNatsCredentials(asked, environment)
+  if (E.isLeft(nats)) return nats
+  let told = 0
+  return startJoined({
+    ...asked,
+    nats: nats.right,
+    listen: listen === undefined ? undefined : readListenAddress(listen),
+    sharedFolder: sharedFolder.right,
+    runtimeDirectory: environment['XDG_RUNTIME_DIR'],
+    version: packageVersion(),
+    logger: pinoLogger({ level: 'info', destination: logPath(dataDirectory) }),
+    progress: (bytes) => {
+      if (bytes - told < TOLD_BYTES) return
+      told = bytes
+      say(`Moving the service's files: ${Math.round(bytes / 2 ** 20)} MiB so far.\n`)
+    },
+  })
+}

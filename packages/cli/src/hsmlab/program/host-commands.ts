@@ -1,0 +1,82 @@
+import type { Command } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
+import { type ClientSwitches, DEFAULT_PORT } from '@hsmlab/product/facts'
+import { runDetached } from '../detach.ts'
+import { forget, invite, joinedOn } from '../hosts.ts'
+import { type NatsCredentialOptions, natsCredentialOptions } from '../nats/nats-options.ts'
+import { watchStopSignals } from '../stop-signals.ts'
+import { addressArgument, commandUnder, type Common, type Context, durationArgument, wholeNumber } from './context.ts'
+import { listenAddressArgument } from './lifecycle-commands.ts'
+import { switchesOf, switchOptions } from './switch-options.ts'
+
+type Join = Common &
+  ClientSwitches &
+  NatsCredentialOptions &
+  Readonly<{ detach?: true; host?: string; port: number; listen?: string; share?: string; metricsPort?: number }>
+
+const HOUR_MILLIS = 3_600_000
+
+const INVITE_HELP = `
+SERVICE is one of:
+  a zone, such as us-east-1b    its HSM node moves to the other host, with its HSMs
+  proxy                         the other host gets a client proxy of its own, for the programs there
+  controller, audit, region     that service moves to the other host, with its logs
+
+Example:
+  hsmlab up --nats nats://10.0.0.1:4222 --join-at 10.0.0.1 --detach
+  hsmlab invite us-east-1b      prints the token
+  hsmlab join TOKEN             on the other host`
+
+const joinHere = async (context: Context, token: string | undefined, options: Join): Promise<void> => {
+  const signals = watchStopSignals(context.io.onStopSignal)
+  const [{ startJoinedHere }, { runUntilStopped }] = await Promise.all([import('../join.ts'), import('../up.ts')])
+  const { environment, errors } = context.io
+  const say = (text: string): void => void errors.write(text)
+  const dataDirectory = context.dataHere(options)
+  const own = { ...options, switches: switchesOf(options) }
+  const started = await startJoinedHere({ ...own, dataDirectory, token, environment, say })
+  if (E.isLeft(started)) return context.fail(started.left, options)
+  context.tell(await joinedOn(dataDirectory), options)
+  context.end(E.right(await runUntilStopped(started.right, signals, say)), options)
+}
+
+const addJoinCommand = (program: Command, context: Context): void => {
+  const join = commandUnder(program, 'join', 'Run a service of a product on another host; Ctrl-C stops it')
+    .argument('[TOKEN]', 'what hsmlab invite has printed; later starts need none [HSMLAB_JOIN_TOKEN]')
+    .option('--detach', 'run in the background; stop it with: hsmlab down')
+    .option('--listen <ADDRESS>', 'proxy: let programs connect to port 2223 of this address', listenAddressArgument)
+    .option('--share <DIR>', 'proxy: put the PKCS#11 socket and module there, for other users [HSMLAB_SHARE]')
+    .option(
+      '--host <ADDRESS>',
+      'region: address of the AWS endpoint [the one that reaches the operator]',
+      addressArgument,
+    )
+    .option('--port <N>', 'region: TCP port of the AWS endpoint', wholeNumber(0, 65_535), DEFAULT_PORT)
+    .option('--metrics-port <N>', 'port for /metrics of an HSM node, the audit sink or a proxy', wholeNumber(1, 65_535))
+  for (const option of [...natsCredentialOptions(), ...switchOptions()]) join.addOption(option)
+  join.action(async (typed: string | undefined, options: Join) => {
+    const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
+    if (options.detach !== true) return joinHere(context, token, options)
+    const folder = context.dataHere(options)
+    const words = program.args.filter((word) => word !== '--detach' && word !== '--json')
+    context.tell(await runDetached(folder, [...words, '--data', folder], () => joinedOn(folder)), options)
+  })
+}
+
+/** `invite`, `join` and `forget`. */
+export const addHostCommands = (program: Command, context: Context): void => {
+  commandUnder(program, 'invite', 'Print a token with which another host runs a service, for one use')
+    .argument('<SERVICE>', 'a zone, proxy, controller, audit or region')
+    .option('--for <TIME>', 'how long the token can be used [1h]', durationArgument(24 * HOUR_MILLIS))
+    .addHelpText('after', INVITE_HELP)
+    .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
+      const say = (text: string): void => void (options.json === true || context.io.errors.write(text))
+      context.tell(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, say), options)
+    })
+  addJoinCommand(program, context)
+  commandUnder(program, 'forget', 'Give up a zone or a client proxy whose host is lost')
+    .argument('<SERVICE>', 'a zone, whose HSMs are then replaced on this host, or a proxy, such as proxy-2')
+    .action(async (service: string, options: Common) =>
+      context.tell(await forget(context.product(options), service), options),
+    )
+}

@@ -1,0 +1,60 @@
+import { concatBytes } from '@noble/hashes/utils.js'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Clock, inTime } from '@hsmlab/ports'
+import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
+import { HOLD_MILLIS } from './call-frames.ts'
+
+/** Well below what the bus carries in one message. */
+const PART_BYTES_MAX = 256 * 1024
+const NOTHING = new Uint8Array(0)
+
+/** One call that runs, and the answer that its caller has not fetched yet. */
+export type ServedCall = Readonly<{
+  /** The bytes of a part, the same each time. Empty: there are none yet, or the caller has gone on to a later part. */
+  part: (index: number) => Promise<Uint8Array>
+  end: () => void
+}>
+
+/** Starts the call of `request`, which is one line. Its handler waits while the caller is behind. */
+export const servedCall = (
+  clock: Clock,
+  serve: (connection: LocalConnection) => LocalPeer,
+  request: Uint8Array,
+): ServedCall => {
+  let unsent: Uint8Array = NOTHING
+  let last = { index: -1, bytes: NOTHING as Uint8Array }
+  let isEnded = false
+  let waiting: Array<() => void> = []
+  const nextChange = (): Promise<void> => new Promise((resolve) => void waiting.push(resolve))
+  const changed = (): void => {
+    for (const wake of waiting) wake()
+    waiting = []
+  }
+
+  const peer = serve({
+    send: async (line) => {
+      unsent = concatBytes(unsent, utf8Bytes(`${line}\n`))
+      changed()
+      while (!isEnded && unsent.length > PART_BYTES_MAX) await nextChange()
+    },
+    close: () => undefined,
+  })
+  peer.receive(request)
+
+  return {
+    part: async (index) => {
+      if (index > last.index && unsent.length === 0) await inTime(clock, HOLD_MILLIS, nextChange())
+      if (index === last.index + 1 && unsent.length > 0) {
+        last = { index, bytes: unsent.subarray(0, PART_BYTES_MAX) }
+        unsent = unsent.subarray(PART_BYTES_MAX)
+        changed()
+      }
+      return index === last.index ? last.bytes : NOTHING
+    },
+    end: () => {
+      isEnded = true
+      changed()
+      peer.ended()
+    },
+  }
+}

@@ -1,0 +1,38 @@
+import { join } from 'node:path'
+import { newNkeySeed } from '@hsmlab/adapter-nats'
+import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
+import type { ServiceCredentials } from '@hsmlab/protocol/local'
+import { JOIN_PORT } from '../link/open-links.ts'
+import { type Part, titleOf } from '../part/part.ts'
+import { nearestFirst } from '../processes/service-variables.ts'
+import { DEFAULT_ZONES } from '../zones.ts'
+import { natsNearName, natsServerName } from './nats-configuration.ts'
+
+/** docker-compose.yml gives the operator this name, on a network without NATS servers. */
+export const OPERATOR_AT = { host: 'operator.control', port: JOIN_PORT } as const
+
+/** Where sockets are that nobody outside the container needs. */
+export const OWN_SOCKETS = '/tmp'
+
+/** The nkey seed of a part's NATS user, from the operator's folder `root`. It is drawn once. */
+export const nkeySeedOf = async (root: string, part: Part): Promise<string> => {
+  const path = join(root, 'nats', 'users', `${titleOf(part)}.nkey`)
+  const kept = (await readFileIfAny(path))?.trim()
+  if (kept !== undefined) return kept
+  const drawn = newNkeySeed()
+  await writeSecretFile(path, `${drawn}\n`)
+  return drawn
+}
+
+/** How a part reaches the NATS servers of the composition. An HSM node reaches that of its zone over the zone's network. */
+export const natsSettings = (
+  { zone }: Part,
+  secrets: Readonly<{ ca: string; nkeySeed: string }>,
+): Pick<ServiceCredentials, 'nats' | 'variables'> => {
+  const place = DEFAULT_ZONES.findIndex((each) => each === zone)
+  const servers = DEFAULT_ZONES.map((each) => `tls://${each === zone ? natsNearName(each) : natsServerName(each)}:4222`)
+  return {
+    nats: { servers: nearestFirst(servers, place), ...secrets },
+    variables: { HSMLAB_ZONES: nearestFirst(DEFAULT_ZONES, place).join(',') },
+  }
+}

@@ -1,0 +1,113 @@
+import { existsSync } from 'node:fs'
+import { mkdir, symlink } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { nkeyOf } from '@hsmlab/adapter-nats'
+import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
+import { fingerprintOf } from '@hsmlab/adapter-node/link'
+import { isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { clearUnfinished, type Instance, lendKeys, openInstance } from '../instance/instance-folder.ts'
+import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
+import { writeLogsToMake } from '../link/logs-to-make.ts'
+import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
+import { type Part, titleOf } from '../part/part.ts'
+import type { Variables } from '../processes/service-variables.ts'
+import { customerCa } from '../ready-made/make-ready-made.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { DEFAULT_ZONES } from '../zones.ts'
+import { rightsOf } from '../bus-rights.ts'
+import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
+import { certifyNatsServer, natsCa } from './nats-certificates.ts'
+import { natsConfiguration, natsNearName, natsServerName, type NatsUser } from './nats-configuration.ts'
+
+/** The volumes of a composition, as the container that prepares them sees them. */
+export type Volumes = Readonly<{
+  /** The operator's. Every other container has its own at this path too. */
+  root: string
+  /** Has `services/TITLE`, `nats/ZONE` and `programs`. */
+  others: string
+  /** All services have one folder of the host as their volume. */
+  isOneFolder: boolean
+  /** Without the ready-made cluster. */
+  empty: boolean
+}>
+
+/** Opens the operator's volume. Its keys are made at the very first start. */
+export const openOperatorVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> => {
+  const engine = opensslEngine()
+  const opened = await openInstance(root, engine, systemRandom, DEFAULT_ZONES)
+  await engine.close()
+  return opened
+}
+
+/** In a folder of the host, programs there find the sockets where every data folder has them. */
+const placeSockets = async ({ root, isOneFolder }: Volumes, part: Part): Promise<Variables> => {
+  const folder = isOneFolder ? servicePaths(root, part).folder : OWN_SOCKETS
+  const sockets = Object.entries(part.sockets ?? {})
+  const variables = Object.fromEntries(sockets.map(([variable, name]) => [variable, join(folder, name)]))
+  if (!isOneFolder) return variables
+  for (const [, name] of sockets) {
+    await symlink(join(servicePaths('', part).folder, name), join(root, name)).catch((cause: unknown) => {
+      if (!isSystemError(cause) || cause.code !== 'EEXIST') throw cause
+    })
+  }
+  return { ...variables, HSMLAB_HOST_SOCKET: join(folder, 'door.sock') }
+}
+
+const volumeOf = ({ others }: Volumes, part: Part): string => join(others, 'services', titleOf(part))
+
+const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Promise<void> => {
+  const { root, others } = volumes
+  const ca = await natsCa(root)
+  const operator = { ...OPERATOR_AT, fingerprint: fingerprintOf(roster.certificate) }
+  const users: NatsUser[] = []
+  for (const part of instance.parts) {
+    const [title, volume, nkeySeed] = [titleOf(part), volumeOf(volumes, part), await nkeySeedOf(root, part)]
+    users.push({ rights: rightsOf(part), publicKey: nkeyOf(nkeySeed) })
+    const { nats, variables } = natsSettings(part, { ca: ca.certificate, nkeySeed })
+    const given = { title, secret: homeSecret(roster, title), operator, nats }
+    const all = { ...variables, ...(await placeSockets(volumes, part)) }
+    await writeCredentials(volume, part, credentialsOf(instance, part, { ...given, variables: all }))
+    const logs = instance.logsToMake.flatMap((log) => (log.part === part ? [log.folder] : []))
+    await writeLogsToMake(volume, part, logs)
+  }
+  for (const zone of DEFAULT_ZONES) {
+    const folder = join(others, 'nats', zone)
+    await mkdir(folder, { recursive: true })
+    await certifyNatsServer(ca, folder, [natsServerName(zone), natsNearName(zone), 'localhost'])
+    await writeSecretFile(join(folder, 'nats.conf'), natsConfiguration(zone, DEFAULT_ZONES, users))
+  }
+  // A folder that has clusters and no CA was started empty, and gets none now.
+  const hasCa = existsSync(join(root, 'customerCA.crt')) || (!volumes.empty && instance.logsToMake.length > 0)
+  if (hasCa && existsSync(join(others, 'programs'))) {
+    const { certificate } = await customerCa(root, systemClock.wallMicros())
+    await writeCertificate(join(others, 'programs', 'customerCA.crt'), certificate)
+  }
+}
+
+/**
+ * Runs before each start of a composition. It makes the keys once, and gives each container its own: credentials to the services,
+ * certificates and users to the NATS servers, and the certificate of the customer's CA to programs.
+ */
+export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFailure, void>> => {
+  const opened = await openOperatorVolume(volumes.root)
+  if (E.isLeft(opened)) return opened
+  const instance = opened.right
+  const isServed = (part: Part): boolean => existsSync(servicePaths(volumeOf(volumes, part), part).credentials)
+  const orphan = instance.isNew ? instance.parts.find(isServed) : undefined
+  if (orphan !== undefined) {
+    const cure = 'Restore it, or remove all data with: docker compose down --volumes'
+    const complaint = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${cure}`
+    return E.left({ _tag: 'ServiceFailed', complaint })
+  }
+  try {
+    await clearUnfinished(instance)
+    await lendKeys(instance)
+    const roster = await readRoster(instance.paths)
+    if (E.isLeft(roster)) return roster
+    await writeRoster(instance.paths, roster.right, volumes.isOneFolder ? [] : instance.parts.map(titleOf))
+    return E.right(await handOut(volumes, instance, roster.right))
+  } catch (cause) {
+    return E.left({ _tag: 'FolderUnavailable', path: volumes.root, cause })
+  }
+}

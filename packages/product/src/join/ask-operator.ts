@@ -1,0 +1,128 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { describeStartFailure as describeBusFailure } from '@hsmlab/adapter-nats'
+import { systemClock } from '@hsmlab/adapter-node'
+import { systemReason } from '@hsmlab/adapter-node/local'
+import type { Answer } from '@hsmlab/operator'
+import type { Logger } from '@hsmlab/ports'
+import { LogsKept, type NatsAccess, type ServiceCredentials } from '@hsmlab/protocol/local'
+import { readCredentials, writeCredentials } from '../link/credentials.ts'
+import { greetOperator, NO_ANSWER } from '../link/greet-operator.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import { hashOf } from '../link/roster.ts'
+import { openBus } from '../part/start-part.ts'
+import { isFree, type JoinedFolder, writeJoined } from './joined-folder.ts'
+import { partTitled } from './members.ts'
+import { refuse } from './refusals.ts'
+import { type FileReceiver, fileReceiver } from './service-files.ts'
+import type { Token } from './token.ts'
+
+type OwnNats = Omit<NatsAccess, 'servers'>
+
+/** The host that joins. */
+export type JoiningHost = Readonly<{
+  root: string
+  version: string
+  logger: Logger
+  /** Its own certificates and user for NATS. What it leaves out is the operator's. */
+  nats: OwnNats
+  /** Told how many bytes of the service's files have come. */
+  progress?: ((bytes: number) => void) | undefined
+}>
+
+const USER = ['nkeySeed', 'creds', 'user', 'password', 'token'] as const
+
+/** A NATS user of this host takes the place of the operator's, whose secret is then not stored here. */
+const withOwnNats = (credentials: ServiceCredentials, own: OwnNats): ServiceCredentials => {
+  const hasUser = USER.some((name) => own[name] !== undefined)
+  const given = Object.entries(credentials.nats).filter(([name]) => !hasUser || !USER.some((each) => each === name))
+  const { servers } = credentials.nats
+  return { ...credentials, nats: { ...Object.fromEntries(given), ...own, servers } }
+}
+
+const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): Answer<object> => {
+  try {
+    await work()
+    return E.right({})
+  } catch (cause) {
+    return refuse('FolderUnavailable', `The data folder ${root} cannot be written: ${systemReason(cause)}.`)
+  }
+}
+
+const facts = ({ version }: JoiningHost) => ({ version, nowMicros: systemClock.wallMicros() })
+
+/** Uses a token: the folder gets credentials, and the files of a service that moves here. */
+export const redeem = async (host: JoiningHost, { operator, secret }: Token): Answer<JoinedFolder> => {
+  const { root, logger } = host
+  let folder: JoinedFolder | undefined
+  let files: FileReceiver | undefined
+
+  const takeCredentials = async (given: ServiceCredentials): Answer<object> => {
+    const credentials = withOwnNats(given, host.nats)
+    const part = partTitled(credentials.title)
+    if (part === undefined) return refuse('ServiceUnknown', `This hsmlab has no service ${credentials.title}.`)
+    const free = await isFree(root, part)
+    if (E.isLeft(free)) return free
+    const bus = await openBus(part, credentials.nats, [], logger)
+    if (E.isLeft(bus)) return refuse('NatsUnusable', `${describeBusFailure(bus.left)} The token is not used up.`)
+    await bus.right.close()
+    const draft = { title: credentials.title, invitation: hashOf(secret), isConfirmed: false, part }
+    folder = draft
+    files = fileReceiver(root, part)
+    return writing(host, async () => {
+      await writeJoined(root, draft)
+      await writeCredentials(root, part, credentials)
+      await writeLogsToMake(root, part, part.isClient === true ? (part.logFolders ?? []) : [])
+    })
+  }
+
+  const greeted = await greetOperator({
+    operator,
+    hello: { purpose: 'join', title: '', secret, ...facts(host) },
+    takes: {
+      takeCredentials,
+      takeFile: (piece) =>
+        writing(host, async () => {
+          const size = await files?.take(piece)
+          host.progress?.(size ?? 0)
+        }),
+      keep: () => writing(host, async () => files?.sync()),
+    },
+  })
+  if (E.isLeft(greeted)) return greeted
+  greeted.right.close()
+  return folder === undefined ? refuse('OperatorFailed', 'The operator has sent no credentials.') : E.right(folder)
+}
+
+const logsOf = ({ keys }: ServiceCredentials): ReadonlyArray<string> => (LogsKept.is(keys) ? keys.logs : [])
+
+/** `ownAddress`: the address from which this host reaches the operator, if that has answered. */
+export type Renewed = Readonly<{ credentials: ServiceCredentials; ownAddress: string | undefined }>
+
+/** Fetches the current credentials before a start. A service that has moved here starts without the operator too. */
+export const renew = async (host: JoiningHost, folder: JoinedFolder): Answer<Renewed> => {
+  const { root } = host
+  const { part } = folder
+  const kept = await readCredentials(root, part)
+  if (E.isLeft(kept)) return refuse('JoinedFolderDamaged', `${kept.left}.`)
+  const { operator, title, secret } = kept.right
+  let credentials = kept.right
+  const takeCredentials = async (given: ServiceCredentials): Answer<object> => {
+    credentials = withOwnNats(given, host.nats)
+    return E.right({})
+  }
+  const hello = { purpose: 'start', title, secret, ...facts(host) } as const
+  const greeted = await greetOperator({ operator, hello, takes: { takeCredentials } })
+  if (E.isLeft(greeted)) {
+    if (!folder.isConfirmed || !NO_ANSWER.includes(greeted.left.code)) return greeted
+    credentials = withOwnNats(kept.right, host.nats)
+  } else greeted.right.close()
+  const written = await writing(host, async () => {
+    // A later version of hsmlab may have given the service another log.
+    const added = logsOf(credentials).filter((log) => !logsOf(kept.right).includes(log))
+    if (added.length > 0) await writeLogsToMake(root, part, [...(await readLogsToMake(root, part)), ...added])
+    if (JSON.stringify(credentials) !== JSON.stringify(kept.right)) await writeCredentials(root, part, credentials)
+    if (!folder.isConfirmed) await writeJoined(root, { ...folder, isConfirmed: true })
+  })
+  if (E.isLeft(written)) return written
+  return E.right({ credentials, ownAddress: E.isRight(greeted) ? greeted.right.ownAddress : undefined })
+}

@@ -1,0 +1,52 @@
+import { existsSync } from 'node:fs'
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
+import type { LocalError } from '@hsmlab/protocol/local'
+import type { Part } from '../part/part.ts'
+import { partTitled } from './members.ts'
+import { refuse } from './refusals.ts'
+import { removeFiles } from './service-files.ts'
+
+/**
+ * `services/joined.json`: the service that this data folder is for, and the hash of the secret of its token. Until the operator
+ * has confirmed that the service has moved here, the files are a draft.
+ */
+const Note = t.strict({ title: t.string, invitation: t.string, isConfirmed: t.boolean })
+type Note = t.TypeOf<typeof Note>
+
+export type JoinedFolder = Note & Readonly<{ part: Part }>
+
+const notePath = (root: string): string => join(root, 'services', 'joined.json')
+
+/** `undefined`: nothing has joined with this folder. */
+export const readJoined = async (root: string): Promise<E.Either<LocalError, JoinedFolder | undefined>> => {
+  const note = await readServiceKeys(notePath(root), Note)
+  if (E.isLeft(note) && note.left._tag === 'InstanceKeysMissing') return E.right(undefined)
+  const part = E.isRight(note) ? partTitled(note.right.title) : undefined
+  return E.isLeft(note) || part === undefined
+    ? refuse('JoinedFolderDamaged', `${notePath(root)} is damaged, or of another version.`)
+    : E.right({ ...note.right, part })
+}
+
+export const writeJoined = (root: string, note: Note): Promise<void> =>
+  writeSecretFile(notePath(root), `${JSON.stringify(Note.encode(note))}\n`)
+
+/** Removes what an unfinished join has left. */
+export const dropDraft = async (root: string, { part }: JoinedFolder): Promise<void> => {
+  await removeFiles(root, part)
+  await rm(join(root, 'services'), { recursive: true, force: true })
+}
+
+const isFilled = async (folder: string): Promise<boolean> => existsSync(folder) && (await readdir(folder)).length > 0
+
+/** A service moves only into a folder that has no other state. */
+export const isFree = async (root: string, { logFolders = [] }: Part): Promise<E.Either<LocalError, void>> => {
+  for (const folder of ['keys', 'services', ...logFolders]) {
+    if (!(await isFilled(join(root, folder)))) continue
+    return refuse('FolderInUse', `${root} has data already (${folder}). Choose another folder with --data.`)
+  }
+  return E.right(undefined)
+}

@@ -1,0 +1,33 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { LinkHello, LocalError } from '@hsmlab/protocol/local'
+import { hashOf, type Invitation, type Roster } from '../link/roster.ts'
+
+export const refuse = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
+
+/** The later of two changes to a key wins, and records of different hosts are merged by their times. */
+const CLOCK_OFF_SECONDS_MAX = 60
+
+/** Whether a host may run a service: it has the operator's version, and about its time. */
+export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Either<LocalError, void> => {
+  if (hello.version !== version) {
+    const both = `This host has hsmlab ${hello.version ?? 'of no known version'}, and the operator has ${version}.`
+    return refuse('WrongVersion', `${both} Install the same version on all hosts.`)
+  }
+  const ahead = Math.round(((hello.nowMicros ?? 0) - nowMicros) / 1e6)
+  if (Math.abs(ahead) <= CLOCK_OFF_SECONDS_MAX) return E.right(undefined)
+  const off = `${Math.abs(ahead)} s ${ahead > 0 ? 'ahead of' : 'behind'} the operator's`
+  return refuse(
+    'ClockOff',
+    `The clock of this host is ${off}, and may differ by ${CLOCK_OFF_SECONDS_MAX} s at most. Set both clocks, for example by NTP.`,
+  )
+}
+
+/** The invitation of a token's secret, if it can be used now. */
+export const invitationOf = (roster: Roster, secret: string, nowMicros: number): E.Either<LocalError, Invitation> => {
+  const cure = 'Make another one where the product runs: hsmlab invite SERVICE'
+  const found = roster.invitations.find(({ secretHash }) => secretHash === hashOf(secret))
+  if (found === undefined) return refuse('TokenUnknown', `The operator does not know this token. ${cure}`)
+  if (found.isUsed) return refuse('TokenUsed', `This token has been used, and a token works once. ${cure}`)
+  if (found.untilMicros >= nowMicros) return E.right(found)
+  return refuse('TokenExpired', `This token expired at ${new Date(found.untilMicros / 1000).toISOString()}. ${cure}`)
+}

@@ -1,0 +1,85 @@
+import { createReadStream } from 'node:fs'
+import { appendFile, chmod, mkdir, readdir, rm, stat } from 'node:fs/promises'
+import { dirname, join, resolve, sep } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { isSystemError, syncPath, systemReason } from '@hsmlab/adapter-node/local'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import {
+  FILE_PART_BYTES_MAX,
+  type LinkMethods,
+  type LocalClient,
+  type LocalError,
+  type ParamsOf,
+} from '@hsmlab/protocol/local'
+import type { Part } from '../part/part.ts'
+import { refuse } from './refusals.ts'
+
+type Piece = ParamsOf<LinkMethods['takeFile']>
+
+/** Folders and plain files. Sockets belong to processes that have ended. */
+async function* piecesOf(root: string, path: string): AsyncGenerator<Piece> {
+  const found = await stat(join(root, path)).catch((cause: unknown) => {
+    if (isSystemError(cause) && cause.code === 'ENOENT') return undefined
+    throw cause
+  })
+  if (found === undefined) return
+  const mode = found.mode & 0o777
+  if (found.isDirectory()) {
+    yield { path, mode }
+    for (const name of await readdir(join(root, path))) yield* piecesOf(root, join(path, name))
+  } else if (found.isFile()) {
+    if (found.size === 0) yield { path, mode, bytes: toBase64(new Uint8Array(0)) }
+    for await (const chunk of createReadStream(join(root, path), { highWaterMark: FILE_PART_BYTES_MAX })) {
+      yield { path, mode, bytes: toBase64(chunk as Buffer) }
+    }
+  }
+}
+
+/** Sends the files of a stopped service to the host that joins. */
+export const sendFiles = async (
+  root: string,
+  { logFolders = [] }: Part,
+  { call }: LocalClient<LinkMethods>,
+): Promise<E.Either<LocalError, void>> => {
+  try {
+    for (const folder of logFolders) {
+      for await (const piece of piecesOf(root, folder)) {
+        const taken = await call('takeFile', piece)
+        if (E.isLeft(taken)) return taken
+      }
+    }
+    return E.right(undefined)
+  } catch (cause) {
+    return refuse('FilesNotMoved', `The operator cannot read the files of the service: ${systemReason(cause)}.`)
+  }
+}
+
+export const removeFiles = async (root: string, { logFolders = [] }: Part): Promise<void> => {
+  for (const folder of logFolders) await rm(join(root, folder), { recursive: true, force: true })
+}
+
+/** Both functions reject with the system's error. `take` resolves with the bytes so far. */
+export type FileReceiver = Readonly<{ take: (piece: Piece) => Promise<number>; sync: () => Promise<void> }>
+
+/** Writes the files of a service into the data folder `root`, and nowhere but into the folders of its logs. */
+export const fileReceiver = (root: string, { logFolders = [] }: Part): FileReceiver => {
+  const written = new Set<string>()
+  let size = 0
+  return {
+    take: async ({ path, mode, bytes }) => {
+      const target = resolve(root, path)
+      if (!logFolders.some((folder) => `${target}${sep}`.startsWith(`${resolve(root, folder)}${sep}`))) {
+        throw new Error(`${path} is no file of this service`)
+      }
+      const content = bytes === undefined ? undefined : fromBase64(bytes)
+      if (content === undefined) await mkdir(target, { recursive: true, mode: 0o700 })
+      else await appendFile(target, content, { mode: 0o600 })
+      if (!written.has(target)) await chmod(target, (mode & 0o777) | 0o600)
+      written.add(target).add(dirname(target))
+      return (size += content?.length ?? 0)
+    },
+    sync: async () => {
+      for (const path of [...written, root]) await syncPath(path)
+    },
+  }
+}

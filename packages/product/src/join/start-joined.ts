@@ -1,0 +1,151 @@
+import { mkdir } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  keepOutOfGit,
+  listenOnUnixSocket,
+  removeInstanceFile,
+  takePidFile,
+  writeInstanceFile,
+} from '@hsmlab/adapter-node/local'
+import type { Answer } from '@hsmlab/operator'
+import {
+  CONTROL_METHODS,
+  type ControlMethods,
+  type InstanceFile,
+  type LocalError,
+  type LocalHandlers,
+} from '@hsmlab/protocol/local'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import { instanceFileOf } from '../instance-file.ts'
+import { instanceSockets, type SocketFolders } from '../instance/instance-sockets.ts'
+import { instanceVariables } from '../instance/instance-variables.ts'
+import { addressText } from '../link/address.ts'
+import { hashOf } from '../link/roster.ts'
+import { serverOf } from '../part/open-part.ts'
+import { serviceProcess } from '../processes/service-process.ts'
+import { type HostOptions, hostVariables } from '../processes/service-variables.ts'
+import type { Embedded } from '../start-embedded.ts'
+import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import type { ClientSwitches } from '../switches/client-switches.ts'
+import { writeSwitches } from '../switches/write-switches.ts'
+import { type JoiningHost, redeem, renew, type Renewed } from './ask-operator.ts'
+import { dropDraft, type JoinedFolder, readJoined } from './joined-folder.ts'
+import { refuse } from './refusals.ts'
+import { readToken } from './token.ts'
+
+export type JoinOptions = Omit<JoiningHost, 'root'> &
+  HostOptions &
+  SocketFolders &
+  Readonly<{
+    dataDirectory: string
+    /** Left out: the service that has joined with this folder before. */
+    token: string | undefined
+    switches?: ClientSwitches | undefined
+  }>
+
+/** A service that runs on this host for a product elsewhere. */
+export type Joined = Omit<Embedded, 'readyMade'>
+
+/** The folder of the service: the one that has joined before, or what the token brings. */
+const folderOf = async (host: JoiningHost, text: string | undefined): Answer<JoinedFolder> => {
+  const { root } = host
+  const token = text === undefined ? undefined : readToken(text)
+  if (token !== undefined && E.isLeft(token)) return refuse('TokenMalformed', token.left)
+  const before = await readJoined(root)
+  if (E.isLeft(before)) return before
+  if (token === undefined) {
+    const cure = 'Give a token. Where the product runs, this prints one: hsmlab invite SERVICE'
+    return before.right ? E.right(before.right) : refuse('TokenMissing', `Nothing has joined with ${root}. ${cure}`)
+  }
+  if (before.right === undefined) return redeem(host, token.right)
+  const folder = before.right
+  if (!folder.isConfirmed) {
+    // An earlier join broke off. Only the operator knows whether the service has moved.
+    const asked = await renew(host, folder)
+    if (E.isLeft(asked) && asked.left.code !== 'ServiceUnknown' && asked.left.code !== 'JoinedFolderDamaged')
+      return asked
+    if (E.isLeft(asked)) await dropDraft(root, folder)
+    return folderOf(host, text)
+  }
+  if (folder.invitation === hashOf(token.right.secret)) return E.right(folder)
+  const cure = 'Start it without a token, or choose another folder with --data.'
+  return refuse('FolderInUse', `${root} is the data folder of ${folder.title}. ${cure}`)
+}
+
+/** Commands on this host can stop the service, and set up a shell. The others need the operator. */
+const controlHandlers = (file: InstanceFile, root: string, { credentials }: Renewed, stop: () => void) => {
+  const { title, operator, shell } = credentials
+  const cure = 'Run the command there, or set HSMLAB_URL and HSMLAB_API_TOKEN, and leave out --data.'
+  const elsewhere = async () =>
+    refuse('OperatorElsewhere', `${root} has only ${title}. The operator runs on ${operator.host}. ${cure}`)
+  return {
+    ...Object.fromEntries(Object.keys(CONTROL_METHODS).map((method) => [method, elsewhere])),
+    env: async () => E.right({ variables: instanceVariables(file, root, shell?.hasIam === true) }),
+    down: async () => {
+      stop()
+      return E.right({ pid: process.pid })
+    },
+  } as unknown as LocalHandlers<ControlMethods>
+}
+
+/** Runs the service of an invitation on this host, in a process of its own, and starts it again when it ends. */
+export const startJoined = async (options: JoinOptions): Answer<Joined> => {
+  const root = resolve(options.dataDirectory)
+  const closers: Closers = []
+  const fail = (failure: StartFailure): Promise<E.Either<LocalError, never>> =>
+    abandon(closers, { code: failure._tag, message: describeStartFailure(failure, root) })
+  await mkdir(root, { recursive: true, mode: 0o700 })
+  const held = await takePidFile(join(root, 'pid'))
+  if (E.isLeft(held)) return fail(held.left)
+  closers.push(held.right.release)
+
+  const host = { ...options, root }
+  const folder = await folderOf(host, options.token)
+  if (E.isLeft(folder)) return abandon(closers, folder.left)
+  const first = await renew(host, folder.right)
+  if (E.isLeft(first)) return abandon(closers, first.left)
+  await keepOutOfGit(root)
+  const switched = await writeSwitches(root, options.switches)
+  if (E.isLeft(switched)) return fail(switched.left)
+
+  const { part, title } = folder.right
+  const socket = instanceSockets(root, options)
+  const own = { ...options, host: options.host ?? first.right.ownAddress ?? '0.0.0.0' }
+  let isFirst = true
+  const service = serviceProcess({
+    service: part.name,
+    title,
+    environment: async () => {
+      const renewed = isFirst ? first : await renew(host, { ...folder.right, isConfirmed: true })
+      isFirst = false
+      return E.isLeft(renewed) ? E.left(renewed.left.message) : E.right(hostVariables(own, root, socket, part))
+    },
+    logFile: join(root, 'log', `${title}.log`),
+    logger: options.logger,
+  })
+  closers.push(service.stop)
+  const started = await service.start()
+  if (E.isLeft(started)) {
+    const message = `${started.left}\n${title} belongs to this host now. Start it with: hsmlab join --data ${root}`
+    return abandon(closers, { code: 'ServiceFailed', message })
+  }
+  const { operator, shell } = first.right.credentials
+  const endpoint = started.right.endpoint ?? shell?.endpoint ?? ''
+  if (started.right.endpoint !== undefined) own.port = Number(new URL(endpoint).port)
+  const joined = { title, operator: addressText(operator), isConnected: first.right.ownAddress !== undefined }
+  const file = { ...instanceFileOf(socket, endpoint, options.listen), joined }
+
+  let requestStop = (): void => undefined
+  const stopRequested = new Promise<void>((done) => {
+    requestStop = done
+  })
+  const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, first.right, requestStop))
+  const control = await listenOnUnixSocket(file.controlSocket, serve)()
+  if (E.isLeft(control)) return fail({ _tag: 'SocketFailed', path: file.controlSocket, cause: control.left })
+  closers.push(control.right.close)
+  await writeInstanceFile(root, file)
+  closers.push(() => removeInstanceFile(root))
+  let ending: Promise<void> | undefined
+  return E.right({ instance: file, stopRequested, stop: () => (ending ??= closeAll(closers)) })
+}

@@ -1,0 +1,19 @@
+/** A name or an IP address of the operator's host, as other hosts reach it. */
+export type JoinAddress = Readonly<{ host: string; port: number | undefined }>
+
+const ADDRESS = /^(?:\[(?<v6>[\da-f:.]+)\]|(?<name>[\w.-]+))(?::(?<port>\d{1,5}))?$/i
+const PORT_MAX = 65_535
+
+/** `HOST`, `HOST:PORT` or `[IPv6]:PORT`. Nobody can dial "all addresses". */
+export const readAddress = (text: string): JoinAddress | undefined => {
+  const { v6, name, port } = ADDRESS.exec(text)?.groups ?? {}
+  const host = v6 ?? name
+  if (host === undefined || host === '0.0.0.0' || host === '::' || Number(port ?? 0) > PORT_MAX) return undefined
+  return { host, port: port === undefined ? undefined : Number(port) }
+}
+
+/** A host as it stands in a URL. */
+export const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : host)
+
+export const addressText = ({ host, port }: Readonly<{ host: string; port: number }>): string =>
+  `${hostText(host)}:${port}`

@@ -1,0 +1,73 @@
+import { randomUUID } from 'node:crypto'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Dialed, dialLink, type LinkServers, servingLines } from '@hsmlab/adapter-node/link'
+import {
+  LINK_METHODS,
+  type LinkHello,
+  type LinkMethods,
+  type LocalError,
+  type LocalHandlers,
+  type OperatorAddress,
+  serveLocal,
+} from '@hsmlab/protocol/local'
+import { addressText } from './address.ts'
+
+/** Names of the streams on a link. A service's sockets for programs go by the names of their files. */
+export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const
+
+/** The operator has said nothing. Other codes are its refusals, or those of `takes`. */
+export const NO_ANSWER: ReadonlyArray<string> = ['OperatorUnreachable', 'OtherOperator']
+
+export type Greeting = Readonly<{
+  operator: OperatorAddress
+  hello: Omit<LinkHello, 'run'>
+  /** What this side does with the credentials and files that it is given. */
+  takes?: Partial<Pick<LocalHandlers<LinkMethods>, 'takeCredentials' | 'takeFile' | 'keep'>>
+  servers?: LinkServers
+}>
+
+const RUN = randomUUID()
+
+const unasked = async () => E.left({ code: 'NotAskedFor', message: 'This was not asked for.' })
+
+/** Dials the operator and says who this is. Right: the link, after the operator's welcome. */
+export const greetOperator = async ({
+  operator,
+  hello,
+  takes,
+  servers,
+}: Greeting): Promise<E.Either<LocalError, Dialed>> => {
+  const at = addressText(operator)
+  const unreachable = (why: string) =>
+    E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })
+  let decide: (verdict: E.Either<LocalError, void>) => void = () => undefined
+  const decided = new Promise<E.Either<LocalError, void>>((resolve) => {
+    decide = resolve
+  })
+  const handlers: LocalHandlers<LinkMethods> = {
+    hello: async () => E.right({ ...hello, run: RUN }),
+    takeCredentials: unasked,
+    takeFile: unasked,
+    keep: unasked,
+    ...takes,
+    refuse: async (why) => {
+      decide(E.left(why))
+      return E.right({})
+    },
+    welcome: async () => {
+      decide(E.right(undefined))
+      return E.right({})
+    },
+  }
+  const greeting = servingLines((lines) => serveLocal(LINK_METHODS, { handlers, ended: () => undefined }, lines))
+  const dialed = await dialLink(operator, { ...servers, [STREAMS.greeting]: greeting })
+  if (E.isLeft(dialed)) {
+    if (dialed.left._tag === 'OperatorUnreachable') return unreachable(dialed.left.why)
+    const message = `What answers at ${at} is not the operator of this product. It may have been reset since.`
+    return E.left({ code: 'OtherOperator', message })
+  }
+  const verdict = await Promise.race([decided, dialed.right.closed.then(() => unreachable('the connection broke'))])
+  if (E.isRight(verdict)) return dialed
+  dialed.right.close()
+  return verdict
+}

@@ -1,0 +1,75 @@
+import { isIP } from 'node:net'
+import * as E from 'fp-ts/lib/Either.js'
+import { fingerprintOf } from '@hsmlab/adapter-node/link'
+import type { Hosts } from '@hsmlab/operator'
+import type { OperatorAddress } from '@hsmlab/protocol/local'
+import { type HostsPart, openHosts } from '../join/hosts.ts'
+import { type Member, membersOf } from '../join/members.ts'
+import type { StartFailure } from '../start-failure.ts'
+import type { JoinAddress } from './address.ts'
+import { type Hub, openHub } from './hub.ts'
+import { readRoster, type Roster, writeRoster } from './roster.ts'
+
+/** The port at which other hosts and containers reach the operator, unless told. */
+export const JOIN_PORT = 4582
+const LOOPBACK = '127.0.0.1'
+
+export type LinksPart = Pick<HostsPart, 'instance' | 'logger' | 'version' | 'surroundings' | 'home'> &
+  Readonly<{
+    /** Left out: the loopback, at the port of the last start if it is free. */
+    joinAt: JoinAddress | undefined
+    /** Titles of services that have volumes of their own. */
+    inContainers?: ReadonlyArray<string>
+  }>
+
+/** The services of a product whose services are processes, as its operator knows and reaches them. */
+export type OpenLinks = Readonly<{
+  hub: Hub
+  hosts: Hosts
+  /** For services on this host. */
+  nearAddress: OperatorAddress
+  roster: () => Roster
+  members: () => ReadonlyArray<Member>
+  /** Calls back when a service has joined, moved or been forgotten. */
+  onChange: (listener: () => void) => void
+}>
+
+/** Opens the port that services dial. The keys of the instance must be on the disk. */
+export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure, OpenLinks>> => {
+  const { instance, joinAt, inContainers = [] } = part
+  const read = await readRoster(instance.paths)
+  if (E.isLeft(read)) return read
+  let roster = read.right
+  const listeners: Array<() => void> = []
+  const keep = async (next: Roster): Promise<void> => {
+    await writeRoster(instance.paths, next, inContainers)
+    const hasChanged = next.joined !== roster.joined
+    roster = next
+    if (hasChanged) for (const listener of listeners) listener()
+  }
+
+  const host = joinAt?.host ?? LOOPBACK
+  const operator = (): OperatorAddress => ({ host, port: hub.port, fingerprint: fingerprintOf(roster.certificate) })
+  const hosts = openHosts({ ...part, roster: () => roster, keep, links: () => hub, operator })
+  // A name may stand for several addresses, or for one that a router translates.
+  const listenAt = (port: number) => openHub({ host: isIP(host) === 0 ? undefined : host, port }, roster, hosts.admit)
+  const port = joinAt === undefined ? roster.port : (joinAt.port ?? JOIN_PORT)
+  let opened = await listenAt(port)
+  if (E.isLeft(opened) && joinAt === undefined) opened = await listenAt(0)
+  if (E.isLeft(opened)) return E.left({ _tag: 'JoinPortUnavailable', host, port, cause: opened.left })
+  const hub: Hub = opened.right
+  try {
+    await keep({ ...roster, port: hub.port })
+  } catch (cause) {
+    await hub.close()
+    return E.left({ _tag: 'FolderUnavailable', path: instance.paths.root, cause })
+  }
+  return E.right({
+    hub,
+    hosts,
+    nearAddress: { ...operator(), host: isIP(host) === 0 ? LOOPBACK : host },
+    roster: () => roster,
+    members: () => membersOf(instance.parts, roster),
+    onChange: (listener) => void listeners.push(listener),
+  })
+}

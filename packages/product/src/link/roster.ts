@@ -1,0 +1,78 @@
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { createCa, systemClock } from '@hsmlab/adapter-node'
+import {
+  type InstancePaths,
+  readFileIfAny,
+  readServiceKeys,
+  type ServiceKeysFailure,
+  writeSecretFile,
+} from '@hsmlab/adapter-node/local'
+import { struct } from '@hsmlab/event-sourcing'
+
+/** A service on another host. `endpoint`: where it serves the AWS API, if it does. */
+const Joined = struct({ title: t.string, secretHash: t.string, address: t.string }, { endpoint: t.string })
+export type Joined = t.TypeOf<typeof Joined>
+
+/** `title`: of the part that is invited. */
+const Invitation = t.strict({ title: t.string, secretHash: t.string, untilMicros: t.number, isUsed: t.boolean })
+export type Invitation = t.TypeOf<typeof Invitation>
+
+/** `keys/operator.json`: how the operator proves who it is, and whom it knows on other hosts. */
+const Roster = t.strict({
+  certificate: t.string,
+  privateKey: t.string,
+  /** The port of its last start; 0: none yet. */
+  port: t.number,
+  joined: t.readonlyArray(Joined),
+  invitations: t.readonlyArray(Invitation),
+  /** Client proxies so far. A number is never used again, because references to key uses have it. */
+  proxies: t.number,
+})
+export type Roster = t.TypeOf<typeof Roster>
+
+const pathOf = (paths: InstancePaths): string => paths.keyFile('operator')
+
+/** The roster of an instance. One that has none gets a new one, which is not written yet. */
+export const readRoster = async (paths: InstancePaths): Promise<E.Either<ServiceKeysFailure, Roster>> => {
+  const read = await readServiceKeys(pathOf(paths), Roster)
+  if (E.isRight(read) || read.left._tag !== 'InstanceKeysMissing') return read
+  const identity = createCa('hsmlab operator', systemClock.wallMicros())
+  return E.right({ ...identity, port: 0, joined: [], invitations: [], proxies: 1 })
+}
+
+const writeIfChanged = async (path: string, text: string): Promise<void> => {
+  if (text === '') await rm(path, { force: true })
+  else if ((await readFileIfAny(path)) !== text) await writeSecretFile(path, text)
+}
+
+/**
+ * Writes the roster, and `keys/elsewhere`: the titles of services whose logs are not in this folder, for commands that read it.
+ * `inContainers`: services that have volumes of their own. Rejects with the system's error.
+ */
+export const writeRoster = async (
+  paths: InstancePaths,
+  roster: Roster,
+  inContainers: ReadonlyArray<string>,
+): Promise<void> => {
+  await writeIfChanged(pathOf(paths), `${JSON.stringify(Roster.encode(roster), undefined, 2)}\n`)
+  const titles = [...inContainers, ...roster.joined.map(({ title }) => title)]
+  await writeIfChanged(join(paths.keys, 'elsewhere'), titles.map((title) => `${title}\n`).join(''))
+}
+
+export const hashOf = (text: string): string => createHash('sha256').update(text).digest('base64url')
+
+/** The secret of a service that has not moved. */
+export const homeSecret = ({ privateKey }: Roster, title: string): string =>
+  createHmac('sha256', privateKey).update(title).digest('base64url')
+
+/** Whether `secret` proves a title. `isAtHome`: the operator's own host, or a container beside it, runs this service. */
+export const proves = (roster: Roster, title: string, secret: string, isAtHome: boolean): boolean => {
+  const joined = roster.joined.find((each) => each.title === title)
+  const wanted = joined?.secretHash ?? (isAtHome ? hashOf(homeSecret(roster, title)) : '')
+  const [one, other] = [Buffer.from(wanted), Buffer.from(hashOf(secret))]
+  return one.length === other.length && timingSafeEqual(one, other)
+}
