@@ -1,4 +1,5 @@
 import { type Datagrams, type Logger, MESSAGE_BYTES_MAX } from '@hsmlab/ports'
+import { afterInput } from './after-input.ts'
 import type { Connection } from './connection.ts'
 import { ownBytes } from './own-bytes.ts'
 
@@ -8,6 +9,7 @@ export const natsDatagrams = (
   logger: Logger,
   subjectOf: (at: string) => string,
 ): Datagrams => ({
+  afterInput,
   send: (to, message) => {
     if (!connection.isUp() || message.length > MESSAGE_BYTES_MAX) return
     connection.nats.publish(subjectOf(to), ownBytes(message))

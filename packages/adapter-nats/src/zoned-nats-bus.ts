@@ -1,6 +1,7 @@
 import type { Datagrams, Requests, Subject, Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
+import { afterInput } from './after-input.ts'
 import type { Connection } from './connection.ts'
 import { noFeed } from './feed/nats-feed.ts'
 import { type Lane, laneLog, openLane } from './lane.ts'
@@ -97,6 +98,7 @@ export const zonedNatsBus =
       ...(feed.right ?? noFeed),
       request: (to, message, timeoutMillis) => async () =>
         (await waysFor(to)?.request(to, message, timeoutMillis)()) ?? E.left({ _tag: 'NoResponder' }),
+      afterInput,
       send: (to, message) => waysFor(to)?.send(to, message),
       listen: (at, receive) => stay(at, (ways) => ways.listen(at, receive)),
       serve: (at, answer) => stay(at, (ways) => ways.serve(at, answer)),

@@ -58,6 +58,8 @@ export const THROTTLED = 187
 
 /** The most calls of one client at the same time. */
 export const CALLS_MAX = 16_384
+/** The most calls that go to one HSM only because they can share a frame. */
+export const CALLS_IN_FRAME_MAX = 8
 /** The most applications of one client: PKCS#11 connections and command-line tools. */
 export const APPLICATIONS_MAX = 1_024
 /** The most handles whose holders are kept. The oldest entries are removed first. */

@@ -34,6 +34,21 @@ test('requests of one tick share a frame', async (t) => {
   await settled(client.close())
 })
 
+test('over a network eight calls share a frame, and the next frame goes to another HSM', async (t) => {
+  const { client, application, handle, hsms, settled } = await clusterWithKey({ gathers: true })
+  const calls: Array<ReturnType<typeof signWith>> = []
+  for (let i = 0; i < 20; i += 1) {
+    calls.push(signWith(application, handle))
+    await Promise.resolve()
+  }
+  await settled(Promise.all(calls))
+  t.deepEqual(
+    hsms.map((hsm) => hsm.counts('sign')).toSorted((a, b) => a - b),
+    [4, 8, 8],
+  )
+  await settled(client.close())
+})
+
 test('signatures outstanding at an HSM that falls silent come from another, after 150 to 200 ms', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   hsms[0]!.cut = true

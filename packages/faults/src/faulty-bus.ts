@@ -132,6 +132,7 @@ export const faultyBus = (bus: Bus, part: FaultyBusPart): Bus => {
   return {
     ...faultyRequests(bus, part),
     ...faultyFeed(bus, part),
+    afterInput: bus.afterInput,
     send: (to, message) => {
       if (gate.isClosed()) {
         const held = message.slice()

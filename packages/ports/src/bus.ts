@@ -37,6 +37,11 @@ export interface Requests {
 export interface Datagrams {
   readonly send: (to: Subject, message: Uint8Array) => void
   readonly listen: (at: Subject, receive: (message: Uint8Array) => void) => Unsubscribe
+  /**
+   * Calls back when the process has read all input that is waiting. Only a bus whose messages are expensive has it: a sender
+   * then puts several requests into one message.
+   */
+  readonly afterInput?: ((send: () => void) => void) | undefined
 }
 
 export type FeedFailure = Tagged<'FeedUnavailable', { cause?: unknown }> | Tagged<'FeedFull', { cause?: unknown }>

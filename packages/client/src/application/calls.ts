@@ -37,7 +37,7 @@ import type {
   SessionSlot,
   SessionKey,
 } from '../state.ts'
-import { chooseSlot } from './choose-slot.ts'
+import { chooseSlot, chooseSlotForCall } from './choose-slot.ts'
 import { findHolders, type Whereabouts } from './find-holders.ts'
 import { noteFailure, notePosted, noteResult, notesOf } from './note-call.ts'
 import { isAvailable, removeHolder } from './placements.ts'
@@ -121,7 +121,7 @@ const isReadable = ({ operation, lookUps }: Call, { holders }: Placement): boole
   operation === OPERATION.getKey && lookUps > 0 && holders.some(isReachable)
 
 const place = (request: Call, placement: Placement | undefined): void => {
-  const slot = chooseSlot(request.application, placement?.holders, request.tried)
+  const slot = chooseSlotForCall(request.application, placement?.holders, request.tried)
   if (slot !== undefined) return send(request, slot)
   const isDeniedByAll = placement?.holders.every((holder) => request.tried.includes(holder)) === true
   if (isDeniedByAll) return settle(request, E.left(noSuchKey(request)))

@@ -1,3 +1,4 @@
+import { CALLS_IN_FRAME_MAX } from '../limits.ts'
 import type { ApplicationState, Link, SessionSlot } from '../state.ts'
 import { isReady } from './slots.ts'
 
@@ -31,4 +32,19 @@ export const chooseSlot = (
     bestLoad = link.pending.size
   }
   return best
+}
+
+/**
+ * The same for a short call. Over a network a frame costs more than a P-256 signature, so the call joins a frame of calls that
+ * has not left yet. The next frame goes to the HSM with the fewest outstanding requests again.
+ */
+export const chooseSlotForCall: typeof chooseSlot = (application, holders, tried) => {
+  if (application.cluster.env.bus.afterInput === undefined || application.approvedOn !== undefined) {
+    return chooseSlot(application, holders, tried)
+  }
+  const hasRoom = ({ outbox }: Link): boolean => outbox[0]?._tag === 'call' && outbox.length < CALLS_IN_FRAME_MAX
+  const filling = application.slots.find(
+    (slot) => hasRoom(slot.link) && isReady(application, slot) && fits(slot, holders, tried),
+  )
+  return filling ?? chooseSlot(application, holders, tried)
 }

@@ -79,7 +79,7 @@ export const makeLink = (cluster: Cluster, member: Member, events: LinkEvents): 
 /** The client's membership version, for heartbeats; 0 before the first membership. */
 const membershipVersion = ({ membership }: Cluster): number => membership?.version ?? 0
 
-/** Queues `request` on the link. The next microtask sends all queued requests in one frame. */
+/** Queues `request` on the link. All queued requests leave in one frame: in the next microtask, or when the bus says so. */
 export const post = (cluster: Cluster, link: Link, request: Request): void => {
   request.requestId = link.nextRequestId
   link.nextRequestId = (link.nextRequestId % 0xffff_ffff) + 1
@@ -104,7 +104,9 @@ const send = (cluster: Cluster, link: Link, request: Request): void => {
 const scheduleFlush = (cluster: Cluster, link: Link): void => {
   if (link.flushing) return
   link.flushing = true
-  void resolved.then(() => flush(cluster, link))
+  const { afterInput } = cluster.env.bus
+  if (afterInput === undefined) void resolved.then(() => flush(cluster, link))
+  else afterInput(() => flush(cluster, link))
 }
 const resolved = Promise.resolve()
 

@@ -20,6 +20,8 @@ export type ScriptedClusterOptions = Readonly<{
   seed?: number
   settings?: Partial<ClusterSettings>
   network?: LossRates
+  /** The bus has `afterInput`, as NATS does. */
+  gathers?: boolean
   /** For the applications of `loggedIn`. */
   strict?: boolean
   /** Sees the plaintext, in the buffer that is sealed. */
@@ -36,6 +38,7 @@ export const scriptedCluster = ({
   prepare,
   onSeal,
   network,
+  gathers = false,
   strict,
 }: ScriptedClusterOptions = {}) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
@@ -94,7 +97,8 @@ export const scriptedCluster = ({
       }
     },
   }
-  const env = { bus, clock, random, logger, engine: watched, certificates: toyVerifier(engine) }
+  const afterInput: Bus['afterInput'] = gathers ? (send) => void clock.after(0, send) : undefined
+  const env = { bus: { ...bus, afterInput }, clock, random, logger, engine: watched, certificates: toyVerifier(engine) }
   const client = connectCluster(env, {
     servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
     hsmCaCertificate: CA,
