@@ -21,7 +21,8 @@ RUN if [ ! -d node_modules ]; then \
 # What runs is bundled; only the native part of classic-level is looked up at run time. Of the PKCS#11 modules the one is taken
 # that loads in other containers too, where there is one.
 RUN mkdir -p /app/bin /app/packages/cli/dist \
-    && cp -R package.json scripts/healthcheck.mjs scripts/docker-entrypoint.sh chaos node_modules /app/ \
+    && cp -R package.json chaos node_modules /app/ \
+    && cp scripts/healthcheck.mjs scripts/docker-entrypoint.sh scripts/share-client.mjs scripts/relay-ports.mjs /app/ \
     && rm -rf /app/node_modules/@hsmlab /app/node_modules/.bin \
     && for service in services/*; do mkdir -p "/app/$service/dist" && cp -R "$service/dist/bundle" "/app/$service/dist/"; done \
     && cp -R packages/cli/package.json packages/cli/bin /app/packages/cli/ \
@@ -42,11 +43,13 @@ FROM ${NODE_IMAGE}
 WORKDIR /app
 COPY --from=build /app /app
 COPY --from=build /opt/cloudhsm /opt/cloudhsm
-# For any user that a container is run as.
-RUN mkdir -m 1777 /hsmlab
+# For any user that a container is run as: a new volume or tmpfs gets the mode of its mount point. All but the first are for docker-compose.yml.
+RUN rm -rf /data /tmp && mkdir /services /nats \
+    && mkdir -m 1777 /hsmlab /tmp /data /programs /services/controller /services/region /services/audit-sink /services/client-proxy \
+    && for zone in us-east-1a us-east-1b us-east-1c; do mkdir -m 1777 "/services/hsm-node-$zone" "/nats/$zone"; done
 VOLUME /hsmlab
 # glibc gives freed memory back to the system above this limit.
-ENV NODE_ENV=production HSMLAB_DATA=/hsmlab/data PATH=/app/bin:$PATH MALLOC_TRIM_THRESHOLD_=131072
+ENV NODE_ENV=production HSMLAB_DATA=/hsmlab/data PATH=/app/bin:$PATH:/opt/postgresql/bin MALLOC_TRIM_THRESHOLD_=131072
 USER 1000:1000
 EXPOSE 4580 4581 2223
 ENTRYPOINT ["/app/docker-entrypoint.sh"]

@@ -1,41 +1,49 @@
-# hsmlab as containers: three NATS servers that keep one JetStream between them and one HSM node each, one of both in
-# every Availability Zone; controller, AWS endpoint, audit sink and client proxy; and the operator.
+# hsmlab as containers: a NATS server and an HSM node in each of three Availability Zones; controller, AWS endpoint, audit
+# sink and client proxy; and the operator. docs/compose.md is the manual. docker-compose 1.29 must be able to read this file.
 #
-#   scripts/make-nats-credentials && docker compose up --build --detach
-#   hsmlab status --data .hsmlab-compose
+#   docker compose up --wait
+#   docker compose exec operator hsmlab status
 #
-# Services of a zone meet on its own network; zones and region meet on `region`. To cut a zone off:
-#   docker network disconnect hsmlab_region "$(docker compose ps --quiet nats-us-east-1a)"   (and the same for its hsm-node)
+# Each service has a volume of its own. Where HSMLAB_COMPOSE_DATA names a folder, all use that instead.
 
-x-hsmlab: &hsmlab
-  image: ${HSMLAB_IMAGE:-hsmlab}
+x-confined: &confined
   user: '${HSMLAB_UID:-1000}:${HSMLAB_GID:-1000}'
   read_only: true
+  cap_drop:
+    - ALL
+  security_opt:
+    - no-new-privileges:true
+  logging:
+    driver: json-file
+    options:
+      max-size: 10m
+      max-file: '3'
+
+x-hsmlab: &hsmlab
+  <<: *confined
+  image: ${HSMLAB_IMAGE:-hsmlab}
+  pull_policy: never # `instance` builds it. An image of this name in a registry is not ours.
   tmpfs:
     - /tmp
     - /hsmlab # The image has a volume there, for the whole product in one container.
-  cap_drop:
-    - ALL
-  security_opt:
-    - no-new-privileges:true
   restart: unless-stopped
   stop_grace_period: 15s
 
+x-after-instance: &after-instance
+  instance:
+    condition: service_completed_successfully
+
 x-nats: &nats
+  <<: *confined
   image: ${NATS_IMAGE:-nats:2.14.5-alpine}
-  user: '${HSMLAB_UID:-1000}:${HSMLAB_GID:-1000}'
-  read_only: true
   tmpfs:
     - /tmp
-  cap_drop:
-    - ALL
-  security_opt:
-    - no-new-privileges:true
   restart: unless-stopped
-  command: ['-c', '/etc/nats/nats.conf']
+  command: ['-c', '/data/nats.conf']
+  depends_on: *after-instance
   # Healthy: it has a leader to follow, its part of every stream is up to date, and the cluster has three members, which
   # each stream needs.
-  healthcheck: &nats-health
+  healthcheck:
     test:
       - CMD-SHELL
       - >-
@@ -51,16 +59,9 @@ x-service-environment: &environment
   HSMLAB_HOST: 0.0.0.0
   HSMLAB_METRICS_PORT: '9464'
   HSMLAB_STRICT: ${HSMLAB_STRICT:-false}
-  HSMLAB_SOCKET: /run/hsmlab/door.sock
-  HSMLAB_KEYS: /run/hsmlab/keys.json
-  HSMLAB_NEW_FILE: /run/hsmlab/logs-to-make
-  HSMLAB_NATS_CA: /run/hsmlab/nats-ca.crt
-  HSMLAB_NATS_NKEY: /run/hsmlab/nats.nkey
-  HSMLAB_NATS_URL: tls://nats-us-east-1a:4222,tls://nats-us-east-1b:4222,tls://nats-us-east-1c:4222
+  HSMLAB_HEALTH_SOCKET: /tmp/health.sock
 
 x-after-nats: &after-nats
-  instance:
-    condition: service_completed_successfully
   nats-us-east-1a:
     condition: service_healthy
   nats-us-east-1b:
@@ -69,11 +70,41 @@ x-after-nats: &after-nats
     condition: service_healthy
 
 services:
+  # Makes the keys, certificates and configuration that are missing, puts each into the volume of its service, and ends.
+  instance:
+    <<: *hsmlab
+    build:
+      context: .
+      args:
+        NODE_IMAGE: ${NODE_IMAGE:-node:24-slim}
+        NPM_CA_FILE: ${NPM_CA_FILE:-}
+    command: ['sh', '-c', 'node share-client.mjs && exec node services/operator/dist/bundle/main.js prepare']
+    restart: 'no'
+    network_mode: none
+    healthcheck:
+      disable: true
+    environment:
+      HSMLAB_DATA: /data
+      HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
+      HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
+    volumes:
+      - ${HSMLAB_COMPOSE_DATA:-operator}:/data
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1a}:/services/hsm-node-us-east-1a
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1b}:/services/hsm-node-us-east-1b
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1c}:/services/hsm-node-us-east-1c
+      - ${HSMLAB_COMPOSE_DATA:-controller}:/services/controller
+      - ${HSMLAB_COMPOSE_DATA:-region}:/services/region
+      - ${HSMLAB_COMPOSE_DATA:-audit-sink}:/services/audit-sink
+      - ${HSMLAB_COMPOSE_DATA:-client-proxy}:/services/client-proxy
+      - nats-us-east-1a:/nats/us-east-1a
+      - nats-us-east-1b:/nats/us-east-1b
+      - nats-us-east-1c:/nats/us-east-1c
+      - programs:/programs
+
   nats-us-east-1a:
     <<: *nats
     volumes:
-      - ${HSMLAB_COMPOSE_DATA:?run scripts/make-nats-credentials first}/nats/us-east-1a:/etc/nats:ro
-      - ${HSMLAB_COMPOSE_DATA}/jetstream/us-east-1a:/data
+      - nats-us-east-1a:/data:nocopy
     networks:
       region: {}
       us-east-1a:
@@ -82,8 +113,7 @@ services:
   nats-us-east-1b:
     <<: *nats
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/nats/us-east-1b:/etc/nats:ro
-      - ${HSMLAB_COMPOSE_DATA}/jetstream/us-east-1b:/data
+      - nats-us-east-1b:/data:nocopy
     networks:
       region: {}
       us-east-1b:
@@ -92,30 +122,11 @@ services:
   nats-us-east-1c:
     <<: *nats
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/nats/us-east-1c:/etc/nats:ro
-      - ${HSMLAB_COMPOSE_DATA}/jetstream/us-east-1c:/data
+      - nats-us-east-1c:/data:nocopy
     networks:
       region: {}
       us-east-1c:
         aliases: [nats.us-east-1c]
-
-  # Makes the keys by which the services know each other, once, and ends.
-  instance:
-    <<: *hsmlab
-    build:
-      context: .
-      args:
-        NODE_IMAGE: ${NODE_IMAGE:-node:24-slim}
-        NPM_CA_FILE: ${NPM_CA_FILE:-}
-    command: ['services/operator/dist/bundle/main.js', 'prepare']
-    restart: 'no'
-    network_mode: none
-    healthcheck:
-      disable: true
-    environment:
-      HSMLAB_DATA: /data
-    volumes:
-      - ${HSMLAB_COMPOSE_DATA}:/data
 
   hsm-node-us-east-1a:
     <<: *hsmlab
@@ -125,15 +136,9 @@ services:
       <<: *environment
       HSMLAB_ZONE: us-east-1a
       HSMLAB_CAPACITY: ${HSMLAB_CAPACITY:-}
-      HSMLAB_ZONES: us-east-1a,us-east-1b,us-east-1c
-      HSMLAB_NATS_URL: tls://nats.us-east-1a:4222,tls://nats-us-east-1b:4222,tls://nats-us-east-1c:4222
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/hsm-node-us-east-1a:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/hsm/us-east-1a:/data/hsm/us-east-1a
-      - ${HSMLAB_COMPOSE_DATA}/hardware:/data/hardware
-    networks:
-      region: {}
-      us-east-1a: {}
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1a}:/data
+    networks: [region, control, us-east-1a]
 
   hsm-node-us-east-1b:
     <<: *hsmlab
@@ -143,15 +148,9 @@ services:
       <<: *environment
       HSMLAB_ZONE: us-east-1b
       HSMLAB_CAPACITY: ${HSMLAB_CAPACITY:-}
-      HSMLAB_ZONES: us-east-1b,us-east-1c,us-east-1a
-      HSMLAB_NATS_URL: tls://nats.us-east-1b:4222,tls://nats-us-east-1c:4222,tls://nats-us-east-1a:4222
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/hsm-node-us-east-1b:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/hsm/us-east-1b:/data/hsm/us-east-1b
-      - ${HSMLAB_COMPOSE_DATA}/hardware:/data/hardware
-    networks:
-      region: {}
-      us-east-1b: {}
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1b}:/data
+    networks: [region, control, us-east-1b]
 
   hsm-node-us-east-1c:
     <<: *hsmlab
@@ -161,15 +160,9 @@ services:
       <<: *environment
       HSMLAB_ZONE: us-east-1c
       HSMLAB_CAPACITY: ${HSMLAB_CAPACITY:-}
-      HSMLAB_ZONES: us-east-1c,us-east-1a,us-east-1b
-      HSMLAB_NATS_URL: tls://nats.us-east-1c:4222,tls://nats-us-east-1a:4222,tls://nats-us-east-1b:4222
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/hsm-node-us-east-1c:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/hsm/us-east-1c:/data/hsm/us-east-1c
-      - ${HSMLAB_COMPOSE_DATA}/hardware:/data/hardware
-    networks:
-      region: {}
-      us-east-1c: {}
+      - ${HSMLAB_COMPOSE_DATA:-hsm-node-us-east-1c}:/data
+    networks: [region, control, us-east-1c]
 
   controller:
     <<: *hsmlab
@@ -181,16 +174,11 @@ services:
       HSMLAB_HSM_QUOTA: ${HSMLAB_HSM_QUOTA:-}
       HSMLAB_ALLOW_HSM1: ${HSMLAB_ALLOW_HSM1:-}
       HSMLAB_BACKUP_DAY: ${HSMLAB_BACKUP_DAY:-}
-      HSMLAB_AWS_SOCKET: /run/aws/door.sock
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/aws:/run/aws
-      - ${HSMLAB_COMPOSE_DATA}/services/controller:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/controller:/data/controller
-      - ${HSMLAB_COMPOSE_DATA}/clusters:/data/clusters
-    networks:
-      region: {}
+      - ${HSMLAB_COMPOSE_DATA:-controller}:/data
+    networks: [region, control]
 
-  # The AWS endpoint.
+  # The AWS endpoint. It also runs the servers of RDS and Redshift.
   region:
     <<: *hsmlab
     command: ['services/region/dist/bundle/main.js']
@@ -201,38 +189,23 @@ services:
       HSMLAB_ALLOW_ORIGIN: ${HSMLAB_ALLOW_ORIGIN:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
       HSMLAB_TIME_SCALE: ${HSMLAB_TIME_SCALE:-fast}
-      HSMLAB_ZONES: us-east-1a,us-east-1b,us-east-1c
-      HSMLAB_AUDIT_SOCKET: /run/audit/door.sock
-      HSMLAB_AWS_SOCKET: /run/aws/door.sock
+      HSMLAB_DATABASE_LISTEN: 0.0.0.0
+      LD_LIBRARY_PATH: /opt/postgresql/libraries
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/kms:/data/kms
-      - ${HSMLAB_COMPOSE_DATA}/s3:/data/s3
-      - ${HSMLAB_COMPOSE_DATA}/ebs:/data/ebs
-      - ${HSMLAB_COMPOSE_DATA}/databases:/data/databases
-      - ${HSMLAB_COMPOSE_DATA}/cloudtrail:/data/cloudtrail
-      - ${HSMLAB_COMPOSE_DATA}/cloudtrail-events:/data/cloudtrail-events
-      - ${HSMLAB_COMPOSE_DATA}/clusters:/data/clusters:ro
-      - ${HSMLAB_COMPOSE_DATA}/services/audit-reader:/run/audit:ro
-      - ${HSMLAB_COMPOSE_DATA}/services/aws:/run/aws:ro
-      - ${HSMLAB_COMPOSE_DATA}/services/region:/run/hsmlab
+      - ${HSMLAB_COMPOSE_DATA:-region}:/data
+      - postgres:/opt/postgresql:ro
     ports:
       - '127.0.0.1:${HSMLAB_PORT:-4580}:4580'
-    networks:
-      region: {}
+    networks: [region, control, programs]
 
   audit-sink:
     <<: *hsmlab
     command: ['services/audit-sink/dist/bundle/main.js']
     depends_on: *after-nats
-    environment:
-      <<: *environment
-      HSMLAB_AUDIT_SOCKET: /run/audit/door.sock
+    environment: *environment
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/audit-reader:/run/audit
-      - ${HSMLAB_COMPOSE_DATA}/services/audit-sink:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/audit:/data/audit
-    networks:
-      region: {}
+      - ${HSMLAB_COMPOSE_DATA:-audit-sink}:/data
+    networks: [region, control]
 
   client-proxy:
     <<: *hsmlab
@@ -243,27 +216,18 @@ services:
         condition: service_healthy
     environment:
       <<: *environment
-      HSMLAB_ZONES: us-east-1a,us-east-1b,us-east-1c
-      HSMLAB_SOCKET: /run/hsmlab/client.sock
-      HSMLAB_HEALTH: clusters
-      HSMLAB_PKCS11_SOCKET: /run/hsmlab/pkcs11.sock
-      HSMLAB_OPERATOR_SOCKET: /run/hsmlab/door.sock
       HSMLAB_LISTEN: 0.0.0.0
       HSMLAB_CLIENT_SUBNET: ${HSMLAB_CLIENT_SUBNET:-}
       HSMLAB_CLIENT_ADDRESS: ${HSMLAB_CLIENT_ADDRESS:-}
       HSMLAB_CLIENT_GROUPS: ${HSMLAB_CLIENT_GROUPS:-}
       HSMLAB_CLIENT_ACCOUNT: ${HSMLAB_CLIENT_ACCOUNT:-}
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/services/client-proxy:/run/hsmlab
-      - ${HSMLAB_COMPOSE_DATA}/key-uses:/data/key-uses
-      - ${HSMLAB_COMPOSE_DATA}/clusters:/data/clusters:ro
-      - ${HSMLAB_COMPOSE_DATA}/etc:/data/etc:ro
-    networks:
-      region: {}
-      programs: {}
+      - ${HSMLAB_COMPOSE_DATA:-client-proxy}:/data
+    ports:
+      - '127.0.0.1:${HSMLAB_PROXY_PORT:-}:2223' # Any free port, unless one is named.
+    networks: [region, control, programs]
 
-  # Out of band: it reaches every service by a folder that they share, and the network only to make the first cluster.
-  # It serves the console: docker compose exec operator hsmlab open --print
+  # Makes the first cluster, answers hsmlab's commands and serves the console.
   operator:
     <<: *hsmlab
     command: ['services/operator/dist/bundle/main.js']
@@ -284,9 +248,8 @@ services:
         condition: service_healthy
     environment:
       HSMLAB_DATA: /data
-      HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA}
-      HSMLAB_SOCKET: /data/control.sock
-      HSMLAB_HEALTH: status
+      HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
+      HSMLAB_HEALTH_SOCKET: /tmp/health.sock
       HSMLAB_CONTROLLER_URL: http://region:4580
       HSMLAB_ENDPOINT: http://127.0.0.1:${HSMLAB_PORT:-4580}
       HSMLAB_CONSOLE_URL: http://127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}
@@ -295,26 +258,23 @@ services:
       HSMLAB_MODE: ${HSMLAB_MODE:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}:/data
+      - ${HSMLAB_COMPOSE_DATA:-operator}:/data
     ports:
       - '127.0.0.1:${HSMLAB_CONSOLE_PORT:-4581}:4581'
     networks:
       region: {}
+      control:
+        aliases: [operator.control]
 
-  # A program that signs over the network. It has only hsmlab's client, an address and a CA certificate. Run it with:
-  #   docker compose run --rm application
+  # A program that signs over the network. Its image has nothing of hsmlab. Run it with: docker compose run --rm application
   application:
-    image: ${APPLICATION_IMAGE:-hsmlab-application}
-    build:
-      context: .
-      dockerfile: scripts/application.Dockerfile
-      args:
-        HSMLAB_IMAGE: ${HSMLAB_IMAGE:-hsmlab}
+    <<: *confined
     profiles: [application]
-    user: '${HSMLAB_UID:-1000}:${HSMLAB_GID:-1000}'
-    read_only: true
-    cap_drop:
-      - ALL
+    image: ${APPLICATION_IMAGE:-hsmlab-application}
+    pull_policy: never
+    build:
+      context: scripts
+      dockerfile: application.Dockerfile
     command:
       - sh
       - -c
@@ -323,16 +283,67 @@ services:
         $$pkcs11 --keypairgen --key-type EC:prime256v1 --label application &&
         echo message | $$pkcs11 --sign --mechanism ECDSA-SHA256 --signature-format openssl | od -A n -t x1
     volumes:
-      - ${HSMLAB_COMPOSE_DATA}/customerCA.crt:/opt/cloudhsm/etc/customerCA.crt:ro
-    networks:
-      programs: {}
+      - programs:/opt/cloudhsm:ro,nocopy
+    networks: [programs]
+
+  # Gives PostgreSQL to `region`, and ends: docker fills an empty volume from the image. It has psql too.
+  postgres:
+    <<: *confined
+    profiles: [postgres]
+    image: ${POSTGRES_IMAGE:-hsmlab-postgres}
+    pull_policy: never
+    build:
+      context: scripts
+      dockerfile: postgres.Dockerfile
+      args:
+        NODE_IMAGE: ${NODE_IMAGE:-node:24-slim}
+    command: ['/opt/postgresql/bin/postgres', '--version']
+    volumes:
+      - postgres:/opt/postgresql
+    networks: [programs]
+
+  # Publishes the ports of databases. `region` does not, because many hosts have a PostgreSQL of their own there.
+  database-ports:
+    <<: *hsmlab
+    profiles: [postgres]
+    command: ['relay-ports.mjs', 'region', '5432', '5441']
+    depends_on:
+      <<: *after-instance
+      postgres:
+        condition: service_completed_successfully
+    healthcheck:
+      disable: true
+    ports:
+      - '127.0.0.1:${HSMLAB_DATABASE_PORTS:-5432-5441}:5432-5441'
+    networks: [programs]
 
 networks:
+  # Between the zones. A zone that is disconnected from it is cut off.
   region: {}
+  # For your containers.
   programs: {}
+  # Services reach the operator here. It has no NATS server, so that status works for a zone that is cut off.
+  control:
+    internal: true
   us-east-1a:
     internal: true
   us-east-1b:
     internal: true
   us-east-1c:
     internal: true
+
+volumes:
+  nats-us-east-1a: {}
+  nats-us-east-1b: {}
+  nats-us-east-1c: {}
+  hsm-node-us-east-1a: {}
+  hsm-node-us-east-1b: {}
+  hsm-node-us-east-1c: {}
+  controller: {}
+  region: {}
+  audit-sink: {}
+  client-proxy: {}
+  operator: {}
+  # hsmlab's client, with the address of the client proxy and the CA certificate. Your containers mount it at /opt/cloudhsm.
+  programs: {}
+  postgres: {}

@@ -21,4 +21,8 @@ services:
     ports:
       - '127.0.0.1::8080'
     networks: [programs]
+    healthcheck:
+      test: [CMD, python3, -c, 'import socket; socket.create_connection(("127.0.0.1", 8080))']
+      interval: 3s
+      start_period: 60s
     init: true

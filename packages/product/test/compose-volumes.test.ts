@@ -1,12 +1,52 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import { parse } from 'yaml'
+import { titleOf } from '../src/part/part.ts'
 import { partsIn } from '../src/parts/index.ts'
 import { DEFAULT_ZONES } from '../src/zones.ts'
 
-const composition = readFileSync(new URL('../../../../docker-compose.yml', import.meta.url), 'utf8')
+type Service = Readonly<{
+  image: string
+  restart?: string
+  pull_policy?: string
+  volumes?: ReadonlyArray<string>
+  logging?: Readonly<{ options: Readonly<Record<string, string>> }>
+}>
 
-test('docker-compose.yml mounts the folder of every log, because containers can write nowhere else', (t) => {
-  const folders = partsIn(DEFAULT_ZONES).flatMap(({ logFolders = [] }) => logFolders)
-  const unmounted = folders.filter((folder) => !composition.includes(`}/${folder}:/data/${folder}\n`))
-  t.deepEqual(unmounted, [])
+const text = readFileSync(new URL('../../../../docker-compose.yml', import.meta.url), 'utf8')
+const { services, volumes } = parse(text.replaceAll(/\$\{\w+:-([^}]*)\}/g, '$1'), { merge: true }) as Readonly<{
+  services: Readonly<Record<string, Service>>
+  volumes: object
+}>
+const sourcesOf = (service: Service): ReadonlyArray<string> =>
+  (service.volumes ?? []).map((mount) => mount.split(':')[0] ?? '')
+
+test('no volume is mounted by two long-running services', (t) => {
+  const mounted = Object.values(services)
+    .filter(({ restart }) => restart === 'unless-stopped')
+    .flatMap(sourcesOf)
+  t.true(mounted.length > partsIn(DEFAULT_ZONES).length)
+  t.deepEqual(mounted, [...new Set(mounted)])
+})
+
+test("no container mounts a path of the host, such as docker's socket", (t) => {
+  const mounted = Object.values(services).flatMap(sourcesOf)
+  t.deepEqual(
+    mounted.filter((source) => !Object.hasOwn(volumes, source)),
+    [],
+  )
+})
+
+test('each service has a volume, into which the first start puts its credentials', (t) => {
+  for (const title of partsIn(DEFAULT_ZONES).map(titleOf)) {
+    t.true(services[title]?.volumes?.includes(`${title}:/data`), title)
+    t.true(services['instance']?.volumes?.includes(`${title}:/services/${title}`), title)
+  }
+})
+
+test('every log is rotated, and no image with a name of ours is pulled', (t) => {
+  for (const [name, { logging, image, pull_policy }] of Object.entries(services)) {
+    t.truthy(logging?.options['max-size'], name)
+    t.is(pull_policy, image.startsWith('hsmlab') ? 'never' : undefined, name)
+  }
 })
