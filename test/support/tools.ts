@@ -151,6 +151,8 @@ const finders = {
   certtool: () => onPath('certtool'),
   cosign: inApplications('cosign'),
   curl: () => onPath('curl'),
+  /** The plugin of docker's client. `docker-compose` is its predecessor. */
+  'compose v2': inTools('compose/bin/docker-compose'),
   'docker-compose': () => onPath('docker-compose'),
   dockerd: () => (process.getuid?.() === 0 ? onPath('dockerd') : undefined),
   /** Reads `.gitlab-ci.yml` by GitLab's own schema. */
@@ -226,6 +228,7 @@ const COMMANDS = [
   'bash',
   'debootstrap',
   'docker',
+  'dpkg-query',
   'env',
   'git',
   'gnupg-pkcs11-scd',
@@ -239,6 +242,7 @@ const COMMANDS = [
   'losetup',
   'mkfs.ext4',
   'mount',
+  'npm',
   'nsenter',
   'objdump',
   'perl',

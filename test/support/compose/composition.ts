@@ -8,9 +8,9 @@ import { forwardPort } from '../own-network.ts'
 import { until } from '../until.ts'
 import { exportsOf, type Home, makeHome, type Running } from '../product.ts'
 import { root } from '../repository.ts'
-import { hasTools, toolOf } from '../tools.ts'
+import { hasTools, optionalTool, toolOf } from '../tools.ts'
 import { type Command, commandWith, type Docker, startDockerd } from './dockerd.ts'
-import { APPLICATION_IMAGE, HSMLAB_IMAGE, makeImages, NATS_IMAGE } from './images.ts'
+import { APPLICATION_IMAGE, HSMLAB_IMAGE, makeHsmlabImage, makeNatsImage, NATS_IMAGE } from './images.ts'
 
 export const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as const
 export type Zone = (typeof ZONES)[number]
@@ -44,16 +44,18 @@ const complaints = async (docker: Command): Promise<string> => {
   return (await Promise.all(told)).join('\n')
 }
 
-/** Makes credentials and images and starts docker-compose.yml; all of it goes with the test. */
-export const startComposition = async (t: ExecutionContext): Promise<Composition | undefined> => {
+/** `env`: all variables of docker and docker-compose. */
+export type Containers = Readonly<{ dockerd: Docker; compose: Command; env: NodeJS.ProcessEnv }>
+
+/** Makes the images, and starts docker-compose.yml with docker-compose 1.29; all of it goes with the test. */
+export const startContainers = async (
+  t: ExecutionContext,
+  variables: NodeJS.ProcessEnv,
+): Promise<Containers | undefined> => {
   const dockerd = await startDockerd(t)
   if (dockerd === undefined || !hasTools(t, 'nats-server', 'docker-compose')) return undefined
-  const [nats, busybox] = [toolOf(t, 'nats-server'), toolOf(t, 'busybox')]
-  const home = await makeHome(t)
-  const { docker } = dockerd
-  const begin = performance.now()
-  await makeImages(dockerd, { nats, busybox })
-  await commandWith(NODE, process.env)(join(root, 'scripts/make-nats-credentials'), home.data)
+  await makeNatsImage(dockerd, toolOf(t, 'nats-server'), toolOf(t, 'busybox'))
+  await makeHsmlabImage(dockerd, toolOf(t, 'busybox'))
   const publish = async (): Promise<string> => {
     const port = await freePort()
     await forwardPort(t, dockerd.enter, port)
@@ -62,32 +64,43 @@ export const startComposition = async (t: ExecutionContext): Promise<Composition
   const env = {
     ...dockerd.env,
     COMPOSE_PROJECT_NAME: PROJECT,
-    HSMLAB_COMPOSE_DATA: home.data,
+    // Not the folder that a file .env of this checkout may name.
+    HSMLAB_COMPOSE_DATA: '',
     HSMLAB_UID: '1000',
     HSMLAB_GID: '1000',
     HSMLAB_PORT: await publish(),
     HSMLAB_CONSOLE_PORT: await publish(),
-    HSMLAB_CLIENT_SUBNET: SUBNET,
     HSMLAB_IMAGE,
     NATS_IMAGE,
     APPLICATION_IMAGE,
+    ...variables,
   }
   const compose = commandWith(toolOf(t, 'docker-compose'), env, root)
   t.teardown(async () => void (await compose('down', '--timeout', '1', '--volumes')))
-  const made = performance.now()
   await compose('up', '--detach', '--no-build').catch(async (cause: unknown) => {
-    throw new Error(`${String(cause)}\n${await complaints(docker)}`)
+    throw new Error(`${String(cause)}\n${await complaints(dockerd.docker)}`)
   })
+  return { dockerd, compose, env }
+}
+
+/** The same with the data in a folder, whose sockets programs use. */
+export const startComposition = async (t: ExecutionContext): Promise<Composition | undefined> => {
+  if (optionalTool(t, 'root') === undefined) return undefined
+  const home = await makeHome(t)
+  await commandWith(NODE, process.env)(join(root, 'scripts/make-nats-credentials'), home.data)
+  const containers = await startContainers(t, { HSMLAB_COMPOSE_DATA: home.data, HSMLAB_CLIENT_SUBNET: SUBNET })
+  if (containers === undefined) return undefined
+  const { dockerd, compose, env } = containers
+  const { docker } = dockerd
   const status = await until(
     () => home.hsmlab('status', '--json'),
     (ran) => ran.status === 0,
   )
-  t.log(`images ${Math.round(made - begin)} ms, ready after ${Math.round(performance.now() - made)} ms more`)
   const { clusters } = JSON.parse(status.stdout.toString()) as ProductStatus
   const { stdout } = await home.hsmlab('env')
   const region = `${PROJECT}_region`
   const all = (zone: Zone): ReadonlyArray<string> => partsOf(zone).map(container)
-  const endpoint = `http://127.0.0.1:${env.HSMLAB_PORT}`
+  const endpoint = `http://127.0.0.1:${env['HSMLAB_PORT']}`
   return {
     ...home,
     env: { ...process.env, ...exportsOf(stdout.toString()) },

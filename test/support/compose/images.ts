@@ -21,7 +21,7 @@ import type { Docker } from './dockerd.ts'
  * that they need, and busybox for the commands that a Dockerfile and a health check call.
  */
 
-const NODE_IMAGE = 'hsmlab-test/node'
+export const NODE_IMAGE = 'hsmlab-test/node'
 export const NATS_IMAGE = 'hsmlab-test/nats'
 export const HSMLAB_IMAGE = 'hsmlab-test/hsmlab'
 export const APPLICATION_IMAGE = 'hsmlab-test/application'
@@ -50,14 +50,14 @@ const rootWith = (docker: Docker, program: string, name: string, busybox: string
   return folder
 }
 
-/** An image of what lies in `folder`. */
-export const importFolder = async (
+/** An image of the files that these arguments of `tar -c` name. */
+export const importFiles = async (
   { env, tool }: Docker,
-  folder: string,
+  files: ReadonlyArray<string>,
   image: string,
   ...changes: ReadonlyArray<string>
 ): Promise<void> => {
-  const tar = spawn(tool('tar'), ['-C', folder, '-c', '.'], { stdio: ['ignore', 'pipe', 'ignore'] })
+  const tar = spawn(tool('tar'), ['-c', ...files], { stdio: ['ignore', 'pipe', 'ignore'] })
   const options = changes.flatMap((change) => ['--change', change])
   const docker = spawn(tool('docker'), ['import', ...options, '-', image], {
     env,
@@ -66,6 +66,14 @@ export const importFolder = async (
   const [status] = (await once(docker, 'exit')) as [number | null]
   if (status !== 0) throw new Error(`${image} could not be imported`)
 }
+
+/** An image of what lies in `folder`. */
+export const importFolder = (
+  docker: Docker,
+  folder: string,
+  image: string,
+  ...changes: ReadonlyArray<string>
+): Promise<void> => importFiles(docker, ['-C', folder, '.'], image, ...changes)
 
 const importRoot = async (docker: Docker, folder: string, image: string, ...changes: ReadonlyArray<string>) => {
   await importFolder(docker, folder, image, 'ENV PATH=/bin', ...changes)
@@ -90,13 +98,14 @@ const runtimePackages = (): ReadonlySet<string> => {
 }
 
 /** A build context that has been built already: no registry is asked. */
-const builtContext = (): string => {
+export const builtContext = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-context-'))
   const take = (path: string): void => {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     cpSync(join(root, path), join(folder, path), { recursive: true })
   }
-  for (const path of ['package.json', 'LICENSE', 'NOTICE', 'Dockerfile', 'scripts', 'chaos']) take(path)
+  for (const path of ['package.json', 'LICENSE', 'NOTICE', 'Dockerfile', 'docker-compose.yml', 'scripts', 'chaos'])
+    take(path)
   for (const path of ['package.json', 'bin', 'dist/bundle']) take(join('packages/cli', path))
   take('packages/pkcs11-module/native/include')
   const modules = ['ready-made', 'libhsmlab_pkcs11.so'].map((name) => join('packages/pkcs11-module/dist', name))
@@ -106,18 +115,17 @@ const builtContext = (): string => {
   return folder
 }
 
+export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> =>
+  importRoot(docker, rootWith(docker, process.execPath, 'node', busybox), NODE_IMAGE)
+
+export const makeNatsImage = (docker: Docker, nats: string, busybox: string): Promise<void> =>
+  importRoot(docker, rootWith(docker, nats, 'nats-server', busybox), NATS_IMAGE, 'ENTRYPOINT ["/bin/nats-server"]')
+
 /** The image of hsmlab, as its Dockerfile makes it. */
 export const makeHsmlabImage = async (docker: Docker, busybox: string): Promise<void> => {
-  await importRoot(docker, rootWith(docker, process.execPath, 'node', busybox), NODE_IMAGE)
+  await makeNodeImage(docker, busybox)
   const context = builtContext()
   const build = ['build', '--network', 'none', '--tag', HSMLAB_IMAGE, '--build-arg', `NODE_IMAGE=${NODE_IMAGE}`]
   await docker.docker(...build, context)
   rmSync(context, { recursive: true, force: true })
-}
-
-/** Makes all images of the composition. */
-export const makeImages = async (docker: Docker, programs: Readonly<{ nats: string; busybox: string }>) => {
-  const nats = rootWith(docker, programs.nats, 'nats-server', programs.busybox)
-  await importRoot(docker, nats, NATS_IMAGE, 'ENTRYPOINT ["/bin/nats-server"]')
-  await makeHsmlabImage(docker, programs.busybox)
 }

@@ -1,0 +1,96 @@
+import { once } from 'node:events'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import type { Report } from '@hsmlab/scenario'
+import { temporaryFolder } from '../support/ci/machine.ts'
+import { container, type Containers, startContainers } from '../support/compose/composition.ts'
+import { bin } from '../support/product.ts'
+import { launch, type Ran, run } from '../support/run.ts'
+import { until } from '../support/until.ts'
+
+const ALL_AT_ONCE = `name: all-at-once
+duration: 10m
+timeline:
+  - { at: 0s, fault: kill-az, zone: zone-1 }
+  - { at: 0s, fault: cut, places: zone-2 }
+  - { at: 0s, fault: pause-az, zone: zone-3 }
+`
+
+const SERVICES = `name: services
+duration: 6s
+setup: { users: [{ name: bob }] }
+load: [{ name: signers, kind: sign-p256, rate: 10/s }]
+timeline:
+  - { at: 1s, fault: restart-service, service: controller }
+  - { at: 1s, fault: kill-service, service: audit, for: 2s }
+  - { at: 2s, fault: latency, places: zone-1, millis: 20, for: 1s }
+assertions: [{ successRate: { atLeast: 100% } }, { audit: complete }, { replay: verifies }]
+`
+
+const FORMAT = '{{.State.Status}} {{range $name, $_ := .NetworkSettings.Networks}}{{$name}} {{end}}'
+
+/** What docker says of the containers that the scenario strikes. */
+const harmsOf = async ({ dockerd }: Containers): Promise<ReadonlyArray<string>> => {
+  const names = ['a', 'b', 'c'].flatMap((zone) => [`nats-us-east-1${zone}`, `hsm-node-us-east-1${zone}`]).map(container)
+  const lines = (await dockerd.docker('inspect', '--format', FORMAT, ...names)).text.trim().split('\n')
+  return lines.map((line) => (line.includes('_region') ? (line.split(' ')[0] ?? '') : 'disconnected'))
+}
+const STRUCK = ['exited', 'exited', 'disconnected', 'disconnected', 'paused', 'paused']
+const HEALED = STRUCK.map(() => 'running')
+
+const commandLine = ({ dockerd }: Containers, words: ReadonlyArray<string>) =>
+  dockerd.enter(NODE, [bin('hsmlab'), 'chaos', 'run', '--docker', ...words])
+
+/** Sends a signal to a run whose faults are all there. Resolves to its exit code. */
+const interrupt = async (
+  t: ExecutionContext,
+  containers: Containers,
+  cwd: string,
+  signal: NodeJS.Signals,
+): Promise<unknown> => {
+  const child = launch(...commandLine(containers, ['all-at-once.yaml']), { cwd, env: containers.env })
+  let said = ''
+  child.stderr.on('data', (chunk: Buffer) => (said += chunk.toString()))
+  const ended = once(child, 'exit')
+  await until(
+    async () => said,
+    (text) => text.includes('pause-az'),
+  )
+  t.deepEqual(await harmsOf(containers), STRUCK)
+  child.kill(signal)
+  return (await ended)[0]
+}
+
+test('on volumes, docker does the faults of scenarios, and none outlives Ctrl-C or the run after kill -9', async (t) => {
+  const containers = await startContainers(t, {})
+  if (containers === undefined) return
+  const cwd = await temporaryFolder(t)
+  await writeFile(join(cwd, 'all-at-once.yaml'), ALL_AT_ONCE)
+  await writeFile(join(cwd, 'services.yaml'), SERVICES)
+  const chaos = (...words: ReadonlyArray<string>): Promise<Ran> =>
+    run(...commandLine(containers, words), { cwd, env: containers.env })
+
+  t.is(await interrupt(t, containers, cwd, 'SIGINT'), 130)
+  t.deepEqual(await harmsOf(containers), HEALED)
+  await interrupt(t, containers, cwd, 'SIGKILL')
+  t.deepEqual(await harmsOf(containers), STRUCK)
+
+  const next = await chaos('services.yaml', 'az-outage')
+  t.is(next.status, 0, next.text)
+  t.regex(next.text, /healed before the run: .*nats-us-east-1b was disconnected/)
+  const report = JSON.parse(await readFile(join(cwd, 'hsmlab-reports/services.json'), 'utf8')) as Report
+  t.like(
+    report.promises.find(({ id }) => id === 'P5'),
+    { verdict: 'held' },
+  )
+  const servers = await chaos('nats-restart')
+  t.is(servers.status, 0, servers.text)
+
+  const refused = await chaos('kms-az-outage', '--', 'true')
+  t.is(refused.status, 2)
+  t.regex(refused.text, /--fresh instead of --docker/)
+  t.regex((await chaos('az-outage', '--', 'true')).text, /HSMLAB_STRICT=true docker compose up/)
+  t.deepEqual(await harmsOf(containers), HEALED)
+})

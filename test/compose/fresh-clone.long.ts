@@ -1,0 +1,78 @@
+import { cp, mkdir, realpath, rm, symlink } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { temporaryFolder } from '../support/ci/machine.ts'
+import { makeDebianImage } from '../support/compose/debian-image.ts'
+import { DEBIAN_IMAGE, NODE_IMAGE } from '../support/compose/images.ts'
+import { commandsUnder, openTerminal, type Terminal } from '../support/compose/terminal.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+
+const PAGE = 'docs/compose.md'
+const POSTGRES_BASE = 'hsmlab-test/postgres'
+
+/** The files that git knows, as they are now. */
+const makeClone = async (t: ExecutionContext): Promise<string> => {
+  const clone = join(await temporaryFolder(t), 'clone')
+  const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
+  const { stdout } = await run(toolOf(t, 'git'), words, { cwd: root })
+  for (const path of stdout.toString().split('\0').filter(Boolean)) await cp(join(root, path), join(clone, path))
+  return clone
+}
+
+/** Node, npm and a C compiler. The tests' docker has no network, so npm's cache has the packages, which npm fetches here. */
+const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promise<void> => {
+  const [overlay, scratch, npm] = [await temporaryFolder(t), await makeClone(t), toolOf(t, 'npm')]
+  const fetched = await run(npm, ['ci', '--ignore-scripts', '--no-audit', '--cache', join(overlay, 'npm')], {
+    cwd: scratch,
+  })
+  t.is(fetched.status, 0, fetched.text)
+  await rm(scratch, { recursive: true })
+  await mkdir(join(overlay, 'usr/local/bin'), { recursive: true })
+  await cp(await realpath(process.execPath), join(overlay, 'usr/local/bin/node'))
+  await cp(dirname(dirname(await realpath(npm))), join(overlay, 'usr/local/npm'), {
+    recursive: true,
+    verbatimSymlinks: true,
+  })
+  await symlink('../npm/bin/npm-cli.js', join(overlay, 'usr/local/bin/npm'))
+  const registry = (await run(npm, ['config', 'get', 'registry'])).stdout.toString().trim()
+  const variables = { npm_config_cache: '/npm', npm_config_offline: 'true', npm_config_registry: registry }
+  await makeDebianImage(t, dockerd, { image: NODE_IMAGE, packages: ['gcc', 'libc6-dev'], overlay, variables })
+}
+
+test('a fresh clone and Compose v2 are all that the commands of docs/compose.md need', async (t) => {
+  if (!hasTools(t, 'git', 'npm', 'aws', 'psql', 'pkcs11-tool')) return
+  const credentials = {
+    AWS_ACCESS_KEY_ID: '000000000000',
+    AWS_SECRET_ACCESS_KEY: 'any',
+    AWS_DEFAULT_REGION: 'us-east-1',
+  }
+  const terminal = await openTerminal(t, { NODE_IMAGE, ...credentials })
+  if (terminal === undefined) return
+  const clone = await makeClone(t)
+  const type = (lines: string): Promise<string> => terminal.type(clone, lines)
+  await makeBuildImage(t, terminal)
+  await makeDebianImage(t, terminal.dockerd, { image: DEBIAN_IMAGE, packages: ['opensc'] })
+  await type(`docker compose build --build-arg BASE_IMAGE=${DEBIAN_IMAGE} application`)
+
+  const first = await type(commandsUnder(PAGE, 'Docker compose'))
+  t.regex(first, /added \d+ packages/)
+  t.notRegex(first, /Pulling/)
+  t.regex(first, /All HSMs hold the same keys/)
+  // An ECDSA signature in DER begins so.
+  t.regex(first, /Key pair generated[^]*\n 30 4[0-6] 02 /)
+
+  t.regex(await type(commandsUnder(PAGE, 'From the host')), /label: +application/, 'the key has outlived down')
+  t.regex(await type(commandsUnder(PAGE, 'Reach it')), /complete and unaltered/)
+  t.is(await type('find . -type s -o -name node_modules -o -name .env -o -name .hsmlab-compose'), '')
+
+  // Only this image has PostgreSQL and its libraries.
+  const overlay = await temporaryFolder(t)
+  await cp(await realpath(process.execPath), join(overlay, 'usr/local/bin/node'))
+  await makeDebianImage(t, terminal.dockerd, { image: POSTGRES_BASE, packages: ['postgresql'], overlay })
+  await type(`docker compose build --build-arg NODE_IMAGE=${POSTGRES_BASE} postgres`)
+  const query = ` --command "SELECT 'answer ' || 6 * 7"`
+  const databases = commandsUnder(PAGE, 'Databases').replaceAll(/^.*psql .*$/gm, `$&${query}`)
+  t.is((await type(`PATH=${dirname(toolOf(t, 'aws'))}:$PATH\n${databases}`)).match(/answer 42/g)?.length, 2)
+})
