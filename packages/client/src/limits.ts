@@ -60,6 +60,8 @@ export const THROTTLED = 187
 export const CALLS_MAX = 16_384
 /** The most calls that go to one HSM only because they can share a frame. */
 export const CALLS_IN_FRAME_MAX = 8
+/** After so many calls an application counts as a loop, whose calls of one tick may stay with one HSM. */
+export const CALLS_OF_LOOP = 60
 /** The most applications of one client: PKCS#11 connections and command-line tools. */
 export const APPLICATIONS_MAX = 1_024
 /** The most handles whose holders are kept. The oldest entries are removed first. */

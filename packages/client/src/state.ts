@@ -206,6 +206,8 @@ export type ApplicationState = {
   /** Calls that wait for the holders of a key. */
   readonly lookUps: Map<number, Call[]>
   turn: number
+  /** The cluster's `now` at the last call that has chosen an HSM. */
+  turnedAt: number
   /** Changes with the login. */
   calls: CallCount
   closed: boolean

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { refuse } from './scripted/scripted-face.ts'
+import { CALLS_OF_LOOP, TICK_MILLIS } from '../src/limits.ts'
 import { clusterWithKey, makeKey, signerOf, signWith } from './scripted/with-key.ts'
 
 test('signatures are spread over all HSMs', async (t) => {
@@ -46,6 +47,23 @@ test('over a network eight calls share a frame, and the next frame goes to anoth
     hsms.map((hsm) => hsm.counts('sign')).toSorted((a, b) => a - b),
     [4, 8, 8],
   )
+  await settled(client.close())
+})
+
+test('over a network the first calls take turns, and a loop changes its HSM with each tick', async (t) => {
+  const { client, application, handle, clock, settled } = await clusterWithKey({ gathers: true })
+  const signers = async (count: number, pauseMillis: number): Promise<number> => {
+    const seen = new Set<string>()
+    for (let i = 0; i < count; i += 1) {
+      await clock.advance(pauseMillis)
+      seen.add(signerOf(await settled(signWith(application, handle))))
+    }
+    return seen.size
+  }
+  t.is(await signers(3, 0), 3)
+  await signers(CALLS_OF_LOOP, 0)
+  t.is(await signers(3, 0), 1)
+  t.is(await signers(3, TICK_MILLIS), 3)
   await settled(client.close())
 })
 

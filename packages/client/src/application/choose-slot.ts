@@ -1,4 +1,4 @@
-import { CALLS_IN_FRAME_MAX } from '../limits.ts'
+import { CALLS_IN_FRAME_MAX, CALLS_OF_LOOP } from '../limits.ts'
 import type { ApplicationState, Link, SessionSlot } from '../state.ts'
 import { isReady } from './slots.ts'
 
@@ -46,5 +46,10 @@ export const chooseSlotForCall: typeof chooseSlot = (application, holders, tried
   const filling = application.slots.find(
     (slot) => hasRoom(slot.link) && isReady(application, slot) && fits(slot, holders, tried),
   )
-  return filling ?? chooseSlot(application, holders, tried)
+  if (filling !== undefined) return filling
+  // The process of the last call is still in the processor's caches. So a loop of calls takes turns by ticks.
+  const { cluster, calls, turnedAt } = application
+  if (turnedAt === cluster.now && calls.done >= CALLS_OF_LOOP) application.turn -= 1
+  application.turnedAt = cluster.now
+  return chooseSlot(application, holders, tried)
 }

@@ -110,6 +110,7 @@ const newApplication = (
   approvedOn: undefined,
   lookUps: new Map(),
   turn: 0,
+  turnedAt: 0,
   calls: callCountOf(cluster, name),
   closed: isFull(cluster),
 })
