@@ -26,22 +26,26 @@ const probesOf = (subjects: ReadonlyArray<string>): ReadonlySet<string> =>
 const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRights>): Promise<Denied> => {
   const needed = rights.map((each) => natsPermissions(each))
   const denied = { publish: new Set<string>(), subscribe: new Set<string>() }
+  const inbox = `${inboxOf(rights[0]?.name ?? '')}.${PROBE}`
   const watch = async (): Promise<void> => {
     for await (const { permissionContext: what } of nats.status()) {
       if (what === undefined) continue
-      denied[what.operation === 'publish' ? 'publish' : 'subscribe'].add(what.subject.replaceAll(PROBE, '*'))
+      denied[what.operation === 'publish' ? 'publish' : 'subscribe'].add(
+        what.subject.startsWith(`${inbox}.`) ? '_INBOX.>' : what.subject.replaceAll(PROBE, '*'),
+      )
     }
   }
   void watch()
-  const reply = `${inboxOf(rights[0]?.name ?? '')}.${PROBE}.reply`
   for (const subject of probesOf(needed.flatMap(({ subscribe }) => subscribe))) {
     nats.subscribe(subject, {
-      callback: (error, asked) => void (error === null && asked.reply === reply && asked.respond()),
+      callback: (error, asked) => void (error === null && asked.reply?.startsWith(inbox) === true && asked.respond()),
     })
   }
   const noStream = headers()
   noStream.set('Nats-Expected-Stream', PROBE)
   for (const subject of probesOf(needed.flatMap(({ publish }) => publish))) {
+    // `allow_responses` allows one answer to each reply subject.
+    const reply = `${inbox}.${subject}`
     if (!subject.includes('.STREAM.DELETE.')) nats.publish(subject, Empty, { reply, headers: noStream })
   }
   // The first brings our own requests, and the second the refusals of our answers.

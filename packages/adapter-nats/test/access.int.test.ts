@@ -15,7 +15,13 @@ const CA = createCa('test CA', NOW_MICROS)
 const OTHER_CA = createCa('other CA', NOW_MICROS)
 const ca = CA.certificate
 const STARTS = 'starts'
-const RIGHTS: BusRights = { name: 'test', receives: ['a.*'], sends: ['a.*'], publishes: ['log.*'], manages: true }
+const RIGHTS: BusRights = {
+  name: 'test',
+  receives: ['a.*', 'b'],
+  sends: ['a.*', 'b'],
+  publishes: ['log.*'],
+  manages: true,
+}
 
 const clientOf = (issuer: typeof CA): Partial<NatsAccess> => {
   const { certificate, privateKey } = issueServerCertificate(issuer, ['client'], NOW_MICROS)
@@ -148,7 +154,7 @@ test(
     )
     const server = await serverFor(t, { configuration: `authorization { users: [${users.join(', ')}] }` })
     const as = (user: string): Promise<string> => outcome(server, { user, password: 'p' })
-    t.regex(await as('deaf'), /does not let this user subscribe to hsmlab\.a\.\*\. Allow/)
+    t.regex(await as('deaf'), /does not let this user subscribe to hsmlab\.a\.\*, hsmlab\.b\. Allow/)
     t.regex(await as('nofeed'), /does not let this user publish to hsmlab-feed\.log\.\*\. Allow/)
     t.regex(await as('mute'), /does not let this user publish to _INBOX\./)
     t.is(await as('enough'), STARTS)
