@@ -158,6 +158,7 @@ const finders = {
   /** Reads `.gitlab-ci.yml` by GitLab's own schema. */
   'gitlab-ci-local': inCi('gitlab-ci-local/dist/index.js'),
   haproxy: inSbin('haproxy'),
+  ip: inSbin('ip'),
   jarsigner: () => onPath('jarsigner'),
   /** The provider for Java programs: a JDK builds it. */
   'cloudhsm-jce.jar': jceProvider,
@@ -166,6 +167,7 @@ const finders = {
   keytool: () => onPath('keytool'),
   knotd: inSbin('knotd'),
   'nats-server': findNatsServer,
+  nft: inSbin('nft'),
   nginx: inSbin('nginx'),
   /** A C compiler. */
   cc: () => onPath('cc'),

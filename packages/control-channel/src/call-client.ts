@@ -44,7 +44,12 @@ const PAUSE_MILLIS = 50
 const REQUEST_BYTES_MAX = MESSAGE_BYTES_MAX - 1000
 const NOTHING = new Uint8Array(0)
 
-type Open = Readonly<{ id: Uint8Array; cipher: Channel; epoch: string }>
+/** A change is sent only on a channel that the service has answered on within this time. On a dead one its fate would be unknown. */
+const FRESH_MILLIS = 200
+/** Of no call: the service only answers it. */
+const PROBE: CallFrame = { call: 0, settled: 0, part: 1, bytes: NOTHING }
+
+type Open = { readonly id: Uint8Array; readonly cipher: Channel; readonly epoch: string; answeredAt: number }
 
 /** `absent`: nobody has got the message. `lost`: the service may have got it. */
 type Miss = 'absent' | 'lost'
@@ -81,7 +86,12 @@ export const callClient = <Methods extends LocalMethods>(
     const epoch = shake.read(reply.subarray(ID_SIZE))
     const result = shake.result()
     if (epoch === undefined || result === undefined) return 'lost'
-    return { id: reply.slice(0, ID_SIZE), cipher: channel(engine, result), epoch: bytesToHex(epoch) }
+    return {
+      id: reply.slice(0, ID_SIZE),
+      cipher: channel(engine, result),
+      epoch: bytesToHex(epoch),
+      answeredAt: clock.monotonicMillis(),
+    }
   }
 
   /** Calls share one channel. `forget` makes the next attempt open a new one. */
@@ -95,13 +105,16 @@ export const callClient = <Methods extends LocalMethods>(
     return { open, forget }
   }
 
-  const exchange = async ({ id, cipher }: Open, forget: () => void, asked: CallFrame): Promise<Uint8Array | Miss> => {
+  const exchange = async (open: Open, forget: () => void, asked: CallFrame): Promise<Uint8Array | Miss> => {
+    const { id, cipher } = open
     const reply = await ask(CALL, id, cipher.seal(encodeCallFrame(asked)))
     // The next process of the service will not know this channel.
     if (reply === 'absent' || reply.length === CHANNEL_UNKNOWN.length) forget()
     if (typeof reply === 'string') return reply
     const frame = decodeCallFrame(cipher.open(reply))
-    return frame?.call === asked.call && frame.part === asked.part ? frame.bytes : 'lost'
+    if (frame?.call !== asked.call || frame.part !== asked.part) return 'lost'
+    open.answeredAt = clock.monotonicMillis()
+    return frame.bytes
   }
 
   const away = (why: string): E.Either<LocalError, never> =>
@@ -131,7 +144,9 @@ export const callClient = <Methods extends LocalMethods>(
       const { open, forget } = await current()
       let got: Uint8Array | Miss = 'lost'
       if (typeof open === 'string') got = open
-      else {
+      else if (!isRepeatable && sentIn === undefined && clock.monotonicMillis() - open.answeredAt > FRESH_MILLIS) {
+        got = await exchange(open, forget, PROBE)
+      } else {
         if ((sentIn ?? open.epoch) !== open.epoch && (part > 0 || !isRepeatable)) return away('restarted in the call')
         const [settled = call] = running
         got = await exchange(open, forget, { call, settled, part, bytes: part === 0 ? request : NOTHING })

@@ -110,8 +110,8 @@ export const serveCalls = (
     channels.delete(id)
     channels.set(id, from)
     settle(from.caller, frame.settled)
-    const bytes = await callOf(from.caller, frame)?.part(frame.part)
-    return bytes === undefined ? DROPPED : from.cipher.seal(encodeCallFrame({ ...frame, bytes }))
+    const bytes = (await callOf(from.caller, frame)?.part(frame.part)) ?? new Uint8Array(0)
+    return from.cipher.seal(encodeCallFrame({ ...frame, bytes }))
   }
 
   const leave = bus.serve(subject(subjects.calls(service)), async (message) =>

@@ -11,6 +11,7 @@ import { credentialsOf, type Surroundings } from '../link/credentials.ts'
 import type { Caller, Links } from '../link/hub.ts'
 import { hashOf, type Invitation, type Joined, proves, type Roster } from '../link/roster.ts'
 import { type Part, titleOf } from '../part/part.ts'
+import { emptyHomes } from './empty-homes.ts'
 import { type Member, memberNamed, membersOf, partAmong, wordOf } from './members.ts'
 import { fits, invitationOf, refuse } from './refusals.ts'
 import { removeFiles, sendFiles } from './service-files.ts'
@@ -173,12 +174,13 @@ export const openHosts = (house: HostsPart): Hosts & Readonly<{ admit: (caller: 
     const link = links().of(title)
     if (await link?.answers())
       return refuse('StillRunning', `${title} runs on ${link?.address}. Stop it there: hsmlab down`)
+    const emptied = part.zone === undefined ? E.right(undefined) : await emptyHomes(instance.paths, links(), part.zone)
+    if (E.isLeft(emptied)) return emptied
     const kept = await keep(({ joined }) => ({ joined: joined.filter((each) => each.title !== title) }))
     if (E.isLeft(kept)) return kept
     link?.close()
     logger.log('warn', 'a service on another host was given up', { service: title })
     if (part.zone === undefined) return E.right({ title, text: `${title} is forgotten, with its counts of key uses.` })
-    await removeFiles(instance.paths.root, part)
     await home?.start(part)
     return E.right({ title, text: `${title} runs here again, without its HSMs. The controller replaces them.` })
   }

@@ -1,0 +1,67 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/event-sourcing'
+import { partTitled } from '../src/join/members.ts'
+import { fits } from '../src/join/refusals.ts'
+import { fileReceiver } from '../src/join/service-files.ts'
+import { readToken, tokenText } from '../src/join/token.ts'
+import { readAddress } from '../src/link/address.ts'
+import { controller } from '../src/parts/controller.ts'
+
+const tokenAt = (host: string) => ({
+  operator: { host, port: 4582, fingerprint: 'f'.repeat(22) },
+  secret: 's'.repeat(22),
+})
+
+test('a token is one word of the shell, and is read with the blanks and line breaks of a copy', (t) => {
+  for (const host of ['10.0.0.1', 'lab.example.com', 'fd00::1']) {
+    const text = tokenText(tokenAt(host))
+    t.regex(text, /^[\w.-]+$/)
+    t.deepEqual(readToken(` ${text.slice(0, 30)}\r\n${text.slice(30)}\n`), E.right(tokenAt(host)))
+  }
+})
+
+test('every part of a token that was cut short is refused', (t) => {
+  const text = tokenText(tokenAt('10.0.0.1'))
+  for (let length = 0; length < text.length; length += 1) t.true(E.isLeft(readToken(text.slice(0, length))))
+})
+
+test('an address to join at is one that others can dial', (t) => {
+  t.deepEqual(readAddress('lab:99'), { host: 'lab', port: 99 })
+  t.deepEqual(readAddress('[fd00::1]'), { host: 'fd00::1', port: undefined })
+  for (const text of ['0.0.0.0', '[::]:4582', 'lab:65536', 'http://lab', '']) t.is(readAddress(text), undefined, text)
+})
+
+test('a clock may be a minute off, in either direction', (t) => {
+  const at = (seconds: number) =>
+    fits({ purpose: 'join', title: '', secret: '', run: '', version: '1', nowMicros: seconds * 1e6 }, '1', 1000e6)
+  t.true(E.isRight(at(1060)) && E.isRight(at(940)))
+  for (const [seconds, text] of [
+    [1061, /is 61 s ahead of/],
+    [400, /is 600 s behind/],
+  ] as const) {
+    const refused = at(seconds)
+    t.like(refused, { left: { code: 'ClockOff' } })
+    t.regex(E.isLeft(refused) ? refused.left.message : '', text)
+  }
+})
+
+test('a title names its part', (t) => {
+  t.like(partTitled('hsm-node-eu-west-1b'), { name: 'hsm-node', zone: 'eu-west-1b' })
+  t.like(partTitled('client-proxy-12'), { name: 'client-proxy' })
+  t.is(partTitled('controller-2'), undefined)
+})
+
+test('a host that joins takes no file outside the folders of its service', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-join-'))
+  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const { take } = fileReceiver(join(folder, 'data'), controller)
+  await take({ path: 'controller', mode: 0o700 })
+  for (const path of ['controller/../../file', join(folder, 'file'), 'controllers', 'keys']) {
+    await t.throwsAsync(take({ path, mode: 0o600, bytes: toBase64(Uint8Array.of(1)) }), { message: /no file of this/ })
+  }
+  t.false(existsSync(join(folder, 'file')))
+})
