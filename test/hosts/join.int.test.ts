@@ -85,6 +85,11 @@ test('a zone moves to another host with its keys, a proxy joins beside it, and b
   )
   await agreement(product, 3)
   await refused(t, zone, 'ServiceUnknown', 'join')
+
+  await refused(t, product, 'KeptElsewhere', 'save', product.file('state'))
+  await succeeds(t, proxy, 'down')
+  await succeeds(t, product, 'forget', 'proxy-2')
+  t.regex((await product.hsmlab('status')).text, /client-proxy-2 was forgotten/)
   await succeeds(t, product, 'replay', '--verify')
 })
 

@@ -123,7 +123,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
       ...status,
       ...(facts.strict === true && { strict: true }),
       faults: chaos.active(),
-      ...(parts.hosts && { services: parts.hosts.services() }),
+      ...(parts.hosts && { services: parts.hosts.services(), forgottenProxies: parts.hosts.forgotten() }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
       ...(lost.length > 0 && { auditLost: lost }),
       ...(repairs.length > 0 && { auditRepairs: repairs }),

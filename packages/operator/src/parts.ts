@@ -165,7 +165,7 @@ export type HistoryReader = <Name extends keyof HistoryMethods>(
 ) => Answer<ResultOf<HistoryMethods[Name]>>
 
 /** Where the services run, if each is a process. */
-export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus> }> &
+export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus>; forgotten: () => ReadonlyArray<string> }> &
   Readonly<{
     [Name in keyof HostMethods]: (params: ParamsOf<HostMethods[Name]>) => Answer<ResultOf<HostMethods[Name]>>
   }>

@@ -14,7 +14,14 @@ const NONE = E.right({ streams: [] })
 const AWAY = { left: { code: 'ServiceAway' } }
 
 const house = async (t: ExecutionContext) => {
-  const roster = { ...createCa('operator', Date.now() * 1000), port: 0, joined: [], invitations: [], proxies: 1 }
+  const roster = {
+    ...createCa('operator', Date.now() * 1000),
+    port: 0,
+    joined: [],
+    invitations: [],
+    forgotten: [],
+    proxies: 1,
+  }
   const secrets: string[] = []
   const opened = await openHub({ host: '127.0.0.1', port: 0 }, roster, async ({ hello }) => {
     secrets.push(hello.secret)

@@ -48,10 +48,19 @@ export const isState = (name: string): boolean =>
 /** Whether `scripts/make-nats-credentials` prepared the folder for containers. */
 export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))
 
+/** The command that starts what has this data folder. */
+export const startCommand = (dataDirectory: string): string => {
+  const has = (name: string): boolean => existsSync(join(dataDirectory, name))
+  if (has('services/joined.json')) return 'hsmlab join'
+  return isOfContainers(dataDirectory) || !has('keys') ? 'docker compose up' : 'hsmlab up'
+}
+
 /** Whether the product or its containers were ever started with this folder. */
 export const isDataFolder = (dataDirectory: string): boolean =>
   isOfContainers(dataDirectory) ||
-  ['keys/controller.json', 'hsmlab.log', 'ready-made'].some((name) => existsSync(join(dataDirectory, name)))
+  ['keys/controller.json', 'hsmlab.log', 'ready-made', 'services/controller', 'services/region'].some((name) =>
+    existsSync(join(dataDirectory, name)),
+  )
 
 /** Removes the files whose names match `ours`. Resolves to true when the folder is then empty. */
 const clearShared = async (folder: string, ours: RegExp): Promise<boolean> => {

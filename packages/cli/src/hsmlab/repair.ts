@@ -2,11 +2,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemComplaint } from '@hsmlab/adapter-node/local'
 import { type Repaired, repairLogs, type RepairReport } from '@hsmlab/product'
 import { repairLossText } from './audit/loss-text.ts'
-import { isOfContainers } from './data-contents.ts'
+import { startCommand } from './data-contents.ts'
 import { type Outcome, told } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
-export type RepairOptions = ChangeOptions & Readonly<{ log: string | undefined; isReset: boolean }>
+export type RepairOptions = ChangeOptions &
+  Readonly<{ log: string | undefined; isReset: boolean; regionDirectory?: string | undefined }>
 
 const LOST_CHANGES =
   'A lost record is a change that is undone: look at policies, disabled keys and deletions afterwards.'
@@ -32,7 +33,7 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
       `${report.why} Its service starts from a snapshot with all its data, so the log was left as it is.\n  To give up the damaged records: hsmlab repair ${report.log}`,
   )
   const sound = log === undefined ? 'No log is damaged.' : `The log of ${log} is not damaged.`
-  const next = `Start again with: ${isOfContainers(dataDirectory) ? 'docker compose up' : 'hsmlab up'}`
+  const next = `Start again with: ${startCommand(dataDirectory)}`
   return [...(done.length + others.length === 0 ? [sound] : []), ...done, ...others, next].join('\n')
 }
 

@@ -98,6 +98,9 @@ const statusText = (product: ProductAddress, status: ProductStatus, nowMillis: n
     first,
     ...(clusters.length === 0 && !isControllerStopped(status) ? [none] : clusters),
     ...servicesText(status, colour),
+    ...(status.forgottenProxies ?? []).map((title) =>
+      colour.bad(`${title} was forgotten: its counts of key uses are lost.`),
+    ),
     ...alone,
     ...lost,
     ...onPurpose,

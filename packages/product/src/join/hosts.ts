@@ -176,7 +176,10 @@ export const openHosts = (house: HostsPart): Hosts & Readonly<{ admit: (caller: 
       return refuse('StillRunning', `${title} runs on ${link?.address}. Stop it there: hsmlab down`)
     const emptied = part.zone === undefined ? E.right(undefined) : await emptyHomes(instance.paths, links(), part.zone)
     if (E.isLeft(emptied)) return emptied
-    const kept = await keep(({ joined }) => ({ joined: joined.filter((each) => each.title !== title) }))
+    const kept = await keep(({ joined, forgotten }) => ({
+      joined: joined.filter((each) => each.title !== title),
+      forgotten: part.zone === undefined ? [...forgotten, title] : forgotten,
+    }))
     if (E.isLeft(kept)) return kept
     link?.close()
     logger.log('warn', 'a service on another host was given up', { service: title })
@@ -195,6 +198,7 @@ export const openHosts = (house: HostsPart): Hosts & Readonly<{ admit: (caller: 
     },
     invite: (params) => inTurn(() => invite(params)),
     forget: (params) => inTurn(() => forget(params)),
+    forgotten: () => roster().forgotten,
     services: () =>
       members().map(({ title, isElsewhere }) => {
         const link = links().of(title)

@@ -29,6 +29,8 @@ const Roster = t.strict({
   port: t.number,
   joined: t.readonlyArray(Joined),
   invitations: t.readonlyArray(Invitation),
+  /** Titles of client proxies that were given up, with their counts of key uses. */
+  forgotten: t.readonlyArray(t.string),
   /** Client proxies so far. A number is never used again, because references to key uses have it. */
   proxies: t.number,
 })
@@ -41,7 +43,7 @@ export const readRoster = async (paths: InstancePaths): Promise<E.Either<Service
   const read = await readServiceKeys(pathOf(paths), Roster)
   if (E.isRight(read) || read.left._tag !== 'InstanceKeysMissing') return read
   const identity = createCa('hsmlab operator', systemClock.wallMicros())
-  return E.right({ ...identity, port: 0, joined: [], invitations: [], proxies: 1 })
+  return E.right({ ...identity, port: 0, joined: [], invitations: [], forgotten: [], proxies: 1 })
 }
 
 const writeIfChanged = async (path: string, text: string): Promise<void> => {

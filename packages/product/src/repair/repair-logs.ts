@@ -31,6 +31,8 @@ export type RepairReport = Omit<Repair, 'keptIn'> & Readonly<{ kept?: number; ke
 
 export type RepairOptions = Readonly<{
   dataDirectory: string
+  /** The data folder of the region, if that is another one. */
+  regionDirectory?: string | undefined
   /** The name of a log. Left out: all that keep their service from starting. */
   log: string | undefined
   /** Empties that log, damaged or not. */
@@ -150,7 +152,7 @@ const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: Repai
 export const repairLogs = async (options: RepairOptions): Answer<Repaired> => {
   const { dataDirectory, log: wanted, isReset } = options
   const engine = opensslEngine()
-  const stored = await storedLogs(dataDirectory, engine)
+  const stored = await storedLogs(dataDirectory, engine, options.regionDirectory)
   if (E.isLeft(stored)) return stored
   const { logs, rootKey } = stored.right
   const names = logs.map(({ identity }) => identity)

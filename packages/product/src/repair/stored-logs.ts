@@ -1,15 +1,24 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelLogStorage } from '@hsmlab/adapter-leveldb'
-import { type InstancePaths, instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { instancePaths, readFileIfAny, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { foldOf, logMacKey } from '@hsmlab/aws-kit'
 import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG, controllerFold } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
-import { fromBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, parseJson } from '@hsmlab/event-sourcing'
 import type { LogOwner, StateFold } from '@hsmlab/event-store'
-import { ClientProxyKeys, ControllerKeys, type LocalError, LogsKept, RegionKeys } from '@hsmlab/protocol/local'
+import { servicesElsewhere } from '@hsmlab/inspect'
+import {
+  ClientProxyKeys,
+  ControllerKeys,
+  type LocalError,
+  LogsKept,
+  RegionKeys,
+  ServiceCredentials,
+} from '@hsmlab/protocol/local'
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
+import { servicePaths } from '../link/credentials.ts'
 
 /** A log in the folder of a stopped product. */
 export type StoredLog = LogOwner &
@@ -24,46 +33,76 @@ export type StoredLog = LogOwner &
     vault?: string
   }>
 
+/** The keys of a service whose logs are in the data folder `root`: from a whole product's keys, or from its own credentials. */
+const keysIn = async (root: string, name: string): Promise<unknown> => {
+  const paths = instancePaths(root)
+  if (existsSync(paths.keys)) {
+    const isElsewhere = (await servicesElsewhere(root)).includes(name)
+    return isElsewhere ? undefined : parseJson(await readFileIfAny(paths.keyFile(name)))
+  }
+  const credentials = await readServiceKeys(servicePaths(root, { name }).credentials, ServiceCredentials)
+  return E.isRight(credentials) ? credentials.right.keys : undefined
+}
+
 const usesLogs = async (
-  paths: InstancePaths,
+  root: string,
   primitives: Pick<Primitives, 'hkdfSha256'>,
 ): Promise<ReadonlyArray<StoredLog>> => {
-  const keys = await readServiceKeys(paths.keyFile('client-proxy'), ClientProxyKeys)
-  const named = await readServiceKeys(paths.keyFile('client-proxy'), LogsKept)
-  const folder = paths.keyUses
-  if (E.isLeft(keys) || (E.isLeft(named) && !existsSync(folder))) return []
-  const macKey = usesMacKey(primitives, keys.right)
+  const keys = await keysIn(root, 'client-proxy')
+  const folder = instancePaths(root).keyUses
+  const isMade = LogsKept.is(keys) || existsSync(folder)
+  if (!ClientProxyKeys.is(keys) || !isMade) return []
+  const macKey = usesMacKey(primitives, keys)
   return [
     { ...levelLogStorage(folder), identity: KEY_USES_LOG, macKey, folder, fold: undefined, filesFolder: undefined },
   ]
 }
 
-/** The logs of the controller, of the Region and of key uses that this data folder has had, and the Region's root key. */
+const controllerLogs = async (root: string): Promise<ReadonlyArray<StoredLog>> => {
+  const [keys, paths] = [await keysIn(root, 'controller'), instancePaths(root)]
+  if (!ControllerKeys.is(keys)) return []
+  return [
+    {
+      ...levelLogStorage(paths.controller),
+      identity: CONTROLLER_LOG.name,
+      macKey: fromBase64(keys.logMacKey),
+      folder: paths.controller,
+      fold: controllerFold as StateFold<unknown, unknown>,
+      filesFolder: 'backups',
+      vault: paths.vault,
+    },
+  ]
+}
+
+const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>> => {
+  const { keys } = instancePaths(root)
+  if (existsSync(keys) && !(await servicesElsewhere(root)).includes('region')) {
+    const message = `The keys in ${keys} cannot be read. If an older hsmlab made the folder, start this one on it once.`
+    return E.left({ code: 'KeysUnreadable', message })
+  }
+  const cure =
+    "Repair the region's logs on its data folder. For the controller's log, name that folder with --region-data."
+  return E.left({
+    code: 'KeptElsewhere',
+    message: `${root} does not have the region's logs, which record repairs. ${cure}`,
+  })
+}
+
+/**
+ * The logs of the controller, of the Region and of key uses that a data folder has had, and the Region's root key.
+ * `regionDirectory`: the data folder of the region, which is another one if it has a host or a volume of its own.
+ */
 export const storedLogs = async (
   dataDirectory: string,
   primitives: Pick<Primitives, 'hkdfSha256'>,
+  regionDirectory = dataDirectory,
 ): Promise<E.Either<LocalError, Readonly<{ logs: ReadonlyArray<StoredLog>; rootKey: Uint8Array }>>> => {
-  const paths = instancePaths(dataDirectory)
-  const controllerKeys = await readServiceKeys(paths.controllerKeys, ControllerKeys)
-  const regionKeys = await readServiceKeys(paths.keyFile('region'), RegionKeys)
-  if (E.isLeft(controllerKeys) || E.isLeft(regionKeys)) {
-    const message = `The keys in ${paths.keys} cannot be read. If an older hsmlab made the folder, start this one on it once.`
-    return E.left({ code: 'KeysUnreadable', message })
-  }
-  const rootKey = fromBase64(regionKeys.right.rootKey)
-  const named = await readServiceKeys(paths.keyFile('region'), LogsKept)
-  const made = REGION_LOGS.filter(
-    (name) => existsSync(paths.regionLog(name)) || (E.isRight(named) && named.right.logs.includes(name)),
-  )
-  const controller: StoredLog = {
-    ...levelLogStorage(paths.controller),
-    identity: CONTROLLER_LOG.name,
-    macKey: fromBase64(controllerKeys.right.logMacKey),
-    folder: paths.controller,
-    fold: controllerFold as StateFold<unknown, unknown>,
-    filesFolder: 'backups',
-    vault: paths.vault,
-  }
+  const paths = instancePaths(regionDirectory)
+  const keys = await keysIn(regionDirectory, 'region')
+  const named = LogsKept.is(keys) ? keys.logs : []
+  if (!RegionKeys.is(keys)) return withoutRegion(regionDirectory)
+  const rootKey = fromBase64(keys.rootKey)
+  const made = REGION_LOGS.filter((name) => existsSync(paths.regionLog(name)) || named.includes(name))
   const ofRegion = made.map((identity): StoredLog => {
     const [service, folder] = [serviceNamed(identity), paths.regionLog(identity)]
     const macKey = logMacKey(primitives, rootKey, identity)
@@ -76,5 +115,8 @@ export const storedLogs = async (
       filesFolder: service?.filesFolder,
     }
   })
-  return E.right({ logs: [controller, ...ofRegion, ...(await usesLogs(paths, primitives))], rootKey })
+  return E.right({
+    logs: [...(await controllerLogs(dataDirectory)), ...ofRegion, ...(await usesLogs(dataDirectory, primitives))],
+    rootKey,
+  })
 }

@@ -102,6 +102,8 @@ export const ProductStatus = t.intersection([
     controllerAway: t.boolean,
     /** The services, where each is a process of its own. */
     services: t.readonlyArray(ServiceStatus),
+    /** Client proxies on other hosts that were given up. Their counts of key uses are lost. */
+    forgottenProxies: t.readonlyArray(t.string),
     /** The id of the fault that has ended last. `chaosList` has it. */
     lastEndedFault: t.string,
     /** The programs of the client proxy. */

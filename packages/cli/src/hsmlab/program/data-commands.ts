@@ -40,14 +40,31 @@ export const addDataCommands = (program: Command, context: Context): void => {
   commandUnder(program, 'repair', 'Keep the sound records of a damaged log, or reset one service')
     .argument('[SERVICE]', 'the log that "hsmlab status" names, such as s3 [all that keep a service from starting]')
     .option('--reset', 'empty this service instead; the others keep their data')
+    .option('--region-data <DIR>', "the region's data folder, if it has its own: it records the controller's repair")
     .option('--yes', 'do not ask for confirmation')
     .option('--stop', 'stop hsmlab first')
     .addHelpText('after', REPAIR_HELP)
-    .action(async (log: string | undefined, options: Common & Readonly<{ reset?: true; yes?: true; stop?: true }>) => {
-      const { reset: isReset = false, yes = false, stop = false } = options
-      const { repair } = await import('../repair.ts')
-      tell(await repair({ dataDirectory: data(options), log, isReset, yes, stop, ask: io.ask }), options)
-    })
+    .action(
+      async (
+        log: string | undefined,
+        options: Common & Readonly<{ reset?: true; yes?: true; stop?: true; regionData?: string }>,
+      ) => {
+        const { reset: isReset = false, yes = false, stop = false } = options
+        const { repair } = await import('../repair.ts')
+        tell(
+          await repair({
+            dataDirectory: data(options),
+            regionDirectory: options.regionData,
+            log,
+            isReset,
+            yes,
+            stop,
+            ask: io.ask,
+          }),
+          options,
+        )
+      },
+    )
 
   commandUnder(program, 'reset', 'Start over: remove all clusters, users, keys, backups and logs')
     .option('--yes', 'do not ask for confirmation')

@@ -8,6 +8,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
 import { connectControl, instancePaths, isSystemError, systemComplaint, systemReason } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
+import { servicesElsewhere } from '@hsmlab/inspect'
 import { packageVersion } from '../../shared/version.ts'
 import { isState } from '../data-contents.ts'
 import { type Outcome, told } from '../outcome.ts'
@@ -116,6 +117,14 @@ export const save = async (options: SaveOptions): Promise<Outcome> => {
     return refuse(
       'NoDataFolder',
       `${dataDirectory} has no data of hsmlab that you may read. Choose the data folder with --data.`,
+    )
+  }
+  const elsewhere = await servicesElsewhere(dataDirectory)
+  if (elsewhere.length > 0) {
+    const cure = 'To back it up, stop all services, and copy the data folder or volume of each.'
+    return refuse(
+      'KeptElsewhere',
+      `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${cure}`,
     )
   }
   if (isState(relative(dataDirectory, file).split('/')[0] ?? '')) {
