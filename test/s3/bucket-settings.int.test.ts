@@ -54,6 +54,31 @@ test('boto3 finds and changes the settings of a bucket, and its policy decides w
   })
 })
 
+test('S3 Control has the tags of a bucket, at a host name that begins with the account', async (t) => {
+  const python = requireTool(t, 'botocore')
+  if (python === undefined) return
+  const { stdout, stderr } = await run(python, [
+    join(root, 'test/s3/control-tags.py'),
+    (await product()).ready.endpoint,
+  ])
+  t.is(stderr, '')
+  t.deepEqual(JSON.parse(stdout.toString()), {
+    created: [{ Key: 'a', Value: '1' }],
+    changed: [
+      { Key: 'a', Value: '2' },
+      { Key: 'b', Value: '' },
+    ],
+    'wrong tags': ['InvalidTag', 'InvalidTag', 'InvalidTag', 'InvalidTag'],
+    none: [[], ['NoSuchTagSet', 404]],
+    refused: [
+      ['NoSuchResource', 404],
+      ['AccessDenied', 403],
+      ['NotImplemented', 501],
+    ],
+    object: 'an object',
+  })
+})
+
 test('objects expire by the clock of the Region', async (t) => {
   const { ready, asked } = await product()
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }

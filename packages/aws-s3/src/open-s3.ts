@@ -5,6 +5,8 @@ import { removeUnfinished } from '@hsmlab/event-store'
 import type { HasByteFiles, HasChecksums } from '@hsmlab/ports'
 import { type GivenBucket, makeGivenBucket } from './buckets/make-given-bucket.ts'
 import { objectFiles } from './bytes/object-files.ts'
+import { controlService } from './control/control-service.ts'
+import { MODEL as CONTROL_MODEL } from './control/model.ts'
 import { dataKeys } from './encryption/data-keys.ts'
 import { lifecycleTasks } from './lifecycle/lifecycle-work.ts'
 import { MODEL } from './model.ts'
@@ -21,7 +23,7 @@ export type RunningS3 = RunningService &
     makeBucket: (bucket: GivenBucket) => Promise<Outcome<void>>
   }>
 
-export const models: ReadonlyArray<ServiceModel> = [MODEL]
+export const models: ReadonlyArray<ServiceModel> = [MODEL, CONTROL_MODEL]
 
 export const open = async (env: S3Env, log: S3['log']): Opening<RunningS3> => {
   const { rootKey, now, callService, strict = false } = env
@@ -36,7 +38,7 @@ export const open = async (env: S3Env, log: S3['log']): Opening<RunningS3> => {
     now,
   }
   return E.right({
-    services: [s3Service(s3)],
+    services: [s3Service(s3), controlService(s3)],
     due: lifecycleTasks(s3),
     makeBucket: (bucket) => makeGivenBucket(s3, bucket),
     removeUnnamed: () => {

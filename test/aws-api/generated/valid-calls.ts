@@ -37,6 +37,7 @@ export const VALID_CALLS: ReadonlyArray<readonly [service: string, operation: st
   ['KMS', 'Encrypt', { KeyId: '$keyid', Plaintext: 'AA==', EncryptionContext: { one: 'two' } }],
   ['KMS', 'Decrypt', { CiphertextBlob: '$ciphertextblob', EncryptionContext: { one: 'two' } }],
   ['S3', 'CreateBucket', { ...BUCKET, ObjectLockEnabledForBucket: true }],
+  ['S3 Control', 'ListTagsForResource', { AccountId: '000000000000', ResourceArn: `arn:aws:s3:::${BUCKET.Bucket}` }],
   ['S3', 'PutObject', { ...OBJECT, Body: 'one', ServerSideEncryption: 'aws:kms', SSEKMSKeyId: '$keyid' }],
   [
     'S3',

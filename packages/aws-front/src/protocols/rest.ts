@@ -157,22 +157,23 @@ const S3_CODES: Readonly<Record<string, readonly [code: string, status: number]>
   ValidationException: ['InvalidArgument', 400],
 }
 
-/** "AWS REST XML protocol" (Smithy specification), with the errors of S3, which have no envelope. */
+/** "AWS REST XML protocol" (Smithy specification). The errors of S3 have no envelope; those of S3 Control have one. */
 export const restXmlProtocol: Protocol = restProtocol({
   contentType: XML_TYPE,
   parse: readXml,
   print: (model, name, shape, value) => xmlDocument(name, writeXmlStructure(model, shape, value), model.xmlNamespace),
   nameOf: (name) => name,
-  refuse: (_, requestId, { code, message, members, headers }) => ({
-    headers: { 'content-type': XML_TYPE, 'x-amz-request-id': requestId, ...headers },
-    body: xmlError('Error', {
-      Code: code,
-      Message: message,
-      ...(members as Readonly<Record<string, Xml>> | undefined),
-      RequestId: requestId,
-      HostId: hostIdOf(requestId),
-    }),
-  }),
+  refuse: ({ serviceId }, requestId, { code, message, members, headers }) => {
+    const error = { Code: code, Message: message, ...(members as Readonly<Record<string, Xml>> | undefined) }
+    const ids = { RequestId: requestId, HostId: hostIdOf(requestId) }
+    return {
+      headers: { 'content-type': XML_TYPE, 'x-amz-request-id': requestId, ...headers },
+      body:
+        serviceId === 'S3'
+          ? xmlError('Error', { ...error, ...ids })
+          : xmlError('ErrorResponse', { Error: error, ...ids }),
+    }
+  },
   named: (error) => {
     const [code, status] = S3_CODES[error.code] ?? []
     return code === undefined ? error : { ...error, code, status }
