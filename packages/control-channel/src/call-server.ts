@@ -69,8 +69,8 @@ export const serveCalls = (
   /** A channel that never showed itself goes first. A caller goes with its last channel. */
   const makeRoom = (): void => {
     if (channels.size < CHANNELS_MAX) return
-    const [[first = ''] = []] = [...channels].filter(([, { isProven }]) => !isProven).concat([...channels])
-    channels.delete(first)
+    const [first] = [...channels].filter(([, { isProven }]) => !isProven).concat([...channels])
+    if (first !== undefined) channels.delete(first[0])
     for (const [id, caller] of callers) {
       if ([...channels.values()].some((each) => each.caller === caller)) continue
       settle(caller, Infinity)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { NODE, type Program, spawn } from '@hsmlab/ports/programs'
+import { NODE, ownProgram, type Program, spawn } from '@hsmlab/ports/programs'
 import { historyReader } from '../src/operator/history-reader.ts'
 
 const failureOf = async (program: Program, script: string): Promise<string> => {
@@ -12,5 +12,5 @@ const failureOf = async (program: Program, script: string): Promise<string> => {
 test('a reader of the history that crashes, or cannot start, is reported with the cause', async (t) => {
   t.regex(await failureOf(NODE, 'throw new RangeError("too deep")'), /ended with exit code 1: RangeError: too deep\./)
   t.regex(await failureOf(NODE, 'process.kill(process.pid, "SIGKILL")'), /SIGKILL, perhaps for lack of memory/)
-  t.regex(await failureOf(`${NODE}-missing` as Program, ''), /cannot start: \S+-missing: there is no such file/)
+  t.regex(await failureOf(ownProgram(`${NODE}-missing`), ''), /cannot start: \S+-missing: there is no such file/)
 })

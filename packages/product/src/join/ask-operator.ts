@@ -1,14 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { describeStartFailure as describeBusFailure } from '@hsmlab/adapter-nats'
+import { checkNats, describeStartFailure as describeBusFailure } from '@hsmlab/adapter-nats'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemReason } from '@hsmlab/adapter-node/local'
 import type { Answer } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import { LogsKept, type NatsAccess, type ServiceCredentials } from '@hsmlab/protocol/local'
+import { rightsOf } from '../bus-rights.ts'
 import { readCredentials, writeCredentials } from '../link/credentials.ts'
 import { greetOperator, NO_ANSWER } from '../link/greet-operator.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { hashOf } from '../link/roster.ts'
+import type { Part } from '../part/part.ts'
 import { openBus } from '../part/start-part.ts'
 import { isFree, type JoinedFolder, writeJoined } from './joined-folder.ts'
 import { partTitled } from './members.ts'
@@ -48,6 +50,15 @@ const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): Ans
   }
 }
 
+/** Tries what the service will do on NATS, before anything moves. */
+const whyNoNats = async (part: Part, nats: NatsAccess, logger: Logger): Promise<string | undefined> => {
+  const checked = await checkNats(nats, [rightsOf(part)])
+  const bus = E.isLeft(checked) ? checked : await openBus(part, nats, [], logger)
+  if (E.isLeft(bus)) return describeBusFailure(bus.left)
+  await bus.right.close()
+  return undefined
+}
+
 const facts = ({ version }: JoiningHost) => ({ version, nowMicros: systemClock.wallMicros() })
 
 /** Uses a token: the folder gets credentials, and the files of a service that moves here. */
@@ -62,9 +73,8 @@ export const redeem = async (host: JoiningHost, { operator, secret }: Token): An
     if (part === undefined) return refuse('ServiceUnknown', `This hsmlab has no service ${credentials.title}.`)
     const free = await isFree(root, part)
     if (E.isLeft(free)) return free
-    const bus = await openBus(part, credentials.nats, [], logger)
-    if (E.isLeft(bus)) return refuse('NatsUnusable', `${describeBusFailure(bus.left)} The token is not used up.`)
-    await bus.right.close()
+    const unusable = await whyNoNats(part, credentials.nats, logger)
+    if (unusable !== undefined) return refuse('NatsUnusable', `${unusable} The token is not used up.`)
     const draft = { title: credentials.title, invitation: hashOf(secret), isConfirmed: false, part }
     folder = draft
     files = fileReceiver(root, part)
