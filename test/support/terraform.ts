@@ -17,10 +17,19 @@ const offline = async ({ data }: Product, providers: string): Promise<Readonly<R
   }
 }
 
-/** A product with Terraform's surroundings; undefined where Terraform is missing. */
-export const withTerraform = async (t: ExecutionContext, ...words: ReadonlyArray<string>) => {
-  const [terraform, providers] = [optionalTool(t, 'terraform'), optionalTool(t, "terraform's AWS provider")]
+const PROVIDERS = { 5: "terraform's AWS provider", 6: "terraform's AWS provider 6" } as const
+
+/** A product with the surroundings of Terraform and a major version of its AWS provider; undefined where they are missing. */
+export const withProvider = async (
+  t: ExecutionContext,
+  version: keyof typeof PROVIDERS,
+  ...words: ReadonlyArray<string>
+) => {
+  const [terraform, providers] = [optionalTool(t, 'terraform'), optionalTool(t, PROVIDERS[version])]
   if (terraform === undefined || providers === undefined) return undefined
   const product = await startProduct(t, ...words)
   return { terraform, product, surroundings: await offline(product, providers) }
 }
+
+/** The same with version 5, which `.ci/run` has. */
+export const withTerraform = (t: ExecutionContext, ...words: ReadonlyArray<string>) => withProvider(t, 5, ...words)

@@ -197,6 +197,7 @@ const finders = {
   'pytest with PyKCS11': findPytest,
   python3: () => onPath('python3'),
   p11tool: () => onPath('p11tool'),
+  rclone: inApplications('rclone'),
   restic: inApplications('restic'),
   /** Network namespaces are made by root. */
   root: () => (process.getuid?.() === 0 ? '/' : undefined),
@@ -217,6 +218,7 @@ const finders = {
   /** The library of Tomcat 9 that starts it. The others lie beside it. */
   tomcat: () => ['/usr/share/java/tomcat9-catalina.jar'].find((file) => existsSync(file)),
   "terraform's AWS provider": findAwsProvider,
+  "terraform's AWS provider 6": inTools('provider-6/plugins'),
   vault: inApplications('vault'),
   vitest: inRunners('vitest/vitest.mjs'),
   /** The folder of a Debian 13 root, for `inTrixie`. */

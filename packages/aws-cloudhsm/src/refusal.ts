@@ -12,7 +12,7 @@ const INTERNAL =
 
 const known = (subnets: ReadonlyArray<Subnet>): string =>
   subnets.length === 0
-    ? 'There are no subnets in this Region. Start hsmlab with --region to have HSMs there.'
+    ? 'There are no subnets in this Region. Make one with: aws ec2 create-subnet'
     : `Subnets of this Region: ${subnets.map((s) => `${s.subnetId} (${s.availabilityZone})`).join(', ')}.`
 
 const named = ({ by, value }: HsmReference): string => {
@@ -37,6 +37,16 @@ export const describeRefusal = (refusal: ControllerRefusal): AwsError => {
     case 'IdTaken':
     case 'LaneTaken':
       return awsError('CloudHsmInternalFailureException', 'The service could not draw an unused identifier. Try again.')
+
+    case 'ZoneWithoutHsmNode': {
+      const { availabilityZone: zone, why } = refusal
+      if (why !== undefined)
+        return awsError('CloudHsmInternalFailureException', `The HSM node of ${zone} did not start. ${why}`)
+      const option = `hsmlab up --nats URL --region ${zone.slice(0, -1)}`
+      return invalid(
+        `No HSM node runs in ${zone}. Where services are processes, name the Region at the start: ${option}. Docker compose has only us-east-1a, b and c. A plain hsmlab up has all zones.`,
+      )
+    }
 
     case 'BackupNotFound':
       return awsError('CloudHsmResourceNotFoundException', `Backup ${refusal.backupId} was not found.`)

@@ -1,3 +1,4 @@
+import type { Either } from 'fp-ts/lib/Either.js'
 import type { Ed25519KeyPair, X25519KeyPair } from '@hsmlab/crypto'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { DEFAULT_LIMITS, type Limits } from '@hsmlab/domain/cluster'
@@ -135,8 +136,10 @@ export type ControllerPart = Readonly<{
   signingKey: Ed25519KeyPair
   /** Key of the control channels. Hsm-nodes accept no other. */
   controllerKey: X25519KeyPair
-  /** Raw X25519 public key of each zone's hsm-node; no other is accepted. A zone without an hsm-node has no subnet. */
+  /** Raw X25519 public key of each zone's hsm-node; no other is accepted. */
   hsmNodes: ReadonlyMap<AvailabilityZone, Uint8Array>
+  /** Starts the hsm-node of a further zone, and gives its key. Left: why it did not start. Left out: there are no others. */
+  startHsmNode?: ((zone: AvailabilityZone) => Promise<Either<string, Uint8Array>>) | undefined
   /** 32 bytes. Authenticates the controller's log. */
   logMacKey: Uint8Array
   /** True only when the product instance is created. */

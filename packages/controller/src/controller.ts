@@ -86,8 +86,8 @@ export interface Controller extends BackupRequests {
   /** Clusters of a Region as DescribeClusters lists them, oldest first. Deleted ones are included for a while. */
   readonly clusters: (accountRegion: AccountRegion) => ReadonlyArray<Cluster>
   readonly showsTransitions: boolean
-  /** Regions that can have HSMs. */
-  readonly regions: ReadonlyArray<string>
+  /** Regions that have hsm-nodes now. */
+  readonly regions: () => ReadonlyArray<string>
   /** The default VPC of a Region. */
   readonly vpc: (accountRegion: AccountRegion) => Vpc
   /** All networks that the log knows, with the default VPC of this Region. */

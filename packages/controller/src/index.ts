@@ -1,4 +1,5 @@
 export {
+  type ControllerPart,
   type ControllerSettings,
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,

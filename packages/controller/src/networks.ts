@@ -7,6 +7,7 @@ import {
   type DefaultVpc,
   defaultVpc,
   isSharedWith,
+  listedZonesOf,
   type Networks,
   networksWith,
   type NetworkRequest,
@@ -20,8 +21,9 @@ import {
 } from '@hsmlab/domain/cluster'
 import type { ReachableHsm } from '@hsmlab/reachability'
 import type { Controller } from './controller.ts'
-import type { ControllerPart, SharedThroughRam } from './controller-env.ts'
+import type { SharedThroughRam } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
+import type { HsmNodes } from './hsm-nodes.ts'
 
 type Face = Pick<Controller, 'regions' | 'vpc' | 'networks' | 'changeNetwork'>
 
@@ -44,15 +46,11 @@ const subnetOf = ({ subnetId, availabilityZone, cidr }: OwnedSubnet): Subnet => 
 const accountRegionsIn = (accountRegion: AccountRegion, request: NetworkRequest): ReadonlyArray<AccountRegion> =>
   request.type === 'CreateVpcPeeringConnection' ? [accountRegion, request.peer] : [accountRegion]
 
-export const controllerNetworks = (
-  { hsmNodes }: Pick<ControllerPart, 'hsmNodes'>,
-  log: ControllerLog,
-): ControllerNetworks => {
-  const zones = [...hsmNodes.keys()].sort()
+export const controllerNetworks = (hsmNodes: Pick<HsmNodes, 'zones'>, log: ControllerLog): ControllerNetworks => {
   const defaultOf = ({ account, region }: AccountRegion): DefaultVpc => ({
     account,
     region,
-    ...defaultVpc({ account, region }, zones),
+    ...defaultVpc({ account, region }, listedZonesOf(region)),
   })
   const networksOf = (plane: ControlPlane, accountRegion: AccountRegion): Networks =>
     networksWith(plane, [defaultOf(accountRegion)])
@@ -73,8 +71,8 @@ export const controllerNetworks = (
       return E.right({ vpcId, subnets: usable.filter((subnet) => subnet.vpcId === vpcId).map(subnetOf) })
     },
     face: {
-      regions: [...new Set(zones.map((zone) => zone.slice(0, -1)))],
-      vpc: (accountRegion) => defaultVpc(accountRegion, zones),
+      regions: () => [...new Set(hsmNodes.zones().map((zone) => zone.slice(0, -1)))].sort(),
+      vpc: (accountRegion) => defaultVpc(accountRegion, listedZonesOf(accountRegion.region)),
       networks: (accountRegion) => networksOf(log.durable().plane, accountRegion),
       changeNetwork: (accountRegion, request) => async () => {
         const { account, region } = accountRegion

@@ -35,10 +35,15 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
   const sight = seen.of
 
   const planNow = () => plan(log.durable().plane, { sight, settings, nowMicros: log.now() })
-  const hsmNodes = connectHsmNodes(env, part, (zone, { hsmId, what }) => {
-    logger.log('info', 'notification from an hsm-node', { hsmId, what })
-    watch.look(zone)
-  })
+  const hsmNodes = connectHsmNodes(
+    env,
+    part,
+    (zone, { hsmId, what }) => {
+      logger.log('info', 'notification from an hsm-node', { hsmId, what })
+      watch.look(zone)
+    },
+    (zone) => watch.look(zone),
+  )
   const execute = stepExecutor({ env, part, log, hsmNodes, vault, sightings: seen })
   const runner = stepRunner(clock, settings.retryMillis, execute, planNow)
   const changed = (): void => {
@@ -61,7 +66,7 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
     }
   }
 
-  const networks = controllerNetworks(part, log)
+  const networks = controllerNetworks(hsmNodes, log)
   const ends = [
     log.onDurable(changed),
     log.onStopped(() => {
@@ -85,9 +90,9 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
   }
 
   const requestsTo = (to: ControllerLog) => ({
-    ...controllerRequests(env, to, vault, networks, seen),
+    ...controllerRequests(env, to, vault, networks, seen, hsmNodes),
     ...backupRequests(env, part, to, networks.sharedThroughRam),
-    ...controllerNetworks(part, to).face,
+    ...controllerNetworks(hsmNodes, to).face,
   })
 
   const controller: Controller = {

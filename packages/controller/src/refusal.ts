@@ -10,5 +10,7 @@ export type ControllerRefusal =
   | ClusterRejection
   | CertificateRejection
   | ControllerUnavailable
+  /** No HSM can stand in this zone. `why`: its hsm-node did not start; left out: none can be started. */
+  | Tagged<'ZoneWithoutHsmNode', { availabilityZone: string; why?: string }>
   /** The bytes in the vault do not match the digest on the log. */
   | Tagged<'BackupDamaged', { backupId: BackupId }>

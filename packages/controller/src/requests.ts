@@ -21,6 +21,7 @@ import type { StoredBackup } from './backups.ts'
 import type { Controller } from './controller.ts'
 import type { ControllerEnv } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
+import type { HsmNodes } from './hsm-nodes.ts'
 import type { ControllerNetworks } from './networks.ts'
 import { drawClusterId, drawEniId, drawHsmId, drawLane, drawSecurityGroup } from './draw-ids.ts'
 import type { ControllerRefusal, ControllerUnavailable } from './refusal.ts'
@@ -61,6 +62,7 @@ export const controllerRequests = (
   vault: Vault,
   { vpcOf, sharedThroughRam }: Pick<ControllerNetworks, 'vpcOf' | 'sharedThroughRam'>,
   { of: sight }: Pick<Sightings, 'of'>,
+  hsmNodes: Pick<HsmNodes, 'canHave' | 'have'>,
 ): Requests => {
   /**
    * Refuses a command whose backup cannot be read from the vault. A command that the log refuses anyway passes, so that
@@ -109,6 +111,11 @@ export const controllerRequests = (
     createCluster: (accountRegion, request) => async () => {
       const vpc = vpcOf(accountRegion, request.subnetIds)
       if (E.isLeft(vpc)) return vpc
+      const zones = vpc.right.subnets.filter(({ subnetId }) => request.subnetIds.includes(subnetId))
+      const [first] = zones
+      if (first !== undefined && !zones.some(({ availabilityZone }) => hsmNodes.canHave(availabilityZone))) {
+        return E.left({ _tag: 'ZoneWithoutHsmNode', availabilityZone: first.availabilityZone })
+      }
       let clusterId: ClusterId | undefined
       const source = sourceOf(accountRegion, request.source)
       const draw = (): ClusterCommand => ({
@@ -149,8 +156,13 @@ export const controllerRequests = (
           availabilityZone,
           ipAddress,
         })
-        const proven = await proveBackup(draw(), () => beginningOf(clusterId))
+        const command = draw()
+        const proven = await proveBackup(command, () => beginningOf(clusterId))
         if (E.isLeft(proven)) return proven
+        const probed = log.probe(command)
+        if (E.isLeft(probed) && !isDrawnBefore(probed.left)) return probed
+        const ready = await hsmNodes.have(availabilityZone)
+        if (E.isLeft(ready)) return ready
         const submitted = await submitDrawn(draw)
         invariant(hsmId !== undefined, 'an id was drawn')
         return E.isLeft(submitted) ? submitted : E.right({ cluster: clusterIn(submitted.right, clusterId), hsmId })

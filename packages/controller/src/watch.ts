@@ -109,7 +109,7 @@ export const watchHsmNodes = (
     })
   }
 
-  for (const zone of hsmNodes.zones) look(zone)
+  for (const zone of hsmNodes.zones()) look(zone)
   return {
     look,
     stop: () => {

@@ -19,6 +19,7 @@ import type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  EndpointCa,
   FileVerifier,
   HistoryReader,
   Hosts,
@@ -59,6 +60,7 @@ export type OperatorParts = Readonly<{
   logOwners: ReadonlyArray<LogOwner>
   dueWork: ReadonlyArray<DueWorkHandle>
   awsCalls: AwsCallReader
+  endpointCa: EndpointCa
   history: HistoryReader
   sign: LocalHandlers<ControlMethods>['sign']
   macKeyOf: EveryLogPart['macKeyOf']
@@ -183,6 +185,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
     keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),
     findings: (params, { onGone }) => parts.history('findings', params, onGone),
+    endpointCa: parts.endpointCa,
     customerCa: ({ clusterId }) => controller.customerCa(clusterId),
     invite: async (params) => parts.hosts?.invite(params) ?? oneProcess,
     forget: async (params) => parts.hosts?.forget(params) ?? oneProcess,

@@ -26,6 +26,7 @@ export type {
   AwsCallReader,
   ControllerHandle,
   DueWorkHandle,
+  EndpointCa,
   FileVerifier,
   FixtureMaker,
   LogOwner,

@@ -170,6 +170,9 @@ export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus>; for
     [Name in keyof HostMethods]: (params: ParamsOf<HostMethods[Name]>) => Answer<ResultOf<HostMethods[Name]>>
   }>
 
+/** Gives the CA of the AWS endpoint's certificate, as PEM. */
+export type EndpointCa = () => Answer<Readonly<{ certificate: string }>>
+
 /** Reads the records of AWS calls. */
 export interface AwsCallReader {
   readonly awsCalls: (page: ParamsOf<AwsCallMethods['awsCalls']>) => Answer<ResultOf<AwsCallMethods['awsCalls']>>

@@ -4,7 +4,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { removeInstanceFile, takePidFile, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import type { ClusterClient } from '@hsmlab/client'
-import type { Logger, Tracer } from '@hsmlab/ports'
+import type { HsmNodeHandle } from '@hsmlab/operator'
+import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
 import { instanceFileOf } from './instance-file.ts'
@@ -15,7 +16,7 @@ import { readRoster } from './link/roster.ts'
 import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
 import { openParts } from './part/open-parts.ts'
-import type { PartOptions } from './part/open-part.ts'
+import type { OpenPart, PartOptions } from './part/open-part.ts'
 import { titleOf } from './part/part.ts'
 import { allShown } from './part/shown.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
@@ -37,7 +38,7 @@ export type EmbeddedOptions = Omit<PartOptions, 'ownKey' | 'isShared'> &
     /** Given: sees what PKCS#11 programs, `cloudhsm-cli` and AWS clients call, step by step. */
     tracer?: Tracer | undefined
     version: string
-    /** Further Regions in which HSMs can stand. One that was there once stays. */
+    /** Further Regions whose HSM nodes start at once. One that was there once stays. */
     regions?: ReadonlyArray<string> | undefined
   }>
 
@@ -82,6 +83,12 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const socket = instanceSockets(root, options)
   const ownKey = options.iam === undefined ? undefined : drawOwnKey(systemRandom)
   let isStarting = true
+  // The operator holds on to both lists. They grow when a further zone gets its HSM node.
+  const [hsmNodes, metrics]: [HsmNodeHandle[], MetricSource[]] = [[], []]
+  const show = (part: OpenPart): void => {
+    hsmNodes.push(...(part.shows.hsmNodes ?? []))
+    metrics.push(part.metrics)
+  }
   const open = await openParts(
     {
       instance,
@@ -92,14 +99,17 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
       faults: NO_FAULTS,
       socket,
       isStarting: () => isStarting,
+      onAdded: show,
     },
     closers,
   )
   if (E.isLeft(open)) return abandon(closers, open.left)
+  const all = [...open.right.values()]
+  for (const part of all) show(part)
   await keepInstance(instance)
 
   let endpoint = ''
-  for (const part of open.right.values()) {
+  for (const part of all) {
     const served = await part.serve?.()
     if (served === undefined) continue
     if (E.isLeft(served)) return abandon(closers, served.left)
@@ -112,8 +122,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const stopRequested = new Promise<void>((resolve) => {
     requestStop = resolve
   })
-  const all = [...open.right.values()]
-  const shown = allShown(all.map(({ shows }) => shows))
+  const shown = { ...allShown(all.map(({ shows }) => shows)), hsmNodes }
   const operator = await openOperatorServer({
     engine,
     logger: options.logger,
@@ -122,7 +131,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     services: [...open.right].flatMap(([{ place }, { setFaults }]) =>
       place === undefined ? [] : [{ name: place, setFaults: async (state) => setFaults(state) }],
     ),
-    metrics: all.map(({ metrics }) => metrics),
+    metrics,
     root,
     console: options.console,
     controlSocket: file.controlSocket,

@@ -1,10 +1,10 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
+import { listedZonesOf, zonesOf } from '@hsmlab/domain/cluster'
 
-/** Where the product has an hsm-node each. */
-export const DEFAULT_ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as ReadonlyArray<string> as AvailabilityZone[]
+/** Where the product always has an hsm-node each. */
+export const DEFAULT_ZONES = listedZonesOf('us-east-1')
 
-/** The usual zones, and three in each further Region. */
-export const zonesWith = (regions: ReadonlyArray<string> = []): ReadonlyArray<AvailabilityZone> => {
-  const further = regions.flatMap((region) => ['a', 'b', 'c'].map((letter) => `${region}${letter}` as AvailabilityZone))
-  return [...new Set([...DEFAULT_ZONES, ...further])]
-}
+/** The usual zones, and those of further Regions. */
+export const zonesWith = (regions: ReadonlyArray<string> = []): ReadonlyArray<AvailabilityZone> => [
+  ...new Set([...DEFAULT_ZONES, ...regions.flatMap(zonesOf)]),
+]

@@ -44,6 +44,6 @@ const vpcIn =
 /** Clusters and networks as the endpoint's pages and CloudWatch Logs need them. */
 export const controlPlaneView = (controller: Controller): ControlPlaneView => ({
   clusters: allClusters(controller.state().plane).map(clusterIn(controller)),
-  vpcs: controller.regions.map(vpcIn(controller)),
+  vpcs: controller.regions().map(vpcIn(controller)),
   problems: controller.problems(),
 })

@@ -35,7 +35,7 @@ export type Out<Of extends Name> = Operations[Of]['output']
 export type Row<Of extends Name> = Operation<In<Of>, Out<Of>>
 export type Rows<Of extends Name> = Readonly<{ [Each in Of]: Row<Each> }>
 
-/** EC2 as the controller has it: networks, and the zones of a Region. */
+/** EC2 as the controller has it: networks. */
 export type Network = Pick<Service, 'rows'>
 
 export const { change, decided, settled } = decisions<EbsState, EbsEvent>()

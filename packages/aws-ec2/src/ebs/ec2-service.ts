@@ -12,7 +12,7 @@ import { volumeRows } from './volumes/volume-rows.ts'
 /** The operations of EC2 on volumes, snapshots and instances. `network` is what the controller has of EC2. */
 export const volumeService = (ebs: Ebs, network: Service): Service => {
   const rows: Table<Operations> = {
-    ...volumeRows(ebs, network),
+    ...volumeRows(ebs),
     ...attachRows(ebs),
     ...snapshotRows(ebs),
     ...defaultRows(ebs),

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError } from '@hsmlab/aws-front'
-import { drawEc2Id, type NetworkRequest } from '@hsmlab/domain/cluster'
+import { drawEc2Id, type NetworkRequest, zonesOf } from '@hsmlab/domain/cluster'
 import { changed, returnTrue, seen } from './changed.ts'
 import { type Run, tagsIn } from './ec2-call.ts'
 import type { CreateSubnetRequest, CreateVpcRequest } from '../model.ts'
@@ -33,14 +33,14 @@ export const createVpc: Run<'CreateVpc'> = async (call, input) => {
 }
 
 export const createSubnet: Run<'CreateSubnet'> = async (call, input) => {
-  const { controller, accountRegion, random } = call
+  const { accountRegion, random } = call
   const fault = rangeFault(input)
   if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
   const { VpcId: vpcId, CidrBlock: cidr, AvailabilityZone: zone, AvailabilityZoneId: zoneId } = input
   if (cidr === undefined) {
     return E.left(awsError('MissingParameter', 'The request must contain the parameter CidrBlock'))
   }
-  const zones = controller.vpc(accountRegion).subnets.map(({ availabilityZone }) => availabilityZone)
+  const zones = zonesOf(accountRegion.region)
   const subnetId = drawEc2Id(random, 'subnet')
   const byId = zoneId === undefined ? undefined : (zones.find((one) => zoneIdOf(one) === zoneId) ?? zoneId)
   const request: NetworkRequest = {

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { DEFAULT_REGIONS, listedZonesOf, zonesOf } from '@hsmlab/domain/cluster'
 import type { Run } from './ec2-call.ts'
 import { chosen, type FilterValues } from './filters.ts'
 
@@ -9,9 +10,10 @@ const refused = (message: string): E.Either<AwsError, never> => E.left(awsError(
 
 type Region = Readonly<{ name: string; endpoint: string }>
 
-/** The Regions in which HSMs can stand. */
-export const describeRegions: Run<'DescribeRegions'> = async ({ controller }, input) => {
-  const all = controller.regions.map((name): Region => ({ name, endpoint: `ec2.${name}.amazonaws.com` }))
+/** The Regions that every account has, the caller's, and those with HSM nodes. */
+export const describeRegions: Run<'DescribeRegions'> = async ({ controller, accountRegion }, input) => {
+  const names = [...new Set([...DEFAULT_REGIONS, accountRegion.region, ...controller.regions()])].sort()
+  const all = names.map((name): Region => ({ name, endpoint: `ec2.${name}.amazonaws.com` }))
   const { RegionNames: named = [] } = input
   const unknown = named.filter((name) => !all.some((region) => region.name === name))
   if (unknown.length > 0) return refused(`Invalid region names: [${unknown.join(', ')}]`)
@@ -47,15 +49,15 @@ export const zoneIdOf = (zone: string): string => {
   return `${place}-az${letter.charCodeAt(0) - 96}`
 }
 
-/** A Region has the zones in which hsmlab has HSMs; another Region has none. */
+/** A zone that the Region does not list is shown when it is named. */
 export const describeAvailabilityZones: Run<'DescribeAvailabilityZones'> = async (
-  { controller, accountRegion },
+  { accountRegion: { region } },
   input,
 ) => {
-  const { region } = accountRegion
-  const all = controller.vpc(accountRegion).subnets.map(({ availabilityZone: zone }) => ({ zone, id: zoneIdOf(zone) }))
-  type Zone = (typeof all)[number]
   const { ZoneNames: names = [], ZoneIds: ids = [] } = input
+  const zones = names.length + ids.length > 0 ? zonesOf(region) : listedZonesOf(region)
+  const all = zones.map((zone) => ({ zone, id: zoneIdOf(zone) }))
+  type Zone = (typeof all)[number]
   const unknown =
     names.find((name) => !all.some(({ zone }) => zone === name)) ?? ids.find((id) => !all.some((one) => one.id === id))
   if (unknown !== undefined) return refused(`Invalid availability zone: [${unknown}]`)

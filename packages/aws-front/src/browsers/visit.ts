@@ -36,7 +36,7 @@ export const visitOf = (head: HttpHead): Visit | undefined => {
     'sec-fetch-site': site,
     'sec-fetch-dest': destination,
   } = head.headers
-  const own = `http://${host.toLowerCase()}`
+  const own = `${head.isTls === true ? 'https' : 'http'}://${host.toLowerCase()}`
   if (origin !== undefined) return { own, page: origin, isLink: false }
   if (site === 'none' || site === 'same-origin') return { own, page: own, isLink: false }
   const isLink =
@@ -45,6 +45,6 @@ export const visitOf = (head: HttpHead): Visit | undefined => {
 }
 
 /** IP addresses, and names that only this machine resolves (RFC 6761 §6.3). A stranger can give any other name our address. */
-const SAFE_HOST = /^http:\/\/(\d+(\.\d+){3}|\[[\da-f:.]+\]|([^:]+\.)?localhost\.?)(:\d+)?$/
+const SAFE_HOST = /^https?:\/\/(\d+(\.\d+){3}|\[[\da-f:.]+\]|([^:]+\.)?localhost\.?)(:\d+)?$/
 
 export const hasSafeHost = ({ own }: Visit): boolean => SAFE_HOST.test(own)

@@ -13,6 +13,7 @@ const FOLDERS: ReadonlySet<string> = new Set([
   'audit-log',
   'clusters',
   'controller',
+  'endpoint-ca',
   'hardware',
   'hsm',
   'jetstream',
@@ -39,7 +40,14 @@ const FILES =
   /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders of ours that a product can start without. NATS's feeds are filled again from the logs. */
-const NOT_STATE: ReadonlySet<string> = new Set(['jetstream', 'keys.draft', 'log', RESTORE_DRAFT, 'services'])
+const NOT_STATE: ReadonlySet<string> = new Set([
+  'endpoint-ca',
+  'jetstream',
+  'keys.draft',
+  'log',
+  RESTORE_DRAFT,
+  'services',
+])
 
 /** Whether this name in a data folder belongs to a saved state. */
 export const isState = (name: string): boolean =>

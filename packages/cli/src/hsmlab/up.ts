@@ -244,6 +244,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     host: options.host ?? (environment['HSMLAB_HOST'] || undefined),
     port,
     allowedOrigins,
+    endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
     console: consolePort(options),
     empty,
     mode,

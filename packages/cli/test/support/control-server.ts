@@ -73,6 +73,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   invite: notHere,
   forget: notHere,
   customerCa: notHere,
+  endpointCa: notHere,
   startRecording: notHere,
   stopRecording: notHere,
   recordedCalls: notHere,

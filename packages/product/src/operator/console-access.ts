@@ -1,12 +1,9 @@
-import { isIP } from 'node:net'
-import { hostname } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import * as t from 'io-ts'
-import { createCa, issueServerCertificate, ownAddresses, systemClock, systemRandom } from '@hsmlab/adapter-node'
+import { systemRandom } from '@hsmlab/adapter-node'
 import { readFileIfAny, type TlsIdentity, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
-import { parseJson } from '@hsmlab/event-sourcing'
 import { isToken, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
+import { type Ca, identityUnder, isHostName, keptCa } from '../part/kept-ca.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
@@ -14,13 +11,6 @@ export type Environment = Readonly<Record<string, string | undefined>>
 export type ConsoleAccess = Readonly<{ token: string; ca: string; identity: () => TlsIdentity }>
 
 const TOKEN_BYTES = 16
-/** Apple's systems refuse more than 825 days ("Requirements for trusted certificates in iOS 13 and macOS 10.15"). */
-const CERTIFICATE_DAYS = 800
-
-const Ca = t.strict({ certificate: t.string, privateKey: t.string })
-
-const isName = (name: string): boolean =>
-  (isIP(name) !== 0 && !name.includes('%')) || /^(\*\.)?[\w-]{1,63}(\.[\w-]{1,63})*$/.test(name)
 
 /** The token outlives the product, so that open tabs find the next one. */
 const keptToken = async (path: string): Promise<string> => {
@@ -31,14 +21,9 @@ const keptToken = async (path: string): Promise<string> => {
   return drawn
 }
 
-/** The CA outlives the product too, so that clients go on trusting it. `consoleCA.crt` is the copy for them. */
-const keptCa = async (root: string): Promise<t.TypeOf<typeof Ca>> => {
-  const [path, copy] = [join(root, 'keys', 'console-ca.json'), join(root, 'consoleCA.crt')]
-  const kept = parseJson(await readFileIfAny(path))
-  // Browsers tell CAs apart by their names.
-  const name = `hsmlab console ${Buffer.from(systemRandom.bytes(4)).toString('hex')}`
-  const ca = Ca.is(kept) ? kept : createCa(name, systemClock.wallMicros())
-  if (ca !== kept) await writeSecretFile(path, `${JSON.stringify(ca)}\n`)
+/** `consoleCA.crt` is the copy for clients. */
+const consoleCa = async (root: string): Promise<Ca> => {
+  const [ca, copy] = [await keptCa(join(root, 'keys', 'console-ca.json'), 'console'), join(root, 'consoleCA.crt')]
   if ((await readFileIfAny(copy)) !== ca.certificate) await writeCertificate(copy, ca.certificate)
   return ca
 }
@@ -57,20 +42,12 @@ export const consoleAccess = async (
     return E.left(`HSMLAB_API_TOKEN is no token. ${TOKEN_EXPECTED}. To make one: openssl rand -hex 16`)
   }
   const more = (environment['HSMLAB_CONSOLE_NAMES'] ?? '').split(/[\s,]+/).filter((name) => name !== '')
-  const wrong = more.find((name) => !isName(name))
+  const wrong = more.find((name) => !isHostName(name))
   if (wrong !== undefined) {
     return E.left(
       `HSMLAB_CONSOLE_NAMES: ${wrong}. Give host names and IP addresses without ports, separated by commas.`,
     )
   }
-  const [token, ca] = await Promise.all([chosen ?? keptToken(join(root, 'keys', 'console-token')), keptCa(root)])
-  const identity = (): TlsIdentity => {
-    const names = new Set(
-      ['localhost', '127.0.0.1', '::1', hostname(), host, ...ownAddresses(), ...more].filter(isName),
-    )
-    const own = issueServerCertificate(ca, [...names], systemClock.wallMicros(), CERTIFICATE_DAYS)
-    // A client that has only a pin finds the CA here.
-    return { privateKey: own.privateKey, certificates: `${own.certificate}${ca.certificate}` }
-  }
-  return E.right({ token, ca: ca.certificate, identity })
+  const [token, ca] = await Promise.all([chosen ?? keptToken(join(root, 'keys', 'console-token')), consoleCa(root)])
+  return E.right({ token, ca: ca.certificate, identity: () => identityUnder(ca, [host, ...more]) })
 }

@@ -6,10 +6,10 @@ import { sleep } from '@hsmlab/ports'
 import type { Member } from '../join/members.ts'
 import type { OpenLinks } from '../link/open-links.ts'
 import type { Part } from '../part/part.ts'
-import { READY_MADE } from '../ready-made/facts.ts'
 import type { ReadyMade } from '../ready-made/make-ready-made.ts'
 import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
+import { DEFAULT_ZONES } from '../zones.ts'
 import { openOperatorServer, type OperatorServerPart } from './open-operator-server.ts'
 import { type PartPower, remoteServices } from './remote-services.ts'
 
@@ -63,13 +63,12 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     await engine.close()
   }
   if (away.length > 0) logger.log('warn', 'the operator starts without some services', { services: away.join(', ') })
-  const zones = links.members().flatMap(({ part: { zone } }) => (zone?.startsWith(READY_MADE.region) ? [zone] : []))
   const parts = {
     clock: systemClock,
     dataDirectory: root,
     endpoint: options.endpoint(),
     clientSocket,
-    zones,
+    zones: DEFAULT_ZONES,
     key: ownKey,
   }
   // People need the operator most when a host is away. Only fixtures, which they have asked for now, make the start fail.

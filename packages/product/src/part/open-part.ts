@@ -4,7 +4,7 @@ import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
 import type { InstancePaths, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
-import type { Controller, ControllerSettings } from '@hsmlab/controller'
+import type { Controller, ControllerPart, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { HsmEnv } from '@hsmlab/hsm-node'
 import type { AuditReader } from '@hsmlab/operator'
@@ -28,6 +28,8 @@ export type PartOptions = Readonly<{
   host?: string | undefined
   /** TCP port of the AWS endpoint; 0 for any. */
   port?: number | undefined
+  /** Further host names and addresses in the certificate of the AWS endpoint. */
+  endpointNames?: ReadonlyArray<string> | undefined
   /** Origins whose web pages may call the AWS endpoint. */
   allowedOrigins?: ReadonlyArray<string> | undefined
   /** Without the ready-made cluster. */
@@ -83,6 +85,8 @@ export type PartHost = Readonly<{
   loseFeed: () => Promise<void>
   /** Given: controller and audit sink run in this process. */
   neighbours?: Neighbours
+  /** Given: the HSM nodes of further zones can start in this process. */
+  startHsmNode?: ControllerPart['startHsmNode']
   /** Everything that is measured in this process. */
   metrics: () => ReadonlyArray<MetricSource>
   /** The product is not ready yet. */

@@ -4,6 +4,7 @@ import {
   type AwsCallReader,
   type ControllerHandle,
   type DueWorkHandle,
+  type EndpointCa,
   type FileVerifier,
   type FixtureMaker,
   type HsmNodeHandle,
@@ -21,6 +22,7 @@ export type Shown = Readonly<{
   controller: ControllerHandle
   audit: AuditHandle
   proxy: ProxyHandle
+  endpointCa: EndpointCa
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
   volumes: VolumeDisks
@@ -47,6 +49,7 @@ export const allShown = (each: ReadonlyArray<Partial<Shown>>): Shown => {
     controller: last('controller'),
     audit: last('audit'),
     proxy: joinedProxies(each.flatMap(({ proxy }) => proxy ?? [])),
+    endpointCa: last('endpointCa'),
     fixtures: last('fixtures'),
     awsCalls: last('awsCalls'),
     volumes: last('volumes'),

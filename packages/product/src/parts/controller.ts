@@ -77,6 +77,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       signingKey: rawPair(signingKey),
       controllerKey: rawPair(channelKey),
       hsmNodes: new Map(racks.map(({ availabilityZone, publicKey }) => [availabilityZone, fromBase64(publicKey)])),
+      startHsmNode: host.startHsmNode,
       logMacKey,
       create: isLogToMake('controller'),
       settings: options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS,

@@ -31,6 +31,7 @@ import { subjects } from '@hsmlab/protocol'
 import {
   AWS_CALL_METHODS,
   DUE_WORK_METHODS,
+  ENDPOINT_METHODS,
   FAULT_METHODS,
   type FaultState,
   FILE_METHODS,
@@ -54,6 +55,7 @@ import { ORIGIN_EXPECTED, readOrigins } from '../part/allowed-origins.ts'
 import { keyStorePorts } from '../part/key-store-ports.ts'
 import { remoteNeighbours } from '../part/service-calls.ts'
 import { volumeDisks } from '../part/volume-disks.ts'
+import { openEndpointTls } from './endpoint-tls.ts'
 import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from '../part/open-part.ts'
 
 const LOOPBACK = '127.0.0.1'
@@ -76,6 +78,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   const controller = neighbours.controllerSide()
   const sessions = openSessions(env, fromBase64(logMacKey))
   const checksums = checksumThread()
+  const openingTls = openEndpointTls(host)
   const opened = await openRegion({
     ...env,
     ...keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey)),
@@ -97,6 +100,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     sessions,
     watch,
   })
+  const { identity: tls, endpointCa } = await openingTls
   if (E.isLeft(opened)) {
     await checksums.close()
     return opened
@@ -111,11 +115,12 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       audit: neighbours.audit(),
       access: iam && (await openIam(iam, ownKey, sessions, env.logger)),
       allowedOrigins,
-      metrics: [...host.metrics(), ...(neighbours.metrics ?? [])],
+      // In one process the list of the host grows with further zones.
+      metrics: neighbours.metrics === undefined ? host.metrics() : [...host.metrics(), ...neighbours.metrics],
       gated: (handler) => gatedHttp(faulty.gate, handler),
       health: { isEmpty: empty, ...(isStarting && { isStarting }) },
     })
-    const endpoint = await serveHttp(api, { host: address, port, logger: env.logger })()
+    const endpoint = await serveHttp(api, { host: address, port, logger: env.logger, tls })()
     return E.isLeft(endpoint)
       ? E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
       : E.right({ close: endpoint.right.close, endpoint: endpoint.right.url })
@@ -129,6 +134,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       dueWork: [dueWork],
       logOwners: [logs],
       verifyFiles,
+      endpointCa,
       fixtures,
       awsCalls,
       volumes,
@@ -148,6 +154,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...volumes,
         ...recorder,
         ...fixtures,
+        endpointCa,
         refusals: refusals.refusals,
       }
       return serverOf(OPERATOR_METHODS, handlers)
@@ -174,6 +181,7 @@ const OPERATOR_METHODS = {
   ...VOLUME_METHODS,
   ...RECORDING_METHODS,
   ...REFUSAL_METHODS,
+  ...ENDPOINT_METHODS,
 } as const
 
 type Environment = Readonly<Record<string, string | undefined>>
@@ -222,6 +230,7 @@ export const region: Part = {
     return E.right({
       ...iam.right,
       allowedOrigins,
+      endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
       port: Number(environment['HSMLAB_PORT'] ?? '4580'),
       empty: environment['HSMLAB_EMPTY'] === 'true',
       strict: environment['HSMLAB_STRICT'] === 'true',
@@ -247,6 +256,7 @@ export const region: Part = {
       readVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('readVolume', params),
       writeVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('writeVolume', params),
     },
+    endpointCa: () => client(ENDPOINT_METHODS).call('endpointCa', {}),
     fixtures: {
       makeKmsKey: (key) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeKmsKey', key),
       makeBucket: (bucket) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeBucket', bucket),

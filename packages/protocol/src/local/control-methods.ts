@@ -244,6 +244,8 @@ export const CONTROL_METHODS = {
   },
 
   ...HOST_METHODS,
+  /** The CA of the AWS endpoint's certificate, as PEM. */
+  endpointCa: { params: Nothing, result: t.strict({ certificate: t.string }) },
   /** The certificate of the customer's CA of an initialized cluster, as PEM. */
   customerCa: { params: t.strict({ clusterId: t.string }), result: optional({ certificate: t.string }) },
 

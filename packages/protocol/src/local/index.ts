@@ -114,6 +114,7 @@ export {
   HsmAddress,
   HEALTH_METHODS,
   type HealthMethods,
+  ENDPOINT_METHODS,
   FIXTURE_METHODS,
   type GivenBucket,
   type GivenKmsKey,

@@ -54,6 +54,8 @@ export const GivenBucket = struct(
 )
 export type GivenBucket = t.TypeOf<typeof GivenBucket>
 
+export const ENDPOINT_METHODS = { endpointCa: CONTROL_METHODS.endpointCa } as const
+
 export const FIXTURE_METHODS = {
   makeKmsKey: { params: GivenKmsKey, result: Nothing },
   makeBucket: { params: GivenBucket, result: Nothing },

@@ -7,7 +7,7 @@ import { tagsIn } from '../../network/ec2-call.ts'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { zoneIdOf } from '../../network/zones.ts'
 import { askAbout, askToMake } from '../asks.ts'
-import { change, decided, type Ebs, type Network, type Rows, settled } from '../ebs.ts'
+import { change, decided, type Ebs, type Rows, settled } from '../ebs.ts'
 import { isToEncrypt } from '../keys/wanted-key.ts'
 import { incorrectState, invalid, refuse } from '../refusals.ts'
 import { ownedBy } from '../state/find.ts'
@@ -42,7 +42,6 @@ const FILTERS: FilterValues<Volume> = {
 
 export const volumeRows = (
   ebs: Ebs,
-  network: Network,
 ): Rows<
   | 'CreateVolume'
   | 'DeleteVolume'
@@ -89,7 +88,7 @@ export const volumeRows = (
         const fault = tagsFault(tags)
         if (fault !== undefined) return invalid(fault)
         if (input.OutpostArn !== undefined) return invalid('There are no Outposts here: leave out OutpostArn.')
-        const zone = await zoneOf(network, input, call)
+        const zone = zoneOf(input, call)
         if (E.isLeft(zone)) return zone
         const made = await makeVolume(ebs, { ...input, zone: zone.right, tags, token: input.ClientToken }, call)
         return E.isLeft(made) ? made : E.right(createdView(made.right, ebs.now()))

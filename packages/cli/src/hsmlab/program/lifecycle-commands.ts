@@ -281,7 +281,12 @@ const upCommand = (program: Command): Command =>
       'length of a day for backup retention; 2s shows its effect within a minute [24h]',
       durationArgument(DAY_MILLIS),
     )
-    .option('--region <REGION>', 'a Region for HSMs besides us-east-1; repeat for each Region', regionArgument, [])
+    .option(
+      '--region <REGION>',
+      'with --nats: a Region for HSMs besides us-east-1; repeat for each',
+      regionArgument,
+      [],
+    )
     .option('--from <FILE>', 'start on a copy of the state that hsmlab save wrote to this file')
     .option('--iam <FILE>', 'verify signatures, and apply the IAM users and policies in this file')
     .option('--fixtures <FILE>', 'make the HSM users, HSM keys, KMS keys and buckets of this file, if they are missing')
@@ -335,6 +340,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     })
   commandUnder(program, 'env', 'Print the environment variables for programs: eval "$(hsmlab env)"')
     .addOption(new Option('--format <FORMAT>', 'output format').choices(ENV_FORMATS).default('shell'))
+    .option('--https', 'let all programs reach the AWS endpoint by HTTPS, and trust its CA beside their others')
     .option('--remote [HOST]', 'print URL, token and CA for commands on another host [the name of this host]')
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>

@@ -12,6 +12,7 @@ import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { Answer } from '@hsmlab/scenario'
 import { variablesOf } from '../env.ts'
+import { resolvesAccounts, s3ControlUrl } from '../s3-control-env.ts'
 
 /** A running product, as a scenario on this host reaches it. */
 export type Reached = Readonly<{
@@ -33,6 +34,7 @@ const overNetwork = async ({ url, token, ca }: RemoteProduct, folder: string): P
     HSMLAB_CA: ca,
     HSMLAB_DATA: folder,
     AWS_ENDPOINT_URL: endpoint,
+    AWS_ENDPOINT_URL_S3_CONTROL: s3ControlUrl(endpoint ?? '', await resolvesAccounts()),
     P11_KIT_SERVER_ADDRESS: `unix:path=${pkcs11Socket}`,
     HSMLAB_PKCS11_SOCKET: pkcs11Socket,
     HSMLAB_PKCS11_MODULE: moduleForPrograms(),

@@ -1,0 +1,81 @@
+import { createHash, X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { delimiter, dirname, join } from 'node:path'
+import type { Environment } from '../shared/data-directory.ts'
+import type { Variable } from './env-format.ts'
+
+/** Where Debian, Red Hat and Alpine keep the system's CAs. */
+const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']
+const SYSTEM_FOLDERS = ['/etc/ssl/certs', '/etc/pki/tls/certs']
+
+/** The last arcs of the attributes in the names of our CAs (RFC 4519). */
+const ARCS: Readonly<Record<string, number>> = { O: 10, CN: 3 }
+
+const der = (tag: number, ...parts: ReadonlyArray<Uint8Array>): Buffer => {
+  const content = Buffer.concat(parts)
+  return Buffer.concat([Uint8Array.of(tag, content.length), content])
+}
+
+/** The name under which OpenSSL looks for one of our CAs in a folder: `openssl x509 -subject_hash`, and `.0`. */
+export const hashedName = (ca: string): string => {
+  const parts = new X509Certificate(ca).subject.split('\n').map((line) => {
+    const [attribute = '', text = ''] = line.split('=')
+    const type = der(0x06, Uint8Array.of(0x55, 4, ARCS[attribute] ?? 0))
+    return der(0x31, der(0x30, type, der(0x0c, Buffer.from(text.toLowerCase()))))
+  })
+  return `${createHash('sha1').update(Buffer.concat(parts)).digest().readUInt32LE().toString(16).padStart(8, '0')}.0`
+}
+
+/** A file whose name follows from its text is written once. Nobody sees half of it. */
+const keep = async (path: string, text: string): Promise<string> => {
+  if (existsSync(path)) return path
+  await mkdir(dirname(path), { recursive: true })
+  await writeFile(`${path}.${process.pid}`, text)
+  await rename(`${path}.${process.pid}`, path)
+  return path
+}
+
+const firstOf = (paths: ReadonlyArray<string | undefined>): string | undefined =>
+  paths.find((path) => path !== undefined && path !== '' && existsSync(path))
+
+export type TrustPart = Readonly<{
+  /** PEM: the CA of the AWS endpoint. */
+  ca: string
+  /** Gets the files that the variables name. */
+  folder: string
+  environment: Environment
+  /** All programs are to use HTTPS. */
+  isForAll: boolean
+}>
+
+/**
+ * Variables by which programs trust the AWS endpoint, and whatever they trusted before. A missing `SSL_CERT_DIR` harms nobody. A
+ * missing bundle does, and rclone refuses `AWS_CA_BUNDLE`: so that is set only on request, or where it hides `SSL_CERT_DIR` anyway.
+ * Rejects with the system's error.
+ */
+export const trustVariables = async ({
+  ca,
+  folder,
+  environment,
+  isForAll,
+}: TrustPart): Promise<ReadonlyArray<Variable>> => {
+  const own = await keep(join(folder, 'certs', hashedName(ca)), ca)
+  const bundle = async (others: string | undefined): Promise<string> => {
+    if (others === undefined) return own
+    const before = await readFile(others, 'utf8')
+    if (before.includes(ca)) return others
+    const text = `${before}\n${ca}`
+    return keep(join(folder, `bundle-${createHash('sha256').update(text).digest('hex').slice(0, 12)}.pem`), text)
+  }
+  const { SSL_CERT_DIR: folders, SSL_CERT_FILE, AWS_CA_BUNDLE, NODE_EXTRA_CA_CERTS } = environment
+  const others = folders ? folders.split(delimiter) : SYSTEM_FOLDERS.filter((each) => existsSync(each))
+  const forAws = firstOf([AWS_CA_BUNDLE, environment['REQUESTS_CA_BUNDLE'], SSL_CERT_FILE, ...SYSTEM_BUNDLES])
+  const values = {
+    HSMLAB_ENDPOINT_CA: own,
+    SSL_CERT_DIR: [...new Set([dirname(own), ...others])].join(delimiter),
+    ...((isForAll || Boolean(AWS_CA_BUNDLE)) && { AWS_CA_BUNDLE: await bundle(forAws) }),
+    ...(isForAll && { NODE_EXTRA_CA_CERTS: await bundle(firstOf([NODE_EXTRA_CA_CERTS])) }),
+  }
+  return Object.entries(values).map(([name, value]) => ({ name, value }))
+}

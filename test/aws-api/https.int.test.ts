@@ -1,0 +1,53 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import test from 'ava'
+import { createCa } from '@hsmlab/adapter-node'
+import { NODE } from '@hsmlab/ports/programs'
+import { bin, exportsOf, type Product, startProduct, up } from '../support/product.ts'
+import { run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+
+/** The variables of `hsmlab env` in a shell that has only these. */
+const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...words: ReadonlyArray<string>) => {
+  const { PATH, HOME } = process.env
+  const env = { PATH, HOME, ...before }
+  return { ...env, ...exportsOf((await run(NODE, [bin('hsmlab'), 'env', '--data', data, ...words], { env })).text) }
+}
+
+test('the endpoint speaks HTTPS at the same port, and OpenSSL trusts it by hsmlab env, after a restart too', async (t) => {
+  if (!hasTools(t, 'openssl')) return
+  const product = await startProduct(t, '--empty')
+  const env: NodeJS.ProcessEnv = await shellOf(product, { SSL_CERT_DIR: '/of/the/user' })
+  t.regex(env['SSL_CERT_DIR'] ?? '', /^\/.*:\/of\/the\/user$/)
+  t.is(env['AWS_CA_BUNDLE'], undefined)
+  await product.stop()
+  const { host } = new URL((await up(t, product, '--empty')).ready.endpoint)
+  for (const name of [
+    ['-verify_ip', '127.0.0.1'],
+    ['-verify_hostname', 'localhost'],
+  ]) {
+    const { text } = await run(toolOf(t, 'openssl'), ['s_client', '-connect', host, ...name], { env })
+    t.regex(text, /Verify return code: 0 \(ok\)/)
+  }
+})
+
+test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs stay", async (t) => {
+  if (!hasTools(t, 'aws')) return
+  const product = await startProduct(t, '--empty')
+  const own = createCa('of a company', Date.now() * 1000).certificate
+  writeFileSync(product.file('own.pem'), own)
+  const before = { AWS_CA_BUNDLE: product.file('own.pem'), NODE_EXTRA_CA_CERTS: product.file('own.pem') }
+  const env: NodeJS.ProcessEnv = await shellOf(product, before, '--https')
+  const endpoint = product.ready.endpoint.replace('http', 'https')
+  t.is(env['AWS_ENDPOINT_URL'], endpoint)
+  for (const name of Object.keys(before)) t.true(readFileSync(env[name] ?? '', 'utf8').includes(own), name)
+  t.deepEqual(await shellOf(product, env, '--https'), env, 'a second time changes nothing')
+  const made = await run(toolOf(t, 'aws'), ['--endpoint-url', endpoint, 'kms', 'create-key'], { env })
+  t.regex(made.text, /"KeyState": "Enabled"/)
+  t.is(
+    (
+      await run(NODE, ['-p', `fetch('${endpoint}/health').then(({ status }) => console.log(status)), ''`], { env })
+    ).text.trim(),
+    '200',
+  )
+  t.notRegex((await product.hsmlab('env', '--format', 'dotenv')).text, /SSL_CERT_DIR|CA_BUNDLE/)
+})

@@ -1,0 +1,95 @@
+import { copyFile, mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { execute, NODE, SH } from '@hsmlab/ports/programs'
+import { bin } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { withProvider } from '../support/terraform.ts'
+import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
+
+/** The provider waits for keys and their policies to spread, as they must on AWS. */
+const APPLY_MILLIS_MAX = 600_000
+
+const prepare = async (t: ExecutionContext) => {
+  const ready = await withProvider(t, 6, '--empty')
+  if (ready === undefined || !hasTools(t, 'aws')) return undefined
+  const { terraform, product, surroundings } = ready
+  const cwd = product.file('terraform')
+  await mkdir(cwd)
+  const env = { ...product.env, ...surroundings }
+  const aws = async (...words: ReadonlyArray<string>): Promise<string> => {
+    const where = ['--endpoint-url', product.ready.endpoint, '--region', 'eu-west-1', '--output', 'text']
+    const { status, text } = await run(toolOf(t, 'aws'), [...where, ...words], { env })
+    t.is(status, 0, text)
+    return text.trim()
+  }
+  return { terraform, product, cwd, env, aws }
+}
+
+/** What a destroy must leave nothing of. */
+const LISTS = [
+  ['cloudhsmv2', 'describe-clusters', '--query', "Clusters[?State!='DELETED']"],
+  ['ec2', 'describe-vpcs', '--query', 'Vpcs[?!IsDefault]'],
+  ['ec2', 'describe-instances', '--query', "Reservations[].Instances[?State.Name!='terminated'][]"],
+  ['ec2', 'describe-volumes', '--query', 'Volumes'],
+  ['ec2', 'describe-key-pairs', '--query', 'KeyPairs'],
+  ['iam', 'list-roles', '--query', "Roles[?RoleName=='hsm-client']"],
+  ['iam', 'list-instance-profiles', '--query', 'InstanceProfiles'],
+  ['kms', 'list-aliases', '--query', "Aliases[?AliasName=='alias/data']"],
+  ['logs', 'describe-log-groups', '--log-group-name-prefix', '/signing', '--query', 'logGroups'],
+  ['s3api', 'list-buckets', '--query', 'Buckets'],
+  ['cloudtrail', 'describe-trails', '--query', 'trailList'],
+]
+
+test('provider 6 applies a cluster in eu-west-1 with all that stands beside it, finds no drift, and destroys it', async (t) => {
+  t.timeout(3 * APPLY_MILLIS_MAX)
+  const prepared = await prepare(t)
+  if (prepared === undefined) return
+  const { terraform, product, cwd, env, aws } = prepared
+  await copyFile(join(root, 'test/terraform/beside-a-cluster.tf'), join(cwd, 'main.tf'))
+  const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> =>
+    void t.regex((await execute(terraform, words, { cwd, env, timeout: APPLY_MILLIS_MAX })).stdout, shows)
+  await does(/hashicorp\/aws v6\./, 'init')
+  await does(/Apply complete! Resources: 25 added/, 'apply', '-auto-approve')
+  await does(/No changes\./, 'plan')
+  t.like((await product.status()).clusters, [{ hsms: [{ availabilityZone: 'eu-west-1a', state: 'ACTIVE' }] }])
+  for (const words of LISTS) t.not(await aws(...words), '', words.join(' '))
+  await does(/Destroy complete! Resources: 25 destroyed/, 'destroy', '-auto-approve')
+  for (const words of LISTS) t.is(await aws(...words), '', words.join(' '))
+  t.is((await product.hsmlab('replay', '--verify')).status, 0)
+})
+
+const BUCKET = `
+provider "aws" { region = "eu-west-1" }
+variable "tags" { type = map(string) }
+resource "aws_s3_bucket" "one" {
+  bucket = "tagged"
+  tags   = var.tags
+}
+`
+
+/** The test's own files take the place of the machine's, for one shell. No name server is asked. */
+const WITH_HOSTS = `
+mount --bind hosts /etc/hosts && mount --bind /dev/null /etc/resolv.conf && eval "$("$1" "$2" env)" && "$3" init >/dev/null &&
+  echo "$AWS_ENDPOINT_URL_S3_CONTROL" && "$3" apply -auto-approve -var 'tags={a="1",b="2"}' &&
+  "$3" apply -auto-approve -var 'tags={b="3"}' && "$3" plan -var 'tags={b="3"}'`
+
+for (const [how, names, shown] of [
+  ['knows', '000000000000.localhost', /^http:\/\/localhost:\d+$/m],
+  ['does not know', '', /^http:\/\/127\.0\.0\.1:\d+\/%25\//m],
+] as const) {
+  test(`provider 6 sets and changes the tags of a bucket on a machine that ${how} the account's host name`, async (t) => {
+    if (optionalTool(t, 'root') === undefined || !hasTools(t, 'unshare', 'mount')) return
+    const prepared = await prepare(t)
+    if (prepared === undefined) return
+    const { terraform, cwd, env, aws } = prepared
+    await writeFile(join(cwd, 'main.tf'), BUCKET)
+    await writeFile(join(cwd, 'hosts'), `127.0.0.1 localhost ${names}\n`)
+    const words = ['--mount', '--propagation', 'private', SH, '-c', WITH_HOSTS, 'sh', NODE, bin('hsmlab'), terraform]
+    const { text } = await run(toolOf(t, 'unshare'), words, { cwd, env })
+    t.regex(text, shown)
+    t.regex(text, /1 added[^]*1 changed[^]*No changes\./)
+    t.is(await aws('s3api', 'get-bucket-tagging', '--bucket', 'tagged'), 'TAGSET\tb\t3')
+  })
+}
