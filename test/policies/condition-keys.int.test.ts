@@ -5,6 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { makeHome, up } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { GLOBAL_PROBES, OPEN_PROBES } from './global-probes.ts'
+import { IAM_PROBES } from './iam-probes.ts'
 import { KMS_PROBES } from './kms-probes.ts'
 import { ACCOUNT, allow, clientsOf, deny, type Lab, Plaintext, policy, roleArn, shareLab, to, verdict } from './lab.ts'
 import type { Probe, Value } from './probe.ts'
@@ -13,7 +14,7 @@ import { S3_PROBES } from './s3-probes.ts'
 const withIam = shareLab(test)
 const withoutIam = shareLab(test, false)
 
-const PROBES = [...GLOBAL_PROBES, ...KMS_PROBES, ...S3_PROBES]
+const PROBES = [...GLOBAL_PROBES, ...IAM_PROBES, ...KMS_PROBES, ...S3_PROBES]
 
 const isPrefix = (key: string): boolean => /[/:]$/.test(key)
 

@@ -84,6 +84,7 @@ export const clientsOf = (endpoint: string, credentials: Credentials, region = R
     kms,
     s3,
     sts,
+    iam: (Action: string, members: Members = {}) => form('iam', { Action, Version: '2010-05-08', ...members }),
     ec2: (Action: string, members: Members) => form('ec2', { Action, Version: '2016-11-15', ...members }),
     redshift: (Action: string, members: Members) => form('redshift', { Action, Version: '2012-12-01', ...members }),
     cloudtrail: (operation: string, input: object) =>

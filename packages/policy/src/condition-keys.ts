@@ -15,7 +15,8 @@ const nameOf = (key: string): string => /^[^:/]*:?[^:/]*[:/]?/.exec(key)?.[0] ??
  */
 export const keyProblem = (key: string): string | undefined => {
   const name = nameOf(key).toLowerCase()
-  if (name.includes(':') && (!name.startsWith('aws:') || KNOWN.has(name))) return undefined
+  // Keys of identity providers have a path before their colon.
+  if (key.includes(':') && (!name.startsWith('aws:') || KNOWN.has(name))) return undefined
   const near = closest(name.includes(':') ? name : `aws:${name}`, [...KNOWN])
   const meant = GLOBAL_KEYS.find((known) => known.toLowerCase() === near)
   return `there is no such condition key${meant === undefined ? '' : `; did you mean ${meant}?`}`

@@ -27,6 +27,10 @@ export type Grant = Readonly<{
 export type Policies = Readonly<{
   /** Policies of the user or role. Left out: an account's root user or a service, which needs none. */
   identity?: ReadonlyArray<Policy>
+  /** What IAM's API calls each of `identity`. Left out: they are those of the IAM file. */
+  identityNames?: ReadonlyArray<string> | undefined
+  /** The permissions boundary of the user or role. Left out: there is no limit. */
+  boundary?: Policy | undefined
   /** Policies that were passed when the session was made. Left out: there is no limit. */
   session?: ReadonlyArray<Policy>
   /** The side of the resource. Left out: the resource is the caller's own and has no policy. */
@@ -45,7 +49,7 @@ export type Policies = Readonly<{
 }>
 
 /** As messages of AWS call them. */
-export type PolicyKind = 'identity-based policy' | 'session policy' | 'resource-based policy'
+export type PolicyKind = 'identity-based policy' | 'permissions boundary' | 'session policy' | 'resource-based policy'
 
 /** `isExplicit`: a Deny of this kind of policy applies. Otherwise no policy of this kind allows the request. */
 export type Denial = Readonly<{ kind: PolicyKind; isExplicit: boolean }>
@@ -106,11 +110,13 @@ export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | 
   const applicable = (documents: ReadonlyArray<Policy>): Policy =>
     documents.flat().filter((statement) => applies(statement, request))
   const identity = policies.identity && applicable(policies.identity)
+  const boundary = policies.boundary && applicable([policies.boundary])
   const session = policies.session && applicable(policies.session)
   const { account = principal.account, policy = [], mustAllow = false } = policies.resource ?? {}
   const resource = policy.filter((statement) => applies(statement, request) && isAbout(statement, principal))
 
   if (has(identity ?? [], 'Deny')) return { kind: 'identity-based policy', isExplicit: true }
+  if (has(boundary ?? [], 'Deny')) return { kind: 'permissions boundary', isExplicit: true }
   if (has(session ?? [], 'Deny')) return { kind: 'session policy', isExplicit: true }
   if (has(resource, 'Deny')) return { kind: 'resource-based policy', isExplicit: true }
 
@@ -123,6 +129,7 @@ export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | 
   if (direct === 'self') return 'allowed'
   const isUpToAccount = direct !== 'entity'
   if (isUpToAccount && identity !== undefined && !has(identity, 'Allow')) return notAllowedBy('identity-based policy')
+  if (boundary !== undefined && !has(boundary, 'Allow')) return notAllowedBy('permissions boundary')
   return session === undefined || has(session, 'Allow') ? 'allowed' : notAllowedBy('session policy')
 }
 

@@ -33,6 +33,7 @@ const placedIn = (policy: Policy, name: string): ReadonlyArray<Placed> =>
   })
 
 const RESOURCE_POLICIES: Readonly<Record<string, readonly [name: string, change: string]>> = {
+  iam: ['the trust policy', 'with aws iam update-assume-role-policy'],
   kms: ['the key policy', 'with aws kms put-key-policy'],
   s3: ['the bucket policy', 'with aws s3api put-bucket-policy'],
 }
@@ -41,10 +42,19 @@ const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind
   switch (kind) {
     case 'identity-based policy': {
       const owner = principal.entityArn ?? principal.arn
+      const { identityNames: names } = policies
       const statements = (policies.identity ?? []).flatMap((policy, i) =>
-        placedIn(policy, `policy ${i + 1} of ${owner}`),
+        placedIn(policy, `policy ${names?.[i] ?? i + 1} of ${owner}`),
       )
-      return { name: `the policies of ${owner}`, statements, change: 'in the file of --iam, and start hsmlab again' }
+      const change =
+        names === undefined
+          ? 'in the file of --iam, and start hsmlab again'
+          : `with aws iam put-${owner.includes(':role/') ? 'role' : 'user'}-policy, or in a managed policy`
+      return { name: `the policies of ${owner}`, statements, change }
+    }
+    case 'permissions boundary': {
+      const name = `the permissions boundary of ${principal.entityArn ?? principal.arn}`
+      return { name, statements: placedIn(policies.boundary ?? [], name), change: 'with aws iam create-policy-version' }
     }
     case 'session policy': {
       const name = 'the session policy'
@@ -130,5 +140,9 @@ export const denialReason = (
   const side = sideOf(policies, request, kind)
   return isExplicit
     ? explicit(side, request)
-    : implicit(side, request, policies.grants !== undefined && kind !== 'session policy')
+    : implicit(
+        side,
+        request,
+        policies.grants !== undefined && kind !== 'session policy' && kind !== 'permissions boundary',
+      )
 }

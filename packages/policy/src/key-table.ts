@@ -115,6 +115,14 @@ export const KEYS_WITH_VALUE = [
   'ec2:VolumeSize',
   'ec2:VolumeType',
   'iam:AWSServiceName',
+  'iam:PassedToService',
+  'iam:PermissionsBoundary',
+  'iam:PolicyARN',
+  'iam:ResourceTag/',
+  'sts:ExternalId',
+  'sts:RoleSessionName',
+  'sts:SourceIdentity',
+  'sts:TransitiveTagKeys',
 ] as const
 
 /** Keys about features that hsmlab does not have, such as organizations, VPC endpoints, enclaves and access points. */

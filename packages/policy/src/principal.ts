@@ -24,18 +24,18 @@ export type Reach = 'self' | 'entity' | 'account'
 
 const rootOf = (account: string): string => `arn::iam::${account}:root`
 
-/** All ARNs of a principal, the closest first. */
-const namesOf = ({ account, arn, entityArn }: Principal): ReadonlyArray<readonly [Reach, string]> => [
-  ['self', withoutPartition(arn)],
-  ...(entityArn === undefined ? [] : [['entity', withoutPartition(entityArn)] as const]),
-  ...(account === '' ? [] : [['account', rootOf(account)] as const]),
-]
-
-/** Callers have no path here. A name is unique in its account, so `role/team/deploy` is the role `deploy`. */
+/** A name is unique in its account, so `role/team/deploy` is the role `deploy`. */
 const withoutPath = (arn: string): string => arn.replace(/:(role|user)\/.*\//, ':$1/')
 
 /** One spelling for all names of the same principal: without partition and path, and an account as its root user. */
 export const normalName = (id: string): string => (/^\d{12}$/.test(id) ? rootOf(id) : withoutPath(withoutPartition(id)))
+
+/** All ARNs of a principal, the closest first. */
+const namesOf = ({ account, arn, entityArn }: Principal): ReadonlyArray<readonly [Reach, string]> => [
+  ['self', normalName(arn)],
+  ...(entityArn === undefined ? [] : [['entity', normalName(entityArn)] as const]),
+  ...(account === '' ? [] : [['account', rootOf(account)] as const]),
+]
 
 /** Every `normalName` that may be about a principal. */
 export const normalNamesOf = (principal: Principal): ReadonlyArray<string> => [

@@ -77,3 +77,13 @@ export const KeyPolicyCodec: t.Type<ResourcePolicy> = policyCodec(
   ResourceStatementDocument,
   (given, version) => resourceStatementOf(orNoAction(orResource(given, [])), version),
 )
+
+/** Says who may assume a role. */
+export const TrustPolicyCodec: t.Type<ResourcePolicy> = policyCodec(
+  'a trust policy',
+  ResourceStatementDocument,
+  (given, version) =>
+    (given.Resource ?? given.NotResource) === undefined
+      ? resourceStatementOf(orResource(given, ['*']), version)
+      : E.left('Has prohibited field Resource'),
+)

@@ -10,7 +10,7 @@ import {
   type Sessions,
 } from '@hsmlab/aws-front'
 import { logs } from '@hsmlab/aws-cloudhsm'
-import { iam, sts } from '@hsmlab/aws-identity'
+import { sts } from '@hsmlab/aws-identity'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { type AuditReader, metricsRoute } from '@hsmlab/operator'
 import type { HasClock, HasLogger, HasRandom, HttpHandler, HttpIncoming, MayTrace, MetricSource } from '@hsmlab/ports'
@@ -68,7 +68,7 @@ export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
     )
     return E.right(own.map(({ clusterId }) => clusterId))
   }
-  const services = [...env.services, iam, logs({ ...env, clusterIds }), sts({ ...env, access })]
+  const services = [...env.services, logs({ ...env, clusterIds }), sts({ ...env, access })]
   const front = awsFront({ ...env, access }, services)
   const page = ownPages({ view: controller.view, access, health, logHealth: env.logHealth }, services)
   const api = gated(async (incoming) => (await page(incoming)) ?? front(incoming))

@@ -4,12 +4,15 @@ import { type Disk, EBS } from '@hsmlab/aws-ec2'
 import {
   type BegunCall,
   type CallRecord,
+  type Directory,
   type FrontEnv,
+  openAccessFor,
   type Outcome,
   type Service,
   serviceCalls,
   type Sessions,
 } from '@hsmlab/aws-front'
+import { IAM } from '@hsmlab/aws-identity'
 import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
@@ -68,6 +71,8 @@ type Serving = Pick<EndpointEnv, 'clock' | 'audit' | 'access' | 'allowedOrigins'
 export type Region = Readonly<{
   /** Starts the background work of the services, and answers the AWS endpoint. Call it once, when the HSMs can be reached. */
   serve: (serving: Serving) => HttpHandler<HttpIncoming>
+  /** What IAM's API has made. */
+  directory: Directory
   dueWork: DueWork
   logs: LogOwner
   verifyFiles: FileVerifier
@@ -153,6 +158,8 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     kmsLog !== undefined && kms !== undefined && s3 !== undefined && ebs !== undefined && cloudtrail !== undefined,
     'the list has them',
   )
+  const directory = services.running(IAM)?.directory
+  invariant(directory !== undefined, 'the list has IAM')
   const logHealth = () => ({
     problems: logStatus(services).problems,
     stopped: all
@@ -162,8 +169,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   return E.right({
     serve: (serving) => {
       for (const { start } of all) start()
-      return regionEndpoint({ ...calls, ...serving, services: apis, logHealth })
+      const access = serving.access ?? openAccessFor(sessions, directory)
+      return regionEndpoint({ ...calls, ...serving, access, services: apis, logHealth })
     },
+    directory,
     dueWork: regionDueWork(now, kmsLog, all),
     logs: localStateLogs(shownLogs(services)),
     verifyFiles: fileVerifier(env, services),

@@ -35,6 +35,12 @@ const ID_TYPES: ReadonlyMap<string, string | undefined> = new Map([
 const MEMBER_TYPES: Types = [
   [/^s3\.bucketName$|^cloudtrail\.s3BucketName$/, BUCKET],
   [/^cloudtrail\.(name|trailName|trailNameList)$/, TRAIL],
+  [/^iam\.roleName$/, 'AWS::IAM::Role'],
+  [/^iam\.userName$/, 'AWS::IAM::User'],
+  [/^iam\.groupName$/, 'AWS::IAM::Group'],
+  [/^iam\.policy(Name|Arn)$/, 'AWS::IAM::Policy'],
+  [/^iam\.instanceProfileName$/, 'AWS::IAM::InstanceProfile'],
+  [/^iam\.(accessKey\.)?accessKeyId$/, 'AWS::IAM::AccessKey'],
   [/^rds\..*DBInstanceIdentifier$/i, 'AWS::RDS::DBInstance'],
   [/^rds\..*DBSnapshotIdentifier$/i, 'AWS::RDS::DBSnapshot'],
   [/^rds\..*DBSubnetGroupName$/i, 'AWS::RDS::DBSubnetGroup'],

@@ -18,7 +18,7 @@ const sessionContext = (issuer: TrailObject, issuedAtMicros: number | undefined)
 })
 
 const ofKind = ({ identity, accountRegion, issuedAtMicros }: Caller, accessKeyId: TrailObject, idOf: UniqueId) => {
-  const { account: accountId, kind, name } = identity
+  const { account: accountId, kind, name, path = '/' } = identity
   const partition = partitionOf(accountRegion.region)
   const arn = identityArn(identity, partition)
   switch (kind) {
@@ -27,12 +27,12 @@ const ofKind = ({ identity, accountRegion, issuedAtMicros }: Caller, accessKeyId
     case 'root':
       return { type: 'Root', principalId: accountId, arn, accountId, ...accessKeyId }
     case 'user': {
-      const principalId = idOf('AIDA', identityArn(identity))
+      const principalId = identity.id ?? idOf('AIDA', identityArn(identity))
       return { type: 'IAMUser', principalId, arn, accountId, ...accessKeyId, userName: name }
     }
     case 'role': {
-      const principalId = idOf('AROA', `arn:aws:iam::${accountId}:role/${name}`)
-      const roleArn = `arn:${partition}:iam::${accountId}:role/${name}`
+      const principalId = identity.id ?? idOf('AROA', `arn:aws:iam::${accountId}:role/${name}`)
+      const roleArn = `arn:${partition}:iam::${accountId}:role${path}${name}`
       const issuer = { type: 'Role', principalId, arn: roleArn, accountId, userName: name }
       const session = sessionContext(issuer, issuedAtMicros)
       const id = `${principalId}:${sessionOf(identity)}`
@@ -53,9 +53,9 @@ export const userIdentities = (idOf: UniqueId): IdentityOf => {
   const known = new Map<string, TrailObject>()
   return (caller, via) => {
     const { accessKeyId = '', accountRegion, identity, issuedAtMicros = 0 } = caller
-    const { account, kind, name, sessionName = '' } = identity
+    const { account, kind, name, path = '', sessionName = '' } = identity
     // Most calls come from one of a few callers.
-    const key = `${kind} ${account} ${name} ${sessionName} ${accessKeyId} ${accountRegion.region} ${issuedAtMicros} ${via ?? ''}`
+    const key = `${kind} ${account} ${path}${name} ${sessionName} ${accessKeyId} ${accountRegion.region} ${issuedAtMicros} ${via ?? ''}`
     const before = known.get(key)
     if (before !== undefined) return before
     const own = ofKind(caller, accessKeyId === '' ? {} : { accessKeyId }, idOf)

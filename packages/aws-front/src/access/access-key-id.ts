@@ -1,10 +1,11 @@
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
-const TEMPORARY = 'ASIA'
 const FORM = /^A[KS]IA[A-Z2-7]{16}$/
 
 /** RFC 4648 §6, of as many characters as asked for. */
 export const base32 = (value: bigint, length: number): string =>
   [...value.toString(32).padStart(length, '0')].map((digit) => DIGITS.charAt(Number.parseInt(digit, 32))).join('')
+
+export const numberOf = (bytes: Uint8Array): bigint => bytes.reduce((value, byte) => value * 256n + BigInt(byte), 0n)
 
 const fromBase32 = (text: string): bigint =>
   [...text].reduce((value, character) => value * 32n + BigInt(DIGITS.indexOf(character)), 0n)
@@ -12,10 +13,10 @@ const fromBase32 = (text: string): bigint =>
 /** Below the account, an id has 39 bits that are drawn. */
 const DRAWN_BITS = 39n
 
-/** The id of a temporary key. As on AWS, its 2nd to 41st bit are the account. */
-export const temporaryKeyId = (account: string, drawn: bigint): string => {
+/** The id of a long-lived key, or a temporary one. As on AWS, its 2nd to 41st bit are the account. */
+export const keyIdOf = (prefix: 'AKIA' | 'ASIA', account: string, drawn: bigint): string => {
   const own = BigInt.asUintN(Number(DRAWN_BITS), drawn)
-  return TEMPORARY + base32((((1n << 40n) | BigInt(account)) << DRAWN_BITS) | own, 16)
+  return prefix + base32((((1n << 40n) | BigInt(account)) << DRAWN_BITS) | own, 16)
 }
 
 /** The account that an access key id names: by twelve digits, or in its bits. */

@@ -3,6 +3,7 @@ import type { Tag, AccountRegion } from '@hsmlab/domain/cluster'
 import type { ConditionValues, Policies } from '@hsmlab/policy'
 import type { Clock, HttpHead, HttpRequest } from '@hsmlab/ports'
 import type { AwsError, Reason } from '../aws-error.ts'
+import type { Directory } from '../iam/directory.ts'
 import type { Identity } from './identity.ts'
 import type { SessionFacts } from './sessions.ts'
 
@@ -81,10 +82,7 @@ export interface Access {
   readonly authenticate: (request: HttpRequest, signingName: string) => Promise<E.Either<AwsError, Caller>>
   /** Signatures are not verified, and every call is allowed. */
   readonly isOpen: boolean
-  /** Whether there is such a role to assume. */
-  readonly knowsRole: (role: Readonly<{ account: string; name: string }>) => boolean
-  /** The account of a long-lived access key. */
-  readonly accountOfKey: (accessKeyId: string) => string | undefined
+  readonly directory: Directory
 }
 
 /** A caller without credentials, for operations that AWS takes unsigned. */

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type Directory, identityOf, NOBODY } from '../iam/directory.ts'
 import { occasionOf } from '../iam/global-values.ts'
 import { refusalOf } from '../iam/refusal-of.ts'
 import type { Access, Ask, Caller } from './access.ts'
@@ -22,16 +23,18 @@ const isJudged = ({ policies, isAlwaysJudged = false }: Ask, caller: string): bo
 
 /**
  * Any credentials are good, and may do everything in their account. They say whose Region a request is about: the Region of the credential
- * scope, and the account that the access key stands for (12 digits are that account; the key of a session is the
- * session's account; any other key is the default one's). The signature must be there and well formed; it is not verified.
+ * scope, and the account that the access key stands for (12 digits are that account; the key of a session or of a user
+ * is their account; any other key is the default one's). The signature must be there and well formed; it is not verified.
  */
-export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>): Access => {
+export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>, directory: Directory = NOBODY): Access => {
   const holderOf: Access['holderOf'] = (credential, head) => {
     const session = openSession(sessions, credential)
     if (E.isLeft(session)) return session
     const { accessKeyId, region } = credential
     const account = ACCOUNT.test(accessKeyId) ? accessKeyId : DEFAULT_ACCOUNT
-    const identity: Identity = session.right?.identity ?? { account, kind: 'root', name: 'root' }
+    const user = directory.keyOf(accessKeyId)?.principal
+    const identity: Identity =
+      session.right?.identity ?? (user === undefined ? { account, kind: 'root', name: 'root' } : identityOf(user))
     const accountRegion = { account: identity.account, region }
     const facts = session.right && factsOf(session.right)
     const isTemporary = facts !== undefined
@@ -62,8 +65,7 @@ export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>): Ac
       return E.isLeft(holder) ? holder : E.right(holder.right.caller)
     },
     isOpen: true,
-    knowsRole: () => true,
-    accountOfKey: () => undefined,
+    directory,
   }
 }
 

@@ -3,7 +3,7 @@ import * as t from 'io-ts'
 import { canonicalJson, fromBase64, Base64Codec, parseJsonBytes, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Tag } from '@hsmlab/domain/cluster'
 import type { CryptoEngine, HasClock, HasRandom } from '@hsmlab/ports'
-import { base32, temporaryKeyId } from './access-key-id.ts'
+import { base32, keyIdOf, numberOf } from './access-key-id.ts'
 import type { Identity } from './identity.ts'
 
 /** What conditions can ask of a session. */
@@ -23,6 +23,8 @@ export type Session = Omit<SessionFacts, 'issuedAtMicros'> &
     grantor?: Identity | undefined
     /** An IAM policy document. The session may do nothing that it does not allow. */
     policy?: string | undefined
+    /** Managed policies that count as `policy` does. */
+    policyArns?: ReadonlyArray<string> | undefined
   }>
 
 export type Credentials = Readonly<{
@@ -50,8 +52,8 @@ export interface Sessions {
     sessionToken: string,
     accessKeyId: string,
   ) => E.Either<'foreign' | 'invalid' | 'expired', OpenedSession>
-  /** The unique id of a user or role: the same at each start. */
-  readonly uniqueId: (prefix: 'AIDA' | 'AROA', arn: string) => string
+  /** The unique id of a user, role or policy that IAM's API did not make: the same at each start. */
+  readonly uniqueId: (prefix: 'AIDA' | 'AROA' | 'ANPA', arn: string) => string
 }
 
 export type SessionsEnv = HasClock &
@@ -64,7 +66,7 @@ const IdentityCodec = t.intersection([
     kind: t.keyof({ root: null, user: null, role: null, federated: null }),
     name: t.string,
   }),
-  t.partial({ sessionName: t.string }),
+  t.partial({ sessionName: t.string, path: t.string, id: t.string }),
 ])
 const Sealed = t.intersection([
   t.strict({
@@ -76,6 +78,7 @@ const Sealed = t.intersection([
   t.partial({
     grantor: IdentityCodec,
     policy: t.string,
+    policyArns: t.readonlyArray(t.string),
     issuedAtMicros: t.number,
     tags: t.readonlyArray(
       t.intersection([t.strict({ key: t.string, value: t.string }), t.partial({ isTransitive: t.boolean })]),
@@ -92,8 +95,6 @@ const NONCE_BYTES = 12
 const SECRET_BYTES = 30
 const NOTHING = new Uint8Array(0)
 
-const numberOf = (bytes: Uint8Array): bigint => bytes.reduce((value, byte) => value * 256n + BigInt(byte), 0n)
-
 /**
  * Issues temporary credentials that hold all they stand for in their session token, sealed under a key of the instance:
  * nothing is kept, and they work after a restart.
@@ -103,7 +104,7 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
   const aead = engine.aesGcm(key)
   return {
     issue: (session, seconds) => {
-      const accessKeyId = temporaryKeyId(session.identity.account, numberOf(random.bytes(8)))
+      const accessKeyId = keyIdOf('ASIA', session.identity.account, numberOf(random.bytes(8)))
       const secretAccessKey = toBase64(random.bytes(SECRET_BYTES))
       // AWS tells whole seconds.
       const issuedAtMicros = Math.floor(clock.wallMicros() / 1_000_000) * 1_000_000

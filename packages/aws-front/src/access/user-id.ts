@@ -3,10 +3,10 @@ import type { Sessions } from './sessions.ts'
 
 /** `UserId` and `aws:userid`: the unique id of a user or role, with the session's name behind a role's. */
 export const userIdOf = ({ uniqueId }: Pick<Sessions, 'uniqueId'>, identity: Identity): string => {
-  const { account, kind, name, sessionName = UNNAMED_SESSION } = identity
+  const { account, kind, name, id, sessionName = UNNAMED_SESSION } = identity
   if (kind === 'root') return account
-  if (kind === 'user') return uniqueId('AIDA', identityArn(identity))
+  if (kind === 'user') return id ?? uniqueId('AIDA', identityArn(identity))
   return kind === 'federated'
     ? `${account}:${name}`
-    : `${uniqueId('AROA', `arn:aws:iam::${account}:role/${name}`)}:${sessionName}`
+    : `${id ?? uniqueId('AROA', `arn:aws:iam::${account}:role/${name}`)}:${sessionName}`
 }

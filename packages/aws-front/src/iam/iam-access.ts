@@ -7,9 +7,9 @@ import { type Authorization, readAuthorization } from '../access/read-authorizat
 import type { Sessions } from '../access/sessions.ts'
 import { userIdOf } from '../access/user-id.ts'
 import { type AwsError, awsError } from '../aws-error.ts'
+import { type Directory, NOBODY, withFile } from './directory.ts'
 import { occasionOf } from './global-values.ts'
 import type { Iam } from './iam-file.ts'
-import { personOf } from './people.ts'
 import { refusalOf } from './refusal-of.ts'
 import { type Signer, signerOfKey, signerOfSession } from './signer.ts'
 
@@ -58,8 +58,9 @@ const signedHeadersOf = (
   return isWhole && isBound ? Object.fromEntries(values.map(([name, value]) => [name, value ?? ''])) : undefined
 }
 
-/** Accepts requests that are signed by a key of the IAM file, and lets policies decide what they may do. */
-export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, iam: Iam): Access => {
+/** Accepts requests that are signed by a key of the IAM file or one that IAM's API `made`, and lets policies decide what they may do. */
+export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, made: Directory = NOBODY): Access => {
+  const directory = withFile(file, made)
   const verify = async (
     request: HttpRequest,
     signingName: string,
@@ -92,8 +93,8 @@ export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, iam: Iam): Ac
     if (E.isLeft(session)) return session
     const signer =
       session.right === undefined
-        ? signerOfKey(iam.get(accessKeyId))
-        : signerOfSession(iam, { ...session.right, sessionToken })
+        ? signerOfKey(directory.keyOf(accessKeyId))
+        : signerOfSession(directory, { ...session.right, sessionToken })
     return signer === undefined ? UNKNOWN : E.right(signer)
   }
 
@@ -140,7 +141,6 @@ export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, iam: Iam): Ac
       return E.isLeft(verified) ? verified : E.right(callerOf(signer.right, region, request))
     },
     isOpen: false,
-    knowsRole: (role) => personOf(iam, { ...role, kind: 'role' }) !== undefined,
-    accountOfKey: (accessKeyId) => iam.get(accessKeyId)?.principal.account,
+    directory,
   }
 }

@@ -3,7 +3,7 @@ import * as t from 'io-ts'
 import type { Tag } from '@hsmlab/domain/cluster'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
 import { readJson } from '@hsmlab/user-files/json'
-import { type Policy, PolicyCodec } from '@hsmlab/policy'
+import { type Policy, PolicyCodec, TrustPolicyCodec } from '@hsmlab/policy'
 import { members, optional, problemOf, table, text } from '@hsmlab/policy/document'
 
 /** The owner of access keys: a user, a role, or an account's root user, who may do everything. */
@@ -13,6 +13,16 @@ export type Principal = Readonly<{
   name: string
   policies: ReadonlyArray<Policy>
   tags?: ReadonlyArray<Tag>
+  /** Of a role, as JSON. Left out: the policies of the caller alone decide who may assume it. */
+  trustPolicy?: string | undefined
+  /** Only those of the file have it: `policies` as JSON. */
+  documents?: ReadonlyArray<string>
+  /** Only those that IAM's API made have the rest. */
+  id?: string
+  path?: string
+  policyNames?: ReadonlyArray<string>
+  boundary?: Policy | undefined
+  maxSessionSeconds?: number
 }>
 
 export type AccessKey = Readonly<{
@@ -20,6 +30,7 @@ export type AccessKey = Readonly<{
   secretAccessKey: string
   /** Of temporary credentials: requests must bring it. */
   sessionToken?: string | undefined
+  isInactive?: boolean
   principal: Principal
 }>
 
@@ -39,18 +50,31 @@ const keysIfAny = new t.Type<t.TypeOf<typeof keys>>(
   (value, context) => (value === undefined ? t.success([]) : keys.validate(value, context)),
   t.identity,
 )
-const Person = members({
+/** A policy with its JSON, which IAM's API shows. */
+const withDocument = <A>(codec: t.Type<A>): t.Type<Readonly<{ policy: A; document: string }>> =>
+  new t.Type<Readonly<{ policy: A; document: string }>>(
+    codec.name,
+    (value): value is Readonly<{ policy: A; document: string }> => typeof value === 'object',
+    (value, context) => {
+      const read = codec.validate(value, context)
+      return E.isLeft(read) ? read : t.success({ policy: read.right, document: JSON.stringify(value) })
+    },
+    t.identity,
+  )
+const PERSON = {
   accessKeys: keysIfAny,
-  policies: t.readonlyArray(PolicyCodec, 'a list of IAM policy documents'),
+  policies: t.readonlyArray(withDocument(PolicyCodec), 'a list of IAM policy documents'),
   tags: optional(table(text('the key of a tag'), text('the value of a tag', /^/), 'an object of tags')),
-})
+}
 const PersonName = text('a name of letters, digits and +=,.@_-', /^[\w+=,.@-]{1,64}$/)
-const People = optional(table(PersonName, Person, 'an object of names'))
+const Users = optional(table(PersonName, members(PERSON), 'an object of names'))
+const Role = members({ ...PERSON, trustPolicy: optional(withDocument(TrustPolicyCodec)) })
+const Roles = optional(table(PersonName, Role, 'an object of names'))
 
 const IamFile = members({
   accounts: table(
     text('an account of 12 digits', /^\d{12}$/),
-    members({ root: optional(members({ accessKeys: keys })), users: People, roles: People }),
+    members({ root: optional(members({ accessKeys: keys })), users: Users, roles: Roles }),
     'an object of accounts',
   ),
 })
@@ -86,9 +110,15 @@ export const readIamFile = (text: string, file = 'the IAM file'): E.Either<strin
   for (const [account, people] of Object.entries(read.right.accounts)) {
     add({ account, kind: 'root', name: 'root', policies: [] }, people.root?.accessKeys ?? [], ['root'])
     for (const group of ['users', 'roles'] as const) {
-      for (const [name, { policies, accessKeys, tags: given = {} }] of Object.entries(people[group] ?? {})) {
+      for (const [name, person] of Object.entries(people[group] ?? {})) {
+        const { policies: all, accessKeys, tags: given = {}, trustPolicy: trust } = person as t.TypeOf<typeof Role>
+        const [policies, documents] = [all.map(({ policy }) => policy), all.map(({ document }) => document)]
         const tags = Object.entries(given).map(([key, value]) => ({ key, value }))
-        add({ account, kind: PEOPLE[group], name, policies, tags }, accessKeys, [group, name])
+        add(
+          { account, kind: PEOPLE[group], name, policies, documents, tags, trustPolicy: trust?.document },
+          accessKeys,
+          [group, name],
+        )
       }
     }
   }

@@ -7,7 +7,7 @@ import { type Holder, type Occasion, principalValues, requestValues } from './gl
 /** The user or role behind an identity: a session has the role that was assumed, or the user who asked for it. */
 const entityArnOf = ({ identity, grantor = identity }: Holder, partition: string): string =>
   identity.kind === 'role'
-    ? `arn:${partition}:iam::${identity.account}:role/${identity.name}`
+    ? `arn:${partition}:iam::${identity.account}:role${identity.path ?? '/'}${identity.name}`
     : identityArn(grantor, partition)
 
 /** Why policies do not allow a call; `undefined`: they allow it. */

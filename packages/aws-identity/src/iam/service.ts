@@ -1,14 +1,96 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Service, service } from '@hsmlab/aws-front'
-import { MODEL, type Operations } from './model.ts'
+import { type Ask, type Call, type Input, ownValuesOf, type Service, type TrailView } from '@hsmlab/aws-front'
+import { type AwsTag, decisions, fromAwsTags } from '@hsmlab/aws-kit'
+import { partitionOf, tagValues } from '@hsmlab/policy'
+import { arnOfEntity } from './catalog.ts'
+import { MODEL } from './model.ts'
+import type { Iam, Row, Scene } from './row.ts'
+import { accessKeyRows } from './rows/access-keys.ts'
+import { holderRows } from './rows/holders.ts'
+import { linkedRoleRows } from './rows/linked-roles.ts'
+import { policyRows, versionRows } from './rows/policies.ts'
+import { profileRows, roleRows } from './rows/roles.ts'
+import { tagRows } from './rows/tags.ts'
+import { groupRows, userRows } from './rows/users.ts'
+import type { IamEvent } from './state/events.ts'
+import type { IamState } from './state/state.ts'
 
-/** Inventory tools ask IAM for the account's alias before anything else. No account has one here. */
-export const iam: Service = service<Operations>(MODEL, {
-  ListAccountAliases: {
-    // The list is never truncated, so that no marker was ever given out.
-    run: ({ Marker }) =>
-      Marker === undefined
-        ? E.right({ AccountAliases: [], IsTruncated: false })
-        : E.left(awsError('ValidationError', 'Invalid Marker.')),
-  },
+type AnyRow = Row<Input, Input>
+
+/** The members of any request that conditions can ask about. */
+type Asked = Readonly<{
+  Tags?: ReadonlyArray<AwsTag>
+  TagKeys?: ReadonlyArray<string>
+  PolicyArn?: string
+  PermissionsBoundary?: string
+}>
+
+const TABLES = [
+  roleRows,
+  profileRows,
+  linkedRoleRows,
+  userRows,
+  groupRows,
+  accessKeyRows,
+  policyRows,
+  versionRows,
+  holderRows,
+  tagRows,
+]
+
+/** IAM is a global service, and CloudTrail has its calls in this Region ("Global service events"). */
+const inHomeRegion = (view: TrailView): TrailView => ({ ...view, region: 'us-east-1' })
+
+const { change, settled } = decisions<IamState, IamEvent>()
+
+const sceneOf = ({ env, secrets, catalogOf }: Iam, state: IamState, { caller }: Call): Scene => ({
+  env,
+  secrets,
+  catalog: catalogOf(state),
+  identity: caller.identity,
+  account: caller.accountRegion.account,
+  partition: partitionOf(caller.accountRegion.region),
+  now: Math.floor(env.now() / 1_000_000) * 1_000_000,
 })
+
+/** An ARN finds its policy in other spellings too. Conditions see the policy's own. */
+const ownArn = (arn: string, { catalog, account, partition }: Scene): string => {
+  const policy = catalog.policyAt(account, arn)
+  return policy === undefined ? arn : arnOfEntity(partition, policy)
+}
+
+/** "Actions, resources, and condition keys for AWS Identity and Access Management (IAM)". */
+const asksOf = (operation: string, row: AnyRow, input: Input, scene: Scene): ReadonlyArray<Ask> => {
+  const { Tags, TagKeys: tagKeys = [], PolicyArn, PermissionsBoundary } = input as Asked
+  const target = row.target?.(input, scene) ?? { resource: '*' }
+  const context = {
+    ...ownValuesOf(target),
+    ...tagValues('iam:ResourceTag/', target.resourceTags),
+    ...(PermissionsBoundary !== undefined && { 'iam:PermissionsBoundary': ownArn(PermissionsBoundary, scene) }),
+    ...(PolicyArn !== undefined && /^(At|De)tach/.test(operation) && { 'iam:PolicyARN': ownArn(PolicyArn, scene) }),
+  }
+  const own = { ...target, action: `iam:${operation}`, context, requestTags: fromAwsTags(Tags), tagKeys }
+  return [own, ...(row.alsoAsks?.(input, scene) ?? [])]
+}
+
+/** AWS IAM: roles, users, groups, policies and instance profiles. */
+export const iamService = (iam: Iam): Service => {
+  const all = TABLES.flatMap((table) => Object.entries(table() as Readonly<Record<string, AnyRow>>))
+  const rows = all.map(([operation, row]): readonly [string, Service['rows'][string]] => [
+    operation,
+    {
+      asks: (input, call) => asksOf(operation, row, input, sceneOf(iam, iam.log.state(), call)),
+      run: (input, call) => {
+        if (!/^(Get|List)/.test(operation)) return change(iam, (state) => row.decide(input, sceneOf(iam, state, call)))
+        const read = row.decide(input, sceneOf(iam, iam.log.state(), call))
+        return settled(iam, E.isLeft(read) ? read : E.right(read.right.reply))
+      },
+    },
+  ])
+  return {
+    model: MODEL,
+    rows: Object.fromEntries(rows),
+    offers: 'It has roles, users, groups, access keys, policies and instance profiles: see docs/iam.md.',
+    trail: { shows: Object.fromEntries(all.map(([operation]) => [operation, inHomeRegion])) },
+  }
+}

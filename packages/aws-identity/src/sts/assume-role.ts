@@ -4,13 +4,16 @@ import {
   awsError,
   type AwsError,
   type Caller,
+  explained,
   type Identity,
   identityArn,
+  identityOf,
   type Outcome,
+  type Principal,
   type SessionFacts,
   userIdOf,
 } from '@hsmlab/aws-front'
-import { parseArn, partitionOf } from '@hsmlab/policy'
+import { parseArn, partitionOf, readDocument, tagValues, TrustPolicyCodec } from '@hsmlab/policy'
 import { describeCredentials, HOUR } from './credentials.ts'
 import type {
   AssumeRoleRequest,
@@ -28,49 +31,102 @@ export const denied = (message: string): E.Either<AwsError, never> => E.left(aws
 
 type Wish = Pick<AssumeRoleRequest, 'RoleArn' | 'RoleSessionName' | 'Policy' | 'PolicyArns' | 'DurationSeconds'>
 
+const findRole = ({ access }: StsEnv, arn: string): Principal | undefined => {
+  const role = roleOf(arn)
+  return E.isLeft(role) ? undefined : access.directory.personOf({ ...role.right, kind: 'role' })
+}
+
+/** hsmlab has no MFA devices, so any code is right. */
+const bringsMfa = ({ SerialNumber, TokenCode }: AssumeRoleRequest): boolean =>
+  SerialNumber !== undefined && TokenCode !== undefined
+
+/** AWS does not tell whether the role exists, nor which policy refuses. */
+const notAuthorized = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
+  `User: ${identityArn(identity, partitionOf(accountRegion.region))} is not authorized to perform: ${action} on resource: ${arn}`
+
 /** Credentials of a role. The caller may have them. */
 const credentialsOfRole = (env: StsEnv, input: Wish, facts: SessionFacts = {}) => {
   const { sessions } = env
   const role = roleOf(input.RoleArn)
   if (E.isLeft(role)) return role
-  const identity: Identity = { ...role.right, kind: 'role', sessionName: input.RoleSessionName }
+  const known = findRole(env, input.RoleArn)
+  const identity: Identity = {
+    ...(known === undefined ? role.right : identityOf(known)),
+    kind: 'role',
+    sessionName: input.RoleSessionName,
+  }
   const partition = parseArn(input.RoleArn)?.partition
-  const policy = sessionPolicyOf(env, identityArn(identity, partition), input)
+  const policy = sessionPolicyOf(env, identity.account, identityArn(identity, partition), input)
   if (E.isLeft(policy)) return policy
-  const credentials = sessions.issue({ ...facts, identity, policy: policy.right }, input.DurationSeconds ?? HOUR)
+  const credentials = sessions.issue({ ...facts, identity, ...policy.right }, input.DurationSeconds ?? HOUR)
   return E.right({
     Credentials: describeCredentials(credentials),
     AssumedRoleUser: { AssumedRoleId: userIdOf(sessions, identity), Arn: identityArn(identity, partition) },
-    PackedPolicySize: packedSizeOf(policy.right),
+    PackedPolicySize: packedSizeOf(policy.right.policy),
   })
 }
 
+/** A trust policy has to allow the caller or its account, as a key policy has. */
+const trustOf = ({ account, trustPolicy }: Principal): Ask['policies'] => {
+  if (trustPolicy === undefined) return undefined
+  const read = readDocument(TrustPolicyCodec, trustPolicy)
+  return { resource: { account, policy: E.isRight(read) ? read.right : [], mustAllow: true } }
+}
+
 /** "Actions, resources, and condition keys for AWS Security Token Service". */
-export const asksForRole = ({ RoleArn: resource, Tags, SourceIdentity }: AssumeRoleRequest): ReadonlyArray<Ask> =>
-  [
+export const asksForRole = (env: StsEnv, input: AssumeRoleRequest, caller: Caller): ReadonlyArray<Ask> => {
+  const { RoleArn: arn, Tags, SourceIdentity = caller.session?.sourceIdentity } = input
+  const role = env.access.isOpen ? undefined : findRole(env, arn)
+  const policies = role && trustOf(role)
+  const resource = role?.path === undefined ? arn : arn.replace(/:role\/.*/, () => `:role${role.path}${role.name}`)
+  const context = {
+    'sts:ExternalId': input.ExternalId,
+    'sts:RoleSessionName': input.RoleSessionName,
+    'sts:SourceIdentity': SourceIdentity,
+    'sts:TransitiveTagKeys': input.TransitiveTagKeys,
+    ...tagValues('iam:ResourceTag/', role?.tags),
+    ...(bringsMfa(input) && { 'aws:MultiFactorAuthPresent': true, 'aws:MultiFactorAuthAge': 0 }),
+  }
+  // A role of the IAM file without a trust policy asks nothing for the source identity that a session inherits.
+  const setsSource = (policies === undefined ? input.SourceIdentity : SourceIdentity) !== undefined
+  return [
     'sts:AssumeRole',
-    ...(Tags === undefined ? [] : ['sts:TagSession']),
-    ...(SourceIdentity === undefined ? [] : ['sts:SetSourceIdentity']),
-  ].map((action) => ({ action, resource, requestTags: tagsIn({ Tags }) }))
+    ...(Tags === undefined || Tags.length === 0 ? [] : ['sts:TagSession']),
+    ...(setsSource ? ['sts:SetSourceIdentity'] : []),
+  ].map((action) => ({
+    action,
+    resource,
+    context,
+    requestTags: tagsIn({ Tags }),
+    resourceTags: role?.tags ?? [],
+    ...(policies && { policies, refusal: notAuthorized(caller, action, arn) }),
+  }))
+}
 
 export const assumeRole = (env: StsEnv, input: AssumeRoleRequest, caller: Caller): Outcome<AssumeRoleResponse> => {
-  const { identity, isTemporary, accountRegion } = caller
+  const { identity, isTemporary } = caller
   const { RoleArn: arn, DurationSeconds: seconds = HOUR } = input
   const role = roleOf(arn)
   if (E.isLeft(role)) return role
   if (identity.kind === 'root' && !env.access.isOpen) return denied('Roles may not be assumed by root accounts.')
-  // AWS does not tell whether a role exists.
-  if (!env.access.knowsRole(role.right)) {
-    const user = identityArn(identity, partitionOf(accountRegion.region))
-    return denied(`User: ${user} is not authorized to perform: sts:AssumeRole on resource: ${arn}`)
+  const known = findRole(env, arn)
+  if (known === undefined && !env.access.isOpen) {
+    const error = awsError('AccessDenied', notAuthorized(caller, 'sts:AssumeRole', arn), 403)
+    return E.left(
+      explained(error, 'There is no such role.', 'Make it with aws iam create-role, or in the file of --iam.'),
+    )
   }
   if (isTemporary && identity.kind === 'role' && seconds > HOUR) {
     const why = 'The requested DurationSeconds exceeds the 1 hour session limit for roles assumed by role chaining'
     return E.left(awsError('ValidationError', why))
   }
+  if (!env.access.isOpen && seconds > (known?.maxSessionSeconds ?? Infinity)) {
+    const why = 'The requested DurationSeconds exceeds the MaxSessionDuration set for this role.'
+    return E.left(awsError('ValidationError', why))
+  }
   const facts = sessionFactsOf(input, caller.session)
   if (E.isLeft(facts)) return facts
-  const assumed = credentialsOfRole(env, input, facts.right)
+  const assumed = credentialsOfRole(env, input, { ...facts.right, hasMfa: bringsMfa(input) || undefined })
   return E.isLeft(assumed) ? assumed : E.right({ ...assumed.right, SourceIdentity: facts.right.sourceIdentity })
 }
 
@@ -80,7 +136,7 @@ export const assumeRoleWithWebIdentity = (
 ): Outcome<AssumeRoleWithWebIdentityResponse> => {
   const bearer = readWebIdentity(input.WebIdentityToken, env.clock.wallMicros())
   if (E.isLeft(bearer)) return bearer
-  // Roles of an IAM file trust no provider, and hsmlab does not verify a provider's signature.
+  // hsmlab cannot verify a provider's signature.
   if (!env.access.isOpen) return denied('Not authorized to perform sts:AssumeRoleWithWebIdentity')
   const assumed = credentialsOfRole(env, input)
   if (E.isLeft(assumed)) return assumed

@@ -34,15 +34,15 @@ const getFederationToken = (
   const { sessions } = env
   const identity: Identity = { account: grantor.account, kind: 'federated', name: input.Name }
   const arn = identityArn(identity, partitionOf(accountRegion.region))
-  const policy = sessionPolicyOf(env, arn, input)
+  const policy = sessionPolicyOf(env, identity.account, arn, input)
   if (E.isLeft(policy)) return policy
   const facts = sessionFactsOf(input)
   if (E.isLeft(facts)) return facts
-  const session = { ...facts.right, identity, grantor, policy: policy.right }
+  const session = { ...facts.right, identity, grantor, ...policy.right }
   return E.right({
     Credentials: describeCredentials(sessions.issue(session, input.DurationSeconds ?? DEFAULT_SESSION_SECONDS)),
     FederatedUser: { FederatedUserId: userIdOf(sessions, identity), Arn: arn },
-    PackedPolicySize: packedSizeOf(policy.right),
+    PackedPolicySize: packedSizeOf(policy.right.policy),
   })
 }
 
@@ -51,7 +51,7 @@ const getAccessKeyInfo = (
   keyId: string,
   { accountRegion }: Caller,
 ): Outcome<GetAccessKeyInfoResponse> => {
-  const account = access.accountOfKey(keyId) ?? accountOfKeyId(keyId)
+  const account = access.directory.keyOf(keyId)?.principal.account ?? accountOfKeyId(keyId)
   return account === undefined && !access.isOpen
     ? E.left(awsError('ValidationError', `The access key ID ${keyId} does not exist.`))
     : E.right({ Account: account ?? accountRegion.account })
@@ -69,7 +69,7 @@ export const sts = (env: StsEnv): Service =>
     { ...MODEL, shapes: SHAPES },
     {
       AssumeRole: {
-        asks: asksForRole,
+        asks: (input, { caller }) => asksForRole(env, input, caller),
         hides: ['Policy', 'Credentials'],
         run: (input, { caller }) => assumeRole(env, input, caller),
       },

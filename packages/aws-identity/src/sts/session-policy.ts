@@ -2,22 +2,33 @@ import * as E from 'fp-ts/lib/Either.js'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { PolicyCodec } from '@hsmlab/policy'
 import { type AwsError, awsError, warnOfKeys } from '@hsmlab/aws-front'
+import type { AssumeRoleRequest } from './model.ts'
 import type { StsEnv } from './sts-env.ts'
 
 /** What a session token has room for, as it travels in a header. */
 const POLICY_LENGTH_MAX = 6000
+const ARNS_MAX = 10
 
-/** The session policy of a request. `undefined`: the session has all permissions of its user or role. */
+type Wish = Pick<AssumeRoleRequest, 'Policy' | 'PolicyArns'>
+/** With neither, the session has all permissions of its user or role. */
+type SessionPolicies = Readonly<{ policy: string | undefined; policyArns: ReadonlyArray<string> | undefined }>
+
+/** The session policies of a request for a session in `account`. */
 export const sessionPolicyOf = (
-  { access: { isOpen }, logger }: StsEnv,
+  { access: { isOpen, directory }, logger }: StsEnv,
+  account: string,
   sessionArn: string,
-  { Policy: policy, PolicyArns: arns }: Readonly<{ Policy?: string | undefined; PolicyArns?: unknown }>,
-): E.Either<AwsError, string | undefined> => {
-  if (arns !== undefined && !isOpen) {
-    const why = 'hsmlab has no managed policies. Give the session its policy as a document (Policy), not by PolicyArns.'
-    return E.left(awsError('ValidationError', why))
+  { Policy: policy, PolicyArns: given = [] }: Wish,
+): E.Either<AwsError, SessionPolicies> => {
+  const arns = isOpen ? [] : given.map(({ arn = '' }) => arn)
+  if (arns.length > ARNS_MAX)
+    return E.left(awsError('ValidationError', `A session has at most ${ARNS_MAX} policy ARNs.`))
+  const missing = arns.find((arn) => directory.policyOf(account, arn) === undefined)
+  if (missing !== undefined) {
+    return E.left(awsError('MalformedPolicyDocument', `Policy ${missing} does not exist or is not attachable.`))
   }
-  if (policy === undefined) return E.right(undefined)
+  const policies = { policy, policyArns: arns.length === 0 ? undefined : arns }
+  if (policy === undefined) return E.right(policies)
   if (policy.length > POLICY_LENGTH_MAX) {
     const why = `The session policy has ${policy.length} characters; at most ${POLICY_LENGTH_MAX} are allowed.`
     return E.left(awsError('PackedPolicyTooLarge', why))
@@ -27,7 +38,7 @@ export const sessionPolicyOf = (
   const read = PolicyCodec.decode(document)
   if (E.isLeft(read)) return E.left(awsError('MalformedPolicyDocument', 'Syntax errors in policy.'))
   warnOfKeys(logger, sessionArn, read.right)
-  return E.right(policy)
+  return E.right(policies)
 }
 
 /** `PackedPolicySize`: percent of the room. */

@@ -1,5 +1,5 @@
 import { systemClock } from '@hsmlab/adapter-node'
-import type { Access, Sessions } from '@hsmlab/aws-front'
+import type { Access, Directory, Sessions } from '@hsmlab/aws-front'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { Logger, Random } from '@hsmlab/ports'
 import { READY_MADE } from '../ready-made/facts.ts'
@@ -19,6 +19,7 @@ export const openIam = async (
   iam: Iam,
   ownKey: OwnKey | undefined,
   sessions: Sessions,
+  made: Directory,
   logger: Logger,
 ): Promise<Access> => {
   const { iamAccess, warnOfKeys, withOwnKey } = await import('@hsmlab/aws-front')
@@ -27,5 +28,5 @@ export const openIam = async (
     warnOfKeys(logger, `arn:aws:iam::${account}:${kind}/${name}`, policies.flat())
   }
   const known = ownKey === undefined ? iam : withOwnKey(iam, ownKey, READY_MADE.account)
-  return iamAccess({ clock: systemClock, sign: awsRequestSigner, sessions }, known)
+  return iamAccess({ clock: systemClock, sign: awsRequestSigner, sessions }, known, made)
 }

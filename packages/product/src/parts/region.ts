@@ -85,6 +85,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     clock: faulty.ports.clock,
     rootKey: fromBase64(rootKey),
     strict: options.strict,
+    iamFile: options.iam,
     isRealTime: options.isRealTime,
     storageOf: (log) => {
       const storage = levelLogStorage(paths.regionLog(log))
@@ -113,7 +114,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     const api = opened.right.serve({
       clock: env.clock,
       audit: neighbours.audit(),
-      access: iam && (await openIam(iam, ownKey, sessions, env.logger)),
+      access: iam && (await openIam(iam, ownKey, sessions, opened.right.directory, env.logger)),
       allowedOrigins,
       // In one process the list of the host grows with further zones.
       metrics: neighbours.metrics === undefined ? host.metrics() : [...host.metrics(), ...neighbours.metrics],

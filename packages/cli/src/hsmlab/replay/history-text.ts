@@ -120,7 +120,16 @@ const trailsText = ({ records, trails }: Replayed<'cloudtrail'>): string => {
   return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
 }
 
-export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrail, broken }: History): string => {
+const iamText = ({ records, entities }: Replayed<'iam'>): string => {
+  const rows = entities.map(({ account, kind, path, name, policies, accessKeyIds }) => [
+    account,
+    `${kind}${path}${name}`,
+    [...policies, ...accessKeyIds].join(' '),
+  ])
+  return [`iam  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+}
+
+export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrail, iam, broken }: History): string => {
   const parts = [
     ...clusters.map(clusterText),
     ...hsms.map(hsmText),
@@ -129,6 +138,7 @@ export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrai
     ...(ebs ? [ebsText(ebs)] : []),
     ...(databases ? [databasesText(databases)] : []),
     ...(cloudtrail ? [trailsText(cloudtrail)] : []),
+    ...(iam ? [iamText(iam)] : []),
     ...broken.map(brokenText),
   ]
   return parts.length === 0 ? 'There was nothing yet.' : parts.join('\n\n')

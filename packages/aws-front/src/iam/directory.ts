@@ -1,0 +1,27 @@
+import type { Policy } from '@hsmlab/policy'
+import type { Identity } from '../access/identity.ts'
+import type { AccessKey, Iam, Principal } from './iam-file.ts'
+
+/** The users, roles, keys and policies that exist at this moment. */
+export interface Directory {
+  readonly personOf: (name: Pick<Identity, 'account' | 'kind' | 'name'>) => Principal | undefined
+  readonly keyOf: (accessKeyId: string) => AccessKey | undefined
+  /** A managed policy of this account, or of AWS. */
+  readonly policyOf: (account: string, arn: string) => Policy | undefined
+}
+
+export const NOBODY: Directory = { personOf: () => undefined, keyOf: () => undefined, policyOf: () => undefined }
+
+/** Those of the IAM file, and behind them those that IAM's API has made. Every account has a root user. */
+export const withFile = (file: Iam, made: Directory): Directory => ({
+  personOf: ({ account, kind, name }) =>
+    kind === 'root'
+      ? { account, kind, name, policies: [] }
+      : (file.people.find((person) => person.account === account && person.kind === kind && person.name === name) ??
+        made.personOf({ account, kind, name })),
+  keyOf: (accessKeyId) => file.get(accessKeyId) ?? made.keyOf(accessKeyId),
+  policyOf: made.policyOf,
+})
+
+export const identityOf = ({ account, kind, name, path, id }: Principal): Identity =>
+  id === undefined ? { account, kind, name } : { account, kind, name, path, id }

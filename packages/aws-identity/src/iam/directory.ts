@@ -1,0 +1,83 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Directory, Principal } from '@hsmlab/aws-front'
+import { type Policy, PolicyCodec, readDocument } from '@hsmlab/policy'
+import type { Catalog } from './catalog.ts'
+import type { Secrets } from './secrets.ts'
+import type { Entity } from './state/state.ts'
+
+type Written = Readonly<{ document: string }>
+
+const UNREADABLE: Policy = [
+  {
+    effect: 'Deny',
+    actions: { patterns: ['*'], isExcluded: false },
+    resources: { patterns: ['*'], isExcluded: false },
+    conditions: {},
+    hasVariables: false,
+  },
+]
+
+/** Who the API has made, for signatures and permissions. It follows each change at once. */
+export const directoryOf = (catalogNow: () => Catalog, { unseal }: Secrets): Directory => {
+  const known = new WeakMap<Written, Policy>()
+  /** A document that can no longer be read denies everything: it may have had a Deny. */
+  const read = (written: Written): Policy => {
+    const before = known.get(written)
+    if (before !== undefined) return before
+    const policy = E.getOrElse(() => UNREADABLE)(readDocument(PolicyCodec, written.document))
+    known.set(written, policy)
+    return policy
+  }
+  /** A policy that is missing, as after a repair, allows nothing. */
+  const inForce = (policy: Entity | undefined): Policy => {
+    const version = policy?.versions.find(({ number }) => number === policy.defaultVersion)
+    return version === undefined ? [] : read(version)
+  }
+
+  const principalOf = (catalog: Catalog, entity: Entity, kind: 'user' | 'role'): Principal => {
+    const { account, name, path, id, tags, groups, boundary, trustPolicy, maxSessionSeconds } = entity
+    const holders = [entity, ...groups.flatMap((group) => catalog.find({ account, kind: 'group', name: group }) ?? [])]
+    const named = holders.flatMap(({ inline, attached }) => [
+      ...inline.map((policy) => [policy.name, read(policy)] as const),
+      ...attached.map((reference) => [reference.replace(/.*\//, ''), inForce(catalog.policy(reference))] as const),
+    ])
+    return {
+      account,
+      kind,
+      name,
+      path,
+      id,
+      tags,
+      policies: named.map(([, policy]) => policy),
+      policyNames: named.map(([policyName]) => policyName),
+      boundary: boundary === '' ? undefined : inForce(catalog.policy(boundary)),
+      ...(kind === 'role' && { trustPolicy, maxSessionSeconds }),
+    }
+  }
+
+  return {
+    personOf: ({ account, kind, name }) => {
+      if (kind !== 'user' && kind !== 'role') return undefined
+      const catalog = catalogNow()
+      const entity = catalog.find({ account, kind, name })
+      return entity === undefined || entity.isOfFile === true ? undefined : principalOf(catalog, entity, kind)
+    },
+    keyOf: (accessKeyId) => {
+      const catalog = catalogNow()
+      const user = catalog.ownerOf(accessKeyId)
+      const { sealedSecret, isActive } = user?.keys.find((key) => key.accessKeyId === accessKeyId) ?? {}
+      const secretAccessKey = sealedSecret && unseal(accessKeyId, sealedSecret)
+      if (user === undefined || secretAccessKey === undefined) return undefined
+      return {
+        accessKeyId,
+        secretAccessKey,
+        isInactive: isActive !== true,
+        principal: principalOf(catalog, user, 'user'),
+      }
+    },
+    policyOf: (account, arn) => {
+      const policy = catalogNow().policyAt(account, arn)
+      return policy && inForce(policy)
+    },
+  }
+}

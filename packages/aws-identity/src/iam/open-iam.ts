@@ -1,0 +1,41 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Directory, Iam as IamFile, ServiceModel, Sessions } from '@hsmlab/aws-front'
+import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
+import { catalogsWith } from './catalog.ts'
+import { directoryOf } from './directory.ts'
+import { awsEntities, fileEntities } from './given-entities.ts'
+import { MODEL } from './model.ts'
+import type { Iam } from './row.ts'
+import { openSecrets } from './secrets.ts'
+import { iamService } from './service.ts'
+import { type Entity, shelfOf } from './state/state.ts'
+
+export type IamEnv = ServiceEnv &
+  Readonly<{
+    /** That of `--iam`. */
+    iamFile?: IamFile | undefined
+    uniqueId: Sessions['uniqueId']
+  }>
+
+export type RunningIam = RunningService & Readonly<{ directory: Directory }>
+
+export const models: ReadonlyArray<ServiceModel> = [MODEL]
+
+const warnOfHidden = ({ logger }: IamEnv, log: Iam['log'], ofFile: ReadonlyArray<Entity>): void => {
+  for (const { account, kind, name } of ofFile) {
+    if (log.state().entities.get(shelfOf({ account, kind }))?.has(name.toLowerCase()) !== true) continue
+    logger.log('warn', 'the IAM file hides a user or role that the API made, with its keys', { account, kind, name })
+  }
+}
+
+export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> => {
+  const { iamFile, uniqueId } = env
+  const ofFile = iamFile === undefined ? [] : fileEntities(iamFile, uniqueId)
+  warnOfHidden(env, log, ofFile)
+  const catalogOf = catalogsWith([...awsEntities(uniqueId), ...ofFile])
+  const iam: Iam = { env, log, catalogOf, secrets: openSecrets(env) }
+  return E.right({
+    services: [serviceOn(iam, iamService)],
+    directory: directoryOf(() => catalogOf(log.state()), iam.secrets),
+  })
+}

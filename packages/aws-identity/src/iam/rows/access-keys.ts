@@ -1,0 +1,68 @@
+import { keyIdOf, numberOf, type Outcome } from '@hsmlab/aws-front'
+import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
+import { answer, changing, done, eventOf, on, paged, type Rows, type Scene, targetIn } from '../row.ts'
+import type { Entity } from '../state/state.ts'
+
+const KEYS_MAX = 2
+
+const has = ({ keys }: Entity, wanted: string): boolean => keys.some(({ accessKeyId }) => accessKeyId === wanted)
+
+const noSuchKey = (accessKeyId: string): Outcome<never> =>
+  noSuchEntity(`The Access Key with id ${accessKeyId} cannot be found.`)
+
+const userWith = (accessKeyId: string, { catalog, account }: Scene): Entity | undefined =>
+  catalog.all(account, 'user').find((user) => has(user, accessKeyId))
+
+export const accessKeyRows = (): Rows => ({
+  CreateAccessKey: changing('user', (user, _, { env, secrets, now }) => {
+    if (user.keys.length >= KEYS_MAX) return overQuota('AccessKeysPerUser', KEYS_MAX)
+    const accessKeyId = keyIdOf('AKIA', user.account, numberOf(env.random.bytes(8)))
+    const { secret, sealed } = secrets.draw(accessKeyId)
+    return answer(
+      {
+        AccessKey: {
+          UserName: user.name,
+          AccessKeyId: accessKeyId,
+          Status: 'Active',
+          SecretAccessKey: secret,
+          CreateDate: now,
+        },
+      },
+      eventOf(user, { type: 'AccessKeyCreated', accessKeyId, sealedSecret: sealed, createdAt: now }),
+    )
+  }),
+  ListAccessKeys: on('user', ({ name, keys }, input) =>
+    paged(
+      input,
+      keys,
+      ({ accessKeyId }) => accessKeyId,
+      (page) => ({
+        AccessKeyMetadata: page.map(({ accessKeyId, isActive, createdAt }) => ({
+          UserName: name,
+          AccessKeyId: accessKeyId,
+          Status: isActive ? ('Active' as const) : ('Inactive' as const),
+          CreateDate: createdAt,
+        })),
+      }),
+    ),
+  ),
+  UpdateAccessKey: changing('user', (user, { AccessKeyId: accessKeyId, Status }) => {
+    if (Status === 'Expired') return invalidInput('The status of an access key is Active or Inactive.')
+    return has(user, accessKeyId)
+      ? done(user, { type: 'AccessKeyUpdated', accessKeyId, isActive: Status === 'Active' })
+      : noSuchKey(accessKeyId)
+  }),
+  DeleteAccessKey: changing('user', (user, { AccessKeyId: accessKeyId }) =>
+    has(user, accessKeyId) ? done(user, { type: 'AccessKeyDeleted', accessKeyId }) : noSuchKey(accessKeyId),
+  ),
+  // Tools find the user of a key by it. Uses are not kept.
+  GetAccessKeyLastUsed: {
+    target: ({ AccessKeyId }, scene) => targetIn('user', { UserName: userWith(AccessKeyId, scene)?.name }, scene),
+    decide: ({ AccessKeyId }, scene) => {
+      const user = userWith(AccessKeyId, scene)
+      return user === undefined
+        ? noSuchKey(AccessKeyId)
+        : answer({ UserName: user.name, AccessKeyLastUsed: { ServiceName: 'N/A', Region: 'N/A' } })
+    },
+  },
+})

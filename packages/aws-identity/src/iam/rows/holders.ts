@@ -1,0 +1,159 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Outcome } from '@hsmlab/aws-front'
+import { arnOfEntity, referenceOf } from '../catalog.ts'
+import { documentRefusal, encoded, sizeOf } from '../documents.ts'
+import type { AttachedPolicy } from '../model.ts'
+import { inUse, limitExceeded, noSuchEntity, overQuota } from '../refusals.ts'
+import {
+  answer,
+  changing,
+  type Done,
+  done,
+  type Listed,
+  listed,
+  type Named,
+  on,
+  type Paged,
+  paged,
+  type PageEnd,
+  type Row,
+  type Rows,
+} from '../row.ts'
+import { type Entity, type InlinePolicy, isSameName } from '../state/state.ts'
+import { attachable } from './create.ts'
+
+/** The kinds that hold policies. `inlineSizeMax` is for all inline policies of one together ("IAM and AWS STS quotas"). */
+const HOLDERS = {
+  role: { inlineSizeMax: 10_240, quota: 'PoliciesPerRole', attachedMax: 20 },
+  user: { inlineSizeMax: 2048, quota: 'PoliciesPerUser', attachedMax: 10 },
+  group: { inlineSizeMax: 5120, quota: 'PoliciesPerGroup', attachedMax: 10 },
+} as const
+type Holder = keyof typeof HOLDERS
+
+type OfInline = Named & Readonly<{ PolicyName: string }>
+type OfManaged = Named & Readonly<{ PolicyArn: string }>
+
+/** Why the policies of a role, user or group keep it from being deleted. */
+export const policiesInUse = ({ attached, inline }: Entity): Outcome<never> | undefined => {
+  if (attached.length > 0) return inUse('detach all policies')
+  return inline.length > 0 ? inUse('delete policies') : undefined
+}
+
+const inlineOf = ({ kind, inline }: Entity, name: string): Outcome<InlinePolicy> => {
+  const policy = inline.find((one) => isSameName(one.name, name))
+  return policy === undefined ? noSuchEntity(`The ${kind} policy with name ${name} cannot be found.`) : E.right(policy)
+}
+
+const putInline = (kind: Holder): Row<OfInline & Readonly<{ PolicyDocument: string }>, Done> =>
+  changing(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, scene) => {
+    const refusal = documentRefusal('inline', document, arnOfEntity(scene.partition, entity), scene)
+    if (refusal !== undefined) return refusal
+    const { inlineSizeMax } = HOLDERS[kind]
+    const others = entity.inline.filter(({ name }) => !isSameName(name, policyName))
+    return others.reduce((size, other) => size + sizeOf(other.document), sizeOf(document)) > inlineSizeMax
+      ? limitExceeded(`Maximum policy size of ${inlineSizeMax} bytes exceeded for ${kind} ${entity.name}`)
+      : done(entity, { type: 'InlinePolicyPut', policyName, document })
+  })
+
+const getInline = <Owner>(
+  kind: Holder,
+  owner: (name: string) => Owner,
+): Row<OfInline, Owner & Readonly<{ PolicyName: string; PolicyDocument: string }>> =>
+  on(kind, (entity, { PolicyName }) => {
+    const policy = inlineOf(entity, PolicyName)
+    if (E.isLeft(policy)) return policy
+    return answer({
+      ...owner(entity.name),
+      PolicyName: policy.right.name,
+      PolicyDocument: encoded(policy.right.document),
+    })
+  })
+
+const deleteInline = (kind: Holder): Row<OfInline, Done> =>
+  changing(kind, (entity, { PolicyName: policyName }) => {
+    const policy = inlineOf(entity, policyName)
+    return E.isLeft(policy) ? policy : done(entity, { type: 'InlinePolicyDeleted', policyName })
+  })
+
+const listInline = (kind: Holder): Row<Named & Paged, PageEnd & Readonly<{ PolicyNames: ReadonlyArray<string> }>> =>
+  on(kind, ({ inline }, input) =>
+    paged(
+      input,
+      inline,
+      ({ name }) => name,
+      (page) => ({ PolicyNames: page.map(({ name }) => name) }),
+    ),
+  )
+
+const attach = (kind: Holder): Row<OfManaged, Done> =>
+  changing(kind, (entity, { PolicyArn }, scene) => {
+    const policy = attachable(PolicyArn, scene)
+    if (E.isLeft(policy)) return policy
+    if (entity.attached.includes(policy.right)) return done(entity)
+    const { quota, attachedMax } = HOLDERS[kind]
+    return entity.attached.length >= attachedMax
+      ? overQuota(quota, attachedMax)
+      : done(entity, { type: 'PolicyAttached', policy: policy.right })
+  })
+
+const detach = (kind: Holder): Row<OfManaged, Done> =>
+  changing(kind, (entity, { PolicyArn }, { catalog, account }) => {
+    const policy = catalog.policyAt(account, PolicyArn)
+    return policy === undefined || !entity.attached.includes(referenceOf(policy))
+      ? noSuchEntity(`Policy ${PolicyArn} was not found.`)
+      : done(entity, { type: 'PolicyDetached', policy: referenceOf(policy) })
+  })
+
+const listAttached = (
+  kind: Holder,
+): Row<Named & Listed, PageEnd & Readonly<{ AttachedPolicies: ReadonlyArray<AttachedPolicy> }>> =>
+  on(kind, ({ attached }, input, { catalog, partition }) =>
+    listed(
+      input,
+      attached.flatMap((reference) => catalog.policy(reference) ?? []),
+      (page) => ({
+        AttachedPolicies: page.map((policy) => ({
+          PolicyName: policy.name,
+          PolicyArn: arnOfEntity(partition, policy),
+        })),
+      }),
+    ),
+  )
+
+const putBoundary = (kind: Holder): Row<Named & Readonly<{ PermissionsBoundary: string }>, Done> =>
+  changing(kind, (entity, { PermissionsBoundary }, scene) => {
+    const policy = attachable(PermissionsBoundary, scene)
+    return E.isLeft(policy) ? policy : done(entity, { type: 'BoundarySet', policy: policy.right })
+  })
+
+const deleteBoundary = (kind: Holder): Row<Named, Done> =>
+  changing(kind, (entity) => done(entity, { type: 'BoundarySet', policy: '' }))
+
+/** Inline policies, attachments and permissions boundaries. */
+export const holderRows = (): Rows => ({
+  PutRolePolicy: putInline('role'),
+  GetRolePolicy: getInline('role', (RoleName) => ({ RoleName })),
+  DeleteRolePolicy: deleteInline('role'),
+  ListRolePolicies: listInline('role'),
+  AttachRolePolicy: attach('role'),
+  DetachRolePolicy: detach('role'),
+  ListAttachedRolePolicies: listAttached('role'),
+  PutRolePermissionsBoundary: putBoundary('role'),
+  DeleteRolePermissionsBoundary: deleteBoundary('role'),
+  PutUserPolicy: putInline('user'),
+  GetUserPolicy: getInline('user', (UserName) => ({ UserName })),
+  DeleteUserPolicy: deleteInline('user'),
+  ListUserPolicies: listInline('user'),
+  AttachUserPolicy: attach('user'),
+  DetachUserPolicy: detach('user'),
+  ListAttachedUserPolicies: listAttached('user'),
+  PutUserPermissionsBoundary: putBoundary('user'),
+  DeleteUserPermissionsBoundary: deleteBoundary('user'),
+  PutGroupPolicy: putInline('group'),
+  GetGroupPolicy: getInline('group', (GroupName) => ({ GroupName })),
+  DeleteGroupPolicy: deleteInline('group'),
+  ListGroupPolicies: listInline('group'),
+  AttachGroupPolicy: attach('group'),
+  DetachGroupPolicy: detach('group'),
+  ListAttachedGroupPolicies: listAttached('group'),
+})

@@ -1,0 +1,168 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Outcome } from '@hsmlab/aws-front'
+import { numberKey, toAwsTags } from '@hsmlab/aws-kit'
+import { arnOfEntity, referenceOf } from '../catalog.ts'
+import { documentRefusal, encoded } from '../documents.ts'
+import { AWS } from '../given-entities.ts'
+import type { ListPoliciesRequest, Policy, PolicyVersion as AwsVersion } from '../model.ts'
+import { deleteConflict, limitExceeded, noSuchEntity } from '../refusals.ts'
+import { answer, changing, done, eventOf, listed, on, paged, type Rows, type Scene } from '../row.ts'
+import type { Entity, PolicyVersion } from '../state/state.ts'
+import { commonOf } from '../views.ts'
+import { creating } from './create.ts'
+
+const VERSIONS_MAX = 5
+
+/** Who has a policy attached, and whose boundary it is. */
+type Uses = Readonly<{ PermissionsPolicy: Entity[]; PermissionsBoundary: Entity[] }>
+type UsesOf = (policy: Entity) => Uses
+
+const unused = (): Uses => ({ PermissionsPolicy: [], PermissionsBoundary: [] })
+
+/** Reads the roles, users and groups of the account once. */
+const usesIn = ({ catalog, account }: Scene): UsesOf => {
+  const all = new Map<string, Uses>()
+  const note = (reference: string, usage: keyof Uses, holder: Entity): void => {
+    const uses = all.get(reference) ?? unused()
+    uses[usage].push(holder)
+    all.set(reference, uses)
+  }
+  for (const holder of (['role', 'user', 'group'] as const).flatMap((kind) => catalog.all(account, kind))) {
+    for (const reference of holder.attached) note(reference, 'PermissionsPolicy', holder)
+    if (holder.boundary !== '') note(holder.boundary, 'PermissionsBoundary', holder)
+  }
+  return (policy) => all.get(referenceOf(policy)) ?? unused()
+}
+
+const holdersIn = (uses: Uses, usage?: keyof Uses): ReadonlyArray<Entity> =>
+  usage === undefined ? [...new Set([...uses.PermissionsPolicy, ...uses.PermissionsBoundary])] : uses[usage]
+
+const policyView = (policy: Entity, uses: Uses, scene: Scene): Policy => ({
+  ...commonOf(policy, scene),
+  PolicyName: policy.name,
+  PolicyId: policy.id,
+  DefaultVersionId: `v${policy.defaultVersion}`,
+  AttachmentCount: uses.PermissionsPolicy.length,
+  PermissionsBoundaryUsageCount: uses.PermissionsBoundary.length,
+  IsAttachable: true,
+  UpdateDate: policy.versions.at(-1)?.createdAt,
+})
+
+const wholePolicy = (policy: Entity, scene: Scene): Readonly<{ Policy: Policy }> => ({
+  Policy: {
+    ...policyView(policy, usesIn(scene)(policy), scene),
+    Description: policy.description === '' ? undefined : policy.description,
+    Tags: toAwsTags(policy.tags),
+  },
+})
+
+const versionView = ({ number, createdAt }: Omit<PolicyVersion, 'document'>, defaultVersion: number): AwsVersion => ({
+  VersionId: `v${number}`,
+  IsDefaultVersion: number === defaultVersion,
+  CreateDate: createdAt,
+})
+
+const versionOf = (policy: Entity, versionId: string, { partition }: Scene): Outcome<PolicyVersion> => {
+  const version = policy.versions.find(({ number }) => `v${number}` === versionId)
+  return version === undefined
+    ? noSuchEntity(`Policy ${arnOfEntity(partition, policy)} version ${versionId} does not exist or is not attachable.`)
+    : E.right(version)
+}
+
+const policiesFor = (
+  input: ListPoliciesRequest,
+  usesOf: UsesOf,
+  { catalog, account }: Scene,
+): ReadonlyArray<Entity> => {
+  const { Scope = 'All', OnlyAttached = false, PolicyUsageFilter: usage } = input
+  const all = { All: [account, AWS], AWS: [AWS], Local: [account] }[Scope].flatMap((owner) =>
+    catalog.all(owner, 'policy'),
+  )
+  return OnlyAttached || usage === 'PermissionsBoundary'
+    ? all.filter((policy) => holdersIn(usesOf(policy), usage).length > 0)
+    : all
+}
+
+export const policyRows = (): Rows => ({
+  CreatePolicy: creating('policy', ({ PolicyName }) => PolicyName, wholePolicy),
+  GetPolicy: on('policy', (policy, _, scene) => answer(wholePolicy(policy, scene))),
+  ListPolicies: {
+    decide: (input, scene) => {
+      const usesOf = usesIn(scene)
+      return listed(input, policiesFor(input, usesOf, scene), (page) => ({
+        Policies: page.map((policy) => policyView(policy, usesOf(policy), scene)),
+      }))
+    },
+  },
+  ListEntitiesForPolicy: on('policy', (policy, input, scene) => {
+    const holders = holdersIn(usesIn(scene)(policy), input.PolicyUsageFilter)
+    const wanted = holders.filter(({ kind }) => kind === (input.EntityFilter?.toLowerCase() ?? kind))
+    return listed(input, wanted, (page) => ({
+      PolicyGroups: page
+        .filter(({ kind }) => kind === 'group')
+        .map(({ name, id }) => ({ GroupName: name, GroupId: id })),
+      PolicyUsers: page.filter(({ kind }) => kind === 'user').map(({ name, id }) => ({ UserName: name, UserId: id })),
+      PolicyRoles: page.filter(({ kind }) => kind === 'role').map(({ name, id }) => ({ RoleName: name, RoleId: id })),
+    }))
+  }),
+  DeletePolicy: changing('policy', (policy, _, scene) => {
+    if (holdersIn(usesIn(scene)(policy)).length > 0)
+      return deleteConflict('Cannot delete a policy attached to entities.')
+    return policy.versions.length > 1
+      ? deleteConflict(
+          "This policy has more than one version. Before you delete a policy, you must delete the policy's versions. The default version is deleted with the policy.",
+        )
+      : done(policy, { type: 'EntityDeleted' })
+  }),
+})
+
+export const versionRows = (): Rows => ({
+  CreatePolicyVersion: changing('policy', (policy, { PolicyDocument: document, SetAsDefault = false }, scene) => {
+    const refusal = documentRefusal('managed', document, arnOfEntity(scene.partition, policy), scene)
+    if (refusal !== undefined) return refusal
+    if (policy.versions.length >= VERSIONS_MAX) {
+      return limitExceeded(
+        `A managed policy can have up to ${VERSIONS_MAX} versions. Before you create a new version, you must delete an existing version.`,
+      )
+    }
+    const [number, createdAt] = [policy.lastVersion + 1, scene.now]
+    return answer(
+      { PolicyVersion: versionView({ number, createdAt }, SetAsDefault ? number : policy.defaultVersion) },
+      eventOf(policy, { type: 'PolicyVersionCreated', number, document, createdAt }),
+      ...(SetAsDefault ? [eventOf(policy, { type: 'DefaultVersionSet', number })] : []),
+    )
+  }),
+  GetPolicyVersion: on('policy', (policy, { VersionId }, scene) => {
+    const version = versionOf(policy, VersionId, scene)
+    if (E.isLeft(version)) return version
+    return answer({
+      PolicyVersion: {
+        ...versionView(version.right, policy.defaultVersion),
+        Document: encoded(version.right.document),
+      },
+    })
+  }),
+  // The newest first.
+  ListPolicyVersions: on('policy', ({ versions, defaultVersion }, input) =>
+    paged(
+      input,
+      versions,
+      ({ number }) => numberKey(Number.MAX_SAFE_INTEGER - number),
+      (page) => ({
+        Versions: page.map((version) => versionView(version, defaultVersion)),
+      }),
+    ),
+  ),
+  SetDefaultPolicyVersion: changing('policy', (policy, { VersionId }, scene) => {
+    const version = versionOf(policy, VersionId, scene)
+    return E.isLeft(version) ? version : done(policy, { type: 'DefaultVersionSet', number: version.right.number })
+  }),
+  DeletePolicyVersion: changing('policy', (policy, { VersionId }, scene) => {
+    const version = versionOf(policy, VersionId, scene)
+    if (E.isLeft(version)) return version
+    const { number } = version.right
+    return number === policy.defaultVersion
+      ? deleteConflict('Cannot delete the default version of a policy.')
+      : done(policy, { type: 'PolicyVersionDeleted', number })
+  }),
+})
