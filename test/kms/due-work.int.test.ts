@@ -47,3 +47,19 @@ test('hsmlab clock forward rotates keys and ends imported material on their days
   await importInto(client, imported, material)
   t.is((await encrypt(imported)).KeyId, imported)
 })
+
+test('a disabled key is not rotated, and makes up for it once when it is enabled', async (t) => {
+  const home = await makeHome(t)
+  const client = checkedClient(t, (await up(t, home, '--empty')).ready.endpoint, undefined)
+  const KeyId = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata?.Arn
+  const rotationsAfter = async (time: string): Promise<number | undefined> => {
+    await home.asked('clock', 'forward', time)
+    return (await client.send(new kms.ListKeyRotationsCommand({ KeyId }))).Rotations?.length
+  }
+  await client.send(new kms.EnableKeyRotationCommand({ KeyId, RotationPeriodInDays: 90 }))
+  await client.send(new kms.DisableKeyCommand({ KeyId }))
+  t.is(await rotationsAfter('350d'), 0)
+  await client.send(new kms.EnableKeyCommand({ KeyId }))
+  t.is(await rotationsAfter('89d'), 1)
+  t.is(await rotationsAfter('2d'), 2)
+})

@@ -280,6 +280,18 @@ test('a rotated key decrypts what it encrypted before', async (t) => {
   await refused(t, client.send(unfit), 'UnsupportedOperationException')
 })
 
+test('of several faults, the one that AWS names is named', async (t) => {
+  const client = clientFor(t)
+  const { KeyId } = await create(client)
+  const { CiphertextBlob } = await client.send(new kms.EncryptCommand({ KeyId, Plaintext: HELLO }))
+  const mac = await create(client, { KeySpec: 'HMAC_256', KeyUsage: 'GENERATE_VERIFY_MAC' })
+  await refused(t, client.send(new kms.DecryptCommand({ KeyId: mac.KeyId, CiphertextBlob })), 'IncorrectKeyException')
+  const again = new kms.ReEncryptCommand({ SourceKeyId: mac.KeyId, DestinationKeyId: mac.KeyId, CiphertextBlob })
+  await refused(t, client.send(again), 'IncorrectKeyException')
+  await client.send(new kms.DisableKeyCommand({ KeyId: mac.KeyId }))
+  await refused(t, client.send(new kms.RotateKeyOnDemandCommand({ KeyId: mac.KeyId })), 'DisabledException')
+})
+
 test('a multi-Region key opens in one Region what it sealed in another', async (t) => {
   const [east, west] = [clientFor(t), clientFor(t, { region: 'us-west-2' })]
   const { KeyId = '', MultiRegionConfiguration } = await create(east, { MultiRegion: true })

@@ -24,6 +24,8 @@ export type Kms = Readonly<{
   now: () => number
   /** How long a new grant needs its token. */
   grantDelayMicros: number
+  /** A new replica is `Creating` for a while, and grant tokens must be real, as on AWS. */
+  strict: boolean
   /** Runs a change that KMS makes by itself, and puts it on record if it answers true. */
   recordEvent: (event: ServiceEvent, change: (cause?: CauseOf) => Promise<boolean>) => Promise<unknown>
   /** Makes the key of an alias that gets one at its first use. Right: also for aliases that do not. */

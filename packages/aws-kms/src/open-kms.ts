@@ -30,7 +30,6 @@ export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
 /** AWS says "usually less than five minutes" ("Grants in AWS KMS"). The short time shows a missing token too. */
 const GRANT_DELAY_MICROS = { fast: 5_000_000, real: 300_000_000 }
-
 export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> => {
   const { clock, random, logger, engine, rootKey, now, strict = false, isRealTime = false } = env
   const ports = { clock, random, logger, engine }
@@ -62,6 +61,7 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
     materials: materialsIn(ports, vault),
     stores: strict ? withStoreQuota(stores, admits) : stores,
     grantDelayMicros: strict ? GRANT_DELAY_MICROS[isRealTime ? 'real' : 'fast'] : 0,
+    strict,
     uses: lastUses(ports, (event) => change({ log }, () => decided([event], undefined))),
     now,
     recordEvent: env.recordEvent ?? ((_, run) => run()),

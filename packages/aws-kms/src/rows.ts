@@ -2,10 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Ask, AwsError, Call, Operation, Outcome } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey, type Circumstances, refuseForeign } from './access/ask-about-key.ts'
+import { checkTokens } from './grants/grant-token.ts'
 import { aliasArn, findKey, type FoundKey } from './keys/find-key.ts'
-import { forUse } from './keys/key-state.ts'
+import { forUse, isCreating } from './keys/key-state.ts'
 import type { Kms } from './kms.ts'
-import { dryRun, notHere, refuse } from './refusals.ts'
+import { dryRun, invalidState, notHere, refuse } from './refusals.ts'
 import type { KeyUsage } from './state/specs.ts'
 import type { KmsKey } from './state/state.ts'
 
@@ -29,6 +30,22 @@ type KeyRow<Of extends Name> = Readonly<{
   hides?: Row<Of>['hides']
   run: (found: FoundKey, input: Input<Of>, call: Call) => Now<Outcome<Output<Of>>>
 }>
+
+/** Besides cryptography, these wait until a new replica is created ("Key states of AWS KMS keys"). */
+const AFTER_CREATION: ReadonlyArray<Name> = [
+  'CreateGrant',
+  'DeleteImportedKeyMaterial',
+  'DisableKey',
+  'DisableKeyRotation',
+  'EnableKey',
+  'EnableKeyRotation',
+  'GetParametersForImport',
+  'GetPublicKey',
+  'ImportKeyMaterial',
+  'ReplicateKey',
+  'RotateKeyOnDemand',
+  'UpdatePrimaryRegion',
+]
 
 const keyIdIn = (input: unknown): string => (input as Readonly<{ KeyId?: string }>).KeyId ?? ''
 const tokensIn = (input: unknown) => (input as Readonly<{ GrantTokens?: ReadonlyArray<string> }>).GrantTokens
@@ -55,9 +72,12 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
   const { keyIdOf = keyIdIn, takesAlias = false, isShared = false, circumstances, alsoAsks, hides, run } = row
   const action = `kms:${operation}`
   const options = { action, takesAlias }
+  const waits = AFTER_CREATION.includes(operation)
   return {
     ...(hides && { hides }),
     asks: async (input, call): Promise<ReadonlyArray<Ask> | AwsError> => {
+      const tokens = checkTokens(kms, tokensIn(input))
+      if (E.isLeft(tokens)) return tokens.left
       const found = await findOrMake(kms, call, keyIdOf(input), options)
       if (E.isLeft(found)) return found.left
       const { key } = found.right
@@ -78,7 +98,10 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
       // The key that IAM has judged, even if its alias has moved since.
       const key = kms.log.state().keys.get(call.allowed?.[0]?.resource ?? '')
       const found = key ? E.right({ key }) : findKey(kms.log.state(), call.caller, keyIdOf(input), options)
-      return E.isLeft(found) ? found : run(found.right, input, call)
+      if (E.isLeft(found)) return found
+      return waits && isCreating(kms, found.right.key)
+        ? invalidState(found.right.key.arn, 'creating')
+        : run(found.right, input, call)
     },
   }
 }
@@ -118,7 +141,7 @@ export const withKey = <Of extends Name>(kms: Kms, operation: Of, { usage, run, 
     run: async ({ key }, input, call) => {
       const recipient = refuseRecipient(input as MayRunDry)
       if (E.isLeft(recipient)) return recipient
-      const usable = forUse(kms.log.state(), key, usage, operation)
+      const usable = forUse(kms, key, usage, operation)
       if (E.isLeft(usable)) return usable
       return finish(kms, key, operation, input as MayRunDry, call, await run(key, input, call))
     },

@@ -1,62 +1,13 @@
 import test from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { type Input, openAccess } from '@hsmlab/aws-front'
-import { openService } from '@hsmlab/aws-kit'
+import type { Input } from '@hsmlab/aws-front'
 import { visitsOfEach } from '@hsmlab/aws-kit/testing'
-import { quickEngine } from '@hsmlab/crypto/testing'
-import { memoryDisk, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
-import { KMS } from '../src/definition.ts'
+import { memoryKms, OWNER } from './support/memory-kms.ts'
 
-const [OWNER, GUEST] = ['111122223333', '444455556666']
-
-const unused = (): never => {
-  throw new Error('these tests use no key store')
-}
-
-const open = async () => {
-  const random = seededRandom('costs')
-  const clock = { wallMicros: () => 1_800_000_000_000_000, monotonicMillis: () => 0, after: () => () => undefined }
-  const env = {
-    clock,
-    random,
-    logger: memoryLogger(),
-    engine: quickEngine({ random }),
-    rootKey: new Uint8Array(32),
-    now: clock.wallMicros,
-  }
-  const stores = { callAws: unused, openClient: unused, isIssuedBy: unused, readyMade: unused }
-  const opened = await openService(KMS, { ...env, ...stores }, { disk: memoryDisk(), create: true })
-  if (E.isLeft(opened)) throw new Error(opened.left._tag)
-  const { services, close } = opened.right
-  /** Takes the front's steps. `meanwhile` runs between the check of permissions and the operation. */
-  const ask = async (
-    operation: string,
-    input: Input,
-    account = OWNER,
-    meanwhile?: () => Promise<unknown>,
-  ): Promise<Input> => {
-    const head = { method: 'POST', path: '/', headers: {} }
-    const holder = openAccess.holderOf({ accessKeyId: account, region: 'us-east-1', sessionToken: undefined }, head)
-    if (E.isLeft(holder)) throw new Error(holder.left.message)
-    const call = { caller: holder.right.caller, requestId: 'test', cause: () => undefined }
-    const row = services[0]?.rows[operation]
-    const asks = (await row?.asks?.(input, call)) ?? []
-    if ('code' in asks || asks.some((one) => call.caller.refusalOf(one) !== undefined))
-      throw new Error(`${operation} is refused`)
-    await meanwhile?.()
-    const answer = await row?.run(input, { ...call, allowed: asks })
-    if (answer === undefined || E.isLeft(answer)) throw new Error(`${operation} failed`)
-    return answer.right
-  }
-  const newKey = async (): Promise<string> =>
-    ((await ask('CreateKey', {}))['KeyMetadata'] as Readonly<{ Arn: string }>).Arn
-  return { ask, newKey, close }
-}
-
+const GUEST = '444455556666'
 const Plaintext = Uint8Array.of(1)
 
 const visitsWith = async (count: number) => {
-  const { ask, newKey, close } = await open()
+  const { ask, newKey, close } = await memoryKms()
   const KeyId = await newKey()
   const RetiringPrincipal = `arn:aws:iam::${OWNER}:root`
   const grant = (Name: string, GranteePrincipal: string) =>
@@ -89,7 +40,7 @@ test.serial('pages and calls read as many entries at ten times the keys, aliases
 })
 
 test.serial('a call uses the key that was checked, even if its alias has moved since', async (t) => {
-  const { ask, newKey, close } = await open()
+  const { ask, newKey, close } = await memoryKms()
   const [checked, other] = [await newKey(), await newKey()]
   await ask('CreateAlias', { AliasName: 'alias/app', TargetKeyId: checked })
   const move = () => ask('UpdateAlias', { AliasName: 'alias/app', TargetKeyId: other })

@@ -42,8 +42,8 @@ const prehashed = (input: Uint8Array): SigningPlan => ({
   input,
 })
 
-const lengthFault = (bytes: number): E.Either<string, never> =>
-  E.left(`Digest is invalid length for algorithm: it has to have ${bytes} bytes.`)
+const lengthFault = (algorithm: string, bytes: number): E.Either<string, never> =>
+  E.left(`Digest is invalid length for algorithm ${algorithm}. It has to have ${bytes} bytes.`)
 
 const planOfHash = (algorithm: string, isDigest: boolean, message: Uint8Array): SigningPlan => {
   const hash = hashIn(algorithm)
@@ -66,7 +66,9 @@ export const planSignature = (
   if (algorithm === 'ML_DSA_SHAKE_256') {
     if (type === 'DIGEST') return E.left('ML_DSA_SHAKE_256 takes messages of the type RAW or EXTERNAL_MU.')
     if (type === 'RAW') return E.right(plain(CKM.CKM_CLOUDHSM_ML_DSA, message))
-    return message.length === MU_BYTES ? E.right(plain(CKM.CKM_CLOUDHSM_EXT_MU_ML_DSA, message)) : lengthFault(MU_BYTES)
+    return message.length === MU_BYTES
+      ? E.right(plain(CKM.CKM_CLOUDHSM_EXT_MU_ML_DSA, message))
+      : lengthFault(algorithm, MU_BYTES)
   }
   if (type === 'EXTERNAL_MU') return E.left(`${algorithm} takes no messages of the type EXTERNAL_MU.`)
   const isDigest = type === 'DIGEST'
@@ -77,10 +79,14 @@ export const planSignature = (
   }
   if (algorithm === 'ED25519_PH_SHA_512') {
     if (!isDigest) return E.left('ED25519_PH_SHA_512 takes messages of the type DIGEST.')
-    return message.length === ED25519_DIGEST_BYTES ? E.right(prehashed(message)) : lengthFault(ED25519_DIGEST_BYTES)
+    return message.length === ED25519_DIGEST_BYTES
+      ? E.right(prehashed(message))
+      : lengthFault(algorithm, ED25519_DIGEST_BYTES)
   }
   const { bytes } = HASHES[hashIn(algorithm)]
-  return isDigest && message.length !== bytes ? lengthFault(bytes) : E.right(planOfHash(algorithm, isDigest, message))
+  return isDigest && message.length !== bytes
+    ? lengthFault(algorithm, bytes)
+    : E.right(planOfHash(algorithm, isDigest, message))
 }
 
 /** ECDSA signatures are DER (ANSI X9.62-2005), as KMS gives them. */

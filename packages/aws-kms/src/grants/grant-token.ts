@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { decodeToken, encodeToken } from '@hsmlab/aws-kit'
+import type { Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
 
 const TOKEN_KIND = 'grant'
@@ -15,3 +16,7 @@ export const readToken = (token: string): Outcome<Readonly<{ keyArn: string; gra
     ? E.right({ keyArn, grantId })
     : refuse('InvalidGrantTokenException', 'The grant token is not valid.')
 }
+
+/** Left: in strict mode, one is no grant token. That of a grant that has ended is ignored. */
+export const checkTokens = ({ strict }: Pick<Kms, 'strict'>, tokens: ReadonlyArray<string> = []): Outcome<unknown> =>
+  (strict ? tokens.map(readToken).find(E.isLeft) : undefined) ?? E.right(undefined)

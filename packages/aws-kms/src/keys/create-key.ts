@@ -37,7 +37,7 @@ const kindIn = (input: Asked): E.Either<AwsError, Kind> => {
   const usages = usagesOf(name)
   // AWS wants a KeyUsage for every key that is not symmetric.
   if (wanted === undefined && name !== 'SYMMETRIC_DEFAULT') {
-    return invalid(`You must specify a KeyUsage value for a key with the KeySpec ${name}.`)
+    return invalid('You must specify a KeyUsage value for all KMS keys except for symmetric encryption keys.')
   }
   const usage = usages.find((one) => one === (wanted ?? usages[0]))
   return usage === undefined

@@ -11,7 +11,8 @@ import { invalid, notHere, refuse, refuseBecause, wrongOrigin } from '../refusal
 import { type Input, onKey, type Output } from '../rows.ts'
 import { factsOf } from '../state/specs.ts'
 import { type KmsKey } from '../state/state.ts'
-import { inState, type KeyState } from './key-state.ts'
+import { checkImport, materialDeleted, materialImported, materialOfId } from './imported-materials.ts'
+import { currentMaterial, inState, type KeyState } from './key-state.ts'
 
 const F4 = Uint8Array.of(1, 0, 1)
 const SYMMETRIC_BYTES = 32
@@ -116,7 +117,7 @@ const expiryIn = (
   if (model === 'KEY_MATERIAL_DOES_NOT_EXPIRE') {
     return validTo === undefined ? E.right(undefined) : invalid('ValidTo is for key material that expires.')
   }
-  if (validTo === undefined) return invalid('ValidTo is required for key material that expires.')
+  if (validTo === undefined) return invalid('A validTo date must be set if the ExpirationModel is KEY_MATERIAL_EXPIRES')
   return validTo <= nowMicros || validTo > nowMicros + VALID_DAYS_MAX * DAY_MICROS
     ? invalid(`ValidTo must be in the future, and at most ${VALID_DAYS_MAX} days away.`)
     : E.right(validTo)
@@ -129,6 +130,8 @@ const importMaterial = async (
 ): Promise<Outcome<Output<'ImportKeyMaterial'>>> => {
   const imported = onlyImported(key)
   if (E.isLeft(imported)) return imported
+  const checked = checkImport(key, input)
+  if (E.isLeft(checked)) return checked
   const token = openImportToken(kms.vault, input.ImportToken, key.arn, kms.now())
   if (E.isLeft(token)) return token
   const expiresAt = expiryIn(input, kms.now())
@@ -144,27 +147,12 @@ const importMaterial = async (
     ...(expiresAt.right === undefined ? {} : { expiresAt: expiresAt.right }),
     ...(input.KeyMaterialDescription && { description: input.KeyMaterialDescription }),
   }
-  const { materialId } = sealed
   return change(kms, (state) => {
     const newest = state.keys.get(key.arn) ?? key
     const taking = inState(state, newest, TAKES_MATERIAL)
     if (E.isLeft(taking)) return taking
-    const { materials, pending, spec } = newest
-    const isFirst = materials.length === 0
-    const isKnown = [...materials, ...(pending ? [pending] : [])].some((one) => one.materialId === materialId)
-    const type = input.ImportType ?? (isFirst ? 'NEW_KEY_MATERIAL' : 'EXISTING_KEY_MATERIAL')
-    const mayBeNew = isFirst || (type === 'NEW_KEY_MATERIAL' && spec === 'SYMMETRIC_DEFAULT')
-    if (!isKnown && !mayBeNew) {
-      return refuse(
-        'IncorrectKeyMaterialException',
-        'The key material is not the one that was imported into this KMS key before.',
-      )
-    }
-    const isPending = !isFirst && (!isKnown || pending?.materialId === materialId)
-    return decided([{ type: 'KeyMaterialImported', arn: key.arn, material: sealed, isPending }], {
-      KeyId: key.arn,
-      KeyMaterialId: materialId,
-    })
+    const events = materialImported(state, newest, sealed, input)
+    return E.isLeft(events) ? events : decided(events.right, { KeyId: key.arn, KeyMaterialId: sealed.materialId })
   })
 }
 
@@ -187,20 +175,20 @@ export const importRows = (kms: Kms): Table<Operations> => ({
   }),
   DeleteImportedKeyMaterial: onKey(kms, 'DeleteImportedKeyMaterial', {
     run: ({ key }, { KeyMaterialId: asked }) =>
-      change(kms, () => {
+      change(kms, (state) => {
         const imported = onlyImported(key)
         if (E.isLeft(imported)) return imported
-        const all = [...key.materials, ...(key.pending ? [key.pending] : [])]
-        const material = asked === undefined ? key.materials.at(-1) : all.find((one) => one.materialId === asked)
-        if (asked !== undefined && material === undefined) {
-          return refuse('NotFoundException', `Key material ${asked} does not exist`)
+        const newest = state.keys.get(key.arn) ?? key
+        const material = asked === undefined ? currentMaterial(newest) : materialOfId(newest, asked)
+        if (material !== undefined) {
+          return decided(materialDeleted(state, newest, material), {
+            KeyId: key.arn,
+            KeyMaterialId: material.materialId,
+          })
         }
-        if (material?.sealed === undefined) return decided([], { KeyId: key.arn })
-        const { materialId } = material
-        return decided([{ type: 'KeyMaterialDeleted', arn: key.arn, materialId }], {
-          KeyId: key.arn,
-          KeyMaterialId: materialId,
-        })
+        return asked === undefined
+          ? decided([], { KeyId: key.arn })
+          : refuse('NotFoundException', `Key material ${asked} does not exist`)
       }),
   }),
 })

@@ -11,8 +11,8 @@ import { invalid, invalidState, refuse } from '../refusals.ts'
 import { onKey } from '../rows.ts'
 import { type KmsKey } from '../state/state.ts'
 import { createKeyRow } from './create-key.ts'
-import { inState, type KeyState, keyStateOf, LIVING } from './key-state.ts'
-import { metadataOf } from './metadata.ts'
+import { inState, isCreating, type KeyState, keyStateOf, LIVING } from './key-state.ts'
+import { asCreating, metadataOf } from './metadata.ts'
 
 const POLICY_NAME = 'default'
 const PAGE = { usual: 100, most: 1000 }
@@ -111,7 +111,10 @@ export const keyRows = (kms: Kms): Table<Operations> => ({
   DescribeKey: onKey(kms, 'DescribeKey', {
     takesAlias: true,
     isShared: true,
-    run: ({ key }) => settled(kms, E.right({ KeyMetadata: metadataOf(kms.log.state(), key) })),
+    run: ({ key }) => {
+      const metadata = metadataOf(kms.log.state(), key)
+      return settled(kms, E.right({ KeyMetadata: isCreating(kms, key) ? asCreating(metadata) : metadata }))
+    },
   }),
   ListKeys: {
     run: (input, { caller: { accountRegion } }) => {

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
+import type { Kms } from '../kms.ts'
 import { disabled, invalidState, wrongUsage } from '../refusals.ts'
 import type { KeyUsage } from '../state/specs.ts'
-import { isPrimary, type KeptMaterial, type KmsKey, type KmsState } from '../state/state.ts'
+import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState } from '../state/state.ts'
 
 export type KeyState =
   'Enabled' | 'Disabled' | 'PendingDeletion' | 'PendingReplicaDeletion' | 'PendingImport' | 'Unavailable'
@@ -10,14 +11,18 @@ export type KeyState =
 /** The material that encrypts. */
 export const currentMaterial = ({ materials }: KmsKey): KeptMaterial | undefined => materials.at(-1)
 
+/** A key with imported material needs all that it ever encrypted with ("ImportKeyMaterial", API Reference). */
+export const lacksMaterial = ({ origin, materials }: KmsKey): boolean =>
+  origin === 'EXTERNAL' && (materials.length === 0 || materials.some(({ sealed }) => sealed === undefined))
+
 /** "Key states of AWS KMS keys". A key of a key store follows the store's connection, unless it waits for its deletion. */
 export const keyStateOf = ({ stores }: KmsState, key: KmsKey): KeyState => {
-  const { deletion, backing, origin, isEnabled, isLost = false } = key
+  const { deletion, backing, isEnabled, isLost = false } = key
   if (deletion !== undefined) {
     return deletion.at === undefined && isPrimary(key) ? 'PendingReplicaDeletion' : 'PendingDeletion'
   }
   if (backing !== undefined && (isLost || stores.get(backing.storeId)?.connection !== 'CONNECTED')) return 'Unavailable'
-  if (origin === 'EXTERNAL' && key.materials.every(({ sealed }) => sealed === undefined)) return 'PendingImport'
+  if (lacksMaterial(key)) return 'PendingImport'
   return isEnabled ? 'Enabled' : 'Disabled'
 }
 
@@ -43,9 +48,22 @@ export const inState = (
 /** Every state but that of keys that are to be deleted. */
 export const LIVING: ReadonlyArray<KeyState> = ['Enabled', 'Disabled', 'PendingImport', 'Unavailable']
 
+type Timed = Pick<Kms, 'log' | 'now' | 'strict'>
+
+/** AWS says "a few seconds" ("ReplicateKey", API Reference). */
+const CREATING_MICROS = 5_000_000
+
+/** `Creating` ends by the clock and leaves no fact, so `keyStateOf` does not know it. */
+export const isCreating = ({ now, strict }: Timed, key: KmsKey): boolean =>
+  strict && isReplica(key) && key.deletion === undefined && now() < key.createdAt + CREATING_MICROS
+
+/** Left: the key is not `Enabled`. */
+export const whenEnabled = (kms: Timed, key: KmsKey): Outcome<KmsKey> =>
+  isCreating(kms, key) ? invalidState(key.arn, 'creating') : inState(kms.log.state(), key)
+
 /** Left: the key cannot do cryptography now, or is for something else. */
-export const forUse = (state: KmsState, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
-  const usable = inState(state, key)
+export const forUse = (kms: Timed, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
+  const usable = whenEnabled(kms, key)
   if (E.isLeft(usable)) return usable
   return key.usage === usage ? usable : wrongUsage(key.arn, key.usage, operation)
 }

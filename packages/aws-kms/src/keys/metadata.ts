@@ -1,7 +1,7 @@
 import type { KeyMetadata, MultiRegionConfiguration } from '@hsmlab/aws-kit/kms-model'
 import { algorithmsOf, olderSpecOf } from '../state/specs.ts'
 import { isPrimary, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
-import { currentMaterial, keyStateOf } from './key-state.ts'
+import { currentMaterial, keyStateOf, lacksMaterial } from './key-state.ts'
 
 const regionsOf = (state: KmsState, key: KmsKey): MultiRegionConfiguration => {
   const related = relatedKeys(state, key).map((one) => ({
@@ -17,11 +17,18 @@ const regionsOf = (state: KmsState, key: KmsKey): MultiRegionConfiguration => {
   }
 }
 
+/** The key ends with the first of its materials. */
+const expiryOf = ({ materials }: KmsKey): Pick<KeyMetadata, 'ExpirationModel' | 'ValidTo'> => {
+  const dates = materials.flatMap(({ expiresAt }) => expiresAt ?? [])
+  return dates.length === 0
+    ? { ExpirationModel: 'KEY_MATERIAL_DOES_NOT_EXPIRE' }
+    : { ExpirationModel: 'KEY_MATERIAL_EXPIRES', ValidTo: Math.min(...dates) }
+}
+
 /** A key as DescribeKey shows it. */
 export const metadataOf = (state: KmsState, key: KmsKey): KeyMetadata => {
   const { backing, deletion, origin, primaryRegion, spec, usage } = key
   const current = currentMaterial(key)
-  const isImported = origin === 'EXTERNAL' && current?.sealed !== undefined
   const keyState = keyStateOf(state, key)
   return {
     AWSAccountId: key.account,
@@ -41,15 +48,15 @@ export const metadataOf = (state: KmsState, key: KmsKey): KeyMetadata => {
     ...(primaryRegion === undefined ? {} : { MultiRegionConfiguration: regionsOf(state, key) }),
     ...(deletion?.at === undefined ? {} : { DeletionDate: deletion.at }),
     ...(deletion !== undefined && deletion.at === undefined ? { PendingDeletionWindowInDays: deletion.days } : {}),
-    ...(isImported
-      ? {
-          ValidTo: current.expiresAt,
-          ExpirationModel: current.expiresAt === undefined ? 'KEY_MATERIAL_DOES_NOT_EXPIRE' : 'KEY_MATERIAL_EXPIRES',
-        }
-      : {}),
-    ...(spec === 'SYMMETRIC_DEFAULT' && current?.sealed !== undefined
-      ? { CurrentKeyMaterialId: current.materialId }
-      : {}),
+    ...(origin === 'EXTERNAL' && !lacksMaterial(key) ? expiryOf(key) : {}),
+    ...(spec === 'SYMMETRIC_DEFAULT' && current !== undefined ? { CurrentKeyMaterialId: current.materialId } : {}),
     ...(backing === undefined ? {} : { CustomKeyStoreId: backing.storeId, CloudHsmClusterId: backing.clusterId }),
   }
 }
+
+/** A replica in its first moments. */
+export const asCreating = ({ CurrentKeyMaterialId: _id, ...metadata }: KeyMetadata): KeyMetadata => ({
+  ...metadata,
+  KeyState: 'Creating',
+  Enabled: false,
+})

@@ -12,14 +12,15 @@ import type { Material } from '../state/events.ts'
 import { isPrimary, type KmsKey, relatedKeys } from '../state/state.ts'
 import { keyCreated } from './create-key.ts'
 import { keyArn } from './find-key.ts'
-import { inState } from './key-state.ts'
-import { metadataOf } from './metadata.ts'
+import { awaitedFrom } from './imported-materials.ts'
+import { inState, whenEnabled } from './key-state.ts'
+import { asCreating, metadataOf } from './metadata.ts'
 import { awsTagsOf, checkTags, tagsOf } from './tags.ts'
 
 const REGION = /^[a-z]{2}(-[a-z]+)+-\d$/
 
 const onlyPrimary = (key: KmsKey): Outcome<void> =>
-  isPrimary(key) ? E.right(undefined) : unsupported(`${key.arn} is not a multi-Region primary key.`)
+  isPrimary(key) ? E.right(undefined) : unsupported(`${key.arn} is not a multi-region primary key.`)
 
 /** A replica has the bytes, and a policy, tags and a description of its own. Imported material has to be imported again. */
 const materialsFor = ({ origin, materials }: KmsKey): ReadonlyArray<Material> =>
@@ -47,7 +48,8 @@ const replicateKey = async (
     if (E.isLeft(checked)) return checked
   }
   const done = await change(kms, (state) => {
-    const usable = inState(state, key, key.origin === 'EXTERNAL' ? ['Enabled', 'PendingImport'] : ['Enabled'])
+    const newest = state.keys.get(key.arn) ?? key
+    const usable = inState(state, newest)
     if (E.isLeft(usable)) return usable
     if (state.keys.has(arn)) return refuse('AlreadyExistsException', `${arn} already exists`)
     const created = keyCreated(accountRegion, {
@@ -59,17 +61,21 @@ const replicateKey = async (
       description: input.Description ?? '',
       policy,
       tags: tags.right,
-      materials: materialsFor(key),
+      materials: materialsFor(newest),
       primaryRegion: key.region,
     })
-    const { rotation } = key
-    return decided([created, ...(rotation ? [{ type: 'KeyRotationEnabled', arn, ...rotation } as const] : [])], {})
+    const { origin, rotation } = newest
+    const awaited = origin === 'EXTERNAL' ? [awaitedFrom(newest, arn)] : []
+    return decided(
+      [created, ...awaited, ...(rotation ? [{ type: 'KeyRotationEnabled', arn, ...rotation } as const] : [])],
+      {},
+    )
   })
   if (E.isLeft(done)) return done
   const state = kms.log.state()
   const replica = state.keys.get(arn)
   return E.right({
-    ReplicaKeyMetadata: replica && metadataOf(state, replica),
+    ReplicaKeyMetadata: replica && asCreating(metadataOf(state, replica)),
     ReplicaPolicy: policy,
     ReplicaTags: awsTagsOf(tags.right),
   })
@@ -100,9 +106,10 @@ export const multiRegionRows = (kms: Kms): Table<Operations> => ({
         const usable = inState(state, key)
         if (E.isLeft(usable)) return usable
         const related = relatedKeys(state, key)
-        if (!related.some(({ region }) => region === primaryRegion)) {
-          return refuse('NotFoundException', `${key.arn} has no replica key in ${primaryRegion}.`)
-        }
+        const next = related.find(({ region }) => region === primaryRegion)
+        if (next === undefined) return refuse('NotFoundException', `${key.arn} has no replica key in ${primaryRegion}.`)
+        const ready = whenEnabled(kms, next)
+        if (E.isLeft(ready)) return ready
         return decided(
           related.map(({ arn }) => ({ type: 'PrimaryRegionUpdated', arn, primaryRegion })),
           {},

@@ -7,10 +7,11 @@ import { byDefault } from '@hsmlab/policy'
 import { change, decided, type Kms, settled } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
 import { kmsPage } from '../page.ts'
-import { invalid, invalidState, limitExceeded, unsupported, wrongOrigin } from '../refusals.ts'
+import { invalid, limitExceeded, refuseBecause, unsupported, wrongOrigin } from '../refusals.ts'
 import { onKey } from '../rows.ts'
 import type { KmsEvent, Material } from '../state/events.ts'
-import { isPrimary, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
+import { isReplica, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
+import { primaryOf, replicasWithout } from './imported-materials.ts'
 import { currentMaterial, inState } from './key-state.ts'
 
 const PERIOD_DAYS = { usual: 365, least: 90, most: 2560 }
@@ -26,10 +27,16 @@ const canRotate = ({ arn, spec, origin }: KmsKey, origins: ReadonlyArray<string>
     : unsupported(`${arn} key spec is ${spec} which is not valid for this operation.`)
 }
 
-const onlyPrimary = (key: KmsKey): Outcome<void> =>
-  key.primaryRegion === undefined || isPrimary(key)
-    ? E.right(undefined)
-    : unsupported(`${key.arn} is a replica key. Its rotation is that of the primary key in ${key.primaryRegion}.`)
+/** Left: the key's rotation cannot be changed now. The origin is looked at before the state, and the spec after it. */
+const mayRotate = (state: KmsState, key: KmsKey, origins: ReadonlyArray<string>): Outcome<void> => {
+  const { arn, origin, primaryRegion } = key
+  if (!origins.includes(origin)) return wrongOrigin(arn, origin)
+  const enabled = inState(state, key)
+  if (E.isLeft(enabled)) return enabled
+  return isReplica(key)
+    ? unsupported(`${arn} is a replica key. Its rotation is that of the primary key in ${primaryRegion}.`)
+    : canRotate(key, origins)
+}
 
 /** A multi-Region key has the same material in all Regions. */
 export const rotated = (
@@ -56,9 +63,8 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
         return invalid(`RotationPeriodInDays must be between ${PERIOD_DAYS.least} and ${PERIOD_DAYS.most}.`)
       }
       return change(kms, (state) => {
-        for (const check of [canRotate(key, ['AWS_KMS']), onlyPrimary(key), inState(state, key)]) {
-          if (E.isLeft(check)) return check
-        }
+        const allowed = mayRotate(state, key, ['AWS_KMS'])
+        if (E.isLeft(allowed)) return allowed
         if (key.rotation?.days === days) return decided([], {})
         const nextAt = kms.now() + days * DAY_MICROS
         return decided(
@@ -71,9 +77,8 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
   DisableKeyRotation: onKey(kms, 'DisableKeyRotation', {
     run: ({ key }) =>
       change(kms, (state) => {
-        for (const check of [canRotate(key, ['AWS_KMS']), onlyPrimary(key), inState(state, key)]) {
-          if (E.isLeft(check)) return check
-        }
+        const allowed = mayRotate(state, key, ['AWS_KMS'])
+        if (E.isLeft(allowed)) return allowed
         if (key.rotation === undefined) return decided([], {})
         return decided(
           relatedKeys(state, key).map(({ arn }) => ({ type: 'KeyRotationDisabled', arn })),
@@ -98,21 +103,52 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
   }),
 })
 
+/** Each Region has imported the material by itself, with a date and a description of its own. */
+const rotatedToImported = (state: KmsState, key: KmsKey): Outcome<ReadonlyArray<KmsEvent>> => {
+  const notReady = (cause: string, cure: string): Outcome<never> =>
+    refuseBecause(
+      'KMSInvalidStateException',
+      `No available key material pending rotation for the key: ${key.arn}. ${cause}`,
+      cause,
+      cure,
+    )
+  if (key.pending === undefined) {
+    return notReady('It has no new key material.', 'Import some, with the ImportType NEW_KEY_MATERIAL.')
+  }
+  const regions = replicasWithout(state, key, key.pending.materialId).map(({ region }) => region)
+  if (regions.length > 0) {
+    return notReady(`The new key material is missing in ${regions.join(', ')}.`, 'Import it into each replica key.')
+  }
+  return E.right(
+    relatedKeys(state, key).flatMap(({ arn, pending }) =>
+      pending?.sealed === undefined
+        ? []
+        : [
+            {
+              type: 'KeyRotated',
+              arn,
+              material: { ...pending, sealed: pending.sealed },
+              rotation: 'ON_DEMAND',
+            } as const,
+          ],
+    ),
+  )
+}
+
 const rotateOnDemand = async (kms: Kms, key: KmsKey): Promise<Outcome<Readonly<{ KeyId: string }>>> => {
-  const fresh = key.origin === 'AWS_KMS' ? await drawnMaterial(kms, key) : undefined
+  const fresh = E.isRight(canRotate(key, ['AWS_KMS'])) ? await drawnMaterial(kms, key) : undefined
   return change(kms, (state) => {
     const newest = state.keys.get(key.arn) ?? key
-    for (const check of [canRotate(newest, ['AWS_KMS', 'EXTERNAL']), onlyPrimary(newest), inState(state, newest)]) {
-      if (E.isLeft(check)) return check
+    const allowed = mayRotate(state, newest, ['AWS_KMS', 'EXTERNAL'])
+    if (E.isLeft(allowed)) return allowed
+    if (newest.materials.filter(({ rotation }) => rotation === 'ON_DEMAND').length >= ON_DEMAND_MAX) {
+      return limitExceeded(
+        `The on-demand rotations limit has been reached for the given keyId. No more on-demand rotations can be performed for this key: ${key.arn}`,
+      )
     }
-    const count = newest.materials.filter(({ rotation }) => rotation === 'ON_DEMAND').length
-    if (count >= ON_DEMAND_MAX) return limitExceeded(`A KMS key is rotated on demand at most ${ON_DEMAND_MAX} times.`)
-    const { pending } = newest
-    const material = fresh ?? (pending?.sealed === undefined ? undefined : { ...pending, sealed: pending.sealed })
-    if (material === undefined) {
-      return invalidState(key.arn, 'without new key material. Import it first, with ImportType NEW_KEY_MATERIAL')
-    }
-    return decided(rotated(state, newest, material, 'ON_DEMAND'), { KeyId: key.arn })
+    const events =
+      fresh === undefined ? rotatedToImported(state, newest) : E.right(rotated(state, newest, fresh, 'ON_DEMAND'))
+    return E.isLeft(events) ? events : decided(events.right, { KeyId: key.arn })
   })
 }
 
@@ -136,6 +172,15 @@ const entryOf = (key: KmsKey, material: KeptMaterial, state: RotationsListEntry[
     : entry
 }
 
+/** A replica also shows what waits in its primary key, and that it lacks it. */
+const waitingEntries = (state: KmsState, key: KmsKey): ReadonlyArray<RotationsListEntry> => {
+  const { materialId } = primaryOf(state, key).pending ?? key.pending ?? {}
+  if (materialId === undefined) return []
+  const own = key.pending?.materialId === materialId ? key.pending : { materialId }
+  const isEverywhere = replicasWithout(state, key, materialId).length === 0
+  return [entryOf(key, own, isEverywhere ? 'PENDING_ROTATION' : 'PENDING_MULTI_REGION_IMPORT_AND_ROTATION')]
+}
+
 export const rotationRows = (kms: Kms): Table<Operations> => ({
   ...scheduleRows(kms),
   RotateKeyOnDemand: onKey(kms, 'RotateKeyOnDemand', { run: ({ key }) => rotateOnDemand(kms, key) }),
@@ -147,9 +192,10 @@ export const rotationRows = (kms: Kms): Table<Operations> => ({
       const all = key.materials.map((material) =>
         entryOf(key, material, material === current ? 'CURRENT' : 'NON_CURRENT'),
       )
-      const pending = key.pending === undefined ? [] : [entryOf(key, key.pending, 'PENDING_ROTATION')]
       const isWhole = input.IncludeKeyMaterial === 'ALL_KEY_MATERIAL'
-      const entries = isWhole ? [...all, ...pending] : all.filter(({ RotationType: type }) => type !== undefined)
+      const entries = isWhole
+        ? [...all, ...waitingEntries(kms.log.state(), key)]
+        : all.filter(({ RotationType: type }) => type !== undefined)
       const listing = smallListing(entries, (_, index) => numberKey(index))
       const page = kmsPage('rotations', listing, input, PAGE)
       if (E.isLeft(page)) return page

@@ -91,6 +91,11 @@ const EVENTS = {
   KeyRotated: t.strict({ arn: t.string, material: Material, rotation: oneOf('AUTOMATIC', 'ON_DEMAND') }),
   /** `isPending`: it becomes current with the next rotation. */
   KeyMaterialImported: t.strict({ arn: t.string, material: Material, isPending: t.boolean }),
+  /** The material of a replica's primary key, oldest first. The replica needs all of it. */
+  KeyMaterialsAwaited: t.strict({
+    arn: t.string,
+    materials: t.readonlyArray(struct({ materialId: t.string }, { rotatedAt: t.number })),
+  }),
   KeyMaterialDeleted: t.strict({ arn: t.string, materialId: t.string }),
   KeyMaterialExpired: t.strict({ arn: t.string, materialId: t.string }),
   /** No HSM of the cluster has the key any more. */

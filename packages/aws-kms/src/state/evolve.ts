@@ -1,13 +1,14 @@
 import { itemsIn, putIndexed } from '@hsmlab/aws-kit'
 import { withoutTags, withTags } from '@hsmlab/domain/cluster'
 import { DAY_MICROS, type Fact } from '@hsmlab/event-sourcing'
-import type { KmsEvent } from './events.ts'
+import type { KmsEvent, KmsEventOf } from './events.ts'
 import { aliasEntries, grantEntries, keyEntries } from './indexes.ts'
 import {
   type Alias,
   aliasesOf,
   grantsOf,
   isPrimary,
+  isReplica,
   type KeptMaterial,
   type KeyStore,
   type KmsGrant,
@@ -40,6 +41,19 @@ const withMaterial = (materials: ReadonlyArray<KeptMaterial>, added: KeptMateria
     : [...materials, added]
 }
 
+/** Earlier releases let a replica have material of its own. It stays, and decrypts. */
+const withAwaited = (
+  own: ReadonlyArray<KeptMaterial>,
+  { materials }: KmsEventOf<'KeyMaterialsAwaited'>,
+): ReadonlyArray<KeptMaterial> => [
+  ...own.filter((kept) => !materials.some(({ materialId }) => materialId === kept.materialId)),
+  ...materials.map(
+    (awaited): KeptMaterial =>
+      own.find(({ materialId }) => materialId === awaited.materialId) ??
+      (awaited.rotatedAt === undefined ? awaited : { ...awaited, rotation: 'ON_DEMAND' }),
+  ),
+]
+
 const putKey = ({ keys, indexes }: KmsState, arn: string, key: KmsKey | undefined): void =>
   putIndexed(keys, arn, key, (each) => keyEntries(indexes, each))
 
@@ -67,6 +81,14 @@ const deleteKey = (state: KmsState, arn: string, at: number): void => {
   putKey(state, primary.arn, { ...primary, deletion: { days, at: at + days * DAY_MICROS } })
 }
 
+/** A key that has missed rotations is rotated once, and its schedule begins anew ("GetKeyRotationStatus", API Reference). */
+const resumeRotation = (state: KmsState, arn: string, at: number): void => {
+  const key = state.keys.get(arn)
+  if (key?.rotation === undefined || key.rotation.nextAt >= at || isReplica(key)) return
+  const rotation = { ...key.rotation, nextAt: at }
+  for (const related of relatedKeys(state, key)) changeKey(state, related.arn, () => ({ rotation }))
+}
+
 const evolveKey = (state: KmsState, at: number, event: KmsEvent): boolean => {
   switch (event.type) {
     case 'KeyCreated': {
@@ -75,8 +97,11 @@ const evolveKey = (state: KmsState, at: number, event: KmsEvent): boolean => {
       return true
     }
     case 'KeyEnabled':
+      changeKey(state, event.arn, () => ({ isEnabled: true }))
+      resumeRotation(state, event.arn, at)
+      return true
     case 'KeyDisabled':
-      changeKey(state, event.arn, () => ({ isEnabled: event.type === 'KeyEnabled' }))
+      changeKey(state, event.arn, () => ({ isEnabled: false }))
       return true
     case 'KeyDescribed':
       changeKey(state, event.arn, () => ({ description: event.description }))
@@ -138,6 +163,9 @@ const evolveMaterial = (state: KmsState, at: number, event: KmsEvent): boolean =
       changeKey(state, event.arn, ({ materials }) =>
         event.isPending ? { pending: event.material } : { materials: withMaterial(materials, event.material) },
       )
+      return true
+    case 'KeyMaterialsAwaited':
+      changeKey(state, event.arn, ({ materials }) => ({ materials: withAwaited(materials, event) }))
       return true
     case 'KeyMaterialDeleted':
     case 'KeyMaterialExpired':

@@ -9,7 +9,7 @@ type Created = KmsEventOf<'KeyCreated'>
 /** `rotatedAt`, `rotation`: how the material became the current one; the first has none. */
 export type KeptMaterial = Omit<Material, 'sealed'> &
   Readonly<{
-    /** Missing: imported material that was deleted or has expired. */
+    /** Missing: imported material that was deleted or has expired, or that a replica has not got yet. */
     sealed?: Base64 | undefined
     rotatedAt?: number | undefined
     rotation?: 'AUTOMATIC' | 'ON_DEMAND' | undefined
@@ -83,3 +83,5 @@ export const relatedKeys = (state: KmsState, key: KmsKey): ReadonlyArray<KmsKey>
     : itemsIn(state.indexes.relatedKeys, `${key.account} ${key.keyId}`, state.keys)
 
 export const isPrimary = ({ primaryRegion, region }: KmsKey): boolean => primaryRegion === region
+
+export const isReplica = (key: KmsKey): boolean => key.primaryRegion !== undefined && !isPrimary(key)

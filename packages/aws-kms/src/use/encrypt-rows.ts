@@ -2,15 +2,17 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome, Table } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 import { askAboutKey, type Circumstances } from '../access/ask-about-key.ts'
+import { readCiphertext } from '../crypto/ciphertext.ts'
 import type { EncryptionContext } from '../crypto/encryption-context.ts'
+import { checkTokens } from '../grants/grant-token.ts'
 import { findKey, type FoundKey } from '../keys/find-key.ts'
 import { forUse } from '../keys/key-state.ts'
 import type { Kms } from '../kms.ts'
-import { dryRun, incorrectKey, invalid, invalidCiphertext, refuseBecause } from '../refusals.ts'
+import { dryRun, incorrectKey, invalid, refuseBecause } from '../refusals.ts'
 import { findOrMake, finish, type Input, refuseRecipient, type Row, withKey } from '../rows.ts'
 import type { KmsKey } from '../state/state.ts'
 import { decryptWith, type EncryptionAlgorithm, encryptWith, keyIdFor, SYMMETRIC } from './encrypt.ts'
-import type { Opened } from './symmetric.ts'
+import { isOf, type Opened } from './symmetric.ts'
 
 const UNKNOWN_KEY =
   'The ciphertext refers to a customer master key that does not exist, does not exist in this region, or you are not allowed to access.'
@@ -21,6 +23,7 @@ type Source = Readonly<{
   blob: Uint8Array | undefined
   context: EncryptionContext | undefined
   algorithm: EncryptionAlgorithm
+  grantTokens: ReadonlyArray<string> | undefined
   /** A dry run that asks only about the key. */
   ignoresCiphertext: boolean
 }>
@@ -34,6 +37,7 @@ const sourceOfDecrypt = (input: Input<'Decrypt'>): Source => ({
   blob: input.CiphertextBlob,
   context: input.EncryptionContext,
   algorithm: input.EncryptionAlgorithm ?? SYMMETRIC,
+  grantTokens: input.GrantTokens,
   ignoresCiphertext: ignoresCiphertext(input),
 })
 
@@ -42,6 +46,7 @@ const sourceOfReEncrypt = (input: Input<'ReEncrypt'>): Source => ({
   blob: input.CiphertextBlob,
   context: input.SourceEncryptionContext,
   algorithm: input.SourceEncryptionAlgorithm ?? SYMMETRIC,
+  grantTokens: input.GrantTokens,
   ignoresCiphertext: ignoresCiphertext(input),
 })
 
@@ -52,6 +57,8 @@ const keyOf = ({ log }: Kms, { keyId, blob, algorithm }: Source, call: Call): Ou
 
 /** The key that the request or its ciphertext names. */
 const findSource = async (kms: Kms, call: Call, action: string, source: Source): Promise<Outcome<FoundKey>> => {
+  const tokens = checkTokens(kms, source.grantTokens)
+  if (E.isLeft(tokens)) return tokens
   const keyId = keyOf(kms, source, call)
   if (E.isLeft(keyId)) return keyId
   const found = await findOrMake(kms, call, keyId.right, { action, takesAlias: true })
@@ -78,7 +85,14 @@ const decryptSource = async (
   const found = findKey(state, call.caller, keyId.right, { action: `kms:${operation}`, takesAlias: true })
   if (E.isLeft(found)) return found
   const { key } = found.right
-  const usable = forUse(state, key, 'ENCRYPT_DECRYPT', operation)
+  const usable = forUse(kms, key, 'ENCRYPT_DECRYPT', operation)
+  if (E.isLeft(usable) && usable.left.code !== 'InvalidKeyUsageException') return usable
+  // That the ciphertext is of another key is said before what this key is for.
+  const head =
+    source.algorithm === SYMMETRIC && !source.ignoresCiphertext
+      ? source.blob && readCiphertext(source.blob)?.head
+      : undefined
+  if (head !== undefined && !isOf(key, head)) return incorrectKey
   if (E.isLeft(usable)) return usable
   if (source.ignoresCiphertext) return dryRun
   if (source.blob === undefined)
@@ -86,8 +100,7 @@ const decryptSource = async (
       "1 validation error detected: Value null at 'ciphertextBlob' failed to satisfy constraint: Member must not be null",
     )
   const opened = await decryptWith(kms, key, source.algorithm, source.context, source.blob)
-  if (E.isRight(opened)) return E.right({ ...opened.right, key })
-  return source.keyId === undefined && opened === incorrectKey ? invalidCiphertext : opened
+  return E.isLeft(opened) ? opened : E.right({ ...opened.right, key })
 }
 
 const encrypt = (kms: Kms): Row<'Encrypt'> =>
@@ -164,7 +177,7 @@ const reEncrypt = (kms: Kms): Row<'ReEncrypt'> => ({
     const options = { action: 'kms:ReEncryptTo', takesAlias: true }
     const found = findKey(state, call.caller, input.DestinationKeyId, options)
     if (E.isLeft(found)) return found
-    const usable = forUse(state, found.right.key, 'ENCRYPT_DECRYPT', 'ReEncrypt')
+    const usable = forUse(kms, found.right.key, 'ENCRYPT_DECRYPT', 'ReEncrypt')
     if (E.isLeft(usable)) return usable
     const { DestinationEncryptionAlgorithm: algorithm = SYMMETRIC, DestinationEncryptionContext: context } = input
     const sealed = await encryptWith(kms, usable.right, algorithm, context, opened.right.plaintext)

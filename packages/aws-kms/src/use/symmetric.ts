@@ -43,7 +43,8 @@ export const seal = async (
   return E.right({ blob: concatBytes(headBytes, nonce, sealed), materialId })
 }
 
-const isOf = ({ account, keyId }: KmsKey, head: CiphertextHead): boolean =>
+/** Whether the key, or a related multi-Region key, made a ciphertext. */
+export const isOf = ({ account, keyId }: KmsKey, head: CiphertextHead): boolean =>
   account === head.account && keyId === head.keyId
 
 /** Decrypts what `seal` made under this key, or under a related multi-Region key. */

@@ -1,3 +1,4 @@
+import { lacksMaterial } from '@hsmlab/aws-kms'
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyStore } from '@hsmlab/aws-kms'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
@@ -73,9 +74,8 @@ const rotationOff = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
 }
 
 const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Mend => {
-  const { backing, origin, materials } = facts.key
-  const lacksMaterial = origin === 'EXTERNAL' && materials.every(({ sealed }) => sealed === undefined)
-  const canEnable = !lacksMaterial && !stores.some(({ store }) => store.storeId === backing?.storeId)
+  const { backing } = facts.key
+  const canEnable = !lacksMaterial(facts.key) && !stores.some(({ store }) => store.storeId === backing?.storeId)
   return {
     text: 'Cancel the deletion. Move its data and callers to another key before you schedule it again.',
     commands: [onKey(facts, 'cancel-key-deletion'), ...(canEnable ? [onKey(facts, 'enable-key')] : [])],

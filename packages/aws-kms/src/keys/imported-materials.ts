@@ -1,0 +1,123 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Outcome } from '@hsmlab/aws-front'
+import { invalid, refuse } from '../refusals.ts'
+import type { Input } from '../rows.ts'
+import type { KmsEvent, Material } from '../state/events.ts'
+import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
+import { lacksMaterial } from './key-state.ts'
+
+/** Which imported material a key takes and gives up ("ImportKeyMaterial" and "DeleteImportedKeyMaterial", API Reference). */
+
+type Asked = Pick<Input<'ImportKeyMaterial'>, 'ImportType' | 'KeyMaterialId' | 'KeyMaterialDescription'>
+type Events = Outcome<ReadonlyArray<KmsEvent>>
+
+const incorrect = (message: string): Outcome<never> => refuse('IncorrectKeyMaterialException', message)
+
+const isAmong = (materials: ReadonlyArray<KeptMaterial>, id: string): boolean =>
+  materials.some(({ materialId }) => materialId === id)
+
+/** The key's material, also that which waits for a rotation. */
+export const materialOfId = ({ materials, pending }: KmsKey, id: string): KeptMaterial | undefined =>
+  pending?.materialId === id ? pending : materials.find(({ materialId }) => materialId === id)
+
+/** The key itself, unless it is a replica. */
+export const primaryOf = (state: KmsState, key: KmsKey): KmsKey => relatedKeys(state, key).find(isPrimary) ?? key
+
+/** The replicas that have yet to get the material that waits in their primary key. */
+export const replicasWithout = (state: KmsState, key: KmsKey, id: string): ReadonlyArray<KmsKey> =>
+  relatedKeys(state, key).filter(({ pending }) => pending?.materialId !== id)
+
+export const awaitedFrom = ({ materials }: KmsKey, arn: string): KmsEvent => ({
+  type: 'KeyMaterialsAwaited',
+  arn,
+  materials: materials.map(({ materialId, rotatedAt }) => ({
+    materialId,
+    ...(rotatedAt !== undefined && { rotatedAt }),
+  })),
+})
+
+/** Left: the members contradict each other, or the key. */
+export const checkImport = ({ spec }: KmsKey, asked: Asked): Outcome<void> => {
+  const member = (['ImportType', 'KeyMaterialId', 'KeyMaterialDescription'] as const).find(
+    (name) => asked[name] !== undefined,
+  )
+  if (member !== undefined && spec !== 'SYMMETRIC_DEFAULT')
+    return invalid(`${member} is for symmetric encryption keys.`)
+  return asked.ImportType === 'NEW_KEY_MATERIAL' && asked.KeyMaterialId !== undefined
+    ? invalid('KeyMaterialId cannot be given with the ImportType NEW_KEY_MATERIAL.')
+    : E.right(undefined)
+}
+
+const asNew = (key: KmsKey, material: Material): Events => {
+  const { arn, materials, pending } = key
+  if (materialOfId(key, material.materialId) !== undefined) {
+    return incorrect(
+      'The key material was imported into this KMS key before. Use the ImportType EXISTING_KEY_MATERIAL.',
+    )
+  }
+  if (pending !== undefined) {
+    return refuse(
+      'KMSInvalidStateException',
+      `New key material (id: ${material.materialId}) cannot be imported into KMS key ${arn}, because another key material (id: ${pending.materialId}) is pending rotation.`,
+    )
+  }
+  return E.right([{ type: 'KeyMaterialImported', arn, material, isPending: materials.length > 0 }])
+}
+
+/** A replica takes the material of its primary key, and its own again. */
+const asExisting = (key: KmsKey, primary: KmsKey, given: Material): Events => {
+  const { arn } = key
+  const { materialId: id } = given
+  const before = materialOfId(key, id)
+  if (before === undefined && materialOfId(primary, id) === undefined) {
+    return incorrect(
+      isReplica(key)
+        ? `The key material is not that of the primary key ${primary.arn}. Import it there first.`
+        : 'The key material is not one that was imported into this KMS key before.',
+    )
+  }
+  const description = given.description ?? before?.description
+  const material = { ...given, ...(description !== undefined && { description }) }
+  const isPending = [primary, key].some(({ pending }) => pending?.materialId === id)
+  // Replicas of earlier releases do not know what they lack.
+  const awaited = isPending || isAmong(key.materials, id) ? [] : [awaitedFrom(primary, arn)]
+  return E.right([...awaited, { type: 'KeyMaterialImported', arn, material, isPending }])
+}
+
+const imported = (
+  state: KmsState,
+  key: KmsKey,
+  material: Material,
+  { ImportType: type, KeyMaterialId: id }: Asked,
+): Events => {
+  if (id !== undefined && id !== material.materialId) return incorrect(`The key material does not have the id ${id}.`)
+  if (!isReplica(key)) {
+    const isNew = type === undefined ? key.materials.length === 0 && id === undefined : type === 'NEW_KEY_MATERIAL'
+    return isNew ? asNew(key, material) : asExisting(key, key, material)
+  }
+  // For the first import of any key, NEW_KEY_MATERIAL is the default.
+  return type === 'NEW_KEY_MATERIAL' && key.materials.some(({ sealed }) => sealed !== undefined)
+    ? incorrect(
+        'A replica key takes no new key material. Import it into the primary key, and here with the ImportType EXISTING_KEY_MATERIAL.',
+      )
+    : asExisting(key, primaryOf(state, key), material)
+}
+
+/** The facts of an import. A key that waited for material is enabled. */
+export const materialImported = (state: KmsState, key: KmsKey, material: Material, asked: Asked): Events => {
+  const events = imported(state, key, material, asked)
+  if (E.isLeft(events) || key.isEnabled || !lacksMaterial(key)) return events
+  return E.right([...events.right, { type: 'KeyEnabled', arn: key.arn }])
+}
+
+/** The facts of a deletion. Material that waits in a primary key goes in its replicas too. */
+export const materialDeleted = (
+  state: KmsState,
+  key: KmsKey,
+  { materialId, sealed }: KeptMaterial,
+): ReadonlyArray<KmsEvent> => {
+  if (sealed === undefined) return []
+  const waitsIn = ({ pending }: KmsKey): boolean => pending?.materialId === materialId
+  const keys = isPrimary(key) && waitsIn(key) ? relatedKeys(state, key).filter(waitsIn) : [key]
+  return keys.map(({ arn }) => ({ type: 'KeyMaterialDeleted', arn, materialId }))
+}

@@ -1,0 +1,70 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { toBase64 } from '@hsmlab/event-sourcing'
+import { materialImported } from '../src/keys/imported-materials.ts'
+import { keyStateOf } from '../src/keys/key-state.ts'
+import type { KmsEvent, Material } from '../src/state/events.ts'
+import { evolveKms } from '../src/state/evolve.ts'
+import { emptyState } from '../src/state/state.ts'
+
+/** Earlier releases let a replica take any material, and rotated it without an import. The ARNs here are the Regions. */
+
+const materialOf = (materialId: string): Material => ({ materialId, sealed: toBase64(Uint8Array.of(1)) })
+
+const created = (region: string): KmsEvent => ({
+  type: 'KeyCreated',
+  arn: region,
+  account: '0',
+  region,
+  keyId: 'mrk',
+  spec: 'SYMMETRIC_DEFAULT',
+  usage: 'ENCRYPT_DECRYPT',
+  origin: 'EXTERNAL',
+  manager: 'CUSTOMER',
+  description: '',
+  policy: '{}',
+  tags: [],
+  primaryRegion: 'home',
+})
+const imported = (arn: string, id: string): KmsEvent => ({
+  type: 'KeyMaterialImported',
+  arn,
+  material: materialOf(id),
+  isPending: false,
+})
+const rotated = (arn: string, id: string): KmsEvent => ({
+  type: 'KeyRotated',
+  arn,
+  material: materialOf(id),
+  rotation: 'ON_DEMAND',
+})
+
+/** The state of the replica and its materials: after the stored facts, and after each import. */
+const replicaAfter = (stored: ReadonlyArray<KmsEvent>, ...imports: ReadonlyArray<string>): ReadonlyArray<string> => {
+  const state = emptyState()
+  const apply = (events: ReadonlyArray<KmsEvent>): string => {
+    for (const event of events) evolveKms(state, { at: 1, event })
+    const replica = state.keys.get('away')!
+    return `${keyStateOf(state, replica)} ${replica.materials.map(({ materialId }) => materialId).join()}`
+  }
+  const first = apply([created('home'), imported('home', 'a'), created('away'), ...stored])
+  const later = imports.map((id) => {
+    const events = materialImported(state, state.keys.get('away')!, materialOf(id), {})
+    return E.isLeft(events) ? events.left.code : apply(events.right)
+  })
+  return [first, ...later]
+}
+
+test('a stored replica with material of its own keeps it, and takes that of its primary key', (t) =>
+  t.deepEqual(replicaAfter([imported('away', 'own')], 'own', 'other', 'a'), [
+    'Enabled own',
+    'Enabled own',
+    'IncorrectKeyMaterialException',
+    'Enabled own,a',
+  ]))
+
+test('a stored replica that was rotated without its first material takes it as the older one', (t) =>
+  t.deepEqual(replicaAfter([rotated('home', 'b'), rotated('away', 'b')], 'a'), ['Enabled b', 'Enabled a,b']))
+
+test('a stored replica without material waits for all of its primary key', (t) =>
+  t.deepEqual(replicaAfter([rotated('home', 'b')], 'b', 'a'), ['PendingImport ', 'PendingImport a,b', 'Enabled a,b']))

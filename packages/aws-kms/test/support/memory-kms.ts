@@ -1,0 +1,57 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Input, openAccess } from '@hsmlab/aws-front'
+import { openService } from '@hsmlab/aws-kit'
+import { quickEngine } from '@hsmlab/crypto/testing'
+import { memoryDisk, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
+import { KMS } from '../../src/definition.ts'
+
+export const OWNER = '111122223333'
+
+const unused = (): never => {
+  throw new Error('these tests use no key store')
+}
+
+/** KMS on a disk in memory. Its clock stands still, until `pass` moves it by microseconds. */
+export const memoryKms = async (strict = false) => {
+  let micros = 1_800_000_000_000_000
+  const random = seededRandom('costs')
+  const clock = { wallMicros: () => micros, monotonicMillis: () => 0, after: () => () => undefined }
+  const env = {
+    clock,
+    random,
+    logger: memoryLogger(),
+    engine: quickEngine({ random }),
+    rootKey: new Uint8Array(32),
+    now: clock.wallMicros,
+    strict,
+  }
+  const stores = { callAws: unused, openClient: unused, isIssuedBy: unused, readyMade: unused }
+  const opened = await openService(KMS, { ...env, ...stores }, { disk: memoryDisk(), create: true })
+  if (E.isLeft(opened)) throw new Error(opened.left._tag)
+  const { services, close } = opened.right
+  /** Takes the front's steps. `meanwhile` runs between the check of permissions and the operation. */
+  const ask = async (
+    operation: string,
+    input: Input,
+    account = OWNER,
+    meanwhile?: () => Promise<unknown>,
+    region = 'us-east-1',
+  ): Promise<Input> => {
+    const head = { method: 'POST', path: '/', headers: {} }
+    const holder = openAccess.holderOf({ accessKeyId: account, region, sessionToken: undefined }, head)
+    if (E.isLeft(holder)) throw new Error(holder.left.message)
+    const call = { caller: holder.right.caller, requestId: 'test', cause: () => undefined }
+    const row = services[0]?.rows[operation]
+    const asks = (await row?.asks?.(input, call)) ?? []
+    if ('code' in asks || asks.some((one) => call.caller.refusalOf(one) !== undefined))
+      throw new Error(`${operation} is refused`)
+    await meanwhile?.()
+    const answer = await row?.run(input, { ...call, allowed: asks })
+    if (answer === undefined) throw new Error(`there is no ${operation}`)
+    if (E.isLeft(answer)) throw new Error(`${answer.left.code}: ${answer.left.message}`)
+    return answer.right
+  }
+  const newKey = async (): Promise<string> =>
+    ((await ask('CreateKey', {}))['KeyMetadata'] as Readonly<{ Arn: string }>).Arn
+  return { ask, newKey, close, pass: (more: number): void => void (micros += more) }
+}
