@@ -40,6 +40,9 @@ test.serial('in strict mode, a new grant needs its token', async (t) => {
   const { CiphertextBlob } = await grantee.encrypt({ KeyId, Plaintext, GrantTokens })
   t.is(await verdict(grantee.decrypt({ CiphertextBlob })), 'denied')
   t.is(await verdict(grantee.decrypt({ CiphertextBlob, GrantTokens })), 'allowed')
+  const invalid = { name: 'InvalidGrantTokenException' }
+  await t.throwsAsync(owner.encrypt({ KeyId, Plaintext, GrantTokens: ['no token'] }), invalid)
+  await t.throwsAsync(owner.decrypt({ CiphertextBlob, GrantTokens: ['no token'] }), invalid)
   await succeeds(t, home, 'clock', 'forward', '5m')
   t.is(await verdict(grantee.decrypt({ CiphertextBlob })), 'allowed')
 })
@@ -90,6 +93,16 @@ test.serial('in strict mode, an archived object cannot be read or copied', async
     t.regex(await verdict(s3.getObject({ Bucket, Key })), expected)
     t.regex(await verdict(s3.copyObject({ Bucket, Key: 'copy', CopySource: `${Bucket}/${Key}` })), expected)
   }
+})
+
+test.serial('in strict mode, a tag in S3 has only the characters that AWS takes', async (t) => {
+  const { s3 } = (await slowRegion()).as('owner')
+  const object = { Bucket: 'tagged', Key: 'key' }
+  await s3.createBucket(object)
+  await s3.putObject({ ...object, Body: Plaintext, Tagging: 'team=a%20b' })
+  await t.throwsAsync(s3.putObject({ ...object, Body: Plaintext, Tagging: 'team=a,b' }), { name: 'InvalidTag' })
+  const Tagging = { TagSet: [{ Key: 'a&b', Value: '' }] }
+  await t.throwsAsync(s3.putBucketTagging({ ...object, Tagging }), { name: 'InvalidTag' })
 })
 
 test.serial('in strict mode, Redshift has 20 subnet groups', async (t) => {

@@ -105,6 +105,7 @@ test('each document has its limit, which is checked before it is parsed', async 
 
 test('the largest documents that AWS allows fit', async (t) => {
   const { s3, Bucket } = await open()
+  await s3.putBucketVersioning({ Bucket, VersioningConfiguration: { Status: 'Enabled' } })
   const Objects = Array.from({ length: 1000 }, (_, at) => ({
     Key: `${at}`.padEnd(1024, 'k'),
     VersionId: 'v'.repeat(32),
@@ -122,5 +123,5 @@ test('a key that is too long, and a missing document, are refused', async (t) =>
   const { s3, Bucket, send } = await open()
   const Objects = [{ Key: 'é'.repeat(300_000) }]
   await t.throwsAsync(s3.deleteObjects({ Bucket, Delete: { Objects } }), { name: 'KeyTooLongError' })
-  t.regex(await send('POST', '?delete', ''), /InvalidArgument.*must not be null/)
+  t.regex(await send('POST', '?delete', ''), /MalformedXML.*must not be null/)
 })

@@ -3,7 +3,7 @@ import type { Operations } from './model.ts'
 
 const KIB = 1024
 
-type Rules = Pick<OperationModel, 'documentSizeMax' | 'refusesUnknown'>
+type Rules = Pick<OperationModel, 'documentSizeMax' | 'refusesUnknown' | 'status'>
 
 /**
  * AWS states a size for CORS alone, and counts for the others; these sizes have room for those counts. Where a document says what is
@@ -18,9 +18,12 @@ const RULES: Readonly<Partial<Record<keyof Operations, Rules>>> = {
   PutBucketCors: { documentSizeMax: 64 * KIB },
   // 1,000 rules.
   PutBucketLifecycleConfiguration: { documentSizeMax: 1024 * KIB, refusesUnknown: true },
+  // The model says 200.
+  PutBucketPolicy: { status: 204 },
+  PutBucketTagging: { status: 204 },
 }
 
-/** The model with the limits of the XML documents that requests bring. */
+/** The model with the limits of the XML documents that requests bring, and with AWS's statuses. */
 export const withDocumentRules = <Model extends Pick<ServiceModel, 'operations'>>(model: Model): Model => {
   const ruled = Object.entries(model.operations).map(([name, operation]) => [
     name,

@@ -5,13 +5,17 @@ import type { StoreFailure } from '@hsmlab/ports'
 /** Errors of S3 in the words of the service ("Error responses", Amazon S3 API Reference). */
 
 export type Refused = E.Either<AwsError, never>
-export const refuse = (code: string, message: string, status = 400): Refused => E.left(awsError(code, message, status))
+/** `members`: what the error tells beside its message. */
+export const refuse = (code: string, message: string, status = 400, members?: AwsError['members']): Refused =>
+  E.left({ ...awsError(code, message, status), members })
 
-export const noSuchBucket: Refused = refuse('NoSuchBucket', 'The specified bucket does not exist', 404)
+export const noSuchBucket = (BucketName: string): Refused =>
+  refuse('NoSuchBucket', 'The specified bucket does not exist', 404, { BucketName })
 export const accessDenied = (cause: string, cure?: string): Refused =>
   E.left(explained(awsError('AccessDenied', 'Access Denied', 403), cause, cure))
 export const noSuchKey: Refused = refuse('NoSuchKey', 'The specified key does not exist.', 404)
-export const noSuchVersion: Refused = refuse('NoSuchVersion', 'The specified version does not exist.', 404)
+export const noSuchVersion = (Key: string, VersionId: string): Refused =>
+  refuse('NoSuchVersion', 'The specified version does not exist.', 404, { Key, VersionId })
 export const noSuchUpload: Refused = refuse(
   'NoSuchUpload',
   'The specified upload does not exist. The upload ID may be invalid, or the upload may have been aborted or completed.',

@@ -17,7 +17,7 @@ export type S3 = Readonly<{
   files: ObjectFiles
   dropFailed: DropFailed
   keys: DataKeys
-  /** Archived objects cannot be read, as on AWS. */
+  /** Archived objects cannot be read, and tags have few characters, as on AWS. */
   strict: boolean
   /** The Region's time in microseconds. */
   now: () => number

@@ -26,8 +26,14 @@ import { uploadListRows } from './uploads/list-rows.ts'
 import { partRows } from './uploads/part-rows.ts'
 import { uploadRows } from './uploads/upload-rows.ts'
 
-/** The model's pattern wants a slash, which Terraform sends encoded. */
-const SHAPES = { ...MODEL.shapes, CopySource: { type: 'string' } } as const
+const SHAPES = {
+  ...MODEL.shapes,
+  // The model's pattern wants a slash, which Terraform sends encoded.
+  CopySource: { type: 'string' },
+  // Wrong values of these have errors of their own.
+  BucketLocationConstraint: { type: 'string' },
+  Tag: { ...MODEL.shapes['Tag'], type: 'structure', members: { Key: { shape: 'Value' }, Value: { shape: 'Value' } } },
+} as const
 
 const rowsOf = (s3: S3): Table<Operations> =>
   judgedRows(s3, {

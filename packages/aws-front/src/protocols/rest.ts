@@ -87,7 +87,9 @@ const restProtocol = (format: Format): Protocol => ({
     // A wrong value in the path, the query or a header is no fault of the document.
     if (E.isLeft(bound)) return E.left({ missing: [], ...bound.left, kind: 'invalid' })
     const body = readBody(format, { model, input, hidden, refusesUnknown }, request.body)
-    return E.isLeft(body) ? body : E.right({ ...bound.right, ...body.right })
+    if (E.isRight(body)) return E.right({ ...bound.right, ...body.right })
+    // To S3, a document that breaks its schema is malformed.
+    return format.contentType === XML_TYPE ? unreadable(body.left.message) : body
   },
   answer: (model, name, requestId, output) => {
     const { output: outputName, status = 200 } = model.operations[name] ?? {}

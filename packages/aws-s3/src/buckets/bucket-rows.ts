@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { groupOf, takePage } from '@hsmlab/aws-kit'
 import { walk } from '../listing/walk.ts'
+import { MODEL } from '../model.ts'
 import { asksToCreate, settingsCreatedWith } from '../settings/created-with.ts'
 import { type Bucket, type S3State, uploadsOf } from '../state/state.ts'
 import { canonicalIdOf } from './owner-id.ts'
@@ -17,14 +18,19 @@ const EU = 'eu-west-1'
 
 /** Where a new bucket lies: the endpoint of us-east-1 makes buckets in every Region, the others in their own. */
 const regionOf = ({ CreateBucketConfiguration: asked }: Input<'CreateBucket'>, endpoint: string) => {
-  const given = asked?.LocationConstraint ?? DEFAULT_REGION
+  const given = asked?.LocationConstraint ?? ''
   const region = given === 'EU' ? EU : given
-  if (endpoint === DEFAULT_REGION || region === endpoint) return E.right(region)
-  const name = asked?.LocationConstraint === undefined ? 'unspecified' : region
-  return refuse(
-    'IllegalLocationConstraintException',
-    `The ${name} location constraint is incompatible for the region specific endpoint this request was sent to.`,
-  )
+  if (endpoint !== DEFAULT_REGION) {
+    const message = `The ${given === '' ? 'unspecified' : given} location constraint is incompatible for the region specific endpoint this request was sent to.`
+    return region === endpoint ? E.right(region) : refuse('IllegalLocationConstraintException', message)
+  }
+  if (given === '') return E.right(DEFAULT_REGION)
+  // The list does not have us-east-1.
+  return MODEL.shapes['BucketLocationConstraint']?.enum?.includes(given) === true
+    ? E.right(region)
+    : refuse('InvalidLocationConstraint', 'The specified location-constraint is not valid', 400, {
+        LocationConstraint: given,
+      })
 }
 
 function* bucketsOf(
@@ -84,8 +90,9 @@ export const bucketRows = (
       change(s3, (state) => {
         const found = findBucket(state, input)
         if (E.isLeft(found)) return found
-        const { name: bucket, objects } = found.right
-        if (objects.size > 0) return refuse('BucketNotEmpty', 'The bucket you tried to delete is not empty', 409)
+        const { name: bucket, objects, settings } = found.right
+        const hint = settings.versioning === undefined ? '' : '. You must delete all versions in the bucket.'
+        if (objects.size > 0) return refuse('BucketNotEmpty', `The bucket you tried to delete is not empty${hint}`, 409)
         const aborted = uploadsOf(state, found.right).map(
           ({ uploadId }) => ({ type: 'UploadAborted', uploadId }) as const,
         )

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { accessDenied, noSuchBucket } from '../refusals.ts'
+import { accessDenied, noSuchBucket, refuse } from '../refusals.ts'
 import type { Bucket, S3State } from '../state/state.ts'
 
 export const bucketArn = (name: string): string => `arn:aws:s3:::${name}`
@@ -11,7 +11,13 @@ export const findBucket = (
   { Bucket: name, ExpectedBucketOwner: owner }: Readonly<{ Bucket: string; ExpectedBucketOwner?: string | undefined }>,
 ): Outcome<Bucket> => {
   const bucket = buckets.get(name)
-  if (bucket === undefined) return noSuchBucket
+  if (bucket === undefined) return noSuchBucket(name)
+  if (owner !== undefined && !/^\d{12}$/.test(owner)) {
+    return refuse(
+      'InvalidBucketOwnerAWSAccountID',
+      `The value of the expected bucket owner parameter must be an AWS Account ID... [${owner}]`,
+    )
+  }
   return owner === undefined || owner === bucket.owner
     ? E.right(bucket)
     : accessDenied(`The bucket belongs to the account ${bucket.owner}, and the request expects ${owner}.`)

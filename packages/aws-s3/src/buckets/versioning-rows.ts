@@ -17,7 +17,8 @@ export const versioningRows = (
   }),
   PutBucketVersioning: changes(s3, 'PutBucketVersioning', 'versioning', (input, { settings }) => {
     const { Status: status, MFADelete } = input.VersioningConfiguration
-    if (status === undefined) return malformedXml
+    if (status === undefined)
+      return refuse('IllegalVersioningConfigurationException', 'The Versioning element must be specified')
     if (MFADelete === 'Enabled') return refuse('NotImplemented', 'hsmlab does not have MFA delete.', 501)
     return status === 'Suspended' && settings.objectLock !== undefined
       ? refuse(

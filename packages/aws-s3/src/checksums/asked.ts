@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
+import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
 import { CHECKSUM_KINDS, type ChecksumKind } from '@hsmlab/ports'
 import { refuse } from '../refusals.ts'
 import type { Checksum } from '../state/events.ts'
@@ -16,7 +17,12 @@ const DEFAULT_KIND = 'CRC64NVME'
 
 export const memberOf = <Kind extends ChecksumKind>(kind: Kind): MemberOf<Kind> => `Checksum${kind}`
 
-/** A checksum as answers have it. Of a composite one, `-` and the number of parts follow the value. */
+/** Of a composite checksum, `-` and the number of parts follow the value. */
+export const isComposite = (checksum: Checksum | undefined): boolean => checksum?.value.includes('-') === true
+
+export const withoutPartCount = ({ kind, value }: Checksum): Checksum => ({ kind, value: value.replace(/-\d+$/, '') })
+
+/** A checksum as answers have it. */
 export const shownChecksum = (
   checksum: Checksum | undefined,
 ): ChecksumMembers & Readonly<{ ChecksumType?: 'COMPOSITE' | 'FULL_OBJECT' }> =>
@@ -24,7 +30,7 @@ export const shownChecksum = (
     ? {}
     : {
         [memberOf(checksum.kind)]: checksum.value,
-        ChecksumType: checksum.value.includes('-') ? 'COMPOSITE' : 'FULL_OBJECT',
+        ChecksumType: isComposite(checksum) ? 'COMPOSITE' : 'FULL_OBJECT',
       }
 
 /** The checksum that a request names with its value, if any. */
@@ -38,7 +44,24 @@ export const givenChecksum = (asked: ChecksumMembers): Outcome<Checksum | undefi
     : E.right(given[0])
 }
 
-/** The kind to compute while the bytes come; `announced`: the trailers that will follow them. */
+const BYTES: Readonly<Record<ChecksumKind, number>> = {
+  CRC32: 4,
+  CRC32C: 4,
+  CRC64NVME: 8,
+  SHA1: 20,
+  SHA256: 32,
+  SHA512: 64,
+  MD5: 16,
+  XXHASH64: 8,
+  XXHASH3: 8,
+  XXHASH128: 16,
+}
+
+/** Whether the value can be a checksum of its kind. */
+export const isWellFormed = ({ kind, value }: Checksum): boolean =>
+  Base64Codec.is(value) && fromBase64(value).length === BYTES[kind]
+
+/** The kind to compute while the bytes come. */
 export const kindOf = (asked: ChecksumAsked, given: Checksum | undefined): ChecksumKind =>
   given?.kind ?? asked.ChecksumAlgorithm ?? DEFAULT_KIND
 

@@ -5,6 +5,7 @@ import { type Tag, TAGS_MAX, withoutTags, withTags } from '@hsmlab/domain/cluste
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { bucketArn, findBucket } from '../buckets/find-bucket.ts'
 import { setBucket } from '../buckets/set-bucket.ts'
+import { isTagText } from '../objects/tag-rules.ts'
 import { refuse } from '../refusals.ts'
 import { type S3, settled } from '../s3.ts'
 import { withConditionValues } from '../settings/condition-values.ts'
@@ -13,7 +14,6 @@ import type { ListTagsForResourceRequest as Asked, Operations } from './model.ts
 
 /** The errors are those that LocalStack's tests have recorded of AWS. */
 
-const TAG_TEXT = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u
 const ARN_START = bucketArn('')
 
 /** The ARN of another resource gives a name that no bucket has. */
@@ -33,7 +33,7 @@ const tagProblem = (before: ReadonlyArray<Tag>, tags: ReadonlyArray<Tag>): strin
   if (reserved) {
     return `User-defined tag keys can't start with "aws:". This prefix is reserved for system tags. Remove "aws:" from your tag keys and try again.`
   }
-  if (keyLength || valueLength || tags.some(({ key, value }) => !TAG_TEXT.test(key + value))) {
+  if (keyLength || valueLength || tags.some(({ key, value }) => !isTagText(key + value))) {
     return "This request contains a tag key or value that isn't valid. Valid characters include the following: [a-zA-Z+-=._:/]. Tag keys can contain up to 128 characters. Tag values can contain up to 256 characters."
   }
   return exceedsTagLimit(before, tags) ? `A bucket can have at most ${TAGS_MAX} tags.` : undefined

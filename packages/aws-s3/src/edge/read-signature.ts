@@ -47,9 +47,22 @@ const wrongQuery = (message: string): E.Either<AwsError, never> =>
 const timeOf = (micros: number): string =>
   String(writeTimestamp(Math.floor(micros / 1_000_000) * 1_000_000, 'iso8601')).replace(/[-:]/g, '')
 
-const inHeader = ({ headers }: HttpHead): Read => {
-  const read = readAuthorization(headers['authorization'], 's3')
-  if (E.isLeft(read)) return E.left(s3Error('AuthorizationHeaderMalformed', read.left.message))
+/** s3cmd signs for the Region `US`, and signs again for the one that this error names. */
+const wrongRegion = (header: string, Region: string): AwsError => {
+  const signed = /Credential=[^/]*\/\d{8}\/([^/]{0,64})/.exec(header)?.[1] ?? ''
+  const message = `The authorization header is malformed; the region '${signed}' is wrong; expecting '${Region}'`
+  return { ...s3Error('AuthorizationHeaderMalformed', message, { Region }), headers: { 'x-amz-bucket-region': Region } }
+}
+
+const inHeader = ({ headers }: HttpHead, expectedRegion: string): Read => {
+  const header = headers['authorization'] ?? ''
+  const read = readAuthorization(header, 's3')
+  if (E.isLeft(read)) {
+    const isOfRegion = read.left.code === 'InvalidSignatureException' && header.includes('/s3/aws4_request')
+    return E.left(
+      isOfRegion ? wrongRegion(header, expectedRegion) : s3Error('AuthorizationHeaderMalformed', read.left.message),
+    )
+  }
   const { date, ...authorization } = read.right
   // Clients that cannot set `x-amz-date` sign `Date`.
   const sent = readTimestamp(headers['date'] ?? '')
@@ -126,8 +139,8 @@ const inOldQuery = (query: Parameters): Read => {
   })
 }
 
-/** Reads the signature of a request to S3. `undefined`: it has none. */
-export const readSignature = (head: HttpHead): Read => {
+/** Reads the signature of a request to S3. `undefined`: it has none. `bucketRegion`: of its bucket, if there is one. */
+export const readSignature = (head: HttpHead, bucketRegion = OLD_REGION): Read => {
   const { headers, query: text } = head
   const query = readQuery(text)
   const header = headers['authorization']
@@ -138,7 +151,7 @@ export const readSignature = (head: HttpHead): Read => {
     return E.left(s3Error('InvalidArgument', why))
   }
   if (header?.startsWith('AWS ') === true) return E.left(OLD_SIGNATURE)
-  if (header !== undefined) return inHeader(head)
+  if (header !== undefined) return inHeader(head, bucketRegion)
   if (isInQuery) return inQuery(query, head)
   return query.has('AWSAccessKeyId') ? inOldQuery(query) : E.right(undefined)
 }

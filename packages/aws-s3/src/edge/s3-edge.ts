@@ -4,7 +4,6 @@ import {
   type Arrival,
   type AwsError,
   type Edge,
-  type Found,
   hostIdOf,
   isHeaderValue,
   readQuery,
@@ -12,7 +11,9 @@ import {
   UNSIGNED_PAYLOAD,
 } from '@hsmlab/aws-front'
 import { bucketOfHost, type HasClock, type HttpHead, readWhole } from '@hsmlab/ports'
+import { choiceProblem, withChoicesSpelled } from './choices.ts'
 import { allowsPage, type CorsRule, corsHeaders } from './cors.ts'
+import { errorMembers } from './error-members.ts'
 import { type Identified, identify } from './identify.ts'
 import { decodedBody, withoutCoding } from './payload.ts'
 import { preflight } from './preflight.ts'
@@ -98,15 +99,6 @@ const FORMS = s3Error('NotImplemented', 'hsmlab does not take uploads by forms. 
 const hasBody = ({ headers }: HttpHead): boolean =>
   Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding'] !== undefined
 
-/** The members that S3 adds to an error, if the operation did not. */
-const detailsOf = ({ code }: AwsError, found: Found | undefined, { method, path }: HttpHead) => {
-  const { Bucket, Key } = found?.labels ?? {}
-  if (code === 'NoSuchBucket') return { BucketName: Bucket }
-  if (code === 'NoSuchKey') return { Key }
-  if (code === 'MethodNotAllowed') return { Method: method, ResourceType: Key === undefined ? 'BUCKET' : 'OBJECT' }
-  return { Resource: path }
-}
-
 /** Reads a document, as opposed to an object. Throws what the stream throws. */
 const readDocument = async (
   { incoming, documentSizeMax: sizeMax = DOCUMENT_SIZE_MAX }: Arrival,
@@ -153,7 +145,7 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
       const { incoming, isStreaming } = arrival
       const problem = pathProblem(locate(incoming)) ?? encryptionProblem(incoming) ?? overrideProblem(incoming)
       if (problem !== undefined) return E.left(problem)
-      const signature = readSignature(incoming)
+      const signature = readSignature(incoming, bucketOf(bucketIn(locate(incoming)))?.region)
       if (E.isLeft(signature)) return signature
       const sender = senderOf(arrival, signature.right)
       if (E.isLeft(sender)) return sender
@@ -162,7 +154,9 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
       const decoded = decodedBody(engine, incoming, payload, chunks)
       if (E.isLeft(decoded)) return decoded
       const { stream, trailers } = decoded.right
-      const head = { ...incoming, headers: withoutCoding(incoming) }
+      const head = { ...incoming, headers: withChoicesSpelled(withoutCoding(incoming)) }
+      const wrongChoice = choiceProblem(head)
+      if (wrongChoice !== undefined) return E.left(wrongChoice)
       if (isStreaming) return E.right({ caller, request: { ...head, body: NOTHING }, stream, trailers })
       const body = await readDocument(arrival, stream)
       return E.isLeft(body) ? body : E.right({ caller, request: { ...head, body: body.right }, stream, trailers })
@@ -178,10 +172,7 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
       if (readsOther && !allowsPage(bucketOf(source)?.cors ?? NO_RULES, origin, 'GET')) return false
       return allowsPage(rulesOf(located), origin, located.method)
     },
-    explain: (error, found, located) => ({
-      ...error,
-      members: { ...detailsOf(error, found, located), ...error.members },
-    }),
+    explain: (error, found, located) => ({ ...error, members: errorMembers(error, found, located) }),
     finish: ({ status, headers, body }, requestId, located) => ({
       status: headers['content-range'] === undefined ? status : 206,
       headers: {

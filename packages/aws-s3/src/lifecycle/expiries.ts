@@ -63,7 +63,10 @@ export const expiriesOf = (
   })
 
 /** When rules abort an upload that nobody completes. */
-export const abortionOf = (rules: ReadonlyArray<LifecycleRule>, { key, at }: Upload): number | undefined => {
+export const abortionOf = (
+  rules: ReadonlyArray<LifecycleRule>,
+  { key, at }: Pick<Upload, 'key' | 'at'>,
+): number | undefined => {
   const dates = rules.flatMap((rule) => {
     const days = rule.AbortIncompleteMultipartUpload?.DaysAfterInitiation
     return days !== undefined && applies(rule, { key }) ? [midnightAfterDays(at, days)] : []

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Outcome, requestId } from '@hsmlab/aws-front'
+import { fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { LifecycleExpiration, LifecycleRule } from '../model.ts'
-import { refuse } from '../refusals.ts'
+import { refuse, type Refused } from '../refusals.ts'
 import type { Output, Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'
 import type { Bucket } from '../state/state.ts'
@@ -19,42 +20,55 @@ export const lifecycleRulesOf = ({ settings }: Bucket): ReadonlyArray<LifecycleR
 
 const isPositive = (days: number | undefined): boolean => days === undefined || days > 0
 
-const expirationProblem = ({ Date: date, Days, ExpiredObjectDeleteMarker: marker }: LifecycleExpiration) => {
+const malformed = (message: string): Refused => refuse('MalformedXML', message)
+const notPositive = (member: string, action: string): Refused =>
+  refuse('InvalidArgument', `'${member}' for ${action} action must be a positive integer`)
+
+const expirationProblem = ({
+  Date: date,
+  Days,
+  ExpiredObjectDeleteMarker: marker,
+}: LifecycleExpiration): Refused | undefined => {
   if ([date, Days, marker].filter((one) => one !== undefined).length !== 1) {
-    return 'An Expiration has either Date, Days or ExpiredObjectDeleteMarker'
+    return malformed('An Expiration has either Date, Days or ExpiredObjectDeleteMarker')
   }
-  if (!isPositive(Days)) return "'Days' for Expiration action must be a positive integer"
-  return date !== undefined && date % DAY_MICROS !== 0 ? "'Date' must be at midnight GMT" : undefined
+  if (!isPositive(Days)) return notPositive('Days', 'Expiration')
+  return date !== undefined && date % DAY_MICROS !== 0
+    ? refuse('InvalidArgument', "'Date' must be at midnight GMT", 400, { ArgumentName: 'Date' })
+    : undefined
 }
 
-const problemOf = (rule: LifecycleRule): string | undefined => {
+const problemOf = (rule: LifecycleRule): Refused | undefined => {
   const { ID = '', Prefix, Filter, Expiration, AbortIncompleteMultipartUpload: abort, ...others } = rule
   const { NoncurrentVersionExpiration: noncurrent, Transitions, NoncurrentVersionTransitions } = others
-  if (ID.length > ID_LENGTH_MAX) return `ID length should not exceed allowed limit of ${ID_LENGTH_MAX}`
-  if ((Prefix === undefined) === (Filter === undefined)) return 'A rule has either Filter or Prefix'
+  if (ID.length > ID_LENGTH_MAX)
+    return refuse('InvalidArgument', `ID length should not exceed allowed limit of ${ID_LENGTH_MAX}`)
+  if ((Prefix === undefined) === (Filter === undefined)) return malformed('A rule has either Filter or Prefix')
+  if (tagFaults(fromAwsTags(Filter?.And?.Tags)).duplicate)
+    return refuse('InvalidRequest', 'Duplicate Tag Keys are not allowed.')
   const actions = [Expiration, abort, noncurrent, Transitions, NoncurrentVersionTransitions]
-  if (actions.every((action) => action === undefined)) return 'At least one action needs to be specified in a rule'
-  if (!isPositive(noncurrent?.NoncurrentDays)) {
-    return "'NoncurrentDays' for NoncurrentVersionExpiration action must be a positive integer"
-  }
-  if (!isPositive(abort?.DaysAfterInitiation)) {
-    return "'DaysAfterInitiation' for AbortIncompleteMultipartUpload action must be a positive integer"
-  }
+  if (actions.every((action) => action === undefined))
+    return refuse('InvalidRequest', 'At least one action needs to be specified in a rule')
+  if (noncurrent !== undefined && Object.keys(noncurrent).length === 0)
+    return malformed('A NoncurrentVersionExpiration needs NoncurrentDays')
+  if (!isPositive(noncurrent?.NoncurrentDays)) return notPositive('NoncurrentDays', 'NoncurrentVersionExpiration')
+  if (!isPositive(abort?.DaysAfterInitiation))
+    return notPositive('DaysAfterInitiation', 'AbortIncompleteMultipartUpload')
   return Expiration && expirationProblem(Expiration)
 }
 
 const checked = (rules: ReadonlyArray<LifecycleRule>): Outcome<ReadonlyArray<LifecycleRule>> => {
   if (rules.length === 0 || rules.length > RULES_MAX) {
-    return refuse('MalformedXML', `A lifecycle configuration has 1 to ${RULES_MAX} rules.`)
+    return malformed(`A lifecycle configuration has 1 to ${RULES_MAX} rules.`)
   }
   if (rules.some(({ Filter = {} }) => Object.keys(Filter).length > 1)) {
-    return refuse('MalformedXML', 'A Filter has one condition at most. Put several into And.')
+    return malformed('A Filter has one condition at most. Put several into And.')
   }
   const ids = rules.flatMap(({ ID }) => ID ?? [])
   if (new Set(ids).size < ids.length)
     return refuse('InvalidArgument', 'Rule ID must be unique. Found same ID for more than one rule')
   const [problem] = rules.flatMap((rule) => problemOf(rule) ?? [])
-  return problem === undefined ? E.right(rules) : refuse('InvalidRequest', problem)
+  return problem ?? E.right(rules)
 }
 
 /** When objects expire. */

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { canonicalIdOf } from '../buckets/owner-id.ts'
 import type { Outcome } from '@hsmlab/aws-front'
+import { isComposite } from '../checksums/asked.ts'
 import { quoted } from '../objects/conditions.ts'
 import { invalidArgument } from '../refusals.ts'
 import type { Bucket } from '../state/state.ts'
@@ -32,6 +33,6 @@ export const shownObject = ({ at, etag, size, headers, checksum }: ObjectVersion
   StorageClass: headers?.['StorageClass'] ?? 'STANDARD',
   ...(checksum !== undefined && {
     ChecksumAlgorithm: [checksum.kind],
-    ChecksumType: checksum.value.includes('-') ? ('COMPOSITE' as const) : ('FULL_OBJECT' as const),
+    ChecksumType: isComposite(checksum) ? ('COMPOSITE' as const) : ('FULL_OBJECT' as const),
   }),
 })

@@ -26,9 +26,9 @@ export function* walk<Value>(
     const at = delimiter === '' ? -1 : key.indexOf(delimiter, prefix.length)
     return at < 0 ? undefined : key.slice(0, at + delimiter.length)
   }
-  // Behind a common prefix that was shown comes the first key without it.
-  const isCommon = last.startsWith(prefix) && commonOf(last) === last
-  const start = isCommon ? afterPrefix(last) : last
+  // A common prefix is shown only if it comes after the marker, so one that holds the marker is passed over.
+  const passed = last.startsWith(prefix) ? commonOf(last) : undefined
+  const start = passed === undefined ? last : afterPrefix(passed)
   let next =
     start < prefix
       ? tree.getPairOrNextHigher(prefix)

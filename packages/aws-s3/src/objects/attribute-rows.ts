@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { memberOf, shownChecksum } from '../checksums/asked.ts'
+import { isComposite, memberOf, shownChecksum, withoutPartCount } from '../checksums/asked.ts'
 import { pageSize } from '../listing/shown.ts'
 import { type Input, type Rows, type S3, settled } from '../s3.ts'
 import type { Part } from '../state/events.ts'
@@ -15,8 +15,10 @@ export const shownPart = ({ number, size, checksum }: Part) => ({
   ...(checksum && { [memberOf(checksum.kind)]: checksum.value }),
 })
 
-const partsOf = ({ parts }: ObjectVersion, asked: Input<'GetObjectAttributes'>, most: number) => {
+const partsOf = ({ parts, checksum }: ObjectVersion, asked: Input<'GetObjectAttributes'>, most: number) => {
   if (parts === undefined) return {}
+  // Parts are listed for their checksums.
+  if (!isComposite(checksum)) return { ObjectParts: { TotalPartsCount: parts.length } }
   const marker = asked.PartNumberMarker ?? 0
   const following = parts.filter(({ number }) => number > marker)
   const shown = following.slice(0, most)
@@ -48,7 +50,13 @@ export const attributeRows = (s3: S3): Rows<'GetObjectAttributes'> => ({
         LastModified: version.at,
         ...shownVersionId(bucket, version),
         ...(wants('ETag') && { ETag: version.etag }),
-        ...(wants('Checksum') && version.checksum && { Checksum: shownChecksum(version.checksum) }),
+        ...(wants('Checksum') &&
+          version.checksum && {
+            Checksum: {
+              ...shownChecksum(version.checksum),
+              [memberOf(version.checksum.kind)]: withoutPartCount(version.checksum).value,
+            },
+          }),
         ...(wants('ObjectParts') && partsOf(version, input, size.right)),
         ...(wants('StorageClass') && { StorageClass: version.headers?.['StorageClass'] ?? 'STANDARD' }),
         ...(wants('ObjectSize') && { ObjectSize: version.size }),

@@ -26,6 +26,7 @@ const secondsOf = (micros: number): number => Math.floor(micros / SECOND_MICROS)
 const failedOf = (
   { IfMatch, IfNoneMatch, IfModifiedSince, IfUnmodifiedSince }: ReadConditions,
   { etag, at }: Pick<ObjectVersion, 'etag' | 'at'>,
+  now: number,
 ): Readonly<{ name: string; isOnlyOld: boolean }> | undefined => {
   if (IfMatch !== undefined && !names(IfMatch, etag)) return { name: 'If-Match', isOnlyOld: false }
   if (IfMatch === undefined && IfUnmodifiedSince !== undefined && secondsOf(at) > secondsOf(IfUnmodifiedSince)) {
@@ -34,22 +35,23 @@ const failedOf = (
   if (IfNoneMatch !== undefined) {
     return names(IfNoneMatch, etag) ? { name: 'If-None-Match', isOnlyOld: true } : undefined
   }
-  if (IfModifiedSince !== undefined && secondsOf(at) <= secondsOf(IfModifiedSince)) {
+  // A date in the future is ignored.
+  if (IfModifiedSince !== undefined && IfModifiedSince <= now && secondsOf(at) <= secondsOf(IfModifiedSince)) {
     return { name: 'If-Modified-Since', isOnlyOld: true }
   }
   return undefined
 }
 
 /** Whether a client still wants to read an object. */
-export const checkRead = (conditions: ReadConditions, version: ObjectVersion): Outcome<void> => {
-  const failed = failedOf(conditions, version)
+export const checkRead = (conditions: ReadConditions, version: ObjectVersion, now: number): Outcome<void> => {
+  const failed = failedOf(conditions, version, now)
   if (failed === undefined) return E.right(undefined)
   return failed.isOnlyOld ? notModified({ etag: quoted(version.etag) }) : preconditionFailed(failed.name)
 }
 
 /** Whether an object may be copied. */
-export const checkCopy = (conditions: ReadConditions, version: ObjectVersion): Outcome<void> => {
-  const failed = failedOf(conditions, version)
+export const checkCopy = (conditions: ReadConditions, version: ObjectVersion, now: number): Outcome<void> => {
+  const failed = failedOf(conditions, version, now)
   return failed === undefined ? E.right(undefined) : preconditionFailed(`x-amz-copy-source-${failed.name}`)
 }
 
@@ -60,7 +62,9 @@ export const checkWrite = (
 ): Outcome<void> => {
   const etag = current?.isMarker === true ? undefined : current?.etag
   if (IfNoneMatch !== undefined && IfNoneMatch !== '*') {
-    return refuse('NotImplemented', 'A header you provided implies functionality that is not implemented', 501)
+    return refuse('NotImplemented', 'A header you provided implies functionality that is not implemented', 501, {
+      Header: 'If-None-Match',
+    })
   }
   if (IfNoneMatch !== undefined && etag !== undefined) return preconditionFailed('If-None-Match')
   if (IfMatch === undefined) return E.right(undefined)

@@ -52,10 +52,12 @@ const descriptionOfCopy = (
   })
 }
 
-/** An object may be copied to itself only to change something. */
-const changesNothing = (asked: Asked, { bucket, key }: CopySource): boolean =>
+/** An object may be copied to itself only to change something. Any encryption but S3's own default counts as a change. */
+const changesNothing = (asked: Asked, { bucket, key, version }: CopySource): boolean =>
   bucket.name === asked.Bucket &&
   key === asked.Key &&
+  bucket.settings.encryption === undefined &&
+  version.seal === undefined &&
   !/[?]versionId=/.test(asked.CopySource) &&
   asked.MetadataDirective !== 'REPLACE' &&
   [asked.StorageClass, asked.WebsiteRedirectLocation, asked.ServerSideEncryption, asked.SSECustomerAlgorithm].every(

@@ -8,6 +8,7 @@ import type { ObjectVersion } from '../state/versions.ts'
 import { refuseArchived } from './archive.ts'
 import { locateVersion } from './change-version.ts'
 import { checkCopy } from './conditions.ts'
+import { IS_MARKER } from './find-version.ts'
 import { askAboutObject, type Place, tagsAt } from './object-asks.ts'
 import type { ByteRange } from './range.ts'
 
@@ -61,8 +62,14 @@ export const openCopySource = async (s3: S3, asked: Asked, call: Call): Promise<
     ...place.right,
     ExpectedBucketOwner: asked.ExpectedSourceBucketOwner,
   })
+  if (E.isLeft(located) && located.left.code === IS_MARKER.code) {
+    return refuse(
+      'InvalidRequest',
+      'The source of a copy request may not specifically refer to a delete marker by version id.',
+    )
+  }
   if (E.isLeft(located)) return located
-  const { bucket, version, shownId } = located.right
+  const { bucket, version } = located.right
   const readable = refuseArchived(s3, version)
   if (E.isLeft(readable)) return readable
   const conditions = {
@@ -71,7 +78,7 @@ export const openCopySource = async (s3: S3, asked: Asked, call: Call): Promise<
     IfModifiedSince: asked.CopySourceIfModifiedSince,
     IfUnmodifiedSince: asked.CopySourceIfUnmodifiedSince,
   }
-  const wanted = checkCopy(conditions, version)
+  const wanted = checkCopy(conditions, version, s3.now())
   if (E.isLeft(wanted)) return wanted
   const customer = await readCustomerKey(s3.env, {
     SSECustomerAlgorithm: asked.CopySourceSSECustomerAlgorithm,
@@ -86,7 +93,7 @@ export const openCopySource = async (s3: S3, asked: Asked, call: Call): Promise<
     bucket,
     key,
     version,
-    shown: shownId.VersionId === undefined ? {} : { CopySourceVersionId: shownId.VersionId },
+    shown: version.versionId === undefined ? {} : { CopySourceVersionId: version.versionId },
     read: async ({ from, to }) => {
       if (to - from > COPY_BYTES_MAX) {
         return refuse(

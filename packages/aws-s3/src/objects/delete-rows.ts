@@ -5,7 +5,7 @@ import { namesAction } from '@hsmlab/policy'
 import { alsoUnder, askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
 import { KEY_BYTES_MAX } from '../edge/s3-edge.ts'
-import { malformedXml, preconditionFailed, refuse } from '../refusals.ts'
+import { malformedXml, noSuchVersion, preconditionFailed, refuse } from '../refusals.ts'
 import { change, decided, type Input, type Output, type Rows, type S3 } from '../s3.ts'
 import { refusalIn } from '../settings/condition-values.ts'
 import type { S3Event } from '../state/events.ts'
@@ -29,17 +29,17 @@ const actionOf = ({ VersionId }: Readonly<{ VersionId?: string | undefined }>): 
 const idOf = (versionId: string | undefined) => (versionId === undefined || versionId === 'null' ? {} : { versionId })
 
 /** Removes one version for good. */
-const removeVersion = (asked: Asked, versions: Versions | undefined, now: number): Decided => {
+const removeVersion = (found: Bucket, asked: Asked, versions: Versions | undefined, now: number): Decided => {
   const { Bucket: bucket, Key: key, VersionId = 'null', BypassGovernanceRetention: mayBypass = false } = asked
-  const checked = checkVersionId(VersionId)
+  const checked = checkVersionId(found, VersionId)
   if (E.isLeft(checked)) return checked
-  const found = versionIn(versions, VersionId)
-  if (found === undefined) return E.right({ events: [], reply: { VersionId }, removed: [] })
-  const allowed = mayRemove(found, now, mayBypass)
+  const version = versionIn(versions, VersionId)
+  if (version === undefined) return E.right({ events: [], reply: { VersionId }, removed: [] })
+  const allowed = mayRemove(version, now, mayBypass)
   if (E.isLeft(allowed)) return allowed
   const event: S3Event = { type: 'VersionDeleted', bucket, key, ...idOf(VersionId) }
-  const reply = { VersionId, ...(found.isMarker === true && { DeleteMarker: true }) }
-  return E.right({ events: [event], reply, removed: [found] })
+  const reply = { VersionId, ...(version.isMarker === true && { DeleteMarker: true }) }
+  return E.right({ events: [event], reply, removed: [version] })
 }
 
 /** Without versions the object goes; with them a marker hides it. */
@@ -78,7 +78,7 @@ export const deleteObject = async (s3: S3, asked: Asked): Promise<Outcome<Delete
     const decision =
       asked.VersionId === undefined
         ? hideObject(s3, found.right, asked, versions)
-        : removeVersion(asked, versions, s3.now())
+        : removeVersion(found.right, asked, versions, s3.now())
     if (E.isLeft(decision)) return decision
     removed = decision.right.removed
     return decided(decision.right.events, decision.right.reply)
@@ -131,7 +131,10 @@ export const deleteRows = (s3: S3): Rows<'DeleteObject' | 'DeleteObjects'> => ({
         const named = { Key, ...(VersionId !== undefined && { VersionId }) }
         const refusal = refusalIn(s3, asksToDelete(s3, one), one, call)
         const conditions = { IfMatchLastModifiedTime: LastModifiedTime, IfMatchSize: Size }
-        const done = refusal === undefined ? await deleteObject(s3, { ...one, ...conditions }) : undefined
+        const isPossible = VersionId === undefined || E.isRight(checkVersionId(found.right, VersionId))
+        const remove = async () =>
+          isPossible ? deleteObject(s3, { ...one, ...conditions }) : noSuchVersion(Key, VersionId)
+        const done = refusal === undefined ? await remove() : undefined
         if (done === undefined) return { error: { ...named, Code: 'AccessDenied', Message: refusal?.message ?? '' } }
         if (E.isLeft(done)) return { error: { ...named, Code: done.left.code, Message: done.left.message } }
         const { DeleteMarker, VersionId: markerId } = done.right

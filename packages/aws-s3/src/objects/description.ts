@@ -42,7 +42,9 @@ export const descriptionIn = (bucket: Bucket, asked: Asked, now: number): Outcom
     return refuse('MetadataTooLarge', 'Your metadata headers exceed the maximum allowed metadata size')
   }
   if (!STORAGE_CLASSES.test(storageClass)) {
-    return refuse('InvalidStorageClass', 'The storage class you specified is not valid')
+    return refuse('InvalidStorageClass', 'The storage class you specified is not valid', 400, {
+      StorageClassRequested: storageClass,
+    })
   }
   const tags = tagsInHeader(asked.Tagging)
   if (E.isLeft(tags)) return tags

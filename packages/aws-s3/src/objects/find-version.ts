@@ -1,16 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AwsError, Outcome } from '@hsmlab/aws-front'
 import { awsError } from '@hsmlab/aws-front'
-import { invalidArgument, noSuchKey, noSuchVersion } from '../refusals.ts'
+import { invalidArgument, noSuchVersion } from '../refusals.ts'
 import { inByteOrder } from '../state/key-order.ts'
 import type { Bucket } from '../state/state.ts'
 import { newestOf, type ObjectVersion, type Version, versionIn, type Versions } from '../state/versions.ts'
 
-const VERSION_ID = /^(null|[\w.-]{1,1024})$/
+const VERSION_ID = /^[\w.-]{1,1024}$/
 
-/** Refuses a text that cannot be the id of a version. */
-export const checkVersionId = (versionId: string | undefined): Outcome<void> =>
-  versionId === undefined || VERSION_ID.test(versionId)
+/** Refuses a text that cannot be the id of a version in this bucket. */
+export const checkVersionId = ({ settings }: Bucket, versionId = 'null'): Outcome<void> =>
+  versionId === 'null' || (settings.versioning !== undefined && VERSION_ID.test(versionId))
     ? E.right(undefined)
     : invalidArgument('Invalid version id specified', 'versionId', versionId)
 
@@ -20,24 +20,27 @@ export const versionsAt = ({ objects }: Bucket, key: string): Versions | undefin
 export const shownVersionId = ({ settings }: Bucket, { versionId }: Version): Readonly<{ VersionId?: string }> =>
   settings.versioning === undefined ? {} : { VersionId: versionId ?? 'null' }
 
+/** A delete marker has neither bytes nor tags. */
+export const IS_MARKER: AwsError = {
+  ...awsError('MethodNotAllowed', 'The specified method is not allowed against this resource.', 405),
+  members: { ResourceType: 'DeleteMarker' },
+}
+
 const asMarker = (error: AwsError, { versionId = 'null' }: Version): E.Either<AwsError, never> =>
   E.left({ ...error, headers: { 'x-amz-delete-marker': 'true', 'x-amz-version-id': versionId } })
 
 /** A version with its bytes; the newest, if the request names none. */
 export const findVersion = (bucket: Bucket, key: string, versionId: string | undefined): Outcome<ObjectVersion> => {
-  const checked = checkVersionId(versionId)
+  const checked = checkVersionId(bucket, versionId)
   if (E.isLeft(checked)) return checked
   const versions = versionsAt(bucket, key)
   if (versionId === undefined) {
     const newest = newestOf(versions)
-    if (newest === undefined) return noSuchKey
-    return newest.isMarker === true
-      ? asMarker(awsError('NoSuchKey', 'The specified key does not exist.', 404), newest)
-      : E.right(newest)
+    if (newest !== undefined && newest.isMarker !== true) return E.right(newest)
+    const missing = { ...awsError('NoSuchKey', 'The specified key does not exist.', 404), members: { Key: key } }
+    return newest === undefined ? E.left(missing) : asMarker(missing, newest)
   }
   const found = versionIn(versions, versionId)
-  if (found === undefined) return noSuchVersion
-  return found.isMarker === true
-    ? asMarker(awsError('MethodNotAllowed', 'The specified method is not allowed against this resource.', 405), found)
-    : E.right(found)
+  if (found === undefined) return noSuchVersion(key, versionId)
+  return found.isMarker === true ? asMarker(IS_MARKER, found) : E.right(found)
 }

@@ -37,11 +37,14 @@ export const putRows = (s3: S3): Rows<'PutObject'> => ({
       const version = { bucket: name, key, ...described.right, ...(seal && { seal }), ...stored.right }
       const put = await putVersion(s3, version, (_bucket, newest) => checkWrite(input, newest))
       if (E.isLeft(put)) return put
+      // Unlike a copy, it does not name the version `null`.
+      const { VersionId, ...shown } = put.right
       return E.right({
         ETag: quoted(stored.right.etag),
         ...shownChecksum(stored.right.checksum),
         ...shownSeal(seal),
-        ...put.right,
+        ...shown,
+        ...(VersionId !== 'null' && { VersionId }),
       })
     },
   },

@@ -4,6 +4,7 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import { change, decided, type S3 } from '../s3.ts'
 import type { S3Event, S3EventOf } from '../state/events.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
+import { shownExpiration } from '../lifecycle/shown-dates.ts'
 import { type Bucket, filesOf, type S3State } from '../state/state.ts'
 import { newestOf, type Version, versionIn } from '../state/versions.ts'
 import { versionsAt, shownVersionId } from './find-version.ts'
@@ -19,7 +20,7 @@ export const nextVersionId = (s3: Pick<S3, 'env'>, { settings }: Bucket): string
   settings.versioning === 'Enabled' ? drawVersionId(s3) : undefined
 
 type Stored = Omit<S3EventOf<'ObjectStored'>, 'type' | 'versionId'>
-type Put = Readonly<{ VersionId?: string }>
+type Put = Readonly<{ VersionId?: string; Expiration?: string }>
 
 /**
  * Names the stored bytes of an object in the log: from then on it is there, whole. `check` may refuse, on the newest state. Files
@@ -42,7 +43,8 @@ export const putVersion = async (
     const before = versionId === undefined ? versionIn(versions) : undefined
     replaced = before === undefined || before.isMarker === true ? [] : filesOf(before)
     const event: S3Event = { type: 'ObjectStored', ...stored, ...(versionId !== undefined && { versionId }) }
-    return decided([event], shownVersionId(bucket, { at: 0, isMarker: true, ...(versionId && { versionId }) }))
+    const version = { ...stored, ...(versionId !== undefined && { versionId }), at: s3.now() }
+    return decided([event], { ...shownVersionId(bucket, version), ...shownExpiration(bucket, stored.key, version) })
   })
   if (E.isRight(done)) s3.files.drop(replaced)
   // The parts of an upload that is not completed stay for the next attempt.

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { invalidArgument, refuse } from '../refusals.ts'
 
 /** Bytes `from` (inclusive) to `to` (exclusive). */
 export type ByteRange = Readonly<{ from: number; to: number }>
@@ -21,4 +22,19 @@ export const rangeIn = (header: string | undefined, size: number): Outcome<ByteR
     ...awsError('InvalidRange', 'The requested range is not satisfiable', 416),
     members: { RangeRequested: header, ActualObjectSize: size },
   })
+}
+
+/** The bytes that UploadPartCopy takes of its source. Its range has both ends, and lies within the source. */
+export const copiedRange = (header: string | undefined, size: number): Outcome<ByteRange> => {
+  if (header === undefined) return E.right({ from: 0, to: size })
+  const wrong = (message: string): Outcome<never> => invalidArgument(message, 'x-amz-copy-source-range', header)
+  const [, first = '', last = ''] = RANGE.exec(header) ?? []
+  const [from, to] = [Number(first), Number(last) + 1]
+  if (first === '' || last === '' || to <= from) {
+    return wrong(
+      'The x-amz-copy-source-range value must be of the form bytes=first-last where first and last are the zero-based offsets of the first and last bytes to copy',
+    )
+  }
+  if (from > size) return refuse('InvalidRequest', 'The specified copy range is invalid for the source object size')
+  return to > size ? wrong(`Range specified is not valid for source object of size: ${size}`) : E.right({ from, to })
 }

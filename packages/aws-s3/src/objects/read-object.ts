@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownChecksum } from '../checksums/asked.ts'
+import { isComposite, shownChecksum } from '../checksums/asked.ts'
 import { shownSeal } from '../encryption/data-keys.ts'
 import { readCustomerKey } from '../encryption/customer-key.ts'
+import { shownExpiration } from '../lifecycle/shown-dates.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Bucket } from '../state/state.ts'
@@ -30,7 +31,10 @@ const partRange = ({ parts, size }: ObjectVersion, number: number): Outcome<Byte
     if (part.number === number) return E.right({ from, to: from + part.size })
     from += part.size
   }
-  return refuse('InvalidPartNumber', 'The requested partnumber is not satisfiable', 416)
+  return refuse('InvalidPartNumber', 'The requested partnumber is not satisfiable', 416, {
+    PartNumberRequested: number,
+    ActualPartCount: parts?.length ?? 1,
+  })
 }
 
 /**
@@ -44,7 +48,7 @@ export const locateObject = async (s3: S3, asked: Asked, call: Call, asksKms = t
   const located = findVersion(bucket, asked.Key, asked.VersionId)
   if (E.isLeft(located)) return located
   const version = located.right
-  const wanted = checkRead(asked, version)
+  const wanted = checkRead(asked, version, s3.now())
   if (E.isLeft(wanted)) return wanted
   if (asked.PartNumber !== undefined && asked.Range !== undefined) {
     return refuse('InvalidRequest', 'Cannot specify both Range header and partNumber query parameter')
@@ -65,7 +69,11 @@ export const headersOf = (asked: Asked, { bucket, version, range }: Omit<Located
   const { size, etag, at, parts, checksum, seal } = version
   const isWhole = range === undefined || (range.from === 0 && range.to === size)
   const part = parts?.find(({ number }) => number === asked.PartNumber)
-  const shown = asked.PartNumber !== undefined && part !== undefined ? part.checksum : isWhole ? checksum : undefined
+  // Only a composite checksum is told by part.
+  const shown =
+    part !== undefined && isComposite(checksum)
+      ? { ...shownChecksum(part.checksum), ChecksumType: 'COMPOSITE' as const }
+      : shownChecksum(isWhole ? checksum : undefined)
   return {
     AcceptRanges: 'bytes',
     LastModified: at,
@@ -74,9 +82,10 @@ export const headersOf = (asked: Asked, { bucket, version, range }: Omit<Located
     ...shownDescription(version),
     ...(range !== undefined && { ContentRange: `bytes ${range.from}-${range.to - 1}/${size}` }),
     ...(asked.PartNumber !== undefined && parts !== undefined && { PartsCount: parts.length }),
-    ...(asked.ChecksumMode === 'ENABLED' && shownChecksum(shown)),
+    ...(asked.ChecksumMode === 'ENABLED' && shown),
     ...shownSeal(seal),
     ...shownVersionId(bucket, version),
+    ...(asked.VersionId === undefined && shownExpiration(bucket, asked.Key, version)),
     ...(asked.ResponseCacheControl !== undefined && { CacheControl: asked.ResponseCacheControl }),
     ...(asked.ResponseContentDisposition !== undefined && { ContentDisposition: asked.ResponseContentDisposition }),
     ...(asked.ResponseContentEncoding !== undefined && { ContentEncoding: asked.ResponseContentEncoding }),

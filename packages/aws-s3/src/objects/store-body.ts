@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { awsError, type Call, type Outcome } from '@hsmlab/aws-front'
-import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ChecksumKind } from '@hsmlab/ports'
 import { ReadingFailed, type StoredBytes } from '../bytes/object-files.ts'
-import { type ChecksumAsked, givenChecksum, kindOf, trailingChecksum } from '../checksums/asked.ts'
+import { type ChecksumAsked, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/asked.ts'
 import { startChecksums } from '../checksums/running.ts'
 import type { Sealed } from '../encryption/data-keys.ts'
 import { filesFailed, refuse } from '../refusals.ts'
@@ -53,11 +53,15 @@ export const storeBody = async (
       members: { ProposedSize: length, MaxSizeAllowed: PUT_BYTES_MAX },
     })
   }
-  const isMd5 = wantedMd5 === undefined || (Base64Codec.is(wantedMd5) && fromBase64(wantedMd5).length === MD5_BYTES)
-  if (!isMd5) return refuse('InvalidDigest', 'The Content-MD5 you specified was invalid.')
+  if (wantedMd5 !== undefined && !isWellFormed({ kind: 'MD5', value: wantedMd5 })) {
+    return refuse('InvalidDigest', 'The Content-MD5 you specified was invalid.', 400, { 'Content-MD5': wantedMd5 })
+  }
   const given = givenChecksum(asked)
   if (E.isLeft(given)) return given
   const kind = kindOf(asked, given.right)
+  if (given.right !== undefined && !isWellFormed(given.right)) {
+    return refuse('InvalidRequest', `Value for x-amz-checksum-${kind.toLowerCase()} header is invalid.`)
+  }
   const keptKind = asked.keptKind ?? kind
   const hasMd5 = seal === undefined || wantedMd5 !== undefined
   const kinds = [kind, keptKind, ...(hasMd5 ? (['MD5'] as const) : [])]
@@ -81,13 +85,14 @@ export const storeBody = async (
   }
   const digests = new Map([...summed].map(([of, digest]) => [of, toBase64(digest)]))
   const wanted = given.right?.value ?? trailingChecksum(call, kind)
-  const wrong = [
-    ...(wanted === undefined || wanted === digests.get(kind) ? [] : [kind]),
-    ...(wantedMd5 === undefined || wantedMd5 === digests.get('MD5') ? [] : ['Content-MD5']),
-  ][0]
-  if (wrong !== undefined) {
+  if (wanted !== undefined && wanted !== digests.get(kind)) {
     files.drop(filesOf(stored.right))
-    return refuse('BadDigest', `The ${wrong} you specified did not match the calculated checksum.`)
+    return refuse('BadDigest', `The ${kind} you specified did not match the calculated checksum.`)
+  }
+  if (wantedMd5 !== undefined && wantedMd5 !== digests.get('MD5')) {
+    files.drop(filesOf(stored.right))
+    const members = { ExpectedDigest: wantedMd5, CalculatedDigest: digests.get('MD5') }
+    return refuse('BadDigest', 'The Content-MD5 you specified did not match what we received.', 400, members)
   }
   const md5 = seal === undefined ? digests.get('MD5') : undefined
   return E.right({

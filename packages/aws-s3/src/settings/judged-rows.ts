@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Operation, Outcome } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { placeOf } from '../objects/copy-source.ts'
+import { checkTagCharacters } from '../objects/tag-rules.ts'
 import { accessDenied } from '../refusals.ts'
 import type { S3 } from '../s3.ts'
 import { aclProblem } from './acl.ts'
@@ -33,6 +34,8 @@ export const judgedRows = <Table extends object>(s3: S3, table: Table): Table =>
     Object.entries(table as Readonly<Record<string, Row>>).map(([name, row]): readonly [string, Row] => {
       const { asks } = row
       const run: Row['run'] = async (input, call) => {
+        const tags = s3.strict ? checkTagCharacters(input) : undefined
+        if (tags !== undefined && E.isLeft(tags)) return tags
         const problem = aclProblem(s3, input)
         return problem === undefined ? withoutHints(s3, input, call, await row.run(input, call)) : E.left(problem)
       }

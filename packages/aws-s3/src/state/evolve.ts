@@ -128,7 +128,8 @@ export const evolveS3 = (state: S3State, { at, event }: Fact<S3Event>): S3State 
       break
     case 'UploadStarted': {
       const { type: _type, ...upload } = event
-      startUpload(state, { ...upload, at, parts: sortedMap() })
+      const wasTaken = state.buckets.get(event.bucket)?.visible.get(inByteOrder(event.key))
+      startUpload(state, { ...upload, ...(wasTaken && { wasTaken }), at, parts: sortedMap() })
       break
     }
     case 'PartStored': {

@@ -2,9 +2,9 @@ import type { Index, SortedMap } from '@hsmlab/aws-kit'
 import type { BucketSetting, Part, S3EventOf } from './events.ts'
 import { type Versions, versionsOf } from './versions.ts'
 
-/** `parts`: by their numbers. */
+/** `parts`: by their numbers. `wasTaken`: an object had its key when it began. */
 export type Upload = Omit<S3EventOf<'UploadStarted'>, 'type'> &
-  Readonly<{ at: number; parts: SortedMap<number, StoredPart> }>
+  Readonly<{ at: number; wasTaken?: true; parts: SortedMap<number, StoredPart> }>
 export type StoredPart = Part & Readonly<{ at: number }>
 
 export type Bucket = Omit<S3EventOf<'BucketCreated'>, 'type' | 'bucket'> &
@@ -29,6 +29,10 @@ export type S3State = {
 }
 
 export const emptyState = (): S3State => ({ buckets: new Map(), uploads: new Map(), bucketsByOwner: new Map() })
+
+/** `undefined`: the client chose no checksum. */
+export const checksumTypeOf = ({ checksumKind, isComposite }: Upload): 'COMPOSITE' | 'FULL_OBJECT' | undefined =>
+  checksumKind && (isComposite === true ? 'COMPOSITE' : 'FULL_OBJECT')
 
 /** The multipart uploads of a bucket. */
 export const uploadsOf = ({ uploads }: S3State, { uploadIds }: Bucket): ReadonlyArray<Upload> =>

@@ -1,23 +1,29 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
-import { givenChecksum, memberOf } from '../checksums/asked.ts'
+import { CHECKSUM_KINDS } from '@hsmlab/ports'
+import { givenChecksum, memberOf, withoutPartCount } from '../checksums/asked.ts'
 import { checksumOfParts, digestOfDigests } from '../checksums/of-parts.ts'
 import type { CompletedPart } from '../model.ts'
 import { unquoted } from '../objects/conditions.ts'
-import { malformedXml, refuse } from '../refusals.ts'
+import { malformedXml, refuse, type Refused } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Checksum, Part } from '../state/events.ts'
-import type { Upload } from '../state/state.ts'
+import { checksumTypeOf, type Upload } from '../state/state.ts'
 import { DEFAULT_KIND } from './part-rows.ts'
 
 /** "Amazon S3 multipart upload limits": of all parts but the last. */
 const PART_BYTES_MIN = 5 * 1024 ** 2
 
-const invalidPart = refuse(
-  'InvalidPart',
-  "One or more of the specified parts could not be found. The part may not have been uploaded, or the specified entity tag may not match the part's entity tag.",
-)
+type Completion = Input<'CompleteMultipartUpload'>
+
+const invalidPart = ({ PartNumber, ETag = '' }: CompletedPart): Refused =>
+  refuse(
+    'InvalidPart',
+    "One or more of the specified parts could not be found. The part may not have been uploaded, or the specified entity tag may not match the part's entity tag.",
+    400,
+    { PartNumber, ETag: unquoted(ETag) },
+  )
 
 const tooSmall = ({ number, size, etag }: Part): E.Either<AwsError, never> =>
   E.left({
@@ -25,13 +31,49 @@ const tooSmall = ({ number, size, etag }: Part): E.Either<AwsError, never> =>
     members: { ProposedSize: size, MinSizeAllowed: PART_BYTES_MIN, PartNumber: number, ETag: etag },
   })
 
-const isMeant = ({ etag, checksum }: Part, asked: CompletedPart): boolean => {
-  const sum = checksum === undefined ? undefined : asked[memberOf(checksum.kind)]
-  return unquoted(asked.ETag ?? '') === etag && (sum === undefined || sum === checksum?.value)
+/** Left: the client means another part, or does not name the checksum that the upload needs. */
+const checkPart = (
+  { checksumKind, isComposite }: Upload,
+  { number, etag, checksum }: Part,
+  asked: CompletedPart,
+): Outcome<void> => {
+  if (unquoted(asked.ETag ?? '') !== etag) return invalidPart(asked)
+  const own = checksum && asked[memberOf(checksum.kind)]
+  if (own !== undefined) return own === checksum?.value ? E.right(undefined) : invalidPart(asked)
+  const other = CHECKSUM_KINDS.find((kind) => asked[memberOf(kind)] !== undefined)
+  if (checksumKind === undefined) return other === undefined ? E.right(undefined) : invalidPart(asked)
+  if (isComposite !== true) return E.right(undefined)
+  return other === undefined
+    ? refuse(
+        'InvalidRequest',
+        `The upload was created using a ${checksumKind.toLowerCase()} checksum. The complete request must include the checksum for each part. It was missing for part ${number} in the request.`,
+      )
+    : refuse('BadDigest', `The ${other.toLowerCase()} you specified for part ${number} did not match what we received.`)
+}
+
+/** Left: the request has another checksum for the whole object. An upload without a kind of checksum ignores it. */
+const checkWhole = (
+  { checksumKind: kind, isComposite }: Upload,
+  asked: Completion,
+  checksum: Checksum,
+): Outcome<void> => {
+  const given = givenChecksum(asked)
+  if (E.isLeft(given)) return given
+  if (given.right === undefined || (kind === undefined && given.right.kind !== checksum.kind)) return E.right(undefined)
+  // Without a type, S3 takes a CRC32 or CRC32C for a composite one. Clients may leave out the number of parts.
+  const isTypeMissing = isComposite !== true && checksum.kind !== DEFAULT_KIND && asked.ChecksumType === undefined
+  const isSame =
+    given.right.kind === checksum.kind && withoutPartCount(given.right).value === withoutPartCount(checksum).value
+  if (isSame && !isTypeMissing) return E.right(undefined)
+  const hint = isSame ? ' Set ChecksumType to FULL_OBJECT.' : ''
+  return refuse(
+    'BadDigest',
+    `The ${checksum.kind.toLowerCase()} you specified did not match the calculated checksum.${hint}`,
+  )
 }
 
 /** The parts that a client chose, as they were uploaded. */
-const chosenParts = ({ parts }: Upload, asked: ReadonlyArray<CompletedPart>): Outcome<ReadonlyArray<Part>> => {
+const chosenParts = (upload: Upload, asked: ReadonlyArray<CompletedPart>): Outcome<ReadonlyArray<Part>> => {
   const chosen: Part[] = []
   for (const one of asked) {
     const number = one.PartNumber ?? 0
@@ -41,8 +83,10 @@ const chosenParts = ({ parts }: Upload, asked: ReadonlyArray<CompletedPart>): Ou
         'The list of parts was not in ascending order. Parts must be ordered by part number.',
       )
     }
-    const found = parts.get(number)
-    if (found === undefined || !isMeant(found, one)) return invalidPart
+    const found = upload.parts.get(number)
+    if (found === undefined) return invalidPart(one)
+    const meant = checkPart(upload, found, one)
+    if (E.isLeft(meant)) return meant
     const { at: _at, ...part } = found
     chosen.push(part)
   }
@@ -56,11 +100,17 @@ export type Completed = Readonly<{ parts: ReadonlyArray<Part>; size: number; eta
 export const completeUpload = async (
   { env }: Pick<S3, 'env'>,
   upload: Upload,
-  asked: Input<'CompleteMultipartUpload'>,
+  asked: Completion,
 ): Promise<Outcome<Completed>> => {
-  const named = asked.MultipartUpload?.Parts ?? []
-  if (named.length === 0) {
-    return malformedXml
+  if (asked.MultipartUpload === undefined) return refuse('InvalidRequest', 'You must specify at least one part')
+  const named = asked.MultipartUpload.Parts ?? []
+  if (named.length === 0) return malformedXml
+  const type = checksumTypeOf(upload)
+  if (asked.ChecksumType !== undefined && asked.ChecksumType !== type) {
+    return refuse(
+      'InvalidRequest',
+      `The upload was created using the ${type ?? 'null'} checksum mode. The complete request must use the same checksum mode.`,
+    )
   }
   const chosen = chosenParts(upload, named)
   if (E.isLeft(chosen)) return chosen
@@ -74,13 +124,8 @@ export const completeUpload = async (
   }
   const { checksumKind = DEFAULT_KIND, isComposite = false } = upload
   const checksum = await checksumOfParts(env.startChecksum, checksumKind, isComposite, parts)
-  const given = givenChecksum(asked)
-  if (E.isLeft(given)) return given
-  // Clients may leave out the number of parts behind a composite one.
-  const isSame = given.right === undefined || checksum.value.split('-')[0] === given.right.value.split('-')[0]
-  if (!isSame) {
-    return refuse('BadDigest', `The ${checksumKind} you specified did not match the calculated checksum.`)
-  }
+  const meant = checkWhole(upload, asked, checksum)
+  if (E.isLeft(meant)) return meant
   const digests = parts.map(({ etag }) => hexToBytes(etag))
   const etag = `${bytesToHex(await digestOfDigests(env.startChecksum, 'MD5', digests))}-${parts.length}`
   return E.right({ parts, size, etag, checksum })

@@ -3,22 +3,18 @@ import { takePage } from '@hsmlab/aws-kit'
 import { canonicalIdOf } from '../buckets/owner-id.ts'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
+import { shownAbortion } from '../lifecycle/shown-dates.ts'
 import { encoderFor, ownerOf, pageSize } from '../listing/shown.ts'
 import { type Walk, walk } from '../listing/walk.ts'
 import { shownPart } from '../objects/attribute-rows.ts'
 import { quoted } from '../objects/conditions.ts'
+import { invalidArgument } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
-import type { Bucket, S3State, Upload } from '../state/state.ts'
+import { type Bucket, checksumTypeOf, type S3State, type Upload } from '../state/state.ts'
 import { findUpload } from './find-upload.ts'
 import { checkKmsKey } from './upload-access.ts'
 
-const shownType = ({ checksumKind, isComposite }: Upload) =>
-  checksumKind === undefined
-    ? {}
-    : {
-        ChecksumAlgorithm: checksumKind,
-        ChecksumType: isComposite === true ? ('COMPOSITE' as const) : ('FULL_OBJECT' as const),
-      }
+const shownType = (upload: Upload) => ({ ChecksumAlgorithm: upload.checksumKind, ChecksumType: checksumTypeOf(upload) })
 
 const storageClassOf = ({ headers }: Upload): string => headers?.['StorageClass'] ?? 'STANDARD'
 
@@ -51,11 +47,12 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
       if (E.isLeft(usable)) return usable
       const size = pageSize(input.MaxParts, 'max-parts')
       if (E.isLeft(size)) return size
-      const { bucket, key, uploadId, parts } = found.right
+      const { bucket, key, uploadId, parts, checksumKind } = found.right
       const marker = input.PartNumberMarker ?? 0
       const { items: shown } = takePage(parts.values(marker + 1), size.right)
       const lastShown = shown.at(-1)?.number
-      const owner = { ID: canonicalIdOf(s3.log.state().buckets.get(bucket)?.owner ?? '') }
+      const home = s3.log.state().buckets.get(bucket)
+      const owner = { ID: canonicalIdOf(home?.owner ?? '') }
       return settled(
         s3,
         E.right({
@@ -70,7 +67,12 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
           Initiator: owner,
           Owner: owner,
           ...shownType(found.right),
-          Parts: shown.map((part) => ({ ...shownPart(part), LastModified: part.at, ETag: quoted(part.etag) })),
+          ...shownAbortion(home, found.right),
+          Parts: shown.map(({ checksum, ...part }) => ({
+            ...shownPart({ ...part, ...(checksumKind && checksum && { checksum }) }),
+            LastModified: part.at,
+            ETag: quoted(part.etag),
+          })),
         }),
       )
     },
@@ -84,10 +86,15 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
       if (E.isLeft(size)) return size
       const { Prefix: prefix = '', Delimiter: delimiter = '', KeyMarker: keyMarker = '', EncodingType: type } = input
       const idMarker = keyMarker === '' ? '' : (input.UploadIdMarker ?? '')
+      const marked = s3.log.state().uploads.get(idMarker)
+      if (marked !== undefined && marked.key !== keyMarker)
+        return invalidArgument('Invalid uploadId marker', 'upload-id-marker', idMarker)
       const asked = { prefix, delimiter, after: keyMarker }
       const { items: shown, last } = takePage(entriesOf(s3.log.state(), found.right, asked, idMarker), size.right)
       const encoded = encoderFor(type)
       const owner = ownerOf(found.right)
+      // Also of the last page.
+      const next = shown.at(-1) ?? { commonPrefix: '' }
       return settled(
         s3,
         E.right({
@@ -99,10 +106,8 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
           IsTruncated: last !== undefined,
           ...(delimiter !== '' && { Delimiter: encoded(delimiter) }),
           ...(type && { EncodingType: type }),
-          ...(last !== undefined &&
-            ('commonPrefix' in last
-              ? { NextKeyMarker: encoded(last.commonPrefix) }
-              : { NextKeyMarker: encoded(last.upload.key), NextUploadIdMarker: last.upload.uploadId })),
+          NextKeyMarker: encoded('commonPrefix' in next ? next.commonPrefix : next.upload.key),
+          NextUploadIdMarker: 'commonPrefix' in next ? '' : next.upload.uploadId,
           Uploads: shown.flatMap((entry) =>
             'commonPrefix' in entry
               ? []

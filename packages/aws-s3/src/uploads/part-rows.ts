@@ -1,12 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import type { ChecksumKind } from '@hsmlab/ports'
-import { type ChecksumAsked, givenChecksum, memberOf } from '../checksums/asked.ts'
+import {
+  type ChecksumAsked,
+  type ChecksumMembers,
+  givenChecksum,
+  memberOf,
+  trailingChecksum,
+} from '../checksums/asked.ts'
 import { type CustomerKeyAsked, isProven, readCustomerKey } from '../encryption/customer-key.ts'
 import { type Sealed, shownSeal } from '../encryption/data-keys.ts'
 import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
 import { quoted } from '../objects/conditions.ts'
-import { rangeIn } from '../objects/range.ts'
+import { copiedRange } from '../objects/range.ts'
 import { type Body, storeBody } from '../objects/store-body.ts'
 import { invalidArgument, refuse } from '../refusals.ts'
 import { change, decided, type Rows, type S3 } from '../s3.ts'
@@ -19,7 +25,7 @@ const PARTS_MAX = 10_000
 /** Of uploads whose client chose none. */
 export const DEFAULT_KIND: ChecksumKind = 'CRC64NVME'
 
-type Asked = Parameters<typeof findUpload>[1] & CustomerKeyAsked & Readonly<{ PartNumber: number }>
+type Asked = Parameters<typeof findUpload>[1] & CustomerKeyAsked & Readonly<{ PartNumber: number; CopySource?: string }>
 
 /** The keys under which the upload began. Parts that the client encrypts bring the same key again. */
 const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise<Outcome<Sealed>> => {
@@ -41,16 +47,17 @@ const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise
   return E.isLeft(keys) ? keys : E.right({ dataKeys: keys.right, ...(seal && { seal }) })
 }
 
-/** Uploads for which the client chose a checksum take no other one. */
-const checkKind = ({ checksumKind }: Upload, asked: ChecksumAsked): Outcome<void> => {
+/** Uploads for which the client chose a checksum take no other one. A composite one needs that of each part that is sent. */
+const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked & Asked): Outcome<void> => {
   const given = givenChecksum(asked)
   if (E.isLeft(given)) return given
   const kind = given.right?.kind ?? asked.ChecksumAlgorithm
-  return kind === undefined || checksumKind === undefined || kind === checksumKind
+  const isOptional = isComposite !== true || asked.CopySource !== undefined
+  return checksumKind === undefined || kind === checksumKind || (kind === undefined && isOptional)
     ? E.right(undefined)
     : refuse(
         'InvalidRequest',
-        `Checksum Type mismatch occurred, expected checksum Type: ${checksumKind.toLowerCase()}, actual checksum Type: ${kind.toLowerCase()}`,
+        `Checksum Type mismatch occurred, expected checksum Type: ${checksumKind.toLowerCase()}, actual checksum Type: ${kind?.toLowerCase() ?? 'null'}`,
       )
 }
 
@@ -93,7 +100,14 @@ const storePart = async (
   return done
 }
 
-const shownSum = ({ checksum }: Part) => (checksum === undefined ? {} : { [memberOf(checksum.kind)]: checksum.value })
+/** The checksum of the upload's kind. Without a kind, it is the one that came with the part: it was verified, and is not kept. */
+const shownSum = ({ part, upload }: Stored, asked: ChecksumAsked, call: Call): ChecksumMembers => {
+  if (upload.checksumKind !== undefined) return { [memberOf(upload.checksumKind)]: part.checksum?.value }
+  const given = givenChecksum(asked)
+  if (E.isRight(given) && given.right !== undefined) return { [memberOf(given.right.kind)]: given.right.value }
+  const { ChecksumAlgorithm: kind } = asked
+  return kind === undefined ? {} : { [memberOf(kind)]: trailingChecksum(call, kind) }
+}
 
 export const partRows = (s3: S3): Rows<'UploadPart' | 'UploadPartCopy'> => ({
   UploadPart: {
@@ -104,7 +118,7 @@ export const partRows = (s3: S3): Rows<'UploadPart' | 'UploadPartCopy'> => ({
       const stored = await storePart(s3, input, call, async () => E.right(input.Body))
       if (E.isLeft(stored)) return stored
       const { part, upload } = stored.right
-      return E.right({ ETag: quoted(part.etag), ...shownSum(part), ...shownSeal(upload.seal) })
+      return E.right({ ETag: quoted(part.etag), ...shownSum(stored.right, input, call), ...shownSeal(upload.seal) })
     },
   },
   UploadPartCopy: {
@@ -115,13 +129,13 @@ export const partRows = (s3: S3): Rows<'UploadPart' | 'UploadPartCopy'> => ({
       const opened = await openCopySource(s3, input, call)
       if (E.isLeft(opened)) return opened
       const { version, read, shown } = opened.right
-      const range = rangeIn(input.CopySourceRange, version.size)
+      const range = copiedRange(input.CopySourceRange, version.size)
       if (E.isLeft(range)) return range
-      const stored = await storePart(s3, input, call, () => read(range.right ?? { from: 0, to: version.size }))
+      const stored = await storePart(s3, input, call, () => read(range.right))
       if (E.isLeft(stored)) return stored
       const { part, upload } = stored.right
       return E.right({
-        CopyPartResult: { ETag: quoted(part.etag), LastModified: s3.now(), ...shownSum(part) },
+        CopyPartResult: { ETag: quoted(part.etag), LastModified: s3.now(), ...shownSum(stored.right, {}, call) },
         ...shown,
         ...shownSeal(upload.seal),
       })

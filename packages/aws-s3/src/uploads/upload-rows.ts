@@ -1,13 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import type { ChecksumKind } from '@hsmlab/ports'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
 import { shownChecksum } from '../checksums/asked.ts'
 import { isCrc } from '../checksums/of-parts.ts'
 import { encryptionWanted } from '../encryption/asked.ts'
 import { shownSeal } from '../encryption/data-keys.ts'
+import { shownAbortion } from '../lifecycle/shown-dates.ts'
 import { locateVersion } from '../objects/change-version.ts'
 import { checkWrite, quoted, unquoted } from '../objects/conditions.ts'
 import { descriptionIn } from '../objects/description.ts'
@@ -15,8 +15,8 @@ import { asksToCompare, asksToWrite } from '../objects/object-asks.ts'
 import { putVersion } from '../objects/put-version.ts'
 import { noSuchUpload, refuse } from '../refusals.ts'
 import { change, decided, type Input, type Output, type Rows, type S3 } from '../s3.ts'
-import { filesOf } from '../state/state.ts'
-import type { ObjectVersion } from '../state/versions.ts'
+import { filesOf, type Upload } from '../state/state.ts'
+import type { ObjectVersion, Version } from '../state/versions.ts'
 import { completeUpload } from './complete-upload.ts'
 import { findUpload } from './find-upload.ts'
 import { DEFAULT_KIND } from './part-rows.ts'
@@ -25,7 +25,18 @@ import { asksToContinue, checkKmsKey, withEncryptionHeaders, withoutEncryptionHe
 const ID_BYTES = 32
 
 /** Whether the checksum of the object is made of those of its parts ("Checksum types", Amazon S3 User Guide). */
-const isComposite = (kind: ChecksumKind, { ChecksumType: type }: Input<'CreateMultipartUpload'>): Outcome<boolean> => {
+const isComposite = ({
+  ChecksumAlgorithm: kind,
+  ChecksumType: type,
+}: Input<'CreateMultipartUpload'>): Outcome<boolean> => {
+  if (kind === undefined) {
+    return type === undefined
+      ? E.right(false)
+      : refuse(
+          'InvalidRequest',
+          'The x-amz-checksum-type header can only be used with the x-amz-checksum-algorithm header.',
+        )
+  }
   const possible = kind === DEFAULT_KIND ? ['FULL_OBJECT'] : isCrc(kind) ? ['COMPOSITE', 'FULL_OBJECT'] : ['COMPOSITE']
   const chosen = type ?? possible[0]
   return possible.includes(chosen ?? '')
@@ -37,6 +48,19 @@ const isComposite = (kind: ChecksumKind, { ChecksumType: type }: Input<'CreateMu
 }
 
 type Completion = Input<'CompleteMultipartUpload'>
+
+/** A conditional upload must be the only change of its object since it began ("CompleteMultipartUpload", API Reference). */
+const checkUndisturbed = (
+  { at, wasTaken }: Upload,
+  { IfMatch, IfNoneMatch }: Completion,
+  newest: Version | undefined,
+): Outcome<void> => {
+  const isNewer = newest !== undefined && newest.at > at
+  const isDisturbed = IfNoneMatch === undefined ? IfMatch !== undefined && isNewer : isNewer || wasTaken === true
+  const message = 'The conditional request cannot succeed due to a conflicting operation against this resource.'
+  const Condition = IfNoneMatch === undefined ? 'If-Match' : 'If-None-Match'
+  return isDisturbed ? refuse('ConditionalRequestConflict', message, 409, { Condition }) : E.right(undefined)
+}
 
 const shownCompletion = (
   { Bucket, Key }: Completion,
@@ -80,7 +104,7 @@ export const uploadRows = (
       if (E.isLeft(found)) return found
       const described = descriptionIn(found.right, input, s3.now())
       if (E.isLeft(described)) return described
-      const composite = isComposite(kind ?? DEFAULT_KIND, input)
+      const composite = isComposite(input)
       if (E.isLeft(composite)) return composite
       const wanted = await encryptionWanted(s3.env, found.right, input)
       if (E.isLeft(wanted)) return wanted
@@ -105,6 +129,7 @@ export const uploadRows = (
           Bucket: name,
           Key: key,
           UploadId: uploadId,
+          ...shownAbortion(newest.right, { key, at: s3.now() }),
           ...shownSeal(seal),
           ...(kind && { ChecksumAlgorithm: kind, ChecksumType: composite.right ? 'COMPOSITE' : 'FULL_OBJECT' }),
         })
@@ -123,7 +148,15 @@ export const uploadRows = (
       const completed = await completeUpload(s3, found.right, input)
       if (E.isLeft(completed)) return completed
       const { parts } = completed.right
-      const { parts: _parts, at: _at, checksumKind: _kind, isComposite: _type, headers, ...described } = found.right
+      const {
+        parts: _parts,
+        at: _at,
+        wasTaken: _taken,
+        checksumKind: _kind,
+        isComposite: _type,
+        headers,
+        ...described
+      } = found.right
       const version = { ...described, ...withoutEncryptionHeaders(headers), ...completed.right }
       let leftOver: ReadonlyArray<string> = []
       const put = await putVersion(s3, version, (_bucket, newest, { uploads }) => {
@@ -132,7 +165,8 @@ export const uploadRows = (
         if (!parts.every(({ number, file }) => uploaded?.get(number)?.file === file)) return noSuchUpload
         const kept = new Set(filesOf({ parts }))
         leftOver = filesOf({ parts: uploaded?.values() ?? [] }).filter((file) => !kept.has(file))
-        return checkWrite(input, newest)
+        const wanted = checkWrite(input, newest)
+        return E.isLeft(wanted) ? wanted : checkUndisturbed(found.right, input, newest)
       })
       if (E.isLeft(put)) return put
       s3.files.drop(leftOver)

@@ -1,0 +1,46 @@
+import { type AwsError, readQuery } from '@hsmlab/aws-front'
+import { CHECKSUM_KINDS, type HttpHead } from '@hsmlab/ports'
+import { MODEL } from '../model.ts'
+import { s3Error } from './s3-error.ts'
+
+/** Headers and parameters that choose among a few values. The messages are those of AWS's recorded answers. */
+
+type Headers = HttpHead['headers']
+
+const SDK_ALGORITHM = 'x-amz-sdk-checksum-algorithm'
+const ALGORITHMS = ['x-amz-checksum-algorithm', SDK_ALGORITHM]
+const IN_ANY_CASE = [...ALGORITHMS, 'x-amz-checksum-mode']
+
+const ARGUMENTS: ReadonlyArray<readonly [name: string, shape: string, message: string]> = [
+  ['encoding-type', 'EncodingType', 'Invalid Encoding Method specified in Request'],
+  ['x-amz-object-lock-mode', 'ObjectLockMode', 'Unknown wormMode directive.'],
+  ['x-amz-object-ownership', 'ObjectOwnership', 'Invalid x-amz-object-ownership header.'],
+]
+
+const isOf = (shape: string, value: string): boolean => MODEL.shapes[shape]?.enum?.includes(value) === true
+
+/** The headers as the model spells their values. Some clients name their checksum only as a trailer. */
+export const withChoicesSpelled = (headers: Headers): Headers => {
+  const trailing = /x-amz-checksum-(\w+)/i.exec(headers['x-amz-trailer'] ?? '')?.[1]
+  const spelled = IN_ANY_CASE.flatMap((name) => {
+    const value = headers[name] ?? (name === SDK_ALGORITHM ? trailing : undefined)
+    return value === undefined ? [] : [[name, value.toUpperCase()] as const]
+  })
+  return spelled.length === 0 ? headers : { ...headers, ...Object.fromEntries(spelled) }
+}
+
+export const choiceProblem = ({ headers, query = '' }: HttpHead): AwsError | undefined => {
+  if (ALGORITHMS.some((name) => !isOf('ChecksumAlgorithm', headers[name] ?? CHECKSUM_KINDS[0]))) {
+    const valid = CHECKSUM_KINDS.join(', ')
+    return s3Error(
+      'InvalidRequest',
+      `Checksum algorithm provided is unsupported. Please try again with any of the valid types: [${valid}]`,
+    )
+  }
+  for (const [name, shape, message] of ARGUMENTS) {
+    const value = query.includes(name) ? readQuery(query).get(name) : headers[name]
+    if (typeof value === 'string' && !isOf(shape, value))
+      return s3Error('InvalidArgument', message, { ArgumentName: name, ArgumentValue: value })
+  }
+  return undefined
+}

@@ -1,0 +1,35 @@
+import { type AwsError, type Found, readQuery } from '@hsmlab/aws-front'
+import type { HttpHead } from '@hsmlab/ports'
+
+/** Errors that name the request's bucket, and those that name its upload, in AWS's recorded answers. */
+const OF_BUCKET: ReadonlySet<string> = new Set([
+  'BucketAlreadyExists',
+  'BucketAlreadyOwnedByYou',
+  'BucketNotEmpty',
+  'InvalidBucketName',
+  'NoSuchBucketPolicy',
+  'NoSuchCORSConfiguration',
+  'NoSuchLifecycleConfiguration',
+  'NoSuchPublicAccessBlockConfiguration',
+  'NoSuchTagSet',
+  'NoSuchWebsiteConfiguration',
+  'ObjectLockConfigurationNotFoundError',
+  'OwnershipControlsNotFoundError',
+  'ReplicationConfigurationNotFoundError',
+])
+const OF_UPLOAD: ReadonlySet<string> = new Set(['InvalidPart', 'InvalidPartOrder', 'NoSuchUpload'])
+
+/** The members of an error that follow from the request. Those of the operation come first. */
+export const errorMembers = (
+  { code, members }: AwsError,
+  found: Found | undefined,
+  { method, path, query }: HttpHead,
+): AwsError['members'] => {
+  const { Bucket, Key } = found?.labels ?? {}
+  if (OF_BUCKET.has(code)) return { BucketName: Bucket, ...members }
+  if (OF_UPLOAD.has(code)) return { UploadId: readQuery(query).get('uploadId') ?? '', ...members }
+  if (code === 'NoSuchKey' || code === 'ConditionalRequestConflict') return { Key, ...members }
+  if (code === 'MethodNotAllowed')
+    return { Method: method, ResourceType: Key === undefined ? 'BUCKET' : 'OBJECT', ...members }
+  return members ?? { Resource: path }
+}

@@ -1,0 +1,37 @@
+import { writeTimestamp } from '@hsmlab/aws-front'
+import type { LifecycleRule } from '../model.ts'
+import type { Bucket, Upload } from '../state/state.ts'
+import type { ObjectVersion } from '../state/versions.ts'
+import { abortionOf, expiriesOf } from './expiries.ts'
+import { lifecycleRulesOf } from './lifecycle-rows.ts'
+
+type Dated = Readonly<{ at: number; ruleId: string }>
+
+const earliest = (bucket: Bucket, dateOf: (rule: LifecycleRule) => number | undefined): Dated | undefined =>
+  lifecycleRulesOf(bucket).reduce<Dated | undefined>((first, rule) => {
+    const at = dateOf(rule)
+    return at === undefined || (first !== undefined && first.at <= at)
+      ? first
+      : { at, ruleId: encodeURIComponent(rule.ID ?? '') }
+  }, undefined)
+
+/** When the newest version of an object expires, and by which rule: the header `x-amz-expiration`. */
+export const shownExpiration = (
+  bucket: Bucket,
+  key: string,
+  newest: ObjectVersion,
+): Readonly<{ Expiration?: string }> => {
+  const first = earliest(bucket, (rule) => expiriesOf([rule], key, [newest])[0]?.at)
+  return first === undefined
+    ? {}
+    : { Expiration: `expiry-date="${writeTimestamp(first.at, 'rfc822')}", rule-id="${first.ruleId}"` }
+}
+
+/** When a rule aborts an upload that is not completed. */
+export const shownAbortion = (
+  bucket: Bucket | undefined,
+  upload: Pick<Upload, 'key' | 'at'>,
+): Readonly<{ AbortDate?: number; AbortRuleId?: string }> => {
+  const first = bucket && earliest(bucket, (rule) => abortionOf([rule], upload))
+  return first === undefined ? {} : { AbortDate: first.at, AbortRuleId: first.ruleId }
+}

@@ -1,0 +1,129 @@
+import { KMS } from '@aws-sdk/client-kms'
+import { S3 } from '@aws-sdk/client-s3'
+import test from 'ava'
+import { shareProduct } from '../support/shared-product.ts'
+import { bucketWith, s3At } from './sdk.ts'
+
+/** The expected answers are those that LocalStack's tests have recorded of AWS. */
+
+const product = shareProduct(test, '--empty')
+const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
+const DAY_MILLIS = 86_400_000
+const Key = 'k'
+
+const setUp = async (...keys: ReadonlyArray<string>) => {
+  const { endpoint } = (await product()).ready
+  const s3 = s3At(endpoint)
+  return { s3, endpoint, Bucket: await bucketWith(s3, ...keys) }
+}
+
+test('a copy in place brings an object under the key of its bucket, and back', async (t) => {
+  const { s3, endpoint, Bucket } = await setUp(Key)
+  const copy = () => s3.copyObject({ Bucket, Key, CopySource: `${Bucket}/${Key}` })
+  await t.throwsAsync(copy(), { name: 'InvalidRequest' })
+  const KMSMasterKeyID = (await new KMS({ endpoint, region: 'us-east-1', credentials }).createKey({})).KeyMetadata?.Arn
+  const Rules = [{ ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID } } as const]
+  await s3.putBucketEncryption({ Bucket, ServerSideEncryptionConfiguration: { Rules } })
+  await copy()
+  t.like(await s3.headObject({ Bucket, Key }), { SSEKMSKeyId: KMSMasterKeyID })
+  await s3.deleteBucketEncryption({ Bucket })
+  t.like(await copy(), { ServerSideEncryption: 'AES256' })
+})
+
+test('a list does not show the folder that holds its marker', async (t) => {
+  const { s3, Bucket } = await setUp('a/1', 'a/2', 'b/1')
+  const asked = { Bucket, Delimiter: '/' }
+  const lists = [
+    await s3.listObjects({ ...asked, Marker: 'a/1' }),
+    await s3.listObjectsV2({ ...asked, StartAfter: 'a/1' }),
+    await s3.listObjectVersions({ ...asked, KeyMarker: 'a/1' }),
+  ]
+  for (const { CommonPrefixes } of lists) t.deepEqual(CommonPrefixes, [{ Prefix: 'b/' }])
+})
+
+test('answers tell the first rule that ends an object or an upload', async (t) => {
+  const { s3, Bucket } = await setUp('other')
+  const usual = { Status: 'Enabled', Filter: { Prefix: Key } } as const
+  const Rules = [
+    { ...usual, ID: 'late', Expiration: { Days: 30 }, AbortIncompleteMultipartUpload: { DaysAfterInitiation: 1 } },
+    { ...usual, ID: 'very soon', Expiration: { Days: 3 } },
+  ]
+  await s3.putBucketLifecycleConfiguration({ Bucket, LifecycleConfiguration: { Rules } })
+  const { Expiration: written } = await s3.putObject({ Bucket, Key, Body: 'x' })
+  const { Expiration, LastModified } = await s3.headObject({ Bucket, Key })
+  const date = new Date((Math.floor(Number(LastModified) / DAY_MILLIS) + 4) * DAY_MILLIS).toUTCString()
+  t.is(Expiration, `expiry-date="${date}", rule-id="very%20soon"`)
+  t.is(written, Expiration)
+  t.is((await s3.headObject({ Bucket, Key: 'other' })).Expiration, undefined)
+  t.like(await s3.createMultipartUpload({ Bucket, Key }), { AbortRuleId: 'late' })
+})
+
+test('If-Modified-Since with a date in the future is ignored', async (t) => {
+  const { s3, Bucket } = await setUp(Key)
+  const { LastModified } = await s3.headObject({ Bucket, Key, IfModifiedSince: new Date(Date.now() + DAY_MILLIS) })
+  const refusal = await t.throwsAsync(s3.headObject({ Bucket, Key, IfModifiedSince: LastModified }))
+  t.like(refusal, { $metadata: { httpStatusCode: 304 } })
+})
+
+test('versions and delete markers are named as by AWS', async (t) => {
+  const { s3, Bucket } = await setUp(Key)
+  const foreign = { Key, VersionId: 'a'.repeat(32) }
+  await t.throwsAsync(s3.getObject({ Bucket, ...foreign }), { name: 'InvalidArgument' })
+  t.is((await s3.deleteObjects({ Bucket, Delete: { Objects: [foreign] } })).Errors?.[0]?.Code, 'NoSuchVersion')
+  await s3.putBucketVersioning({ Bucket, VersioningConfiguration: { Status: 'Suspended' } })
+  t.is((await s3.putObject({ Bucket, Key, Body: 'x' })).VersionId, undefined)
+  const copy = { Bucket, Key: 'copy', CopySource: `${Bucket}/${Key}` }
+  t.like(await s3.copyObject(copy), { VersionId: 'null', CopySourceVersionId: undefined })
+  t.like(await t.throwsAsync(s3.getObject({ Bucket, ...foreign })), { name: 'NoSuchVersion', ...foreign })
+  await s3.deleteObject({ Bucket, Key })
+  const tags = await t.throwsAsync(s3.getObjectTagging({ Bucket, Key }))
+  t.like(tags, { name: 'MethodNotAllowed', ResourceType: 'DeleteMarker' })
+  await t.throwsAsync(s3.copyObject({ ...copy, CopySource: `${copy.CopySource}?versionId=null` }), {
+    name: 'InvalidRequest',
+  })
+})
+
+test('errors have the codes and members that clients act on', async (t) => {
+  const { s3, endpoint, Bucket } = await setUp(Key)
+  const object = { Bucket, Key, Body: 'x' }
+  const wrong = 'wrong' as never
+  const signedForUs = new S3({ endpoint, region: 'US', credentials, forcePathStyle: true, maxAttempts: 1 })
+  const cases: ReadonlyArray<readonly [() => Promise<unknown>, Readonly<Record<string, string>>]> = [
+    [() => signedForUs.createBucket({ Bucket }), { name: 'AuthorizationHeaderMalformed', Region: 'us-east-1' }],
+    [
+      () => s3.createBucket({ Bucket, CreateBucketConfiguration: { LocationConstraint: wrong } }),
+      { name: 'InvalidLocationConstraint', LocationConstraint: 'wrong' },
+    ],
+    [() => s3.putBucketVersioning({ Bucket, VersioningConfiguration: { Status: wrong } }), { name: 'MalformedXML' }],
+    [
+      () => s3.putBucketVersioning({ Bucket, VersioningConfiguration: {} }),
+      { name: 'IllegalVersioningConfigurationException' },
+    ],
+    [
+      () => s3.listObjectsV2({ Bucket, EncodingType: wrong }),
+      { name: 'InvalidArgument', ArgumentName: 'encoding-type' },
+    ],
+    [() => s3.createMultipartUpload({ Bucket, Key, ChecksumAlgorithm: wrong }), { name: 'InvalidRequest' }],
+    [() => s3.putObject({ ...object, ChecksumCRC32: 'wrong' }), { name: 'InvalidRequest' }],
+    [() => s3.putObject({ ...object, ChecksumCRC32: 'AAAAAA==' }), { name: 'BadDigest' }],
+    [() => s3.putObject({ ...object, Tagging: 'aws:a=1' }), { name: 'InvalidTag', TagKey: 'aws:a' }],
+    [() => s3.putObject({ ...object, Tagging: 'a=1&a=2' }), { name: 'InvalidArgument' }],
+    [() => s3.getBucketPolicy({ Bucket, ExpectedBucketOwner: 'wrong' }), { name: 'InvalidBucketOwnerAWSAccountID' }],
+    [() => s3.deleteBucket({ Bucket }), { name: 'BucketNotEmpty', BucketName: Bucket }],
+    [
+      () => s3.copyObject({ Bucket, Key, CopySource: 'missing/source' }),
+      { name: 'NoSuchBucket', BucketName: 'missing' },
+    ],
+    [() => s3.copyObject({ Bucket, Key, CopySource: `${Bucket}/source` }), { name: 'NoSuchKey', Key: 'source' }],
+    [() => s3.listParts({ Bucket, Key, UploadId: 'gone' }), { name: 'NoSuchUpload', UploadId: 'gone' }],
+    [() => s3.getObject({ Bucket, Key, PartNumber: 2 }), { name: 'InvalidPartNumber', ActualPartCount: '1' }],
+  ]
+  for (const [call, expected] of cases) t.like(await t.throwsAsync(call), expected)
+})
+
+test('new tags of a bucket are answered with 204, and a checksum mode may be in lower case', async (t) => {
+  const { s3, Bucket } = await setUp(Key)
+  const tagged = await s3.putBucketTagging({ Bucket, Tagging: { TagSet: [{ Key, Value: '' }] } })
+  t.is(tagged.$metadata.httpStatusCode, 204)
+  t.like(await s3.headObject({ Bucket, Key, ChecksumMode: 'enabled' as never }), { ChecksumType: 'FULL_OBJECT' })
+})
