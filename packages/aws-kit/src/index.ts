@@ -6,6 +6,7 @@ export {
   derivedKey,
   foldOf,
   type HasCallService,
+  type HasInstanceProfiles,
   logMacKey,
   type Opening,
   type RunningService,

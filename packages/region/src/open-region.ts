@@ -13,6 +13,7 @@ import {
   type Sessions,
 } from '@hsmlab/aws-front'
 import { IAM } from '@hsmlab/aws-identity'
+import type { HasInstanceProfiles } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
@@ -50,6 +51,7 @@ type Made =
   | 'files'
   | 'network'
   | 'uniqueId'
+  | 'findInstanceProfile'
   | 'causes'
   | 'controllerCauses'
 
@@ -130,7 +132,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const callService = serviceCalls(calls, () => apis)
   const network = controller.services.find(({ model }) => model.serviceId === 'EC2')
   invariant(network !== undefined, 'the controller has EC2')
-  const envOf = ({ name, filesFolder = 'files' }: AnyService): AllEnv => ({
+  const envOf = ({ name, filesFolder = 'files' }: AnyService): AllEnv & HasInstanceProfiles => ({
     ...env,
     now,
     callService,
@@ -141,6 +143,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     files: env.filesIn(name, filesFolder),
     network,
     uniqueId: sessions.uniqueId,
+    findInstanceProfile: (accountRegion, name) => services.running(IAM)?.findInstanceProfile(accountRegion, name),
     causes: [...services.logs].flatMap(([other, log]) => (other.name === name ? [] : log.causes())),
     controllerCauses: controller.causes,
   })

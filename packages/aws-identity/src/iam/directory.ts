@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Directory, Principal } from '@hsmlab/aws-front'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { SealedSecrets } from '@hsmlab/event-store'
 import { type Policy, PolicyCodec, readDocument } from '@hsmlab/policy'
 import type { Catalog } from './catalog.ts'
-import type { Secrets } from './secrets.ts'
 import type { Entity } from './state/state.ts'
 
 type Written = Readonly<{ document: string }>
@@ -18,7 +19,7 @@ const UNREADABLE: Policy = [
 ]
 
 /** Who the API has made, for signatures and permissions. It follows each change at once. */
-export const directoryOf = (catalogNow: () => Catalog, { unseal }: Secrets): Directory => {
+export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): Directory => {
   const known = new WeakMap<Written, Policy>()
   /** A document that can no longer be read denies everything: it may have had a Deny. */
   const read = (written: Written): Policy => {
@@ -66,11 +67,11 @@ export const directoryOf = (catalogNow: () => Catalog, { unseal }: Secrets): Dir
       const catalog = catalogNow()
       const user = catalog.ownerOf(accessKeyId)
       const { sealedSecret, isActive } = user?.keys.find((key) => key.accessKeyId === accessKeyId) ?? {}
-      const secretAccessKey = sealedSecret && unseal(accessKeyId, sealedSecret)
-      if (user === undefined || secretAccessKey === undefined) return undefined
+      const secret = sealedSecret && secrets.open(accessKeyId, fromBase64(sealedSecret))
+      if (user === undefined || secret === undefined) return undefined
       return {
         accessKeyId,
-        secretAccessKey,
+        secretAccessKey: toBase64(secret),
         isInactive: isActive !== true,
         principal: principalOf(catalog, user, 'user'),
       }

@@ -1,12 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Directory, Iam as IamFile, ServiceModel, Sessions } from '@hsmlab/aws-front'
-import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
-import { catalogsWith } from './catalog.ts'
+import {
+  type HasInstanceProfiles,
+  type Opening,
+  type RunningService,
+  type ServiceEnv,
+  serviceOn,
+} from '@hsmlab/aws-kit'
+import { sealedSecrets } from '@hsmlab/event-store'
+import { partitionOf } from '@hsmlab/policy'
+import { arnOfEntity, type Catalog, catalogsWith } from './catalog.ts'
 import { directoryOf } from './directory.ts'
 import { awsEntities, fileEntities } from './given-entities.ts'
 import { MODEL } from './model.ts'
 import type { Iam } from './row.ts'
-import { openSecrets } from './secrets.ts'
 import { iamService } from './service.ts'
 import { type Entity, shelfOf } from './state/state.ts'
 
@@ -17,7 +24,7 @@ export type IamEnv = ServiceEnv &
     uniqueId: Sessions['uniqueId']
   }>
 
-export type RunningIam = RunningService & Readonly<{ directory: Directory }>
+export type RunningIam = RunningService & HasInstanceProfiles & Readonly<{ directory: Directory }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
@@ -28,14 +35,26 @@ const warnOfHidden = ({ logger }: IamEnv, log: Iam['log'], ofFile: ReadonlyArray
   }
 }
 
+const profileFinder =
+  (catalogNow: () => Catalog): RunningIam['findInstanceProfile'] =>
+  ({ account, region }, name) => {
+    const [catalog, partition] = [catalogNow(), partitionOf(region)]
+    const profile = catalog.find({ account, kind: 'instance-profile', name })
+    if (profile === undefined) return undefined
+    const role = catalog.find({ account, kind: 'role', name: profile.role })
+    return { arn: arnOfEntity(partition, profile), id: profile.id, roleArn: role && arnOfEntity(partition, role) }
+  }
+
 export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> => {
   const { iamFile, uniqueId } = env
   const ofFile = iamFile === undefined ? [] : fileEntities(iamFile, uniqueId)
   warnOfHidden(env, log, ofFile)
   const catalogOf = catalogsWith([...awsEntities(uniqueId), ...ofFile])
-  const iam: Iam = { env, log, catalogOf, secrets: openSecrets(env) }
+  const iam: Iam = { env, log, catalogOf, secrets: sealedSecrets(env, env.rootKey, 'hsmlab iam sealing') }
+  const catalogNow = (): Catalog => catalogOf(log.state())
   return E.right({
     services: [serviceOn(iam, iamService)],
-    directory: directoryOf(() => catalogOf(log.state()), iam.secrets),
+    directory: directoryOf(catalogNow, iam.secrets),
+    findInstanceProfile: profileFinder(catalogNow),
   })
 }

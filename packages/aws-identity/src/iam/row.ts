@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Ask, Identity, Outcome } from '@hsmlab/aws-front'
 import { type Decided, pageOf, type ServiceEnv, type ServiceLog, smallListing } from '@hsmlab/aws-kit'
+import type { SealedSecrets } from '@hsmlab/event-store'
 import { parseArn } from '@hsmlab/policy'
 import { arnOfEntity, type Catalog } from './catalog.ts'
 import { AWS } from './given-entities.ts'
 import type { Operations } from './model.ts'
 import { accessDenied, invalid, notFound, ofFile, protectedRole } from './refusals.ts'
-import type { Secrets } from './secrets.ts'
 import type { IamEvent, Kind } from './state/events.ts'
 import { type Entity, type EntityName, type IamState, nameOf } from './state/state.ts'
 
@@ -15,7 +15,8 @@ export type Iam = Readonly<{
   env: ServiceEnv
   log: ServiceLog<IamState, IamEvent>
   catalogOf: (state: IamState) => Catalog
-  secrets: Secrets
+  /** Seals secret access keys, each under its access key id. */
+  secrets: SealedSecrets
 }>
 
 /** What one call sees. `now`: microseconds of the Region's time, in whole seconds. */

@@ -1,9 +1,12 @@
 import { keyIdOf, numberOf, type Outcome } from '@hsmlab/aws-front'
+import { toBase64 } from '@hsmlab/event-sourcing'
 import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
 import { answer, changing, done, eventOf, on, paged, type Rows, type Scene, targetIn } from '../row.ts'
 import type { Entity } from '../state/state.ts'
 
 const KEYS_MAX = 2
+/** 40 characters of base64, as on AWS. */
+const SECRET_BYTES = 30
 
 const has = ({ keys }: Entity, wanted: string): boolean => keys.some(({ accessKeyId }) => accessKeyId === wanted)
 
@@ -17,18 +20,19 @@ export const accessKeyRows = (): Rows => ({
   CreateAccessKey: changing('user', (user, _, { env, secrets, now }) => {
     if (user.keys.length >= KEYS_MAX) return overQuota('AccessKeysPerUser', KEYS_MAX)
     const accessKeyId = keyIdOf('AKIA', user.account, numberOf(env.random.bytes(8)))
-    const { secret, sealed } = secrets.draw(accessKeyId)
+    const secret = env.random.bytes(SECRET_BYTES)
+    const sealedSecret = toBase64(secrets.seal(accessKeyId, secret))
     return answer(
       {
         AccessKey: {
           UserName: user.name,
           AccessKeyId: accessKeyId,
           Status: 'Active',
-          SecretAccessKey: secret,
+          SecretAccessKey: toBase64(secret),
           CreateDate: now,
         },
       },
-      eventOf(user, { type: 'AccessKeyCreated', accessKeyId, sealedSecret: sealed, createdAt: now }),
+      eventOf(user, { type: 'AccessKeyCreated', accessKeyId, sealedSecret, createdAt: now }),
     )
   }),
   ListAccessKeys: on('user', ({ name, keys }, input) =>
