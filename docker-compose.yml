@@ -313,7 +313,7 @@ services:
       postgres:
         condition: service_completed_successfully
     healthcheck:
-      disable: true
+      test: [CMD, node, -e, 'net.connect(5441, "127.0.0.1", process.exit)']
     ports:
       - '127.0.0.1:${HSMLAB_DATABASE_PORTS:-5432-5441}:5432-5441'
     networks: [programs]

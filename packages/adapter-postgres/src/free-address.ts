@@ -34,5 +34,6 @@ export const freeAddress = async (
       if (host > 1 && !(await isFree({ address: '127.255.255.254', port }))) break
     }
   }
-  return failed(`Port ${number} is taken by another program on this machine. Choose another port.`)
+  const owner = hosts === 1 ? 'another database of this container' : 'another program on this machine'
+  return failed(`Port ${number} is taken by ${owner}. Choose another port.`)
 }
