@@ -4,10 +4,9 @@ import type { Grant } from '@hsmlab/policy'
 import type { EncryptionContext } from '../crypto/encryption-context.ts'
 import { tokenOf } from '../grants/grant-token.ts'
 import type { Kms } from '../kms.ts'
+import type { Constraints } from '../state/constraints.ts'
 import { granteeName } from '../state/indexes.ts'
 import { grantsOf, type KmsGrant, type KmsKey } from '../state/state.ts'
-
-export type Constraints = Pick<KmsGrant, 'contextEquals' | 'contextSubset'>
 
 /** Constraints concern only operations that have an encryption context ("GrantConstraints", AWS KMS API Reference). */
 const UNCONSTRAINED = ['DescribeKey', 'RetireGrant']

@@ -5,7 +5,7 @@ import { groupOf, itemsIn, type Listing, listingOf, sortedMap } from '@hsmlab/aw
 import type { GrantListEntry, Operations } from '@hsmlab/aws-kit/kms-model'
 import { type ConditionValues, parseArn, partitionOf } from '@hsmlab/policy'
 import { askAboutKey } from '../access/ask-about-key.ts'
-import { type Constraints, knownGrants, parentsOf, retirersOf } from '../access/grants-for.ts'
+import { knownGrants, parentsOf, retirersOf } from '../access/grants-for.ts'
 import { contextValues } from '../access/key-values.ts'
 import { findKey } from '../keys/find-key.ts'
 import { inState } from '../keys/key-state.ts'
@@ -13,6 +13,7 @@ import { change, decided, type Kms, settled } from '../kms.ts'
 import { kmsPage } from '../page.ts'
 import { dryRun, invalid, limitExceeded, refuse, refuseBecause } from '../refusals.ts'
 import { type Input, onKey, type Row } from '../rows.ts'
+import { type Constraints, meantConstraints } from '../state/constraints.ts'
 import type { KmsEventOf } from '../state/events.ts'
 import { granteeName } from '../state/indexes.ts'
 import { factsOf, type KeyUsage } from '../state/specs.ts'
@@ -53,7 +54,7 @@ const possibleFor = ({ spec, usage }: KmsKey): ReadonlyArray<string> => {
 
 const constraintsOf = ({ Constraints: given = {} }: Input<'CreateGrant'>): Constraints => {
   const { EncryptionContextEquals: contextEquals, EncryptionContextSubset: contextSubset } = given
-  return { ...(contextEquals && { contextEquals }), ...(contextSubset && { contextSubset }) }
+  return meantConstraints({ contextEquals, contextSubset })
 }
 
 const checkConstraints = ({ contextEquals, contextSubset }: Constraints, key: KmsKey): Outcome<void> => {

@@ -1,4 +1,4 @@
-import { isReplica, type KmsKey } from './state.ts'
+import type { KmsKey } from './state.ts'
 
 /** Work that falls due at a date, in microseconds of the Region's time. */
 export type Due = Readonly<
@@ -8,7 +8,7 @@ export type Due = Readonly<
 const workOn = (key: KmsKey): ReadonlyArray<Due> => {
   const { deletion, rotation, materials, pending } = key
   if (deletion !== undefined) return deletion.at === undefined ? [] : [{ at: deletion.at, key, do: 'delete' }]
-  const isRotated = rotation !== undefined && key.isEnabled && !isReplica(key)
+  const isRotated = rotation !== undefined && key.isEnabled && (key.primaryRegion ?? key.region) === key.region
   return [
     ...(isRotated ? [{ at: rotation.nextAt, key, do: 'rotate' } as const] : []),
     ...[...materials, ...(pending ? [pending] : [])].flatMap(({ expiresAt, materialId, sealed }) =>

@@ -1,6 +1,7 @@
 import { itemsIn, putIndexed } from '@hsmlab/aws-kit'
 import { withoutTags, withTags } from '@hsmlab/domain/cluster'
 import { DAY_MICROS, type Fact } from '@hsmlab/event-sourcing'
+import { meantConstraints } from './constraints.ts'
 import type { KmsEvent, KmsEventOf } from './events.ts'
 import { aliasEntries, grantEntries, keyEntries } from './indexes.ts'
 import {
@@ -191,8 +192,9 @@ const evolveAccess = (state: KmsState, at: number, event: KmsEvent): boolean => 
       putAlias(state, event.aliasArn, undefined)
       return true
     case 'GrantCreated': {
-      const { type: _, ...grant } = event
-      putGrant(state, event.keyArn, event.grantId, { ...grant, createdAt: at })
+      // Earlier releases stored an empty constraint beside the real one.
+      const { type: _, contextEquals: _equals, contextSubset: _subset, ...grant } = event
+      putGrant(state, event.keyArn, event.grantId, { ...grant, ...meantConstraints(event), createdAt: at })
       return true
     }
     case 'GrantRetired':
