@@ -24,6 +24,14 @@ export const parseCidr = (text: string): Cidr | undefined => {
   return base % size === 0 ? { base, size } : undefined
 }
 
+/** The block that EC2 makes of a text: 100.68.0.18/18 is 100.68.0.0/18. `undefined`: the text is no IPv4 CIDR block. */
+export const canonicalCidr = (text: string): string | undefined => {
+  const [address = '', ...length] = text.split('/')
+  const [number, range] = [addressNumber(address), parseCidr(['0.0.0.0', ...length].join('/'))]
+  if (number === undefined || range === undefined) return undefined
+  return `${addressText(number - (number % range.size))}/${prefixLength(range)}`
+}
+
 export const prefixLength = ({ size }: Cidr): number => 32 - Math.log2(size)
 
 export const isWithin = (inner: Cidr, outer: Cidr): boolean =>

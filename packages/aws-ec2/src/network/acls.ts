@@ -20,6 +20,7 @@ import { described, listed } from './described.ts'
 import { networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
+import { tidyCidr } from './tidy-cidr.ts'
 
 /** The last entry of every ACL drops what no other entry has allowed. */
 const LAST = 32_767
@@ -112,9 +113,9 @@ const setEntry =
     if (ruleNumber < 1 || ruleNumber >= LAST) {
       return invalid(`Invalid value '${ruleNumber}' for ruleNumber. Use 1 to ${LAST - 1}.`)
     }
-    const protocol = PROTOCOLS[told] ?? told
+    const protocol = PROTOCOLS[told.toLowerCase()] ?? told
     if (!/^(-1|\d{1,3})$/.test(protocol)) return invalid(`Invalid value '${told}' for protocol.`)
-    const cidr = CidrBlock ?? Ipv6CidrBlock
+    const cidr = CidrBlock === undefined ? Ipv6CidrBlock : tidyCidr(CidrBlock)
     if (cidr === undefined) return E.left(awsError('MissingParameter', 'The request must contain a CidrBlock'))
     const [from, to] =
       protocol === '1' || protocol === '58'

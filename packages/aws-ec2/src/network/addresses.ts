@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type Gateway, type NetworkRequest } from '@hsmlab/domain/cluster'
 import { changed, returnTrue } from './changed.ts'
@@ -8,7 +8,7 @@ import type { Ec2Call, Run } from './ec2-call.ts'
 import { tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { gatewayKind, gatewaysIn, needOf } from './gateways.ts'
-import type { Address } from '../model.ts'
+import type { Address, DescribeAddressesRequest, DescribeAddressesResult } from '../model.ts'
 
 /** TEST-NET-3 (RFC 5737): no host has these addresses. */
 const PUBLIC_PREFIX = '203.0.113.'
@@ -49,24 +49,37 @@ const userOf = (call: Ec2Call, { gatewayId }: Gateway): Gateway | undefined =>
 
 const associationIdOf = ({ gatewayId }: Gateway): string => gatewayId.replace('eipalloc-', 'eipassoc-')
 
+const FILTERS: FilterValues<Address> = {
+  'allocation-id': ({ AllocationId = '' }) => AllocationId,
+  'public-ip': ({ PublicIp = '' }) => PublicIp,
+  domain: () => 'vpc',
+  'association-id': ({ AssociationId }) => AssociationId ?? [],
+  'network-border-group': ({ NetworkBorderGroup = '' }) => NetworkBorderGroup,
+  'private-ip-address': ({ PrivateIpAddress }) => PrivateIpAddress ?? [],
+  'instance-id': ({ InstanceId }) => InstanceId ?? [],
+  'network-interface-id': ({ NetworkInterfaceId }) => NetworkInterfaceId ?? [],
+}
+
+/** Those of `own` that a request names. */
+export const chooseAddresses = (
+  input: DescribeAddressesRequest,
+  own: ReadonlyArray<Address>,
+): Outcome<DescribeAddressesResult> => {
+  const { PublicIps: named = [], AllocationIds: ids } = input
+  const unknown = named.find((address) => !own.some(({ PublicIp }) => PublicIp === address))
+  if (unknown !== undefined) return E.left(awsError('InvalidAddress.NotFound', `Address '${unknown}' not found.`))
+  const all = named.length === 0 ? own : own.filter(({ PublicIp = '' }) => named.includes(PublicIp))
+  const idOf = ({ AllocationId = '' }: Address): string => AllocationId
+  const kind = { ids, missing: 'InvalidAllocationID.NotFound', filters: FILTERS, idOf }
+  return listed(
+    'Addresses',
+    described(input, all, kind, (one) => one),
+  )
+}
+
 export const describeAddresses: Run<'DescribeAddresses'> = async (call, input) => {
   const { region } = call.accountRegion
-  const { PublicIps: named = [] } = input
-  const own = gatewaysIn(call, 'eipalloc-')
-  const unknown = named.find((address) => !own.some((one) => publicIpOf(one) === address))
-  if (unknown !== undefined) return E.left(awsError('InvalidAddress.NotFound', `Address '${unknown}' not found.`))
-  const all = named.length === 0 ? own : own.filter((one) => named.includes(publicIpOf(one)))
   const associationOf = (one: Gateway) => (userOf(call, one) === undefined ? undefined : associationIdOf(one))
-  const filters: FilterValues<Gateway> = {
-    'allocation-id': ({ gatewayId }) => gatewayId,
-    'public-ip': publicIpOf,
-    domain: () => 'vpc',
-    'association-id': (one) => associationOf(one) ?? [],
-    'network-border-group': () => region,
-    'private-ip-address': (one) => userOf(call, one)?.facts['privateIp'] ?? [],
-    'instance-id': () => [],
-    'network-interface-id': () => [],
-  }
   const view = (one: Gateway): Address => ({
     AllocationId: one.gatewayId,
     PublicIp: publicIpOf(one),
@@ -77,8 +90,7 @@ export const describeAddresses: Run<'DescribeAddresses'> = async (call, input) =
     NetworkBorderGroup: region,
     Tags: toAwsTags(one.tags),
   })
-  const kind = gatewayKind(input.AllocationIds, 'InvalidAllocationID.NotFound', filters)
-  return listed('Addresses', described(input, all, kind, view))
+  return chooseAddresses(input, gatewaysIn(call, 'eipalloc-').map(view))
 }
 
 /** No address has a domain name of its own. */
@@ -98,7 +110,7 @@ export const releaseAddress: Run<'ReleaseAddress'> = async (call, { AllocationId
     : E.left(awsError('InvalidIPAddress.InUse', `Address ${gatewayId} is in use by ${user.gatewayId}.`))
 }
 
-/** A NAT gateway keeps its address until it is deleted. There are no instances. */
+/** A NAT gateway keeps its address until it is deleted. */
 export const disassociateAddress: Run<'DisassociateAddress'> = async (call, { AssociationId: id = '' }) => {
   const address = gatewaysIn(call, 'eipalloc-').find((one) => associationIdOf(one) === id)
   const nat = address === undefined ? undefined : userOf(call, address)

@@ -1,4 +1,14 @@
-import { type GroupRule, isOf, type SecurityGroup, subnetArn, usableSubnets } from '@hsmlab/domain/cluster'
+import * as E from 'fp-ts/lib/Either.js'
+import { awsError } from '@hsmlab/aws-front'
+import {
+  type GroupRule,
+  isOf,
+  type OwnedSubnet,
+  type SecurityGroup,
+  subnetArn,
+  takenHosts,
+  usableSubnets,
+} from '@hsmlab/domain/cluster'
 import { described, listed } from './described.ts'
 import { networksOf, type Run } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
@@ -43,10 +53,14 @@ export const describeSubnets: Run<'DescribeSubnets'> = async (call, input) => {
     state: () => 'available',
   }
   const kind = { ids: input.SubnetIds, missing: 'InvalidSubnetID.NotFound', filters }
-  const clusters = call.controller.clusters(call.accountRegion)
+  const { plane } = call.controller.state()
+  const nats = Object.values(networksOf(call).gateways ?? {}).filter(({ gatewayId }) => gatewayId.startsWith('nat-'))
+  const usedIn = (subnet: OwnedSubnet): number =>
+    takenHosts(plane, { ...subnet, networkPrefix: '' }).size +
+    nats.filter(({ needs }) => needs.includes(subnet.subnetId)).length
   return listed(
     'Subnets',
-    described(input, all, { ...kind, idOf: ({ subnetId }) => subnetId }, (one) => subnetView(one, clusters)),
+    described(input, all, { ...kind, idOf: ({ subnetId }) => subnetId }, (one) => subnetView(one, usedIn(one))),
   )
 }
 
@@ -69,6 +83,10 @@ const ruleFilters = (prefix: string, isEgress: boolean): FilterValues<SecurityGr
 export const describeSecurityGroups: Run<'DescribeSecurityGroups'> = async (call, input) => {
   const names = input.GroupNames ?? []
   const own = Object.values(networksOf(call).groups).filter(isOf(call.accountRegion))
+  const unknown = names.find((name) => !own.some((group) => group.name === name))
+  if (unknown !== undefined) {
+    return E.left(awsError('InvalidGroup.NotFound', `The security group '${unknown}' does not exist`))
+  }
   const all = names.length === 0 ? own : own.filter(({ name }) => names.includes(name))
   const filters: FilterValues<(typeof all)[number]> = {
     'group-id': ({ groupId }) => groupId,

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type AwsTag, fromAwsTags } from '@hsmlab/aws-kit'
 import type { Tag } from '@hsmlab/domain/cluster'
 import { matches } from '@hsmlab/policy'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
@@ -9,12 +10,15 @@ export type FilterValues<A> = Readonly<Record<string, (item: A) => string | Read
 
 const tagValues = (tags: ReadonlyArray<Tag>, name: string): ReadonlyArray<string> | undefined => {
   if (name === 'tag-key') return tags.map(({ key }) => key)
+  if (name === 'tag-value') return tags.map(({ value }) => value)
   if (!name.startsWith('tag:')) return undefined
   return tags.flatMap(({ key, value }) => (key === name.slice('tag:'.length) ? [value] : []))
 }
 
-/** Not every resource can be tagged. */
-const tagsOf = (item: object): ReadonlyArray<Tag> => ('tags' in item ? (item.tags as ReadonlyArray<Tag>) : [])
+type Tagged = Readonly<{ tags?: ReadonlyArray<Tag>; Tags?: ReadonlyArray<AwsTag>; TagSet?: ReadonlyArray<AwsTag> }>
+
+/** Of a resource as it is stored, or as it is described. Not every resource can be tagged. */
+const tagsOf = ({ tags, Tags, TagSet }: Tagged): ReadonlyArray<Tag> => tags ?? fromAwsTags(Tags ?? TagSet)
 
 /** Whether an item matches all filters. Values of one filter are alternatives. Left: a filter is unknown. */
 export const matcherOf = <A extends object>(
@@ -22,7 +26,8 @@ export const matcherOf = <A extends object>(
   filters: FilterValues<A>,
 ): E.Either<AwsError, (item: A) => boolean> => {
   const filled = wanted ?? []
-  const isKnown = ({ Name: name = '' }: Filter): boolean => Object.hasOwn(filters, name) || /^tag(:.|-key$)/.test(name)
+  const isKnown = ({ Name: name = '' }: Filter): boolean =>
+    Object.hasOwn(filters, name) || /^tag(:.|-key$|-value$)/.test(name)
   const unknown = filled.find((filter) => !isKnown(filter))
   if (unknown !== undefined)
     return E.left(awsError('InvalidParameterValue', `The filter '${unknown.Name ?? ''}' is invalid`))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError } from '@hsmlab/aws-front'
+import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import {
   addressIn,
@@ -33,6 +33,9 @@ type Shown = Readonly<{
   tags: Gateway['tags']
 }>
 
+/** Locally administered; the other octets are the end of the interface's id. */
+export const macAddressOf = (eniId: string): string => `02:${eniId.slice(-10).replaceAll(/(..)(?!$)/g, '$1:')}`
+
 const viewOf = (call: Ec2Call, one: Shown): aws.NetworkInterface => {
   const { eniId, address, subnet, account, groups, description, isManaged, tags } = one
   const all = networksOf(call).groups
@@ -46,8 +49,7 @@ const viewOf = (call: Ec2Call, one: Shown): aws.NetworkInterface => {
     OwnerId: account,
     RequesterManaged: isManaged,
     Status: isManaged ? 'in-use' : 'available',
-    // Locally administered; the other octets are the end of the interface's id.
-    MacAddress: `02:${eniId.slice(-10).replaceAll(/(..)(?!$)/g, '$1:')}`,
+    MacAddress: macAddressOf(eniId),
     PrivateIpAddress: address,
     PrivateDnsName: name,
     SourceDestCheck: true,
@@ -91,7 +93,11 @@ const allOf = (call: Ec2Call): ReadonlyArray<aws.NetworkInterface> => {
   return shown.map((one) => viewOf(call, one))
 }
 
-export const describeNetworkInterfaces: Run<'DescribeNetworkInterfaces'> = async (call, input) => {
+/** Those of `all` that a request names. */
+export const chooseInterfaces = (
+  input: aws.DescribeNetworkInterfacesRequest,
+  all: ReadonlyArray<aws.NetworkInterface>,
+): Outcome<aws.DescribeNetworkInterfacesResult> => {
   const filters: FilterValues<aws.NetworkInterface> = {
     'network-interface-id': ({ NetworkInterfaceId: id = '' }) => id,
     'subnet-id': ({ SubnetId: id = '' }) => id,
@@ -102,8 +108,12 @@ export const describeNetworkInterfaces: Run<'DescribeNetworkInterfaces'> = async
     'private-ip-address': ({ PrivateIpAddress: address = '' }) => address,
     'addresses.private-ip-address': ({ PrivateIpAddress: address = '' }) => address,
     description: ({ Description: description = '' }) => description,
-    'attachment.instance-id': () => [],
-    'attachment.instance-owner-id': () => [],
+    'association.public-ip': ({ Association }) => Association?.PublicIp ?? [],
+    'attachment.attachment-id': ({ Attachment }) => Attachment?.AttachmentId ?? [],
+    'attachment.device-index': ({ Attachment }) => Attachment?.DeviceIndex?.toString() ?? [],
+    'attachment.instance-id': ({ Attachment }) => Attachment?.InstanceId ?? [],
+    'attachment.instance-owner-id': ({ Attachment }) => Attachment?.InstanceOwnerId ?? [],
+    'attachment.status': ({ Attachment }) => Attachment?.Status ?? [],
     'interface-type': () => 'interface',
     'requester-managed': ({ RequesterManaged: isManaged }) => String(isManaged),
     'owner-id': ({ OwnerId: id = '' }) => id,
@@ -117,9 +127,12 @@ export const describeNetworkInterfaces: Run<'DescribeNetworkInterfaces'> = async
   }
   return listed(
     'NetworkInterfaces',
-    described(input, allOf(call), kind, (one) => one),
+    described(input, all, kind, (one) => one),
   )
 }
+
+export const describeNetworkInterfaces: Run<'DescribeNetworkInterfaces'> = async (call, input) =>
+  chooseInterfaces(input, allOf(call))
 
 /** The first addresses of a subnet are for HSMs. */
 const LOW_HOSTS = 32

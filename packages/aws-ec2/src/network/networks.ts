@@ -4,6 +4,7 @@ import { drawEc2Id, type NetworkRequest, zonesOf } from '@hsmlab/domain/cluster'
 import { changed, returnTrue, seen } from './changed.ts'
 import { type Run, tagsIn } from './ec2-call.ts'
 import type { CreateSubnetRequest, CreateVpcRequest } from '../model.ts'
+import { tidyCidr } from './tidy-cidr.ts'
 import { peeringView, subnetView, vpcView } from './views.ts'
 import { zoneIdOf } from './zones.ts'
 
@@ -12,9 +13,10 @@ const NOT_HERE = ['Ipv6CidrBlock', 'Ipv6IpamPoolId', 'Ipv6Pool', 'Ipv4IpamPoolId
 /** Why a VPC or subnet cannot be made here, though AWS could. */
 const rangeFault = (input: Partial<CreateVpcRequest & CreateSubnetRequest>): string | undefined => {
   const other = NOT_HERE.find((name) => input[name] !== undefined)
-  if (other !== undefined) return `Networks have IPv4 ranges of one's own here: ${other} cannot be set.`
+  if (other !== undefined)
+    return `Networks have IPv4 ranges of one's own here: ${other} cannot be set. Leave it out, and give a CidrBlock.`
   return input.AmazonProvidedIpv6CidrBlock === true || input.Ipv6Native === true
-    ? 'Networks have IPv4 alone here: leave out the IPv6 range.'
+    ? 'Networks have IPv4 alone here: leave out the IPv6 range. In Terraform, set assign_generated_ipv6_cidr_block or enable_ipv6 to false.'
     : undefined
 }
 
@@ -27,9 +29,13 @@ export const createVpc: Run<'CreateVpc'> = async (call, input) => {
   }
   const vpcId = drawEc2Id(call.random, 'vpc')
   const settings = instanceTenancy === 'default' ? {} : { instanceTenancy }
-  return changed(call, { type: 'CreateVpc', vpcId, cidr, tags: tagsIn(input), settings }, ({ vpcs }) => ({
-    Vpc: seen(vpcs[vpcId], vpcView),
-  }))
+  return changed(
+    call,
+    { type: 'CreateVpc', vpcId, cidr: tidyCidr(cidr), tags: tagsIn(input), settings },
+    ({ vpcs }) => ({
+      Vpc: seen(vpcs[vpcId], vpcView),
+    }),
+  )
 }
 
 export const createSubnet: Run<'CreateSubnet'> = async (call, input) => {
@@ -47,12 +53,12 @@ export const createSubnet: Run<'CreateSubnet'> = async (call, input) => {
     type: 'CreateSubnet',
     subnetId,
     vpcId,
-    cidr,
+    cidr: tidyCidr(cidr),
     availabilityZone: zone ?? byId,
     zones,
     tags: tagsIn(input),
   }
-  return changed(call, request, ({ subnets }) => ({ Subnet: seen(subnets[subnetId], (one) => subnetView(one, [])) }))
+  return changed(call, request, ({ subnets }) => ({ Subnet: seen(subnets[subnetId], (one) => subnetView(one, 0)) }))
 }
 
 /** The other VPC is in the same account and Region unless the request says otherwise. */

@@ -15,6 +15,7 @@ import { described, listed } from './described.ts'
 import { networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
+import { tidyCidr } from './tidy-cidr.ts'
 
 const LOCAL = 'local'
 const ASSOCIATED = { State: 'associated' } as const
@@ -161,7 +162,7 @@ const routeFault = (input: aws.CreateRouteRequest): string | undefined => {
     return `Routes lead to internet gateways, NAT gateways and peering connections here, not to a ${other}.`
   }
   return input.DestinationCidrBlock === undefined
-    ? 'A route needs a DestinationCidrBlock. IPv6 ranges and prefix lists are not here.'
+    ? 'A route needs a DestinationCidrBlock. IPv6 ranges and prefix lists are not here: leave out such routes.'
     : undefined
 }
 
@@ -176,7 +177,7 @@ const setRoute =
       return E.left(awsError('MissingParameter', 'The request must contain exactly one target, such as a gatewayId'))
     }
     const target = peeringId === undefined ? { gatewayId: gatewayId ?? '' } : { peeringId }
-    return changed(call, { type: 'CreateRoute', routeTableId, cidr, replaces, ...target }, returnTrue)
+    return changed(call, { type: 'CreateRoute', routeTableId, cidr: tidyCidr(cidr), replaces, ...target }, returnTrue)
   }
 
 export const createRoute = setRoute(false)
@@ -185,4 +186,4 @@ export const replaceRoute = setRoute(true)
 export const deleteRoute: Run<'DeleteRoute'> = (
   call,
   { RouteTableId: routeTableId, DestinationCidrBlock: cidr = '' },
-) => changed(call, { type: 'DeleteRoute', routeTableId, cidr }, returnTrue)
+) => changed(call, { type: 'DeleteRoute', routeTableId, cidr: tidyCidr(cidr) }, returnTrue)

@@ -34,7 +34,7 @@ export const deleteSecurityGroup: Run<'DeleteSecurityGroup'> = (call, input) => 
 export const authorize =
   (isEgress: boolean): Run<'AuthorizeSecurityGroupEgress' | 'AuthorizeSecurityGroupIngress'> =>
   async (call, input) => {
-    const rules = readRules(input, isEgress, call.random)
+    const rules = readRules(call, input, isEgress)
     if (E.isLeft(rules)) return rules
     if (rules.right.length === 0) return NO_RULES
     const groupId = groupIdOf(call, input)
@@ -49,7 +49,7 @@ export const authorize =
 export const revoke =
   (isEgress: boolean): Run<'RevokeSecurityGroupEgress' | 'RevokeSecurityGroupIngress'> =>
   async (call, input) => {
-    const rules = readRules(input, isEgress, call.random)
+    const rules = readRules(call, input, isEgress)
     if (E.isLeft(rules)) return rules
     const { SecurityGroupRuleIds: ruleIds = [] } = input
     const groupId = groupIdOf(call, input)
@@ -59,6 +59,12 @@ export const revoke =
 type RuleOf = Readonly<{ group: SecurityGroup; rule: GroupRule; tags: NonNullable<GroupRule['tags']> }>
 
 export const describeSecurityGroupRules: Run<'DescribeSecurityGroupRules'> = async (call, input) => {
+  const malformed = (input.Filters ?? [])
+    .flatMap(({ Name, Values = [] }) => (Name === 'group-id' ? Values : []))
+    .find((id) => !/^sg-|[*?]/.test(id))
+  if (malformed !== undefined) {
+    return E.left(awsError('InvalidGroupId.Malformed', `The security group ID '${malformed}' is malformed`))
+  }
   const groups = Object.values(networksOf(call).groups).filter(isOf(call.accountRegion))
   const all = groups.flatMap((group) => group.rules.map((rule): RuleOf => ({ group, rule, tags: rule.tags ?? [] })))
   const filters: FilterValues<RuleOf> = {
@@ -92,7 +98,7 @@ export const updateDescriptions =
     isEgress: boolean,
   ): Run<'UpdateSecurityGroupRuleDescriptionsEgress' | 'UpdateSecurityGroupRuleDescriptionsIngress'> =>
   async (call, input) => {
-    const told = readRules(input, isEgress, call.random)
+    const told = readRules(call, input, isEgress)
     if (E.isLeft(told)) return told
     const byId = (input.SecurityGroupRuleDescriptions ?? []).map((one): GroupRule => ({
       ruleId: one.SecurityGroupRuleId ?? '',

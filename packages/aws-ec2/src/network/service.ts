@@ -220,7 +220,7 @@ export const ec2 = ({ controller, random }: Ec2Env): Service => {
     { ...networkRows, ...routeRows, ...accountRows, ...noneRows },
     {
       offers:
-        'It has what the networks of CloudHSM clusters need: VPCs, subnets, security groups, peering, route tables, network ACLs, internet and NAT gateways, and addresses.',
+        'It has what the networks of CloudHSM clusters need: VPCs, subnets, security groups, peering, route tables, network ACLs, internet and NAT gateways, and addresses. A VPC has one IPv4 range: leave out IPv6, further ranges, flow logs and endpoints.',
     },
   )
 }

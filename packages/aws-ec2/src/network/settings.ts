@@ -72,7 +72,8 @@ export const modifySubnetAttribute: Run<'ModifySubnetAttribute'> = async (call, 
     enableResourceNameDnsAAAARecord: input.EnableResourceNameDnsAAAARecordOnLaunch,
   })
   const wanted = NEEDS_IPV6.find((name) => flags[name] === true)
-  if (wanted !== undefined) return invalid(`${wanted} needs a subnet with an IPv6 range. Subnets have IPv4 alone here.`)
+  if (wanted !== undefined)
+    return invalid(`${wanted} needs a subnet with an IPv6 range. Subnets have IPv4 alone here: leave it off.`)
   const { PrivateDnsHostnameTypeOnLaunch: hostnameType } = input
   return modify(call, input.SubnetId, hostnameType === undefined ? flags : { ...flags, hostnameType })
 }

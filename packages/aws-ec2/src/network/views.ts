@@ -1,8 +1,6 @@
 import { toAwsTags } from '@hsmlab/aws-kit'
 import {
-  type Cluster,
   type GroupRule,
-  hsmsOf,
   type OwnedSubnet,
   type OwnedVpc,
   type Peering,
@@ -41,9 +39,9 @@ export const vpcView = ({ account, vpcId, cidr, isDefault, tags, settings }: Own
 /** AWS keeps five addresses of each subnet for itself. */
 const RESERVED_COUNT = 5
 
-export const subnetView = (subnet: OwnedSubnet, clusters: ReadonlyArray<Cluster>): aws.Subnet => {
+/** `used`: how many of its addresses are taken. */
+export const subnetView = (subnet: OwnedSubnet, used: number): aws.Subnet => {
   const { account, subnetId, vpcId, cidr, availabilityZone, isDefault, tags, settings = {} } = subnet
-  const used = clusters.flatMap(hsmsOf).filter(({ place }) => place.subnetId === subnetId).length
   return {
     SubnetId: subnetId,
     SubnetArn: subnetArn(subnet),
@@ -69,23 +67,35 @@ export const subnetView = (subnet: OwnedSubnet, clusters: ReadonlyArray<Cluster>
   }
 }
 
-const permissionView = (rule: GroupRule, account: string): aws.IpPermission => {
-  const { protocol, fromPort, toPort, peer, description: Description } = rule
-  return {
-    IpProtocol: protocol,
-    FromPort: fromPort,
-    ToPort: toPort,
-    UserIdGroupPairs: isGroup(peer) ? [{ UserId: account, GroupId: peer, Description }] : [],
-    IpRanges: isIpv4(peer) ? [{ CidrIp: peer, Description }] : [],
-    Ipv6Ranges: isIpv6(peer) ? [{ CidrIpv6: peer, Description }] : [],
-    PrefixListIds: [],
-  }
-}
+const trafficOf = ({ protocol, fromPort, toPort }: GroupRule): string => `${protocol} ${fromPort} ${toPort}`
+
+/** One permission for each protocol and range of ports, with all its peers. */
+const permissionViews = (rules: ReadonlyArray<GroupRule>, account: string): ReadonlyArray<aws.IpPermission> =>
+  [...new Map(rules.map((rule) => [trafficOf(rule), rule]))].map(([traffic, { protocol, fromPort, toPort }]) => {
+    const peers = (isOfKind: (peer: string) => boolean) =>
+      rules.filter((rule) => trafficOf(rule) === traffic && isOfKind(rule.peer))
+    return {
+      IpProtocol: protocol,
+      FromPort: fromPort,
+      ToPort: toPort,
+      UserIdGroupPairs: peers(isGroup).map((rule) => ({
+        UserId: account,
+        GroupId: rule.peer,
+        Description: rule.description,
+      })),
+      IpRanges: peers(isIpv4).map((rule) => ({ CidrIp: rule.peer, Description: rule.description })),
+      Ipv6Ranges: peers(isIpv6).map((rule) => ({ CidrIpv6: rule.peer, Description: rule.description })),
+      PrefixListIds: [],
+    }
+  })
 
 export const groupView = (group: SecurityGroup): aws.SecurityGroup => {
   const { account, groupId, vpcId, name, description, rules, tags } = group
   const permissions = (isEgress: boolean) =>
-    rules.filter((rule) => rule.isEgress === isEgress).map((rule) => permissionView(rule, account))
+    permissionViews(
+      rules.filter((rule) => rule.isEgress === isEgress),
+      account,
+    )
   return {
     OwnerId: account,
     GroupId: groupId,

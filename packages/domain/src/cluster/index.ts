@@ -56,6 +56,8 @@ export type {
   Vpc,
   AccountRegion,
 } from './messages.ts'
+export { canonicalCidr } from '../cidr.ts'
+export { derivedId } from '../derived-id.ts'
 export { addressIn, cidrOf, defaultVpc, hostIn, nextHost } from './network.ts'
 export { type ControlEvent, type ControlFact, decodeControlFact, encodeControlFact, evolveControl } from '../control.ts'
 export { decideNetwork } from '../network/decide.ts'
