@@ -30,5 +30,10 @@ export const rdsService = (rds: Rds): Service =>
       ...tagRows(rds),
       ...choiceRows(rds),
     },
-    { invalid: 'InvalidParameterValue', denied: 'AccessDenied', offers: 'docs/storage.md lists what it has.' },
+    {
+      invalid: 'InvalidParameterValue',
+      denied: 'AccessDenied',
+      offers:
+        'It has PostgreSQL instances with their snapshots and subnet groups: docs/storage.md. Leave out parameter groups, option groups and replicas, and use an instance in place of an Aurora cluster.',
+    },
   )

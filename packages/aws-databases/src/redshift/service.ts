@@ -24,5 +24,10 @@ export const redshiftService = (redshift: Redshift): Service =>
       ...tagRows(redshift),
       ...HSM_ROWS,
     },
-    { invalid: 'InvalidParameterValue', denied: 'AccessDenied', offers: 'docs/storage.md lists what it has.' },
+    {
+      invalid: 'InvalidParameterValue',
+      denied: 'AccessDenied',
+      offers:
+        'It has clusters with their snapshots and subnet groups: docs/storage.md. Leave out parameter groups, schedules and logging.',
+    },
   )

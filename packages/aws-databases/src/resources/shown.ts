@@ -10,5 +10,7 @@ export const shownIn = (usual: Members, input: Members): Members =>
 /** Refuses a request for what AWS has and hsmlab does not. `absent`: for each member, what it asks for. */
 export const checkPresent = (absent: Readonly<Record<string, string>>, input: Members): Outcome<void> => {
   const name = Object.keys(absent).find((each) => input[each] !== undefined && input[each] !== false)
-  return name === undefined ? SOUND : invalidCombination(`${name}: hsmlab does not have ${absent[name]}.`)
+  return name === undefined
+    ? SOUND
+    : invalidCombination(`${name}: hsmlab does not have ${absent[name]}. Leave the parameter out.`)
 }

@@ -12,11 +12,21 @@ const JSON_TYPE = /^application\/x-amz-json-1\.[01]/
 const variableOf = ({ serviceId }: KnownService): string =>
   `AWS_ENDPOINT_URL_${serviceId.replace(/[ -]/g, '_').toUpperCase()}`
 
+/** What does the job here, for services that stand beside a cluster or a key in people's files. */
+const WAYS_OUT: Readonly<Record<string, string>> = {
+  CloudFormation: "Make the stack's resources with Terraform or the AWS CLI.",
+  Lambda: "Run the function's code as a local program, with the variables of `hsmlab env`.",
+  'Secrets Manager': 'Give the secret as a variable, or encrypt it with KMS and keep it in S3.',
+  SNS: 'Leave out the topic, its subscriptions and the settings that name it.',
+  SSM: 'Give parameters as variables. For an image, use data "aws_ami" with most_recent = true, owners = ["amazon"] and the filter name = "al2023-ami-2023.*-x86_64".',
+}
+
 /** The error message for calls of a service that hsmlab does not have. */
 export const absenceOf = (service: KnownService, request: HttpRequest): string => {
   const region = signatureScope(request)?.region ?? DEFAULT_REGION
   const address = `https://${service.host.replace('{region}', region)}`
-  return `hsmlab does not have ${service.title}. To send its calls to AWS instead, set ${variableOf(service)}=${address}, or give that address to aws --endpoint-url.`
+  const wayOut = WAYS_OUT[service.serviceId]
+  return `hsmlab does not have ${service.title}. ${wayOut === undefined ? '' : `${wayOut} `}To send its calls to AWS instead, set ${variableOf(service)}=${address}, or give that address to aws --endpoint-url.`
 }
 
 type Form = Readonly<{ contentType: string; body: string | Uint8Array; headers?: Record<string, string> }>
