@@ -20,7 +20,11 @@ export const sdkFor = (t: ExecutionContext, endpoint: string) => {
   if (path === undefined) return undefined
   process.env['AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE'] = '1'
   const sdk = createRequire(import.meta.url)(path) as Sdk
-  return (service: 'EC2' | 'EBS' | 'KMS' | 'CloudTrail', key: Key = DEFAULT_KEY, region = 'us-east-1'): Ask => {
+  return (
+    service: 'EC2' | 'EBS' | 'KMS' | 'CloudTrail' | 'CloudWatchLogs',
+    key: Key = DEFAULT_KEY,
+    region = 'us-east-1',
+  ): Ask => {
     const Service = sdk[service]
     if (Service === undefined) throw new Error(`the SDK has no ${service}`)
     const client = new Service({ endpoint, region, ...key, maxRetries: 0 })

@@ -207,6 +207,7 @@ const finders = {
   'libsofthsm2.so': () => inLibraries('softhsm/libsofthsm2.so'),
   sops: inApplications('sops'),
   'ssh-agent': () => onPath('ssh-agent'),
+  'ssh-keygen': () => onPath('ssh-keygen'),
   sshd: inSbin('sshd'),
   /** Validates OpenAPI descriptions. */
   'swagger-parser': inTools('examples/node_modules/@apidevtools/swagger-parser'),

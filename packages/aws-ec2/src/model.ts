@@ -12,6 +12,8 @@ export const MODEL = JSON.parse(String.raw`{
   "operations": {
     "AcceptVpcPeeringConnection": {"method": "POST", "path": "/", "input": "AcceptVpcPeeringConnectionRequest", "output": "AcceptVpcPeeringConnectionResult"},
     "AllocateAddress": {"method": "POST", "path": "/", "input": "AllocateAddressRequest", "output": "AllocateAddressResult"},
+    "AssociateAddress": {"method": "POST", "path": "/", "input": "AssociateAddressRequest", "output": "AssociateAddressResult"},
+    "AssociateIamInstanceProfile": {"method": "POST", "path": "/", "input": "AssociateIamInstanceProfileRequest", "output": "AssociateIamInstanceProfileResult"},
     "AssociateRouteTable": {"method": "POST", "path": "/", "input": "AssociateRouteTableRequest", "output": "AssociateRouteTableResult"},
     "AttachInternetGateway": {"method": "POST", "path": "/", "input": "AttachInternetGatewayRequest"},
     "AttachVolume": {"method": "POST", "path": "/", "input": "AttachVolumeRequest", "output": "VolumeAttachment"},
@@ -19,6 +21,7 @@ export const MODEL = JSON.parse(String.raw`{
     "AuthorizeSecurityGroupIngress": {"method": "POST", "path": "/", "input": "AuthorizeSecurityGroupIngressRequest", "output": "AuthorizeSecurityGroupIngressResult"},
     "CopySnapshot": {"method": "POST", "path": "/", "input": "CopySnapshotRequest", "output": "CopySnapshotResult"},
     "CreateInternetGateway": {"method": "POST", "path": "/", "input": "CreateInternetGatewayRequest", "output": "CreateInternetGatewayResult"},
+    "CreateKeyPair": {"method": "POST", "path": "/", "input": "CreateKeyPairRequest", "output": "KeyPair"},
     "CreateNatGateway": {"method": "POST", "path": "/", "input": "CreateNatGatewayRequest", "output": "CreateNatGatewayResult"},
     "CreateNetworkAcl": {"method": "POST", "path": "/", "input": "CreateNetworkAclRequest", "output": "CreateNetworkAclResult"},
     "CreateNetworkAclEntry": {"method": "POST", "path": "/", "input": "CreateNetworkAclEntryRequest"},
@@ -33,6 +36,7 @@ export const MODEL = JSON.parse(String.raw`{
     "CreateVpc": {"method": "POST", "path": "/", "input": "CreateVpcRequest", "output": "CreateVpcResult"},
     "CreateVpcPeeringConnection": {"method": "POST", "path": "/", "input": "CreateVpcPeeringConnectionRequest", "output": "CreateVpcPeeringConnectionResult"},
     "DeleteInternetGateway": {"method": "POST", "path": "/", "input": "DeleteInternetGatewayRequest"},
+    "DeleteKeyPair": {"method": "POST", "path": "/", "input": "DeleteKeyPairRequest", "output": "DeleteKeyPairResult"},
     "DeleteNatGateway": {"method": "POST", "path": "/", "input": "DeleteNatGatewayRequest", "output": "DeleteNatGatewayResult"},
     "DeleteNetworkAcl": {"method": "POST", "path": "/", "input": "DeleteNetworkAclRequest"},
     "DeleteNetworkAclEntry": {"method": "POST", "path": "/", "input": "DeleteNetworkAclEntryRequest"},
@@ -56,6 +60,7 @@ export const MODEL = JSON.parse(String.raw`{
     "DescribeEgressOnlyInternetGateways": {"method": "POST", "path": "/", "input": "DescribeEgressOnlyInternetGatewaysRequest", "output": "DescribeEgressOnlyInternetGatewaysResult"},
     "DescribeFlowLogs": {"method": "POST", "path": "/", "input": "DescribeFlowLogsRequest", "output": "DescribeFlowLogsResult"},
     "DescribeHosts": {"method": "POST", "path": "/", "input": "DescribeHostsRequest", "output": "DescribeHostsResult"},
+    "DescribeIamInstanceProfileAssociations": {"method": "POST", "path": "/", "input": "DescribeIamInstanceProfileAssociationsRequest", "output": "DescribeIamInstanceProfileAssociationsResult"},
     "DescribeImages": {"method": "POST", "path": "/", "input": "DescribeImagesRequest", "output": "DescribeImagesResult"},
     "DescribeInstanceAttribute": {"method": "POST", "path": "/", "input": "DescribeInstanceAttributeRequest", "output": "InstanceAttribute"},
     "DescribeInstanceCreditSpecifications": {"method": "POST", "path": "/", "input": "DescribeInstanceCreditSpecificationsRequest", "output": "DescribeInstanceCreditSpecificationsResult"},
@@ -95,21 +100,33 @@ export const MODEL = JSON.parse(String.raw`{
     "DescribeVpnConnections": {"method": "POST", "path": "/", "input": "DescribeVpnConnectionsRequest", "output": "DescribeVpnConnectionsResult"},
     "DescribeVpnGateways": {"method": "POST", "path": "/", "input": "DescribeVpnGatewaysRequest", "output": "DescribeVpnGatewaysResult"},
     "DetachInternetGateway": {"method": "POST", "path": "/", "input": "DetachInternetGatewayRequest"},
+    "DetachNetworkInterface": {"method": "POST", "path": "/", "input": "DetachNetworkInterfaceRequest"},
     "DetachVolume": {"method": "POST", "path": "/", "input": "DetachVolumeRequest", "output": "VolumeAttachment"},
     "DisableEbsEncryptionByDefault": {"method": "POST", "path": "/", "input": "DisableEbsEncryptionByDefaultRequest", "output": "DisableEbsEncryptionByDefaultResult"},
     "DisassociateAddress": {"method": "POST", "path": "/", "input": "DisassociateAddressRequest"},
+    "DisassociateIamInstanceProfile": {"method": "POST", "path": "/", "input": "DisassociateIamInstanceProfileRequest", "output": "DisassociateIamInstanceProfileResult"},
     "DisassociateRouteTable": {"method": "POST", "path": "/", "input": "DisassociateRouteTableRequest"},
     "EnableEbsEncryptionByDefault": {"method": "POST", "path": "/", "input": "EnableEbsEncryptionByDefaultRequest", "output": "EnableEbsEncryptionByDefaultResult"},
     "GetEbsDefaultKmsKeyId": {"method": "POST", "path": "/", "input": "GetEbsDefaultKmsKeyIdRequest", "output": "GetEbsDefaultKmsKeyIdResult"},
     "GetEbsEncryptionByDefault": {"method": "POST", "path": "/", "input": "GetEbsEncryptionByDefaultRequest", "output": "GetEbsEncryptionByDefaultResult"},
+    "ImportKeyPair": {"method": "POST", "path": "/", "input": "ImportKeyPairRequest", "output": "ImportKeyPairResult"},
     "ModifyEbsDefaultKmsKeyId": {"method": "POST", "path": "/", "input": "ModifyEbsDefaultKmsKeyIdRequest", "output": "ModifyEbsDefaultKmsKeyIdResult"},
     "ModifyInstanceAttribute": {"method": "POST", "path": "/", "input": "ModifyInstanceAttributeRequest"},
+    "ModifyInstanceCapacityReservationAttributes": {"method": "POST", "path": "/", "input": "ModifyInstanceCapacityReservationAttributesRequest", "output": "ModifyInstanceCapacityReservationAttributesResult"},
+    "ModifyInstanceCpuOptions": {"method": "POST", "path": "/", "input": "ModifyInstanceCpuOptionsRequest", "output": "ModifyInstanceCpuOptionsResult"},
+    "ModifyInstanceCreditSpecification": {"method": "POST", "path": "/", "input": "ModifyInstanceCreditSpecificationRequest", "output": "ModifyInstanceCreditSpecificationResult"},
+    "ModifyInstanceMaintenanceOptions": {"method": "POST", "path": "/", "input": "ModifyInstanceMaintenanceOptionsRequest", "output": "ModifyInstanceMaintenanceOptionsResult"},
+    "ModifyInstanceMetadataOptions": {"method": "POST", "path": "/", "input": "ModifyInstanceMetadataOptionsRequest", "output": "ModifyInstanceMetadataOptionsResult"},
+    "ModifyNetworkInterfaceAttribute": {"method": "POST", "path": "/", "input": "ModifyNetworkInterfaceAttributeRequest"},
+    "ModifyPrivateDnsNameOptions": {"method": "POST", "path": "/", "input": "ModifyPrivateDnsNameOptionsRequest", "output": "ModifyPrivateDnsNameOptionsResult"},
     "ModifySecurityGroupRules": {"method": "POST", "path": "/", "input": "ModifySecurityGroupRulesRequest", "output": "ModifySecurityGroupRulesResult"},
     "ModifySubnetAttribute": {"method": "POST", "path": "/", "input": "ModifySubnetAttributeRequest"},
     "ModifyVolume": {"method": "POST", "path": "/", "input": "ModifyVolumeRequest", "output": "ModifyVolumeResult"},
     "ModifyVpcAttribute": {"method": "POST", "path": "/", "input": "ModifyVpcAttributeRequest"},
     "ModifyVpcTenancy": {"method": "POST", "path": "/", "input": "ModifyVpcTenancyRequest", "output": "ModifyVpcTenancyResult"},
+    "MonitorInstances": {"method": "POST", "path": "/", "input": "MonitorInstancesRequest", "output": "MonitorInstancesResult"},
     "ReleaseAddress": {"method": "POST", "path": "/", "input": "ReleaseAddressRequest"},
+    "ReplaceIamInstanceProfileAssociation": {"method": "POST", "path": "/", "input": "ReplaceIamInstanceProfileAssociationRequest", "output": "ReplaceIamInstanceProfileAssociationResult"},
     "ReplaceNetworkAclAssociation": {"method": "POST", "path": "/", "input": "ReplaceNetworkAclAssociationRequest", "output": "ReplaceNetworkAclAssociationResult"},
     "ReplaceNetworkAclEntry": {"method": "POST", "path": "/", "input": "ReplaceNetworkAclEntryRequest"},
     "ReplaceRoute": {"method": "POST", "path": "/", "input": "ReplaceRouteRequest"},
@@ -121,6 +138,7 @@ export const MODEL = JSON.parse(String.raw`{
     "StartInstances": {"method": "POST", "path": "/", "input": "StartInstancesRequest", "output": "StartInstancesResult"},
     "StopInstances": {"method": "POST", "path": "/", "input": "StopInstancesRequest", "output": "StopInstancesResult"},
     "TerminateInstances": {"method": "POST", "path": "/", "input": "TerminateInstancesRequest", "output": "TerminateInstancesResult"},
+    "UnmonitorInstances": {"method": "POST", "path": "/", "input": "UnmonitorInstancesRequest", "output": "UnmonitorInstancesResult"},
     "UpdateSecurityGroupRuleDescriptionsEgress": {"method": "POST", "path": "/", "input": "UpdateSecurityGroupRuleDescriptionsEgressRequest", "output": "UpdateSecurityGroupRuleDescriptionsEgressResult"},
     "UpdateSecurityGroupRuleDescriptionsIngress": {"method": "POST", "path": "/", "input": "UpdateSecurityGroupRuleDescriptionsIngressRequest", "output": "UpdateSecurityGroupRuleDescriptionsIngressResult"}
   },
@@ -153,9 +171,14 @@ export const MODEL = JSON.parse(String.raw`{
     "ArchitectureTypeList": {"type": "list", "member": {"shape": "ArchitectureType", "locationName": "item"}},
     "ArchitectureValues": {"type": "string", "enum": ["i386", "x86_64", "arm64", "x86_64_mac", "arm64_mac"]},
     "AssetId": {"type": "string"},
+    "AssociateAddressRequest": {"type": "structure", "members": {"AllocationId": {"shape": "AllocationId"}, "InstanceId": {"shape": "InstanceId"}, "PublicIp": {"shape": "EipAllocationPublicIp"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "NetworkInterfaceId": {"shape": "NetworkInterfaceId", "locationName": "networkInterfaceId"}, "PrivateIpAddress": {"shape": "String", "locationName": "privateIpAddress"}, "AllowReassociation": {"shape": "Boolean", "locationName": "allowReassociation"}}},
+    "AssociateAddressResult": {"type": "structure", "members": {"AssociationId": {"shape": "String", "locationName": "associationId"}}},
+    "AssociateIamInstanceProfileRequest": {"type": "structure", "required": ["IamInstanceProfile", "InstanceId"], "members": {"IamInstanceProfile": {"shape": "IamInstanceProfileSpecification"}, "InstanceId": {"shape": "InstanceId"}}},
+    "AssociateIamInstanceProfileResult": {"type": "structure", "members": {"IamInstanceProfileAssociation": {"shape": "IamInstanceProfileAssociation", "locationName": "iamInstanceProfileAssociation"}}},
     "AssociateRouteTableRequest": {"type": "structure", "required": ["RouteTableId"], "members": {"GatewayId": {"shape": "RouteGatewayId"}, "PublicIpv4Pool": {"shape": "Ipv4PoolEc2Id"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "SubnetId": {"shape": "SubnetId", "locationName": "subnetId"}, "RouteTableId": {"shape": "RouteTableId", "locationName": "routeTableId"}}},
     "AssociateRouteTableResult": {"type": "structure", "members": {"AssociationId": {"shape": "String", "locationName": "associationId"}, "AssociationState": {"shape": "RouteTableAssociationState", "locationName": "associationState"}}},
     "AssociatedSubnetList": {"type": "list", "member": {"shape": "SubnetId", "locationName": "item"}},
+    "AssociationIdList": {"type": "list", "member": {"shape": "IamInstanceProfileAssociationId", "locationName": "AssociationId"}},
     "AttachInternetGatewayRequest": {"type": "structure", "required": ["InternetGatewayId", "VpcId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "InternetGatewayId": {"shape": "InternetGatewayId", "locationName": "internetGatewayId"}, "VpcId": {"shape": "VpcId", "locationName": "vpcId"}}},
     "AttachVolumeRequest": {"type": "structure", "required": ["Device", "InstanceId", "VolumeId"], "members": {"Device": {"shape": "String"}, "InstanceId": {"shape": "InstanceId"}, "VolumeId": {"shape": "VolumeId"}, "EbsCardIndex": {"shape": "BoxedInteger"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
     "AttachmentEnaSrdSpecification": {"type": "structure", "members": {"EnaSrdEnabled": {"shape": "Boolean", "locationName": "enaSrdEnabled"}, "EnaSrdUdpSpecification": {"shape": "AttachmentEnaSrdUdpSpecification", "locationName": "enaSrdUdpSpecification"}}},
@@ -241,6 +264,7 @@ export const MODEL = JSON.parse(String.raw`{
     "CpuOptionsRequest": {"type": "structure", "members": {"CoreCount": {"shape": "Integer"}, "ThreadsPerCore": {"shape": "Integer"}, "AmdSevSnp": {"shape": "AmdSevSnpSpecification"}, "NestedVirtualization": {"shape": "NestedVirtualizationSpecification"}}},
     "CreateInternetGatewayRequest": {"type": "structure", "members": {"TagSpecifications": {"shape": "TagSpecificationList", "locationName": "TagSpecification"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
     "CreateInternetGatewayResult": {"type": "structure", "members": {"InternetGateway": {"shape": "InternetGateway", "locationName": "internetGateway"}}},
+    "CreateKeyPairRequest": {"type": "structure", "required": ["KeyName"], "members": {"KeyName": {"shape": "String"}, "KeyType": {"shape": "KeyType"}, "TagSpecifications": {"shape": "TagSpecificationList", "locationName": "TagSpecification"}, "KeyFormat": {"shape": "KeyFormat"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
     "CreateNatGatewayRequest": {"type": "structure", "members": {"AvailabilityMode": {"shape": "AvailabilityMode"}, "AllocationId": {"shape": "AllocationId"}, "ClientToken": {"shape": "String", "idempotencyToken": true}, "DryRun": {"shape": "Boolean"}, "SubnetId": {"shape": "SubnetId"}, "VpcId": {"shape": "VpcId"}, "AvailabilityZoneAddresses": {"shape": "AvailabilityZoneAddresses", "locationName": "AvailabilityZoneAddress"}, "TagSpecifications": {"shape": "TagSpecificationList", "locationName": "TagSpecification"}, "ConnectivityType": {"shape": "ConnectivityType"}, "PrivateIpAddress": {"shape": "String"}, "SecondaryAllocationIds": {"shape": "AllocationIdList", "locationName": "SecondaryAllocationId"}, "SecondaryPrivateIpAddresses": {"shape": "IpList", "locationName": "SecondaryPrivateIpAddress"}, "SecondaryPrivateIpAddressCount": {"shape": "PrivateIpAddressCount"}}},
     "CreateNatGatewayResult": {"type": "structure", "members": {"ClientToken": {"shape": "String", "locationName": "clientToken"}, "NatGateway": {"shape": "NatGateway", "locationName": "natGateway"}}},
     "CreateNetworkAclEntryRequest": {"type": "structure", "required": ["NetworkAclId", "RuleNumber", "Protocol", "RuleAction", "Egress"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "NetworkAclId": {"shape": "NetworkAclId", "locationName": "networkAclId"}, "RuleNumber": {"shape": "Integer", "locationName": "ruleNumber"}, "Protocol": {"shape": "String", "locationName": "protocol"}, "RuleAction": {"shape": "RuleAction", "locationName": "ruleAction"}, "Egress": {"shape": "Boolean", "locationName": "egress"}, "CidrBlock": {"shape": "String", "locationName": "cidrBlock"}, "Ipv6CidrBlock": {"shape": "String", "locationName": "ipv6CidrBlock"}, "IcmpTypeCode": {"shape": "IcmpTypeCode", "locationName": "Icmp"}, "PortRange": {"shape": "PortRange", "locationName": "portRange"}}},
@@ -285,6 +309,8 @@ export const MODEL = JSON.parse(String.raw`{
     "DefaultUdpStreamTimeout": {"type": "integer"},
     "DefaultUdpTimeout": {"type": "integer"},
     "DeleteInternetGatewayRequest": {"type": "structure", "required": ["InternetGatewayId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "InternetGatewayId": {"shape": "InternetGatewayId", "locationName": "internetGatewayId"}}},
+    "DeleteKeyPairRequest": {"type": "structure", "members": {"KeyName": {"shape": "KeyPairNameWithResolver"}, "KeyPairId": {"shape": "KeyPairId"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
+    "DeleteKeyPairResult": {"type": "structure", "members": {"Return": {"shape": "Boolean", "locationName": "return"}, "KeyPairId": {"shape": "String", "locationName": "keyPairId"}}},
     "DeleteNatGatewayRequest": {"type": "structure", "required": ["NatGatewayId"], "members": {"DryRun": {"shape": "Boolean"}, "NatGatewayId": {"shape": "NatGatewayId"}}},
     "DeleteNatGatewayResult": {"type": "structure", "members": {"NatGatewayId": {"shape": "String", "locationName": "natGatewayId"}}},
     "DeleteNetworkAclEntryRequest": {"type": "structure", "required": ["NetworkAclId", "RuleNumber", "Egress"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "NetworkAclId": {"shape": "NetworkAclId", "locationName": "networkAclId"}, "RuleNumber": {"shape": "Integer", "locationName": "ruleNumber"}, "Egress": {"shape": "Boolean", "locationName": "egress"}}},
@@ -323,6 +349,9 @@ export const MODEL = JSON.parse(String.raw`{
     "DescribeFlowLogsResult": {"type": "structure", "members": {"FlowLogs": {"shape": "FlowLogSet", "locationName": "flowLogSet"}, "NextToken": {"shape": "String", "locationName": "nextToken"}}},
     "DescribeHostsRequest": {"type": "structure", "members": {"HostIds": {"shape": "RequestHostIdList", "locationName": "hostId"}, "NextToken": {"shape": "String", "locationName": "nextToken"}, "MaxResults": {"shape": "Integer", "locationName": "maxResults"}, "Filter": {"shape": "FilterList", "locationName": "filter"}}},
     "DescribeHostsResult": {"type": "structure", "members": {"Hosts": {"shape": "HostList", "locationName": "hostSet"}, "NextToken": {"shape": "String", "locationName": "nextToken"}}},
+    "DescribeIamInstanceProfileAssociationsMaxResults": {"type": "integer", "min": 5, "max": 1000},
+    "DescribeIamInstanceProfileAssociationsRequest": {"type": "structure", "members": {"AssociationIds": {"shape": "AssociationIdList", "locationName": "AssociationId"}, "Filters": {"shape": "FilterList", "locationName": "Filter"}, "MaxResults": {"shape": "DescribeIamInstanceProfileAssociationsMaxResults"}, "NextToken": {"shape": "NextToken"}}},
+    "DescribeIamInstanceProfileAssociationsResult": {"type": "structure", "members": {"IamInstanceProfileAssociations": {"shape": "IamInstanceProfileAssociationSet", "locationName": "iamInstanceProfileAssociationSet"}, "NextToken": {"shape": "NextToken", "locationName": "nextToken"}}},
     "DescribeImagesRequest": {"type": "structure", "members": {"ExecutableUsers": {"shape": "ExecutableByStringList", "locationName": "ExecutableBy"}, "ImageIds": {"shape": "ImageIdStringList", "locationName": "ImageId"}, "Owners": {"shape": "OwnerStringList", "locationName": "Owner"}, "IncludeDeprecated": {"shape": "Boolean"}, "IncludeDisabled": {"shape": "Boolean"}, "MaxResults": {"shape": "Integer"}, "NextToken": {"shape": "String"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "Filters": {"shape": "FilterList", "locationName": "Filter"}}},
     "DescribeImagesResult": {"type": "structure", "members": {"NextToken": {"shape": "String", "locationName": "nextToken"}, "Images": {"shape": "ImageList", "locationName": "imagesSet"}}},
     "DescribeInstanceAttributeRequest": {"type": "structure", "required": ["InstanceId", "Attribute"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "InstanceId": {"shape": "InstanceId", "locationName": "instanceId"}, "Attribute": {"shape": "InstanceAttributeName", "locationName": "attribute"}}},
@@ -413,6 +442,7 @@ export const MODEL = JSON.parse(String.raw`{
     "DestinationFileFormat": {"type": "string", "enum": ["plain-text", "parquet"]},
     "DestinationOptionsResponse": {"type": "structure", "members": {"FileFormat": {"shape": "DestinationFileFormat", "locationName": "fileFormat"}, "HiveCompatiblePartitions": {"shape": "Boolean", "locationName": "hiveCompatiblePartitions"}, "PerHourPartition": {"shape": "Boolean", "locationName": "perHourPartition"}}},
     "DetachInternetGatewayRequest": {"type": "structure", "required": ["InternetGatewayId", "VpcId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "InternetGatewayId": {"shape": "InternetGatewayId", "locationName": "internetGatewayId"}, "VpcId": {"shape": "VpcId", "locationName": "vpcId"}}},
+    "DetachNetworkInterfaceRequest": {"type": "structure", "required": ["AttachmentId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "AttachmentId": {"shape": "NetworkInterfaceAttachmentId", "locationName": "attachmentId"}, "Force": {"shape": "Boolean", "locationName": "force"}}},
     "DetachVolumeRequest": {"type": "structure", "required": ["VolumeId"], "members": {"Device": {"shape": "String"}, "Force": {"shape": "Boolean"}, "InstanceId": {"shape": "InstanceIdForResolver"}, "VolumeId": {"shape": "VolumeIdWithResolver"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
     "DeviceType": {"type": "string", "enum": ["ebs", "instance-store"]},
     "DhcpConfiguration": {"type": "structure", "members": {"Key": {"shape": "String", "locationName": "key"}, "Values": {"shape": "DhcpConfigurationValueList", "locationName": "valueSet"}}},
@@ -425,6 +455,8 @@ export const MODEL = JSON.parse(String.raw`{
     "DisableEbsEncryptionByDefaultRequest": {"type": "structure", "members": {"DryRun": {"shape": "Boolean"}}},
     "DisableEbsEncryptionByDefaultResult": {"type": "structure", "members": {"EbsEncryptionByDefault": {"shape": "Boolean", "locationName": "ebsEncryptionByDefault"}}},
     "DisassociateAddressRequest": {"type": "structure", "members": {"AssociationId": {"shape": "ElasticIpAssociationId"}, "PublicIp": {"shape": "EipAllocationPublicIp"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
+    "DisassociateIamInstanceProfileRequest": {"type": "structure", "required": ["AssociationId"], "members": {"AssociationId": {"shape": "IamInstanceProfileAssociationId"}}},
+    "DisassociateIamInstanceProfileResult": {"type": "structure", "members": {"IamInstanceProfileAssociation": {"shape": "IamInstanceProfileAssociation", "locationName": "iamInstanceProfileAssociation"}}},
     "DisassociateRouteTableRequest": {"type": "structure", "required": ["AssociationId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "AssociationId": {"shape": "RouteTableAssociationId", "locationName": "associationId"}}},
     "DiskCount": {"type": "integer"},
     "DiskInfo": {"type": "structure", "members": {"SizeInGB": {"shape": "DiskSize", "locationName": "sizeInGB"}, "Count": {"shape": "DiskCount", "locationName": "count"}, "Type": {"shape": "DiskType", "locationName": "type"}}},
@@ -470,8 +502,10 @@ export const MODEL = JSON.parse(String.raw`{
     "ElasticInferenceAcceleratorCount": {"type": "integer", "min": 1},
     "ElasticInferenceAccelerators": {"type": "list", "member": {"shape": "ElasticInferenceAccelerator", "locationName": "item"}},
     "ElasticIpAssociationId": {"type": "string"},
+    "EnaSrdSpecification": {"type": "structure", "members": {"EnaSrdEnabled": {"shape": "Boolean"}, "EnaSrdUdpSpecification": {"shape": "EnaSrdUdpSpecification"}}},
     "EnaSrdSpecificationRequest": {"type": "structure", "members": {"EnaSrdEnabled": {"shape": "Boolean"}, "EnaSrdUdpSpecification": {"shape": "EnaSrdUdpSpecificationRequest"}}},
     "EnaSrdSupported": {"type": "boolean"},
+    "EnaSrdUdpSpecification": {"type": "structure", "members": {"EnaSrdUdpEnabled": {"shape": "Boolean"}}},
     "EnaSrdUdpSpecificationRequest": {"type": "structure", "members": {"EnaSrdUdpEnabled": {"shape": "Boolean"}}},
     "EnaSupport": {"type": "string", "enum": ["unsupported", "supported", "required"]},
     "EnableEbsEncryptionByDefaultRequest": {"type": "structure", "members": {"DryRun": {"shape": "Boolean"}}},
@@ -536,6 +570,10 @@ export const MODEL = JSON.parse(String.raw`{
     "IKEVersionsList": {"type": "list", "member": {"shape": "IKEVersionsListValue", "locationName": "item"}},
     "IKEVersionsListValue": {"type": "structure", "members": {"Value": {"shape": "String", "locationName": "value"}}},
     "IamInstanceProfile": {"type": "structure", "members": {"Arn": {"shape": "String", "locationName": "arn"}, "Id": {"shape": "String", "locationName": "id"}}},
+    "IamInstanceProfileAssociation": {"type": "structure", "members": {"AssociationId": {"shape": "String", "locationName": "associationId"}, "InstanceId": {"shape": "String", "locationName": "instanceId"}, "IamInstanceProfile": {"shape": "IamInstanceProfile", "locationName": "iamInstanceProfile"}, "State": {"shape": "IamInstanceProfileAssociationState", "locationName": "state"}, "Timestamp": {"shape": "DateTime", "locationName": "timestamp"}}},
+    "IamInstanceProfileAssociationId": {"type": "string"},
+    "IamInstanceProfileAssociationSet": {"type": "list", "member": {"shape": "IamInstanceProfileAssociation", "locationName": "item"}},
+    "IamInstanceProfileAssociationState": {"type": "string", "enum": ["associating", "associated", "disassociating", "disassociated"]},
     "IamInstanceProfileSpecification": {"type": "structure", "members": {"Arn": {"shape": "String", "locationName": "arn"}, "Name": {"shape": "String", "locationName": "name"}}},
     "IcmpTypeCode": {"type": "structure", "members": {"Code": {"shape": "Integer", "locationName": "code"}, "Type": {"shape": "Integer", "locationName": "type"}}},
     "Image": {"type": "structure", "members": {"PlatformDetails": {"shape": "String", "locationName": "platformDetails"}, "UsageOperation": {"shape": "String", "locationName": "usageOperation"}, "BlockDeviceMappings": {"shape": "BlockDeviceMappingList", "locationName": "blockDeviceMapping"}, "Description": {"shape": "String", "locationName": "description"}, "EnaSupport": {"shape": "Boolean", "locationName": "enaSupport"}, "Hypervisor": {"shape": "HypervisorType", "locationName": "hypervisor"}, "ImageOwnerAlias": {"shape": "String", "locationName": "imageOwnerAlias"}, "Name": {"shape": "String", "locationName": "name"}, "RootDeviceName": {"shape": "String", "locationName": "rootDeviceName"}, "RootDeviceType": {"shape": "DeviceType", "locationName": "rootDeviceType"}, "SriovNetSupport": {"shape": "String", "locationName": "sriovNetSupport"}, "StateReason": {"shape": "StateReason", "locationName": "stateReason"}, "Tags": {"shape": "TagList", "locationName": "tagSet"}, "VirtualizationType": {"shape": "VirtualizationType", "locationName": "virtualizationType"}, "BootMode": {"shape": "BootModeValues", "locationName": "bootMode"}, "TpmSupport": {"shape": "TpmSupportValues", "locationName": "tpmSupport"}, "DeprecationTime": {"shape": "String", "locationName": "deprecationTime"}, "ImdsSupport": {"shape": "ImdsSupportValues", "locationName": "imdsSupport"}, "SourceInstanceId": {"shape": "String", "locationName": "sourceInstanceId"}, "DeregistrationProtection": {"shape": "String", "locationName": "deregistrationProtection"}, "LastLaunchedTime": {"shape": "String", "locationName": "lastLaunchedTime"}, "ImageAllowed": {"shape": "Boolean", "locationName": "imageAllowed"}, "SourceImageId": {"shape": "String", "locationName": "sourceImageId"}, "SourceImageRegion": {"shape": "String", "locationName": "sourceImageRegion"}, "FreeTierEligible": {"shape": "Boolean", "locationName": "freeTierEligible"}, "ImageId": {"shape": "String", "locationName": "imageId"}, "ImageLocation": {"shape": "String", "locationName": "imageLocation"}, "State": {"shape": "ImageState", "locationName": "imageState"}, "OwnerId": {"shape": "String", "locationName": "imageOwnerId"}, "CreationDate": {"shape": "String", "locationName": "creationDate"}, "Public": {"shape": "Boolean", "locationName": "isPublic"}, "ProductCodes": {"shape": "ProductCodeList", "locationName": "productCodes"}, "Architecture": {"shape": "ArchitectureValues", "locationName": "architecture"}, "ImageType": {"shape": "ImageTypeValues", "locationName": "imageType"}, "KernelId": {"shape": "String", "locationName": "kernelId"}, "RamdiskId": {"shape": "String", "locationName": "ramdiskId"}, "Platform": {"shape": "PlatformValues", "locationName": "platform"}}},
@@ -545,6 +583,8 @@ export const MODEL = JSON.parse(String.raw`{
     "ImageState": {"type": "string", "enum": ["pending", "available", "invalid", "deregistered", "transient", "failed", "error", "disabled"]},
     "ImageTypeValues": {"type": "string", "enum": ["machine", "kernel", "ramdisk"]},
     "ImdsSupportValues": {"type": "string", "enum": ["v2.0"]},
+    "ImportKeyPairRequest": {"type": "structure", "required": ["KeyName", "PublicKeyMaterial"], "members": {"TagSpecifications": {"shape": "TagSpecificationList", "locationName": "TagSpecification"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "KeyName": {"shape": "String", "locationName": "keyName"}, "PublicKeyMaterial": {"shape": "Blob", "locationName": "publicKeyMaterial"}}},
+    "ImportKeyPairResult": {"type": "structure", "members": {"KeyFingerprint": {"shape": "String", "locationName": "keyFingerprint"}, "KeyName": {"shape": "String", "locationName": "keyName"}, "KeyPairId": {"shape": "String", "locationName": "keyPairId"}, "Tags": {"shape": "TagList", "locationName": "tagSet"}}},
     "IncludeUnsupportedInRegion": {"type": "boolean"},
     "InferenceAcceleratorInfo": {"type": "structure", "members": {"Accelerators": {"shape": "InferenceDeviceInfoList", "locationName": "accelerators"}, "TotalInferenceMemoryInMiB": {"shape": "totalInferenceMemory", "locationName": "totalInferenceMemoryInMiB"}}},
     "InferenceDeviceCount": {"type": "integer"},
@@ -571,6 +611,8 @@ export const MODEL = JSON.parse(String.raw`{
     "InstanceCapacity": {"type": "structure", "members": {"AvailableCapacity": {"shape": "Integer", "locationName": "availableCapacity"}, "InstanceType": {"shape": "String", "locationName": "instanceType"}, "TotalCapacity": {"shape": "Integer", "locationName": "totalCapacity"}}},
     "InstanceCreditSpecification": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}, "CpuCredits": {"shape": "String", "locationName": "cpuCredits"}}},
     "InstanceCreditSpecificationList": {"type": "list", "member": {"shape": "InstanceCreditSpecification", "locationName": "item"}},
+    "InstanceCreditSpecificationListRequest": {"type": "list", "member": {"shape": "InstanceCreditSpecificationRequest", "locationName": "item"}},
+    "InstanceCreditSpecificationRequest": {"type": "structure", "required": ["InstanceId"], "members": {"InstanceId": {"shape": "InstanceId"}, "CpuCredits": {"shape": "String"}}},
     "InstanceEventId": {"type": "string"},
     "InstanceId": {"type": "string"},
     "InstanceIdForResolver": {"type": "string"},
@@ -593,6 +635,8 @@ export const MODEL = JSON.parse(String.raw`{
     "InstanceMetadataOptionsState": {"type": "string", "enum": ["pending", "applied"]},
     "InstanceMetadataProtocolState": {"type": "string", "enum": ["disabled", "enabled"]},
     "InstanceMetadataTagsState": {"type": "string", "enum": ["disabled", "enabled"]},
+    "InstanceMonitoring": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}, "Monitoring": {"shape": "Monitoring", "locationName": "monitoring"}}},
+    "InstanceMonitoringList": {"type": "list", "member": {"shape": "InstanceMonitoring", "locationName": "item"}},
     "InstanceNetworkInterface": {"type": "structure", "members": {"Association": {"shape": "InstanceNetworkInterfaceAssociation", "locationName": "association"}, "Attachment": {"shape": "InstanceNetworkInterfaceAttachment", "locationName": "attachment"}, "Description": {"shape": "String", "locationName": "description"}, "Groups": {"shape": "GroupIdentifierList", "locationName": "groupSet"}, "Ipv6Addresses": {"shape": "InstanceIpv6AddressList", "locationName": "ipv6AddressesSet"}, "MacAddress": {"shape": "String", "locationName": "macAddress"}, "NetworkInterfaceId": {"shape": "String", "locationName": "networkInterfaceId"}, "OwnerId": {"shape": "String", "locationName": "ownerId"}, "PrivateDnsName": {"shape": "String", "locationName": "privateDnsName"}, "PrivateIpAddress": {"shape": "String", "locationName": "privateIpAddress"}, "PrivateIpAddresses": {"shape": "InstancePrivateIpAddressList", "locationName": "privateIpAddressesSet"}, "SourceDestCheck": {"shape": "Boolean", "locationName": "sourceDestCheck"}, "Status": {"shape": "NetworkInterfaceStatus", "locationName": "status"}, "SubnetId": {"shape": "String", "locationName": "subnetId"}, "VpcId": {"shape": "String", "locationName": "vpcId"}, "InterfaceType": {"shape": "String", "locationName": "interfaceType"}, "Ipv4Prefixes": {"shape": "InstanceIpv4PrefixList", "locationName": "ipv4PrefixSet"}, "Ipv6Prefixes": {"shape": "InstanceIpv6PrefixList", "locationName": "ipv6PrefixSet"}, "ConnectionTrackingConfiguration": {"shape": "ConnectionTrackingSpecificationResponse", "locationName": "connectionTrackingConfiguration"}, "Operator": {"shape": "OperatorResponse", "locationName": "operator"}}},
     "InstanceNetworkInterfaceAssociation": {"type": "structure", "members": {"CarrierIp": {"shape": "String", "locationName": "carrierIp"}, "CustomerOwnedIp": {"shape": "String", "locationName": "customerOwnedIp"}, "IpOwnerId": {"shape": "String", "locationName": "ipOwnerId"}, "PublicDnsName": {"shape": "String", "locationName": "publicDnsName"}, "PublicIp": {"shape": "String", "locationName": "publicIp"}}},
     "InstanceNetworkInterfaceAttachment": {"type": "structure", "members": {"AttachTime": {"shape": "DateTime", "locationName": "attachTime"}, "AttachmentId": {"shape": "String", "locationName": "attachmentId"}, "DeleteOnTermination": {"shape": "Boolean", "locationName": "deleteOnTermination"}, "DeviceIndex": {"shape": "Integer", "locationName": "deviceIndex"}, "Status": {"shape": "AttachmentStatus", "locationName": "status"}, "NetworkCardIndex": {"shape": "Integer", "locationName": "networkCardIndex"}, "EnaSrdSpecification": {"shape": "InstanceAttachmentEnaSrdSpecification", "locationName": "enaSrdSpecification"}, "EnaQueueCount": {"shape": "Integer", "locationName": "enaQueueCount"}}},
@@ -665,12 +709,15 @@ export const MODEL = JSON.parse(String.raw`{
     "Ipv6RangeList": {"type": "list", "member": {"shape": "Ipv6Range", "locationName": "item"}},
     "Ipv6SupportValue": {"type": "string", "enum": ["enable", "disable"]},
     "KernelId": {"type": "string"},
+    "KeyFormat": {"type": "string", "enum": ["pem", "ppk"]},
     "KeyNameStringList": {"type": "list", "member": {"shape": "KeyPairName", "locationName": "KeyName"}},
+    "KeyPair": {"type": "structure", "members": {"KeyPairId": {"shape": "String", "locationName": "keyPairId"}, "Tags": {"shape": "TagList", "locationName": "tagSet"}, "KeyName": {"shape": "String", "locationName": "keyName"}, "KeyFingerprint": {"shape": "String", "locationName": "keyFingerprint"}, "KeyMaterial": {"shape": "SensitiveUserData", "locationName": "keyMaterial"}}},
     "KeyPairId": {"type": "string"},
     "KeyPairIdStringList": {"type": "list", "member": {"shape": "KeyPairId", "locationName": "KeyPairId"}},
     "KeyPairInfo": {"type": "structure", "members": {"KeyPairId": {"shape": "String", "locationName": "keyPairId"}, "KeyType": {"shape": "KeyType", "locationName": "keyType"}, "Tags": {"shape": "TagList", "locationName": "tagSet"}, "PublicKey": {"shape": "String", "locationName": "publicKey"}, "CreateTime": {"shape": "MillisecondDateTime", "locationName": "createTime"}, "KeyName": {"shape": "String", "locationName": "keyName"}, "KeyFingerprint": {"shape": "String", "locationName": "keyFingerprint"}}},
     "KeyPairList": {"type": "list", "member": {"shape": "KeyPairInfo", "locationName": "item"}},
     "KeyPairName": {"type": "string"},
+    "KeyPairNameWithResolver": {"type": "string"},
     "KeyType": {"type": "string", "enum": ["rsa", "ed25519"]},
     "KmsKeyId": {"type": "string"},
     "LastError": {"type": "structure", "members": {"Message": {"shape": "String", "locationName": "message"}, "Code": {"shape": "String", "locationName": "code"}}},
@@ -721,6 +768,19 @@ export const MODEL = JSON.parse(String.raw`{
     "ModifyEbsDefaultKmsKeyIdResult": {"type": "structure", "members": {"KmsKeyId": {"shape": "String", "locationName": "kmsKeyId"}}},
     "ModifyInstanceAttributeRequest": {"type": "structure", "required": ["InstanceId"], "members": {"SourceDestCheck": {"shape": "AttributeBooleanValue"}, "DisableApiStop": {"shape": "AttributeBooleanValue"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "InstanceId": {"shape": "InstanceId", "locationName": "instanceId"}, "Attribute": {"shape": "InstanceAttributeName", "locationName": "attribute"}, "Value": {"shape": "ModifyInstanceAttributeValue", "locationName": "value"}, "BlockDeviceMappings": {"shape": "InstanceBlockDeviceMappingSpecificationList", "locationName": "blockDeviceMapping"}, "DisableApiTermination": {"shape": "AttributeBooleanValue", "locationName": "disableApiTermination"}, "InstanceType": {"shape": "AttributeValue", "locationName": "instanceType"}, "Kernel": {"shape": "AttributeValue", "locationName": "kernel"}, "Ramdisk": {"shape": "AttributeValue", "locationName": "ramdisk"}, "UserData": {"shape": "BlobAttributeValue", "locationName": "userData"}, "InstanceInitiatedShutdownBehavior": {"shape": "AttributeValue", "locationName": "instanceInitiatedShutdownBehavior"}, "Groups": {"shape": "GroupIdStringList", "locationName": "GroupId"}, "EbsOptimized": {"shape": "AttributeBooleanValue", "locationName": "ebsOptimized"}, "SriovNetSupport": {"shape": "AttributeValue", "locationName": "sriovNetSupport"}, "EnaSupport": {"shape": "AttributeBooleanValue", "locationName": "enaSupport"}}},
     "ModifyInstanceAttributeValue": {"type": "string", "sensitive": true},
+    "ModifyInstanceCapacityReservationAttributesRequest": {"type": "structure", "required": ["InstanceId", "CapacityReservationSpecification"], "members": {"InstanceId": {"shape": "InstanceId"}, "CapacityReservationSpecification": {"shape": "CapacityReservationSpecification"}, "DryRun": {"shape": "Boolean"}}},
+    "ModifyInstanceCapacityReservationAttributesResult": {"type": "structure", "members": {"Return": {"shape": "Boolean", "locationName": "return"}}},
+    "ModifyInstanceCpuOptionsRequest": {"type": "structure", "required": ["InstanceId"], "members": {"InstanceId": {"shape": "InstanceId"}, "CoreCount": {"shape": "Integer"}, "ThreadsPerCore": {"shape": "Integer"}, "NestedVirtualization": {"shape": "NestedVirtualizationSpecification"}, "DryRun": {"shape": "Boolean"}}},
+    "ModifyInstanceCpuOptionsResult": {"type": "structure", "members": {"InstanceId": {"shape": "InstanceId", "locationName": "instanceId"}, "CoreCount": {"shape": "Integer", "locationName": "coreCount"}, "ThreadsPerCore": {"shape": "Integer", "locationName": "threadsPerCore"}, "NestedVirtualization": {"shape": "NestedVirtualizationSpecification", "locationName": "nestedVirtualization"}}},
+    "ModifyInstanceCreditSpecificationRequest": {"type": "structure", "required": ["InstanceCreditSpecifications"], "members": {"DryRun": {"shape": "Boolean"}, "ClientToken": {"shape": "String"}, "InstanceCreditSpecifications": {"shape": "InstanceCreditSpecificationListRequest", "locationName": "InstanceCreditSpecification"}}},
+    "ModifyInstanceCreditSpecificationResult": {"type": "structure", "members": {"SuccessfulInstanceCreditSpecifications": {"shape": "SuccessfulInstanceCreditSpecificationSet", "locationName": "successfulInstanceCreditSpecificationSet"}, "UnsuccessfulInstanceCreditSpecifications": {"shape": "UnsuccessfulInstanceCreditSpecificationSet", "locationName": "unsuccessfulInstanceCreditSpecificationSet"}}},
+    "ModifyInstanceMaintenanceOptionsRequest": {"type": "structure", "required": ["InstanceId"], "members": {"InstanceId": {"shape": "InstanceId"}, "AutoRecovery": {"shape": "InstanceAutoRecoveryState"}, "RebootMigration": {"shape": "InstanceRebootMigrationState"}, "DryRun": {"shape": "Boolean"}}},
+    "ModifyInstanceMaintenanceOptionsResult": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}, "AutoRecovery": {"shape": "InstanceAutoRecoveryState", "locationName": "autoRecovery"}, "RebootMigration": {"shape": "InstanceRebootMigrationState", "locationName": "rebootMigration"}}},
+    "ModifyInstanceMetadataOptionsRequest": {"type": "structure", "required": ["InstanceId"], "members": {"InstanceId": {"shape": "InstanceId"}, "HttpTokens": {"shape": "HttpTokensState"}, "HttpPutResponseHopLimit": {"shape": "Integer"}, "HttpEndpoint": {"shape": "InstanceMetadataEndpointState"}, "DryRun": {"shape": "Boolean"}, "HttpProtocolIpv6": {"shape": "InstanceMetadataProtocolState"}, "InstanceMetadataTags": {"shape": "InstanceMetadataTagsState"}}},
+    "ModifyInstanceMetadataOptionsResult": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}, "InstanceMetadataOptions": {"shape": "InstanceMetadataOptionsResponse", "locationName": "instanceMetadataOptions"}}},
+    "ModifyNetworkInterfaceAttributeRequest": {"type": "structure", "required": ["NetworkInterfaceId"], "members": {"EnaSrdSpecification": {"shape": "EnaSrdSpecification"}, "EnablePrimaryIpv6": {"shape": "Boolean"}, "ConnectionTrackingSpecification": {"shape": "ConnectionTrackingSpecificationRequest"}, "AssociatePublicIpAddress": {"shape": "Boolean"}, "AssociatedSubnetIds": {"shape": "SubnetIdList", "locationName": "AssociatedSubnetId"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "NetworkInterfaceId": {"shape": "NetworkInterfaceId", "locationName": "networkInterfaceId"}, "Description": {"shape": "AttributeValue", "locationName": "description"}, "SourceDestCheck": {"shape": "AttributeBooleanValue", "locationName": "sourceDestCheck"}, "Groups": {"shape": "SecurityGroupIdStringList", "locationName": "SecurityGroupId"}, "Attachment": {"shape": "NetworkInterfaceAttachmentChanges", "locationName": "attachment"}}},
+    "ModifyPrivateDnsNameOptionsRequest": {"type": "structure", "required": ["InstanceId"], "members": {"DryRun": {"shape": "Boolean"}, "InstanceId": {"shape": "InstanceId"}, "PrivateDnsHostnameType": {"shape": "HostnameType"}, "EnableResourceNameDnsARecord": {"shape": "Boolean"}, "EnableResourceNameDnsAAAARecord": {"shape": "Boolean"}}},
+    "ModifyPrivateDnsNameOptionsResult": {"type": "structure", "members": {"Return": {"shape": "Boolean", "locationName": "return"}}},
     "ModifySecurityGroupRulesRequest": {"type": "structure", "required": ["GroupId", "SecurityGroupRules"], "members": {"GroupId": {"shape": "SecurityGroupId"}, "SecurityGroupRules": {"shape": "SecurityGroupRuleUpdateList", "locationName": "SecurityGroupRule"}, "DryRun": {"shape": "Boolean"}}},
     "ModifySecurityGroupRulesResult": {"type": "structure", "members": {"Return": {"shape": "Boolean", "locationName": "return"}}},
     "ModifySubnetAttributeRequest": {"type": "structure", "required": ["SubnetId"], "members": {"AssignIpv6AddressOnCreation": {"shape": "AttributeBooleanValue"}, "MapPublicIpOnLaunch": {"shape": "AttributeBooleanValue"}, "SubnetId": {"shape": "SubnetId", "locationName": "subnetId"}, "MapCustomerOwnedIpOnLaunch": {"shape": "AttributeBooleanValue"}, "CustomerOwnedIpv4Pool": {"shape": "CoipPoolId"}, "EnableDns64": {"shape": "AttributeBooleanValue"}, "PrivateDnsHostnameTypeOnLaunch": {"shape": "HostnameType"}, "EnableResourceNameDnsARecordOnLaunch": {"shape": "AttributeBooleanValue"}, "EnableResourceNameDnsAAAARecordOnLaunch": {"shape": "AttributeBooleanValue"}, "EnableLniAtDeviceIndex": {"shape": "Integer"}, "DisableLniAtDeviceIndex": {"shape": "AttributeBooleanValue"}}},
@@ -729,6 +789,8 @@ export const MODEL = JSON.parse(String.raw`{
     "ModifyVpcAttributeRequest": {"type": "structure", "required": ["VpcId"], "members": {"EnableDnsHostnames": {"shape": "AttributeBooleanValue"}, "EnableDnsSupport": {"shape": "AttributeBooleanValue"}, "VpcId": {"shape": "VpcId", "locationName": "vpcId"}, "EnableNetworkAddressUsageMetrics": {"shape": "AttributeBooleanValue"}}},
     "ModifyVpcTenancyRequest": {"type": "structure", "required": ["VpcId", "InstanceTenancy"], "members": {"VpcId": {"shape": "VpcId"}, "InstanceTenancy": {"shape": "VpcTenancy"}, "DryRun": {"shape": "Boolean"}}},
     "ModifyVpcTenancyResult": {"type": "structure", "members": {"ReturnValue": {"shape": "Boolean", "locationName": "return"}}},
+    "MonitorInstancesRequest": {"type": "structure", "required": ["InstanceIds"], "members": {"InstanceIds": {"shape": "InstanceIdStringList", "locationName": "InstanceId"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
+    "MonitorInstancesResult": {"type": "structure", "members": {"InstanceMonitorings": {"shape": "InstanceMonitoringList", "locationName": "instancesSet"}}},
     "Monitoring": {"type": "structure", "members": {"State": {"shape": "MonitoringState", "locationName": "state"}}},
     "MonitoringState": {"type": "string", "enum": ["disabled", "disabling", "enabled", "pending"]},
     "MulticastSupportValue": {"type": "string", "enum": ["enable", "disable"]},
@@ -763,6 +825,8 @@ export const MODEL = JSON.parse(String.raw`{
     "NetworkInterface": {"type": "structure", "members": {"Association": {"shape": "NetworkInterfaceAssociation", "locationName": "association"}, "Attachment": {"shape": "NetworkInterfaceAttachment", "locationName": "attachment"}, "AvailabilityZone": {"shape": "String", "locationName": "availabilityZone"}, "ConnectionTrackingConfiguration": {"shape": "ConnectionTrackingConfiguration", "locationName": "connectionTrackingConfiguration"}, "Description": {"shape": "String", "locationName": "description"}, "Groups": {"shape": "GroupIdentifierList", "locationName": "groupSet"}, "InterfaceType": {"shape": "NetworkInterfaceType", "locationName": "interfaceType"}, "Ipv6Addresses": {"shape": "NetworkInterfaceIpv6AddressesList", "locationName": "ipv6AddressesSet"}, "MacAddress": {"shape": "String", "locationName": "macAddress"}, "NetworkInterfaceId": {"shape": "String", "locationName": "networkInterfaceId"}, "OutpostArn": {"shape": "String", "locationName": "outpostArn"}, "OwnerId": {"shape": "String", "locationName": "ownerId"}, "PrivateDnsName": {"shape": "String", "locationName": "privateDnsName"}, "PublicDnsName": {"shape": "String", "locationName": "publicDnsName"}, "PublicIpDnsNameOptions": {"shape": "PublicIpDnsNameOptions", "locationName": "publicIpDnsNameOptions"}, "PrivateIpAddress": {"shape": "String", "locationName": "privateIpAddress"}, "PrivateIpAddresses": {"shape": "NetworkInterfacePrivateIpAddressList", "locationName": "privateIpAddressesSet"}, "Ipv4Prefixes": {"shape": "Ipv4PrefixesList", "locationName": "ipv4PrefixSet"}, "Ipv6Prefixes": {"shape": "Ipv6PrefixesList", "locationName": "ipv6PrefixSet"}, "RequesterId": {"shape": "String", "locationName": "requesterId"}, "RequesterManaged": {"shape": "Boolean", "locationName": "requesterManaged"}, "SourceDestCheck": {"shape": "Boolean", "locationName": "sourceDestCheck"}, "Status": {"shape": "NetworkInterfaceStatus", "locationName": "status"}, "SubnetId": {"shape": "String", "locationName": "subnetId"}, "TagSet": {"shape": "TagList", "locationName": "tagSet"}, "VpcId": {"shape": "String", "locationName": "vpcId"}, "DenyAllIgwTraffic": {"shape": "Boolean", "locationName": "denyAllIgwTraffic"}, "Ipv6Native": {"shape": "Boolean", "locationName": "ipv6Native"}, "Ipv6Address": {"shape": "String", "locationName": "ipv6Address"}, "Operator": {"shape": "OperatorResponse", "locationName": "operator"}, "AssociatedSubnets": {"shape": "AssociatedSubnetList", "locationName": "associatedSubnetSet"}, "AvailabilityZoneId": {"shape": "String", "locationName": "availabilityZoneId"}}},
     "NetworkInterfaceAssociation": {"type": "structure", "members": {"AllocationId": {"shape": "String", "locationName": "allocationId"}, "AssociationId": {"shape": "String", "locationName": "associationId"}, "IpOwnerId": {"shape": "String", "locationName": "ipOwnerId"}, "PublicDnsName": {"shape": "String", "locationName": "publicDnsName"}, "PublicIp": {"shape": "String", "locationName": "publicIp"}, "CustomerOwnedIp": {"shape": "String", "locationName": "customerOwnedIp"}, "CarrierIp": {"shape": "String", "locationName": "carrierIp"}}},
     "NetworkInterfaceAttachment": {"type": "structure", "members": {"AttachTime": {"shape": "DateTime", "locationName": "attachTime"}, "AttachmentId": {"shape": "String", "locationName": "attachmentId"}, "DeleteOnTermination": {"shape": "Boolean", "locationName": "deleteOnTermination"}, "DeviceIndex": {"shape": "Integer", "locationName": "deviceIndex"}, "NetworkCardIndex": {"shape": "Integer", "locationName": "networkCardIndex"}, "InstanceId": {"shape": "String", "locationName": "instanceId"}, "InstanceOwnerId": {"shape": "String", "locationName": "instanceOwnerId"}, "Status": {"shape": "AttachmentStatus", "locationName": "status"}, "EnaSrdSpecification": {"shape": "AttachmentEnaSrdSpecification", "locationName": "enaSrdSpecification"}, "EnaQueueCount": {"shape": "Integer", "locationName": "enaQueueCount"}}},
+    "NetworkInterfaceAttachmentChanges": {"type": "structure", "members": {"DefaultEnaQueueCount": {"shape": "Boolean"}, "EnaQueueCount": {"shape": "Integer"}, "AttachmentId": {"shape": "NetworkInterfaceAttachmentId", "locationName": "attachmentId"}, "DeleteOnTermination": {"shape": "Boolean", "locationName": "deleteOnTermination"}}},
+    "NetworkInterfaceAttachmentId": {"type": "string"},
     "NetworkInterfaceCreationType": {"type": "string", "enum": ["efa", "efa-only", "branch", "trunk"]},
     "NetworkInterfaceId": {"type": "string"},
     "NetworkInterfaceIdList": {"type": "list", "member": {"shape": "NetworkInterfaceId", "locationName": "item"}},
@@ -865,6 +929,8 @@ export const MODEL = JSON.parse(String.raw`{
     "RegionList": {"type": "list", "member": {"shape": "Region", "locationName": "item"}},
     "RegionNameStringList": {"type": "list", "member": {"shape": "String", "locationName": "RegionName"}},
     "ReleaseAddressRequest": {"type": "structure", "members": {"AllocationId": {"shape": "AllocationId"}, "PublicIp": {"shape": "String"}, "NetworkBorderGroup": {"shape": "String"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
+    "ReplaceIamInstanceProfileAssociationRequest": {"type": "structure", "required": ["IamInstanceProfile", "AssociationId"], "members": {"IamInstanceProfile": {"shape": "IamInstanceProfileSpecification"}, "AssociationId": {"shape": "IamInstanceProfileAssociationId"}}},
+    "ReplaceIamInstanceProfileAssociationResult": {"type": "structure", "members": {"IamInstanceProfileAssociation": {"shape": "IamInstanceProfileAssociation", "locationName": "iamInstanceProfileAssociation"}}},
     "ReplaceNetworkAclAssociationRequest": {"type": "structure", "required": ["AssociationId", "NetworkAclId"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "AssociationId": {"shape": "NetworkAclAssociationId", "locationName": "associationId"}, "NetworkAclId": {"shape": "NetworkAclId", "locationName": "networkAclId"}}},
     "ReplaceNetworkAclAssociationResult": {"type": "structure", "members": {"NewAssociationId": {"shape": "String", "locationName": "newAssociationId"}}},
     "ReplaceNetworkAclEntryRequest": {"type": "structure", "required": ["NetworkAclId", "RuleNumber", "Protocol", "RuleAction", "Egress"], "members": {"DryRun": {"shape": "Boolean", "locationName": "dryRun"}, "NetworkAclId": {"shape": "NetworkAclId", "locationName": "networkAclId"}, "RuleNumber": {"shape": "Integer", "locationName": "ruleNumber"}, "Protocol": {"shape": "String", "locationName": "protocol"}, "RuleAction": {"shape": "RuleAction", "locationName": "ruleAction"}, "Egress": {"shape": "Boolean", "locationName": "egress"}, "CidrBlock": {"shape": "String", "locationName": "cidrBlock"}, "Ipv6CidrBlock": {"shape": "String", "locationName": "ipv6CidrBlock"}, "IcmpTypeCode": {"shape": "IcmpTypeCode", "locationName": "Icmp"}, "PortRange": {"shape": "PortRange", "locationName": "portRange"}}},
@@ -976,6 +1042,7 @@ export const MODEL = JSON.parse(String.raw`{
     "SubnetCidrBlockState": {"type": "structure", "members": {"State": {"shape": "SubnetCidrBlockStateCode", "locationName": "state"}, "StatusMessage": {"shape": "String", "locationName": "statusMessage"}}},
     "SubnetCidrBlockStateCode": {"type": "string", "enum": ["associating", "associated", "disassociating", "disassociated", "failing", "failed"]},
     "SubnetId": {"type": "string"},
+    "SubnetIdList": {"type": "list", "member": {"shape": "SubnetId", "locationName": "AssociatedSubnetId"}},
     "SubnetIdStringList": {"type": "list", "member": {"shape": "SubnetId", "locationName": "SubnetId"}},
     "SubnetIpPrefixes": {"type": "structure", "members": {"SubnetId": {"shape": "String", "locationName": "subnetId"}, "IpPrefixes": {"shape": "ValueStringList", "locationName": "ipPrefixSet"}}},
     "SubnetIpPrefixesList": {"type": "list", "member": {"shape": "SubnetIpPrefixes", "locationName": "item"}},
@@ -983,6 +1050,8 @@ export const MODEL = JSON.parse(String.raw`{
     "SubnetIpv6CidrBlockAssociationSet": {"type": "list", "member": {"shape": "SubnetIpv6CidrBlockAssociation", "locationName": "item"}},
     "SubnetList": {"type": "list", "member": {"shape": "Subnet", "locationName": "item"}},
     "SubnetState": {"type": "string", "enum": ["pending", "available", "unavailable", "failed", "failed-insufficient-capacity"]},
+    "SuccessfulInstanceCreditSpecificationItem": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}}},
+    "SuccessfulInstanceCreditSpecificationSet": {"type": "list", "member": {"shape": "SuccessfulInstanceCreditSpecificationItem", "locationName": "item"}},
     "SummaryStatus": {"type": "string", "enum": ["ok", "impaired", "insufficient-data", "not-applicable", "initializing"]},
     "SupportedAdditionalProcessorFeature": {"type": "string", "enum": ["amd-sev-snp", "nested-virtualization"]},
     "SupportedAdditionalProcessorFeatureList": {"type": "list", "member": {"shape": "SupportedAdditionalProcessorFeature", "locationName": "item"}},
@@ -1026,6 +1095,12 @@ export const MODEL = JSON.parse(String.raw`{
     "TunnelInsideIpVersion": {"type": "string", "enum": ["ipv4", "ipv6"]},
     "TunnelOption": {"type": "structure", "members": {"OutsideIpAddress": {"shape": "String", "locationName": "outsideIpAddress"}, "TunnelInsideCidr": {"shape": "String", "locationName": "tunnelInsideCidr"}, "TunnelInsideIpv6Cidr": {"shape": "String", "locationName": "tunnelInsideIpv6Cidr"}, "PreSharedKey": {"shape": "preSharedKey", "locationName": "preSharedKey"}, "Phase1LifetimeSeconds": {"shape": "Integer", "locationName": "phase1LifetimeSeconds"}, "Phase2LifetimeSeconds": {"shape": "Integer", "locationName": "phase2LifetimeSeconds"}, "RekeyMarginTimeSeconds": {"shape": "Integer", "locationName": "rekeyMarginTimeSeconds"}, "RekeyFuzzPercentage": {"shape": "Integer", "locationName": "rekeyFuzzPercentage"}, "ReplayWindowSize": {"shape": "Integer", "locationName": "replayWindowSize"}, "DpdTimeoutSeconds": {"shape": "Integer", "locationName": "dpdTimeoutSeconds"}, "DpdTimeoutAction": {"shape": "String", "locationName": "dpdTimeoutAction"}, "Phase1EncryptionAlgorithms": {"shape": "Phase1EncryptionAlgorithmsList", "locationName": "phase1EncryptionAlgorithmSet"}, "Phase2EncryptionAlgorithms": {"shape": "Phase2EncryptionAlgorithmsList", "locationName": "phase2EncryptionAlgorithmSet"}, "Phase1IntegrityAlgorithms": {"shape": "Phase1IntegrityAlgorithmsList", "locationName": "phase1IntegrityAlgorithmSet"}, "Phase2IntegrityAlgorithms": {"shape": "Phase2IntegrityAlgorithmsList", "locationName": "phase2IntegrityAlgorithmSet"}, "Phase1DHGroupNumbers": {"shape": "Phase1DHGroupNumbersList", "locationName": "phase1DHGroupNumberSet"}, "Phase2DHGroupNumbers": {"shape": "Phase2DHGroupNumbersList", "locationName": "phase2DHGroupNumberSet"}, "IkeVersions": {"shape": "IKEVersionsList", "locationName": "ikeVersionSet"}, "StartupAction": {"shape": "String", "locationName": "startupAction"}, "LogOptions": {"shape": "VpnTunnelLogOptions", "locationName": "logOptions"}, "EnableTunnelLifecycleControl": {"shape": "Boolean", "locationName": "enableTunnelLifecycleControl"}}},
     "TunnelOptionsList": {"type": "list", "member": {"shape": "TunnelOption", "locationName": "item"}},
+    "UnmonitorInstancesRequest": {"type": "structure", "required": ["InstanceIds"], "members": {"InstanceIds": {"shape": "InstanceIdStringList", "locationName": "InstanceId"}, "DryRun": {"shape": "Boolean", "locationName": "dryRun"}}},
+    "UnmonitorInstancesResult": {"type": "structure", "members": {"InstanceMonitorings": {"shape": "InstanceMonitoringList", "locationName": "instancesSet"}}},
+    "UnsuccessfulInstanceCreditSpecificationErrorCode": {"type": "string", "enum": ["InvalidInstanceID.Malformed", "InvalidInstanceID.NotFound", "IncorrectInstanceState", "InstanceCreditSpecification.NotSupported"]},
+    "UnsuccessfulInstanceCreditSpecificationItem": {"type": "structure", "members": {"InstanceId": {"shape": "String", "locationName": "instanceId"}, "Error": {"shape": "UnsuccessfulInstanceCreditSpecificationItemError", "locationName": "error"}}},
+    "UnsuccessfulInstanceCreditSpecificationItemError": {"type": "structure", "members": {"Code": {"shape": "UnsuccessfulInstanceCreditSpecificationErrorCode", "locationName": "code"}, "Message": {"shape": "String", "locationName": "message"}}},
+    "UnsuccessfulInstanceCreditSpecificationSet": {"type": "list", "member": {"shape": "UnsuccessfulInstanceCreditSpecificationItem", "locationName": "item"}},
     "UpdateSecurityGroupRuleDescriptionsEgressRequest": {"type": "structure", "members": {"DryRun": {"shape": "Boolean"}, "GroupId": {"shape": "SecurityGroupId"}, "GroupName": {"shape": "SecurityGroupName"}, "IpPermissions": {"shape": "IpPermissionList"}, "SecurityGroupRuleDescriptions": {"shape": "SecurityGroupRuleDescriptionList", "locationName": "SecurityGroupRuleDescription"}}},
     "UpdateSecurityGroupRuleDescriptionsEgressResult": {"type": "structure", "members": {"Return": {"shape": "Boolean", "locationName": "return"}}},
     "UpdateSecurityGroupRuleDescriptionsIngressRequest": {"type": "structure", "members": {"DryRun": {"shape": "Boolean"}, "GroupId": {"shape": "SecurityGroupId"}, "GroupName": {"shape": "SecurityGroupName"}, "IpPermissions": {"shape": "IpPermissionList"}, "SecurityGroupRuleDescriptions": {"shape": "SecurityGroupRuleDescriptionList", "locationName": "SecurityGroupRuleDescription"}}},
@@ -1139,6 +1214,8 @@ export const MODEL = JSON.parse(String.raw`{
 export type Operations = {
   AcceptVpcPeeringConnection: { input: AcceptVpcPeeringConnectionRequest; output: AcceptVpcPeeringConnectionResult }
   AllocateAddress: { input: AllocateAddressRequest; output: AllocateAddressResult }
+  AssociateAddress: { input: AssociateAddressRequest; output: AssociateAddressResult }
+  AssociateIamInstanceProfile: { input: AssociateIamInstanceProfileRequest; output: AssociateIamInstanceProfileResult }
   AssociateRouteTable: { input: AssociateRouteTableRequest; output: AssociateRouteTableResult }
   AttachInternetGateway: { input: AttachInternetGatewayRequest; output: Record<string, unknown> }
   AttachVolume: { input: AttachVolumeRequest; output: VolumeAttachment }
@@ -1146,6 +1223,7 @@ export type Operations = {
   AuthorizeSecurityGroupIngress: { input: AuthorizeSecurityGroupIngressRequest; output: AuthorizeSecurityGroupIngressResult }
   CopySnapshot: { input: CopySnapshotRequest; output: CopySnapshotResult }
   CreateInternetGateway: { input: CreateInternetGatewayRequest; output: CreateInternetGatewayResult }
+  CreateKeyPair: { input: CreateKeyPairRequest; output: KeyPair }
   CreateNatGateway: { input: CreateNatGatewayRequest; output: CreateNatGatewayResult }
   CreateNetworkAcl: { input: CreateNetworkAclRequest; output: CreateNetworkAclResult }
   CreateNetworkAclEntry: { input: CreateNetworkAclEntryRequest; output: Record<string, unknown> }
@@ -1160,6 +1238,7 @@ export type Operations = {
   CreateVpc: { input: CreateVpcRequest; output: CreateVpcResult }
   CreateVpcPeeringConnection: { input: CreateVpcPeeringConnectionRequest; output: CreateVpcPeeringConnectionResult }
   DeleteInternetGateway: { input: DeleteInternetGatewayRequest; output: Record<string, unknown> }
+  DeleteKeyPair: { input: DeleteKeyPairRequest; output: DeleteKeyPairResult }
   DeleteNatGateway: { input: DeleteNatGatewayRequest; output: DeleteNatGatewayResult }
   DeleteNetworkAcl: { input: DeleteNetworkAclRequest; output: Record<string, unknown> }
   DeleteNetworkAclEntry: { input: DeleteNetworkAclEntryRequest; output: Record<string, unknown> }
@@ -1183,6 +1262,7 @@ export type Operations = {
   DescribeEgressOnlyInternetGateways: { input: DescribeEgressOnlyInternetGatewaysRequest; output: DescribeEgressOnlyInternetGatewaysResult }
   DescribeFlowLogs: { input: DescribeFlowLogsRequest; output: DescribeFlowLogsResult }
   DescribeHosts: { input: DescribeHostsRequest; output: DescribeHostsResult }
+  DescribeIamInstanceProfileAssociations: { input: DescribeIamInstanceProfileAssociationsRequest; output: DescribeIamInstanceProfileAssociationsResult }
   DescribeImages: { input: DescribeImagesRequest; output: DescribeImagesResult }
   DescribeInstanceAttribute: { input: DescribeInstanceAttributeRequest; output: InstanceAttribute }
   DescribeInstanceCreditSpecifications: { input: DescribeInstanceCreditSpecificationsRequest; output: DescribeInstanceCreditSpecificationsResult }
@@ -1222,21 +1302,33 @@ export type Operations = {
   DescribeVpnConnections: { input: DescribeVpnConnectionsRequest; output: DescribeVpnConnectionsResult }
   DescribeVpnGateways: { input: DescribeVpnGatewaysRequest; output: DescribeVpnGatewaysResult }
   DetachInternetGateway: { input: DetachInternetGatewayRequest; output: Record<string, unknown> }
+  DetachNetworkInterface: { input: DetachNetworkInterfaceRequest; output: Record<string, unknown> }
   DetachVolume: { input: DetachVolumeRequest; output: VolumeAttachment }
   DisableEbsEncryptionByDefault: { input: DisableEbsEncryptionByDefaultRequest; output: DisableEbsEncryptionByDefaultResult }
   DisassociateAddress: { input: DisassociateAddressRequest; output: Record<string, unknown> }
+  DisassociateIamInstanceProfile: { input: DisassociateIamInstanceProfileRequest; output: DisassociateIamInstanceProfileResult }
   DisassociateRouteTable: { input: DisassociateRouteTableRequest; output: Record<string, unknown> }
   EnableEbsEncryptionByDefault: { input: EnableEbsEncryptionByDefaultRequest; output: EnableEbsEncryptionByDefaultResult }
   GetEbsDefaultKmsKeyId: { input: GetEbsDefaultKmsKeyIdRequest; output: GetEbsDefaultKmsKeyIdResult }
   GetEbsEncryptionByDefault: { input: GetEbsEncryptionByDefaultRequest; output: GetEbsEncryptionByDefaultResult }
+  ImportKeyPair: { input: ImportKeyPairRequest; output: ImportKeyPairResult }
   ModifyEbsDefaultKmsKeyId: { input: ModifyEbsDefaultKmsKeyIdRequest; output: ModifyEbsDefaultKmsKeyIdResult }
   ModifyInstanceAttribute: { input: ModifyInstanceAttributeRequest; output: Record<string, unknown> }
+  ModifyInstanceCapacityReservationAttributes: { input: ModifyInstanceCapacityReservationAttributesRequest; output: ModifyInstanceCapacityReservationAttributesResult }
+  ModifyInstanceCpuOptions: { input: ModifyInstanceCpuOptionsRequest; output: ModifyInstanceCpuOptionsResult }
+  ModifyInstanceCreditSpecification: { input: ModifyInstanceCreditSpecificationRequest; output: ModifyInstanceCreditSpecificationResult }
+  ModifyInstanceMaintenanceOptions: { input: ModifyInstanceMaintenanceOptionsRequest; output: ModifyInstanceMaintenanceOptionsResult }
+  ModifyInstanceMetadataOptions: { input: ModifyInstanceMetadataOptionsRequest; output: ModifyInstanceMetadataOptionsResult }
+  ModifyNetworkInterfaceAttribute: { input: ModifyNetworkInterfaceAttributeRequest; output: Record<string, unknown> }
+  ModifyPrivateDnsNameOptions: { input: ModifyPrivateDnsNameOptionsRequest; output: ModifyPrivateDnsNameOptionsResult }
   ModifySecurityGroupRules: { input: ModifySecurityGroupRulesRequest; output: ModifySecurityGroupRulesResult }
   ModifySubnetAttribute: { input: ModifySubnetAttributeRequest; output: Record<string, unknown> }
   ModifyVolume: { input: ModifyVolumeRequest; output: ModifyVolumeResult }
   ModifyVpcAttribute: { input: ModifyVpcAttributeRequest; output: Record<string, unknown> }
   ModifyVpcTenancy: { input: ModifyVpcTenancyRequest; output: ModifyVpcTenancyResult }
+  MonitorInstances: { input: MonitorInstancesRequest; output: MonitorInstancesResult }
   ReleaseAddress: { input: ReleaseAddressRequest; output: Record<string, unknown> }
+  ReplaceIamInstanceProfileAssociation: { input: ReplaceIamInstanceProfileAssociationRequest; output: ReplaceIamInstanceProfileAssociationResult }
   ReplaceNetworkAclAssociation: { input: ReplaceNetworkAclAssociationRequest; output: ReplaceNetworkAclAssociationResult }
   ReplaceNetworkAclEntry: { input: ReplaceNetworkAclEntryRequest; output: Record<string, unknown> }
   ReplaceRoute: { input: ReplaceRouteRequest; output: Record<string, unknown> }
@@ -1248,6 +1340,7 @@ export type Operations = {
   StartInstances: { input: StartInstancesRequest; output: StartInstancesResult }
   StopInstances: { input: StopInstancesRequest; output: StopInstancesResult }
   TerminateInstances: { input: TerminateInstancesRequest; output: TerminateInstancesResult }
+  UnmonitorInstances: { input: UnmonitorInstancesRequest; output: UnmonitorInstancesResult }
   UpdateSecurityGroupRuleDescriptionsEgress: { input: UpdateSecurityGroupRuleDescriptionsEgressRequest; output: UpdateSecurityGroupRuleDescriptionsEgressResult }
   UpdateSecurityGroupRuleDescriptionsIngress: { input: UpdateSecurityGroupRuleDescriptionsIngressRequest; output: UpdateSecurityGroupRuleDescriptionsIngressResult }
 }
@@ -1260,6 +1353,10 @@ export type Address = Readonly<{ AllocationId?: string | undefined; AssociationI
 export type AddressAttribute = Readonly<{ PublicIp?: string | undefined; AllocationId?: string | undefined; PtrRecord?: string | undefined; PtrRecordUpdate?: PtrUpdateStatus | undefined }>
 export type AllocateAddressRequest = Readonly<{ Domain?: 'vpc' | 'standard' | undefined; Address?: string | undefined; PublicIpv4Pool?: string | undefined; NetworkBorderGroup?: string | undefined; CustomerOwnedIpv4Pool?: string | undefined; TagSpecifications?: ReadonlyArray<TagSpecification> | undefined; IpamPoolId?: string | undefined; DryRun?: boolean | undefined }>
 export type AllocateAddressResult = Readonly<{ AllocationId?: string | undefined; PublicIpv4Pool?: string | undefined; NetworkBorderGroup?: string | undefined; Domain?: 'vpc' | 'standard' | undefined; CustomerOwnedIp?: string | undefined; CustomerOwnedIpv4Pool?: string | undefined; CarrierIp?: string | undefined; PublicIp?: string | undefined }>
+export type AssociateAddressRequest = Readonly<{ AllocationId?: string | undefined; InstanceId?: string | undefined; PublicIp?: string | undefined; DryRun?: boolean | undefined; NetworkInterfaceId?: string | undefined; PrivateIpAddress?: string | undefined; AllowReassociation?: boolean | undefined }>
+export type AssociateAddressResult = Readonly<{ AssociationId?: string | undefined }>
+export type AssociateIamInstanceProfileRequest = Readonly<{ IamInstanceProfile: IamInstanceProfileSpecification; InstanceId: string }>
+export type AssociateIamInstanceProfileResult = Readonly<{ IamInstanceProfileAssociation?: IamInstanceProfileAssociation | undefined }>
 export type AssociateRouteTableRequest = Readonly<{ GatewayId?: string | undefined; PublicIpv4Pool?: string | undefined; DryRun?: boolean | undefined; SubnetId?: string | undefined; RouteTableId: string }>
 export type AssociateRouteTableResult = Readonly<{ AssociationId?: string | undefined; AssociationState?: RouteTableAssociationState | undefined }>
 export type AttachInternetGatewayRequest = Readonly<{ DryRun?: boolean | undefined; InternetGatewayId: string; VpcId: string }>
@@ -1297,6 +1394,7 @@ export type CpuOptions = Readonly<{ CoreCount?: number | undefined; ThreadsPerCo
 export type CpuOptionsRequest = Readonly<{ CoreCount?: number | undefined; ThreadsPerCore?: number | undefined; AmdSevSnp?: 'enabled' | 'disabled' | undefined; NestedVirtualization?: 'enabled' | 'disabled' | undefined }>
 export type CreateInternetGatewayRequest = Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | undefined; DryRun?: boolean | undefined }>
 export type CreateInternetGatewayResult = Readonly<{ InternetGateway?: InternetGateway | undefined }>
+export type CreateKeyPairRequest = Readonly<{ KeyName: string; KeyType?: 'rsa' | 'ed25519' | undefined; TagSpecifications?: ReadonlyArray<TagSpecification> | undefined; KeyFormat?: 'pem' | 'ppk' | undefined; DryRun?: boolean | undefined }>
 export type CreateNatGatewayRequest = Readonly<{ AvailabilityMode?: 'zonal' | 'regional' | undefined; AllocationId?: string | undefined; ClientToken?: string | undefined; DryRun?: boolean | undefined; SubnetId?: string | undefined; VpcId?: string | undefined; AvailabilityZoneAddresses?: ReadonlyArray<AvailabilityZoneAddress> | undefined; TagSpecifications?: ReadonlyArray<TagSpecification> | undefined; ConnectivityType?: 'private' | 'public' | undefined; PrivateIpAddress?: string | undefined; SecondaryAllocationIds?: ReadonlyArray<string> | undefined; SecondaryPrivateIpAddresses?: ReadonlyArray<string> | undefined; SecondaryPrivateIpAddressCount?: number | undefined }>
 export type CreateNatGatewayResult = Readonly<{ ClientToken?: string | undefined; NatGateway?: NatGateway | undefined }>
 export type CreateNetworkAclEntryRequest = Readonly<{ DryRun?: boolean | undefined; NetworkAclId: string; RuleNumber: number; Protocol: string; RuleAction: 'allow' | 'deny'; Egress: boolean; CidrBlock?: string | undefined; Ipv6CidrBlock?: string | undefined; IcmpTypeCode?: IcmpTypeCode | undefined; PortRange?: PortRange | undefined }>
@@ -1324,6 +1422,8 @@ export type CreditSpecificationRequest = Readonly<{ CpuCredits: string }>
 export type CustomerGateway = Readonly<{ CertificateArn?: string | undefined; DeviceName?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined; BgpAsnExtended?: string | undefined; CustomerGatewayId?: string | undefined; State?: string | undefined; Type?: string | undefined; IpAddress?: string | undefined; BgpAsn?: string | undefined }>
 export type DefaultConnectionTrackingConfiguration = Readonly<{ DefaultTcpEstablishedTimeout?: number | undefined; DefaultUdpTimeout?: number | undefined; DefaultUdpStreamTimeout?: number | undefined }>
 export type DeleteInternetGatewayRequest = Readonly<{ DryRun?: boolean | undefined; InternetGatewayId: string }>
+export type DeleteKeyPairRequest = Readonly<{ KeyName?: string | undefined; KeyPairId?: string | undefined; DryRun?: boolean | undefined }>
+export type DeleteKeyPairResult = Readonly<{ Return?: boolean | undefined; KeyPairId?: string | undefined }>
 export type DeleteNatGatewayRequest = Readonly<{ DryRun?: boolean | undefined; NatGatewayId: string }>
 export type DeleteNatGatewayResult = Readonly<{ NatGatewayId?: string | undefined }>
 export type DeleteNetworkAclEntryRequest = Readonly<{ DryRun?: boolean | undefined; NetworkAclId: string; RuleNumber: number; Egress: boolean }>
@@ -1360,6 +1460,8 @@ export type DescribeFlowLogsRequest = Readonly<{ DryRun?: boolean | undefined; F
 export type DescribeFlowLogsResult = Readonly<{ FlowLogs?: ReadonlyArray<FlowLog> | undefined; NextToken?: string | undefined }>
 export type DescribeHostsRequest = Readonly<{ HostIds?: ReadonlyArray<string> | undefined; NextToken?: string | undefined; MaxResults?: number | undefined; Filter?: ReadonlyArray<Filter> | undefined }>
 export type DescribeHostsResult = Readonly<{ Hosts?: ReadonlyArray<Host> | undefined; NextToken?: string | undefined }>
+export type DescribeIamInstanceProfileAssociationsRequest = Readonly<{ AssociationIds?: ReadonlyArray<string> | undefined; Filters?: ReadonlyArray<Filter> | undefined; MaxResults?: number | undefined; NextToken?: string | undefined }>
+export type DescribeIamInstanceProfileAssociationsResult = Readonly<{ IamInstanceProfileAssociations?: ReadonlyArray<IamInstanceProfileAssociation> | undefined; NextToken?: string | undefined }>
 export type DescribeImagesRequest = Readonly<{ ExecutableUsers?: ReadonlyArray<string> | undefined; ImageIds?: ReadonlyArray<string> | undefined; Owners?: ReadonlyArray<string> | undefined; IncludeDeprecated?: boolean | undefined; IncludeDisabled?: boolean | undefined; MaxResults?: number | undefined; NextToken?: string | undefined; DryRun?: boolean | undefined; Filters?: ReadonlyArray<Filter> | undefined }>
 export type DescribeImagesResult = Readonly<{ NextToken?: string | undefined; Images?: ReadonlyArray<Image> | undefined }>
 export type DescribeInstanceAttributeRequest = Readonly<{ DryRun?: boolean | undefined; InstanceId: string; Attribute: string }>
@@ -1437,12 +1539,15 @@ export type DescribeVpnGatewaysRequest = Readonly<{ Filters?: ReadonlyArray<Filt
 export type DescribeVpnGatewaysResult = Readonly<{ VpnGateways?: ReadonlyArray<VpnGateway> | undefined }>
 export type DestinationOptionsResponse = Readonly<{ FileFormat?: 'plain-text' | 'parquet' | undefined; HiveCompatiblePartitions?: boolean | undefined; PerHourPartition?: boolean | undefined }>
 export type DetachInternetGatewayRequest = Readonly<{ DryRun?: boolean | undefined; InternetGatewayId: string; VpcId: string }>
+export type DetachNetworkInterfaceRequest = Readonly<{ DryRun?: boolean | undefined; AttachmentId: string; Force?: boolean | undefined }>
 export type DetachVolumeRequest = Readonly<{ Device?: string | undefined; Force?: boolean | undefined; InstanceId?: string | undefined; VolumeId: string; DryRun?: boolean | undefined }>
 export type DhcpConfiguration = Readonly<{ Key?: string | undefined; Values?: ReadonlyArray<AttributeValue> | undefined }>
 export type DhcpOptions = Readonly<{ OwnerId?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined; DhcpOptionsId?: string | undefined; DhcpConfigurations?: ReadonlyArray<DhcpConfiguration> | undefined }>
 export type DisableEbsEncryptionByDefaultRequest = Readonly<{ DryRun?: boolean | undefined }>
 export type DisableEbsEncryptionByDefaultResult = Readonly<{ EbsEncryptionByDefault?: boolean | undefined }>
 export type DisassociateAddressRequest = Readonly<{ AssociationId?: string | undefined; PublicIp?: string | undefined; DryRun?: boolean | undefined }>
+export type DisassociateIamInstanceProfileRequest = Readonly<{ AssociationId: string }>
+export type DisassociateIamInstanceProfileResult = Readonly<{ IamInstanceProfileAssociation?: IamInstanceProfileAssociation | undefined }>
 export type DisassociateRouteTableRequest = Readonly<{ DryRun?: boolean | undefined; AssociationId: string }>
 export type DiskInfo = Readonly<{ SizeInGB?: number | undefined; Count?: number | undefined; Type?: 'hdd' | 'ssd' | undefined }>
 export type DnsEntry = Readonly<{ DnsName?: string | undefined; HostedZoneId?: string | undefined }>
@@ -1461,7 +1566,9 @@ export type ElasticGpuAssociation = Readonly<{ ElasticGpuId?: string | undefined
 export type ElasticGpuSpecification = Readonly<{ Type: string }>
 export type ElasticInferenceAccelerator = Readonly<{ Type: string; Count?: number | undefined }>
 export type ElasticInferenceAcceleratorAssociation = Readonly<{ ElasticInferenceAcceleratorArn?: string | undefined; ElasticInferenceAcceleratorAssociationId?: string | undefined; ElasticInferenceAcceleratorAssociationState?: string | undefined; ElasticInferenceAcceleratorAssociationTime?: Micros | undefined }>
+export type EnaSrdSpecification = Readonly<{ EnaSrdEnabled?: boolean | undefined; EnaSrdUdpSpecification?: EnaSrdUdpSpecification | undefined }>
 export type EnaSrdSpecificationRequest = Readonly<{ EnaSrdEnabled?: boolean | undefined; EnaSrdUdpSpecification?: EnaSrdUdpSpecificationRequest | undefined }>
+export type EnaSrdUdpSpecification = Readonly<{ EnaSrdUdpEnabled?: boolean | undefined }>
 export type EnaSrdUdpSpecificationRequest = Readonly<{ EnaSrdUdpEnabled?: boolean | undefined }>
 export type EnableEbsEncryptionByDefaultRequest = Readonly<{ DryRun?: boolean | undefined }>
 export type EnableEbsEncryptionByDefaultResult = Readonly<{ EbsEncryptionByDefault?: boolean | undefined }>
@@ -1488,9 +1595,12 @@ export type HostInstance = Readonly<{ InstanceId?: string | undefined; InstanceT
 export type HostProperties = Readonly<{ Cores?: number | undefined; InstanceType?: string | undefined; InstanceFamily?: string | undefined; Sockets?: number | undefined; TotalVCpus?: number | undefined }>
 export type IKEVersionsListValue = Readonly<{ Value?: string | undefined }>
 export type IamInstanceProfile = Readonly<{ Arn?: string | undefined; Id?: string | undefined }>
+export type IamInstanceProfileAssociation = Readonly<{ AssociationId?: string | undefined; InstanceId?: string | undefined; IamInstanceProfile?: IamInstanceProfile | undefined; State?: 'associating' | 'associated' | 'disassociating' | 'disassociated' | undefined; Timestamp?: Micros | undefined }>
 export type IamInstanceProfileSpecification = Readonly<{ Arn?: string | undefined; Name?: string | undefined }>
 export type IcmpTypeCode = Readonly<{ Code?: number | undefined; Type?: number | undefined }>
 export type Image = Readonly<{ PlatformDetails?: string | undefined; UsageOperation?: string | undefined; BlockDeviceMappings?: ReadonlyArray<BlockDeviceMapping> | undefined; Description?: string | undefined; EnaSupport?: boolean | undefined; Hypervisor?: 'ovm' | 'xen' | undefined; ImageOwnerAlias?: string | undefined; Name?: string | undefined; RootDeviceName?: string | undefined; RootDeviceType?: 'ebs' | 'instance-store' | undefined; SriovNetSupport?: string | undefined; StateReason?: StateReason | undefined; Tags?: ReadonlyArray<Tag> | undefined; VirtualizationType?: 'hvm' | 'paravirtual' | undefined; BootMode?: 'legacy-bios' | 'uefi' | 'uefi-preferred' | undefined; TpmSupport?: 'v2.0' | undefined; DeprecationTime?: string | undefined; ImdsSupport?: 'v2.0' | undefined; SourceInstanceId?: string | undefined; DeregistrationProtection?: string | undefined; LastLaunchedTime?: string | undefined; ImageAllowed?: boolean | undefined; SourceImageId?: string | undefined; SourceImageRegion?: string | undefined; FreeTierEligible?: boolean | undefined; ImageId?: string | undefined; ImageLocation?: string | undefined; State?: 'pending' | 'available' | 'invalid' | 'deregistered' | 'transient' | 'failed' | 'error' | 'disabled' | undefined; OwnerId?: string | undefined; CreationDate?: string | undefined; Public?: boolean | undefined; ProductCodes?: ReadonlyArray<ProductCode> | undefined; Architecture?: 'i386' | 'x86_64' | 'arm64' | 'x86_64_mac' | 'arm64_mac' | undefined; ImageType?: 'machine' | 'kernel' | 'ramdisk' | undefined; KernelId?: string | undefined; RamdiskId?: string | undefined; Platform?: 'Windows' | undefined }>
+export type ImportKeyPairRequest = Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | undefined; DryRun?: boolean | undefined; KeyName: string; PublicKeyMaterial: Uint8Array }>
+export type ImportKeyPairResult = Readonly<{ KeyFingerprint?: string | undefined; KeyName?: string | undefined; KeyPairId?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined }>
 export type InferenceAcceleratorInfo = Readonly<{ Accelerators?: ReadonlyArray<InferenceDeviceInfo> | undefined; TotalInferenceMemoryInMiB?: number | undefined }>
 export type InferenceDeviceInfo = Readonly<{ Count?: number | undefined; Name?: string | undefined; Manufacturer?: string | undefined; MemoryInfo?: InferenceDeviceMemoryInfo | undefined }>
 export type InferenceDeviceMemoryInfo = Readonly<{ SizeInMiB?: number | undefined }>
@@ -1503,6 +1613,7 @@ export type InstanceBlockDeviceMapping = Readonly<{ DeviceName?: string | undefi
 export type InstanceBlockDeviceMappingSpecification = Readonly<{ DeviceName?: string | undefined; Ebs?: EbsInstanceBlockDeviceSpecification | undefined; VirtualName?: string | undefined; NoDevice?: string | undefined }>
 export type InstanceCapacity = Readonly<{ AvailableCapacity?: number | undefined; InstanceType?: string | undefined; TotalCapacity?: number | undefined }>
 export type InstanceCreditSpecification = Readonly<{ InstanceId?: string | undefined; CpuCredits?: string | undefined }>
+export type InstanceCreditSpecificationRequest = Readonly<{ InstanceId: string; CpuCredits?: string | undefined }>
 export type InstanceIpv4Prefix = Readonly<{ Ipv4Prefix?: string | undefined }>
 export type InstanceIpv6Address = Readonly<{ Ipv6Address?: string | undefined; IsPrimaryIpv6?: boolean | undefined }>
 export type InstanceIpv6Prefix = Readonly<{ Ipv6Prefix?: string | undefined }>
@@ -1511,6 +1622,7 @@ export type InstanceMaintenanceOptionsRequest = Readonly<{ AutoRecovery?: 'disab
 export type InstanceMarketOptionsRequest = Readonly<{ MarketType?: 'spot' | 'capacity-block' | 'interruptible-capacity-reservation' | undefined; SpotOptions?: SpotMarketOptions | undefined }>
 export type InstanceMetadataOptionsRequest = Readonly<{ HttpTokens?: 'optional' | 'required' | undefined; HttpPutResponseHopLimit?: number | undefined; HttpEndpoint?: 'disabled' | 'enabled' | undefined; HttpProtocolIpv6?: 'disabled' | 'enabled' | undefined; InstanceMetadataTags?: 'disabled' | 'enabled' | undefined }>
 export type InstanceMetadataOptionsResponse = Readonly<{ State?: 'pending' | 'applied' | undefined; HttpTokens?: 'optional' | 'required' | undefined; HttpPutResponseHopLimit?: number | undefined; HttpEndpoint?: 'disabled' | 'enabled' | undefined; HttpProtocolIpv6?: 'disabled' | 'enabled' | undefined; InstanceMetadataTags?: 'disabled' | 'enabled' | undefined }>
+export type InstanceMonitoring = Readonly<{ InstanceId?: string | undefined; Monitoring?: Monitoring | undefined }>
 export type InstanceNetworkInterface = Readonly<{ Association?: InstanceNetworkInterfaceAssociation | undefined; Attachment?: InstanceNetworkInterfaceAttachment | undefined; Description?: string | undefined; Groups?: ReadonlyArray<GroupIdentifier> | undefined; Ipv6Addresses?: ReadonlyArray<InstanceIpv6Address> | undefined; MacAddress?: string | undefined; NetworkInterfaceId?: string | undefined; OwnerId?: string | undefined; PrivateDnsName?: string | undefined; PrivateIpAddress?: string | undefined; PrivateIpAddresses?: ReadonlyArray<InstancePrivateIpAddress> | undefined; SourceDestCheck?: boolean | undefined; Status?: 'available' | 'associated' | 'attaching' | 'in-use' | 'detaching' | undefined; SubnetId?: string | undefined; VpcId?: string | undefined; InterfaceType?: string | undefined; Ipv4Prefixes?: ReadonlyArray<InstanceIpv4Prefix> | undefined; Ipv6Prefixes?: ReadonlyArray<InstanceIpv6Prefix> | undefined; ConnectionTrackingConfiguration?: ConnectionTrackingSpecificationResponse | undefined; Operator?: OperatorResponse | undefined }>
 export type InstanceNetworkInterfaceAssociation = Readonly<{ CarrierIp?: string | undefined; CustomerOwnedIp?: string | undefined; IpOwnerId?: string | undefined; PublicDnsName?: string | undefined; PublicIp?: string | undefined }>
 export type InstanceNetworkInterfaceAttachment = Readonly<{ AttachTime?: Micros | undefined; AttachmentId?: string | undefined; DeleteOnTermination?: boolean | undefined; DeviceIndex?: number | undefined; Status?: 'attaching' | 'attached' | 'detaching' | 'detached' | undefined; NetworkCardIndex?: number | undefined; EnaSrdSpecification?: InstanceAttachmentEnaSrdSpecification | undefined; EnaQueueCount?: number | undefined }>
@@ -1541,6 +1653,7 @@ export type Ipv6CidrBlock = Readonly<{ Ipv6CidrBlock?: string | undefined }>
 export type Ipv6PrefixSpecification = Readonly<{ Ipv6Prefix?: string | undefined }>
 export type Ipv6PrefixSpecificationRequest = Readonly<{ Ipv6Prefix?: string | undefined }>
 export type Ipv6Range = Readonly<{ Description?: string | undefined; CidrIpv6?: string | undefined }>
+export type KeyPair = Readonly<{ KeyPairId?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined; KeyName?: string | undefined; KeyFingerprint?: string | undefined; KeyMaterial?: string | undefined }>
 export type KeyPairInfo = Readonly<{ KeyPairId?: string | undefined; KeyType?: 'rsa' | 'ed25519' | undefined; Tags?: ReadonlyArray<Tag> | undefined; PublicKey?: string | undefined; CreateTime?: Micros | undefined; KeyName?: string | undefined; KeyFingerprint?: string | undefined }>
 export type LastError = Readonly<{ Message?: string | undefined; Code?: string | undefined }>
 export type LaunchSpecification = Readonly<{ UserData?: string | undefined; AddressingType?: string | undefined; BlockDeviceMappings?: ReadonlyArray<BlockDeviceMapping> | undefined; EbsOptimized?: boolean | undefined; IamInstanceProfile?: IamInstanceProfileSpecification | undefined; ImageId?: string | undefined; InstanceType?: string | undefined; KernelId?: string | undefined; KeyName?: string | undefined; NetworkInterfaces?: ReadonlyArray<InstanceNetworkInterfaceSpecification> | undefined; Placement?: SpotPlacement | undefined; RamdiskId?: string | undefined; SubnetId?: string | undefined; SecurityGroups?: ReadonlyArray<GroupIdentifier> | undefined; Monitoring?: RunInstancesMonitoringEnabled | undefined }>
@@ -1556,6 +1669,19 @@ export type MemoryInfo = Readonly<{ SizeInMiB?: number | undefined }>
 export type ModifyEbsDefaultKmsKeyIdRequest = Readonly<{ KmsKeyId: string; DryRun?: boolean | undefined }>
 export type ModifyEbsDefaultKmsKeyIdResult = Readonly<{ KmsKeyId?: string | undefined }>
 export type ModifyInstanceAttributeRequest = Readonly<{ SourceDestCheck?: AttributeBooleanValue | undefined; DisableApiStop?: AttributeBooleanValue | undefined; DryRun?: boolean | undefined; InstanceId: string; Attribute?: string | undefined; Value?: string | undefined; BlockDeviceMappings?: ReadonlyArray<InstanceBlockDeviceMappingSpecification> | undefined; DisableApiTermination?: AttributeBooleanValue | undefined; InstanceType?: AttributeValue | undefined; Kernel?: AttributeValue | undefined; Ramdisk?: AttributeValue | undefined; UserData?: BlobAttributeValue | undefined; InstanceInitiatedShutdownBehavior?: AttributeValue | undefined; Groups?: ReadonlyArray<string> | undefined; EbsOptimized?: AttributeBooleanValue | undefined; SriovNetSupport?: AttributeValue | undefined; EnaSupport?: AttributeBooleanValue | undefined }>
+export type ModifyInstanceCapacityReservationAttributesRequest = Readonly<{ InstanceId: string; CapacityReservationSpecification: CapacityReservationSpecification; DryRun?: boolean | undefined }>
+export type ModifyInstanceCapacityReservationAttributesResult = Readonly<{ Return?: boolean | undefined }>
+export type ModifyInstanceCpuOptionsRequest = Readonly<{ InstanceId: string; CoreCount?: number | undefined; ThreadsPerCore?: number | undefined; NestedVirtualization?: 'enabled' | 'disabled' | undefined; DryRun?: boolean | undefined }>
+export type ModifyInstanceCpuOptionsResult = Readonly<{ InstanceId?: string | undefined; CoreCount?: number | undefined; ThreadsPerCore?: number | undefined; NestedVirtualization?: 'enabled' | 'disabled' | undefined }>
+export type ModifyInstanceCreditSpecificationRequest = Readonly<{ DryRun?: boolean | undefined; ClientToken?: string | undefined; InstanceCreditSpecifications: ReadonlyArray<InstanceCreditSpecificationRequest> }>
+export type ModifyInstanceCreditSpecificationResult = Readonly<{ SuccessfulInstanceCreditSpecifications?: ReadonlyArray<SuccessfulInstanceCreditSpecificationItem> | undefined; UnsuccessfulInstanceCreditSpecifications?: ReadonlyArray<UnsuccessfulInstanceCreditSpecificationItem> | undefined }>
+export type ModifyInstanceMaintenanceOptionsRequest = Readonly<{ InstanceId: string; AutoRecovery?: 'disabled' | 'default' | undefined; RebootMigration?: 'disabled' | 'default' | undefined; DryRun?: boolean | undefined }>
+export type ModifyInstanceMaintenanceOptionsResult = Readonly<{ InstanceId?: string | undefined; AutoRecovery?: 'disabled' | 'default' | undefined; RebootMigration?: 'disabled' | 'default' | undefined }>
+export type ModifyInstanceMetadataOptionsRequest = Readonly<{ InstanceId: string; HttpTokens?: 'optional' | 'required' | undefined; HttpPutResponseHopLimit?: number | undefined; HttpEndpoint?: 'disabled' | 'enabled' | undefined; DryRun?: boolean | undefined; HttpProtocolIpv6?: 'disabled' | 'enabled' | undefined; InstanceMetadataTags?: 'disabled' | 'enabled' | undefined }>
+export type ModifyInstanceMetadataOptionsResult = Readonly<{ InstanceId?: string | undefined; InstanceMetadataOptions?: InstanceMetadataOptionsResponse | undefined }>
+export type ModifyNetworkInterfaceAttributeRequest = Readonly<{ EnaSrdSpecification?: EnaSrdSpecification | undefined; EnablePrimaryIpv6?: boolean | undefined; ConnectionTrackingSpecification?: ConnectionTrackingSpecificationRequest | undefined; AssociatePublicIpAddress?: boolean | undefined; AssociatedSubnetIds?: ReadonlyArray<string> | undefined; DryRun?: boolean | undefined; NetworkInterfaceId: string; Description?: AttributeValue | undefined; SourceDestCheck?: AttributeBooleanValue | undefined; Groups?: ReadonlyArray<string> | undefined; Attachment?: NetworkInterfaceAttachmentChanges | undefined }>
+export type ModifyPrivateDnsNameOptionsRequest = Readonly<{ DryRun?: boolean | undefined; InstanceId: string; PrivateDnsHostnameType?: 'ip-name' | 'resource-name' | undefined; EnableResourceNameDnsARecord?: boolean | undefined; EnableResourceNameDnsAAAARecord?: boolean | undefined }>
+export type ModifyPrivateDnsNameOptionsResult = Readonly<{ Return?: boolean | undefined }>
 export type ModifySecurityGroupRulesRequest = Readonly<{ GroupId: string; SecurityGroupRules: ReadonlyArray<SecurityGroupRuleUpdate>; DryRun?: boolean | undefined }>
 export type ModifySecurityGroupRulesResult = Readonly<{ Return?: boolean | undefined }>
 export type ModifySubnetAttributeRequest = Readonly<{ AssignIpv6AddressOnCreation?: AttributeBooleanValue | undefined; MapPublicIpOnLaunch?: AttributeBooleanValue | undefined; SubnetId: string; MapCustomerOwnedIpOnLaunch?: AttributeBooleanValue | undefined; CustomerOwnedIpv4Pool?: string | undefined; EnableDns64?: AttributeBooleanValue | undefined; PrivateDnsHostnameTypeOnLaunch?: 'ip-name' | 'resource-name' | undefined; EnableResourceNameDnsARecordOnLaunch?: AttributeBooleanValue | undefined; EnableResourceNameDnsAAAARecordOnLaunch?: AttributeBooleanValue | undefined; EnableLniAtDeviceIndex?: number | undefined; DisableLniAtDeviceIndex?: AttributeBooleanValue | undefined }>
@@ -1564,6 +1690,8 @@ export type ModifyVolumeResult = Readonly<{ VolumeModification?: VolumeModificat
 export type ModifyVpcAttributeRequest = Readonly<{ EnableDnsHostnames?: AttributeBooleanValue | undefined; EnableDnsSupport?: AttributeBooleanValue | undefined; VpcId: string; EnableNetworkAddressUsageMetrics?: AttributeBooleanValue | undefined }>
 export type ModifyVpcTenancyRequest = Readonly<{ VpcId: string; InstanceTenancy: 'default'; DryRun?: boolean | undefined }>
 export type ModifyVpcTenancyResult = Readonly<{ ReturnValue?: boolean | undefined }>
+export type MonitorInstancesRequest = Readonly<{ InstanceIds: ReadonlyArray<string>; DryRun?: boolean | undefined }>
+export type MonitorInstancesResult = Readonly<{ InstanceMonitorings?: ReadonlyArray<InstanceMonitoring> | undefined }>
 export type Monitoring = Readonly<{ State?: 'disabled' | 'disabling' | 'enabled' | 'pending' | undefined }>
 export type NatGateway = Readonly<{ CreateTime?: Micros | undefined; DeleteTime?: Micros | undefined; FailureCode?: string | undefined; FailureMessage?: string | undefined; NatGatewayAddresses?: ReadonlyArray<NatGatewayAddress> | undefined; NatGatewayId?: string | undefined; ProvisionedBandwidth?: ProvisionedBandwidth | undefined; State?: 'pending' | 'failed' | 'available' | 'deleting' | 'deleted' | undefined; SubnetId?: string | undefined; VpcId?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined; ConnectivityType?: 'private' | 'public' | undefined; AvailabilityMode?: 'zonal' | 'regional' | undefined; AutoScalingIps?: 'enabled' | 'disabled' | undefined; AutoProvisionZones?: 'enabled' | 'disabled' | undefined; AttachedAppliances?: ReadonlyArray<NatGatewayAttachedAppliance> | undefined; RouteTableId?: string | undefined }>
 export type NatGatewayAddress = Readonly<{ AllocationId?: string | undefined; NetworkInterfaceId?: string | undefined; PrivateIp?: string | undefined; PublicIp?: string | undefined; AssociationId?: string | undefined; IsPrimary?: boolean | undefined; FailureMessage?: string | undefined; Status?: 'assigning' | 'unassigning' | 'associating' | 'disassociating' | 'succeeded' | 'failed' | undefined; AvailabilityZone?: string | undefined; AvailabilityZoneId?: string | undefined }>
@@ -1576,6 +1704,7 @@ export type NetworkInfo = Readonly<{ NetworkPerformance?: string | undefined; Ma
 export type NetworkInterface = Readonly<{ Association?: NetworkInterfaceAssociation | undefined; Attachment?: NetworkInterfaceAttachment | undefined; AvailabilityZone?: string | undefined; ConnectionTrackingConfiguration?: ConnectionTrackingConfiguration | undefined; Description?: string | undefined; Groups?: ReadonlyArray<GroupIdentifier> | undefined; InterfaceType?: string | undefined; Ipv6Addresses?: ReadonlyArray<NetworkInterfaceIpv6Address> | undefined; MacAddress?: string | undefined; NetworkInterfaceId?: string | undefined; OutpostArn?: string | undefined; OwnerId?: string | undefined; PrivateDnsName?: string | undefined; PublicDnsName?: string | undefined; PublicIpDnsNameOptions?: PublicIpDnsNameOptions | undefined; PrivateIpAddress?: string | undefined; PrivateIpAddresses?: ReadonlyArray<NetworkInterfacePrivateIpAddress> | undefined; Ipv4Prefixes?: ReadonlyArray<Ipv4PrefixSpecification> | undefined; Ipv6Prefixes?: ReadonlyArray<Ipv6PrefixSpecification> | undefined; RequesterId?: string | undefined; RequesterManaged?: boolean | undefined; SourceDestCheck?: boolean | undefined; Status?: 'available' | 'associated' | 'attaching' | 'in-use' | 'detaching' | undefined; SubnetId?: string | undefined; TagSet?: ReadonlyArray<Tag> | undefined; VpcId?: string | undefined; DenyAllIgwTraffic?: boolean | undefined; Ipv6Native?: boolean | undefined; Ipv6Address?: string | undefined; Operator?: OperatorResponse | undefined; AssociatedSubnets?: ReadonlyArray<string> | undefined; AvailabilityZoneId?: string | undefined }>
 export type NetworkInterfaceAssociation = Readonly<{ AllocationId?: string | undefined; AssociationId?: string | undefined; IpOwnerId?: string | undefined; PublicDnsName?: string | undefined; PublicIp?: string | undefined; CustomerOwnedIp?: string | undefined; CarrierIp?: string | undefined }>
 export type NetworkInterfaceAttachment = Readonly<{ AttachTime?: Micros | undefined; AttachmentId?: string | undefined; DeleteOnTermination?: boolean | undefined; DeviceIndex?: number | undefined; NetworkCardIndex?: number | undefined; InstanceId?: string | undefined; InstanceOwnerId?: string | undefined; Status?: 'attaching' | 'attached' | 'detaching' | 'detached' | undefined; EnaSrdSpecification?: AttachmentEnaSrdSpecification | undefined; EnaQueueCount?: number | undefined }>
+export type NetworkInterfaceAttachmentChanges = Readonly<{ DefaultEnaQueueCount?: boolean | undefined; EnaQueueCount?: number | undefined; AttachmentId?: string | undefined; DeleteOnTermination?: boolean | undefined }>
 export type NetworkInterfaceIpv6Address = Readonly<{ Ipv6Address?: string | undefined; PublicIpv6DnsName?: string | undefined; IsPrimaryIpv6?: boolean | undefined }>
 export type NetworkInterfacePrivateIpAddress = Readonly<{ Association?: NetworkInterfaceAssociation | undefined; Primary?: boolean | undefined; PrivateDnsName?: string | undefined; PrivateIpAddress?: string | undefined }>
 export type NeuronDeviceCoreInfo = Readonly<{ Count?: number | undefined; Version?: number | undefined }>
@@ -1612,6 +1741,8 @@ export type ReferencedSecurityGroup = Readonly<{ GroupId?: string | undefined; P
 export type Region = Readonly<{ OptInStatus?: string | undefined; Geography?: ReadonlyArray<RegionGeography> | undefined; RegionName?: string | undefined; Endpoint?: string | undefined }>
 export type RegionGeography = Readonly<{ Name?: string | undefined }>
 export type ReleaseAddressRequest = Readonly<{ AllocationId?: string | undefined; PublicIp?: string | undefined; NetworkBorderGroup?: string | undefined; DryRun?: boolean | undefined }>
+export type ReplaceIamInstanceProfileAssociationRequest = Readonly<{ IamInstanceProfile: IamInstanceProfileSpecification; AssociationId: string }>
+export type ReplaceIamInstanceProfileAssociationResult = Readonly<{ IamInstanceProfileAssociation?: IamInstanceProfileAssociation | undefined }>
 export type ReplaceNetworkAclAssociationRequest = Readonly<{ DryRun?: boolean | undefined; AssociationId: string; NetworkAclId: string }>
 export type ReplaceNetworkAclAssociationResult = Readonly<{ NewAssociationId?: string | undefined }>
 export type ReplaceNetworkAclEntryRequest = Readonly<{ DryRun?: boolean | undefined; NetworkAclId: string; RuleNumber: number; Protocol: string; RuleAction: 'allow' | 'deny'; Egress: boolean; CidrBlock?: string | undefined; Ipv6CidrBlock?: string | undefined; IcmpTypeCode?: IcmpTypeCode | undefined; PortRange?: PortRange | undefined }>
@@ -1654,6 +1785,7 @@ export type Subnet = Readonly<{ AvailabilityZoneId?: string | undefined; EnableL
 export type SubnetCidrBlockState = Readonly<{ State?: 'associating' | 'associated' | 'disassociating' | 'disassociated' | 'failing' | 'failed' | undefined; StatusMessage?: string | undefined }>
 export type SubnetIpPrefixes = Readonly<{ SubnetId?: string | undefined; IpPrefixes?: ReadonlyArray<string> | undefined }>
 export type SubnetIpv6CidrBlockAssociation = Readonly<{ AssociationId?: string | undefined; Ipv6CidrBlock?: string | undefined; Ipv6CidrBlockState?: SubnetCidrBlockState | undefined; Ipv6AddressAttribute?: 'public' | 'private' | undefined; IpSource?: 'amazon' | 'byoip' | 'none' | undefined }>
+export type SuccessfulInstanceCreditSpecificationItem = Readonly<{ InstanceId?: string | undefined }>
 export type Tag = Readonly<{ Key?: string | undefined; Value?: string | undefined }>
 export type TagDescription = Readonly<{ Key?: string | undefined; ResourceId?: string | undefined; ResourceType?: string | undefined; Value?: string | undefined }>
 export type TagSpecification = Readonly<{ ResourceType?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined }>
@@ -1666,6 +1798,10 @@ export type TransitGatewayOptions = Readonly<{ AmazonSideAsn?: number | undefine
 export type TransitGatewayVpcAttachment = Readonly<{ TransitGatewayAttachmentId?: string | undefined; TransitGatewayId?: string | undefined; VpcId?: string | undefined; VpcOwnerId?: string | undefined; State?: string | undefined; SubnetIds?: ReadonlyArray<string> | undefined; CreationTime?: Micros | undefined; Options?: TransitGatewayVpcAttachmentOptions | undefined; Tags?: ReadonlyArray<Tag> | undefined }>
 export type TransitGatewayVpcAttachmentOptions = Readonly<{ DnsSupport?: 'enable' | 'disable' | undefined; SecurityGroupReferencingSupport?: 'enable' | 'disable' | undefined; Ipv6Support?: 'enable' | 'disable' | undefined; ApplianceModeSupport?: 'enable' | 'disable' | undefined }>
 export type TunnelOption = Readonly<{ OutsideIpAddress?: string | undefined; TunnelInsideCidr?: string | undefined; TunnelInsideIpv6Cidr?: string | undefined; PreSharedKey?: string | undefined; Phase1LifetimeSeconds?: number | undefined; Phase2LifetimeSeconds?: number | undefined; RekeyMarginTimeSeconds?: number | undefined; RekeyFuzzPercentage?: number | undefined; ReplayWindowSize?: number | undefined; DpdTimeoutSeconds?: number | undefined; DpdTimeoutAction?: string | undefined; Phase1EncryptionAlgorithms?: ReadonlyArray<Phase1EncryptionAlgorithmsListValue> | undefined; Phase2EncryptionAlgorithms?: ReadonlyArray<Phase2EncryptionAlgorithmsListValue> | undefined; Phase1IntegrityAlgorithms?: ReadonlyArray<Phase1IntegrityAlgorithmsListValue> | undefined; Phase2IntegrityAlgorithms?: ReadonlyArray<Phase2IntegrityAlgorithmsListValue> | undefined; Phase1DHGroupNumbers?: ReadonlyArray<Phase1DHGroupNumbersListValue> | undefined; Phase2DHGroupNumbers?: ReadonlyArray<Phase2DHGroupNumbersListValue> | undefined; IkeVersions?: ReadonlyArray<IKEVersionsListValue> | undefined; StartupAction?: string | undefined; LogOptions?: VpnTunnelLogOptions | undefined; EnableTunnelLifecycleControl?: boolean | undefined }>
+export type UnmonitorInstancesRequest = Readonly<{ InstanceIds: ReadonlyArray<string>; DryRun?: boolean | undefined }>
+export type UnmonitorInstancesResult = Readonly<{ InstanceMonitorings?: ReadonlyArray<InstanceMonitoring> | undefined }>
+export type UnsuccessfulInstanceCreditSpecificationItem = Readonly<{ InstanceId?: string | undefined; Error?: UnsuccessfulInstanceCreditSpecificationItemError | undefined }>
+export type UnsuccessfulInstanceCreditSpecificationItemError = Readonly<{ Code?: 'InvalidInstanceID.Malformed' | 'InvalidInstanceID.NotFound' | 'IncorrectInstanceState' | 'InstanceCreditSpecification.NotSupported' | undefined; Message?: string | undefined }>
 export type UpdateSecurityGroupRuleDescriptionsEgressRequest = Readonly<{ DryRun?: boolean | undefined; GroupId?: string | undefined; GroupName?: string | undefined; IpPermissions?: ReadonlyArray<IpPermission> | undefined; SecurityGroupRuleDescriptions?: ReadonlyArray<SecurityGroupRuleDescription> | undefined }>
 export type UpdateSecurityGroupRuleDescriptionsEgressResult = Readonly<{ Return?: boolean | undefined }>
 export type UpdateSecurityGroupRuleDescriptionsIngressRequest = Readonly<{ DryRun?: boolean | undefined; GroupId?: string | undefined; GroupName?: string | undefined; IpPermissions?: ReadonlyArray<IpPermission> | undefined; SecurityGroupRuleDescriptions?: ReadonlyArray<SecurityGroupRuleDescription> | undefined }>

@@ -84,7 +84,7 @@ test('an instance comes with its disks, which go with it; a disk that cannot be 
   t.is(await run({ VolumeSize: 1 }, 'floppy'), INVALID)
   const ran = await run({ VolumeSize: 1, Encrypted: true })
   const InstanceIds = typeof ran === 'string' ? [] : ran.Instances.map(({ InstanceId }) => InstanceId)
-  t.is(await count(), 1)
+  t.is(await count(), 2)
   await ebs.ask('TerminateInstances', { InstanceIds })
   t.is(await count(), 0)
 

@@ -11,7 +11,8 @@ export { ed25519OfSpki, ed25519Params, ed25519Spki, isEd25519Params } from './de
 export { ecReferenceKey, type KeyReference, referenceInfo, rsaReferenceKey } from './der/key-reference.ts'
 
 export { ML_DSA_PARAMETER_SETS } from './der/ml-dsa-oids.ts'
-export { rsaParts, rsaPkcs8, rsaPublicKey, rsaSpki } from './der/rsa-keys.ts'
+export { readPrivateKeyInfo } from './der/key-info.ts'
+export { rsaParts, rsaPkcs8, rsaPublicKey, rsaPublicParts, rsaSpki } from './der/rsa-keys.ts'
 export type {
   AesGcm,
   CryptoEngine,

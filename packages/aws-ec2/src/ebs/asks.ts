@@ -4,7 +4,7 @@ import { arnOf } from '@hsmlab/policy'
 import type { Ebs } from './ebs.ts'
 import { taggedAs } from './state/state.ts'
 
-const TYPES: Readonly<Record<string, string>> = { vol: 'volume', snap: 'snapshot', i: 'instance' }
+const TYPES: Readonly<Record<string, string>> = { vol: 'volume', snap: 'snapshot', i: 'instance', key: 'key-pair' }
 
 /** `volume`; `undefined`: the id is that of a network's resource. */
 export const typeOfId = (id: string): string | undefined => TYPES[id.slice(0, id.indexOf('-'))]
@@ -32,7 +32,7 @@ export const askAbout = (
   return {
     ...further,
     action: `ec2:${action}`,
-    resource: arnOfType(accountRegion, typeOfId(id) ?? '*', id),
+    resource: arnOfType(accountRegion, typeOfId(id) ?? '*', log.state().keyPairs.get(id)?.name ?? id),
     resourceTags,
     context: { 'ec2:Region': accountRegion.region, ...Object.fromEntries(own), ...context },
   }

@@ -42,7 +42,7 @@ export const EBS: EbsDefinition = {
   facts: ebsFacts,
   empty: emptyState,
   evolve: evolveEbs,
-  stateVersion: 1,
+  stateVersion: 2,
   canonical: canonicalEbs,
   summary,
   dependants,

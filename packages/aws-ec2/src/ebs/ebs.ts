@@ -25,6 +25,8 @@ export type Ebs = Readonly<{
   failures: Map<string, string>
   /** How long a snapshot of a volume, or a copy, is pending. */
   snapshotMicros: number
+  /** Refuses what AWS refuses, where hsmlab is more lenient. */
+  strict: boolean
   /** The Region's time in microseconds. */
   now: () => number
 }>

@@ -51,6 +51,7 @@ export const open = async (env: EbsEnv, log: Ebs['log']): Opening<RunningEbs> =>
     ownKey: derivedKey(engine, rootKey, 'hsmlab ebs volumes', DATA_KEY_BYTES),
     sweep: sweeper(log, blocks.drop),
     failures: new Map(),
+    strict,
     now,
   }
   const refuse = () => log.unconfirmed

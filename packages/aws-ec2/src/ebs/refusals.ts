@@ -16,6 +16,8 @@ export const noSuchSnapshot = (snapshotId: string): Refused =>
   refuse('InvalidSnapshot.NotFound', `The snapshot '${snapshotId}' does not exist.`)
 export const noSuchInstance = (instanceId: string): Refused =>
   refuse('InvalidInstanceID.NotFound', `The instance ID '${instanceId}' does not exist`)
+export const noSuchKeyPair = (name: string): Refused =>
+  refuse('InvalidKeyPair.NotFound', `The key pair '${name}' does not exist`)
 
 const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
   StoreFull: 'the disk is full',

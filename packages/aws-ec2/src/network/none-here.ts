@@ -17,8 +17,6 @@ export const NONE_HERE = {
   ],
   DescribeFlowLogs: ['FlowLogs', 'FlowLogIds', 'InvalidFlowLogId.NotFound'],
   DescribeHosts: ['Hosts', 'HostIds', 'InvalidHostID.NotFound'],
-  DescribeImages: ['Images', 'ImageIds', 'InvalidAMIID.NotFound'],
-  DescribeKeyPairs: ['KeyPairs', 'KeyNames', 'InvalidKeyPair.NotFound'],
   DescribeLaunchTemplates: ['LaunchTemplates', 'LaunchTemplateIds', 'InvalidLaunchTemplateId.NotFound'],
   DescribeManagedPrefixLists: ['PrefixLists', 'PrefixListIds', 'InvalidPrefixListID.NotFound'],
   DescribePlacementGroups: ['PlacementGroups', 'GroupNames', 'InvalidPlacementGroup.Unknown'],

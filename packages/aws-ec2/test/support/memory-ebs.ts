@@ -45,6 +45,7 @@ const network = {
           Subnets: [{ SubnetId: 'subnet-1', VpcId: 'vpc-1', AvailabilityZone: 'us-east-1a', CidrBlock: '10.0.0.0/28' }],
         }),
     },
+    DescribeNetworkInterfaces: { run: () => E.right({ NetworkInterfaces: [] }) },
     DescribeTags: { run: () => E.right({ Tags: [] }) },
     DescribeSecurityGroups: {
       run: () => E.right({ SecurityGroups: [{ GroupId: 'sg-1', GroupName: 'default', VpcId: 'vpc-1' }] }),

@@ -2,24 +2,27 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { askAbout } from '../asks.ts'
-import { change, decided, type Ebs, type In, type Out, type Rows, settled } from '../ebs.ts'
+import { decided, type Ebs, type In, type Network, type Out, type Rows, settled } from '../ebs.ts'
 import { invalid, refuse } from '../refusals.ts'
-import type { Instance } from '../state/state.ts'
-import { findInstance } from './find-instance.ts'
-import { userDataName } from './run-instances.ts'
-import { instanceView, isArm, ROOT_DEVICE } from './views.ts'
+import type { EbsEvent } from '../state/events.ts'
+import type { EbsState, Instance } from '../state/state.ts'
+import { changeInstance, findLiving, setting } from './change-instance.ts'
+import { findInstance, volumesOf } from './find-instance.ts'
+import { changeGroups } from './place.ts'
+import { USER_DATA_BYTES_MAX, userDataName } from './run-instances.ts'
+import { instanceView, isArm, rootDeviceOf } from './views.ts'
 
 type Attributes = Out<'DescribeInstanceAttribute'>
 
 const attributeOf = (ebs: Ebs, instance: Instance, name: string): Outcome<Attributes> => {
   const { settings, instanceId, userData } = instance
-  const flag = (setting: string) => ({ Value: settings[setting] === 'true' })
+  const flag = (key: string) => ({ Value: settings[key] === 'true' })
   switch (name) {
     case 'instanceType':
       return E.right({ InstanceType: { Value: instance.kind } })
     case 'userData': {
       const open = userData && ebs.secrets.open(userDataName(instanceId), fromBase64(userData))
-      return E.right({ UserData: open ? { Value: toBase64(open) } : {} })
+      return E.right({ UserData: open?.length ? { Value: toBase64(open) } : {} })
     }
     case 'disableApiTermination':
       return E.right({ DisableApiTermination: flag('DisableApiTermination') })
@@ -30,7 +33,7 @@ const attributeOf = (ebs: Ebs, instance: Instance, name: string): Outcome<Attrib
         InstanceInitiatedShutdownBehavior: { Value: settings['InstanceInitiatedShutdownBehavior'] ?? 'stop' },
       })
     case 'rootDeviceName':
-      return E.right({ RootDeviceName: { Value: ROOT_DEVICE } })
+      return E.right({ RootDeviceName: { Value: rootDeviceOf(instance) } })
     case 'blockDeviceMapping':
       return E.right({ BlockDeviceMappings: instanceView(ebs.log.state(), instance).BlockDeviceMappings })
     case 'groupSet':
@@ -66,8 +69,59 @@ const settingsIn = (input: In<'ModifyInstanceAttribute'>): Readonly<Record<strin
 const TYPE = /^[a-z][a-z\d-]*\.(nano|micro|small|medium|large|\d*xlarge|metal[\w-]*)$/
 const isBurstable = (kind: string): boolean => /^t\d/.test(kind)
 
+type Modification = In<'ModifyInstanceAttribute'>
+
+const FLAGS = ['DisableApiTermination', 'DisableApiStop', 'EbsOptimized', 'SourceDestCheck']
+
+/** `Attribute` and `Value` are the older way to name a member. */
+const withMember = (input: Modification): Modification => {
+  const { Attribute: attribute = '', Value: text } = input
+  const name = attribute.charAt(0).toUpperCase() + attribute.slice(1)
+  if (text === undefined) return input
+  if (FLAGS.includes(name)) return { ...input, [name]: { Value: text === 'true' } }
+  return ['InstanceType', 'InstanceInitiatedShutdownBehavior'].includes(name)
+    ? { ...input, [name]: { Value: text } }
+    : input
+}
+
+/** The events for the one attribute that a request changes, unless that is the groups. */
+const modified = (
+  ebs: Ebs,
+  state: EbsState,
+  instance: Instance,
+  input: Modification,
+): Outcome<ReadonlyArray<EbsEvent>> => {
+  const { instanceId } = instance
+  const { InstanceType: type, UserData: userData, BlockDeviceMappings: mappings } = input
+  if ((type ?? userData) !== undefined && instance.state !== 'stopped') {
+    return refuse('IncorrectInstanceState', `The instance '${instanceId}' is not in the 'stopped' state.`)
+  }
+  if (type !== undefined) {
+    const { Value: kind = '' } = type
+    return TYPE.test(kind)
+      ? E.right([{ type: 'InstanceModified', instanceId, kind }])
+      : invalid(`Invalid value '${kind}' for InstanceType.`)
+  }
+  if (userData !== undefined) {
+    const { Value: bytes = new Uint8Array(0) } = userData
+    if (bytes.length > USER_DATA_BYTES_MAX) return invalid(`User data is limited to ${USER_DATA_BYTES_MAX} bytes`)
+    return E.right([
+      { type: 'InstanceModified', instanceId, userData: toBase64(ebs.secrets.seal(userDataName(instanceId), bytes)) },
+    ])
+  }
+  if (mappings === undefined) return E.right([setting(instance, settingsIn(input))])
+  return E.traverseArray(({ DeviceName: device, Ebs: wanted }: (typeof mappings)[number]): Outcome<EbsEvent> => {
+    const found = volumesOf(state, instanceId).find(({ attachment }) => attachment.device === device)
+    if (found === undefined)
+      return refuse('InvalidInstanceAttributeValue', `No device is currently mapped at ${device}`)
+    const endsWithInstance = wanted?.DeleteOnTermination ?? true
+    return E.right({ type: 'AttachmentModified', volumeId: found.volume.volumeId, instanceId, endsWithInstance })
+  })(mappings)
+}
+
 export const attributeRows = (
   ebs: Ebs,
+  network: Network,
 ): Rows<
   | 'DescribeInstanceAttribute'
   | 'ModifyInstanceAttribute'
@@ -86,22 +140,27 @@ export const attributeRows = (
   ModifyInstanceAttribute: {
     hides: ['UserData'],
     asks: ({ InstanceId: id }, call) => [askAbout(ebs, call, 'ModifyInstanceAttribute', id)],
-    run: (input, { caller }) =>
-      change(ebs, (state) => {
-        const found = findInstance(state, caller.accountRegion, input.InstanceId)
-        if (E.isLeft(found)) return found
-        const settings = settingsIn(input)
-        const count = Object.keys(settings).length
-        if (count === 0) {
-          return invalid(
-            'These attributes can be changed here: disableApiTermination, disableApiStop, ebsOptimized, sourceDestCheck, instanceInitiatedShutdownBehavior.',
-          )
-        }
-        if (count > 1) {
-          return refuse('InvalidParameterCombination', 'Fields for multiple attribute types specified')
-        }
-        return decided([{ type: 'InstanceSet', instanceId: input.InstanceId, settings }], {})
-      }),
+    run: (told, call) => {
+      const input = withMember(told)
+      const { InstanceId: id, InstanceType, UserData, BlockDeviceMappings, Groups: groups } = input
+      const found = findLiving(ebs.log.state(), call, id)
+      if (E.isLeft(found)) return found
+      const named = [...Object.keys(settingsIn(input)), InstanceType, UserData, BlockDeviceMappings, groups].filter(
+        Boolean,
+      )
+      if (named.length === 0) {
+        return invalid(
+          'These attributes can be changed here: instanceType, userData, groups, blockDeviceMapping, disableApiTermination, disableApiStop, ebsOptimized, sourceDestCheck, instanceInitiatedShutdownBehavior.',
+        )
+      }
+      if (named.length > 1)
+        return refuse('InvalidParameterCombination', 'Fields for multiple attribute types specified')
+      if (groups !== undefined) return changeGroups(ebs, network, found.right, groups, call)
+      return changeInstance(ebs, call, id, (instance, state) => {
+        const events = modified(ebs, state, instance, input)
+        return E.isLeft(events) ? events : decided(events.right, {})
+      })
+    },
   },
   DescribeInstanceTypes: {
     run: ({ InstanceTypes: kinds = [] }) => {

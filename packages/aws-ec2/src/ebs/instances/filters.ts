@@ -1,6 +1,7 @@
 import { isoTime } from '@hsmlab/aws-front'
 import type { FilterValues } from '../../network/filters.ts'
 import type { Ebs } from '../ebs.ts'
+import { interfaceIdOf } from '../state/indexes.ts'
 import type { Instance } from '../state/state.ts'
 import { volumesOf } from './find-instance.ts'
 import { instanceView, stateView } from './views.ts'
@@ -18,6 +19,7 @@ export const instanceFilters = ({ log }: Pick<Ebs, 'log'>): FilterValues<Instanc
     'block-device-mapping.volume-id': (instance) => disks(instance).map(({ volume }) => volume.volumeId),
     'client-token': ({ token = '' }) => token,
     hypervisor: () => 'xen',
+    'iam-instance-profile.arn': (instance) => view(instance).IamInstanceProfile?.Arn ?? [],
     'image-id': ({ imageId }) => imageId,
     'instance-id': ({ instanceId }) => instanceId,
     'instance-lifecycle': () => [],
@@ -26,9 +28,11 @@ export const instanceFilters = ({ log }: Pick<Ebs, 'log'>): FilterValues<Instanc
     'instance-type': ({ kind }) => kind,
     'instance.group-id': ({ groups }) => groups.map(({ id }) => id),
     'instance.group-name': ({ groups }) => groups.map(({ name }) => name),
+    'ip-address': (instance) => view(instance).PublicIpAddress ?? [],
     'key-name': ({ settings }) => settings['KeyName'] ?? [],
     'launch-time': ({ at }) => isoTime(at),
     'monitoring-state': (instance) => view(instance).Monitoring?.State ?? '',
+    'network-interface.network-interface-id': interfaceIdOf,
     'owner-id': ({ account }) => account,
     'private-dns-name': (instance) => view(instance).PrivateDnsName ?? '',
     'private-ip-address': ({ address }) => address,
@@ -37,7 +41,7 @@ export const instanceFilters = ({ log }: Pick<Ebs, 'log'>): FilterValues<Instanc
     'root-device-type': () => 'ebs',
     'state-reason-code': ({ reason }) => reason?.code ?? [],
     'subnet-id': ({ subnetId }) => subnetId,
-    tenancy: () => 'default',
+    tenancy: (instance) => view(instance).Placement?.Tenancy ?? '',
     'virtualization-type': () => 'hvm',
     'vpc-id': ({ vpcId }) => vpcId,
   }

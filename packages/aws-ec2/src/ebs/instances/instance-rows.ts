@@ -22,10 +22,12 @@ const partsOf = ({
   ImageId = '*',
   SubnetId = '*',
   SecurityGroupIds: groups = ['*'],
+  KeyName,
 }: In<'RunInstances'>): ReadonlyArray<readonly [type: string, id: string]> => [
   ['image', ImageId],
   ['network-interface', '*'],
   ['subnet', SubnetId],
+  ...(KeyName ? [['key-pair', KeyName] as const] : []),
   ...groups.map((id) => ['security-group', id] as const),
 ]
 
@@ -105,9 +107,7 @@ export const instanceRows = (
         ...askToMake(call, 'RunInstances', 'instance', tagsFor(input, 'instance'), {
           ...(input.InstanceType !== undefined && { 'ec2:InstanceType': input.InstanceType }),
         }),
-        ...((input.BlockDeviceMappings ?? []).length === 0
-          ? []
-          : askToMake(call, 'RunInstances', 'volume', tagsFor(input, 'volume'))),
+        ...askToMake(call, 'RunInstances', 'volume', tagsFor(input, 'volume')),
         ...partsOf(input).map(([type, id]) => ({
           action: 'ec2:RunInstances',
           resource: arnOfType(call.caller.accountRegion, type, id),

@@ -1,53 +1,63 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
-import { present, takePage } from '@hsmlab/aws-kit'
+import { groupOf, present } from '@hsmlab/aws-kit'
+import { addressIn, hostIn } from '@hsmlab/domain/cluster'
 import type * as aws from '../../model.ts'
-import type { Ebs, In, Network } from '../ebs.ts'
-import { refuse } from '../refusals.ts'
-import { addressNumber } from '../state/indexes.ts'
+import { decided, type Ebs, type In, type Network } from '../ebs.ts'
+import { invalid, refuse } from '../refusals.ts'
+import type { EbsState, Instance } from '../state/state.ts'
 import { networkClient } from '../zones.ts'
+import { changeInstance } from './change-instance.ts'
 
-export type Place = Readonly<{
+/** `taken`: the addresses of the interfaces that the controller has. */
+type Subnet = Readonly<{
   zone: string
   subnetId: string
   vpcId: string
   cidr: string
-  groups: ReadonlyArray<Readonly<{ id: string; name: string }>>
+  mapsPublicIp: boolean
+  taken: ReadonlySet<string>
 }>
 
+/** `card`: the network interface that the request names. */
+export type Place = Readonly<{ subnet: Subnet; groups: Instance['groups']; card?: aws.NetworkInterface | undefined }>
+
+/** AWS keeps the first four and the last address of a subnet for itself. */
+const HOST_MIN = 4
+
 /** Terraform sends empty texts for what nobody has set. */
-const given = (text: string | undefined): string | undefined => (text === '' ? undefined : text)
+export const given = (text: string | undefined): string | undefined => (text === '' ? undefined : text)
 
 const filter = (Name: string, ...Values: ReadonlyArray<string>): aws.Filter => ({ Name, Values })
 
-/** The subnet and security groups of a new instance: as named, else the defaults of the zone and the VPC. */
-export const placeOf = async (network: Network, input: In<'RunInstances'>, call: Call): Promise<Outcome<Place>> => {
-  const [card] = input.NetworkInterfaces ?? []
-  const wanted = given(input.SubnetId) ?? given(card?.SubnetId)
-  const zone = given(input.Placement?.AvailabilityZone)
-  const subnets = await networkClient(network)(
-    'DescribeSubnets',
-    wanted === undefined
-      ? {
-          Filters: [
-            filter('default-for-az', 'true'),
-            ...(zone === undefined ? [] : [filter('availability-zone', zone)]),
-          ],
-        }
-      : { SubnetIds: [wanted] },
-    call,
-  )
+/** The first subnet that `wanted` finds. */
+export const subnetOf = async (
+  network: Network,
+  wanted: In<'DescribeSubnets'>,
+  call: Call,
+): Promise<Outcome<Subnet>> => {
+  const subnets = await networkClient(network)('DescribeSubnets', wanted, call)
   if (E.isLeft(subnets)) return subnets
   const [subnet] = present(subnets.right.Subnets)
-  if (subnet === undefined) {
-    return refuse(
-      'MissingInput',
-      `No default subnet was found${zone === undefined ? '' : ` in ${zone}`}. Specify a subnet.`,
-    )
-  }
-  const { SubnetId: subnetId = '', VpcId: vpcId = '', AvailabilityZone = '', CidrBlock: cidr = '' } = subnet
-  const ids = input.SecurityGroupIds ?? card?.Groups ?? []
-  const names = input.SecurityGroups ?? []
+  if (subnet === undefined) return refuse('MissingInput', 'No default subnet was found in the zone. Specify a subnet.')
+  const { SubnetId: subnetId = '', VpcId: vpcId = '', AvailabilityZone: zone = '', CidrBlock: cidr = '' } = subnet
+  const cards = await networkClient(network)(
+    'DescribeNetworkInterfaces',
+    { Filters: [filter('subnet-id', subnetId)] },
+    call,
+  )
+  if (E.isLeft(cards)) return cards
+  const taken = new Set(present(cards.right.NetworkInterfaces).map((card) => present(card.PrivateIpAddress)))
+  return E.right({ zone, subnetId, vpcId, cidr, mapsPublicIp: subnet.MapPublicIpOnLaunch === true, taken })
+}
+
+/** By their ids, else by their names, else the VPC's default group. */
+const groupsOf = async (
+  network: Network,
+  { vpcId, subnetId }: Pick<Subnet, 'vpcId' | 'subnetId'>,
+  [ids, names]: readonly [ids: ReadonlyArray<string>, names: ReadonlyArray<string>],
+  call: Call,
+): Promise<Outcome<Instance['groups']>> => {
   const found = await networkClient(network)(
     'DescribeSecurityGroups',
     ids.length > 0
@@ -68,29 +78,70 @@ export const placeOf = async (network: Network, input: In<'RunInstances'>, call:
       `Security group ${foreign.GroupId} and subnet ${subnetId} belong to different networks.`,
     )
   }
-  return E.right({
-    zone: AvailabilityZone,
-    subnetId,
-    vpcId,
-    cidr,
-    groups: groups.map(({ GroupId: id = '', GroupName: name = '' }) => ({ id, name })),
-  })
+  return E.right(groups.map(({ GroupId: id = '', GroupName: name = '' }) => ({ id, name })))
 }
 
-const textOf = (number: number): string =>
-  [24, 16, 8, 0].map((shift) => Math.floor(number / 2 ** shift) % 256).join('.')
+/** Replaces the security groups of an instance. */
+export const changeGroups = async (
+  ebs: Ebs,
+  network: Network,
+  instance: Instance,
+  ids: ReadonlyArray<string>,
+  call: Call,
+): Promise<Outcome<Readonly<Record<string, unknown>>>> => {
+  const { instanceId } = instance
+  const groups = await groupsOf(network, instance, [ids, []], call)
+  if (E.isLeft(groups)) return groups
+  return changeInstance(ebs, call, instanceId, () =>
+    decided([{ type: 'InstanceModified', instanceId, groups: groups.right }], {}),
+  )
+}
 
-/** Free addresses of a subnet, the highest first: HSMs have low ones. The last address is for broadcasts. */
-export const freeAddresses = (
-  { log }: Pick<Ebs, 'log'>,
-  { subnetId, cidr }: Place,
+/** The subnet and security groups of a new instance: as named, else the defaults of the zone and the VPC. */
+export const placeOf = async (network: Network, input: In<'RunInstances'>, call: Call): Promise<Outcome<Place>> => {
+  const [asked] = input.NetworkInterfaces ?? []
+  const eniId = given(asked?.NetworkInterfaceId)
+  const cards =
+    eniId === undefined
+      ? undefined
+      : await networkClient(network)('DescribeNetworkInterfaces', { NetworkInterfaceIds: [eniId] }, call)
+  if (cards !== undefined && E.isLeft(cards)) return cards
+  const card = cards?.right.NetworkInterfaces?.[0]
+  const subnetId = card?.SubnetId ?? given(input.SubnetId) ?? given(asked?.SubnetId)
+  const zone = given(input.Placement?.AvailabilityZone)
+  const Filters = [filter('default-for-az', 'true'), ...(zone === undefined ? [] : [filter('availability-zone', zone)])]
+  const subnet = await subnetOf(network, subnetId === undefined ? { Filters } : { SubnetIds: [subnetId] }, call)
+  if (E.isLeft(subnet)) return subnet
+  const ids = card?.Groups?.map(({ GroupId = '' }) => GroupId) ?? [
+    ...(input.SecurityGroupIds ?? []),
+    ...(asked?.Groups ?? []),
+  ]
+  const groups = await groupsOf(network, subnet.right, [ids, input.SecurityGroups ?? []], call)
+  return E.isLeft(groups) ? groups : E.right({ subnet: subnet.right, groups: groups.right, card })
+}
+
+/** `count` free addresses: the one that is asked for, or the highest ones, because HSMs have low ones. */
+export const addressesIn = (
+  { indexes }: EbsState,
+  { subnetId, zone, cidr, taken }: Subnet,
   count: number,
-): ReadonlyArray<string> => {
-  const [base = '', bits = '32'] = cidr.split('/')
-  const first = addressNumber(base)
-  const subnet = log.state().indexes.addresses.get(subnetId)
-  const free = takePage(subnet?.released.entriesReversed() ?? [], count).items.map(([number]) => number)
-  const below = subnet?.lowest ?? first + 2 ** (32 - Number(bits)) - 1
-  for (let at = below - 1; at > first + 3 && free.length < count; at -= 1) free.push(at)
-  return free.map(textOf)
+  asked: string | undefined,
+): Outcome<ReadonlyArray<string>> => {
+  const range = { subnetId, cidr, availabilityZone: zone as never, networkPrefix: '' }
+  const held = groupOf(indexes.holders, subnetId)
+  const isFree = (address: string): boolean => !taken.has(address) && !held.has(address)
+  if (asked !== undefined) {
+    if (hostIn(range, asked) === undefined)
+      return invalid(`Address ${asked} does not fall within the subnet's address range`)
+    return isFree(asked) && count === 1
+      ? E.right([asked])
+      : refuse('InvalidIPAddress.InUse', `Address ${asked} is in use.`)
+  }
+  const free: string[] = []
+  for (let host = 2 ** (32 - Number(cidr.split('/')[1])) - 2; host >= HOST_MIN && free.length < count; host -= 1) {
+    if (isFree(addressIn(range, host))) free.push(addressIn(range, host))
+  }
+  return free.length < count
+    ? refuse('InsufficientFreeAddressesInSubnet', `Subnet ${subnetId} has too few free addresses.`)
+    : E.right(free)
 }

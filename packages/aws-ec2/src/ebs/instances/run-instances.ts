@@ -5,20 +5,23 @@ import { tagsFault } from '../../network/tagging.ts'
 import { drawEc2Id, type Tag } from '@hsmlab/domain/cluster'
 import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { change, decided, type Ebs, type In, type Network } from '../ebs.ts'
-import { invalid, refuse } from '../refusals.ts'
+import { type Image, isImageId, knownImage } from '../images/catalog.ts'
+import { invalid, noSuchKeyPair, refuse } from '../refusals.ts'
 import type { EbsEventOf } from '../state/events.ts'
-import { madeWith } from '../state/find.ts'
-import type { Instance } from '../state/state.ts'
+import { holderOf, keyPairNamed, madeWith } from '../state/find.ts'
+import type { EbsState, Instance } from '../state/state.ts'
 import { attach } from '../volumes/attach-rows.ts'
-import { makeVolume, planVolume } from '../volumes/make-volume.ts'
-import { checkDevice } from '../volumes/find-volume.ts'
+import { makeVolume } from '../volumes/make-volume.ts'
+import { type Disks, disksOf } from './disks.ts'
 import { endInstance, reasonFor } from './end-instance.ts'
-import { freeAddresses, placeOf } from './place.ts'
+import { optionSettings } from './options.ts'
+import { addressesIn, given, type Place, placeOf } from './place.ts'
+import { associated, findProfile } from './profile.ts'
 
 /** "The maximum number of On-Demand instances that you can run" (DescribeAccountAttributes, Amazon EC2 API Reference). */
 const INSTANCES_MAX = 20
 /** "User data is limited to 16 KB, in raw form". */
-const USER_DATA_BYTES_MAX = 16_384
+export const USER_DATA_BYTES_MAX = 16_384
 
 export const tagsFor = (
   { TagSpecifications = [] }: Pick<In<'RunInstances'>, 'TagSpecifications'>,
@@ -28,8 +31,19 @@ export const tagsFor = (
 
 export const userDataName = (instanceId: string): string => `user data of ${instanceId}`
 
-const settingsIn = (input: In<'RunInstances'>): Readonly<Record<string, string>> => {
+/** "Use the Instance Metadata Service": what an image with `ImdsSupport` gives its instances. */
+const IMDS_V2 = { HttpTokens: 'required', HttpPutResponseHopLimit: 2 }
+
+const settingsIn = (
+  input: In<'RunInstances'>,
+  image: Image | undefined,
+  { subnet, card }: Place,
+): Instance['settings'] => {
+  const isPublic = input.NetworkInterfaces?.[0]?.AssociatePublicIpAddress ?? (card === undefined && subnet.mapsPublicIp)
   const told = {
+    AssociatePublicIpAddress: isPublic || undefined,
+    NetworkInterfaceId: card?.NetworkInterfaceId,
+    Platform: image?.isWindows === true ? 'windows' : undefined,
     KeyName: input.KeyName,
     EbsOptimized: input.EbsOptimized,
     Monitoring: input.Monitoring?.Enabled,
@@ -38,11 +52,11 @@ const settingsIn = (input: In<'RunInstances'>): Readonly<Record<string, string>>
     InstanceInitiatedShutdownBehavior: input.InstanceInitiatedShutdownBehavior,
     CpuCredits: input.CreditSpecification?.CpuCredits,
   }
-  return Object.fromEntries(
-    Object.entries(told).flatMap(([name, value]) =>
-      value === undefined || value === '' ? [] : [[name, String(value)]],
-    ),
+  const ofImage = optionSettings({}, { MetadataOptions: image?.needsTokens === true ? IMDS_V2 : undefined })
+  const plain = Object.entries(told).flatMap(([name, value]) =>
+    value === undefined || value === '' ? [] : [[name, String(value)] as const],
   )
+  return { ...Object.fromEntries(plain), ...ofImage, ...optionSettings(ofImage, input) }
 }
 
 /** Why these instances cannot be recorded. */
@@ -51,7 +65,12 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   if (input.LaunchTemplate !== undefined)
     return invalid('There are no launch templates here: name the members of the request.')
   if (image === undefined) return refuse('MissingParameter', 'The request must contain the parameter ImageId')
-  if (!/^ami-[\da-f]{8,17}$/.test(image)) {
+  if (image.startsWith('resolve:ssm:')) {
+    return invalid(
+      "hsmlab does not have Systems Manager. Find the image with: aws ec2 describe-images --owners amazon --filters 'Name=name,Values=al2023-ami-2023.*-kernel-6.1-x86_64'",
+    )
+  }
+  if (!isImageId(image)) {
     return refuse('InvalidAMIID.Malformed', `Invalid id: "${image}" (expecting "ami-...")`)
   }
   if (least < 1 || most < least) return invalid(`Invalid value '${least}' for minCount: it must be from 1 to maxCount.`)
@@ -69,27 +88,45 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   const tags = (input.TagSpecifications ?? []).map(({ Tags }) => tagsFault(fromAwsTags(Tags)))
   const fault = tags.find((text) => text !== undefined)
   if (fault !== undefined) return invalid(fault)
-  const devices = (input.BlockDeviceMappings ?? []).map(({ DeviceName: name = '' }) => name)
-  const wrong = devices.map(checkDevice).find(E.isLeft)
-  if (wrong !== undefined) return wrong
-  const twice = devices.find((name, i) => devices.indexOf(name) !== i)
-  if (twice !== undefined) return invalid(`Invalid block device mapping: ${twice} is named twice.`)
-  const volumes = (input.BlockDeviceMappings ?? []).flatMap(({ Ebs: wanted }) => wanted ?? [])
-  const impossible = volumes.map((one) => planVolume(ebs, { ...one, Size: one.VolumeSize }, call)).find(E.isLeft)
-  return impossible ?? E.right(undefined)
+  const cards = [input, ...(input.NetworkInterfaces ?? [])]
+  if (cards.some(({ Ipv6AddressCount = 0, Ipv6Addresses = [] }) => Ipv6AddressCount + Ipv6Addresses.length > 0)) {
+    return invalid('Subnets have IPv4 alone here: leave out the IPv6 addresses.')
+  }
+  // Files name key pairs that somebody made by hand in a real account.
+  const keyName = ebs.strict ? given(input.KeyName) : undefined
+  return keyName === undefined || keyPairNamed(ebs.log.state(), call.caller.accountRegion, keyName) !== undefined
+    ? E.right(undefined)
+    : noSuchKeyPair(keyName)
+}
+
+/** The addresses of the new instances. A network interface that the request names has one already. */
+const addressesFor = (
+  state: EbsState,
+  { subnet, card }: Place,
+  input: In<'RunInstances'>,
+): Outcome<ReadonlyArray<string>> => {
+  if (card === undefined) {
+    const [asked] = input.NetworkInterfaces ?? []
+    const primary = asked?.PrivateIpAddresses?.find(({ Primary }) => Primary === true)
+    const address = given(input.PrivateIpAddress ?? asked?.PrivateIpAddress ?? primary?.PrivateIpAddress)
+    return addressesIn(state, subnet, input.MaxCount, address)
+  }
+  const { NetworkInterfaceId: id = '', PrivateIpAddress: address = '', Status } = card
+  return Status === 'available' && holderOf(state, id) === undefined && input.MaxCount === 1
+    ? E.right([address])
+    : refuse('InvalidNetworkInterface.InUse', `Interface: [${id}] in use.`)
 }
 
 /** Makes the volumes that come with an instance. Left: why one of them is not there. */
 const addVolumes = async (
   ebs: Ebs,
   instance: Instance,
-  input: In<'RunInstances'>,
+  { volumes }: Disks,
+  tags: ReadonlyArray<Tag>,
   call: Call,
 ): Promise<Outcome<void>> => {
   const { instanceId, zone } = instance
-  const tags = tagsFor(input, 'volume')
-  for (const { DeviceName: device = '', Ebs: wanted } of input.BlockDeviceMappings ?? []) {
-    if (wanted === undefined) continue
+  for (const [device, wanted] of volumes) {
     const volume = await makeVolume(ebs, { ...wanted, Size: wanted.VolumeSize, zone, tags }, call)
     if (E.isLeft(volume)) return volume
     const endsWithInstance = wanted.DeleteOnTermination === false ? {} : ({ endsWithInstance: true } as const)
@@ -113,31 +150,42 @@ export const runInstances = async (
   const { accountRegion } = call.caller
   const checked = check(ebs, input, call)
   if (E.isLeft(checked)) return checked
+  const { ImageId: imageId = '', IamInstanceProfile: profile = {} } = input
+  const image = knownImage(accountRegion.region, imageId)
+  const disks = disksOf(ebs, input, image, call)
+  if (E.isLeft(disks)) return disks
+  const ofProfile = (profile.Name ?? '') + (profile.Arn ?? '') === '' ? E.right(undefined) : findProfile(profile, call)
+  if (E.isLeft(ofProfile)) return ofProfile
   const { ClientToken: token, MaxCount: count, UserData: userData } = input
   const before = madeWith(ebs.log.state(), 'instances', accountRegion, token)
   if (before.length > 0) return E.right(before)
   const place = await placeOf(network, input, call)
   if (E.isLeft(place)) return place
-  const { cidr: _cidr, ...where } = place.right
+  const {
+    subnet: { zone, subnetId, vpcId },
+    groups,
+  } = place.right
+  const settings = { ...settingsIn(input, image, place.right), RootDeviceName: disks.right.rootDevice }
 
   const reservationId = drawEc2Id(ebs.env.random, 'r')
   const ids = Array.from({ length: count }, () => drawEc2Id(ebs.env.random, 'i'))
-  const done = await change(ebs, () => {
-    const addresses = freeAddresses(ebs, place.right, count)
-    if (addresses.length < count) {
-      return refuse('InsufficientFreeAddressesInSubnet', `Subnet ${where.subnetId} has too few free addresses.`)
-    }
+  const done = await change(ebs, (state) => {
+    const addresses = addressesFor(state, place.right, input)
+    if (E.isLeft(addresses)) return addresses
     const launched = ids.map((instanceId, index): EbsEventOf<'InstanceLaunched'> => ({
       type: 'InstanceLaunched',
       instanceId,
       reservationId,
       index,
       ...accountRegion,
-      ...where,
-      address: addresses[index] ?? '',
-      imageId: input.ImageId ?? '',
+      zone,
+      subnetId,
+      vpcId,
+      groups,
+      address: addresses.right[index] ?? '',
+      imageId,
       kind: input.InstanceType ?? 'm1.small',
-      settings: settingsIn(input),
+      settings: { ...settings, ...(ofProfile.right && associated(ebs, ofProfile.right)) },
       tags: tagsFor(input, 'instance'),
       ...(token !== undefined && token !== '' && { token }),
       ...(userData !== undefined && {
@@ -149,7 +197,10 @@ export const runInstances = async (
   if (E.isLeft(done)) return done
   for (const id of ids) {
     const instance = ebs.log.state().instances.get(id)
-    const added = instance === undefined ? E.right(undefined) : await addVolumes(ebs, instance, input, call)
+    const added =
+      instance === undefined
+        ? E.right(undefined)
+        : await addVolumes(ebs, instance, disks.right, tagsFor(input, 'volume'), call)
     if (E.isLeft(added)) {
       ebs.env.logger.log('error', 'ebs: an instance lacks a volume', { instanceId: id, why: added.left.message })
       await endInstance(ebs, id, reasonFor(added.left), call)

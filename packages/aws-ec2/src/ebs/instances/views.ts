@@ -1,19 +1,79 @@
 import { toAwsTags } from '@hsmlab/aws-kit'
 import type * as aws from '../../model.ts'
+import { macAddressOf } from '../../network/network-interfaces.ts'
 import { zoneIdOf } from '../../network/zones.ts'
+import { interfaceIdOf } from '../state/indexes.ts'
 import type { EbsState, Instance } from '../state/state.ts'
 import { volumesOf } from './find-instance.ts'
+import { optionsOf } from './options.ts'
+import { profileOf } from './profile.ts'
 
 /** "InstanceState", Amazon EC2 API Reference. */
 const CODES = { pending: 0, running: 16, 'shutting-down': 32, terminated: 48, stopping: 64, stopped: 80 } as const
 export const stateView = (name: keyof typeof CODES): aws.InstanceState => ({ Code: CODES[name], Name: name })
 
-/** Nobody reads it from an AMI, because there are none. */
-export const ROOT_DEVICE = '/dev/xvda'
+/** Instances of older releases have no root volume. */
+export const rootDeviceOf = ({ settings }: Instance): string => settings['RootDeviceName'] ?? '/dev/xvda'
+
+const dashed = (address: string): string => address.replaceAll('.', '-')
 
 /** `ip-172-31-0-5.ec2.internal`. */
 const hostOf = ({ address, region }: Instance): string =>
-  `ip-${address.replaceAll('.', '-')}.${region === 'us-east-1' ? 'ec2' : `${region}.compute`}.internal`
+  `ip-${dashed(address)}.${region === 'us-east-1' ? 'ec2' : `${region}.compute`}.internal`
+
+/** An Elastic IP address stays while the instance is stopped. Others are in TEST-NET-2 (RFC 5737), where no host is. */
+const associationOf = ({
+  state,
+  settings,
+  address,
+  account,
+  region,
+}: Instance): aws.InstanceNetworkInterfaceAssociation | undefined => {
+  const elastic = state === 'terminated' ? undefined : settings['ElasticIp']
+  if (!elastic && !(state === 'running' && settings['AssociatePublicIpAddress'] === 'true')) return undefined
+  const PublicIp = elastic || `198.51.100.${address.split('.')[3]}`
+  const domain = region === 'us-east-1' ? 'compute-1' : `${region}.compute`
+  return {
+    PublicIp,
+    PublicDnsName: `ec2-${dashed(PublicIp)}.${domain}.amazonaws.com`,
+    IpOwnerId: elastic ? account : 'amazon',
+  }
+}
+
+export const attachmentIdOf = ({ instanceId }: Instance): string => instanceId.replace('i-', 'eni-attach-')
+
+/** The one network interface of an instance. */
+export const interfaceView = (instance: Instance): aws.InstanceNetworkInterface => {
+  const { settings, groups } = instance
+  const address = {
+    PrivateIpAddress: instance.address,
+    PrivateDnsName: hostOf(instance),
+    Association: associationOf(instance),
+  }
+  return {
+    ...address,
+    NetworkInterfaceId: interfaceIdOf(instance),
+    Attachment: {
+      AttachmentId: attachmentIdOf(instance),
+      AttachTime: instance.at,
+      DeleteOnTermination: !('NetworkInterfaceId' in settings),
+      DeviceIndex: 0,
+      NetworkCardIndex: 0,
+      Status: 'attached',
+    },
+    Description: '',
+    Groups: groups.map(({ id, name }) => ({ GroupId: id, GroupName: name })),
+    InterfaceType: 'interface',
+    Ipv6Addresses: [],
+    MacAddress: macAddressOf(interfaceIdOf(instance)),
+    OwnerId: instance.account,
+    PrivateIpAddresses: [{ ...address, Primary: true }],
+    SourceDestCheck: settings['SourceDestCheck'] !== 'false',
+    Status: 'in-use',
+    SubnetId: instance.subnetId,
+    VpcId: instance.vpcId,
+  }
+}
 
 export const isArm = (kind: string): boolean => /^(a1|t4g|[a-z]+\d+g[a-z]*)\./.test(kind)
 
@@ -21,7 +81,9 @@ export const isArm = (kind: string): boolean => /^(a1|t4g|[a-z]+\d+g[a-z]*)\./.t
 export const instanceView = (state: EbsState, instance: Instance): aws.Instance => {
   const { instanceId, settings, groups, reason } = instance
   const isGone = instance.state === 'terminated'
+  const [options, association] = [optionsOf(settings), associationOf(instance)]
   return {
+    ...options,
     InstanceId: instanceId,
     ImageId: instance.imageId,
     InstanceType: instance.kind,
@@ -41,21 +103,24 @@ export const instanceView = (state: EbsState, instance: Instance): aws.Instance 
     })),
     ClientToken: instance.token ?? '',
     EbsOptimized: settings['EbsOptimized'] === 'true',
+    EnaSupport: true,
     Hypervisor: 'xen',
+    IamInstanceProfile: isGone ? undefined : profileOf(settings),
     KeyName: settings['KeyName'],
     LaunchTime: instance.at,
     Monitoring: { State: settings['Monitoring'] === 'true' ? 'enabled' : 'disabled' },
-    NetworkInterfaces: [],
+    NetworkInterfaces: isGone ? [] : [interfaceView(instance)],
+    Platform: settings['Platform'] as aws.Instance['Platform'],
     Placement: {
+      ...options.Placement,
       AvailabilityZone: instance.zone,
       AvailabilityZoneId: zoneIdOf(instance.zone),
-      GroupName: '',
-      Tenancy: 'default',
     },
     PrivateDnsName: isGone ? '' : hostOf(instance),
     PrivateIpAddress: isGone ? undefined : instance.address,
-    PublicDnsName: '',
-    RootDeviceName: ROOT_DEVICE,
+    PublicDnsName: association?.PublicDnsName ?? '',
+    PublicIpAddress: association?.PublicIp,
+    RootDeviceName: rootDeviceOf(instance),
     RootDeviceType: 'ebs',
     SecurityGroups: isGone ? [] : groups.map(({ id, name }) => ({ GroupId: id, GroupName: name })),
     SourceDestCheck: settings['SourceDestCheck'] !== 'false',

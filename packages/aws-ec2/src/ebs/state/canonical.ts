@@ -8,7 +8,7 @@ const blocksOf = ({ blocks }: Readonly<{ blocks: Blocks }>) =>
   blocks.toArray().map(([index, block]) => ({ index, ...block }))
 
 /** The state as text. Two states are equal if and only if their texts are. */
-export const canonicalEbs = ({ volumes, snapshots, instances, defaults, files }: EbsState): string =>
+export const canonicalEbs = ({ volumes, snapshots, instances, keyPairs, defaults, files }: EbsState): string =>
   canonicalText({
     volumes: inOrder(volumes).map((volume) => ({ ...volume, blocks: blocksOf(volume) })),
     snapshots: inOrder(snapshots).map((snapshot) => ({
@@ -17,6 +17,7 @@ export const canonicalEbs = ({ volumes, snapshots, instances, defaults, files }:
       written: [...snapshot.written].sort((a, b) => a - b),
     })),
     instances: inOrder(instances),
+    keyPairs: inOrder(keyPairs),
     defaults: inOrder(defaults),
     files: Object.fromEntries(files),
   })

@@ -26,6 +26,8 @@ const Performance = t.exact(t.partial({ iops: t.number, throughput: t.number, is
 const HostKey = t.exact(t.partial({ hostKey: t.string, grantId: t.string }))
 export type HostKey = t.TypeOf<typeof HostKey>
 
+const Groups = t.readonlyArray(t.strict({ id: t.string, name: t.string }))
+
 const Reason = t.strict({ code: t.string, message: t.string })
 
 const EVENTS = {
@@ -71,7 +73,7 @@ const EVENTS = {
       subnetId: t.string,
       vpcId: t.string,
       address: t.string,
-      groups: t.readonlyArray(t.strict({ id: t.string, name: t.string })),
+      groups: Groups,
       imageId: t.string,
       kind: t.string,
       settings: Texts,
@@ -82,7 +84,23 @@ const EVENTS = {
   InstanceStarted: t.strict({ instanceId: t.string }),
   InstanceStopped: t.strict({ instanceId: t.string, reason: Reason }),
   InstanceTerminated: t.strict({ instanceId: t.string, reason: Reason }),
+  /** An empty text takes a setting away. */
   InstanceSet: t.strict({ instanceId: t.string, settings: Texts }),
+  /** What is left out stays. `userData` is sealed. */
+  InstanceModified: struct({ instanceId: t.string }, { kind: t.string, groups: Groups, userData: Base64Codec }),
+  AttachmentModified: t.strict({ volumeId: t.string, instanceId: t.string, endsWithInstance: t.boolean }),
+  /** `publicKey`: type and key as in a line of OpenSSH. The private key is stored nowhere. */
+  KeyPairAdded: t.intersection([
+    t.strict({
+      keyPairId: t.string,
+      name: t.string,
+      kind: t.keyof({ rsa: null, ed25519: null }),
+      fingerprint: t.string,
+      publicKey: t.string,
+    }),
+    Owned,
+  ]),
+  KeyPairDeleted: t.strict({ keyPairId: t.string }),
   /** What new volumes of a Region are encrypted with. Without `keyId`: the AWS managed key of EBS. */
   DefaultsSet: struct({ account: t.string, region: t.string, isEncrypted: t.boolean }, { keyId: t.string }),
   Tagged: t.strict({ ids: t.readonlyArray(t.string), tags: Tags }),

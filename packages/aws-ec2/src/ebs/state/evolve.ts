@@ -1,8 +1,8 @@
 import { groupOf, numberKey, putIndexed, sortedMap } from '@hsmlab/aws-kit'
 import type { Fact } from '@hsmlab/event-sourcing'
 import type { EbsEvent, EbsEventOf, HostKey } from './events.ts'
-import { instanceEntries, noteAddress, snapshotEntries, volumeEntries } from './indexes.ts'
-import type { Attachment, Blocks, EbsState, Instance, InstanceState, Snapshot, Volume } from './state.ts'
+import { instanceEntries, keyPairEntries, snapshotEntries, volumeEntries } from './indexes.ts'
+import type { Attachment, Blocks, EbsState, Instance, InstanceState, KeyPair, Snapshot, Volume } from './state.ts'
 
 /** EC2 shows instances for about an hour after their end. */
 const TERMINATED_MICROS = 3_600_000_000
@@ -33,10 +33,11 @@ const putVolume = ({ volumes, indexes }: EbsState, id: string, volume: Volume | 
 const putSnapshot = ({ snapshots, indexes }: EbsState, id: string, snapshot: Snapshot | undefined): void =>
   putIndexed(snapshots, id, snapshot, (each) => snapshotEntries(indexes, each))
 
-const putInstance = ({ instances, indexes }: EbsState, id: string, instance: Instance | undefined): void => {
-  if (instance !== undefined && instance.state !== instances.get(id)?.state) noteAddress(indexes, instance)
+const putInstance = ({ instances, indexes }: EbsState, id: string, instance: Instance | undefined): void =>
   putIndexed(instances, id, instance, (each) => instanceEntries(indexes, each))
-}
+
+const putKeyPair = ({ keyPairs, indexes }: EbsState, id: string, pair: KeyPair | undefined): void =>
+  putIndexed(keyPairs, id, pair, (each) => keyPairEntries(indexes, each))
 
 const setVolume = (state: EbsState, id: string, change: (volume: Volume) => Volume): void => {
   const volume = state.volumes.get(id)
@@ -129,6 +130,8 @@ const retag = (state: EbsState, ids: ReadonlyArray<string>, change: (tags: Volum
     setVolume(state, id, (volume) => ({ ...volume, tags: change(volume.tags) }))
     setSnapshot(state, id, (snapshot) => ({ ...snapshot, tags: change(snapshot.tags) }))
     setInstance(state, id, { tags: change(state.instances.get(id)?.tags ?? []) })
+    const pair = state.keyPairs.get(id)
+    if (pair !== undefined) putKeyPair(state, id, { ...pair, tags: change(pair.tags) })
   }
 }
 
@@ -204,6 +207,29 @@ export const evolveEbs = (state: EbsState, { at, event }: Fact<EbsEvent>): EbsSt
       setInstance(state, event.instanceId, { settings })
       break
     }
+    case 'InstanceModified': {
+      const { kind, groups, userData } = event
+      setInstance(state, event.instanceId, {
+        ...(kind !== undefined && { kind }),
+        ...(groups && { groups }),
+        ...(userData !== undefined && { userData }),
+      })
+      break
+    }
+    case 'AttachmentModified':
+      setAttachment(state, event, ({ endsWithInstance: _before, ...attachment }) => {
+        need(state, attachment.hostKey)
+        return [event.endsWithInstance ? { ...attachment, endsWithInstance: true } : attachment]
+      })
+      break
+    case 'KeyPairAdded': {
+      const { type: _type, ...pair } = event
+      putKeyPair(state, event.keyPairId, { ...pair, at })
+      break
+    }
+    case 'KeyPairDeleted':
+      putKeyPair(state, event.keyPairId, undefined)
+      break
     case 'DefaultsSet': {
       const { type: _type, ...defaults } = event
       state.defaults.set(`${event.account} ${event.region}`, defaults)

@@ -2,14 +2,14 @@ import { groupOf, itemsIn, listingOf, scopeOf } from '@hsmlab/aws-kit'
 import { type AccountRegion, isOf } from '@hsmlab/domain/cluster'
 import type { Collection } from '../../network/described.ts'
 import type { ResourceKind } from './indexes.ts'
-import type { EbsState, Instance, Snapshot, Volume } from './state.ts'
+import type { EbsState, Instance, KeyPair, Snapshot, Volume } from './state.ts'
 
-type Resources = { volumes: Volume; snapshots: Snapshot; instances: Instance }
+type Resources = { volumes: Volume; snapshots: Snapshot; instances: Instance; keyPairs: KeyPair }
 type Maps = { readonly [Kind in ResourceKind]: ReadonlyMap<string, Resources[Kind]> }
 
 const mapOf = <Kind extends ResourceKind>(maps: Maps, kind: Kind): Maps[Kind] => maps[kind]
 
-const ID_FILTERS = { volumes: 'volume-id', snapshots: 'snapshot-id', instances: 'instance-id' }
+const ID_FILTERS = { volumes: 'volume-id', snapshots: 'snapshot-id', instances: 'instance-id', keyPairs: 'key-pair-id' }
 
 /** Instances that were launched together keep their order. */
 const oldestFirst = (one: Resources[ResourceKind], other: Resources[ResourceKind]): number =>
@@ -53,3 +53,15 @@ export const ownedBy = <Kind extends ResourceKind>(
     },
   }
 }
+
+/** An instance that holds this subnet, security group, network interface, Elastic IP address or profile association. */
+export const holderOf = ({ indexes, instances }: EbsState, id: string): Instance | undefined => {
+  const [instanceId = ''] = groupOf(indexes.holders, id).values()
+  return instances.get(instanceId)
+}
+
+export const keyPairNamed = (
+  { indexes, keyPairs }: EbsState,
+  scope: AccountRegion,
+  name: string,
+): KeyPair | undefined => keyPairs.get(groupOf(indexes.keyPairsByName, scopeOf(scope)).get(name) ?? '')

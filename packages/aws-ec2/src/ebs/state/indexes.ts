@@ -1,10 +1,7 @@
-import { type Index, type IndexEntry, numberKey, scopeOf, type SortedMap, sortedMap } from '@hsmlab/aws-kit'
-import type { Instance, Snapshot, Volume } from './state.ts'
+import { type Index, type IndexEntry, numberKey, scopeOf } from '@hsmlab/aws-kit'
+import type { Instance, KeyPair, Snapshot, Volume } from './state.ts'
 
-/** Instances get the highest free address of their subnet. So all below `lowest` are free, and above it those `released`. */
-type Addresses = { lowest: number; readonly released: SortedMap<number, true> }
-
-export type ResourceKind = 'volumes' | 'snapshots' | 'instances'
+export type ResourceKind = 'volumes' | 'snapshots' | 'instances' | 'keyPairs'
 
 /** What lists and calls look up. All of it follows from the events. */
 export type EbsIndexes = Readonly<{
@@ -18,8 +15,10 @@ export type EbsIndexes = Readonly<{
   attached: Index
   /** Ids of instances by state, in the order in which they reached it. */
   byState: Index
-  /** By subnet. */
-  addresses: Map<string, Addresses>
+  /** Ids of instances by the interface, group, Elastic IP address, profile association or subnet that they hold. In a subnet, by their addresses. */
+  holders: Index
+  /** Ids by account and Region, and there by name. */
+  keyPairsByName: Index
 }>
 
 export const emptyIndexes = (): EbsIndexes => ({
@@ -28,14 +27,15 @@ export const emptyIndexes = (): EbsIndexes => ({
   tagged: new Map(),
   attached: new Map(),
   byState: new Map(),
-  addresses: new Map(),
+  holders: new Map(),
+  keyPairsByName: new Map(),
 })
 
 const resourceEntries = (
   indexes: EbsIndexes,
   kind: ResourceKind,
   id: string,
-  resource: Volume | Snapshot | Instance,
+  resource: Volume | Snapshot | Instance | KeyPair,
 ): IndexEntry[] => {
   const scope = scopeOf(resource)
   const entries: IndexEntry[] = [[indexes.byScope, `${kind} ${scope}`, id]]
@@ -52,24 +52,33 @@ export const volumeEntries = (indexes: EbsIndexes, volume: Volume): ReadonlyArra
 export const snapshotEntries = (indexes: EbsIndexes, snapshot: Snapshot): ReadonlyArray<IndexEntry> =>
   resourceEntries(indexes, 'snapshots', snapshot.snapshotId, snapshot)
 
+/** The network interface that an instance was launched with, or the one that came with it. */
+export const interfaceIdOf = ({ instanceId, settings }: Instance): string =>
+  settings['NetworkInterfaceId'] ?? instanceId.replace('i-', 'eni-')
+
+const holderEntries = ({ holders }: EbsIndexes, instance: Instance): ReadonlyArray<IndexEntry> => {
+  const { instanceId, subnetId, address, groups, settings } = instance
+  const held = [
+    interfaceIdOf(instance),
+    ...groups.map(({ id }) => id),
+    settings['AllocationId'],
+    settings['IamInstanceProfileAssociationId'],
+  ]
+  const entries = held.flatMap((id): IndexEntry[] => (id ? [[holders, id, instanceId]] : []))
+  // The controller counts the address of an interface that was made there.
+  return 'NetworkInterfaceId' in settings ? entries : [...entries, [holders, subnetId, instanceId, address]]
+}
+
 export const instanceEntries = (indexes: EbsIndexes, instance: Instance): ReadonlyArray<IndexEntry> => {
   const { instanceId, state, changedAt } = instance
   return [
     ...resourceEntries(indexes, 'instances', instanceId, instance),
     [indexes.byState, state, instanceId, `${numberKey(changedAt)} ${instanceId}`],
+    ...(state === 'terminated' ? [] : holderEntries(indexes, instance)),
   ]
 }
 
-/** An IPv4 address as a number. */
-export const addressNumber = (address: string): number =>
-  address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
-
-/** Notes whether an instance holds its address: it does until it is terminated. */
-export const noteAddress = ({ addresses }: EbsIndexes, { subnetId, address, state }: Instance): void => {
-  const number = addressNumber(address)
-  const subnet = addresses.get(subnetId) ?? { lowest: number, released: sortedMap() }
-  subnet.lowest = Math.min(subnet.lowest, number)
-  if (state === 'terminated') subnet.released.set(number, true)
-  else subnet.released.delete(number)
-  addresses.set(subnetId, subnet)
-}
+export const keyPairEntries = (indexes: EbsIndexes, pair: KeyPair): ReadonlyArray<IndexEntry> => [
+  ...resourceEntries(indexes, 'keyPairs', pair.keyPairId, pair),
+  [indexes.keyPairsByName, scopeOf(pair), pair.keyPairId, pair.name],
+]

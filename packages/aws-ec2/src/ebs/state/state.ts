@@ -9,7 +9,7 @@ export type Blocks = SortedMap<number, Omit<Block, 'index'>>
 export type Attachment = HostKey &
   Readonly<{ instanceId: string; device: string; at: number; endsWithInstance?: true | undefined }>
 
-type Made<Type extends 'VolumeCreated' | 'SnapshotStarted' | 'InstanceLaunched'> = Omit<
+type Made<Type extends 'VolumeCreated' | 'SnapshotStarted' | 'InstanceLaunched' | 'KeyPairAdded'> = Omit<
   EbsEventOf<Type>,
   'type' | 'blocksOf'
 > &
@@ -37,6 +37,8 @@ export type InstanceState = 'running' | 'stopped' | 'terminated'
 export type Instance = Made<'InstanceLaunched'> &
   Readonly<{ state: InstanceState; changedAt: number; reason?: Readonly<{ code: string; message: string }> }>
 
+export type KeyPair = Made<'KeyPairAdded'>
+
 export type Defaults = Omit<EbsEventOf<'DefaultsSet'>, 'type'>
 
 /** The whole of EBS, in all accounts and Regions. One process folds it; nobody else holds its maps. */
@@ -44,6 +46,7 @@ export type EbsState = {
   readonly volumes: Map<string, Volume>
   readonly snapshots: Map<string, Snapshot>
   readonly instances: Map<string, Instance>
+  readonly keyPairs: Map<string, KeyPair>
   /** By account and Region. */
   readonly defaults: Map<string, Defaults>
   /** How many volumes, snapshots and hosts need a file. */
@@ -55,6 +58,7 @@ export const emptyState = (): EbsState => ({
   volumes: new Map(),
   snapshots: new Map(),
   instances: new Map(),
+  keyPairs: new Map(),
   defaults: new Map(),
   files: new Map(),
   indexes: emptyIndexes(),
@@ -67,7 +71,7 @@ export const defaultsAt = ({ defaults }: EbsState, { account, region }: Place): 
 
 /** What can be tagged here, by its id. */
 export const taggedAs = (
-  { volumes, snapshots, instances }: EbsState,
+  { volumes, snapshots, instances, keyPairs }: EbsState,
   id: string,
 ): (Place & Readonly<{ tags: ReadonlyArray<Tag> }>) | undefined =>
-  volumes.get(id) ?? snapshots.get(id) ?? instances.get(id)
+  volumes.get(id) ?? snapshots.get(id) ?? instances.get(id) ?? keyPairs.get(id)

@@ -153,7 +153,13 @@ export const attachRows = (ebs: Ebs): Rows<'AttachVolume' | 'DetachVolume'> => (
         if (E.isLeft(found)) return found
         const attachment = meant(found.right, input)
         if (E.isLeft(attachment)) return attachment
-        const { instanceId } = attachment.right
+        const { instanceId, device } = attachment.right
+        const instance = state.instances.get(instanceId)
+        if (instance?.state === 'running' && instance.settings['RootDeviceName'] === device) {
+          return incorrectState(
+            `Unable to detach root volume '${volumeId}' from instance '${instanceId}'. Stop it first.`,
+          )
+        }
         return decided([{ type: 'VolumeDetached', volumeId, instanceId }], {
           volume: found.right,
           attachment: attachment.right,
