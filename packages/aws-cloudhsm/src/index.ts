@@ -1,4 +1,5 @@
-export { MODEL as LOGS_MODEL } from './logs/model.ts'
-export { logs } from './logs/service.ts'
+export { LOG_GROUPS, type LogGroupsDefinition } from './logs/definition.ts'
+export { type ClusterGroups, clusterGroupsOf } from './logs/log-group.ts'
+export { logs, type LogsEnv } from './logs/service.ts'
 export { MODEL as CLOUDHSM_MODEL } from './model.ts'
 export { cloudhsm } from './service.ts'

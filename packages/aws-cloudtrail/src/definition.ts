@@ -24,7 +24,7 @@ export const CLOUDTRAIL: CloudTrailDefinition = {
   facts: trailFacts,
   empty: emptyState,
   evolve: evolveTrails,
-  stateVersion: 1,
+  stateVersion: 2,
   canonical: canonicalTrails,
   summary: ({ trails }) => ({
     trails: [...trails.values()]

@@ -1,22 +1,21 @@
-import * as E from 'fp-ts/lib/Either.js'
 import {
   type Access,
   awsFront,
   type FrontEnv,
   guardBrowsers,
   openAccessFor,
-  type Outcome,
   type Service,
   type Sessions,
 } from '@hsmlab/aws-front'
-import { logs } from '@hsmlab/aws-cloudhsm'
+import { logs, type LogsEnv } from '@hsmlab/aws-cloudhsm'
 import { sts } from '@hsmlab/aws-identity'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { type AuditReader, metricsRoute } from '@hsmlab/operator'
 import type { HasClock, HasLogger, HasRandom, HttpHandler, HttpIncoming, MayTrace, MetricSource } from '@hsmlab/ports'
+import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import type { HealthOptions, LogHealth } from './health/health.ts'
 import { ownPages } from './health/pages.ts'
+import { merged } from './merged.ts'
 
 export type EndpointEnv = HasClock &
   HasRandom &
@@ -30,6 +29,7 @@ export type EndpointEnv = HasClock &
     logHealth?: () => LogHealth
     /** Reads the HSMs' audit records. */
     audit: AuditReader
+    madeGroups?: LogsEnv['madeGroups']
     /** Who may do what; left out, any credentials may do everything. It has to know the credentials of `sessions`. */
     access?: Access | undefined
     /** The faults of `hsmlab chaos aws`, and the recording of calls. */
@@ -60,15 +60,8 @@ export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
     gated = (handler) => handler,
     access = openAccessFor(env.sessions),
   } = env
-  const clusterIds = async (accountRegion: AccountRegion): Promise<Outcome<ReadonlyArray<string>>> => {
-    const seen = await controller.view()
-    if (E.isLeft(seen)) return seen
-    const own = seen.right.clusters.filter(
-      ({ account, region }) => account === accountRegion.account && region === accountRegion.region,
-    )
-    return E.right(own.map(({ clusterId }) => clusterId))
-  }
-  const services = [...env.services, logs({ ...env, clusterIds }), sts({ ...env, access })]
+  const reading = logs({ ...env, clusterGroups: clusterGroups(controller, env.audit) })
+  const services = merged([...env.services, reading, sts({ ...env, access })])
   const front = awsFront({ ...env, access }, services)
   const page = ownPages({ view: controller.view, access, health, logHealth: env.logHealth }, services)
   const api = gated(async (incoming) => (await page(incoming)) ?? front(incoming))

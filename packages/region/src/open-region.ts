@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { type Disk, EBS } from '@hsmlab/aws-ec2'
 import {
@@ -28,11 +29,13 @@ import {
 import type { ByteFiles, DueWork, HttpHandler, HttpIncoming, Logger, MayTrace, MetricSource } from '@hsmlab/ports'
 import { type LatestRefusals, latestRefusals } from '@hsmlab/protocol/local'
 import { awsCallMetrics } from './aws-call-metrics.ts'
+import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
 import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
 import { logStatus, shownLogs } from './log-status.ts'
+import { merged } from './merged.ts'
 import { regionServices, type StateLogFailed } from './open-services.ts'
 import { regionDueWork } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
@@ -50,6 +53,7 @@ type Made =
   | 'recordEvent'
   | 'files'
   | 'network'
+  | 'clusterGroups'
   | 'uniqueId'
   | 'findInstanceProfile'
   | 'causes'
@@ -89,16 +93,6 @@ export type Region = Readonly<{
 
 const SILENT: Logger = { log: () => undefined, with: () => SILENT }
 
-/** An API may have two owners: EC2's networks are the controller's, and its volumes are here. */
-const merged = (services: ReadonlyArray<Service>): ReadonlyArray<Service> => {
-  const byId = new Map<string, Service>()
-  for (const service of services) {
-    const { serviceId } = service.model
-    byId.set(serviceId, { ...service, rows: { ...byId.get(serviceId)?.rows, ...service.rows } })
-  }
-  return [...byId.values()]
-}
-
 /** A stopped service leaves the operations that the controller has too, such as CreateTags, to the controller. */
 const without = (service: Service, others: ReadonlyArray<Service>): Service => {
   const { rows = {} } = others.find(({ model }) => model.serviceId === service.model.serviceId) ?? {}
@@ -116,6 +110,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const { clock, controller, sessions, watch } = env
   const services = regionServices()
   let apis: ReadonlyArray<Service> = []
+  let audit: Serving['audit'] | undefined
   const trail = () => services.running(CLOUDTRAIL)
   const counter = awsCallMetrics()
   const refusals = latestRefusals(clock.wallMicros)
@@ -142,6 +137,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     recordEvent: (event, change) => trail()?.recordEvent(event, change) ?? change(),
     files: env.filesIn(name, filesFolder),
     network,
+    clusterGroups: (accountRegion) => {
+      invariant(audit !== undefined, 'calls come after `serve`')
+      return clusterGroups(controller, audit)(accountRegion)
+    },
     uniqueId: sessions.uniqueId,
     findInstanceProfile: (accountRegion, name) => services.running(IAM)?.findInstanceProfile(accountRegion, name),
     causes: [...services.logs].flatMap(([other, log]) => (other.name === name ? [] : log.causes())),
@@ -171,9 +170,11 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   })
   return E.right({
     serve: (serving) => {
+      audit = serving.audit
+      const madeGroups = () => services.logOf(LOG_GROUPS)?.state()
       for (const { start } of all) start()
       const access = serving.access ?? openAccessFor(sessions, directory)
-      return regionEndpoint({ ...calls, ...serving, access, services: apis, logHealth })
+      return regionEndpoint({ ...calls, ...serving, access, services: apis, madeGroups, logHealth })
     },
     directory,
     dueWork: regionDueWork(now, kmsLog, all),

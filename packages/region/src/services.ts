@@ -1,3 +1,4 @@
+import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { DATABASES } from '@hsmlab/aws-databases'
 import { EBS } from '@hsmlab/aws-ec2'
@@ -10,7 +11,7 @@ import { S3 } from '@hsmlab/aws-s3'
  * The Region's services with a log of their own. Everything else that knows all of them reads this list. They are opened in its
  * order, and closed in the opposite one: a service stands after those that it calls.
  */
-export const SERVICES = [KMS, S3, EBS, CLOUDTRAIL, DATABASES, IAM] as const
+export const SERVICES = [KMS, S3, EBS, CLOUDTRAIL, DATABASES, IAM, LOG_GROUPS] as const
 
 export type ListedService = (typeof SERVICES)[number]
 

@@ -1,36 +1,105 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
+import { filteredListing, type Listing, mergedListing, smallListing } from '@hsmlab/aws-kit'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import type { AuditReader } from '@hsmlab/operator'
 import { arnOf } from '@hsmlab/policy'
 import type { AuditStream } from '@hsmlab/protocol/local'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
-import { type AwsError, awsError } from '@hsmlab/aws-front'
+import { auditUnavailable } from './read-events.ts'
+import type { GroupsState, MadeGroup } from './state.ts'
 
-/** The log group of a cluster, with a stream for each HSM that it ever had ("Viewing HSM audit logs in CloudWatch Logs"). */
-export type LogGroup = Readonly<{ name: string; arn: string; streams: ReadonlyArray<AuditStream> }>
+/**
+ * The group of a cluster has a stream for each HSM that it ever had ("Viewing HSM audit logs in CloudWatch Logs"). `made`: somebody
+ * has made the group, or changed it.
+ */
+export type LogGroup = Readonly<{
+  name: string
+  arn: string
+  streams: ReadonlyArray<AuditStream>
+  made?: MadeGroup | undefined
+}>
+
+/** The groups of an account's clusters in one Region. Left: the audit sink or the controller is away. */
+export type ClusterGroups = (accountRegion: AccountRegion) => Promise<Outcome<ReadonlyArray<LogGroup>>>
+
+/** All groups of an account in one Region. */
+export interface OwnGroups {
+  /** By name or ARN. */
+  readonly find: (identifier: string) => LogGroup | undefined
+  /** In the order of their names. */
+  readonly startingWith: (prefix: string) => Listing<LogGroup>
+}
+
+export const CLUSTER_PREFIX = '/aws/cloudhsm/'
+
+export const groupArnOf = (accountRegion: AccountRegion, identifier: string): string =>
+  identifier.startsWith('arn:') ? identifier : arnOf('logs', accountRegion, `log-group:${identifier}`)
+
+export const recordsIn = ({ streams }: LogGroup): number => streams.reduce((sum, { records }) => sum + records, 0)
 
 const byName = ({ hsmId: a }: AuditStream, { hsmId: b }: AuditStream): number => (a < b ? -1 : 1)
 
-/** Groups of an account's clusters in one Region, in the order of their names. A group comes with its first event and outlives its cluster. */
-export const logGroupsOf = (
-  clusterIds: ReadonlyArray<string>,
-  accountRegion: AccountRegion,
-  streams: ReadonlyArray<AuditStream>,
-): ReadonlyArray<LogGroup> =>
-  clusterIds
-    .map((clusterId) => {
-      const name = `/aws/cloudhsm/${clusterId}`
-      const arn = arnOf('logs', accountRegion, `log-group:${name}`)
-      return { name, arn, streams: streams.filter((stream) => stream.clusterId === clusterId).sort(byName) }
-    })
-    .filter((group) => group.streams.length > 0)
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+/** A group comes with its first event and outlives its cluster. `clusterIds`: all clusters that the account ever had there. */
+export const clusterGroupsOf =
+  (
+    audit: AuditReader,
+    clusterIds: (accountRegion: AccountRegion) => Promise<Outcome<ReadonlyArray<string>>>,
+  ): ClusterGroups =>
+  async (accountRegion) => {
+    const streams = await audit.streams()
+    if (E.isLeft(streams)) return E.left(auditUnavailable)
+    const own = await clusterIds(accountRegion)
+    if (E.isLeft(own)) return own
+    const groups = own.right.map((clusterId) => ({
+      name: CLUSTER_PREFIX + clusterId,
+      arn: groupArnOf(accountRegion, CLUSTER_PREFIX + clusterId),
+      streams: streams.right.filter((stream) => stream.clusterId === clusterId).sort(byName),
+    }))
+    return E.right(groups.filter((group) => group.streams.length > 0))
+  }
 
-/** Whether a `logGroupIdentifier`, a name or an ARN, means this group. */
-export const isIdentifiedBy = ({ name, arn }: LogGroup, identifier: string): boolean =>
-  identifier === name || identifier === arn
+export const ownGroups = (
+  { groups, deleted }: GroupsState,
+  accountRegion: AccountRegion,
+  ofClusters: ReadonlyArray<LogGroup>,
+): OwnGroups => {
+  const scope = groupArnOf(accountRegion, '')
+  const shown = ofClusters.filter((group) => recordsIn(group) > (deleted.get(group.arn) ?? -1))
+  const withStreams = (made: MadeGroup): LogGroup => {
+    const { name, arn } = made
+    return { name, arn, streams: shown.find((group) => group.arn === arn)?.streams ?? [], made }
+  }
+  const madeFrom = (prefix: string): Listing<LogGroup> =>
+    function* (after) {
+      for (const [arn, made] of groups.entries(scope + (after !== undefined && after > prefix ? after : prefix))) {
+        if (!arn.startsWith(scope + prefix)) return
+        if (made.name !== after) yield [made.name, withStreams(made)]
+      }
+    }
+  return {
+    find: (identifier) => {
+      const arn = groupArnOf(accountRegion, identifier)
+      const made = arn.startsWith(scope) ? groups.get(arn) : undefined
+      return made === undefined ? shown.find((group) => group.arn === arn) : withStreams(made)
+    },
+    startingWith: (prefix) =>
+      mergedListing(
+        madeFrom(prefix),
+        filteredListing(
+          smallListing(shown, ({ name }) => name),
+          ({ name, arn }) => name.startsWith(prefix) && !groups.has(arn),
+        ),
+      ),
+  }
+}
+
+export const noSuchGroup: E.Either<AwsError, never> = E.left(
+  awsError('ResourceNotFoundException', 'The specified log group does not exist.'),
+)
 
 /** The group that a request names, in one way of two. */
 export const chooseLogGroup = (
-  groups: ReadonlyArray<LogGroup>,
+  groups: OwnGroups,
   {
     logGroupName,
     logGroupIdentifier,
@@ -41,8 +110,6 @@ export const chooseLogGroup = (
   if (identifier === undefined || named.length > 1) {
     return E.left(awsError('InvalidParameterException', 'Specify either logGroupName or logGroupIdentifier.'))
   }
-  const group = groups.find((each) => isIdentifiedBy(each, identifier))
-  return group === undefined
-    ? E.left(awsError('ResourceNotFoundException', 'The specified log group does not exist.'))
-    : E.right(group)
+  const group = groups.find(identifier)
+  return group === undefined ? noSuchGroup : E.right(group)
 }

@@ -11,18 +11,37 @@ export const MODEL = JSON.parse(String.raw`{
   "serviceId": "CloudWatch Logs",
   "targetPrefix": "Logs_20140328",
   "operations": {
+    "AssociateKmsKey": {"method": "POST", "path": "/", "input": "AssociateKmsKeyRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException"]},
+    "CreateLogGroup": {"method": "POST", "path": "/", "input": "CreateLogGroupRequest", "errors": ["InvalidParameterException", "ResourceAlreadyExistsException", "LimitExceededException", "OperationAbortedException", "ServiceUnavailableException"]},
+    "DeleteLogGroup": {"method": "POST", "path": "/", "input": "DeleteLogGroupRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException", "ValidationException"]},
+    "DeleteRetentionPolicy": {"method": "POST", "path": "/", "input": "DeleteRetentionPolicyRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException"]},
     "DescribeLogGroups": {"method": "POST", "path": "/", "input": "DescribeLogGroupsRequest", "output": "DescribeLogGroupsResponse", "errors": ["InvalidParameterException", "ServiceUnavailableException"]},
     "DescribeLogStreams": {"method": "POST", "path": "/", "input": "DescribeLogStreamsRequest", "output": "DescribeLogStreamsResponse", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]},
+    "DisassociateKmsKey": {"method": "POST", "path": "/", "input": "DisassociateKmsKeyRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException"]},
     "FilterLogEvents": {"method": "POST", "path": "/", "input": "FilterLogEventsRequest", "output": "FilterLogEventsResponse", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]},
-    "GetLogEvents": {"method": "POST", "path": "/", "input": "GetLogEventsRequest", "output": "GetLogEventsResponse", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]}
+    "GetLogEvents": {"method": "POST", "path": "/", "input": "GetLogEventsRequest", "output": "GetLogEventsResponse", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]},
+    "ListTagsForResource": {"method": "POST", "path": "/", "input": "ListTagsForResourceRequest", "output": "ListTagsForResourceResponse", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]},
+    "ListTagsLogGroup": {"method": "POST", "path": "/", "input": "ListTagsLogGroupRequest", "output": "ListTagsLogGroupResponse", "errors": ["ResourceNotFoundException", "ServiceUnavailableException"]},
+    "PutLogGroupDeletionProtection": {"method": "POST", "path": "/", "input": "PutLogGroupDeletionProtectionRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "AccessDeniedException", "OperationAbortedException", "ServiceUnavailableException", "InvalidOperationException"]},
+    "PutRetentionPolicy": {"method": "POST", "path": "/", "input": "PutRetentionPolicyRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException"]},
+    "TagLogGroup": {"method": "POST", "path": "/", "input": "TagLogGroupRequest", "errors": ["ResourceNotFoundException", "InvalidParameterException"]},
+    "TagResource": {"method": "POST", "path": "/", "input": "TagResourceRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException", "TooManyTagsException"]},
+    "UntagLogGroup": {"method": "POST", "path": "/", "input": "UntagLogGroupRequest", "errors": ["ResourceNotFoundException"]},
+    "UntagResource": {"method": "POST", "path": "/", "input": "UntagResourceRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "ServiceUnavailableException"]}
   },
   "shapes": {
+    "AccessDeniedException": {"type": "structure", "exception": true, "members": {}},
     "AccountId": {"type": "string", "min": 12, "max": 12, "pattern": "^\\d{12}$"},
     "AccountIds": {"type": "list", "min": 0, "max": 20, "member": {"shape": "AccountId"}},
+    "AmazonResourceName": {"type": "string", "min": 1, "max": 1011, "pattern": "[\\w+=/:,.@-]*"},
     "Arn": {"type": "string"},
+    "AssociateKmsKeyRequest": {"type": "structure", "required": ["kmsKeyId"], "members": {"logGroupName": {"shape": "LogGroupName"}, "kmsKeyId": {"shape": "KmsKeyId"}, "resourceIdentifier": {"shape": "ResourceIdentifier"}}},
     "BearerTokenAuthenticationEnabled": {"type": "boolean"},
+    "CreateLogGroupRequest": {"type": "structure", "required": ["logGroupName"], "members": {"logGroupName": {"shape": "LogGroupName"}, "kmsKeyId": {"shape": "KmsKeyId"}, "tags": {"shape": "Tags"}, "logGroupClass": {"shape": "LogGroupClass"}, "deletionProtectionEnabled": {"shape": "DeletionProtectionEnabled"}}},
     "DataProtectionStatus": {"type": "string", "enum": ["ACTIVATED", "DELETED", "ARCHIVED", "DISABLED"]},
     "Days": {"type": "integer"},
+    "DeleteLogGroupRequest": {"type": "structure", "required": ["logGroupName"], "members": {"logGroupName": {"shape": "LogGroupName"}}},
+    "DeleteRetentionPolicyRequest": {"type": "structure", "required": ["logGroupName"], "members": {"logGroupName": {"shape": "LogGroupName"}}},
     "DeletionProtectionEnabled": {"type": "boolean"},
     "Descending": {"type": "boolean"},
     "DescribeLimit": {"type": "integer", "min": 1, "max": 50},
@@ -31,6 +50,7 @@ export const MODEL = JSON.parse(String.raw`{
     "DescribeLogGroupsResponse": {"type": "structure", "members": {"logGroups": {"shape": "LogGroups"}, "nextToken": {"shape": "NextToken"}}},
     "DescribeLogStreamsRequest": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "logGroupIdentifier": {"shape": "LogGroupIdentifier"}, "logStreamNamePrefix": {"shape": "LogStreamName"}, "orderBy": {"shape": "OrderBy"}, "descending": {"shape": "Descending"}, "nextToken": {"shape": "NextToken"}, "limit": {"shape": "DescribeLimit"}}},
     "DescribeLogStreamsResponse": {"type": "structure", "members": {"logStreams": {"shape": "LogStreams"}, "nextToken": {"shape": "NextToken"}}},
+    "DisassociateKmsKeyRequest": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "resourceIdentifier": {"shape": "ResourceIdentifier"}}},
     "EventId": {"type": "string"},
     "EventMessage": {"type": "string", "min": 1},
     "EventsLimit": {"type": "integer", "min": 1, "max": 10000},
@@ -47,8 +67,14 @@ export const MODEL = JSON.parse(String.raw`{
     "InheritedProperty": {"type": "string", "enum": ["ACCOUNT_DATA_PROTECTION"]},
     "InputLogStreamNames": {"type": "list", "min": 1, "max": 100, "member": {"shape": "LogStreamName"}},
     "Interleaved": {"type": "boolean"},
+    "InvalidOperationException": {"type": "structure", "exception": true, "members": {}},
     "InvalidParameterException": {"type": "structure", "exception": true, "members": {}},
     "KmsKeyId": {"type": "string", "max": 256},
+    "LimitExceededException": {"type": "structure", "exception": true, "members": {}},
+    "ListTagsForResourceRequest": {"type": "structure", "required": ["resourceArn"], "members": {"resourceArn": {"shape": "AmazonResourceName"}}},
+    "ListTagsForResourceResponse": {"type": "structure", "members": {"tags": {"shape": "Tags"}}},
+    "ListTagsLogGroupRequest": {"type": "structure", "required": ["logGroupName"], "members": {"logGroupName": {"shape": "LogGroupName"}}},
+    "ListTagsLogGroupResponse": {"type": "structure", "members": {"tags": {"shape": "Tags"}}},
     "LogGroup": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "creationTime": {"shape": "Timestamp"}, "retentionInDays": {"shape": "Days"}, "metricFilterCount": {"shape": "FilterCount"}, "arn": {"shape": "Arn"}, "storedBytes": {"shape": "StoredBytes"}, "kmsKeyId": {"shape": "KmsKeyId"}, "dataProtectionStatus": {"shape": "DataProtectionStatus"}, "inheritedProperties": {"shape": "InheritedProperties"}, "logGroupClass": {"shape": "LogGroupClass"}, "logGroupArn": {"shape": "Arn"}, "deletionProtectionEnabled": {"shape": "DeletionProtectionEnabled"}, "bearerTokenAuthenticationEnabled": {"shape": "BearerTokenAuthenticationEnabled"}}},
     "LogGroupClass": {"type": "string", "enum": ["STANDARD", "INFREQUENT_ACCESS", "DELIVERY"]},
     "LogGroupIdentifier": {"type": "string", "min": 1, "max": 2048, "pattern": "[\\w#+=/:,.@-]*"},
@@ -59,10 +85,16 @@ export const MODEL = JSON.parse(String.raw`{
     "LogStreamName": {"type": "string", "min": 1, "max": 512, "pattern": "[^:*]*"},
     "LogStreamSearchedCompletely": {"type": "boolean"},
     "LogStreams": {"type": "list", "member": {"shape": "LogStream"}},
+    "Message": {"type": "string"},
     "NextToken": {"type": "string", "min": 1},
+    "OperationAbortedException": {"type": "structure", "exception": true, "members": {}},
     "OrderBy": {"type": "string", "enum": ["LogStreamName", "LastEventTime"]},
     "OutputLogEvent": {"type": "structure", "members": {"timestamp": {"shape": "Timestamp"}, "message": {"shape": "EventMessage"}, "ingestionTime": {"shape": "Timestamp"}}},
     "OutputLogEvents": {"type": "list", "member": {"shape": "OutputLogEvent"}},
+    "PutLogGroupDeletionProtectionRequest": {"type": "structure", "required": ["logGroupIdentifier", "deletionProtectionEnabled"], "members": {"logGroupIdentifier": {"shape": "LogGroupIdentifier"}, "deletionProtectionEnabled": {"shape": "DeletionProtectionEnabled"}}},
+    "PutRetentionPolicyRequest": {"type": "structure", "required": ["logGroupName", "retentionInDays"], "members": {"logGroupName": {"shape": "LogGroupName"}, "retentionInDays": {"shape": "Days"}}},
+    "ResourceAlreadyExistsException": {"type": "structure", "exception": true, "members": {}},
+    "ResourceIdentifier": {"type": "string", "min": 1, "max": 2048, "pattern": "[\\w+=/:,.@\\-\\*]*"},
     "ResourceNotFoundException": {"type": "structure", "exception": true, "members": {}},
     "SearchedLogStream": {"type": "structure", "members": {"logStreamName": {"shape": "LogStreamName"}, "searchedCompletely": {"shape": "LogStreamSearchedCompletely"}}},
     "SearchedLogStreams": {"type": "list", "member": {"shape": "SearchedLogStream"}},
@@ -70,28 +102,67 @@ export const MODEL = JSON.parse(String.raw`{
     "ServiceUnavailableException": {"type": "structure", "exception": true, "fault": true, "members": {}},
     "StartFromHead": {"type": "boolean"},
     "StoredBytes": {"type": "long", "min": 0},
+    "TagKey": {"type": "string", "min": 1, "max": 128, "pattern": "^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+)$"},
+    "TagKeyList": {"type": "list", "min": 0, "max": 50, "member": {"shape": "TagKey"}},
+    "TagList": {"type": "list", "min": 1, "member": {"shape": "TagKey"}},
+    "TagLogGroupRequest": {"type": "structure", "required": ["logGroupName", "tags"], "members": {"logGroupName": {"shape": "LogGroupName"}, "tags": {"shape": "Tags"}}},
+    "TagResourceRequest": {"type": "structure", "required": ["resourceArn", "tags"], "members": {"resourceArn": {"shape": "AmazonResourceName"}, "tags": {"shape": "Tags"}}},
+    "TagValue": {"type": "string", "max": 256, "pattern": "^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$"},
+    "Tags": {"type": "map", "min": 1, "max": 50, "key": {"shape": "TagKey"}, "value": {"shape": "TagValue"}},
     "Timestamp": {"type": "long", "min": 0},
-    "Unmask": {"type": "boolean"}
+    "TooManyTagsException": {"type": "structure", "exception": true, "members": {"message": {"shape": "Message"}, "resourceName": {"shape": "AmazonResourceName"}}},
+    "Unmask": {"type": "boolean"},
+    "UntagLogGroupRequest": {"type": "structure", "required": ["logGroupName", "tags"], "members": {"logGroupName": {"shape": "LogGroupName"}, "tags": {"shape": "TagList"}}},
+    "UntagResourceRequest": {"type": "structure", "required": ["resourceArn", "tagKeys"], "members": {"resourceArn": {"shape": "AmazonResourceName"}, "tagKeys": {"shape": "TagKeyList"}}},
+    "ValidationException": {"type": "structure", "exception": true, "members": {}}
   }
 }`) as ServiceModel<keyof Operations>
 
 export type Operations = {
+  AssociateKmsKey: { input: AssociateKmsKeyRequest; output: Record<string, unknown> }
+  CreateLogGroup: { input: CreateLogGroupRequest; output: Record<string, unknown> }
+  DeleteLogGroup: { input: DeleteLogGroupRequest; output: Record<string, unknown> }
+  DeleteRetentionPolicy: { input: DeleteRetentionPolicyRequest; output: Record<string, unknown> }
   DescribeLogGroups: { input: DescribeLogGroupsRequest; output: DescribeLogGroupsResponse }
   DescribeLogStreams: { input: DescribeLogStreamsRequest; output: DescribeLogStreamsResponse }
+  DisassociateKmsKey: { input: DisassociateKmsKeyRequest; output: Record<string, unknown> }
   FilterLogEvents: { input: FilterLogEventsRequest; output: FilterLogEventsResponse }
   GetLogEvents: { input: GetLogEventsRequest; output: GetLogEventsResponse }
+  ListTagsForResource: { input: ListTagsForResourceRequest; output: ListTagsForResourceResponse }
+  ListTagsLogGroup: { input: ListTagsLogGroupRequest; output: ListTagsLogGroupResponse }
+  PutLogGroupDeletionProtection: { input: PutLogGroupDeletionProtectionRequest; output: Record<string, unknown> }
+  PutRetentionPolicy: { input: PutRetentionPolicyRequest; output: Record<string, unknown> }
+  TagLogGroup: { input: TagLogGroupRequest; output: Record<string, unknown> }
+  TagResource: { input: TagResourceRequest; output: Record<string, unknown> }
+  UntagLogGroup: { input: UntagLogGroupRequest; output: Record<string, unknown> }
+  UntagResource: { input: UntagResourceRequest; output: Record<string, unknown> }
 }
 
+export type AssociateKmsKeyRequest = Readonly<{ logGroupName?: string | undefined; kmsKeyId: string; resourceIdentifier?: string | undefined }>
+export type CreateLogGroupRequest = Readonly<{ logGroupName: string; kmsKeyId?: string | undefined; tags?: Readonly<Record<string, string>> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; deletionProtectionEnabled?: boolean | undefined }>
+export type DeleteLogGroupRequest = Readonly<{ logGroupName: string }>
+export type DeleteRetentionPolicyRequest = Readonly<{ logGroupName: string }>
 export type DescribeLogGroupsRequest = Readonly<{ accountIdentifiers?: ReadonlyArray<string> | undefined; logGroupNamePrefix?: string | undefined; logGroupNamePattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; includeLinkedAccounts?: boolean | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; logGroupIdentifiers?: ReadonlyArray<string> | undefined }>
 export type DescribeLogGroupsResponse = Readonly<{ logGroups?: ReadonlyArray<LogGroup> | undefined; nextToken?: string | undefined }>
 export type DescribeLogStreamsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamNamePrefix?: string | undefined; orderBy?: 'LogStreamName' | 'LastEventTime' | undefined; descending?: boolean | undefined; nextToken?: string | undefined; limit?: number | undefined }>
 export type DescribeLogStreamsResponse = Readonly<{ logStreams?: ReadonlyArray<LogStream> | undefined; nextToken?: string | undefined }>
+export type DisassociateKmsKeyRequest = Readonly<{ logGroupName?: string | undefined; resourceIdentifier?: string | undefined }>
 export type FilterLogEventsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamNames?: ReadonlyArray<string> | undefined; logStreamNamePrefix?: string | undefined; startTime?: number | undefined; endTime?: number | undefined; filterPattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; interleaved?: boolean | undefined; unmask?: boolean | undefined }>
 export type FilterLogEventsResponse = Readonly<{ events?: ReadonlyArray<FilteredLogEvent> | undefined; searchedLogStreams?: ReadonlyArray<SearchedLogStream> | undefined; nextToken?: string | undefined }>
 export type FilteredLogEvent = Readonly<{ logStreamName?: string | undefined; timestamp?: number | undefined; message?: string | undefined; ingestionTime?: number | undefined; eventId?: string | undefined }>
 export type GetLogEventsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamName: string; startTime?: number | undefined; endTime?: number | undefined; nextToken?: string | undefined; limit?: number | undefined; startFromHead?: boolean | undefined; unmask?: boolean | undefined }>
 export type GetLogEventsResponse = Readonly<{ events?: ReadonlyArray<OutputLogEvent> | undefined; nextForwardToken?: string | undefined; nextBackwardToken?: string | undefined }>
+export type ListTagsForResourceRequest = Readonly<{ resourceArn: string }>
+export type ListTagsForResourceResponse = Readonly<{ tags?: Readonly<Record<string, string>> | undefined }>
+export type ListTagsLogGroupRequest = Readonly<{ logGroupName: string }>
+export type ListTagsLogGroupResponse = Readonly<{ tags?: Readonly<Record<string, string>> | undefined }>
 export type LogGroup = Readonly<{ logGroupName?: string | undefined; creationTime?: number | undefined; retentionInDays?: number | undefined; metricFilterCount?: number | undefined; arn?: string | undefined; storedBytes?: number | undefined; kmsKeyId?: string | undefined; dataProtectionStatus?: 'ACTIVATED' | 'DELETED' | 'ARCHIVED' | 'DISABLED' | undefined; inheritedProperties?: ReadonlyArray<'ACCOUNT_DATA_PROTECTION'> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; logGroupArn?: string | undefined; deletionProtectionEnabled?: boolean | undefined; bearerTokenAuthenticationEnabled?: boolean | undefined }>
 export type LogStream = Readonly<{ logStreamName?: string | undefined; creationTime?: number | undefined; firstEventTimestamp?: number | undefined; lastEventTimestamp?: number | undefined; lastIngestionTime?: number | undefined; uploadSequenceToken?: string | undefined; arn?: string | undefined; storedBytes?: number | undefined }>
 export type OutputLogEvent = Readonly<{ timestamp?: number | undefined; message?: string | undefined; ingestionTime?: number | undefined }>
+export type PutLogGroupDeletionProtectionRequest = Readonly<{ logGroupIdentifier: string; deletionProtectionEnabled: boolean }>
+export type PutRetentionPolicyRequest = Readonly<{ logGroupName: string; retentionInDays: number }>
 export type SearchedLogStream = Readonly<{ logStreamName?: string | undefined; searchedCompletely?: boolean | undefined }>
+export type TagLogGroupRequest = Readonly<{ logGroupName: string; tags: Readonly<Record<string, string>> }>
+export type TagResourceRequest = Readonly<{ resourceArn: string; tags: Readonly<Record<string, string>> }>
+export type UntagLogGroupRequest = Readonly<{ logGroupName: string; tags: ReadonlyArray<string> }>
+export type UntagResourceRequest = Readonly<{ resourceArn: string; tagKeys: ReadonlyArray<string> }>

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { numberKey, smallListing } from '@hsmlab/aws-kit'
+import { filteredListing, numberKey, smallListing } from '@hsmlab/aws-kit'
 import type { AuditReader } from '@hsmlab/operator'
 import type { AuditStream } from '@hsmlab/protocol/local'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
@@ -7,7 +7,7 @@ import { readFilterPattern } from './filter-pattern.ts'
 import { searchStreams } from './filter-log-events.ts'
 import { readPage } from './get-log-events.ts'
 import type { LogEvent } from './log-event.ts'
-import { chooseLogGroup, isIdentifiedBy, type LogGroup } from './log-group.ts'
+import { chooseLogGroup, type LogGroup, type OwnGroups } from './log-group.ts'
 import type { LogGroup as AwsLogGroup, LogStream, Operations } from './model.ts'
 import { logsPage } from './page.ts'
 import type { Outcome } from './read-events.ts'
@@ -15,7 +15,7 @@ import type { Outcome } from './read-events.ts'
 /** What an operation does: its input is valid by the model. */
 export type Run<Name extends keyof Operations> = (
   audit: AuditReader,
-  groups: ReadonlyArray<LogGroup>,
+  groups: OwnGroups,
   input: Operations[Name]['input'],
 ) => Outcome<Operations[Name]['output']>
 
@@ -23,14 +23,19 @@ const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError(
 
 const millis = (micros: number): number => Math.floor(micros / 1000)
 
-const creationTimeOf = ({ streams }: LogGroup): number =>
-  millis(Math.min(...streams.map(({ firstMicros }) => firstMicros)))
+const creationTimeOf = ({ streams, made }: LogGroup): number =>
+  millis(Math.min(made?.at ?? Infinity, ...streams.map(({ firstMicros }) => firstMicros)))
+
+const classOf = ({ made }: LogGroup): AwsLogGroup['logGroupClass'] => (made?.groupClass ?? 'STANDARD') as 'STANDARD'
 
 const describeGroup = (group: LogGroup): AwsLogGroup => ({
   logGroupName: group.name,
   arn: `${group.arn}:*`,
   logGroupArn: group.arn,
-  logGroupClass: 'STANDARD',
+  logGroupClass: classOf(group),
+  retentionInDays: group.made?.settings.retentionDays || undefined,
+  kmsKeyId: group.made?.settings.keyArn || undefined,
+  deletionProtectionEnabled: group.made?.settings.isProtected,
   creationTime: creationTimeOf(group),
   metricFilterCount: 0,
   storedBytes: group.streams.reduce((sum, { textBytes }) => sum + textBytes, 0),
@@ -44,18 +49,14 @@ export const describeLogGroups: Run<'DescribeLogGroups'> = async (_audit, groups
   if ([prefix, pattern, identifiers].filter((each) => each !== undefined).length > 1) {
     return invalid('Specify one of logGroupNamePrefix, logGroupNamePattern and logGroupIdentifiers.')
   }
-  const chosen = groups.filter(
-    (group) =>
-      group.name.startsWith(prefix ?? '') &&
-      group.name.includes(pattern ?? '') &&
-      (identifiers?.some((identifier) => isIdentifiedBy(group, identifier)) ?? true) &&
-      (input.logGroupClass ?? 'STANDARD') === 'STANDARD',
-  )
-  const page = logsPage(
-    'groups',
-    smallListing(chosen, ({ name }) => name),
-    input,
-  )
+  const named = identifiers?.flatMap((identifier) => groups.find(identifier) ?? [])
+  const all =
+    named === undefined
+      ? groups.startingWith(prefix ?? '')
+      : smallListing([...new Map(named.map((group) => [group.arn, group])).values()], ({ name }) => name)
+  const isWanted = (group: LogGroup): boolean =>
+    group.name.includes(pattern ?? '') && (input.logGroupClass ?? classOf(group)) === classOf(group)
+  const page = logsPage('groups', filteredListing(all, isWanted), input)
   if (E.isLeft(page)) return page
   const { items, nextToken } = page.right
   const brief = (group: LogGroup): AwsLogGroup => ({

@@ -1,32 +1,36 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Operation, type Outcome, type Service, service } from '@hsmlab/aws-front'
-import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { type Operation, type Service, service } from '@hsmlab/aws-front'
 import type { AuditReader } from '@hsmlab/operator'
 import { asksAboutGroups } from './asks.ts'
-import { logGroupsOf } from './log-group.ts'
+import { type ClusterGroups, ownGroups } from './log-group.ts'
 import { MODEL, type Operations } from './model.ts'
 import * as operations from './operations.ts'
-import { auditUnavailable } from './read-events.ts'
+import { type GroupsState, noGroups } from './state.ts'
 
 export type LogsEnv = Readonly<{
   /** Reads the HSMs' audit records. */
   audit: AuditReader
-  /** All clusters that an account ever had in a Region. */
-  clusterIds: (accountRegion: AccountRegion) => Promise<Outcome<ReadonlyArray<string>>>
+  clusterGroups: ClusterGroups
+  /** The groups that people made. Left out, there are none. */
+  madeGroups?: (() => GroupsState | undefined) | undefined
 }>
 
-/** Amazon CloudWatch Logs, as far as reading HSM audit logs needs it. */
-export const logs = ({ audit, clusterIds }: LogsEnv): Service => {
-  const row = <Name extends keyof Operations>(
+export const LOGS_OPTIONS = {
+  invalid: 'InvalidParameterException',
+  offers: 'It has log groups, and only HSMs write to them: leave out streams, filters and resource policies.',
+}
+
+/** The operations of Amazon CloudWatch Logs that read groups and events. They work while the log of the groups is damaged. */
+export const logs = ({ audit, clusterGroups, madeGroups }: LogsEnv): Service => {
+  const row = <Name extends 'DescribeLogGroups' | 'DescribeLogStreams' | 'GetLogEvents' | 'FilterLogEvents'>(
     name: Name,
     run: operations.Run<Name>,
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input, { caller }) => asksAboutGroups(name, caller.accountRegion, input),
     run: async (input, { caller }) => {
-      const streams = await audit.streams()
-      if (E.isLeft(streams)) return E.left(auditUnavailable)
-      const own = await clusterIds(caller.accountRegion)
-      return E.isLeft(own) ? own : run(audit, logGroupsOf(own.right, caller.accountRegion, streams.right), input)
+      const ofClusters = await clusterGroups(caller.accountRegion)
+      if (E.isLeft(ofClusters)) return ofClusters
+      return run(audit, ownGroups(madeGroups?.() ?? noGroups(), caller.accountRegion, ofClusters.right), input)
     },
   })
   return service<Operations>(
@@ -37,6 +41,6 @@ export const logs = ({ audit, clusterIds }: LogsEnv): Service => {
       GetLogEvents: row('GetLogEvents', operations.getLogEvents),
       FilterLogEvents: row('FilterLogEvents', operations.filterLogEvents),
     },
-    { invalid: 'InvalidParameterException' },
+    LOGS_OPTIONS,
   )
 }

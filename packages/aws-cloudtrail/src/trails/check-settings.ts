@@ -18,10 +18,23 @@ const refusalOfExtras = (wish: Wish): Outcome<void> => {
   if (wish.IsOrganizationTrail === true) {
     return refuse('OrganizationsNotInUseException', 'hsmlab has no organizations: a trail is for one account.')
   }
-  if (wish.SnsTopicName) return unsupported('hsmlab has no SNS: create the trail without SnsTopicName.')
-  return wish.CloudWatchLogsLogGroupArn
-    ? unsupported('hsmlab delivers trails to S3 only: create the trail without CloudWatchLogsLogGroupArn.')
+  return wish.SnsTopicName
+    ? unsupported('hsmlab has no SNS: create the trail without SnsTopicName.')
     : E.right(undefined)
+}
+
+/** The log group that a request names, on top of the current one. `undefined`: the request changes nothing. */
+export const logGroupOf = (wish: Wish, before: Trail['logGroup']): Outcome<Trail['logGroup']> => {
+  const { groupArn: groupBefore = '', roleArn: roleBefore = '' } = before ?? {}
+  const { CloudWatchLogsLogGroupArn: groupArn = groupBefore, CloudWatchLogsRoleArn: role = roleBefore } = wish
+  const roleArn = groupArn === '' ? '' : role
+  if (groupArn === groupBefore && roleArn === roleBefore) return E.right(undefined)
+  if (groupArn !== '' && !/^arn:[\w-]+:logs:[\w-]+:\d{12}:log-group:[^:]+:\*$/.test(groupArn)) {
+    return refuse('InvalidCloudWatchLogsLogGroupArnException', 'Check the log group ARN. It ends with log-group:NAME:*')
+  }
+  return groupArn !== '' && !/^arn:[\w-]+:iam::\d{12}:role\//.test(roleArn)
+    ? refuse('InvalidCloudWatchLogsRoleArnException', 'A log group needs the ARN of a role in CloudWatchLogsRoleArn.')
+    : E.right({ groupArn, roleArn })
 }
 
 /** The ARN of the key that a user names, if the user may see it. */

@@ -70,6 +70,8 @@ const EVENTS = {
     tags: Tags,
   }),
   TrailUpdated: t.strict({ arn: t.string, settings: Settings }),
+  /** The log group that a trail names, and its role. Both are empty where there is none. */
+  TrailLogGroupSet: t.strict({ arn: t.string, groupArn: t.string, roleArn: t.string }),
   TrailDeleted: t.strict({ arn: t.string }),
   TrailTagged: t.strict({ arn: t.string, tags: Tags }),
   TrailUntagged: t.strict({ arn: t.string, tagKeys: t.readonlyArray(t.string) }),

@@ -36,6 +36,10 @@ const evolveTrail = (state: TrailState, at: number, event: TrailEvent): void => 
         // Without digests the chain ends. A new one begins when they are wanted again.
         ...(settings.isValidated === event.settings.isValidated ? { chains } : { chains: new Map(), digestsFrom: at }),
       }))
+    case 'TrailLogGroupSet': {
+      const { groupArn, roleArn } = event
+      return changeTrail(state, event.arn, () => ({ logGroup: { groupArn, roleArn } }))
+    }
     case 'TrailDeleted':
       state.trails.delete(event.arn)
       return

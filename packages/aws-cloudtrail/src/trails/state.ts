@@ -20,6 +20,8 @@ export type Trail = Omit<TrailEventOf<'TrailCreated'>, 'type' | 'tags'> &
     tags: ReadonlyArray<Tag>
     /** JSON, as the user gave it. `undefined`: all management events. */
     selectors?: Readonly<{ isAdvanced: boolean; text: string }> | undefined
+    /** It is shown, and gets no events. */
+    logGroup?: Readonly<{ groupArn: string; roleArn: string }> | undefined
     isLogging: boolean
     startedAt?: number
     stoppedAt?: number

@@ -12,7 +12,7 @@ import type {
 } from '../model.ts'
 import { refuse } from '../refusals.ts'
 import { DEFAULT_SELECTORS, selectorsOf } from './check-selectors.ts'
-import { settingsOf, tryBucket } from './check-settings.ts'
+import { logGroupOf, settingsOf, tryBucket } from './check-settings.ts'
 import type { TrailEvent, TrailSettings } from './events.ts'
 import { checkName, findOwnTrail, findTrail, trailArn } from './find-trail.ts'
 import type { Delivery, Trail, TrailState } from './state.ts'
@@ -29,7 +29,7 @@ const NEW: TrailSettings = {
   isValidated: false,
 }
 
-const described = ({ arn, name, settings }: Pick<Trail, 'arn' | 'name' | 'settings'>) => ({
+const described = ({ arn, name, settings, logGroup }: Pick<Trail, 'arn' | 'name' | 'settings' | 'logGroup'>) => ({
   Name: name,
   S3BucketName: settings.bucket,
   ...(settings.prefix === '' ? {} : { S3KeyPrefix: settings.prefix }),
@@ -38,8 +38,14 @@ const described = ({ arn, name, settings }: Pick<Trail, 'arn' | 'name' | 'settin
   TrailARN: arn,
   LogFileValidationEnabled: settings.isValidated,
   ...(settings.kmsKeyArn === '' ? {} : { KmsKeyId: settings.kmsKeyArn }),
+  ...(logGroup?.groupArn
+    ? { CloudWatchLogsLogGroupArn: logGroup.groupArn, CloudWatchLogsRoleArn: logGroup.roleArn }
+    : {}),
   IsOrganizationTrail: false,
 })
+
+const naming = (arn: string, logGroup: Trail['logGroup']) =>
+  logGroup === undefined ? [] : [{ type: 'TrailLogGroupSet', arn, ...logGroup } as const]
 
 const whole = (trail: Trail): TrailShape => ({
   ...described(trail),
@@ -76,8 +82,9 @@ const attempt = ({ attemptedAt, error }: Delivery) => ({
   LatestDeliveryAttemptSucceeded: error === undefined ? secondsText(attemptedAt) : '',
 })
 
-const statusOf = ({ isLogging, startedAt, stoppedAt, logs, digests }: Trail): GetTrailStatusResponse => ({
+const statusOf = ({ isLogging, startedAt, stoppedAt, logs, digests, logGroup }: Trail): GetTrailStatusResponse => ({
   IsLogging: isLogging,
+  LatestCloudWatchLogsDeliveryError: logGroup?.groupArn ? 'hsmlab delivers trails to S3 only.' : undefined,
   LatestDeliveryError: logs?.error,
   LatestDeliveryTime: logs?.succeededAt,
   LatestDigestDeliveryError: digests?.error,
@@ -118,6 +125,8 @@ export const trailRows = (cloudtrail: CloudTrail): Table<Operations> => {
         if (state().trails.has(arn)) return exists
         const settings = await settingsOf(cloudtrail, call, input, NEW)
         if (E.isLeft(settings)) return settings
+        const group = logGroupOf(input, undefined)
+        if (E.isLeft(group)) return group
         const trail = { arn, account, region, name, settings: settings.right }
         const tried = await tryBucket(cloudtrail, trail)
         if (E.isLeft(tried)) return tried
@@ -128,7 +137,10 @@ export const trailRows = (cloudtrail: CloudTrail): Table<Operations> => {
             const why = `User: ${account} already has ${TRAILS_MAX} trails in ${region}.`
             return refuse('MaximumNumberOfTrailsExceededException', why)
           }
-          return decided([{ type: 'TrailCreated', ...trail, tags: fromAwsTags(tags) }], described(trail))
+          return decided(
+            [{ type: 'TrailCreated', ...trail, tags: fromAwsTags(tags) }, ...naming(arn, group.right)],
+            described({ ...trail, logGroup: group.right }),
+          )
         })
       },
     },
@@ -139,11 +151,13 @@ export const trailRows = (cloudtrail: CloudTrail): Table<Operations> => {
         if (E.isLeft(found)) return found
         const settings = await settingsOf(cloudtrail, call, input, found.right.settings)
         if (E.isLeft(settings)) return settings
-        const trail = { ...found.right, settings: settings.right }
+        const group = logGroupOf(input, found.right.logGroup)
+        if (E.isLeft(group)) return group
+        const trail = { ...found.right, settings: settings.right, logGroup: group.right ?? found.right.logGroup }
         const tried = await tryBucket(cloudtrail, trail)
         if (E.isLeft(tried)) return tried
         return changeOwn(call, input.Name, ({ arn }) => ({
-          events: [{ type: 'TrailUpdated', arn, settings: settings.right }],
+          events: [{ type: 'TrailUpdated', arn, settings: settings.right }, ...naming(arn, group.right)],
           reply: described(trail),
         }))
       },

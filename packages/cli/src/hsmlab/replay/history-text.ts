@@ -129,7 +129,27 @@ const iamText = ({ records, entities }: Replayed<'iam'>): string => {
   return [`iam  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
 }
 
-export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrail, iam, broken }: History): string => {
+const logGroupsText = ({ records, groups }: Replayed<'log-groups'>): string => {
+  const rows = groups.map(({ arn, retentionDays: days, keyArn = '' }) => [
+    arn,
+    days === undefined ? '' : `${days} days`,
+    keyArn,
+  ])
+  return [`log-groups  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+}
+
+export const historyText = ({
+  clusters,
+  hsms,
+  kms,
+  s3,
+  ebs,
+  databases,
+  cloudtrail,
+  iam,
+  broken,
+  ...others
+}: History): string => {
   const parts = [
     ...clusters.map(clusterText),
     ...hsms.map(hsmText),
@@ -139,6 +159,7 @@ export const historyText = ({ clusters, hsms, kms, s3, ebs, databases, cloudtrai
     ...(databases ? [databasesText(databases)] : []),
     ...(cloudtrail ? [trailsText(cloudtrail)] : []),
     ...(iam ? [iamText(iam)] : []),
+    ...(others['log-groups'] ? [logGroupsText(others['log-groups'])] : []),
     ...broken.map(brokenText),
   ]
   return parts.length === 0 ? 'There was nothing yet.' : parts.join('\n\n')

@@ -1,0 +1,36 @@
+import type { RunningService, ServiceDefinition } from '@hsmlab/aws-kit'
+import type { LogGroupsEnv } from './open-log-groups.ts'
+import { canonicalGroups, evolveGroups, type GroupEvent, groupFacts, type GroupsState, noGroups } from './state.ts'
+
+type GroupsSummary = Readonly<{
+  groups: ReadonlyArray<Readonly<{ arn: string; retentionDays?: number; keyArn?: string }>>
+}>
+
+export type LogGroupsDefinition = ServiceDefinition<
+  GroupsState,
+  GroupEvent,
+  LogGroupsEnv,
+  RunningService,
+  'log-groups',
+  GroupsSummary
+>
+
+/** The log groups that people make, and their settings. The events in the groups of clusters are the audit sink's. */
+export const LOG_GROUPS: LogGroupsDefinition = {
+  name: 'log-groups',
+  title: 'CloudWatch Logs',
+  facts: groupFacts,
+  empty: noGroups,
+  evolve: evolveGroups,
+  stateVersion: 1,
+  canonical: canonicalGroups,
+  summary: ({ groups }) => ({
+    groups: groups.valuesArray().map(({ arn, settings: { retentionDays, keyArn } }) => ({
+      arn,
+      ...(retentionDays > 0 && { retentionDays }),
+      ...(keyArn !== '' && { keyArn }),
+    })),
+  }),
+  internalError: { code: 'ServiceUnavailableException', status: 500 },
+  load: () => import('./open-log-groups.ts'),
+}

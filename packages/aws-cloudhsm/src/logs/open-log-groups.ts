@@ -1,0 +1,21 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { service, type ServiceModel } from '@hsmlab/aws-front'
+import { type HasCallService, type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
+import { type Groups, groupRows } from './group-rows.ts'
+import type { ClusterGroups } from './log-group.ts'
+import { MODEL, type Operations } from './model.ts'
+import { LOGS_OPTIONS } from './service.ts'
+
+export type LogGroupsEnv = ServiceEnv & HasCallService & Readonly<{ clusterGroups: ClusterGroups }>
+
+export const models: ReadonlyArray<ServiceModel> = [MODEL]
+
+export const open = async (
+  { callService, clusterGroups, strict = false }: LogGroupsEnv,
+  log: Groups['log'],
+): Opening<RunningService> => {
+  const groups: Groups = { log, callService, clusterGroups, strict }
+  return E.right({
+    services: [serviceOn(groups, (caused) => service<Operations>(MODEL, groupRows(caused), LOGS_OPTIONS))],
+  })
+}

@@ -1,0 +1,14 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ClusterGroups, clusterGroupsOf } from '@hsmlab/aws-cloudhsm'
+import { isOf } from '@hsmlab/domain/cluster'
+import type { AuditReader } from '@hsmlab/operator'
+import type { ControllerSide } from './controller-side.ts'
+
+/** The log groups of clusters: the controller knows whose they are, and the audit sink has their events. */
+export const clusterGroups = (controller: ControllerSide, audit: AuditReader): ClusterGroups =>
+  clusterGroupsOf(audit, async (accountRegion) => {
+    const seen = await controller.view()
+    return E.isLeft(seen)
+      ? seen
+      : E.right(seen.right.clusters.filter(isOf(accountRegion)).map(({ clusterId }) => clusterId))
+  })
