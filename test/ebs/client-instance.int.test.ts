@@ -238,3 +238,29 @@ test('log groups are listed by name in pages, and take only a key whose policy l
   await logs('deleteLogGroup', named)
   t.is(await refusal(logs('deleteLogGroup', named)), 'ResourceNotFoundException')
 })
+
+test('a trail names a log group, and says that it delivers nothing there', async (t) => {
+  const { client, account } = open(t) ?? {}
+  if (client === undefined) return
+  const [s3, trail, Bucket] = [client('S3'), client('CloudTrail'), 'trail']
+  await s3('createBucket', { Bucket })
+  const Resource = [`arn:aws:s3:::${Bucket}`, `arn:aws:s3:::${Bucket}/*`]
+  const Statement = [{ Effect: 'Allow', Principal: { Service: 'cloudtrail.amazonaws.com' }, Action: 's3:*', Resource }]
+  await s3('putBucketPolicy', { Bucket, Policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
+  const group = { CloudWatchLogsLogGroupArn: `arn:aws:logs:us-east-1:${account}:log-group:trail:*` }
+  const named = { ...group, CloudWatchLogsRoleArn: `arn:aws:iam::${account}:role/trail` }
+  const Name = 'one'
+  t.is(
+    await refusal(trail('createTrail', { Name, S3BucketName: Bucket, ...group })),
+    'InvalidCloudWatchLogsRoleArnException',
+  )
+  await trail('createTrail', { Name, S3BucketName: Bucket, ...named })
+  t.like(await trail('getTrail', { Name }), { Trail: named })
+  t.like(await trail('getTrailStatus', { Name }), {
+    LatestCloudWatchLogsDeliveryError: 'hsmlab delivers trails to S3 only.',
+  })
+  t.like(await trail('updateTrail', { Name, CloudWatchLogsLogGroupArn: '' }), {
+    Name,
+    CloudWatchLogsRoleArn: undefined,
+  })
+})

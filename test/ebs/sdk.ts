@@ -21,13 +21,13 @@ export const sdkFor = (t: ExecutionContext, endpoint: string) => {
   process.env['AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE'] = '1'
   const sdk = createRequire(import.meta.url)(path) as Sdk
   return (
-    service: 'EC2' | 'EBS' | 'KMS' | 'CloudTrail' | 'CloudWatchLogs',
+    service: 'EC2' | 'EBS' | 'KMS' | 'S3' | 'CloudTrail' | 'CloudWatchLogs',
     key: Key = DEFAULT_KEY,
     region = 'us-east-1',
   ): Ask => {
     const Service = sdk[service]
     if (Service === undefined) throw new Error(`the SDK has no ${service}`)
-    const client = new Service({ endpoint, region, ...key, maxRetries: 0 })
+    const client = new Service({ endpoint, region, ...key, maxRetries: 0, s3ForcePathStyle: true })
     return async <A>(operation: string, input: object = {}) => {
       const ask = client[operation]?.bind(client)
       if (ask === undefined) throw new Error(`${service} has no ${operation}`)

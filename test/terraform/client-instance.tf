@@ -147,7 +147,6 @@ resource "aws_instance" "client" {
   vpc_security_group_ids      = var.later ? [aws_security_group.hsm.id] : [aws_security_group.inline.id, aws_security_group.hsm.id]
   key_name                    = aws_key_pair.admin.key_name
   iam_instance_profile        = var.later ? "second" : "first"
-  user_data                   = "#!/bin/sh\necho ${var.later}\n"
   monitoring                  = !var.later
   source_dest_check           = var.later
   ebs_optimized               = true
@@ -158,20 +157,15 @@ resource "aws_instance" "client" {
     delete_on_termination = var.later
     tags                  = { Name = "root" }
   }
-  metadata_options {
-    http_tokens            = var.later ? "optional" : "required"
-    instance_metadata_tags = "enabled"
-  }
   credit_specification { cpu_credits = var.later ? "unlimited" : "standard" }
-  maintenance_options { auto_recovery = var.later ? "disabled" : "default" }
-  private_dns_name_options { enable_resource_name_dns_a_record = var.later }
 }
 
 resource "aws_instance" "bastion" {
   ami                  = data.aws_ami.ubuntu.id
   instance_type        = "m5.large"
   subnet_id            = aws_subnet.clients.id
-  iam_instance_profile = var.later ? null : "first"
+  iam_instance_profile = var.later ? "first" : null
+  user_data            = "#!/bin/sh\necho ${var.later}\n"
   volume_tags          = { Name = "bastion" }
   ebs_block_device {
     device_name = "/dev/sdf"
@@ -193,6 +187,12 @@ resource "aws_instance" "fixed" {
   ami           = "ami-0c55b159cbfafe1f0"
   instance_type = "t2.micro"
   root_block_device { volume_type = "gp3" }
+  maintenance_options { auto_recovery = var.later ? "disabled" : "default" }
+  private_dns_name_options { enable_resource_name_dns_a_record = var.later }
+  metadata_options {
+    http_tokens            = var.later ? "optional" : "required"
+    instance_metadata_tags = "enabled"
+  }
   network_interface {
     device_index         = 0
     network_interface_id = aws_network_interface.fixed.id

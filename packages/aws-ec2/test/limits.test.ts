@@ -96,3 +96,13 @@ test('an instance comes with its disks, which go with it; a disk that cannot be 
   t.like(Reservations.at(-1)?.Instances[0], wanted)
   await ebs.close()
 })
+
+test('only strict mode refuses an instance whose key pair does not exist', async (t) => {
+  const run = async (strict: boolean): Promise<unknown> => {
+    const ebs = await memoryEbs(strict).open(true)
+    t.teardown(ebs.close)
+    return ebs.ask('RunInstances', { ImageId: 'ami-12345678', MinCount: 1, MaxCount: 1, KeyName: 'elsewhere' })
+  }
+  t.like(await run(false), { Instances: [{ KeyName: 'elsewhere' }] })
+  t.is(await run(true), 'InvalidKeyPair.NotFound')
+})

@@ -54,7 +54,7 @@ const network = {
 } as unknown as Service
 
 /** EBS on a disk and with files in memory. Its KMS notes what it is asked, and refuses while `setKey(false)`. */
-export const memoryEbs = () => {
+export const memoryEbs = (strict = false) => {
   const [disk, files, random] = [memoryDisk(), memoryFiles(), seededRandom('ebs')]
   const asked: string[] = []
   let [isFull, isEnabled] = [false, true]
@@ -90,6 +90,7 @@ export const memoryEbs = () => {
       diskCipher,
       rootKey: new Uint8Array(32),
       network,
+      strict,
       files,
       callService,
       now: clock.wallMicros,

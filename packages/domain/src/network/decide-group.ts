@@ -89,8 +89,6 @@ export const decideRevoke = (command: CommandOf<'RevokeSecurityGroup'>, { networ
   const group = ownOf(networks.groups, command, 'group', groupId)
   if (E.isLeft(group)) return group
   const candidates = group.right.rules.filter((rule) => rule.isEgress === isEgress)
-  const unknown = command.ruleIds.find((id) => !candidates.some(({ ruleId }) => ruleId === id))
-  if (unknown !== undefined) return notFound('rule', unknown)
   const named = [
     ...command.ruleIds.map((id) => candidates.find(({ ruleId }) => ruleId === id)),
     ...command.rules.map((rule) => candidates.find((candidate) => saysTheSame(rule, candidate))),
