@@ -264,3 +264,17 @@ test('a trail names a log group, and says that it delivers nothing there', async
     CloudWatchLogsRoleArn: undefined,
   })
 })
+
+test("an instance shows IAM's profile, until that is taken away", async (t) => {
+  const { client, ec2 } = open(t) ?? {}
+  if (client === undefined || ec2 === undefined) return
+  const { InstanceProfile } = await client('IAM')<Readonly<{ InstanceProfile: Item }>>('createInstanceProfile', {
+    InstanceProfileName: 'client',
+    Path: '/keys/',
+  })
+  const IamInstanceProfile = { Arn: InstanceProfile['Arn'], Id: InstanceProfile['InstanceProfileId'] }
+  t.like(await launch(ec2, { IamInstanceProfile: { Name: 'client' } }), { IamInstanceProfile })
+  const [{ AssociationId } = {}] = await list(ec2, 'IamInstanceProfileAssociations')
+  await ec2('disassociateIamInstanceProfile', { AssociationId })
+  t.deepEqual(await list(ec2, 'IamInstanceProfileAssociations'), [])
+})

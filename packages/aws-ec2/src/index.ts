@@ -1,6 +1,7 @@
 export { type BlockHolder, blockFilesIn } from './ebs/blocks/check-files.ts'
 export type { Disk } from './ebs/disk/disk.ts'
 export { EBS, type EbsDefinition } from './ebs/definition.ts'
+export type { InstanceProfile } from './ebs/ebs.ts'
 export { MODEL as EC2_MODEL } from './model.ts'
 export { ec2 } from './network/service.ts'
 export { MODEL as RAM_MODEL } from './ram/model.ts'

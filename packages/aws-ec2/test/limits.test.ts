@@ -97,12 +97,16 @@ test('an instance comes with its disks, which go with it; a disk that cannot be 
   await ebs.close()
 })
 
-test('only strict mode refuses an instance whose key pair does not exist', async (t) => {
-  const run = async (strict: boolean): Promise<unknown> => {
+test('only strict mode refuses an instance whose key pair or profile does not exist', async (t) => {
+  const run = async (strict: boolean, input: object): Promise<unknown> => {
     const ebs = await memoryEbs(strict).open(true)
     t.teardown(ebs.close)
-    return ebs.ask('RunInstances', { ImageId: 'ami-12345678', MinCount: 1, MaxCount: 1, KeyName: 'elsewhere' })
+    return ebs.ask('RunInstances', { ImageId: 'ami-12345678', MinCount: 1, MaxCount: 1, ...input })
   }
-  t.like(await run(false), { Instances: [{ KeyName: 'elsewhere' }] })
-  t.is(await run(true), 'InvalidKeyPair.NotFound')
+  const [key, profile] = [{ KeyName: 'elsewhere' }, { IamInstanceProfile: { Name: 'elsewhere' } }]
+  t.like(await run(false, { ...key, ...profile }), {
+    Instances: [{ ...key, IamInstanceProfile: { Arn: 'arn:aws:iam::111122223333:instance-profile/elsewhere' } }],
+  })
+  t.is(await run(true, key), 'InvalidKeyPair.NotFound')
+  t.is(await run(true, profile), INVALID)
 })

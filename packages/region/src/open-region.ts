@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
-import { type Disk, EBS } from '@hsmlab/aws-ec2'
+import { type Disk, EBS, type InstanceProfile } from '@hsmlab/aws-ec2'
 import {
   type BegunCall,
   type CallRecord,
@@ -53,6 +53,7 @@ type Made =
   | 'recordEvent'
   | 'files'
   | 'network'
+  | 'profileNamed'
   | 'clusterGroups'
   | 'uniqueId'
   | 'findInstanceProfile'
@@ -137,6 +138,11 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     recordEvent: (event, change) => trail()?.recordEvent(event, change) ?? change(),
     files: env.filesIn(name, filesFolder),
     network,
+    profileNamed: async (InstanceProfileName, { caller, requestId }) => {
+      const row = apis.find(({ model }) => model.serviceId === 'IAM')?.rows['GetInstanceProfile']
+      const found = await row?.run({ InstanceProfileName }, { caller, requestId })
+      return found === undefined || E.isLeft(found) ? undefined : (found.right['InstanceProfile'] as InstanceProfile)
+    },
     clusterGroups: (accountRegion) => {
       invariant(audit !== undefined, 'calls come after `serve`')
       return clusterGroups(controller, audit)(accountRegion)

@@ -1,4 +1,4 @@
-import type { Operation, Service } from '@hsmlab/aws-front'
+import type { Call, Operation, Service } from '@hsmlab/aws-front'
 import { decisions, type ServiceLog } from '@hsmlab/aws-kit'
 import type { Operations } from '../model.ts'
 import type { SealedSecrets } from '@hsmlab/event-store'
@@ -9,6 +9,16 @@ import type { KmsKeys } from './keys/kms-keys.ts'
 import type { EbsEvent } from './state/events.ts'
 import type { EbsState } from './state/state.ts'
 
+/** An instance profile as IAM describes it. */
+export type InstanceProfile = Readonly<{
+  Arn: string
+  InstanceProfileId: string
+  Roles: ReadonlyArray<Readonly<{ Arn: string }>>
+}>
+
+/** Finds one in the caller's account. No policy is asked. */
+export type ProfileFinder = (name: string, call: Call) => Promise<InstanceProfile | undefined>
+
 /** What the operations of EBS work with. */
 export type Ebs = Readonly<{
   env: HasRandom & HasLogger & HasCryptoEngine
@@ -16,6 +26,7 @@ export type Ebs = Readonly<{
   blocks: BlockFiles
   kms: KmsKeys
   hosts: HostKeys
+  profileNamed: ProfileFinder
   secrets: SealedSecrets
   /** Encrypts the blocks of volumes that have no key of KMS. */
   ownKey: Uint8Array

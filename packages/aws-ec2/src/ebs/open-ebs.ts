@@ -14,7 +14,7 @@ import { blockFiles } from './blocks/block-files.ts'
 import { MODEL } from './direct/model.ts'
 import { directService } from './direct/service.ts'
 import { type Disk, diskOf } from './disk/disk.ts'
-import type { Ebs } from './ebs.ts'
+import type { Ebs, ProfileFinder } from './ebs.ts'
 import { volumeService } from './ec2-service.ts'
 import { hostKeys, SECRETS } from './keys/host-keys.ts'
 import { DATA_KEY_BYTES, kmsKeys } from './keys/kms-keys.ts'
@@ -27,6 +27,7 @@ export type EbsEnv = ServiceEnv &
   Readonly<{
     /** EC2 as the controller has it. */
     network: Service
+    profileNamed: ProfileFinder
   }>
 
 export type RunningEbs = RunningService & Readonly<{ disk: Disk }>
@@ -52,6 +53,7 @@ export const open = async (env: EbsEnv, log: Ebs['log']): Opening<RunningEbs> =>
     sweep: sweeper(log, blocks.drop),
     failures: new Map(),
     strict,
+    profileNamed: env.profileNamed,
     now,
   }
   const refuse = () => log.unconfirmed

@@ -31,6 +31,12 @@ const owner: Caller = {
   refusalOf: () => undefined,
 }
 
+const PROFILE = {
+  Arn: `arn:aws:iam::${ACCOUNT}:instance-profile/keys/client`,
+  InstanceProfileId: 'AIPAEXAMPLE',
+  Roles: [{ Arn: `arn:aws:iam::${ACCOUNT}:role/client` }],
+}
+
 /** EC2's networks: one subnet in each of two zones. */
 const network = {
   model: { serviceId: 'EC2' },
@@ -91,6 +97,7 @@ export const memoryEbs = (strict = false) => {
       rootKey: new Uint8Array(32),
       network,
       strict,
+      profileNamed: async (name: string) => (name === 'client' ? PROFILE : undefined),
       files,
       callService,
       now: clock.wallMicros,

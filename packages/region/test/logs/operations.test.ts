@@ -163,10 +163,10 @@ for (const [operation, input] of [
   })
 }
 
-test('an operation that only writes is refused, and the others are named', async (t) => {
-  const { body } = await api.logs('PutRetentionPolicy', {})
+test('writing events is refused, with the way out', async (t) => {
+  const { body } = await api.logs('PutLogEvents', {})
   t.is(body['__type'], 'UnknownOperationException')
-  t.regex(JSON.stringify(body['message']), /DescribeLogGroups, DescribeLogStreams, GetLogEvents, FilterLogEvents/)
+  t.regex(JSON.stringify(body['message']), /only HSMs write to them: leave out streams/)
 })
 
 test.serial('while the audit log cannot be read, clients are told to ask again', async (t) => {

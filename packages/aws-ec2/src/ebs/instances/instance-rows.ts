@@ -9,6 +9,7 @@ import { ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
 import { endInstance, stopInstance } from './end-instance.ts'
 import { findInstance } from './find-instance.ts'
+import { asksToPass } from './profile.ts'
 import { runInstances, tagsFor } from './run-instances.ts'
 import { startInstance } from './start-instance.ts'
 import { instanceFilters } from './filters.ts'
@@ -103,7 +104,7 @@ export const instanceRows = (
   return {
     RunInstances: {
       hides: ['UserData'],
-      asks: (input, call) => [
+      asks: async (input, call) => [
         ...askToMake(call, 'RunInstances', 'instance', tagsFor(input, 'instance'), {
           ...(input.InstanceType !== undefined && { 'ec2:InstanceType': input.InstanceType }),
         }),
@@ -113,6 +114,7 @@ export const instanceRows = (
           resource: arnOfType(call.caller.accountRegion, type, id),
           context: { 'ec2:Region': call.caller.accountRegion.region },
         })),
+        ...(await asksToPass(ebs, input.IamInstanceProfile, call)),
       ],
       run: async (input, call) => {
         const ran = await runInstances(ebs, network, input, call)

@@ -9,7 +9,7 @@ import { incorrectState, refuse } from '../refusals.ts'
 import { holderOf, ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
 import { changeInstance, setting } from './change-instance.ts'
-import { associated, findProfile, NO_PROFILE, profileOf } from './profile.ts'
+import { asksToPass, associated, findProfile, NO_PROFILE, profileOf } from './profile.ts'
 
 type Changed = aws.AssociateIamInstanceProfileResult
 
@@ -54,7 +54,7 @@ export const profileRows = (
     profile: aws.IamInstanceProfileSpecification,
     call: Call,
   ): Promise<Outcome<Changed>> => {
-    const found = findProfile(profile, call)
+    const found = await findProfile(ebs, profile, call)
     if (E.isLeft(found)) return found
     const settings = associated(ebs, found.right)
     return changeInstance(ebs, call, instanceId, (instance) =>
@@ -67,11 +67,17 @@ export const profileRows = (
   }
   return {
     AssociateIamInstanceProfile: {
-      asks: ({ InstanceId }, call) => [askAbout(ebs, call, 'AssociateIamInstanceProfile', InstanceId)],
+      asks: async ({ InstanceId, IamInstanceProfile }, call) => [
+        askAbout(ebs, call, 'AssociateIamInstanceProfile', InstanceId),
+        ...(await asksToPass(ebs, IamInstanceProfile, call)),
+      ],
       run: ({ InstanceId, IamInstanceProfile }, call) => associate(InstanceId, '', IamInstanceProfile, call),
     },
     ReplaceIamInstanceProfileAssociation: {
-      asks: asksAbout('ReplaceIamInstanceProfileAssociation'),
+      asks: async (input, call) => [
+        ...asksAbout('ReplaceIamInstanceProfileAssociation')(input, call),
+        ...(await asksToPass(ebs, input.IamInstanceProfile, call)),
+      ],
       run: ({ AssociationId: id, IamInstanceProfile }, call) => {
         const instanceId = instanceIdOf(id)
         return instanceId === undefined ? noSuchAssociation(id) : associate(instanceId, id, IamInstanceProfile, call)

@@ -154,7 +154,8 @@ export const runInstances = async (
   const image = knownImage(accountRegion.region, imageId)
   const disks = disksOf(ebs, input, image, call)
   if (E.isLeft(disks)) return disks
-  const ofProfile = (profile.Name ?? '') + (profile.Arn ?? '') === '' ? E.right(undefined) : findProfile(profile, call)
+  const ofProfile =
+    (profile.Name ?? '') + (profile.Arn ?? '') === '' ? E.right(undefined) : await findProfile(ebs, profile, call)
   if (E.isLeft(ofProfile)) return ofProfile
   const { ClientToken: token, MaxCount: count, UserData: userData } = input
   const before = madeWith(ebs.log.state(), 'instances', accountRegion, token)
