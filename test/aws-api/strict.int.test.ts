@@ -47,6 +47,19 @@ test.serial('in strict mode, a new grant needs its token', async (t) => {
   t.is(await verdict(grantee.decrypt({ CiphertextBlob })), 'allowed')
 })
 
+test.serial('in strict mode, a new replica is Creating at first', async (t) => {
+  const { home, as } = await slowRegion()
+  const [primary, replica] = [as('owner').kms, as('owner', 'us-west-2').kms]
+  const KeyId = (await primary.createKey({ MultiRegion: true })).KeyMetadata?.KeyId
+  const began = Date.now()
+  await primary.replicateKey({ KeyId, ReplicaRegion: 'us-west-2' })
+  const state = (await replica.describeKey({ KeyId })).KeyMetadata?.KeyState
+  // A busy machine may miss its five seconds.
+  t.true(state === 'Creating' || Date.now() - began >= 5000, state)
+  await succeeds(t, home, 'clock', 'forward', '1m')
+  await t.notThrowsAsync(replica.encrypt({ KeyId, Plaintext }))
+})
+
 test.serial('in strict mode with real time, a snapshot is pending and an event is hidden at first', async (t) => {
   const { home, as } = await slowRegion()
   const { ec2, cloudtrail } = as('owner')
