@@ -2,9 +2,10 @@ import { createHash, createPrivateKey, createPublicKey } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type Home, makeHome, type Running, up } from '../support/product.ts'
+import { type Home, makeHome, type Running, startProduct, up } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
+import { until } from '../support/until.ts'
 import { type Ask, keyOfAccount, refusal, sdkFor } from './sdk.ts'
 
 const ends: Array<() => unknown> = []
@@ -278,3 +279,30 @@ test("an instance shows IAM's profile, until that is taken away", async (t) => {
   await ec2('disassociateIamInstanceProfile', { AssociationId })
   t.deepEqual(await list(ec2, 'IamInstanceProfileAssociations'), [])
 })
+
+for (const options of [[], ['--strict']]) {
+  const isStrict = options.length > 0
+  test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and making a cluster's log group`, async (t) => {
+    const product = await startProduct(t, ...options)
+    const client = sdkFor(t, product.ready.endpoint)
+    if (client === undefined) return
+    const [ec2, logs] = [client('EC2'), client('CloudWatchLogs')]
+    const named = { logGroupName: `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}` }
+    await until(
+      () => refusal(logs('describeLogStreams', named)),
+      (answer) => answer === 'accepted',
+    )
+    t.deepEqual(
+      [
+        await refusal(launch(ec2, { KeyName: 'elsewhere' })),
+        await refusal(launch(ec2, { IamInstanceProfile: { Name: 'elsewhere' } })),
+        await refusal(logs('createLogGroup', named)),
+      ],
+      isStrict
+        ? ['InvalidKeyPair.NotFound', 'InvalidParameterValue', 'ResourceAlreadyExistsException']
+        : ['accepted', 'accepted', 'accepted'],
+    )
+    await logs('putRetentionPolicy', { ...named, retentionInDays: 7 })
+    t.like(await logs('describeLogGroups'), { logGroups: [{ ...named, retentionInDays: 7 }, undefined] })
+  })
+}
