@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
+import { DEFAULT_REGIONS } from '@hsmlab/domain/cluster'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -15,7 +16,7 @@ test('tools that take stock of an account find what is here, in the form that bo
   const seen = JSON.parse(stdout.toString()) as Readonly<{ pages: ReadonlyArray<number> }>
   t.deepEqual(seen, {
     unknown: [],
-    regions: ['us-east-1'],
+    regions: DEFAULT_REGIONS,
     zones: ['use1-az2', 'use1-az3'],
     subnetZone: 'us-east-1b',
     instances: [],

@@ -17,7 +17,7 @@ test("a controller on another host is repaired with the region's folder, and the
     await succeeds(t, host, 'join', token, '--port', '0', '--detach')
   }
   for (const host of [controller, region]) await succeeds(t, host, 'down')
-  await harmLevelLog(join(controller.data, 'controller'), { type: 'tear', bytes: 40 })
+  await harmLevelLog(join(controller.data, 'controller'), { type: 'flip-bit' })
 
   t.like(await controller.asked('repair', '--yes'), { error: { code: 'KeptElsewhere' } })
   t.regex((await region.hsmlab('repair', '--yes')).text, /^No log is damaged/)

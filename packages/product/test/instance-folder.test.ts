@@ -156,7 +156,13 @@ test('a service that an older version did not have gets keys and a log; the othe
   const second = right(await open())
   t.deepEqual(toMake(second), ['audit'])
   const [before, after] = [keysOf(first), keysOf(second)]
-  t.deepEqual({ ...after, 'audit-sink': {} }, { ...before, 'audit-sink': {} })
+  // The region learns the new service's public key.
+  const ofOthers = (keys: typeof before) => ({
+    ...keys,
+    'audit-sink': {},
+    region: { ...keys['region'], auditCallKey: '' },
+  })
+  t.deepEqual(ofOthers(after), ofOthers(before))
   t.notDeepEqual(after['audit-sink'], before['audit-sink'])
 
   // Until its log has been made, it is still to be made.
