@@ -18,7 +18,7 @@ const der = (tag: number, ...parts: ReadonlyArray<Uint8Array>): Buffer => {
 }
 
 /** The name under which OpenSSL looks for one of our CAs in a folder: `openssl x509 -subject_hash`, and `.0`. */
-export const hashedName = (ca: string): string => {
+const hashedName = (ca: string): string => {
   const parts = new X509Certificate(ca).subject.split('\n').map((line) => {
     const [attribute = '', text = ''] = line.split('=')
     const type = der(0x06, Uint8Array.of(0x55, 4, ARCS[attribute] ?? 0))
