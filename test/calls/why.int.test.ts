@@ -165,7 +165,7 @@ test.serial(
       ],
       [() => ci.kms.decrypt({ CiphertextBlob }), /^No statement of the policies of \S+ allows kms:Decrypt/],
       [() => owner.kms.decrypt({ CiphertextBlob, EncryptionContext: { other: 'one' } }), /the encryption context/],
-      [() => clientsOf(ready.endpoint, keyOf('stranger')).kms.listKeys(), /not in the file of --iam/],
+      [() => clientsOf(ready.endpoint, keyOf('stranger')).kms.listKeys(), /neither in the file of --iam/],
     ] as const
     for (const [call] of cases)
       t.false((await t.throwsAsync(call()))?.message.includes('tatement'), "the caller gets AWS's text")
