@@ -60,7 +60,11 @@ if (E.isLeft(started)) {
   const { product, data, keyAvailabilityCheck } = started.right
   const { instance } = product
   const connected = await connectControl(data)
-  if (E.isLeft(connected)) throw new Error(connected.left.message)
+  if (E.isLeft(connected)) {
+    // If the tests have ended meanwhile, the product is stopping, and its folder is still to be removed.
+    await ending
+    throw new Error(connected.left.message)
+  }
   const control = connected.right
   const status = await control.call('status', {})
   const strict = E.isRight(status) && status.right.strict
