@@ -238,7 +238,14 @@ const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArray<strin
     (length) => length === 2,
   )
   await product.kill()
-  t.is(await signatures(product), 1)
+  // A client proxy in a process of its own holds the log until it has noticed the end.
+  t.is(
+    await until(
+      () => signatures(product).catch(() => undefined),
+      (count) => count !== undefined,
+    ),
+    1,
+  )
 
   const again = await up(t, product, ...words)
   await product.hsmlab('chaos', 'disk-full', 'proxy')

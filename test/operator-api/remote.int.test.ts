@@ -123,7 +123,7 @@ test.serial('each mistake in the variables is refused with its cause, and withou
     [{ HSMLAB_CA: 'missing.crt' }, 1, /HSMLAB_CA: Cannot read missing\.crt/],
     [{ HSMLAB_URL: 'localhost:4581' }, 1, /HSMLAB_URL must be/],
     [{ HSMLAB_URL: product.ready.endpoint }, 1, /is not hsmlab's console/],
-    [{ HSMLAB_URL: product.ready.endpoint.replace('http', 'https') }, 1, /does not speak TLS/],
+    [{ HSMLAB_URL: `https://127.0.0.1:${(other.address() as AddressInfo).port}` }, 1, /does not speak TLS/],
     [{ HSMLAB_URL: `http://127.0.0.1:${(other.address() as AddressInfo).port}` }, 1, /has version 9\.1\.0/],
     [{ HSMLAB_URL: `http://127.0.0.1:${await freePort()}`, HSMLAB_DATA: product.data }, 3, /nobody listens there/],
   ]

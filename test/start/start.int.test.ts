@@ -44,7 +44,9 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
   const module = moduleForPrograms()
   if (module === undefined) t.regex(said, /^hsmlab: HSMLAB_PKCS11_MODULE is not set: .*apt-get install/m)
   t.deepEqual(
-    [...exports.toString().matchAll(/^export (\w+)=\S+$/gm)].map(([, name]) => name),
+    [...exports.toString().matchAll(/^export (\w+)=\S+$/gm)]
+      .map(([, name]) => name)
+      .filter((name) => name !== 'AWS_CA_BUNDLE'),
     [
       'HSMLAB_DATA',
       'AWS_ENDPOINT_URL',
@@ -56,6 +58,9 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
       'HSMLAB_API_URL',
       'HSMLAB_API_TOKEN',
       ...(module === undefined ? [] : ['HSMLAB_PKCS11_MODULE']),
+      'AWS_ENDPOINT_URL_S3_CONTROL',
+      'HSMLAB_ENDPOINT_CA',
+      'SSL_CERT_DIR',
     ],
   )
   const rows = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map(

@@ -1,3 +1,5 @@
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { NODE, ownProgram, type Program, spawn } from '@hsmlab/ports/programs'
@@ -12,5 +14,8 @@ const failureOf = async (program: Program, script: string): Promise<string> => {
 test('a reader of the history that crashes, or cannot start, is reported with the cause', async (t) => {
   t.regex(await failureOf(NODE, 'throw new RangeError("too deep")'), /ended with exit code 1: RangeError: too deep\./)
   t.regex(await failureOf(NODE, 'process.kill(process.pid, "SIGKILL")'), /SIGKILL, perhaps for lack of memory/)
-  t.regex(await failureOf(ownProgram(`${NODE}-missing`), ''), /cannot start: \S+-missing: there is no such file/)
+  t.regex(
+    await failureOf(ownProgram(join(tmpdir(), 'hsmlab-missing')), ''),
+    /cannot start: \S+-missing: there is no such file/,
+  )
 })

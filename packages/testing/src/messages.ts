@@ -60,6 +60,8 @@ export type ClusterOptions = Readonly<{
   natsUser?: string
   natsPasswordFile?: string
   natsTokenFile?: string
+  /** With `nats`: where other hosts reach this one to join (docs/distributed.md). */
+  joinAt?: string
   metricsPort?: number
   otlp?: string
   logLevel?: 'debug' | 'info' | 'warn' | 'error'

@@ -50,6 +50,7 @@ const EVERY_OPTION: Required<Omit<ClusterOptions, 'config'>> = {
   natsUser: 'hsmlab',
   natsPasswordFile: 'password.txt',
   natsTokenFile: 'token.txt',
+  joinAt: '127.0.0.1',
   metricsPort: 9464,
   otlp: 'http://127.0.0.1:4318',
   logLevel: 'debug',

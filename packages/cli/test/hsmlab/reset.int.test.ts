@@ -50,5 +50,5 @@ test('a folder for containers stays one, and loses the credentials of its servic
   for (const file of ['ready-made', 'customerCA.crt', 'instance.json']) writeFileSync(join(data, file), '')
   const done = await hsmlab(data, 'reset --yes')
   t.is(done.code, 0, done.errors)
-  t.deepEqual(contents(), fresh)
+  t.deepEqual(contents(), ['.gitignore', ...fresh])
 })

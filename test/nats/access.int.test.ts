@@ -6,9 +6,28 @@ import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import * as E from 'fp-ts/lib/Either.js'
 import { connect } from 'nats'
-import { type BusRights, checkNats, describeStartFailure, natsBus, newNkeySeed, nkeyOf } from '../src/index.ts'
-import { type NatsServer, natsOperator } from '../src/testing/index.ts'
-import { optionsFor, serverFor, withNats } from './support/real-server.ts'
+import { type BusRights, checkNats, describeStartFailure, natsBus, newNkeySeed, nkeyOf } from '@hsmlab/adapter-nats'
+import { findNatsServer, type NatsServer, natsOperator, startNatsServer } from '@hsmlab/adapter-nats/testing'
+import { memoryLogger } from '@hsmlab/ports/memory'
+import { hasTools } from '../support/tools.ts'
+
+const withNats = (body: (t: ExecutionContext) => Promise<void>) => async (t: ExecutionContext) => {
+  if (hasTools(t, 'nats-server')) await body(t)
+}
+
+const serverFor = async (t: ExecutionContext, options: Omit<Parameters<typeof startNatsServer>[0], 'binary'> = {}) => {
+  const server = await startNatsServer({ binary: findNatsServer() ?? '', ...options })
+  t.teardown(server.stop)
+  return server
+}
+
+const optionsFor = ({ url, monitor }: NatsServer) => ({
+  servers: [url],
+  monitors: [monitor],
+  name: 'test',
+  logger: memoryLogger(),
+  connectWithinMillis: 2000,
+})
 
 const NOW_MICROS = Date.now() * 1000
 const CA = createCa('test CA', NOW_MICROS)
