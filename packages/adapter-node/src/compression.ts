@@ -6,5 +6,6 @@ const [pack, unpack] = [promisify(gzip), promisify(gunzip)]
 /** gzip (RFC 1952) on other threads. Quick rather than small: records of calls are much alike. */
 export const gzipCompression = {
   gzip: (bytes: Uint8Array): Promise<Uint8Array> => pack(bytes, { level: constants.Z_BEST_SPEED }),
-  gunzip: (bytes: Uint8Array): Promise<Uint8Array> => unpack(bytes),
+  gunzip: (bytes: Uint8Array, sizeMax?: number): Promise<Uint8Array> =>
+    unpack(bytes, sizeMax === undefined ? {} : { maxOutputLength: sizeMax }),
 }

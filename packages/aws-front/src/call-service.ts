@@ -5,6 +5,7 @@ import { type AwsError, awsError, internalError } from './aws-error.ts'
 import { errorOfException } from './last-catch.ts'
 import type { Input } from './protocols/protocol.ts'
 import { finishCall, type RecordEnv } from './record.ts'
+import { actionOf } from './service-model.ts'
 import { type Call, isRefusal, type Outcome, type Service } from './service.ts'
 import { tellRefusal } from './tell-refusal.ts'
 
@@ -13,8 +14,6 @@ export type CallsEnv = RecordEnv &
     /** The faults and the recording of calls, by their actions: `kms:Decrypt`. */
     watch?: CallWatch | undefined
   }>
-
-export const actionOf = ({ model }: Service, operation: string): string => `${model.signingName}:${operation}`
 
 /** Waits as long as a fault asks for, and resolves to its error. */
 export const suffer = async ({ wait, error }: Strike): Promise<AwsError | undefined> => {
@@ -50,7 +49,7 @@ export const runCall = async (
   const { model, rows, denied = 'AccessDeniedException', runsDry = false, trail } = service
   const row = rows[operation]
   if (row === undefined) return refused(internalError(`${model.title} has no ${operation} here.`))
-  const usual: ReadonlyArray<Ask> = [{ action: actionOf(service, operation), resource: '*' }]
+  const usual: ReadonlyArray<Ask> = [{ action: actionOf(model, operation), resource: '*' }]
   let known: Omit<Ran, 'outcome'> = { asks: [] }
   try {
     const asks = model.operations[operation]?.isUnsigned === true ? [] : ((await row.asks?.(input, call)) ?? usual)
@@ -88,7 +87,7 @@ export const serviceCalls =
   async (serviceId, operation, input, call) => {
     const service = services().find(({ model }) => model.serviceId === serviceId)
     if (service === undefined) return E.left(internalError(`${serviceId} is not here.`))
-    const watched = env.watch?.isOn() === true ? env.watch.beginIndirect(actionOf(service, operation)) : undefined
+    const watched = env.watch?.isOn() === true ? env.watch.beginIndirect(actionOf(service.model, operation)) : undefined
     const ran = await runCall(env, service, operation, input, call, watched?.before)
     await finishCall(env, { service, operation, input, ...call, ...ran })
     const lost = watched?.after && (await suffer(watched.after))

@@ -16,16 +16,16 @@ import { absenceOf, refuseAbsent } from './absent/absent-service.ts'
 import { findService, isForBucket } from './absent/find-service.ts'
 import type { Access, Caller } from './access/access.ts'
 import { type AwsError, awsError } from './aws-error.ts'
-import { actionOf, type CallsEnv, type Ran, runCall, suffer } from './call-service.ts'
+import { type CallsEnv, type Ran, runCall, suffer } from './call-service.ts'
 import { isForm } from './codec/form.ts'
 import { streamingMember } from './codec/streaming.ts'
 import { errorOfException } from './last-catch.ts'
 import { finishCall } from './record.ts'
-import type { ProtocolName } from './service-model.ts'
+import { actionOf, type ProtocolName } from './service-model.ts'
 import { isHeaderValue } from './protocols/http-binding.ts'
-import { PROTOCOLS } from './protocols/protocols.ts'
+import { protocolOf } from './protocols/protocols.ts'
 import type { Found, Input } from './protocols/protocol.ts'
-import { BODY_SIZE_MAX, receive } from './receive.ts'
+import { BODY_SIZE_MAX, receive, unpacked } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
 import { tellRefusal } from './tell-refusal.ts'
@@ -73,14 +73,16 @@ const perform = async (
   known: Known,
 ): Promise<Ran> => {
   const { model, rows, invalid = 'ValidationException' } = service
-  const protocol = PROTOCOLS[model.protocol]
-  const operation = protocol.find(model, form)
+  const protocol = protocolOf(model, form)
+  const named = await unpacked(service, form)
+  if (E.isLeft(named)) return refused(named.left)
+  const operation = protocol.find(model, named.right)
   if (E.isLeft(operation)) return refused(operation.left)
   const found = operation.right
   known.found = found
   const row = Object.hasOwn(rows, found.name) ? rows[found.name] : undefined
   if (row === undefined) return refused(notOffered(service, found.name))
-  if (env.watch?.isOn() === true) known.watched = env.watch.begin(actionOf(service, found.name))
+  if (env.watch?.isOn() === true) known.watched = env.watch.begin(actionOf(model, found.name))
 
   const streaming = streamingMember(model, found.name)
   const { isUnsigned = false, documentSizeMax } = model.operations[found.name] ?? {}
@@ -92,7 +94,10 @@ const perform = async (
   const { caller, request, stream, trailers } = received.right
   known.caller = caller
 
-  const read = protocol.read(model, found, request, new Set(row.hides))
+  // The signature covers the bytes as they came.
+  const whole = request === form ? named : await unpacked(service, request)
+  if (E.isLeft(whole)) return refused(whole.left)
+  const read = protocol.read(model, found, whole.right, new Set(row.hides))
   if (E.isLeft(read)) {
     const { kind, message } = read.left
     const error =
@@ -111,7 +116,7 @@ const responseTo = (
   { found }: Known,
   outcome: Ran['outcome'],
 ): HttpResponse => {
-  const protocol = PROTOCOLS[model.protocol]
+  const protocol = protocolOf(model, form)
   const explained = (error: AwsError): AwsError => edge?.explain(error, found, form) ?? error
   const response = E.isLeft(outcome)
     ? protocol.refuse(model, id, explained(protocol.named(outcome.left)))
@@ -135,6 +140,10 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
   const { random, logger, tracer } = env
   const byId = new Map(services.map((service) => [service.model.serviceId, service]))
   const served = new Set(byId.keys())
+  const formSizeMax = Math.max(
+    ...services.map(({ model, bodySizeMax = 0 }) => (model.protocol === 'query' ? bodySizeMax : 0)),
+    BODY_SIZE_MAX,
+  )
   const serve = async (service: Service, incoming: HttpIncoming, sent: HttpRequest): Promise<HttpResponse> => {
     const form = service.edge?.locate(sent) ?? sent
     const trace = tracer?.current()
@@ -182,9 +191,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
   return async (incoming) => {
     // Forms name their operation in the body.
     const form =
-      isForm(incoming) && !isForBucket(incoming)
-        ? await readWhole(incoming, BODY_SIZE_MAX)
-        : withBody(incoming, NOTHING)
+      isForm(incoming) && !isForBucket(incoming) ? await readWhole(incoming, formSizeMax) : withBody(incoming, NOTHING)
     const known = findService(form, served)
     if (known === undefined) return noSuchPage(form)
     const service = byId.get(known.serviceId)

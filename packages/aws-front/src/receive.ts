@@ -4,9 +4,11 @@ import { ANONYMOUS } from './access/access.ts'
 import { type AwsError, awsError } from './aws-error.ts'
 import { isForm } from './codec/form.ts'
 import type { Arrival, Received } from './edge.ts'
+import type { Service } from './service.ts'
 
 /** Two certificates of 20,000 characters fit several times over. Streaming members have no limit here. */
 export const BODY_SIZE_MAX = 262_144
+const UNPACKED_SIZE_MAX = 2_097_152
 
 type Rules = Readonly<{ form: HttpRequest; signingName: string; isUnsigned: boolean; bodySizeMax: number | undefined }>
 
@@ -30,4 +32,15 @@ export const receive = async (
   const signed = isBare ? { ...request, body: NOTHING } : request
   const authenticated = isUnsigned ? E.right(ANONYMOUS) : await access.authenticate(signed, signingName)
   return E.map((caller: Received['caller']) => ({ caller, request, stream: incoming.body }))(authenticated)
+}
+
+/** A request with its body decompressed, where the service takes gzip. */
+export const unpacked = async ({ gunzip }: Service, request: HttpRequest): Promise<E.Either<AwsError, HttpRequest>> => {
+  const isPacked = gunzip !== undefined && request.body.length > 0 && request.headers['content-encoding'] === 'gzip'
+  if (!isPacked) return E.right(request)
+  const why = `The body is no gzip, or has more than ${UNPACKED_SIZE_MAX} bytes when it is decompressed.`
+  return gunzip(request.body, UNPACKED_SIZE_MAX).then(
+    (body) => E.right({ ...request, body }),
+    () => E.left(awsError('SerializationException', why)),
+  )
 }

@@ -84,11 +84,15 @@ export type ServiceModel<Name extends string = string> = Readonly<{
   title: string
   /** By which signatures name it. */
   signingName: string
+  /** By which IAM names it, if that is not the signing name. */
+  actionPrefix?: string
   /** By which SDKs name it: `CloudHSM V2`. */
   serviceId: string
   apiVersion: string
   endpointPrefix: string
   protocol: ProtocolName
+  /** It speaks AWS JSON and CBOR beside the query protocol. */
+  isQueryCompatible?: boolean
   jsonVersion?: string
   /** `X-Amz-Target` up to the dot. */
   targetPrefix?: string
@@ -97,9 +101,12 @@ export type ServiceModel<Name extends string = string> = Readonly<{
   shapes: Readonly<Record<string, Shape>>
 }>
 
-/** All actions of a service, as IAM names them: `kms:Decrypt`. */
-export const actionsIn = ({ signingName, operations }: ServiceModel): ReadonlyArray<string> =>
-  Object.keys(operations).map((operation) => `${signingName}:${operation}`)
+/** An operation as IAM names it: `kms:Decrypt`. */
+export const actionOf = ({ signingName, actionPrefix = signingName }: ServiceModel, operation: string): string =>
+  `${actionPrefix}:${operation}`
+
+export const actionsIn = (model: ServiceModel): ReadonlyArray<string> =>
+  Object.keys(model.operations).map((operation) => actionOf(model, operation))
 
 type Shapes = Pick<ServiceModel, 'shapes'>
 

@@ -57,6 +57,8 @@ export type ServiceOptions = Readonly<{
   offers?: string
   /** For bodies that are larger than usual. They are read whole. Their hash may be left out of the signature. */
   bodySizeMax?: number
+  /** Given: a body may come compressed. Rejects if it is no gzip, or holds more than `sizeMax` bytes. */
+  gunzip?: (bytes: Uint8Array, sizeMax: number) => Promise<Uint8Array>
   /** Left out: the service speaks HTTP as most do. */
   edge?: Edge
   /** What CloudTrail shows of its calls; left out, their members as they are. */

@@ -5,6 +5,7 @@ import { identityArn } from './access/identity.ts'
 import type { AwsError } from './aws-error.ts'
 import { PROTOCOLS } from './protocols/protocols.ts'
 import type { CallRecord } from './record.ts'
+import { actionOf } from './service-model.ts'
 
 /** `refused` hears of every refused call, for `hsmlab why`. */
 export type MayHearRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => void) | undefined }>
@@ -36,7 +37,7 @@ export const tellRefusal = ({ refused }: MayHearRefusals, call: Refused, error: 
   const resource = resourceOf(call)
   refused({
     client: 'AWS',
-    call: `${service.model.signingName}:${operation}`,
+    call: actionOf(service.model, operation),
     code: PROTOCOLS[service.model.protocol].named(error).code,
     cause,
     cure,

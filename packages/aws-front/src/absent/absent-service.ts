@@ -1,8 +1,8 @@
+import { encode } from 'cborg'
 import type { HttpRequest, HttpResponse } from '@hsmlab/ports'
 import { signatureScope } from '../access/signature-scope.ts'
 import { formOf } from '../codec/form.ts'
 import { xmlDocument } from '../codec/write-xml.ts'
-import { cborTexts } from './cbor.ts'
 import type { KnownService } from './known-service.ts'
 
 const DEFAULT_REGION = 'us-east-1'
@@ -45,7 +45,7 @@ const error = (Code: string, Message: string) => ({ Error: { Type: 'Sender', Cod
 const formFor = (request: HttpRequest, service: KnownService, message: string, id: string): Form => {
   const { headers } = request
   if (headers['smithy-protocol'] === 'rpc-v2-cbor') {
-    const body = cborTexts({ __type: UNKNOWN_OPERATION, message })
+    const body = encode({ __type: UNKNOWN_OPERATION, message })
     return { contentType: 'application/cbor', body, headers: { 'smithy-protocol': 'rpc-v2-cbor' } }
   }
   if (headers['x-amz-target'] !== undefined) {

@@ -6,8 +6,8 @@ export type Form = Readonly<{ text?: string | undefined; below: ReadonlyMap<stri
 
 type Growing = { text?: string; readonly below: Map<string, Growing> }
 
-/** More than any request of the AWS CLI has. */
-const PARAMETERS_MAX = 5000
+/** More than the largest PutMetricData has. */
+const PARAMETERS_MAX = 100_000
 const DEPTH_MAX = 20
 
 /** Reads `application/x-www-form-urlencoded` text: a body or a query string. */

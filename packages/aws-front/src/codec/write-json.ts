@@ -6,6 +6,8 @@ type Options = Readonly<{
   model: Pick<ServiceModel, 'shapes'>
   nameOf: (name: string, member: Member) => string
   timestampFormat: TimestampFormat
+  /** Marks a number for a format that tells more types apart than JSON does. */
+  mark?: (type: 'timestamp' | 'double', value: number) => Json
 }>
 
 const writeMember = (options: Options, member: Member, value: unknown): Json | undefined => {
@@ -23,7 +25,10 @@ const writeMember = (options: Options, member: Member, value: unknown): Json | u
       )
     case 'blob':
       return toBase64(value as Uint8Array)
+    case 'double':
+      return options.mark?.('double', value as number) ?? (value as number)
     case 'timestamp':
+      if (options.mark !== undefined) return options.mark('timestamp', value as number)
       return writeTimestamp(
         value as number,
         (member.timestampFormat ?? shape.timestampFormat ?? options.timestampFormat) as TimestampFormat,

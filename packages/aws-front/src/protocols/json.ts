@@ -43,7 +43,9 @@ export const jsonProtocol: Protocol = {
   read: (model, { name }, { body }, hidden) => {
     const value = body.length === 0 ? {} : parseJsonBytes(body)
     if (value === undefined) return E.left({ kind: 'malformed', message: 'The request body is not valid JSON.' })
-    return readInput({ model, isText: false, nameOf: plainName, hidden }, model.operations[name]?.input, value)
+    const isAnsweredInXml = model.isQueryCompatible === true
+    const options = { model, isText: false, nameOf: plainName, hidden, isAnsweredInXml }
+    return readInput(options, model.operations[name]?.input, value)
   },
   answer: (model, name, requestId, output) => {
     const shape = model.operations[name]?.output

@@ -1,0 +1,23 @@
+import { cborProtocol } from './cbor.ts'
+import { jsonProtocol } from './json.ts'
+import { type Protocol, statusOf } from './protocol.ts'
+import { queryProtocol } from './query.ts'
+
+/**
+ * For a service that began with the query protocol ("awsQueryCompatible", Smithy specification). The body of an error names its
+ * shape, and a header has the code that the query protocol gave it. Programs go on seeing that code.
+ */
+const compatible = (protocol: Protocol): Protocol => ({
+  ...protocol,
+  named: queryProtocol.named,
+  refuse: (model, requestId, error) => {
+    const status = statusOf(model, error)
+    const [code = error.code] = Object.entries(model.shapes).find(([, shape]) => shape.error?.code === error.code) ?? []
+    const response = protocol.refuse(model, requestId, { ...error, code, status })
+    const told = `${error.code};${status < 500 ? 'Sender' : 'Receiver'}`
+    return { ...response, headers: { ...response.headers, 'x-amzn-query-error': told } }
+  },
+})
+
+export const compatibleJson = compatible(jsonProtocol)
+export const compatibleCbor = compatible(cborProtocol)
