@@ -89,7 +89,20 @@ test.serial('replay shows the state at a time or a position, and the history of 
 })
 
 /** Three HSMs, and the services that keep a state. */
-const LOGS = ['controller', 'kms', 's3', 'ebs', 'cloudtrail', 'databases', 'iam', 'log-groups', 'hsm', 'hsm', 'hsm']
+const LOGS = [
+  'controller',
+  'kms',
+  's3',
+  'ebs',
+  'cloudtrail',
+  'databases',
+  'iam',
+  'log-groups',
+  'cloudwatch',
+  'hsm',
+  'hsm',
+  'hsm',
+]
 
 test.serial(
   'replay --verify gives the live state byte for byte, running and stopped, also after a crash',

@@ -7,7 +7,7 @@ const CALLS = [
   ['sns', 'SNS', 'list-topics'],
   ['lambda', 'LAMBDA', 'list-functions'],
   ['route53', 'ROUTE_53', 'list-hosted-zones'],
-  ['cloudwatch', 'CLOUDWATCH', 'list-metrics'],
+  ['cloudformation', 'CLOUDFORMATION', 'list-stacks'],
   ['sesv2', 'SESV2', 'list-email-identities'],
 ] as const
 

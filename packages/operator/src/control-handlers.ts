@@ -17,6 +17,7 @@ import { everyLogHandlers, type EveryLogPart } from './every-log.ts'
 import type {
   AuditHandle,
   AwsCallReader,
+  CloudWatchReader,
   ControllerHandle,
   DueWorkHandle,
   EndpointCa,
@@ -60,6 +61,7 @@ export type OperatorParts = Readonly<{
   logOwners: ReadonlyArray<LogOwner>
   dueWork: ReadonlyArray<DueWorkHandle>
   awsCalls: AwsCallReader
+  cloudwatch: CloudWatchReader
   endpointCa: EndpointCa
   history: HistoryReader
   sign: LocalHandlers<ControlMethods>['sign']
@@ -185,6 +187,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     awsCalls: (page) => parts.awsCalls.awsCalls(page),
     keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),
     findings: (params, { onGone }) => parts.history('findings', params, onGone),
+    alarms: () => parts.cloudwatch.alarms(),
     endpointCa: parts.endpointCa,
     customerCa: ({ clusterId }) => controller.customerCa(clusterId),
     invite: async (params) => parts.hosts?.invite(params) ?? oneProcess,

@@ -13,7 +13,7 @@ export { localAudit } from './local-audit.ts'
 export { localController, stoppedController } from './local-controller.ts'
 export { localHsmNode } from './local-hsm-node.ts'
 export { auditMetrics } from './metrics/audit-metrics.ts'
-export { controllerMetrics } from './metrics/controller-metrics.ts'
+export { CLOUDWATCH_NAMES, controllerMetrics } from './metrics/controller-metrics.ts'
 export { shownHsmNode } from './shown-hsm-node.ts'
 export { metricsRoute } from './metrics/metrics-route.ts'
 export { proxyMetrics } from './metrics/proxy-metrics.ts'
@@ -24,6 +24,7 @@ export type {
   AuditHandle,
   AuditReader,
   AwsCallReader,
+  CloudWatchReader,
   ControllerHandle,
   DueWorkHandle,
   EndpointCa,

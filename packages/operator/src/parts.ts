@@ -9,6 +9,7 @@ import type {
   AuditRange,
   AuditRepair,
   AuditStream,
+  AlarmMethods,
   AwsCallMethods,
   HistoryMethods,
   HostMethods,
@@ -172,6 +173,11 @@ export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus>; for
 
 /** Gives the CA of the AWS endpoint's certificate, as PEM. */
 export type EndpointCa = () => Answer<Readonly<{ certificate: string }>>
+
+/** Reads CloudWatch. */
+export interface CloudWatchReader {
+  readonly alarms: () => Answer<ResultOf<AlarmMethods['alarms']>>
+}
 
 /** Reads the records of AWS calls. */
 export interface AwsCallReader {

@@ -25,7 +25,17 @@ const lab = async (t: ExecutionContext) => {
 const keysOf = ({ keys }: Instance) => Object.fromEntries([...keys].map(([part, content]) => [titleOf(part), content]))
 
 /** Folders of the region's logs. */
-const REGION_LOGS = ['kms', 's3', 'ebs', 'cloudtrail', 'cloudtrail-events', 'databases', 'iam', 'log-groups']
+const REGION_LOGS = [
+  'kms',
+  's3',
+  'ebs',
+  'cloudtrail',
+  'cloudtrail-events',
+  'databases',
+  'iam',
+  'log-groups',
+  'cloudwatch',
+]
 
 /** Folders of the logs that a start has to make. */
 const toMake = ({ logsToMake }: Instance) => logsToMake.map(({ folder }) => folder)

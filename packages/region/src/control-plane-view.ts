@@ -22,6 +22,7 @@ const clusterIn =
       state,
       hsmsServing: serving.length,
       hsms: hsms.length,
+      hsmIds: hsms.map(({ hsmId }) => hsmId),
       ...(trustAnchor !== undefined && { trustAnchor }),
     }
   }

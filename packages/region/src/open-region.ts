@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { type Disk, EBS, type InstanceProfile } from '@hsmlab/aws-ec2'
+import { CLOUDWATCH } from '@hsmlab/aws-cloudwatch'
 import {
   type BegunCall,
   type CallRecord,
@@ -21,14 +22,23 @@ import { invariant } from '@hsmlab/event-sourcing'
 import type { LogStorage } from '@hsmlab/event-store'
 import {
   type AwsCallReader,
+  type CloudWatchReader,
   type FileVerifier,
   type FixtureMaker,
   localStateLogs,
   type LogOwner,
 } from '@hsmlab/operator'
-import type { ByteFiles, DueWork, HttpHandler, HttpIncoming, Logger, MayTrace, MetricSource } from '@hsmlab/ports'
+import {
+  type ByteFiles,
+  type DueWork,
+  type HttpHandler,
+  type HttpIncoming,
+  inTime,
+  type Logger,
+  type MayTrace,
+  type MetricSource,
+} from '@hsmlab/ports'
 import { type LatestRefusals, latestRefusals } from '@hsmlab/protocol/local'
-import { awsCallMetrics } from './aws-call-metrics.ts'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
@@ -36,6 +46,10 @@ import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
 import { logStatus, shownLogs } from './log-status.ts'
 import { merged } from './merged.ts'
+import { clusterHsms, shownAlarms } from './metrics/alarm-reader.ts'
+import { awsCallMetrics } from './metrics/aws-call-metrics.ts'
+import { hsmGauges } from './metrics/hsm-gauges.ts'
+import { kmsMetrics } from './metrics/kms-metrics.ts'
 import { regionServices, type StateLogFailed } from './open-services.ts'
 import { regionDueWork } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
@@ -59,6 +73,7 @@ type Made =
   | 'findInstanceProfile'
   | 'causes'
   | 'controllerCauses'
+  | 'metricSources'
 
 /** The ports of the Region, and what it is given by the process that it runs in. */
 export type RegionEnv = Omit<AllEnv, Made> &
@@ -85,12 +100,16 @@ export type Region = Readonly<{
   verifyFiles: FileVerifier
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
+  cloudwatch: CloudWatchReader
   refusals: LatestRefusals
   /** The disks of EC2 instances. */
   disk: Disk
   metrics: MetricSource
   close: () => Promise<void>
 }>
+
+/** Alarms are shown without the controller if it takes longer. */
+const CONTROLLER_MILLIS = 500
 
 const SILENT: Logger = { log: () => undefined, with: () => SILENT }
 
@@ -113,7 +132,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   let apis: ReadonlyArray<Service> = []
   let audit: Serving['audit'] | undefined
   const trail = () => services.running(CLOUDTRAIL)
+  const now = (): number => clock.wallMicros() + (services.logOf(KMS)?.state().aheadMicros ?? 0)
   const counter = awsCallMetrics()
+  const ofKms = kmsMetrics(() => services.logOf(KMS)?.state(), now)
+  const ofHsms = hsmGauges(clock, controller)
   const refusals = latestRefusals(clock.wallMicros)
   const calls = {
     ...env,
@@ -121,10 +143,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     begin: (call: BegunCall) => trail()?.begin(call),
     record: (call: CallRecord): Promise<void> | void => {
       counter.count(call)
+      ofKms.count(call)
       return trail()?.record(call)
     },
   }
-  const now = (): number => clock.wallMicros() + (services.logOf(KMS)?.state().aheadMicros ?? 0)
   const callService = serviceCalls(calls, () => apis)
   const network = controller.services.find(({ model }) => model.serviceId === 'EC2')
   invariant(network !== undefined, 'the controller has EC2')
@@ -151,6 +173,10 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     findInstanceProfile: (accountRegion, name) => services.running(IAM)?.findInstanceProfile(accountRegion, name),
     causes: [...services.logs].flatMap(([other, log]) => (other.name === name ? [] : log.causes())),
     controllerCauses: controller.causes,
+    metricSources: {
+      gauges: async () => [...(await ofHsms()), ...ofKms.gauges()],
+      occurred: async () => ofKms.occurred(),
+    },
   })
   const opened = await services.open({ ...env, now }, env.storageOf, envOf)
   if (E.isLeft(opened)) return opened
@@ -195,6 +221,16 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       awsCalls: async ({ before }) => {
         const read = await cloudtrail.calls(before)
         return E.isLeft(read) ? E.left({ code: read.left._tag, message: "CloudTrail's log cannot be read." }) : read
+      },
+    },
+    cloudwatch: {
+      alarms: async () => {
+        const log = services.logOf(CLOUDWATCH)
+        if (log?.isDamaged() !== false)
+          return E.left({ code: 'LogDamaged', message: "CloudWatch's log cannot be read. See: hsmlab status" })
+        const clusters =
+          log.state().alarms.size === 0 ? [] : await inTime(clock, CONTROLLER_MILLIS, clusterHsms(controller))
+        return E.right({ nowMicros: now(), alarms: shownAlarms(log.state(), clusters) })
       },
     },
     refusals,

@@ -1,5 +1,6 @@
 import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
+import { CLOUDWATCH } from '@hsmlab/aws-cloudwatch'
 import { DATABASES } from '@hsmlab/aws-databases'
 import { EBS } from '@hsmlab/aws-ec2'
 import { IAM } from '@hsmlab/aws-identity'
@@ -11,7 +12,7 @@ import { S3 } from '@hsmlab/aws-s3'
  * The Region's services with a log of their own. Everything else that knows all of them reads this list. They are opened in its
  * order, and closed in the opposite one: a service stands after those that it calls.
  */
-export const SERVICES = [KMS, S3, EBS, CLOUDTRAIL, DATABASES, IAM, LOG_GROUPS] as const
+export const SERVICES = [KMS, S3, EBS, CLOUDTRAIL, DATABASES, IAM, LOG_GROUPS, CLOUDWATCH] as const
 
 export type ListedService = (typeof SERVICES)[number]
 

@@ -2,6 +2,7 @@ import type { Members } from './wire.ts'
 
 const BUCKET = { Bucket: 'bucket-one' }
 const OBJECT = { ...BUCKET, Key: 'one' }
+const YEARS = { StartTime: '2020-01-01T00:00:00Z', EndTime: '2999-01-01T00:00:00Z' }
 const ZEROS = '\0'.repeat(524_288)
 
 const policyFor = (Principal: object, Action: string, Resource: string | ReadonlyArray<string>): string =>
@@ -169,6 +170,42 @@ export const VALID_CALLS: ReadonlyArray<readonly [service: string, operation: st
   ['EBS', 'CompleteSnapshot', { SnapshotId: '$snapshotid', ChangedBlocksCount: 1 }],
   ['EBS', 'ListSnapshotBlocks', { SnapshotId: '$snapshotid' }],
   ['EBS', 'GetSnapshotBlock', { SnapshotId: '$snapshotid', BlockIndex: 0, BlockToken: '$blocktoken' }],
+  ['CloudWatch', 'PutMetricData', { Namespace: 'Shop', MetricData: [{ MetricName: 'Orders', Value: 1 }] }],
+  [
+    'CloudWatch',
+    'PutMetricAlarm',
+    {
+      AlarmName: 'one',
+      Namespace: 'Shop',
+      MetricName: 'Orders',
+      Statistic: 'Sum',
+      Period: 60,
+      EvaluationPeriods: 1,
+      Threshold: 1,
+      ComparisonOperator: 'LessThanThreshold',
+    },
+  ],
+  ['CloudWatch', 'DescribeAlarms', {}],
+  ['CloudWatch', 'SetAlarmState', { AlarmName: 'one', StateValue: 'OK', StateReason: 'one' }],
+  ['CloudWatch', 'TagResource', { ResourceARN: '$alarmarn', Tags: [{ Key: 'one', Value: 'two' }] }],
+  ['CloudWatch', 'UntagResource', { ResourceARN: '$alarmarn', TagKeys: ['one'] }],
+  ['CloudWatch', 'ListTagsForResource', { ResourceARN: '$alarmarn' }],
+  [
+    'CloudWatch',
+    'GetMetricStatistics',
+    { Namespace: 'Shop', MetricName: 'Orders', ...YEARS, Period: 86_400_000, Statistics: ['Sum'] },
+  ],
+  [
+    'CloudWatch',
+    'GetMetricData',
+    {
+      ...YEARS,
+      MetricDataQueries: [
+        { Id: 'm', MetricStat: { Metric: { Namespace: 'Shop', MetricName: 'Orders' }, Period: 60, Stat: 'p50' } },
+        { Id: 'e', Expression: 'm * 2' },
+      ],
+    },
+  ],
   ['CloudWatch Logs', 'DescribeLogGroups', {}],
   ['CloudWatch Logs', 'DescribeLogStreams', { logGroupName: '$loggroupname' }],
   ['CloudWatch Logs', 'GetLogEvents', { logGroupName: '$loggroupname', logStreamName: '$logstreamname' }],

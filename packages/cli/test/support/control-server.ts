@@ -82,6 +82,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   chaosList: async () => E.right({ active: [KILLED], ended: [] }),
   watch: notHere,
   awsCalls: notHere,
+  alarms: notHere,
   refusals: notHere,
   calls: async () => E.right({ calls: shown.calls }),
   metrics: async () => E.right({ metrics: shown.metrics }),

@@ -127,6 +127,7 @@ export const startSimulatedCluster = async ({
     dueWork: [],
     recorders: [],
     refusals: [localRefusals('client-proxy', { all: () => refusals() })],
+    cloudwatch: { alarms: refuse },
     endpointCa: refuse,
     history: refuse,
     sign: refuse,

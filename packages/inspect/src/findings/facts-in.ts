@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { CLOUDWATCH, flawsOf } from '@hsmlab/aws-cloudwatch'
 import { controllerFold } from '@hsmlab/controller'
 import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import { keyIndexIn } from '../keys/key-index.ts'
@@ -17,11 +18,27 @@ import { kmsFactsIn } from './kms-facts.ts'
 /** `at`: the moment that is asked about; without it, now. */
 export type FactsOptions = Readonly<{ at?: Place | undefined; progress?: Progress | undefined }>
 
-const activeClusters = async ({ sources }: Logs, end: Moment | undefined): Answer<ReadonlyArray<Cluster>> => {
+const livingClusters = async ({ sources }: Logs, end: Moment | undefined): Answer<ReadonlyArray<Cluster>> => {
   const source = sources.find(({ log }) => log === 'controller')
   if (source === undefined) return E.right([])
   const plane = await foldLog(controllerFold, source, end === undefined ? {} : { atMicros: end.regionMicros })
-  return E.isLeft(plane) ? plane : E.right(allClusters(plane.right.state).filter(({ phase }) => phase === 'ACTIVE'))
+  return E.isLeft(plane) ? plane : E.right(allClusters(plane.right.state).filter(({ phase }) => phase !== 'DELETED'))
+}
+
+const alarmsIn = async (
+  { sources }: Logs,
+  clusters: ReadonlyArray<Cluster>,
+  end: Moment | undefined,
+): Promise<Pick<Facts, 'alarms' | 'broken'>> => {
+  const source = sources.find(({ log }) => log === CLOUDWATCH.name)
+  if (source === undefined) return { alarms: [], broken: [] }
+  const folded = await foldLog(CLOUDWATCH, source, end === undefined ? {} : { atMicros: end.regionMicros })
+  if (E.isLeft(folded)) return { alarms: [], broken: [{ log: source.log, ...folded.left }] }
+  const known = clusters.map((cluster) => ({ ...cluster, hsmIds: hsmsOf(cluster).map(({ hsmId }) => hsmId) }))
+  return {
+    alarms: folded.right.state.alarms.valuesArray().map((alarm) => ({ alarm, flaws: flawsOf(alarm, known) })),
+    broken: [],
+  }
 }
 
 /**
@@ -33,8 +50,10 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
   const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)
   if (E.isLeft(moment)) return moment
   const end = moment.right
-  const active = await activeClusters(logs, end)
-  if (E.isLeft(active)) return active
+  const living = await livingClusters(logs, end)
+  if (E.isLeft(living)) return living
+  const active = living.right.filter(({ phase }) => phase === 'ACTIVE')
+  const cloudwatch = await alarmsIn(logs, living.right, end)
   const users = hsmUsers()
   const index = await keyIndexIn(logs, end, users.watch)
   const uses = await hsmUsesIn(logs, index, end)
@@ -58,7 +77,7 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
       hsmType,
       zones: subnets.map(({ availabilityZone }) => availabilityZone),
       servedZones: [...new Set(members.map(({ place }) => place.availabilityZone))],
-      isOnlyOne: active.right.length === 1,
+      isOnlyOne: active.length === 1,
       hsms,
       admins: [...new Set(admins)],
       keys: new Map(keys.map((key) => [key.handle, key])),
@@ -68,9 +87,10 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
   return E.right({
     atMicros: end?.regionMicros ?? regionNow(index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,
-    clusters: active.right.map(clusterFacts),
+    clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys,
     stores: kms.stores,
-    broken: [...index.broken, ...uses.broken, ...kms.broken],
+    alarms: cloudwatch.alarms,
+    broken: [...index.broken, ...uses.broken, ...kms.broken, ...cloudwatch.broken],
   })
 }

@@ -20,7 +20,7 @@ export type Mend = Readonly<{
 }>
 
 export type Subject = Readonly<{
-  kind: 'hsm-key' | 'kms-key' | 'user' | 'cluster' | 'key-store' | 'client'
+  kind: 'hsm-key' | 'kms-key' | 'user' | 'cluster' | 'key-store' | 'client' | 'alarm'
   /** Unique in a data folder, and never changes. */
   id: string
   /** What people call it: a label, an alias, a user's name. It is users' text. */

@@ -1,4 +1,5 @@
 import { withAccepted } from './accepted.ts'
+import { alarmFindings } from './alarm-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
 import type { Facts, WaivedCheck } from './facts.ts'
 import type { Acceptance, Finding, FindingsReport } from './finding.ts'
@@ -50,6 +51,7 @@ export const judgeFacts = (
   const all = [
     ...facts.clusters.flatMap((cluster) => [...hsmKeyFindings({ cluster, keyManagers }), ...clusterFindings(cluster)]),
     ...kmsFindings(facts),
+    ...facts.alarms.flatMap(({ alarm, flaws }) => alarmFindings(alarm, flaws)),
     ...waivedChecks.map(waivedCheckFinding),
   ].sort((a, b) => rankOf(a) - rankOf(b))
   return {

@@ -15,6 +15,7 @@ const published = (rule: number): string =>
 const CLOUDHSM = 'Best practices in the AWS CloudHSM User Guide'
 const TRUSTED_KEYS = '"Using trusted keys to control key unwraps" in the AWS CloudHSM User Guide'
 const KMS = 'AWS KMS Developer Guide'
+const METRICS = 'The metrics in the AWS CloudHSM User Guide and the AWS KMS Developer Guide'
 const OWN = 'hsmlab'
 
 /** Findings of one severity are listed in this order. Files of accepted findings have these names, so they never change. */
@@ -48,12 +49,15 @@ export const RULES = {
   'deleting-key-with-data': { severity: 'high', title: 'Data hangs on a key that is pending deletion', source: KMS },
   'deleting-key-in-use': { severity: 'high', title: 'Callers still use a key that is pending deletion', source: KMS },
   'users-out-of-step': { severity: 'high', title: 'The HSMs of a cluster disagree about a user', source: CLOUDHSM },
+  'alarm-without-metric': { severity: 'high', title: 'An alarm watches a metric that does not exist', source: METRICS },
+  'alarm-with-wrong-rule': { severity: 'high', title: 'An alarm fires while all is well, or never', source: METRICS },
   'key-store-disconnected': { severity: 'medium', title: 'A key store is not connected', source: KMS },
   'one-zone': { severity: 'medium', title: 'All HSMs of a cluster are in one zone', source: CLOUDHSM },
   'availability-check-off': { severity: 'medium', title: 'The key availability check is off', source: CLOUDHSM },
   'one-admin': { severity: 'medium', title: 'A cluster has fewer than two admins', source: CLOUDHSM },
   'admin-without-mfa': { severity: 'medium', title: 'An admin logs in with a password alone', source: CLOUDHSM },
   'no-quorum': { severity: 'medium', title: 'One admin alone can manage users', source: CLOUDHSM },
+  'alarm-without-data': { severity: 'low', title: 'An alarm gets no data here', source: METRICS },
   'rotation-off': { severity: 'low', title: 'A KMS key is not rotated', source: KMS },
   'unused-key': { severity: 'low', title: 'A key was never used', source: OWN },
 } as const satisfies Readonly<Record<string, Rule>>

@@ -52,5 +52,6 @@ export const factsWith = (keys: ReadonlyArray<HsmKeyFacts>, cluster: Partial<Clu
   ],
   kmsKeys: [],
   stores: [],
+  alarms: [],
   broken: [],
 })

@@ -8,6 +8,23 @@ type Seen = Readonly<{ cluster: Cluster; hsm: Hsm; description: HsmDescription |
 
 const isUnhealthy = ({ hsm, isSilent }: Seen): boolean => isSilent || hsm.state === 'DEGRADED'
 
+const CLOUDWATCH: Readonly<Record<string, (each: Seen) => number | undefined>> = {
+  HsmUnhealthy: (each) => (isUnhealthy(each) ? 1 : 0),
+  HsmKeysSessionOccupied: ({ description }) => description?.sessionKeys,
+  HsmKeysTokenOccupied: ({ description }) => description?.keys,
+  HsmSessionCount: ({ description }) => description?.sessions,
+  HsmUsersAvailable: ({ cluster, description }) =>
+    description && rulesOfType(cluster.hsmType).usersMax - description.users,
+}
+
+const exportedName = (name: string): string =>
+  `aws_cloudhsm_${name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_').toLowerCase()}_average`
+
+/** The names in `AWS/CloudHSM`, by those for Prometheus. */
+export const CLOUDWATCH_NAMES: ReadonlyMap<string, string> = new Map(
+  Object.keys(CLOUDWATCH).map((name) => [exportedName(name), name]),
+)
+
 /** Records of the HSM's peers that it has not applied yet. */
 const lagOf = ({ cluster, hsm, description }: Seen, all: ReadonlyArray<Seen>): number | undefined => {
   if (description === undefined) return undefined
@@ -28,7 +45,8 @@ export const controllerMetrics = ({ state, sighting, showsTransitions }: Control
   const seen = clusters.flatMap((cluster) =>
     hsmsOf(cluster).map((hsm): Seen => {
       const { description, isSilent } = sighting(hsm.hsmId) ?? { description: undefined, isSilent: false }
-      return { cluster, hsm, description, isSilent }
+      // What a silent HSM said last is no longer true.
+      return { cluster, hsm, description: isSilent ? undefined : description, isSilent }
     }),
   )
   const ofEach = (name: string, help: string, valueOf: (each: Seen) => number | undefined): Metric => ({
@@ -41,18 +59,9 @@ export const controllerMetrics = ({ state, sighting, showsTransitions }: Control
       return value === undefined ? [] : [{ labels, value }]
     }),
   })
-  const cloudWatch = (name: string, valueOf: (each: Seen) => number | undefined): Metric => {
-    const snakeCase = name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_').toLowerCase()
-    return ofEach(`aws_cloudhsm_${snakeCase}_average`, `CloudWatch metric AWS/CloudHSM ${name}.`, valueOf)
-  }
   return [
-    cloudWatch('HsmUnhealthy', (each) => (isUnhealthy(each) ? 1 : 0)),
-    cloudWatch('HsmKeysSessionOccupied', ({ description }) => description?.sessionKeys),
-    cloudWatch('HsmKeysTokenOccupied', ({ description }) => description?.keys),
-    cloudWatch('HsmSessionCount', ({ description }) => description?.sessions),
-    cloudWatch(
-      'HsmUsersAvailable',
-      ({ cluster, description }) => description && rulesOfType(cluster.hsmType).usersMax - description.users,
+    ...Object.entries(CLOUDWATCH).map(([name, valueOf]) =>
+      ofEach(exportedName(name), `CloudWatch metric AWS/CloudHSM ${name}.`, valueOf),
     ),
     ofEach('hsmlab_hsm_sync_lag_records', 'Records of its peers that the HSM has not applied yet.', (each) =>
       lagOf(each, seen),

@@ -2,6 +2,7 @@ import {
   joinedProxies,
   type AuditHandle,
   type AwsCallReader,
+  type CloudWatchReader,
   type ControllerHandle,
   type DueWorkHandle,
   type EndpointCa,
@@ -25,6 +26,7 @@ export type Shown = Readonly<{
   endpointCa: EndpointCa
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
+  cloudwatch: CloudWatchReader
   volumes: VolumeDisks
   verifyFiles: FileVerifier
   clientSettings: ReadonlyArray<SettingsReader>
@@ -52,6 +54,7 @@ export const allShown = (each: ReadonlyArray<Partial<Shown>>): Shown => {
     endpointCa: last('endpointCa'),
     fixtures: last('fixtures'),
     awsCalls: last('awsCalls'),
+    cloudwatch: last('cloudwatch'),
     volumes: last('volumes'),
     verifyFiles: last('verifyFiles'),
     clientSettings: each.flatMap(({ clientSettings = [] }) => clientSettings),

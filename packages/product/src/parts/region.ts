@@ -1,6 +1,7 @@
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelLogStorage } from '@hsmlab/adapter-leveldb'
+import { levelDisk, levelLogStorage } from '@hsmlab/adapter-leveldb'
 import {
   checksumThread,
   gzipCompression,
@@ -29,6 +30,7 @@ import {
 } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
 import {
+  ALARM_METHODS,
   AWS_CALL_METHODS,
   DUE_WORK_METHODS,
   ENDPOINT_METHODS,
@@ -79,6 +81,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   const sessions = openSessions(env, fromBase64(logMacKey))
   const checksums = checksumThread()
   const openingTls = openEndpointTls(host)
+  const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const opened = await openRegion({
     ...env,
     ...keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey)),
@@ -93,7 +96,12 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     filesIn: (log, folder) => nodeByteFiles(join(paths.regionLog(log), folder)),
     databaseEngine: (secret) => postgresEngine(env, join(paths.regionLog('databases'), 'files'), secret),
+    historyDisk: {
+      ...faulty.disk(levelDisk(dataPoints)),
+      remove: () => rm(dataPoints, { recursive: true, force: true }),
+    },
     compression: gzipCompression,
+    gunzip: gzipCompression.gunzip,
     diskCipher: opensslDiskCipher(),
     startChecksum: nodeChecksums(),
     startAside: checksums.startAside,
@@ -106,7 +114,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     await checksums.close()
     return opened
   }
-  const { logs, fixtures, awsCalls, metrics, verifyFiles } = opened.right
+  const { logs, fixtures, awsCalls, cloudwatch, metrics, verifyFiles } = opened.right
 
   /** The AWS API, and `/metrics`, on the port that people chose. */
   const serve: OpenPart['serve'] = async () => {
@@ -138,6 +146,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       endpointCa,
       fixtures,
       awsCalls,
+      cloudwatch,
       volumes,
       recorders: [recorder],
       refusals: [refusals],
@@ -152,6 +161,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
         ...logHandlers(logs, env.engine),
         verifyFiles,
         ...awsCalls,
+        ...cloudwatch,
         ...volumes,
         ...recorder,
         ...fixtures,
@@ -178,6 +188,7 @@ const OPERATOR_METHODS = {
   ...FILE_METHODS,
   ...FIXTURE_METHODS,
   ...AWS_CALL_METHODS,
+  ...ALARM_METHODS,
   ...LOG_STATUS_METHODS,
   ...VOLUME_METHODS,
   ...RECORDING_METHODS,
@@ -257,6 +268,7 @@ export const region: Part = {
       readVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('readVolume', params),
       writeVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('writeVolume', params),
     },
+    cloudwatch: { alarms: () => client(ALARM_METHODS, RESTART_MILLIS).call('alarms', {}) },
     endpointCa: () => client(ENDPOINT_METHODS).call('endpointCa', {}),
     fixtures: {
       makeKmsKey: (key) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeKmsKey', key),

@@ -35,6 +35,7 @@ const KnownCluster = struct(
     /** HSMs that serve clients, and all HSMs of the cluster. */
     hsmsServing: t.number,
     hsms: t.number,
+    hsmIds: t.readonlyArray(t.string),
   },
   {
     /** The customer's CA, once the cluster is initialized. */

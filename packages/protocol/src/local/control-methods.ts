@@ -3,6 +3,7 @@ import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec, UsernameCodec } from '@hsmlab/domain'
 import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { TokenView } from '../session/quorum-bodies.ts'
+import { ALARM_METHODS } from './alarm-methods.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
@@ -298,6 +299,7 @@ export const CONTROL_METHODS = {
   ...STORED_LOG_METHODS,
   ...FILE_METHODS,
   ...AWS_CALL_METHODS,
+  ...ALARM_METHODS,
   ...CALL_METHODS,
   ...HISTORY_METHODS,
   ...REFUSAL_METHODS,

@@ -1,3 +1,4 @@
+export { ALARM_METHODS, type AlarmMethods, type ShownAlarm } from './alarm-methods.ts'
 export { AWS_CALL_METHODS, type AwsCallMethods, OWN_USER_AGENT } from './aws-call-methods.ts'
 export { PKCS11_FUNCTIONS, type Pkcs11Function } from './call-fault-params.ts'
 export {

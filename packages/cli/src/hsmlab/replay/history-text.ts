@@ -129,6 +129,11 @@ const iamText = ({ records, entities }: Replayed<'iam'>): string => {
   return [`iam  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
 }
 
+const alarmsText = ({ records, alarms }: Replayed<'cloudwatch'>): string => {
+  const rows = alarms.map(({ arn, state }) => [arn, state])
+  return [`cloudwatch  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+}
+
 const logGroupsText = ({ records, groups }: Replayed<'log-groups'>): string => {
   const rows = groups.map(({ arn, retentionDays: days, keyArn = '' }) => [
     arn,
@@ -160,6 +165,7 @@ export const historyText = ({
     ...(cloudtrail ? [trailsText(cloudtrail)] : []),
     ...(iam ? [iamText(iam)] : []),
     ...(others['log-groups'] ? [logGroupsText(others['log-groups'])] : []),
+    ...(others.cloudwatch ? [alarmsText(others.cloudwatch)] : []),
     ...broken.map(brokenText),
   ]
   return parts.length === 0 ? 'There was nothing yet.' : parts.join('\n\n')

@@ -1,0 +1,62 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { CloudWatch } from '../cloudwatch.ts'
+import type { History } from '../metrics/history.ts'
+import { MINUTE, roundDown, secondsOf } from '../metrics/metric.ts'
+import type { AlarmEvent } from './events.ts'
+import { EXTRA_PERIODS, judge } from './judge.ts'
+import { periodOf } from './rule.ts'
+import type { Alarm } from './state.ts'
+
+/** An alarm with a period below a minute is evaluated so often. */
+const FAST_SECONDS = 10
+/** Evaluations of one alarm when the time jumps. */
+const CATCH_UP_MAX = 120
+
+/**
+ * When an alarm is evaluated after `since` and until `now`, in seconds. In a long jump of the time, nothing changes once the data
+ * from before it has left the evaluation range. So the rest of the jump is skipped.
+ */
+const momentsFor = ({ settings, putAt, stateAt }: Alarm, since: number, now: number): ReadonlyArray<number> => {
+  const period = periodOf(settings)
+  const tick = period < MINUTE ? FAST_SECONDS : MINUTE
+  const first = roundDown(Math.max(since, secondsOf(putAt), secondsOf(stateAt)), tick) + tick
+  const last = roundDown(now, tick)
+  if (first > last) return []
+  const end = Math.min(last, first + (settings.EvaluationPeriods + EXTRA_PERIODS + 1) * period)
+  const step = Math.max(Math.ceil((end - first) / tick / CATCH_UP_MAX), 1) * tick
+  return [...Array.from({ length: Math.ceil((end - first) / step) }, (_, place) => first + place * step), last]
+}
+
+type Change = Readonly<{ at: number; event: AlarmEvent; sentence: string }>
+
+const changesOf = (history: History, alarm: Alarm, since: number, now: number): ReadonlyArray<Change> => {
+  const { arn, settings } = alarm
+  let { state } = alarm
+  return momentsFor(alarm, since, now).flatMap((at) => {
+    const verdict = judge(history, alarm, state, at)
+    if (verdict === undefined) return []
+    const sentence = `The alarm ${settings.AlarmName} went from ${state} to ${verdict.state}.`
+    ;({ state } = verdict)
+    return [{ at, event: { type: 'AlarmStateChanged', arn, ...verdict }, sentence } as const]
+  })
+}
+
+/** Makes the evaluations of all alarms that are due after `since` and until `now`, in seconds. Answers a sentence for each change. */
+export const evaluateAlarms = async (
+  log: CloudWatch['log'],
+  history: History,
+  since: number,
+  now: number,
+): Promise<ReadonlyArray<string>> => {
+  const changes = log
+    .state()
+    .alarms.valuesArray()
+    .flatMap((alarm) => changesOf(history, alarm, since, now))
+    .sort((one, other) => one.at - other.at)
+  // All are submitted before the first answer, so no call changes an alarm in between.
+  const told = changes.map(async ({ at, event, sentence }) => {
+    const written = await log.submit(() => E.right({ events: [event], reply: sentence, at: at * 1e6 }))
+    return E.isRight(written) ? [sentence] : []
+  })
+  return (await Promise.all(told)).flat()
+}

@@ -1,0 +1,93 @@
+import { sortedMap, type SortedMap } from '@hsmlab/aws-kit'
+import { type AccountRegion, type Tag, withoutTags, withTags } from '@hsmlab/domain/cluster'
+import { type Fact, invariant } from '@hsmlab/event-sourcing'
+import { partitionOf } from '@hsmlab/policy'
+import type { AlarmEvent, AlarmSettings, AlarmState } from './events.ts'
+
+/** Moments are microseconds of the Region's time. */
+export type Alarm = AccountRegion &
+  Readonly<{
+    arn: string
+    settings: AlarmSettings
+    tags: ReadonlyArray<Tag>
+    putAt: number
+    state: AlarmState
+    reason: string
+    reasonData?: string | undefined
+    stateAt: number
+  }>
+
+/** An entry of the alarms' history. `number` counts all of them. */
+export type AlarmChange = Readonly<{ number: number; arn: string; at: number }> &
+  (
+    | Readonly<{ kind: 'Create' | 'Update' | 'Delete' }>
+    | Readonly<{ kind: 'State'; from: AlarmState; fromReason: string; to: AlarmState; reason: string }>
+  )
+
+export type AlarmsState = {
+  /** By ARN. */
+  readonly alarms: SortedMap<string, Alarm>
+  /** The last `CHANGES_MAX`, by their numbers. */
+  readonly changes: SortedMap<number, AlarmChange>
+}
+
+const CHANGES_MAX = 10_000
+
+export const emptyState = (): AlarmsState => ({ alarms: sortedMap(), changes: sortedMap() })
+
+export const alarmArn = ({ account, region }: AccountRegion, name: string): string =>
+  `arn:${partitionOf(region)}:cloudwatch:${region}:${account}:alarm:${name}`
+
+/** The alarms whose ARNs begin with `prefix`, from the ARN `from` on. */
+export const alarmsIn = function* ({ alarms }: AlarmsState, prefix: string, from = prefix): Iterable<Alarm> {
+  for (const [arn, alarm] of alarms.entries(from > prefix ? from : prefix)) {
+    if (!arn.startsWith(prefix)) return
+    yield alarm
+  }
+}
+
+export const evolve = (state: AlarmsState, { at, event }: Fact<AlarmEvent>): AlarmsState => {
+  const { alarms, changes } = state
+  const { arn } = event
+  const entry = { number: (changes.maxKey() ?? 0) + 1, arn, at }
+  const note = (change: AlarmChange): void => {
+    changes.set(change.number, change)
+    changes.delete(change.number - CHANGES_MAX)
+  }
+  const before = alarms.get(arn)
+  if (event.type === 'AlarmPut') {
+    const { account, region, settings } = event
+    const fresh = {
+      tags: [],
+      state: 'INSUFFICIENT_DATA',
+      reason: 'Unchecked: Initial alarm creation',
+      stateAt: at,
+    } as const
+    alarms.set(arn, { ...(before ?? fresh), arn, account, region, settings, putAt: at })
+    note({ ...entry, kind: before === undefined ? 'Create' : 'Update' })
+    return state
+  }
+  invariant(before !== undefined, 'an alarm is put before it changes')
+  switch (event.type) {
+    case 'AlarmDeleted':
+      alarms.delete(arn)
+      note({ ...entry, kind: 'Delete' })
+      break
+    case 'AlarmStateChanged': {
+      const { state: to, reason, reasonData } = event
+      alarms.set(arn, { ...before, state: to, reason, reasonData, stateAt: at })
+      note({ ...entry, kind: 'State', from: before.state, fromReason: before.reason, to, reason })
+      break
+    }
+    case 'AlarmActionsSwitched':
+      alarms.set(arn, { ...before, settings: { ...before.settings, ActionsEnabled: event.isEnabled }, putAt: at })
+      note({ ...entry, kind: 'Update' })
+      break
+    case 'AlarmTagged':
+      alarms.set(arn, { ...before, tags: withTags(before.tags, event.tags) })
+      break
+    case 'AlarmUntagged':
+      alarms.set(arn, { ...before, tags: withoutTags(before.tags, event.tagKeys) })
+  }
+  return state
+}

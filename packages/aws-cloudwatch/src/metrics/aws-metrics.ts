@@ -1,0 +1,58 @@
+/** A metric that AWS publishes. `dimensions`: the sets with which it exists. `absent`: why hsmlab has no data for it. */
+export type AwsMetric = Readonly<{ dimensions: ReadonlyArray<ReadonlyArray<string>>; absent?: string }>
+
+export const CLOUDHSM_NAMESPACE = 'AWS/CloudHSM'
+export const KMS_NAMESPACE = 'AWS/KMS'
+
+const OF_HSMS: AwsMetric = { dimensions: [['ClusterId'], ['ClusterId', 'HsmId'], []] }
+const OF_HSM1: AwsMetric = { ...OF_HSMS, absent: 'AWS publishes it for hsm1.medium only, and hsmlab not at all' }
+
+const STORE_CALL = ['CustomKeyStoreId', 'KmsOperation', 'KeySpec']
+const external = (...dimensions: ReadonlyArray<string>): AwsMetric => ({
+  dimensions: [dimensions],
+  absent: 'It is of external key stores, which hsmlab does not have',
+})
+
+/**
+ * By namespace and name: "Getting CloudWatch metrics for AWS CloudHSM" (AWS CloudHSM User Guide), and "Monitor KMS keys with Amazon
+ * CloudWatch" (AWS KMS Developer Guide).
+ */
+export const AWS_METRICS: ReadonlyMap<string, ReadonlyMap<string, AwsMetric>> = new Map([
+  [
+    CLOUDHSM_NAMESPACE,
+    new Map([
+      ['HsmUnhealthy', OF_HSMS],
+      ['HsmKeysSessionOccupied', OF_HSMS],
+      ['HsmKeysTokenOccupied', OF_HSMS],
+      ['HsmSessionCount', OF_HSMS],
+      ['HsmUsersAvailable', OF_HSMS],
+      ['HsmUsersMax', OF_HSM1],
+      ['HsmTemperature', OF_HSM1],
+      ['HsmSslCtxsOccupied', OF_HSM1],
+      ['InterfaceEth2OctetsInput', OF_HSM1],
+      ['InterfaceEth2OctetsOutput', OF_HSM1],
+    ]),
+  ],
+  [
+    KMS_NAMESPACE,
+    new Map<string, AwsMetric>([
+      [
+        'SuccessfulRequest',
+        {
+          dimensions: [
+            ['KeyArn', 'Operation'],
+            ['SourceKeyArn', 'DestinationKeyArn', 'Operation'],
+          ],
+        },
+      ],
+      ['SecondsUntilKeyMaterialExpiration', { dimensions: [['KeyId']] }],
+      ['CloudHSMKeyStoreThrottle', { dimensions: [STORE_CALL] }],
+      ['ExternalKeyStoreThrottle', external(...STORE_CALL)],
+      ['XksProxyLatency', external(...STORE_CALL, 'XksOperation')],
+      ['XksProxyErrors', external(...STORE_CALL, 'XksOperation', 'ErrorType', 'ExceptionName')],
+      ['XksExternalKeyManagerStates', external('CustomKeyStoreId', 'XksExternalKeyManagerState')],
+      ['XksProxyCertificateDaysToExpire', external('CustomKeyStoreId', 'CertificateName')],
+      ['XksProxyCredentialAge', external('CustomKeyStoreId')],
+    ]),
+  ],
+])

@@ -1,0 +1,103 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { service, type ServiceModel } from '@hsmlab/aws-front'
+import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
+import { mutex } from '@hsmlab/event-sourcing'
+import { alarmRows } from './alarms/alarm-rows.ts'
+import { describeRows } from './alarms/describe-rows.ts'
+import { evaluateAlarms } from './alarms/evaluate-alarms.ts'
+import type { CloudWatch } from './cloudwatch.ts'
+import { collector, type MetricSources } from './metrics/collector.ts'
+import type { History } from './metrics/history.ts'
+import { MINUTE, roundDown, secondsOf } from './metrics/metric.ts'
+import { putMetricData } from './metrics/put-metric-data.ts'
+import { readRows } from './metrics/read-rows.ts'
+import { type HistoryDisk, storedHistories } from './metrics/stored-histories.ts'
+import { MODEL, type Operations } from './model.ts'
+
+export type CloudWatchEnv = ServiceEnv &
+  Readonly<{
+    historyDisk: HistoryDisk
+    metricSources: MetricSources
+    /** Rejects for bytes that are no gzip, or hold more than `sizeMax` bytes. */
+    gunzip: (bytes: Uint8Array, sizeMax: number) => Promise<Uint8Array>
+  }>
+
+export type RunningCloudWatch = RunningService &
+  Readonly<{
+    /** What the API shows. */
+    history: () => Promise<History>
+    /** The figures of the console's charts. Changes reach the disk within a minute. */
+    charts: () => Promise<History>
+  }>
+
+export const models: ReadonlyArray<ServiceModel> = [MODEL]
+
+/** A fault that lasts so long shows in the metrics. */
+const COLLECT_SECONDS = 5
+const FRESH_MILLIS = 1000
+/** Of PutMetricData. */
+const BODY_SIZE_MAX = 1_048_576
+
+/** "Logging Amazon CloudWatch API calls with AWS CloudTrail". */
+const DATA_EVENTS = new Set(['PutMetricData', 'GetMetricData', 'GetMetricStatistics', 'ListMetrics'])
+
+export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<RunningCloudWatch> => {
+  const { clock, now, gunzip } = env
+  const stored = storedHistories(env, env.historyDisk)
+  const sources = collector(env)
+  const inTurn = mutex()
+  const kept = async (): Promise<History> => (await stored.get()).aws
+  let evaluatedAt = secondsOf(now())
+  let collectedMillis = -Infinity
+
+  const collect = (): Promise<number> =>
+    inTurn(async () => {
+      const at = await sources.collect(await kept())
+      collectedMillis = clock.monotonicMillis()
+      return at
+    })
+  let refreshing: Promise<unknown> | undefined
+  const history = async (): Promise<History> => {
+    if (clock.monotonicMillis() - collectedMillis > FRESH_MILLIS)
+      await (refreshing ??= collect().finally(() => (refreshing = undefined)))
+    return kept()
+  }
+  const run = async (): Promise<ReadonlyArray<string>> => {
+    const [since, at] = [evaluatedAt, await collect()]
+    evaluatedAt = at
+    const histories = await stored.get()
+    const changes = await evaluateAlarms(log, histories.aws, since, at)
+    if (roundDown(at, MINUTE) !== roundDown(since, MINUTE)) {
+      for (const each of Object.values(histories)) each.expire(at)
+      await stored.flush()
+    }
+    return changes
+  }
+  const store: CloudWatch['store'] = async (change) => {
+    change(await kept())
+    return stored.flush()
+  }
+
+  const api = serviceOn({ log, now, history, store }, (cloudwatch: CloudWatch) =>
+    service<Operations>(
+      MODEL,
+      { ...putMetricData(cloudwatch), ...readRows(cloudwatch), ...alarmRows(cloudwatch), ...describeRows(cloudwatch) },
+      { bodySizeMax: BODY_SIZE_MAX, gunzip, trail: { data: DATA_EVENTS } },
+    ),
+  )
+  return E.right({
+    services: [api],
+    history,
+    charts: async () => (await stored.get()).charts,
+    // Evaluations are no dates at which `hsmlab clock forward` has to stop: `run` makes up for them.
+    due: {
+      nextDue: () => undefined,
+      wakeAt: () => (roundDown(secondsOf(now()), COLLECT_SECONDS) + COLLECT_SECONDS) * 1e6,
+      run,
+    },
+    close: async () => {
+      await inTurn(() => sources.finish(kept))
+      await stored.close()
+    },
+  })
+}

@@ -1,0 +1,69 @@
+import test from 'ava'
+import type { AlarmSettings } from '../src/alarms/events.ts'
+import { type Alarm, flawsOf } from '../src/index.ts'
+import { OWNER } from './world.ts'
+
+const CLUSTERS = [{ ...OWNER, clusterId: 'cluster-a', hsmIds: ['hsm-a'] }]
+const dimensions = (all: Record<string, string>) => ({
+  Dimensions: Object.entries(all).map(([Name, Value]) => ({ Name, Value })),
+})
+const SOUND = {
+  Namespace: 'AWS/CloudHSM',
+  MetricName: 'HsmUnhealthy',
+  ...dimensions({ ClusterId: 'cluster-a' }),
+  Statistic: 'Maximum',
+  Period: 60,
+  Threshold: 1,
+  ComparisonOperator: 'GreaterThanOrEqualToThreshold',
+}
+
+const told = (changes: Partial<AlarmSettings>): string =>
+  flawsOf({ ...OWNER, settings: { ...SOUND, ...changes } } as Alarm, CLUSTERS)
+    .map(({ kind, message, cure }) => `${kind}: ${message} ${cure}`)
+    .join('\n')
+
+test('sound alarms have no flaw', (t) => {
+  for (const changes of [
+    {},
+    dimensions({}),
+    dimensions({ HsmId: 'hsm-a', ClusterId: 'cluster-a' }),
+    { Statistic: 'Sum', Threshold: 2 },
+    { Statistic: 'Average', Threshold: 0, ComparisonOperator: 'GreaterThanThreshold' },
+    { Statistic: 'SampleCount', Threshold: 2, ComparisonOperator: 'LessThanThreshold' },
+    { MetricName: 'HsmUsersAvailable', ComparisonOperator: 'LessThanThreshold' },
+    { Namespace: 'CloudHSM', MetricName: 'FailedLogins' },
+    { Namespace: 'AWS/EC2', MetricName: 'CPUUtilization' },
+    { Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequest', ...dimensions({ KeyArn: 'arn', Operation: 'Sign' }) },
+  ] as const) {
+    t.is(told(changes), '', JSON.stringify(changes))
+  }
+})
+
+test('invented names get the metric that was meant', (t) => {
+  for (const MetricName of ['HsmState', 'HsmStatus', 'HsmCount', 'HSMAvailability', 'HSMUnhealthy', 'HsmUnhelthy']) {
+    t.regex(told({ MetricName }), /^no-metric: AWS\/CloudHSM has no metric \w+\. Did you mean HsmUnhealthy\?/)
+  }
+  t.regex(told({ MetricName: 'SessionCount' }), /Did you mean HsmSessionCount\?/)
+  t.regex(told({ MetricName: 'Latency' }), /It has HsmUnhealthy, /)
+  t.regex(told({ Namespace: 'AWS/CloudHSMV2' }), /no namespace AWS\/CloudHSMV2\. Did you mean AWS\/CloudHSM\?/)
+  t.regex(told({ Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequests' }), /Did you mean SuccessfulRequest\?/)
+})
+
+test('wrong dimensions are named', (t) => {
+  t.regex(told(dimensions({ ClusterID: 'cluster-a' })), /no dimension ClusterID\. Did you mean ClusterId\?/)
+  t.regex(told(dimensions({ HsmId: 'hsm-a' })), /does not exist with HsmId\. It is published with ClusterId; or/)
+  t.regex(told(dimensions({ ClusterId: 'cluster-b' })), /no cluster cluster-b in us-east-1\. Did you mean cluster-a\?/)
+  t.regex(told(dimensions({ ClusterId: 'cluster-a', HsmId: 'hsm-b' })), /no HSM hsm-b\. An HSM that is replaced/)
+})
+
+test('a rule that is the wrong way round, or never holds, is named', (t) => {
+  t.regex(told({ ComparisonOperator: 'LessThanThreshold' }), /^wrong-rule: .* holds while all HSMs are healthy/)
+  t.regex(told({ ComparisonOperator: 'GreaterThanThreshold' }), /> 1 never holds/)
+  t.regex(told({ Statistic: 'Minimum' }), /only when all HSMs are unhealthy/)
+  t.regex(told({ MetricName: 'HsmUsersAvailable', Threshold: 15 }), /Did you mean Minimum <= 15\?/)
+})
+
+test('metrics without data here are told apart', (t) => {
+  t.regex(told({ MetricName: 'HsmTemperature' }), /^no-data: .*hsm1\.medium/)
+  t.regex(told({ Period: 10 }), /^no-data: .*one value a minute/)
+})

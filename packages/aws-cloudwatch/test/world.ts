@@ -1,0 +1,72 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Call } from '@hsmlab/aws-front'
+import { openService } from '@hsmlab/aws-kit'
+import { nobleEngine } from '@hsmlab/crypto/noble'
+import { memoryDisk, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
+import { CLOUDWATCH, type Gauge } from '../src/index.ts'
+import type { Operations } from '../src/model.ts'
+
+export const OWNER = { account: '000000000000', region: 'us-east-1' }
+const CALL = { caller: { accountRegion: OWNER } } as Call
+
+/** CloudWatch on disks in memory. The Region's time stands 10 s after a full hour until it is moved. */
+export const cloudWatchWorld = async () => {
+  const random = seededRandom('cloudwatch')
+  const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
+  const [disk, gauges] = [memoryDisk(), [] as Gauge[]]
+  const points = { disk: memoryDisk(), isFull: false }
+  let ahead = 3610e6 - (clock.wallMicros() % 3600e6)
+  const now = () => clock.wallMicros() + ahead
+  const env = {
+    clock,
+    random,
+    logger: memoryLogger(),
+    engine: nobleEngine({ random }),
+    rootKey: new Uint8Array(32),
+    now,
+    gunzip: async (bytes: Uint8Array) => bytes,
+    metricSources: { gauges: async () => gauges, occurred: async () => [] },
+    historyDisk: {
+      open: (create: boolean) => async () => {
+        const opened = await points.disk.open(create)()
+        if (E.isLeft(opened)) return opened
+        const batch: typeof opened.right.batch = (operations) => async () =>
+          points.isFull ? E.left({ _tag: 'StoreFull' }) : opened.right.batch(operations)()
+        return E.right({ ...opened.right, batch })
+      },
+      remove: async () => void (points.disk = memoryDisk()),
+    },
+  }
+  const open = async (create: boolean) => {
+    const opened = await openService(CLOUDWATCH, env, { disk, create })
+    if (E.isLeft(opened)) throw new Error(opened.left._tag)
+    return opened.right
+  }
+  let service = await open(true)
+  const attempt = async <Name extends keyof Operations>(name: Name, input: Operations[Name]['input']) =>
+    service.services[0]!.rows[name]!.run(input, CALL)
+  const call = async <Name extends keyof Operations>(name: Name, input: Operations[Name]['input']) => {
+    const outcome = await attempt(name, input)
+    if (E.isLeft(outcome)) throw new Error(`${outcome.left.code}: ${outcome.left.message}`)
+    return outcome.right as Operations[Name]['output']
+  }
+  return {
+    now,
+    gauges,
+    points,
+    call,
+    /** Moves the Region's time, and answers what has happened. */
+    forward: (seconds: number) => {
+      ahead += seconds * 1e6
+      return service.due!.run()
+    },
+    restart: async (meanwhile = async () => undefined, downSeconds = 0) => {
+      await service.close()
+      await meanwhile()
+      ahead += downSeconds * 1e6
+      service = await open(false)
+    },
+    stateOf: async (name: string) =>
+      (await call('DescribeAlarms', { AlarmNames: [name] })).MetricAlarms?.[0]?.StateValue,
+  }
+}

@@ -1,0 +1,28 @@
+import { type Alarm, type Flaw, ruleText } from '@hsmlab/aws-cloudwatch'
+import { type Finding, finding } from './finding.ts'
+import type { RuleName } from './rules.ts'
+
+const RULE_OF: Readonly<Record<Flaw['kind'], RuleName>> = {
+  'no-metric': 'alarm-without-metric',
+  'wrong-rule': 'alarm-with-wrong-rule',
+  'no-data': 'alarm-without-data',
+}
+
+/** One finding for each kind of flaw that an alarm has. */
+export const alarmFindings = (alarm: Alarm, flaws: ReadonlyArray<Flaw>): ReadonlyArray<Finding> => {
+  const { arn, settings, putAt } = alarm
+  return [...new Set(flaws.map(({ kind }) => kind))].map((kind) => {
+    const own = flaws.filter((flaw) => flaw.kind === kind)
+    const cures = [...new Set(own.map(({ cure }) => cure))]
+    return finding(
+      RULE_OF[kind],
+      { kind: 'alarm', id: arn, name: settings.AlarmName },
+      {
+        message: `The alarm ${settings.AlarmName} does not tell of a fault. ${own.map(({ message }) => message).join(' ')}`,
+        who: 'whoever relies on the alarm',
+        evidence: [{ text: `the alarm was put: ${ruleText(settings)}`, atMicros: putAt }],
+        mend: { text: `${cures.join(' ')} Correct the alarm where you define it.`, commands: [] },
+      },
+    )
+  })
+}

@@ -1,0 +1,35 @@
+import * as t from 'io-ts'
+import { oneOf } from '@hsmlab/event-sourcing'
+
+const AlarmState = oneOf('OK', 'ALARM', 'INSUFFICIENT_DATA')
+
+/** An alarm of CloudWatch. Moments are microseconds of the Region's time. */
+export const ShownAlarm = t.strict({
+  arn: t.string,
+  account: t.string,
+  region: t.string,
+  name: t.string,
+  description: t.string,
+  /** In words: `Maximum of HsmUnhealthy >= 1 in 1 of 1 periods of 60 s`. */
+  rule: t.string,
+  threshold: t.number,
+  periodSeconds: t.number,
+  evaluationPeriods: t.number,
+  metrics: t.readonlyArray(
+    t.strict({ namespace: t.string, name: t.string, dimensions: t.readonly(t.record(t.string, t.string)) }),
+  ),
+  state: AlarmState,
+  reason: t.string,
+  sinceMicros: t.number,
+  /** Why it will not do its job, and what was probably meant. */
+  flaws: t.readonlyArray(t.strict({ kind: t.string, message: t.string, cure: t.string })),
+  /** The last 100 changes of its state, the oldest first. */
+  changes: t.readonlyArray(t.strict({ atMicros: t.number, from: AlarmState, to: AlarmState, reason: t.string })),
+})
+export type ShownAlarm = t.TypeOf<typeof ShownAlarm>
+
+export const ALARM_METHODS = {
+  /** The alarms of all accounts and Regions, and the Region's time. */
+  alarms: { params: t.strict({}), result: t.strict({ nowMicros: t.number, alarms: t.readonlyArray(ShownAlarm) }) },
+} as const
+export type AlarmMethods = typeof ALARM_METHODS

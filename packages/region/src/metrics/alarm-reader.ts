@@ -1,0 +1,53 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type AlarmsState, type ClusterHsms, flawsOf, periodOf, queriesOf, ruleText } from '@hsmlab/aws-cloudwatch'
+import type { ShownAlarm } from '@hsmlab/protocol/local'
+import type { ControllerSide } from '../controller-side.ts'
+
+const CHANGES_MAX = 100
+
+/** `undefined`: the controller does not answer. */
+export const clusterHsms = async ({ view }: ControllerSide): Promise<ReadonlyArray<ClusterHsms> | undefined> => {
+  const seen = await view()
+  if (E.isLeft(seen) || seen.right.problems.length > 0) return undefined
+  return seen.right.clusters.filter(({ state }) => state !== 'DELETED')
+}
+
+/** All alarms, as the console and scenarios need them. */
+export const shownAlarms = (
+  { alarms, changes }: AlarmsState,
+  clusters?: ReadonlyArray<ClusterHsms>,
+): ReadonlyArray<ShownAlarm> => {
+  const changesOf = new Map<string, Array<ShownAlarm['changes'][number]>>()
+  for (const change of changes.values()) {
+    const known = change.kind === 'Create' ? [] : (changesOf.get(change.arn) ?? [])
+    if (change.kind === 'State')
+      known.push({ atMicros: change.at, from: change.from, to: change.to, reason: change.reason })
+    changesOf.set(change.arn, known)
+  }
+  return alarms.valuesArray().map((alarm) => {
+    const { arn, account, region, settings, state, reason, stateAt } = alarm
+    return {
+      arn,
+      account,
+      region,
+      name: settings.AlarmName,
+      description: settings.AlarmDescription ?? '',
+      rule: ruleText(settings),
+      threshold: settings.Threshold,
+      periodSeconds: periodOf(settings),
+      evaluationPeriods: settings.EvaluationPeriods,
+      metrics: queriesOf(settings)
+        .flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
+        .map(({ Namespace: namespace = '', MetricName: name = '', Dimensions = [] }) => ({
+          namespace,
+          name,
+          dimensions: Object.fromEntries(Dimensions.map(({ Name, Value }) => [Name, Value])),
+        })),
+      state,
+      reason,
+      sinceMicros: stateAt,
+      flaws: flawsOf(alarm, clusters),
+      changes: (changesOf.get(arn) ?? []).slice(-CHANGES_MAX),
+    }
+  })
+}

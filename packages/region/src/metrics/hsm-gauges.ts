@@ -1,0 +1,41 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { CLOUDHSM_NAMESPACE, type Gauge } from '@hsmlab/aws-cloudwatch'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import { CLOUDWATCH_NAMES } from '@hsmlab/operator'
+import { type Clock, inTime } from '@hsmlab/ports'
+import type { ControllerSide } from '../controller-side.ts'
+
+const PATIENCE_MILLIS = 1000
+
+/** The metrics of `AWS/CloudHSM`, as the controller sees the HSMs. While it does not answer they have no data. */
+export const hsmGauges = (clock: Clock, controller: ControllerSide): (() => Promise<ReadonlyArray<Gauge>>) => {
+  const owners = new Map<string, AccountRegion>()
+  const read = async (): Promise<ReadonlyArray<Gauge>> => {
+    const values = (await controller.metrics()).flatMap(({ name: exported, samples }) => {
+      const name = CLOUDWATCH_NAMES.get(exported)
+      if (name === undefined) return []
+      return samples.map(({ labels, value }) => ({
+        name,
+        value,
+        clusterId: labels['cluster_id'] ?? '',
+        hsmId: labels['hsm_id'] ?? '',
+      }))
+    })
+    if (values.some(({ clusterId }) => !owners.has(clusterId))) {
+      const seen = await controller.view()
+      for (const { clusterId, account, region } of E.isLeft(seen) ? [] : seen.right.clusters)
+        owners.set(clusterId, { account, region })
+    }
+    return values.flatMap(({ name, value, clusterId, hsmId }): ReadonlyArray<Gauge> => {
+      const owner = owners.get(clusterId)
+      if (owner === undefined) return []
+      const ofRegion = { ...owner, namespace: CLOUDHSM_NAMESPACE, name, dimensions: [], unit: 'None' }
+      const ofCluster = { ...ofRegion, dimensions: [{ Name: 'ClusterId', Value: clusterId }] }
+      const ofHsm = { ...ofRegion, dimensions: [...ofCluster.dimensions, { Name: 'HsmId', Value: hsmId }] }
+      return [{ of: [ofHsm, ofCluster, ofRegion], value, kind: name === 'HsmUnhealthy' ? 'peak' : undefined }]
+    })
+  }
+  let asking: Promise<ReadonlyArray<Gauge>> | undefined
+  return async () =>
+    (await inTime(clock, PATIENCE_MILLIS, (asking ??= read().finally(() => (asking = undefined))))) ?? []
+}

@@ -1,0 +1,146 @@
+import { CloudWatch, type PutMetricAlarmInput } from '@aws-sdk/client-cloudwatch'
+import { KMS } from '@aws-sdk/client-kms'
+import test, { type ExecutionContext } from 'ava'
+import { succeeds } from '../support/cluster.ts'
+import { startOverNats } from '../support/nats.ts'
+import { type Product, startProduct, up } from '../support/product.ts'
+import { run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
+
+process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
+
+const optionsOf = ({ ready: { endpoint } }: Pick<Product, 'ready'>) => ({
+  endpoint,
+  region: 'us-east-1',
+  credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
+})
+
+const unhealthy = (clusterId: string): PutMetricAlarmInput => ({
+  AlarmName: 'hsm-lost',
+  Namespace: 'AWS/CloudHSM',
+  MetricName: 'HsmUnhealthy',
+  Dimensions: [{ Name: 'ClusterId', Value: clusterId }],
+  Statistic: 'Maximum',
+  Period: 60,
+  EvaluationPeriods: 2,
+  Threshold: 1,
+  ComparisonOperator: 'GreaterThanOrEqualToThreshold',
+})
+
+/** Wide enough for the jumps of the Region's time in these tests. */
+const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
+
+const firesAndClears = async (t: ExecutionContext, product: Product): Promise<void> => {
+  const cloudwatch = new CloudWatch(optionsOf(product))
+  const { clusterId = '', hsms = [] } = (await product.status()).clusters[0] ?? {}
+  const stateAfter = async (time: string) => {
+    await succeeds(t, product, 'clock', 'forward', time)
+    return (await cloudwatch.describeAlarms({})).MetricAlarms?.[0]?.StateValue
+  }
+  const healthIs = (wanted: RegExp) =>
+    until(
+      () => product.hsmlab('metrics'),
+      ({ text }) => wanted.test(text),
+    )
+  await cloudwatch.putMetricAlarm(unhealthy(clusterId))
+  t.is(await stateAfter('3m'), 'OK')
+
+  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1b')
+  const dead = hsms.find(({ availabilityZone }) => availabilityZone === 'us-east-1b')?.hsmId ?? ''
+  const { text } = await healthIs(new RegExp(`hsm_unhealthy_average\\{.*${dead}.*\\} 1`))
+  t.notRegex(text, new RegExp(`session_count_average\\{.*${dead}`), 'a dead HSM has no sessions')
+  t.is(await stateAfter('3m'), 'ALARM')
+
+  await succeeds(t, product, 'chaos', 'heal')
+  await healthIs(/^(?![^]*hsm_unhealthy_average\{.*\} 1)/)
+  t.is(await stateAfter('3m'), 'OK')
+}
+
+test('an alarm fires while a zone is dead and clears afterwards, and alarms and data outlast kill -9', async (t) => {
+  const product = await startProduct(t)
+  await firesAndClears(t, product)
+  const MetricData = [{ MetricName: 'Orders', Value: 7 }]
+  await new CloudWatch(optionsOf(product)).putMetricData({ Namespace: 'Shop', MetricData })
+  await product.kill()
+  t.regex((await product.hsmlab('replay')).text, /alarm:hsm-lost +OK/)
+
+  const cloudwatch = new CloudWatch(optionsOf(await up(t, product)))
+  const maximumOf = async (Namespace: string, MetricName: string) => {
+    const input = { Namespace, MetricName, ...around(), Period: 7200 }
+    return (await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Maximum'] })).Datapoints?.[0]?.Maximum
+  }
+  t.deepEqual([await maximumOf('Shop', 'Orders'), await maximumOf('AWS/CloudHSM', 'HsmUnhealthy')], [7, 1])
+  const { AlarmHistoryItems = [] } = await cloudwatch.describeAlarmHistory({ ScanBy: 'TimestampAscending' })
+  t.deepEqual(AlarmHistoryItems.map(({ HistorySummary = '' }) => HistorySummary.split(' ').at(-1)).slice(0, 4), [
+    'created',
+    'OK',
+    'ALARM',
+    'OK',
+  ])
+  await succeeds(t, product, 'replay', '--verify')
+})
+
+test('over NATS an alarm fires and clears too', async (t) => {
+  const product = await startOverNats(t)
+  if (product !== undefined) await firesAndClears(t, product)
+})
+
+test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are findings', async (t) => {
+  if (!hasTools(t, 'aws', 'aws logs tail')) return
+  const product = await startProduct(t)
+  const clusterId = (await product.status()).clusters[0]?.clusterId ?? ''
+  const flawed = [
+    ['aws', { AlarmName: 'invented', MetricName: 'HsmState' }],
+    ['aws logs tail', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
+  ] as const
+  for (const [tool, changes] of flawed) {
+    const aws = async (...words: ReadonlyArray<string>): Promise<string> => {
+      const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'cloudwatch']
+      return (await run(toolOf(t, tool), [...options, ...words], { env: product.env })).text.trim()
+    }
+    t.is(await aws('list-metrics', '--namespace', 'AWS/CloudHSM', '--query', 'length(Metrics)'), '25')
+    t.is(await aws('put-metric-alarm', '--cli-input-json', JSON.stringify({ ...unhealthy(clusterId), ...changes })), '')
+    t.regex(
+      await aws('set-alarm-state', '--alarm-name', 'none', '--state-value', 'OK', '--state-reason', 'drill'),
+      /\(ResourceNotFound\).*There is no alarm none/,
+    )
+  }
+  await new CloudWatch(optionsOf(product)).putMetricAlarm(unhealthy(clusterId))
+  const { text } = await product.hsmlab('audit', 'findings')
+  t.regex(text, /HIGH +alarm-without-metric\/\S+:invented\n.*has no metric HsmState\.[^]*Did you mean HsmUnhealthy\?/)
+  t.regex(text, /HIGH +alarm-with-wrong-rule\/\S+:upside-down\n.*holds while all HSMs are healthy/)
+  t.notRegex(text, /hsm-lost/)
+})
+
+test('KMS counts successful and throttled calls by key', async (t) => {
+  const product = await startProduct(t)
+  const [cloudwatch, kms] = [new CloudWatch(optionsOf(product)), new KMS({ ...optionsOf(product), maxAttempts: 1 })]
+  const [own = '', stored = ''] = [
+    (await kms.createKey({})).KeyMetadata?.Arn,
+    (await kms.describeKey({ KeyId: 'alias/hsmlab' })).KeyMetadata?.Arn,
+  ]
+  const Plaintext = Buffer.from('hello')
+  await kms.encrypt({ KeyId: own, Plaintext })
+  const { CiphertextBlob } = await kms.encrypt({ KeyId: own, Plaintext })
+  await kms.reEncrypt({ CiphertextBlob, DestinationKeyId: stored })
+  await t.throwsAsync(kms.decrypt({ CiphertextBlob, EncryptionContext: { wrong: 'context' } }))
+  await succeeds(t, product, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
+  await t.throwsAsync(kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext }), { name: 'ThrottlingException' })
+
+  const { Metrics = [] } = await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })
+  const sums = Metrics.map(async ({ Namespace, MetricName, Dimensions = [] }) => {
+    const input = { Namespace, MetricName, Dimensions, ...around(), Period: 7200 }
+    const { Datapoints } = await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Sum'] })
+    return `${MetricName} ${Dimensions.map(({ Name, Value }) => `${Name}=${Value}`).join()} ${Datapoints?.[0]?.Sum}`
+  })
+  const [throttled, ...successful] = await Promise.all(sums)
+  t.regex(
+    throttled ?? '',
+    /^CloudHSMKeyStoreThrottle CustomKeyStoreId=cks-\w+,KmsOperation=Encrypt,KeySpec=SYMMETRIC_DEFAULT 1$/,
+  )
+  t.deepEqual(successful, [
+    `SuccessfulRequest SourceKeyArn=${own},DestinationKeyArn=${stored},Operation=ReEncrypt 1`,
+    `SuccessfulRequest KeyArn=${own},Operation=Encrypt 2`,
+  ])
+})
