@@ -113,6 +113,47 @@ test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are
   t.notRegex(text, /hsm-lost/)
 })
 
+test('a metric filter counts the failed logins after it, once also across a restart, and feeds an alarm', async (t) => {
+  if (!hasTools(t, 'aws')) return
+  const product = await startProduct(t)
+  const group = ['--log-group-name', `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}`]
+  const logs = async (...words: ReadonlyArray<string>): Promise<string> => {
+    const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'logs']
+    return (await run(toolOf(t, 'aws'), [...options, ...words], { env: product.env })).text.trim()
+  }
+  const pattern = ['--filter-pattern', 'CN_LOGIN "HSM Error"']
+  const failures = async () =>
+    Number(await logs('filter-log-events', ...group, ...pattern, '--query', 'length(events)'))
+  const failLogin = async (): Promise<number> => {
+    await product.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
+    return failures()
+  }
+  const before = await failLogin()
+  const metric = { Namespace: 'Hsm', MetricName: 'FailedLogins' }
+  const made = ['--metric-transformations', 'metricName=FailedLogins,metricNamespace=Hsm,metricValue=1,defaultValue=0']
+  const put = ['put-metric-filter', ...group, '--filter-name', 'failed', ...made]
+  t.regex(await logs(...put, '--filter-pattern', '{ $.a = 1 }'), /does not offer JSON filter patterns/)
+  t.is(await logs(...put, ...pattern), '')
+  t.is(await logs('describe-metric-filters', '--query', 'metricFilters[].filterName'), 'failed')
+  const alarm = { ...unhealthy(''), ...metric, Dimensions: [], EvaluationPeriods: 1 }
+  await new CloudWatch(optionsOf(product)).putMetricAlarm({ ...alarm, TreatMissingData: 'notBreaching' })
+  const after = await failLogin()
+  t.true(before > 0 && after > before)
+  await succeeds(t, product, 'clock', 'forward', '10m')
+  await succeeds(t, product, 'down')
+
+  const cloudwatch = new CloudWatch(optionsOf(await up(t, product)))
+  const { Datapoints } = await cloudwatch.getMetricStatistics({
+    ...metric,
+    ...around(),
+    Period: 7200,
+    Statistics: ['Sum'],
+  })
+  t.like(Datapoints, [{ Sum: after - before }])
+  const { AlarmHistoryItems = [] } = await cloudwatch.describeAlarmHistory({ MaxRecords: 1 })
+  t.is(AlarmHistoryItems[0]?.HistorySummary, 'Alarm updated from ALARM to OK')
+})
+
 test('KMS counts successful and throttled calls by key', async (t) => {
   const product = await startProduct(t)
   const [cloudwatch, kms] = [new CloudWatch(optionsOf(product)), new KMS({ ...optionsOf(product), maxAttempts: 1 })]

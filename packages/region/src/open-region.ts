@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
+import { filterCounts, LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { type Disk, EBS, type InstanceProfile } from '@hsmlab/aws-ec2'
-import { CLOUDWATCH } from '@hsmlab/aws-cloudwatch'
+import { CLOUDWATCH, samplesOf } from '@hsmlab/aws-cloudwatch'
 import {
   type BegunCall,
   type CallRecord,
@@ -131,6 +131,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const services = regionServices()
   let apis: ReadonlyArray<Service> = []
   let audit: Serving['audit'] | undefined
+  let ofFilters: ReturnType<typeof filterCounts> | undefined
   const trail = () => services.running(CLOUDTRAIL)
   const now = (): number => clock.wallMicros() + (services.logOf(KMS)?.state().aheadMicros ?? 0)
   const counter = awsCallMetrics()
@@ -175,7 +176,13 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     controllerCauses: controller.causes,
     metricSources: {
       gauges: async () => [...(await ofHsms()), ...ofKms.gauges()],
-      occurred: async () => ofKms.occurred(),
+      occurred: async () => {
+        const filtered = ((await ofFilters?.()) ?? []).map(({ value, count, ...metric }) => ({
+          id: { ...metric, dimensions: [] },
+          samples: samplesOf([[value, count]]),
+        }))
+        return [...filtered, ...ofKms.occurred()]
+      },
     },
   })
   const opened = await services.open({ ...env, now }, env.storageOf, envOf)
@@ -204,6 +211,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     serve: (serving) => {
       audit = serving.audit
       const madeGroups = () => services.logOf(LOG_GROUPS)?.state()
+      ofFilters = filterCounts({ clock, audit, clusterGroups: clusterGroups(controller, audit), madeGroups })
       for (const { start } of all) start()
       const access = serving.access ?? openAccessFor(sessions, directory)
       return regionEndpoint({ ...calls, ...serving, access, services: apis, madeGroups, logHealth })

@@ -207,6 +207,18 @@ export const VALID_CALLS: ReadonlyArray<readonly [service: string, operation: st
     },
   ],
   ['CloudWatch Logs', 'DescribeLogGroups', {}],
+  [
+    'CloudWatch Logs',
+    'PutMetricFilter',
+    {
+      logGroupName: '$loggroupname',
+      filterName: 'one',
+      filterPattern: 'CN_LOGIN',
+      metricTransformations: [{ metricName: 'one', metricNamespace: 'one', metricValue: '1' }],
+    },
+  ],
+  ['CloudWatch Logs', 'DescribeMetricFilters', {}],
+  ['CloudWatch Logs', 'DeleteMetricFilter', { logGroupName: '$loggroupname', filterName: 'one' }],
   ['CloudWatch Logs', 'DescribeLogStreams', { logGroupName: '$loggroupname' }],
   ['CloudWatch Logs', 'GetLogEvents', { logGroupName: '$loggroupname', logStreamName: '$logstreamname' }],
 ]

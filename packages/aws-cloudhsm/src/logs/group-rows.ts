@@ -21,7 +21,7 @@ import {
   recordsIn,
 } from './log-group.ts'
 import type { Operations } from './model.ts'
-import type { GroupEvent, GroupSettings, GroupsState } from './state.ts'
+import type { GroupEvent, GroupSettings, GroupsState, MadeGroup } from './state.ts'
 
 /** What the operations that change log groups work with. */
 export type Groups = HasCallService &
@@ -38,7 +38,7 @@ const USUAL = { groupClass: 'STANDARD', settings: { retentionDays: 0, keyArn: ''
 
 const { change, decided, settled } = decisions<GroupsState, GroupEvent>()
 
-const invalid = (message: string): Outcome<never> => E.left(awsError('InvalidParameterException', message))
+export const invalid = (message: string): Outcome<never> => E.left(awsError('InvalidParameterException', message))
 const tagsIn = (tags: TagMap = {}): ReadonlyArray<Tag> => Object.entries(tags).map(([key, value]) => ({ key, value }))
 
 const checkTags = (before: ReadonlyArray<Tag>, tags: ReadonlyArray<Tag>): Outcome<void> => {
@@ -64,7 +64,7 @@ const checkKey = async ({ callService }: Groups, arn: string, keyArn: string, ca
 }
 
 /** Only the names of clusters' groups need the audit sink. */
-const ofClusters = async (groups: Groups, identifier: string, { caller }: Call): ReturnType<ClusterGroups> =>
+export const ofClusters = async (groups: Groups, identifier: string, { caller }: Call): ReturnType<ClusterGroups> =>
   identifier.includes(CLUSTER_PREFIX) ? groups.clusterGroups(caller.accountRegion) : E.right([])
 
 const decideOn = async (
@@ -78,19 +78,19 @@ const decideOn = async (
   return change(groups, (state) => decide(ownGroups(state, call.caller.accountRegion, others.right).find(identifier)))
 }
 
-type Changeable = Readonly<{ arn: string; settings: GroupSettings; tags: ReadonlyArray<Tag> }>
+type Changeable = Pick<MadeGroup, 'arn' | 'settings' | 'tags' | 'filters'>
 
 /** The group of a cluster enters the log with its first change. */
-const changeGroup = (
+export const changeGroup = (
   groups: Groups,
   identifier: string,
   call: Call,
-  decide: (group: Changeable) => Outcome<GroupEvent>,
+  decide: (group: Changeable, streams: LogGroup['streams']) => Outcome<GroupEvent>,
 ): Done =>
   decideOn(groups, identifier, call, (group) => {
     if (group === undefined) return noSuchGroup
     const { arn, name, made } = group
-    const event = decide(made ?? { arn, ...USUAL })
+    const event = decide(made ?? { arn, ...USUAL }, group.streams)
     if (E.isLeft(event)) return event
     return decided(made ? [event.right] : [{ type: 'LogGroupCreated', arn, name, ...USUAL }, event.right], {})
   })

@@ -3,6 +3,7 @@ import { service, type ServiceModel } from '@hsmlab/aws-front'
 import { type HasCallService, type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
 import { type Groups, groupRows } from './group-rows.ts'
 import type { ClusterGroups } from './log-group.ts'
+import { metricFilterRows } from './metric-filter-rows.ts'
 import { MODEL, type Operations } from './model.ts'
 import { LOGS_OPTIONS } from './service.ts'
 
@@ -16,6 +17,10 @@ export const open = async (
 ): Opening<RunningService> => {
   const groups: Groups = { log, callService, clusterGroups, strict }
   return E.right({
-    services: [serviceOn(groups, (caused) => service<Operations>(MODEL, groupRows(caused), LOGS_OPTIONS))],
+    services: [
+      serviceOn(groups, (caused) =>
+        service<Operations>(MODEL, { ...groupRows(caused), ...metricFilterRows(caused) }, LOGS_OPTIONS),
+      ),
+    ],
   })
 }

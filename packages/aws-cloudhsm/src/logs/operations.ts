@@ -37,7 +37,7 @@ const describeGroup = (group: LogGroup): AwsLogGroup => ({
   kmsKeyId: group.made?.settings.keyArn || undefined,
   deletionProtectionEnabled: group.made?.settings.isProtected,
   creationTime: creationTimeOf(group),
-  metricFilterCount: 0,
+  metricFilterCount: group.made?.filters?.length ?? 0,
   storedBytes: group.streams.reduce((sum, { textBytes }) => sum + textBytes, 0),
 })
 

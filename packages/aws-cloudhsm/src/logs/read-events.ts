@@ -14,9 +14,9 @@ export const auditUnavailable = awsError('ServiceUnavailableException', 'The aud
 export type Wanted = Readonly<{ isWanted: (event: LogEvent) => boolean; limit: number }>
 
 /** Records that are read at a time. */
-const WINDOW = 2000
+export const WINDOW = 2000
 
-const eventsBetween = async (
+export const eventsBetween = async (
   audit: AuditReader,
   hsmId: HsmId,
   from: number,

@@ -17,7 +17,7 @@ export type LogsEnv = Readonly<{
 
 export const LOGS_OPTIONS = {
   invalid: 'InvalidParameterException',
-  offers: 'It has log groups, and only HSMs write to them: leave out streams, filters and resource policies.',
+  offers: 'It has log groups, and only HSMs write to them: leave out streams, subscriptions and resource policies.',
 }
 
 /** The operations of Amazon CloudWatch Logs that read groups and events. They work while the log of the groups is damaged. */

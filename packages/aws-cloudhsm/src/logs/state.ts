@@ -1,13 +1,37 @@
 import * as t from 'io-ts'
 import { canonicalText, type SortedMap, sortedMap } from '@hsmlab/aws-kit'
 import { type Tag, withoutTags, withTags } from '@hsmlab/domain/cluster'
-import { type EventOf, type Fact, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { type EventOf, type Fact, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 
 /** `retentionDays` is 0 and `keyArn` is empty where there is none. */
 const Settings = t.strict({ retentionDays: t.number, keyArn: t.string, isProtected: t.boolean })
 export type GroupSettings = t.TypeOf<typeof Settings>
+
+/** What PutMetricFilter was given, under AWS's names. */
+const FilterSettings = struct(
+  {
+    filterName: t.string,
+    filterPattern: t.string,
+    metricTransformations: t.readonlyArray(
+      struct(
+        { metricName: t.string, metricNamespace: t.string, metricValue: t.string },
+        { defaultValue: t.number, dimensions: t.readonly(t.record(t.string, t.string)), unit: t.string },
+      ),
+    ),
+  },
+  { applyOnTransformedLogs: t.boolean },
+)
+/** The audit records that each HSM had when the filter was put. They do not count. */
+const Places = t.readonly(t.record(t.string, t.number))
+
+/** `at`: microseconds of the Region's time. */
+export type MetricFilter = Readonly<{
+  settings: t.TypeOf<typeof FilterSettings>
+  from: t.TypeOf<typeof Places>
+  at: number
+}>
 
 /** Groups are named by their ARNs, without `:*`. */
 const EVENTS = {
@@ -16,6 +40,9 @@ const EVENTS = {
   LogGroupChanged: t.strict({ arn: t.string, settings: Settings }),
   LogGroupTagged: t.strict({ arn: t.string, tags: Tags }),
   LogGroupUntagged: t.strict({ arn: t.string, tagKeys: t.readonlyArray(t.string) }),
+  /** Replaces a filter of the same name. */
+  MetricFilterPut: t.strict({ arn: t.string, settings: FilterSettings, from: Places }),
+  MetricFilterDeleted: t.strict({ arn: t.string, name: t.string }),
   /** `records`: how many audit records the HSMs of its cluster had. */
   LogGroupDeleted: t.strict({ arn: t.string, records: t.number }),
 } as const
@@ -30,6 +57,7 @@ export type MadeGroup = Readonly<{
   groupClass: string
   settings: GroupSettings
   tags: ReadonlyArray<Tag>
+  filters?: ReadonlyArray<MetricFilter>
   at: number
 }>
 
@@ -41,6 +69,9 @@ export type GroupsState = Readonly<{
 }>
 
 export const noGroups = (): GroupsState => ({ groups: sortedMap(), deleted: new Map() })
+
+export const filtersBut = ({ filters = [] }: Pick<MadeGroup, 'filters'>, name: string): ReadonlyArray<MetricFilter> =>
+  filters.filter(({ settings }) => settings.filterName !== name)
 
 export const evolveGroups = (state: GroupsState, { at, event }: Fact<GroupEvent>): GroupsState => {
   const { groups, deleted } = state
@@ -62,6 +93,14 @@ export const evolveGroups = (state: GroupsState, { at, event }: Fact<GroupEvent>
       break
     case 'LogGroupUntagged':
       update(({ tags }) => ({ tags: withoutTags(tags, event.tagKeys) }))
+      break
+    case 'MetricFilterPut': {
+      const { settings, from } = event
+      update((group) => ({ filters: [...filtersBut(group, settings.filterName), { settings, from, at }] }))
+      break
+    }
+    case 'MetricFilterDeleted':
+      update((group) => ({ filters: filtersBut(group, event.name) }))
       break
     case 'LogGroupDeleted':
       groups.delete(event.arn)

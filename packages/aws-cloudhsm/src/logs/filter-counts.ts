@@ -1,0 +1,88 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { AccountRegion } from '@hsmlab/domain/cluster'
+import type { AuditReader } from '@hsmlab/operator'
+import { parseArn } from '@hsmlab/policy'
+import { type Clock, inTime } from '@hsmlab/ports'
+import type { AuditStream } from '@hsmlab/protocol/local'
+import { readFilterPattern } from './filter-pattern.ts'
+import type { LogEvent } from './log-event.ts'
+import { CLUSTER_PREFIX, type ClusterGroups } from './log-group.ts'
+import { eventsBetween, WINDOW } from './read-events.ts'
+import type { GroupsState, MetricFilter } from './state.ts'
+
+/** A metric filter has published `value` `count` times. */
+export type FilterCount = AccountRegion &
+  Readonly<{ namespace: string; name: string; unit: string; value: number; count: number }>
+
+type Env = Readonly<{
+  clock: Clock
+  audit: AuditReader
+  clusterGroups: ClusterGroups
+  madeGroups: () => GroupsState | undefined
+}>
+
+/** What takes longer is counted at a later call. */
+const PATIENCE_MILLIS = 1000
+
+const countsOf = (
+  owner: AccountRegion,
+  { settings, from }: MetricFilter,
+  all: ReadonlyArray<LogEvent>,
+): ReadonlyArray<FilterCount> => {
+  const isMatch = readFilterPattern(settings.filterPattern)
+  const events = all.filter(({ hsmId, place }) => place >= (from[hsmId] ?? 0))
+  const matches = E.isLeft(isMatch) ? 0 : events.filter(({ message }) => isMatch.right(message)).length
+  return settings.metricTransformations.flatMap(
+    ({ metricNamespace, metricName, metricValue, defaultValue, unit = 'None' }) => {
+      const metric = { ...owner, namespace: metricNamespace, name: metricName, unit }
+      const others =
+        defaultValue === undefined ? [] : [{ ...metric, value: defaultValue, count: events.length - matches }]
+      return [{ ...metric, value: Number(metricValue), count: matches }, ...others].filter(({ count }) => count > 0)
+    },
+  )
+}
+
+/** Applies the metric filters to the audit records that are new at each call. Records from before its own start do not count. */
+export const filterCounts = ({
+  clock,
+  audit,
+  clusterGroups,
+  madeGroups,
+}: Env): (() => Promise<ReadonlyArray<FilterCount>>) => {
+  const startMillis = Math.floor(clock.wallMicros() / 1000)
+  /** The records of each HSM that were read. */
+  const places = new Map<string, number>()
+  const counted: FilterCount[] = []
+
+  const follow = async (
+    owner: AccountRegion,
+    filters: ReadonlyArray<MetricFilter>,
+    { hsmId, records }: AuditStream,
+  ): Promise<void> => {
+    const known = places.get(hsmId)
+    const first = Math.max(known ?? records - WINDOW, Math.min(...filters.map(({ from }) => from[hsmId] ?? 0)))
+    for (let at = first; at < records; at += WINDOW) {
+      const end = Math.min(at + WINDOW, records)
+      const read = await eventsBetween(audit, hsmId, at, end)
+      if (E.isLeft(read)) return
+      const events = read.right.filter(({ timestamp }) => known !== undefined || timestamp >= startMillis)
+      counted.push(...filters.flatMap((filter) => countsOf(owner, filter, events)))
+      places.set(hsmId, end)
+    }
+    places.set(hsmId, Math.max(first, records))
+  }
+  const readAll = async (): Promise<void> => {
+    for (const { arn, name, filters = [] } of madeGroups()?.groups.valuesArray() ?? []) {
+      if (filters.length === 0 || !name.startsWith(CLUSTER_PREFIX)) continue
+      const { account = '', region = '' } = parseArn(arn) ?? {}
+      const all = await clusterGroups({ account, region })
+      const { streams = [] } = (E.isLeft(all) ? [] : all.right).find((group) => group.arn === arn) ?? {}
+      for (const stream of streams) await follow({ account, region }, filters, stream)
+    }
+  }
+  let reading: Promise<void> | undefined
+  return async () => {
+    await inTime(clock, PATIENCE_MILLIS, (reading ??= readAll().finally(() => (reading = undefined))))
+    return counted.splice(0)
+  }
+}
