@@ -55,11 +55,20 @@ export const ASSERTIONS = {
   audit: fixed('complete'),
   replay: fixed('verifies'),
   converges: object('converges', { within: duration }, {}),
+  /** The times of these two are in the Region's time. `after` and `healedBy` name steps. */
+  alarmFires: object(
+    'alarmFires',
+    { name: text, within: duration },
+    { after: name, clearsWithin: duration, healedBy: name },
+  ),
+  alarmQuiet: object('alarmQuiet', {}, { name: text, for: duration }),
 } as const
 export type AssertionName = keyof typeof ASSERTIONS
 export type Assertion = {
   [N in AssertionName]: Readonly<{ _tag: N; params: t.TypeOf<(typeof ASSERTIONS)[N]> }>
 }[AssertionName]
+
+export type ParamsOf<N extends AssertionName> = t.TypeOf<(typeof ASSERTIONS)[N]>
 
 const NAMES = Object.keys(ASSERTIONS) as ReadonlyArray<AssertionName>
 

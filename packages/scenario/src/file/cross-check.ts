@@ -1,4 +1,5 @@
 import { faultKind, isFaultName } from '@hsmlab/protocol/local'
+import { checkFires } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'
 import { PORT, REQUEST } from './own-programs.ts'
@@ -88,6 +89,11 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
   const isEarly = !namesOf(keysOf(scenario, i + 1)).includes(action.key) && (action.expect ?? 'ok') === 'ok'
   return [
     ...mistakeIf(isEarly, [...path, 'key'], `the key ${action.key} is made later`),
+    ...mistakeIf(
+      action.do === 'create-key' && action.session === true && (action.type ?? 'aes') !== 'aes',
+      path,
+      'a session key has the type aes',
+    ),
     ...mistakeIf(action.do === 'decrypt' && !isKmsKey(scenario, action.key), path, 'decrypt needs a key of type kms'),
   ]
 }
@@ -226,6 +232,9 @@ const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: numb
         path,
         'leaves asserts nothing without a limit, such as hsmKeys: 2',
       )
+    case 'alarmFires':
+      return checkFires(scenario, params, path)
+    case 'alarmQuiet':
     case 'audit':
     case 'replay':
       return []

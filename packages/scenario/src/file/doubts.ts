@@ -1,6 +1,7 @@
 import { closest } from '@hsmlab/event-sourcing'
 import { CKR } from '@hsmlab/pkcs11'
 import { faultKind, isFaultName, unknownAction } from '@hsmlab/protocol/local'
+import { doubtPace } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'
 import type { Command } from './own-programs.ts'
@@ -111,5 +112,6 @@ export const doubtsOf = (scenario: Scenario, known: Surroundings): ReadonlyArray
     }),
     ...timeline.flatMap((step, i) => doubtStep(scenario, step, i, known)),
     ...assertions.flatMap(doubtAssertion),
+    ...doubtPace(scenario),
   ]
 }

@@ -3,7 +3,7 @@ import * as t from 'io-ts'
 import { closest, isObject } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import { faultKind, faultNames, isFaultName, paramSchema, readFault } from '@hsmlab/protocol/local'
-import { at, duration, type Field, field, type JsonSchema, name, object, text, username, word } from './codecs.ts'
+import { at, duration, type Field, field, flag, type JsonSchema, name, object, text, username, word } from './codecs.ts'
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
 
@@ -42,7 +42,7 @@ const expect = { expect: expected }
 
 /** The actions by the word after `do`. */
 export const ACTIONS = {
-  'create-key': object('create-key', { key: name }, { type: word('type of key', KEY_TYPES), ...expect }),
+  'create-key': object('create-key', { key: name }, { type: word('type of key', KEY_TYPES), session: flag, ...expect }),
   'delete-key': object('delete-key', { key: name }, expect),
   sign: object('sign', { key: name }, expect),
   decrypt: object('decrypt', { key: name }, expect),

@@ -1,6 +1,7 @@
-import type { Assertion } from '../file/assertions.ts'
+import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
 import type { Sample } from '../load/samples.ts'
+import { judgeFires, judgeQuiet } from './alarms.ts'
 import type { Evidence } from './evidence.ts'
 import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, type Window } from './statistics.ts'
 import { exactPercent, many, missedText, percent, seconds } from './words.ts'
@@ -35,9 +36,7 @@ const codesText = (samples: ReadonlyArray<Sample>): string => {
   return counts.length === 0 ? 'no errors' : counts.join(', ')
 }
 
-type Params<Tag extends Assertion['_tag']> = Extract<Assertion, Readonly<{ _tag: Tag }>>['params']
-
-const judgeSuccessRate = (params: Params<'successRate'>, evidence: Evidence): JudgedAssertion => {
+const judgeSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): JudgedAssertion => {
   const samples = select(params, evidence)
   const missed = missedIn(ofClient(evidence.missed, params, evidence), windowOf(params, evidence))
   const rate = successRate(samples, missed.whileFailing)
@@ -47,21 +46,21 @@ const judgeSuccessRate = (params: Params<'successRate'>, evidence: Evidence): Ju
   return { text, holds: rate !== undefined && rate >= params.atLeast, found }
 }
 
-const judgeLongestPause = (params: Params<'longestPause'>, evidence: Evidence): JudgedAssertion => {
+const judgeLongestPause = (params: ParamsOf<'longestPause'>, evidence: Evidence): JudgedAssertion => {
   const samples = select(params, evidence)
   const millis = longestPause(samples, windowOf(params, evidence).to)
   const text = `no pause of ${clientsText(params)} is longer than ${seconds(params.atMost)}`
   return { text, holds: samples.length > 0 && millis <= params.atMost, found: `the longest was ${seconds(millis)}` }
 }
 
-const judgeSlowestCall = (params: Params<'slowestCall'>, evidence: Evidence): JudgedAssertion => {
+const judgeSlowestCall = (params: ParamsOf<'slowestCall'>, evidence: Evidence): JudgedAssertion => {
   const max = latencies(select(params, evidence))?.max
   const text = `no call of ${clientsText(params)} takes longer than ${seconds(params.atMost)}`
   const found = max === undefined ? 'no calls' : `the slowest took ${seconds(max)}`
   return { text, holds: max !== undefined && max <= params.atMost, found }
 }
 
-const judgeErrors = (params: Params<'errors'>, evidence: Evidence): JudgedAssertion => {
+const judgeErrors = (params: ParamsOf<'errors'>, evidence: Evidence): JudgedAssertion => {
   const samples = select(params, evidence)
   const counts = errorCounts(samples)
   const all = Object.values(counts).reduce((sum, count) => sum + count, 0)
@@ -108,12 +107,12 @@ const judgeLeftovers = (limits: Partial<Inventory>, { inventory }: Evidence): Ju
   return { text: `the run leaves at most ${listed(limits)}`, holds, found: listed(inventory) }
 }
 
-const judgeHsms = ({ active }: Params<'hsms'>, { sights }: Evidence): JudgedAssertion => {
+const judgeHsms = ({ active }: ParamsOf<'hsms'>, { sights }: Evidence): JudgedAssertion => {
   const found = (sights.at(-1)?.hsms ?? []).filter(({ state, answers }) => state === 'ACTIVE' && answers).length
   return { text: `${active} HSMs are ACTIVE`, holds: found === active, found: `${found} are` }
 }
 
-const judgeConvergence = ({ within }: Params<'converges'>, { convergedMillis }: Evidence): JudgedAssertion => ({
+const judgeConvergence = ({ within }: ParamsOf<'converges'>, { convergedMillis }: Evidence): JudgedAssertion => ({
   text: `all HSMs hold the same keys within ${seconds(within)} after all faults are healed`,
   holds: convergedMillis !== undefined && convergedMillis <= within,
   found: convergedMillis === undefined ? 'they did not' : `after ${seconds(convergedMillis)}`,
@@ -137,6 +136,10 @@ export const judgeAssertion = (assertion: Assertion, evidence: Evidence): Judged
       return judgeHsms(assertion.params, evidence)
     case 'leaves':
       return judgeLeftovers(assertion.params, evidence)
+    case 'alarmFires':
+      return judgeFires(evidence.scenario, assertion.params, evidence.alarms)
+    case 'alarmQuiet':
+      return judgeQuiet(evidence.scenario, assertion.params, evidence.alarms)
     case 'audit':
       return { text: 'the audit log is complete', ...evidence.audit }
     case 'replay':

@@ -7,6 +7,7 @@ import type { Missed, Sample } from '../load/samples.ts'
 import type { InjectedFault, RunEvent } from '../run/events.ts'
 import type { HsmContent, Verified } from '../run/product.ts'
 import type { Sight } from '../run/watch.ts'
+import type { AlarmFacts } from './alarms.ts'
 
 /** A PKCS#11 or AWS call as the product saw it. */
 export type SeenCall = Omit<ProgramCall, 'api' | 'atMicros' | 'micros'> & Readonly<{ at: number; millis: number }>
@@ -26,6 +27,7 @@ export type Evidence = Readonly<{
   sights: ReadonlyArray<Sight>
   spans: ReadonlyArray<InjectedFault>
   events: ReadonlyArray<RunEvent>
+  alarms: AlarmFacts
   ledger: LedgerFacts
   labelOf: (key: string) => string
   contents: ReadonlyArray<HsmContent>

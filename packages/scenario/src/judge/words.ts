@@ -4,6 +4,13 @@ import type { MissedCounts } from './statistics.ts'
 export const seconds = (millis: number): string =>
   millis < 1000 ? `${Math.round(millis)} ms` : `${(millis / 1000).toFixed(2)} s`
 
+/** A span of the Region's time, to the second: `40 s`, `2 min`, `2 min 30 s`. */
+export const minutes = (millis: number): string => {
+  const all = Math.round(millis / 1000)
+  if (all < 60) return `${all} s`
+  return `${Math.floor(all / 60)} min${all % 60 === 0 ? '' : ` ${all % 60} s`}`
+}
+
 /** A share that a scenario asks for, as it is written there. */
 export const exactPercent = (share: number): string => `${Math.round(share * 1_000_000) / 10_000} %`
 

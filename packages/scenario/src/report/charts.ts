@@ -1,5 +1,5 @@
 import { seconds } from '../judge/words.ts'
-import { html, type Markup } from './markup.ts'
+import { html, type Markup, NOTHING } from './markup.ts'
 import { chart, type Frame, line, linear, logarithmic, rows, stacks } from './plot.ts'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 
@@ -29,6 +29,23 @@ export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
       bars: [{ from, to, style: 'middling', title: `${text}, ${seconds(from)} to ${seconds(to)}`, text }],
     })),
   )
+
+/** A row for each alarm that fired, with a bar for each time in ALARM. */
+export const alarmChart = ({ events }: Report, frame: Frame): Markup => {
+  const changes = events.flatMap(({ at, alarm }) => (alarm === undefined ? [] : [{ at, ...alarm }]))
+  const fired = [...new Set(changes.filter(({ state }) => state === 'ALARM').map(({ name }) => name))]
+  const all = fired.map((text, i) => {
+    const own = changes.filter(({ name }) => name === text)
+    const bars = own.flatMap(({ at: from, state }, n) => {
+      const to = own[n + 1]?.at ?? frame.toMillis
+      return state === 'ALARM'
+        ? [{ from, to, style: 'bad', title: `${text} in ALARM, ${seconds(from)} to ${seconds(to)}`, text }]
+        : []
+    })
+    return { name: `alarm ${i + 1}`, bars }
+  })
+  return all.length === 0 ? NOTHING : rows('Alarms over time', frame, all)
+}
 
 const short = (hsmId: string): string => hsmId.slice(0, 9)
 

@@ -109,6 +109,20 @@ export const actions = (actor: Actor): Actions => {
     })
   }
 
+  /** Its session stays open until the run ends. */
+  const createSessionKey = async (key: string): Promise<string> => {
+    try {
+      const program = await own.program()
+      await program.generateAes(
+        await program.openSession(),
+        labelled(labelOf(key), { CKA_TOKEN: false, CKA_ENCRYPT: true }),
+      )
+      return OK
+    } catch (error) {
+      return codeOfError(error)
+    }
+  }
+
   const deleteKey = (key: string): Promise<string> => {
     const kmsKey = kms.key(key)
     if (kmsKey !== undefined) return kms.deleteBackingKey(kmsKey)
@@ -155,7 +169,9 @@ export const actions = (actor: Actor): Actions => {
     run: async (action) => {
       switch (action.do) {
         case 'create-key': {
-          const code = await createKey(action.key, action.type ?? 'aes')
+          const code = await (action.session === true
+            ? createSessionKey(action.key)
+            : createKey(action.key, action.type ?? 'aes'))
           commands.set(keyVariable(action.key), nameOf(action.key))
           return code
         }

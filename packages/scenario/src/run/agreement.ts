@@ -4,7 +4,7 @@ import { poll } from './clock.ts'
 import type { Product } from './product.ts'
 
 /** Whether all HSMs of the first cluster are ACTIVE and hold the same keys and tombstones. */
-const isAgreed = ({ clusters }: ProductStatus): boolean => {
+export const isAgreed = ({ clusters }: ProductStatus): boolean => {
   const hsms = clusters[0]?.hsms ?? []
   return (
     hsms.length > 0 &&

@@ -3,8 +3,10 @@ import type { Fault } from '@hsmlab/protocol/local'
 /** An event of a run, in words. `at` counts milliseconds from the start of the load. */
 export type RunEvent = Readonly<{
   at: number
-  kind: 'phase' | 'fault' | 'heal' | 'action' | 'hsm' | 'problem'
+  kind: 'phase' | 'fault' | 'heal' | 'action' | 'hsm' | 'alarm' | 'clock' | 'problem'
   text: string
+  /** The new state, for the kind `alarm`. */
+  alarm?: Readonly<{ name: string; state: string }>
   /** The scenario expected another result. */
   isUnexpected?: boolean
 }>

@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Fault, ProductStatus, Recording } from '@hsmlab/protocol/local'
+import type { Fault, ProductStatus, Recording, ShownAlarm } from '@hsmlab/protocol/local'
 import type { Inventory } from '../file/resources.ts'
 
 /** Why a call to the product failed. */
@@ -46,6 +46,10 @@ export interface Product {
   readonly inject: (fault: Fault) => Answer<Readonly<{ id: string | undefined; text: string }>>
   /** Ends the fault with this id. */
   readonly heal: (id: string) => Answer<unknown>
+  /** The alarms of CloudWatch, and the Region's time. */
+  readonly alarms: () => Answer<Readonly<{ nowMicros: number; alarms: ReadonlyArray<ShownAlarm> }>>
+  /** Moves the Region's time forward, for good. */
+  readonly forward: (millis: number) => Answer<unknown>
   /** Starts to record the calls of programs. Resolves to the function that stops it, and gives them. */
   readonly record: () => Promise<() => Promise<Recording>>
   /** Calls an operation of the AWS endpoint. Left: the error as AWS names it. */

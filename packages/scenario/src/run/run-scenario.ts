@@ -17,6 +17,7 @@ import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions, AGREEMENT_MILLIS_MAX } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
+import { alarmWatch } from './alarm-watch.ts'
 import { pause, poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import type { RunEvent } from './events.ts'
@@ -107,6 +108,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
 
   const places = clusterPlaces(product, seed, (key) => actor.labelOf(key))
   places.number(first.right)
+  for (const { clusterId } of first.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
   const actor = actions({ product, places, target, commands, labelOf, signal })
   let program: RunningProgram | undefined
   const stopAll = async <A>(outcome: A): Promise<A> => {
@@ -147,7 +149,8 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   phase('load')
   const watchEnd = new AbortController()
   const watching = watch(product, clock.now, tell, places.number, watchEnd.signal)
-  const line = timeline({ product, places, actions: actor, now: clock.now, tell, signal })
+  const alarms = alarmWatch({ scenario, product, now: clock.now, tell, signal })
+  const line = timeline({ product, places, actions: actor, alarms, now: clock.now, tell, signal })
   const record = recorder()
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
@@ -165,6 +168,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const within = scenario.convergence ?? AGREEMENT_MILLIS_MAX
   const never = new AbortController().signal
   const convergedMillis = within === 'none' ? undefined : await untilAgreed(product, signal.aborted ? 0 : within, never)
+  const alarmFacts = await alarms.finish()
   watchEnd.abort()
   await watching.done
 
@@ -197,6 +201,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     sights: watching.sights(),
     spans: line.spans(),
     events,
+    alarms: alarmFacts,
     ledger: target.ledger.facts(),
     labelOf: actor.labelOf,
     contents: contents.right,

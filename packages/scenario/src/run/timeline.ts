@@ -4,6 +4,7 @@ import { commandText } from '../file/own-programs.ts'
 import type { Action, Expected, Step } from '../file/steps.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import type { Actions } from './actions.ts'
+import type { AlarmWatch } from './alarm-watch.ts'
 import { pause } from './clock.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
 import type { InjectedFault, RunEvent } from './events.ts'
@@ -21,12 +22,13 @@ export type TimelineParts = Readonly<{
   product: Product
   places: ClusterPlaces
   actions: Actions
+  alarms: AlarmWatch
   now: () => number
   tell: (event: RunEvent) => void
   signal: AbortSignal
 }>
 
-type Active = Readonly<{ id: string; span: InjectedFault; name: string | undefined }>
+type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
 
 const meets = (expected: Expected, code: string): boolean => {
   if (expected === 'anything') return true
@@ -39,28 +41,39 @@ const expectedOf = (action: Action): Expected => ('expect' in action ? (action.e
 const wordsOf = (action: Action): string => {
   if (action.do === 'run') return `run ${commandText(action.command)}`
   const { do: what, ...rest } = action
-  const { expect: _expect, within: _within, ...params } = rest as Readonly<Record<string, unknown>>
-  return [what, ...Object.values(params).map(String)].join(' ')
+  const { expect: _expect, within: _within, session, ...params } = rest as Readonly<Record<string, unknown>>
+  return [what, ...Object.values(params).map(String), ...(session === true ? ['in a session'] : [])].join(' ')
 }
 
 export const timeline = (parts: TimelineParts): Timeline => {
-  const { product, places, actions, now, tell, signal } = parts
+  const { product, places, actions, alarms, now, tell, signal } = parts
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
   const healings: Promise<void>[] = []
 
-  const problem = (text: string): void => tell({ at: now(), kind: 'problem', text, isUnexpected: true })
+  const problem = (text: string): undefined => {
+    tell({ at: now(), kind: 'problem', text, isUnexpected: true })
+  }
 
   const heal = async (one: Active): Promise<void> => {
     if (!active.includes(one)) return
     active = active.filter((each) => each !== one)
-    const healed = await product.heal(one.id)
-    one.span.to = now()
-    if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
-    tell({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
+    await alarms.end(one.step, async () => {
+      const healed = await product.heal(one.id)
+      one.span.to = now()
+      if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
+      return tell({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
+    })
   }
 
-  const inject = async (step: Step & Readonly<{ _tag: 'fault' }>): Promise<void> => {
+  const healLater = async (one: Active, millis: number): Promise<void> => {
+    await pause(millis, signal)
+    await heal(one)
+    void alarms.look()
+  }
+
+  /** Answers whether the fault lasts. `undefined`: it was refused. */
+  const inject = async (step: Step & Readonly<{ _tag: 'fault' }>): Promise<boolean | undefined> => {
     const fault = await places.fault(step.fault)
     if (E.isLeft(fault)) return problem(fault.left.message)
     const text = faultWords(fault.right)
@@ -72,12 +85,13 @@ export const timeline = (parts: TimelineParts): Timeline => {
     const { id } = injected.right
     if (id === undefined) {
       span.to = now()
-      return
+      return false
     }
-    const one = { id, span, name: step.name }
+    const one = { id, span, step }
     active = [...active, one]
     const { for: lasts } = step
-    if (lasts !== undefined) healings.push(pause(lasts, signal).then(() => heal(one)))
+    if (lasts !== undefined) healings.push(healLater(one, lasts))
+    return true
   }
 
   const act = async (action: Action): Promise<void> => {
@@ -88,26 +102,33 @@ export const timeline = (parts: TimelineParts): Timeline => {
     tell({ at: now(), kind: 'action', text, ...(isExpected ? {} : { isUnexpected: true }) })
   }
 
-  const take = async (step: Step): Promise<void> => {
+  const take = async (step: Step): Promise<boolean | undefined> => {
     switch (step._tag) {
       case 'fault':
         return inject(step)
       case 'action':
-        return act(step.action)
+        await act(step.action)
+        return false
       case 'heal':
-        for (const one of active) if (step.what === 'all' || one.name === step.what) await heal(one)
+        for (const one of active) if (step.what === 'all' || one.step.name === step.what) await heal(one)
+        return false
     }
   }
 
   return {
     spans: () => spans,
     run: async (steps) => {
-      for (const step of steps) {
+      for (const [i, step] of steps.entries()) {
+        // Steps with the same time are one change for the alarms.
+        const isLater = step.at !== steps[i - 1]?.at
+        if (isLater) void alarms.look()
         await pause(step.at - now(), signal)
+        if (isLater) await alarms.look()
         if (signal.aborted) return
-        await take(step)
+        await alarms.begin(step, () => take(step))
       }
-      await Promise.all(healings)
+      void alarms.look()
+      await Promise.all([...healings, alarms.lookAtCauses()])
     },
     healOwn: async () => {
       await Promise.all(healings)

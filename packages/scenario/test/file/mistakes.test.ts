@@ -8,6 +8,8 @@ const KNOWN = {
   canStart: (program: string) => program === 'python3',
 }
 const SIGNERS = 'load: [{ name: s, kind: sign-p256 }]'
+const OUTAGE = '{ at: 1s, name: outage, fault: kill-az, zone: zone-1, for: 2s }'
+const fires = (more: string): string => `assertions: [alarmFires: { name: a, within: 3m, ${more} }]`
 const sourceOf = (lines: string): string => `name: x\nduration: 10s\n${lines}\n`
 
 for (const [lines, message] of [
@@ -27,6 +29,14 @@ for (const [lines, message] of [
   ['setup: { keys: [{ name: k }] }\nload: [{ name: s, kind: sign-rsa, key: k }]', /key of type ec/],
   ['timeline: [{ at: 1s, do: sign, key: k }, { at: 2s, do: create-key, key: k }]', /k is made later/],
   ['timeline: [{ at: 1s, fault: kill-hsm, hsm: creator of k }, { at: 2s, do: create-key, key: k }]', /made later/],
+  [fires(''), /the timeline has no fault/],
+  [`timeline: [${OUTAGE}]\n${fires('after: outgae')}`, /no step named 'outgae'; did you mean outage/],
+  [`timeline: [${OUTAGE}]\n${fires('healedBy: outage')}`, /healedBy needs clearsWithin/],
+  [
+    `timeline: [{ at: 0s, name: b, do: run, command: ls }, ${OUTAGE}]\n${fires('healedBy: b, clearsWithin: 1m')}`,
+    /a step before the cause/,
+  ],
+  ['timeline: [{ at: 1s, do: create-key, key: k, type: ec, session: true }]', /has the type aes/],
   ['program: { ready: { port: 80 } }', /needs command or service/],
   ['program: { command: sh, service: mine }', /not both/],
   ['load: [{ name: s, kind: command }]', /needs command/],
@@ -63,6 +73,8 @@ for (const [lines, message] of [
   ['timeline: [{ at: 1s, do: run, command: [pyhton3] }]', /no program pyhton3/],
   ['program: { command: [python3, -m, app] }', /^$/],
   ['setup: { keys: [{ name: k }] }\nload: [{ name: s, kind: encrypt-aes-gcm, key: k }]', /^4: .*would not use/],
+  [`timeline: [${OUTAGE}]\n${fires('')}`, /^$/],
+  [`load: [{ name: s, kind: find, start: 4s }]\ntimeline: [${OUTAGE}]\n${fires('')}`, /^4: the alarms need 5s/],
   [`${SIGNERS}\nassertions: [errors: {}]`, /asserts nothing/],
   [`${SIGNERS}\nassertions: [errors: { only: [CKR_DEVICE_EROR] }]`, /did you mean CKR_DEVICE_ERROR/],
 ] as const) {

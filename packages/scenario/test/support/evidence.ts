@@ -1,5 +1,6 @@
 import { type Fault, faultWords } from '@hsmlab/protocol/local'
 import type { Scenario } from '../../src/file/scenario.ts'
+import { NO_ALARM_FACTS } from '../../src/judge/alarms.ts'
 import type { Evidence } from '../../src/judge/evidence.ts'
 import type { Sample } from '../../src/load/samples.ts'
 import type { InjectedFault } from '../../src/run/events.ts'
@@ -61,6 +62,7 @@ export const evidence = (change: Partial<Evidence> = {}): Evidence => ({
   sights: [sight(0), sight(5000), sight(9999)],
   spans: [],
   events: [],
+  alarms: NO_ALARM_FACTS,
   ledger: { keys: new Map([['k1', 'made']]), users: new Map() },
   labelOf: (key) => key,
   contents: [0, 1, 2].map((i) => content(i, ['k1'], ['user1'])),

@@ -8,6 +8,7 @@ type Run = Common &
   Readonly<{
     fresh?: true
     docker?: true
+    moveTime?: true
     strict?: boolean
     timeout?: number
     from?: string
@@ -68,6 +69,7 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
     .option('--from <FILE>', 'start that product on a state that hsmlab save wrote')
     .option('--fixtures <FILE>', 'give that product the users and keys of this file')
     .addOption(modeOption("mode of that product's cluster [FIPS]"))
+    .option('--move-time', "let a scenario with alarms move the Region's time of a running product, for good")
     .option('--strict', 'fail calls where AWS does [for your own program]')
     .option('--no-strict', 'be as lenient as hsmlab is by default')
     .option(
@@ -110,6 +112,7 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
         product: product(options),
         docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
         fresh: fresh ?? (isChosen ? false : undefined),
+        moveTime: options.moveTime,
         isFromConsole: fromConsole,
         reportFolder: report,
       }

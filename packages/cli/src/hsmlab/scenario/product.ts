@@ -51,6 +51,8 @@ export const runningProduct = async ({ address, control, folder: dataDirectory }
     clientSocket,
     status: () => control.call('status', {}),
     ...faultCalls(control),
+    alarms: () => control.call('alarms', {}),
+    forward: (millis) => control.call('clockForward', { millis }, () => undefined),
     // A service that a fault has taken away cannot be asked. The report then has no calls.
     record: async () => {
       await control.call('startRecording', {})

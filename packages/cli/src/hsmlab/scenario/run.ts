@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/product/facts'
 import {
+  assertsAlarms,
   type Command,
   commandText,
   junitXml,
@@ -36,6 +37,8 @@ export type ScenarioOptions = Readonly<{
   docker?: MeantFolder | undefined
   /** `undefined`: only for a scenario that starts commands. */
   fresh: boolean | undefined
+  /** A scenario that asserts alarms may move the time of a product that it has not started. */
+  moveTime?: boolean | undefined
   /** `undefined`: as the scenario says. */
   strict: boolean | undefined
   /** Takes the place of the scenarios' clients. `timeout`: for one run of it, in milliseconds. */
@@ -149,6 +152,10 @@ const runOne = async (
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
   }
   const options = { ...asked, fresh: asked.fresh ?? runsCommands(one.scenario) }
+  if (assertsAlarms(one.scenario) && asked.moveTime !== true && !options.fresh) {
+    const message = `It asserts alarms, so it moves the Region's time forward, and that cannot be undone. Allow it with: hsmlab chaos run ${word} --move-time. Or use --fresh, and make the alarms in a step`
+    return { file: word, problem: { code: 'ScenarioNotRun', message } }
+  }
   const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
     withReached(address, (reached) => onProduct(one, options, reached, around, io, signal))
   const onRunning = () => (docker === undefined ? use(product) : withComposition(docker, io, use))

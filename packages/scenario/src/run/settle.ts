@@ -1,0 +1,29 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ProductStatus } from '@hsmlab/protocol/local'
+import { SETTLE_MILLIS } from '../file/alarms.ts'
+import { isAgreed } from './agreement.ts'
+import { poll } from './clock.ts'
+import type { Product } from './product.ts'
+
+/** Longer than the controller takes to ask the HSMs again. */
+const CALM_MILLIS = 1500
+/** Some faults leave a cluster that never comes to rest. */
+const SETTLE_MILLIS_MAX = 30_000
+
+/** Whether the controller has missed each silent HSM, and without faults has seen all of them back. */
+const isAtRest = (status: ProductStatus): boolean => {
+  const hsms = status.clusters.flatMap((cluster) => cluster.hsms)
+  if (status.faults.length === 0) return hsms.length === 0 || isAgreed(status)
+  return hsms.every(({ state, digest }) => state !== 'ACTIVE' || digest !== undefined)
+}
+
+/** Waits until the metrics show the last step. `changedAt`: its time, by `performance.now()`. */
+export const settle = async (product: Product, changedAt: () => number, signal: AbortSignal): Promise<void> => {
+  let restlessAt = performance.now()
+  await poll(SETTLE_MILLIS_MAX, signal, async () => {
+    const status = await product.status()
+    const now = performance.now()
+    if (E.isLeft(status) || !isAtRest(status.right)) restlessAt = now
+    return now >= Math.max(changedAt() + SETTLE_MILLIS, restlessAt + CALM_MILLIS) ? true : undefined
+  })
+}
