@@ -87,3 +87,10 @@ export const barriers = async (page: Page): Promise<ReadonlyArray<string>> => {
     return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`)
   })
 }
+
+/** Opens a view by its title: with its link, or in a narrow window with the menu. */
+export const openView = async (page: Page, name: string): Promise<void> => {
+  const views = page.getByRole('navigation', { name: 'Views' })
+  if (await views.getByRole('combobox').isVisible()) await views.getByRole('combobox').selectOption({ label: name })
+  else await views.getByRole('link', { name, exact: true }).click()
+}

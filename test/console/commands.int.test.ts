@@ -85,6 +85,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   LIST_QUORUM_VALUES: (t) => ends(t, commands.LIST_QUORUM_VALUES, /"user": 1/),
   lookupEvents: (t) => ends(t, commands.lookupEvents(), /CreateCluster/),
   listKmsKeys: (t) => ends(t, commands.listKmsKeys(), /"Keys"/),
+  listAlarms: (t) => ends(t, commands.listAlarms(), /"MetricAlarms"/),
   listKeyStores: (t) => ends(t, commands.listKeyStores(), /"CustomKeyStores"/),
   listBackups: (t) => ends(t, commands.listBackups(), /backup-/),
   listGrants: async (t) => ends(t, commands.listGrants(await createKmsKey()), /"Grants"/),

@@ -11,12 +11,12 @@ test('the console shows each lost zone, and the test prints how long that took',
   if (path === undefined) return
   const product = await startProduct(t)
   const { page } = await openPage(await openBrowser(t, path), product.ready.console)
-  const shown = await timesOfText(page, 'zone killed')
+  const shown = await timesOfText(page, 'zone down')
   const began: number[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
     await page.getByText('3 of 3 HSMs answer').waitFor()
     await product.hsmlab('chaos', 'kill-az', 'us-east-1b')
-    await page.getByText('zone killed').waitFor()
+    await page.getByText('zone down').waitFor()
     began.push(((await product.status()).faults[0]?.sinceMicros ?? 0) / 1000)
     await product.hsmlab('chaos', 'heal')
   }

@@ -48,7 +48,7 @@ test.serial('a zone is killed by mouse, signing goes on, and the zone comes back
   await page.getByText('hsmlab chaos kill-az us-east-1b --for 30s').waitFor()
   await page.getByRole('button', { name: 'until healed' }).click()
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
-  await zone.getByText('zone killed').waitFor()
+  await zone.getByText('zone down').waitFor()
   await page.getByText('2 of 3 HSMs answer').waitFor()
   await page.getByText('No call fails.').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
@@ -62,7 +62,7 @@ test.serial('a zone is killed by mouse, signing goes on, and the zone comes back
   signing.kill('SIGINT')
   t.regex(await report, /100 % succeeded/)
 
-  await page.getByRole('link', { name: 'Calls', exact: true }).click()
+  await page.getByRole('link', { name: 'HSM calls', exact: true }).click()
   await page.getByRole('cell', { name: /^Signs with CKM_ECDSA/ }).waitFor()
   await page
     .getByRole('button', { name: /Another HSM was asked/ })
@@ -100,7 +100,7 @@ test.serial('a refused login is counted in the metrics, and listed with its cure
   const { page, errors } = await openPage(browser, product.ready.console)
   await page.getByRole('link', { name: 'Metrics' }).click()
   t.is((await product.cloudhsmCli({ ...USER1, pin: 'user1:wrong' }, 'key', 'list')).status, 1)
-  const refused = page.getByRole('region', { name: 'Refused calls since the start' })
+  const refused = page.getByRole('region', { name: 'Refused calls of programs' })
   await refused.getByRole('listitem').filter({ hasText: 'cloudhsm-cli login CKR_PIN_INCORRECT' }).waitFor()
   const { text } = await product.hsmlab('metrics')
   t.regex(text, /^hsmlab_calls_refused_total\{call="cloudhsm-cli login",code="CKR_PIN_INCORRECT"\} 1$/m)

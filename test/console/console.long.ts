@@ -4,7 +4,7 @@ import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
 import { type Product, startProduct, up, USER1 } from '../support/product.ts'
 import { sharedOwner } from '../support/shared-product.ts'
-import { barriers, isTooWide, openPage, shareBrowser } from './browser.ts'
+import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
@@ -58,7 +58,7 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
   await zone.getByRole('button', { name: /^Break/ }).click()
   await page.getByRole('button', { name: 'until healed' }).click()
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
-  await zone.getByText('zone killed').waitFor()
+  await zone.getByText('down', { exact: true }).waitFor()
   const step = (title: string) => page.getByRole('listitem').filter({ hasText: title })
   // A signature in the first second after the fault does not count: it may have been under way.
   await until(async () => {
@@ -106,16 +106,17 @@ test.serial('every view passes the accessibility checks, in a wide and a narrow 
       'KMS',
       'Backups',
       'AWS calls',
-      'Calls',
+      'HSM calls',
+      'Alarms',
       'Metrics',
       'Scenarios',
       'Learn',
     ]) {
-      await page.getByRole('link', { name, exact: true }).click()
+      await openView(page, name)
       await page
         .locator('header [aria-current]')
         .filter({ hasText: new RegExp(`^${name}$`) })
-        .waitFor()
+        .waitFor({ state: 'attached' })
       await page
         .getByRole('main')
         .filter({ hasNotText: /(Reading|Looking for|Measuring)[^.]*…/ })

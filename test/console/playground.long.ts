@@ -53,7 +53,7 @@ test.serial('a link shows how a zone is lost, and signing goes on', async (t) =>
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, `${address}?seed=7&do=1s+kill-az+us-east-1b`)
-  await zoneOf(page, 'us-east-1b').getByText('zone killed').waitFor()
+  await zoneOf(page, 'us-east-1b').getByText('zone down').waitFor()
   await page.getByText('2 of 3 HSMs answer').waitFor()
   await page.getByText('No call fails.').waitFor()
   t.deepEqual(errors, [])
@@ -64,8 +64,8 @@ test.serial('a visitor without a link sees a zone fail', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, address)
-  const shown = await timesOfText(page, 'zone killed')
-  await page.getByText('zone killed').waitFor()
+  const shown = await timesOfText(page, 'zone down')
+  await page.getByText('zone down').waitFor()
   const [millis = 0] = await shown()
   t.log(`${Math.round(millis - (await page.evaluate<number>('performance.timeOrigin')))} ms after the page was opened`)
   t.deepEqual(errors, [])
@@ -74,7 +74,7 @@ test.serial('a visitor without a link sees a zone fail', async (t) => {
 /** The microsecond at which the controller noticed the lost zone: a click on the event writes it into the address. */
 const noticedAt = async (browser: Browser): Promise<string> => {
   const { page } = await openPage(browser, `${address}?seed=9&do=0.5s+kill-az+us-east-1b`)
-  await page.getByRole('button', { name: /is DEGRADED/ }).click()
+  await page.getByRole('button', { name: /as DEGRADED/ }).click()
   await page.getByText('The cluster as it was.').waitFor()
   const { hash } = new URL(page.url())
   await page.close()
@@ -96,7 +96,7 @@ test.serial('what is broken and healed by mouse comes into the link', async (t) 
   const zone = zoneOf(page, 'us-east-1c')
   await zone.getByRole('button', { name: /^Break/ }).click()
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
-  await zone.getByText('zone killed').waitFor()
+  await zone.getByText('zone down').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
   await page.getByText('3 of 3 HSMs answer').waitFor()
   t.regex(page.url(), /\?seed=7&speed=1&do=[\d.]+s\+kill-az\+us-east-1c\+--for\+30s&do=[\d.]+s\+heal\+f1#region$/)

@@ -30,6 +30,7 @@ export const LIST_QUORUM_VALUES = 'cloudhsm-cli quorum token-sign list-quorum-va
 
 export const listTokens = (): ShownCommand => shown(`${AS_ADMIN} quorum token-sign list`)
 export const lookupEvents = (): ShownCommand => shown(`${AWS} cloudtrail lookup-events`)
+export const listAlarms = (): ShownCommand => shown(`${AWS} cloudwatch describe-alarms`)
 export const listKmsKeys = (): ShownCommand => shown(`${AWS} kms list-keys`)
 export const listKeyStores = (): ShownCommand => shown(`${AWS} kms describe-custom-key-stores`)
 export const listBackups = (): ShownCommand => shown(`${AWS} cloudhsmv2 describe-backups`)

@@ -21,9 +21,7 @@ const EXPLANATIONS = {
     CREATE_IN_PROGRESS: 'It gets users and keys from a backup of another HSM.',
     DEGRADED: `It does not answer, cannot write, or could not be made. ${STATUS} says which.`,
     DELETE_IN_PROGRESS: 'It is being removed from the cluster.',
-    'no answer': 'It is ACTIVE, but does not answer at the moment.',
-    killed: 'Somebody took its power away on purpose. Its log stays.',
-    'zone killed': 'Somebody took the power of the whole zone away on purpose.',
+    down: 'It does not answer. Its log stays, and programs use the other HSMs. AWS reports it as DEGRADED.',
   },
   figures: {
     hsm: 'Records: length of its own log. Lag: changes of its peers that it has not compared yet. Digest: equal digests, equal keys.',

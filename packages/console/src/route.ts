@@ -16,6 +16,7 @@ export const VIEWS = [
   'calls',
   'refusals',
   'metrics',
+  'alarms',
   'scenarios',
   'learn',
 ] as const

@@ -31,9 +31,8 @@ const conditionOf = (
   chaos: HsmStatus['chaos'],
   isAnswering: boolean,
 ): Pick<DrawnHsm, 'condition' | 'tone' | 'isAnswering'> => {
-  if (chaos === 'az-killed') return { condition: 'zone killed', tone: 'bad', isAnswering: false }
-  if (chaos === 'killed') return { condition: 'killed', tone: 'bad', isAnswering: false }
-  if (state === 'ACTIVE' && !isAnswering) return { condition: 'no answer', tone: 'bad', isAnswering }
+  const isDown = chaos === 'az-killed' || chaos === 'killed' || (!isAnswering && ['ACTIVE', 'DEGRADED'].includes(state))
+  if (isDown) return { condition: 'down', tone: 'bad', isAnswering: false }
   return { condition: state, tone: state === 'ACTIVE' ? '' : 'mid', isAnswering }
 }
 
@@ -50,7 +49,8 @@ const hsmThen = (hsm: Replayed['hsms'][number]): DrawnHsm => {
   const chaos = names.includes('kill-az') ? 'az-killed' : names.includes('kill-hsm') ? 'killed' : 'none'
   return {
     ...hsm,
-    ...conditionOf(hsm.state, chaos, hsm.state === 'ACTIVE'),
+    ...conditionOf(hsm.state, chaos, hsm.state === 'ACTIVE' || hsm.state === 'DEGRADED'),
+    isAnswering: chaos === 'none' && hsm.state === 'ACTIVE',
     ...(folded && { keys: folded.keys, position: folded.records, users: folded.users }),
   }
 }

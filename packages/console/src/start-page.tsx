@@ -5,7 +5,6 @@ import { followEvents } from './history/events.ts'
 import { followLabels } from './history/key-labels.ts'
 import { followHistory } from './history/past.ts'
 import { follow, followFaults } from './live.ts'
-import { followMetrics } from './metrics.ts'
 import { measureRates } from './rates.ts'
 import { followAddress } from './route.ts'
 import { Page } from './views/page.tsx'
@@ -20,5 +19,4 @@ export const startPage = (call: Call, ask: Ask, notice?: ComponentChildren): voi
   measureRates()
   render(<Page call={call} ask={ask} notice={notice} />, document.body)
   void follow(call)
-  void followMetrics(call)
 }

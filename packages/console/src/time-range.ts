@@ -9,7 +9,7 @@ const SPAN_MICROS_MIN = 1000
 export const beginMicros = computed(() => reading.value.firstMicros ?? status.value?.startedAtMicros ?? now.value)
 
 /** The length of the time that the bar shows. `undefined`: the whole history. */
-const spanMicros = signal<number | undefined>(undefined)
+export const spanMicros = signal<number | undefined>(undefined)
 /** Its end, while the past is shown. It stays while the handle is dragged. */
 const endMicros = signal(0)
 
@@ -37,6 +37,12 @@ export const zoom = (direction: 'in' | 'out'): void => {
   // Nearly all of the history is all of it: it has grown since the last step.
   const isAll = direction === 'out' && 2 * span > now.peek() - beginMicros.peek()
   spanMicros.value = isAll ? undefined : span
+  centre()
+}
+
+/** Lets the bar show so many microseconds around the moment. `undefined`: the whole history. */
+export const showSpan = (micros: number | undefined): void => {
+  spanMicros.value = micros
   centre()
 }
 

@@ -43,7 +43,7 @@ export const sentence = (what: What, labelOf: (handle: number) => string = () =>
     case 'HsmReplaced':
       return `${what.hsmId} is being replaced`
     case 'HsmDegraded':
-      return `${what.hsmId} is DEGRADED`
+      return `AWS reports ${what.hsmId} as DEGRADED`
     case 'HsmRecovered':
       return `${what.hsmId} is ACTIVE again`
   }

@@ -31,7 +31,7 @@ type Kinds = {
   QuorumKeyRegistered: User
   QuorumValueSet: { value: number }
   TokenApproved: { approvals: number }
-  KmsKeyMade: KmsKey
+  KmsKeyMade: KmsKey & { description: string }
   KmsKeyUsed: KmsKey & { operation: string }
   KmsKeyEnabled: KmsKey
   KmsDeletionScheduled: KmsKey
@@ -119,7 +119,7 @@ const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
 const onKms = ({ event }: Fact<KmsEvent>): What | undefined => {
   switch (event.type) {
     case 'KeyCreated':
-      return { _tag: 'KmsKeyMade', arn: event.arn }
+      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description }
     case 'KeyEnabled':
       return { _tag: 'KmsKeyEnabled', arn: event.arn }
     case 'KeyDeletionScheduled':

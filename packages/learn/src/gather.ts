@@ -8,6 +8,9 @@ import {
   timeMovesIn,
 } from '@hsmlab/inspect/replay'
 import { type Action, actionsIn } from './action.ts'
+import { isOwnProduct } from './exercises/commands.ts'
+import { makeACluster } from './exercises/make-a-cluster.ts'
+import { whatOf } from './progress.ts'
 import { refusalReader } from './refusals.ts'
 
 type SomeFault = Omit<EndedFault, 'endedMicros'> & Readonly<Partial<Pick<EndedFault, 'endedMicros'>>>
@@ -92,6 +95,15 @@ const ofFault = ({ id, fault, text, sinceMicros, endedMicros }: SomeFault): Read
 /** A signature that was under way when something happened tells nothing of what came after. */
 const SURELY_LATER_MICROS = 1_000_000
 
+/** hsmlab makes the ready-made cluster itself, and user1 as its first crypto user. The learner has done none of that. */
+const afterReadyMade = (actions: ReadonlyArray<Action>, { dataDirectory }: ProductStatus): ReadonlyArray<Action> => {
+  const [first] = actions
+    .filter((action) => whatOf(action, 'UserCreated')?.role === 'crypto-user')
+    .toSorted((a, b) => a.atMicros - b.atMicros)
+  const isReadyMade = whatOf(first, 'UserCreated')?.username === 'user1' && !isOwnProduct(makeACluster, dataDirectory)
+  return isReadyMade ? actions.filter(({ atMicros }) => atMicros > (first?.atMicros ?? 0)) : actions
+}
+
 /** All actions in the order of time. */
 export const inOrder = (fromLogs: ReadonlyArray<Action>, { status, faults }: Seen): ReadonlyArray<Action> => {
   const signing = status.clusters.flatMap(({ hsms }) =>
@@ -104,5 +116,7 @@ export const inOrder = (fromLogs: ReadonlyArray<Action>, { status, faults }: See
       })),
     ),
   )
-  return [...fromLogs, ...signing, ...faults.flatMap(ofFault)].sort((a, b) => a.atMicros - b.atMicros)
+  return [...afterReadyMade(fromLogs, status), ...signing, ...faults.flatMap(ofFault)].sort(
+    (a, b) => a.atMicros - b.atMicros,
+  )
 }

@@ -41,6 +41,24 @@ export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name
   return action !== undefined && is(action.what) ? action.what : undefined
 }
 
+/** The key that was made, if its label begins as in the step's command. Keys of other programs tick no step. */
+export const keyMade = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
+  const made = whatOf(action, 'KeyMade')
+  return made?.label.startsWith(label) === true ? made : undefined
+}
+
+/** The ARN of the KMS key that was made, if it has the description of the step's command. */
+export const kmsKeyMade = (action: Action, description: string): string | undefined => {
+  const made = whatOf(action, 'KmsKeyMade')
+  return made?.description === description ? made.arn : undefined
+}
+
+/** The user that was created, if the name begins as in the step's command. */
+export const userCreated = (action: Action, name: string): string | undefined => {
+  const created = whatOf(action, 'UserCreated')
+  return created?.username.startsWith(name) === true ? created.username : undefined
+}
+
 /** People begin again when a step went wrong. The newest attempts are followed, and the one that got furthest. */
 const ATTEMPTS_MAX = 8
 

@@ -61,7 +61,7 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     [B, copied(4)],
   ),
   quorum: inTurn(
-    user('anna', 'admin'),
+    user('ben', 'admin'),
     { _tag: 'QuorumKeyRegistered', username: 'anna' },
     { _tag: 'QuorumValueSet', value: 2 },
     { _tag: 'TokenApproved', approvals: 2 },
@@ -75,21 +75,26 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     [C, copied(5)],
   ),
   'key-store-disconnected': inTurn(
-    { _tag: 'KmsKeyUsed', ...key, operation: 'Encrypt' },
+    { _tag: 'KmsKeyMade', ...key, description: 'learn-letter' },
     { _tag: 'StoreDisconnected', storeId: 'cks-1' },
     { _tag: 'CallRefused', operation: 'Decrypt', code: 'KMSInvalidStateException' },
     { _tag: 'StoreConnected', storeId: 'cks-1' },
     { _tag: 'KmsKeyUsed', ...key, operation: 'Decrypt' },
   ),
   'object-without-key': inTurn(
-    { _tag: 'KmsKeyMade', ...key },
+    { _tag: 'KmsKeyMade', ...key, description: 'learn-diary' },
     { _tag: 'ObjectStored', bucket: 'b', key: 'o', keyArn: key.arn },
     { _tag: 'KmsDeletionScheduled', ...key },
     { _tag: 'CallRefused', operation: 'GetObject', code: 'KMS.KMSInvalidStateException' },
     { _tag: 'KmsKeyEnabled', ...key },
     { _tag: 'KmsKeyUsed', ...key, operation: 'Decrypt' },
   ),
-  'read-the-audit': inTurn([A, { _tag: 'LoginRefused', username: 'user1' }], user('auditor'), [A, made(6)], deleted(6)),
+  'read-the-audit': inTurn(
+    [A, { _tag: 'LoginRefused', username: 'user1' }],
+    user('auditor'),
+    [A, made(6, 'trace')],
+    deleted(6),
+  ),
   'from-hsm1-to-hsm2m': inTurn(
     started('hsm1.medium'),
     { _tag: 'ClusterActivated', ...cluster },
@@ -120,12 +125,17 @@ test('a zone that is away already need not be taken away again', (t) => {
 })
 
 test('a key made before or after the zone was away does not count', (t) => {
-  const actions = inTurn([A, signed], began('us-east-1c'), [B, signed], ended('us-east-1c'), [A, made(2)])
+  const actions = inTurn([A, signed], began('us-east-1c'), [B, signed], ended('us-east-1c'), [A, made(2, 'away')])
   t.is(notesOf('lose-a-zone', actions).length, 3)
 })
 
 test('whoever begins again with another key is not held up by the first one', (t) => {
-  const again = inTurn([A, made(1, 'first', true)], [B, copied(1)], [A, deleted(1)], [A, made(2, 'second', true)])
+  const again = inTurn(
+    [A, made(1, 'contract-first', true)],
+    [B, copied(1)],
+    [A, deleted(1)],
+    [A, made(2, 'contract-second', true)],
+  )
   const rest = inTurn([B, copied(2)], [A, signed], [A, deleted(2)]).map((action) => ({
     ...action,
     atMicros: action.atMicros + 10 * SECOND,
@@ -139,4 +149,19 @@ test('commands for AWS stay with the product: the shell refuses them without its
   const calls = commands.flatMap((command) => command.match(/(?<![\w./:-])aws +\S+( \S+)?/g) ?? [])
   t.true(calls.length > 10)
   t.deepEqual(new Set(calls), new Set(['aws --endpoint-url ${AWS_ENDPOINT_URL:?}']))
+})
+
+test('keys and users of other programs tick no step', (t) => {
+  const others = inTurn(
+    [A, made(1, 'tls', true)],
+    { _tag: 'KmsKeyMade', ...key, description: 'payroll' },
+    { _tag: 'KmsKeyUsed', ...key, operation: 'Encrypt' },
+    { _tag: 'LoginRefused', username: 'kmsuser' },
+    user('operator', 'admin'),
+    user('kmsuser'),
+  )
+  for (const { name } of EXERCISES) t.deepEqual(notesOf(name, others), [], name)
+  t.deepEqual(notesOf('read-the-audit', inTurn({ _tag: 'LoginRefused', username: 'user1' }, user('kmsuser'))), [
+    'user1',
+  ])
 })

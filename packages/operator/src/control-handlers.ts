@@ -188,6 +188,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     keyStory: (params, { onGone }) => parts.history('keyStory', params, onGone),
     findings: (params, { onGone }) => parts.history('findings', params, onGone),
     alarms: () => parts.cloudwatch.alarms(),
+    alarmChart: (params) => parts.cloudwatch.alarmChart(params),
+    charts: (params) => parts.cloudwatch.charts(params),
     endpointCa: parts.endpointCa,
     customerCa: ({ clusterId }) => controller.customerCa(clusterId),
     invite: async (params) => parts.hosts?.invite(params) ?? oneProcess,

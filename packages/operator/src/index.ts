@@ -59,3 +59,4 @@ export {
   hsmNodeHandlers,
 } from './service-handlers.ts'
 export { localRefusals, type RefusalSource, remoteRefusals } from './refusals.ts'
+export { sampleFigures } from './metrics/sample-figures.ts'

@@ -14,6 +14,8 @@ import type {
   HistoryMethods,
   HostMethods,
   CallMethods,
+  ChartMethods,
+  FigureMethods,
   ClientSettings,
   ControlMethods,
   Fault,
@@ -174,9 +176,14 @@ export type Hosts = Readonly<{ services: () => ReadonlyArray<ServiceStatus>; for
 /** Gives the CA of the AWS endpoint's certificate, as PEM. */
 export type EndpointCa = () => Answer<Readonly<{ certificate: string }>>
 
-/** Reads CloudWatch. */
+/** Reads CloudWatch, and stores the figures of the console's charts there. */
 export interface CloudWatchReader {
   readonly alarms: () => Answer<ResultOf<AlarmMethods['alarms']>>
+  readonly alarmChart: (params: ParamsOf<ChartMethods['alarmChart']>) => Answer<ResultOf<ChartMethods['alarmChart']>>
+  readonly charts: (params: ParamsOf<ChartMethods['charts']>) => Answer<ResultOf<ChartMethods['charts']>>
+  readonly keepFigures: (
+    params: ParamsOf<FigureMethods['keepFigures']>,
+  ) => Answer<ResultOf<FigureMethods['keepFigures']>>
 }
 
 /** Reads the records of AWS calls. */

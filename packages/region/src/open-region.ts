@@ -48,6 +48,7 @@ import { logStatus, shownLogs } from './log-status.ts'
 import { merged } from './merged.ts'
 import { clusterHsms, shownAlarms } from './metrics/alarm-reader.ts'
 import { awsCallMetrics } from './metrics/aws-call-metrics.ts'
+import { chartReader } from './metrics/chart-reader.ts'
 import { hsmGauges } from './metrics/hsm-gauges.ts'
 import { kmsMetrics } from './metrics/kms-metrics.ts'
 import { regionServices, type StateLogFailed } from './open-services.ts'
@@ -232,6 +233,11 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       },
     },
     cloudwatch: {
+      ...chartReader(
+        services.running(CLOUDWATCH),
+        () => services.logOf(CLOUDWATCH)?.state(),
+        () => kmsLog.state().aheadMicros,
+      ),
       alarms: async () => {
         const log = services.logOf(CLOUDWATCH)
         if (log?.isDamaged() !== false)

@@ -83,6 +83,8 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   watch: notHere,
   awsCalls: notHere,
   alarms: notHere,
+  alarmChart: notHere,
+  charts: notHere,
   refusals: notHere,
   calls: async () => E.right({ calls: shown.calls }),
   metrics: async () => E.right({ metrics: shown.metrics }),

@@ -9,6 +9,11 @@ import type { ShownHistory } from './shown-history.ts'
 /** Clusters, HSMs and users at the moment that is shown. `undefined`: not known yet. */
 export const shownHistory = signal<ShownHistory | undefined>(undefined)
 
+/** The moment of `shownHistory`. */
+const replayedMoment = signal<number | undefined>(undefined)
+/** The views still have the state of another moment than their heading names. */
+export const isBehind = computed(() => shownHistory.value !== undefined && replayedMoment.value !== moment.value)
+
 /** How much of the logs was read. */
 export const reading = signal<Update>({ isNew: false, read: 0, total: 0 })
 export const isReading = computed(() => reading.value.read < reading.value.total)
@@ -30,6 +35,7 @@ export const followHistory = (ask: Ask): void => {
   const replay = inTurns(async () => {
     const atMicros = moment.peek()
     shownHistory.value = await ask({ kind: 'history', ...(atMicros !== undefined && { atMicros }) })
+    replayedMoment.value = atMicros
   })
   let readUntilMicros = 0
   const update = inTurns(async () => {
@@ -48,6 +54,6 @@ export const followHistory = (ask: Ask): void => {
     if (records.value > 0) update()
   })
   moment.subscribe(() => {
-    if (records.peek() > 0) replay()
+    if (records.peek() > 0 || shownHistory.peek() !== undefined) replay()
   })
 }

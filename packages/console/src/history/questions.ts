@@ -2,6 +2,7 @@ import type { Action, Figures, responsibilities } from '@hsmlab/learn'
 import type { Answer, KeyStep, KeyStory, LineEvent } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
+import type { Encrypted } from './encrypted.ts'
 import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { ShownHistory } from './shown-history.ts'
 import type { Marks } from './marks.ts'
@@ -30,6 +31,8 @@ export type Question =
   | Readonly<{ kind: 'events'; atMicros: number; count: number; username?: string }>
   /** The time of the next event, or of the one before. */
   | Readonly<{ kind: 'neighbour'; atMicros: number; isForward: boolean }>
+  /** What is encrypted under each KMS key, at a moment of the Region's time. */
+  | Readonly<{ kind: 'encrypted'; regionMicros: number | undefined }>
   /** What the logs tell of exercises. */
   | Readonly<{ kind: 'actions' }>
   | (Readonly<{ kind: 'responsibilities' }> & Omit<Figures, 'history'>)
@@ -49,6 +52,7 @@ export type Answers = Readonly<{
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading
   audit: AuditPage
+  encrypted: ReadonlyMap<string, ReadonlyArray<Encrypted>>
   marks: Marks
   events: ReadonlyArray<LineEvent>
   neighbour: number | undefined

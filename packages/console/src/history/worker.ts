@@ -7,6 +7,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { type Call, httpCalls } from '../operator/http-calls.ts'
 import { portCalls } from '../playground/port-calls.ts'
 import { auditLog } from './audit-log.ts'
+import { encryptedIn } from './encrypted.ts'
 import { hsmActions } from './hsm-actions.ts'
 import { keyList } from './key-list.ts'
 import { marksBetween } from './marks.ts'
@@ -124,6 +125,8 @@ const answererFor = (call: Call): Answerer => {
         const { atMicros, isForward } = question
         return (isForward ? line[eventsUpTo(line, atMicros)] : line[eventsUpTo(line, atMicros - 2) - 1])?.atMicros
       }
+      case 'encrypted':
+        return encryptedIn(kept.regionLogs(), question.regionMicros)
       case 'actions':
         return newActions()
       case 'responsibilities':

@@ -21,6 +21,10 @@ export const Notice = ({
   const next = writeLink({ seed: String((Number(seed) || 0) + 1), speed, actions: [] })
   return (
     <section class="notice playground" aria-label="Playground">
+      <p>
+        <b>hsmlab is AWS CloudHSM on your own machine</b>, with KMS, S3 and CloudWatch around it. The AWS CLI, Terraform
+        and PKCS#11 programs use it unchanged, and you can break it on purpose.
+      </p>
       <div class="row">
         <p>
           <b>This cluster is simulated in your browser.</b> The address keeps its history: seed {seed}, and{' '}
@@ -29,10 +33,14 @@ export const Notice = ({
         </p>
         <Choice options={OPTIONS} chosen={speed} choose={setSpeed} label="Speed of the simulation" />
       </div>
-      <div class="row">
-        <p>Commands, AWS services and PKCS#11 need a cluster on your machine. Open a terminal:</p>
+      <details>
+        <summary>Get hsmlab</summary>
+        <p>
+          It needs Linux and Node 20.19 or newer, and is not on the npm registry. Clone its repository, and run{' '}
+          <code>npm ci</code> and <code>npm start</code> there. Where it is installed already, this starts a cluster:
+        </p>
         <Command text={UP} />
-      </div>
+      </details>
       {problems.value.map((problem) => (
         <p key={problem} class="bad" role="alert">
           {problem}

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { holdFigures, memoryHistory, readCharts } from '@hsmlab/aws-cloudwatch'
 import { type Application, openNotebook, trafficOfClients } from '@hsmlab/client'
 import { invariant } from '@hsmlab/event-sourcing'
 import {
@@ -9,10 +10,17 @@ import {
   localController,
   localRefusals,
   proxyMetrics,
+  sampleFigures,
   startChaos,
 } from '@hsmlab/operator'
-import type { Clock } from '@hsmlab/ports'
-import type { ControlMethods, LocalHandlers, RecordedCall, Refusal } from '@hsmlab/protocol/local'
+import type { Clock, MetricSource } from '@hsmlab/ports'
+import {
+  type ControlMethods,
+  FIGURE_SECONDS,
+  type LocalHandlers,
+  type RecordedCall,
+  type Refusal,
+} from '@hsmlab/protocol/local'
 import {
   type Between,
   type Cluster,
@@ -100,6 +108,24 @@ export const startSimulatedCluster = async ({
     services,
     awsActions: [],
   })
+  const metrics: ReadonlyArray<MetricSource> = [
+    () => {
+      const requests = (proxy.client()?.connections() ?? []).flatMap(({ hsmId, operations }) =>
+        operations().map((each) => ({ ...each, hsmId })),
+      )
+      return proxyMetrics(requests, [])
+    },
+    ...hsmNodes.map((node) => async () => hsmNodeMetrics(node.availabilityZone, await node.describe())),
+    () => {
+      const running = cluster.controller.controller()
+      return running === undefined ? [] : controllerMetrics(running)
+    },
+  ]
+  const history = memoryHistory()
+  sampleFigures(world.clock, metrics, async ({ atMicros, figures }) => {
+    holdFigures(history, Math.floor(atMicros / 1e6), FIGURE_SECONDS, figures)
+    return E.right({})
+  })
   const handlers = controlHandlers({
     engine: world.verifier,
     facts: {
@@ -127,7 +153,12 @@ export const startSimulatedCluster = async ({
     dueWork: [],
     recorders: [],
     refusals: [localRefusals('client-proxy', { all: () => refusals() })],
-    cloudwatch: { alarms: refuse },
+    cloudwatch: {
+      alarms: refuse,
+      alarmChart: refuse,
+      keepFigures: refuse,
+      charts: async (asked) => readCharts(history, asked),
+    },
     endpointCa: refuse,
     history: refuse,
     sign: refuse,
@@ -135,19 +166,7 @@ export const startSimulatedCluster = async ({
     verifyFiles: refuse,
     clientSettings: [],
     awsCalls: { awsCalls: refuse, logStatus: refuse },
-    metrics: [
-      () => {
-        const requests = (proxy.client()?.connections() ?? []).flatMap(({ hsmId, operations }) =>
-          operations().map((each) => ({ ...each, hsmId })),
-        )
-        return proxyMetrics(requests, [])
-      },
-      ...hsmNodes.map((node) => async () => hsmNodeMetrics(node.availabilityZone, await node.describe())),
-      () => {
-        const running = cluster.controller.controller()
-        return running === undefined ? [] : controllerMetrics(running)
-      },
-    ],
+    metrics,
     volumes: { volumeSize: refuse, readVolume: refuse, writeVolume: refuse },
     clock: wallClock,
     chaos,

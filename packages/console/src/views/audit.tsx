@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { signal, useSignal } from '@preact/signals'
+import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
@@ -15,6 +15,7 @@ import { Head } from '../parts/head.tsx'
 import { Holders } from '../parts/holders.tsx'
 import { KeyLink } from '../parts/key-link.tsx'
 import { clock } from '../time-text.ts'
+import { useAnswer } from '../use-answer.ts'
 import { counted, reference } from '../words.ts'
 import { PageList } from './page-list.tsx'
 
@@ -47,6 +48,9 @@ const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>)
         <button type="button" class="plain m cut" onClick={choose}>
           {opcode}
         </button>
+        <small class="narrow f cut">
+          {userName} <Key row={row} />
+        </small>
       </td>
       <td class="opt cut">{userName}</td>
       <td class="opt cut action">{auditActionText(row)}</td>
@@ -82,25 +86,20 @@ const REASONS: Readonly<Record<number, string>> = {
   [HSM_RETURN.busy]: 'The HSM was busy.',
 }
 
-/** One record as its HSM wrote it. Each record needs a `key` of its own, or it shows the text of the one before until its own comes. */
+/** One record as its HSM wrote it. */
 const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX.Element => {
-  const text = useSignal('')
   const { hsmId, sequence } = row
-  useEffect(() => {
-    let isShown = true
-    const read = async (): Promise<void> => {
-      const range = { hsmId, from: sequence, to: sequence + 1 }
-      let told = ''
-      const answer = await call('audit', { ...range, follow: false }, ({ records: [found] }) => {
-        if (found !== undefined) told = auditText(found.record)
-      })
-      if (isShown) text.value = E.isLeft(answer) ? answer.left.message : told
-    }
-    void read()
-    return () => {
-      isShown = false
-    }
-  }, [hsmId, sequence])
+  const { answer, problem } = useAnswer(`${hsmId} ${sequence}`, async () => {
+    let text = ''
+    const ended = await call(
+      'audit',
+      { hsmId, from: sequence, to: sequence + 1, follow: false },
+      ({ records: [found] }) => {
+        if (found !== undefined) text = auditText(found.record)
+      },
+    )
+    return E.isLeft(ended) ? ended : E.right(text)
+  })
   return (
     <section class="card pane" aria-label="Record">
       <h2 class="m">{row.opcode}</h2>
@@ -111,7 +110,7 @@ const RecordPane = ({ row, call }: Readonly<{ row: AuditRow; call: Call }>): JSX
         </p>
       )}
       {row.responseCode !== 0 && <p class="bad">{REASONS[row.responseCode]}</p>}
-      <pre tabIndex={0}>{text}</pre>
+      <pre tabIndex={0}>{answer ?? problem}</pre>
       <small class="f">As {hsmId} wrote it.</small>
     </section>
   )
@@ -162,7 +161,7 @@ export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
         cells={(row, choose) => <Cells row={row} choose={choose} />}
         pane={(row) => (
           <>
-            <RecordPane key={row.id} row={row} call={call} />
+            <RecordPane row={row} call={call} />
             <Completeness />
           </>
         )}

@@ -56,6 +56,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           <button
             key={text}
             type="button"
+            class={fault.fault === 'tamper' ? 'bad' : ''}
             autofocus={i === 0}
             onMouseEnter={() => (looked.value = i)}
             onFocus={() => (looked.value = i)}

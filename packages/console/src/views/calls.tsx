@@ -94,10 +94,15 @@ const noneText = (): string => {
   return 'hsmlab keeps only the last calls of each kind, and all of them were made after this moment.'
 }
 
+const MILLIS_FROM_MICROS = 10_000
+
+const durationText = (micros: number): string =>
+  micros < MILLIS_FROM_MICROS ? `${microsText(micros)} µs` : `${Math.round(micros / 1000).toLocaleString('en')} ms`
+
 const leadText = (calls: ReadonlyArray<RecordedCall>): string => {
   const usual = calls.find(({ kind }) => kind === 'usual')
   if (usual === undefined) return 'No call has reached an HSM yet. These were refused.'
-  return `The usual ${usual.name} takes ${microsText(usual.micros)} µs from the program into an HSM and back.`
+  return `The usual ${usual.name} takes ${durationText(usual.micros)} from the program into an HSM and back.`
 }
 
 /** Calls of programs, step by step: where the time goes on the way to an HSM and back. */
@@ -107,7 +112,7 @@ export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const chosen = calls.find((each) => keyOf(each) === subject.value) ?? calls[0]
   return (
     <>
-      <Head title="Calls" command={CALLS}>
+      <Head title="HSM calls" command={CALLS}>
         {chosen === undefined ? noneText() : leadText(calls)}
       </Head>
       {chosen && (
@@ -122,7 +127,7 @@ export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               >
                 <span class="row">
                   <b class="m">{each.name}</b>
-                  <b>{microsText(each.micros)} µs</b>
+                  <b>{durationText(each.micros)}</b>
                 </span>
                 <span class="row">
                   <small class="cut">{kindText(each)}</small>

@@ -6,7 +6,7 @@ import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
 import { pastRegionMicros, timeOf } from '../region-time.ts'
-import { useSlowAnswer } from '../slow-answer.ts'
+import { useAnswer } from '../use-answer.ts'
 import { counted } from '../words.ts'
 import { type Found, SearchList } from './search-list.tsx'
 
@@ -81,7 +81,7 @@ const summaryOf = ({ findings, notes }: FindingsReport, omitted: number): string
 /** What is unsafe, with its evidence and the command that mends it. */
 export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const atMicros = pastRegionMicros.value
-  const { answer, problem, isReading, askAgain } = useSlowAnswer(String(atMicros), (until) =>
+  const { answer, problem, isReading, askAgain } = useAnswer(String(atMicros), (until) =>
     call('findings', atMicros === undefined ? {} : { atMicros: Math.round(atMicros) }, undefined, until),
   )
   const report = answer?.report as FindingsReport | undefined

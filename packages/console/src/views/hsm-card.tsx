@@ -24,7 +24,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
   const seconds = secondsOf(hsmId)
   const hit = faultsOf(hsm).map(({ fault }) => fault.fault)
   return (
-    <article class="card hsm" aria-label={hsmId}>
+    <article class={`card hsm ${condition === 'down' ? 'down' : ''}`} aria-label={hsmId}>
       <div class="row">
         <span class="m">{hsmId}</span>
         <span class={`dot ${tone}`}>{condition}</span>
@@ -55,7 +55,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
         {hit.length > 0 ? (
           <small class="purpose m cut">{hit.join(', ')}</small>
         ) : (
-          <small class="f">{`calls/s, last ${span(spanOf(shownMicros.value) * 1e6)}`}</small>
+          <small class="f">{`0 to ${top.toLocaleString('en')} calls/s, last ${span(spanOf(shownMicros.value) * 1e6)}`}</small>
         )}
         {isLive.value && <BreakOrHeal hsm={hsm} call={call} />}
       </div>

@@ -1,4 +1,4 @@
-import { useSignal, useSignalEffect } from '@preact/signals'
+import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
 import type { KeyEvent, KeyStep } from '@hsmlab/inspect/replay'
 import type { Ask } from '../history/ask.ts'
@@ -9,6 +9,7 @@ import { besides } from '../parts/holders.tsx'
 import { namesAny } from '../shown-faults.ts'
 import { clock } from '../time-text.ts'
 import { isLive, moment, shownMicros } from '../time.ts'
+import { useAnswer } from '../use-answer.ts'
 
 const BEGINS: ReadonlySet<KeyEvent['_tag']> = new Set(['Generated', 'Created', 'Inserted'])
 const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestroyed', 'HsmZeroized'])
@@ -25,13 +26,12 @@ const periodsOf = (steps: ReadonlyArray<KeyStep>, endMicros: number): ReadonlyAr
 
 /** A line for each HSM while it held the key, over the faults of that HSM. The key's page says the same in words. */
 export const KeyLanes = ({ handle, ask }: Readonly<{ handle: number; ask: Ask }>): JSX.Element | undefined => {
-  const life = useSignal<ReadonlyArray<KeyStep>>([])
-  useSignalEffect(() => {
-    // Asked again when the logs have grown.
-    void news.value
-    void ask({ kind: 'keyLife', handle }).then((all) => (life.value = all))
-  })
-  const steps = life.value.filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
+  const { answer: life = [] } = useAnswer(
+    String(handle),
+    async () => E.right(await ask({ kind: 'keyLife', handle })),
+    news.value,
+  )
+  const steps = life.filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
   const from = steps[0]?.atMicros
   if (from === undefined) return undefined
   const to = Math.max(shownMicros.value, steps.at(-1)?.atMicros ?? 0, from + 1)

@@ -9,7 +9,7 @@ import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../parts/head.tsx'
 import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
 import { atRegionTime, pastRegionMicros, timeOf } from '../region-time.ts'
-import { useSlowAnswer } from '../slow-answer.ts'
+import { useAnswer } from '../use-answer.ts'
 import { isLive } from '../time.ts'
 import { counted } from '../words.ts'
 import { KeyCards } from './key-cards.tsx'
@@ -89,7 +89,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
   const end = Math.min(microsIn(to.value) ?? Infinity, pastRegionMicros.value ?? Infinity)
   const toMicros = end === Infinity ? undefined : Math.round(end)
   const asked = { name, ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) }
-  const { answer, problem, isReading, askAgain } = useSlowAnswer(JSON.stringify(asked), (until) =>
+  const { answer, problem, isReading, askAgain } = useAnswer(JSON.stringify(asked), (until) =>
     storyOf(call, ask, asked, until),
   )
   return (

@@ -1,12 +1,17 @@
+import * as E from 'fp-ts/lib/Either.js'
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
+import type { Ask } from '../history/ask.ts'
+import type { Encrypted } from '../history/encrypted.ts'
 import { shownHistory } from '../history/past.ts'
 import { Command } from '../parts/command.tsx'
 import { Head } from '../parts/head.tsx'
 import { KeyLink } from '../parts/key-link.tsx'
 import { Why } from '../parts/why.tsx'
-import { commandOfMoment } from '../region-time.ts'
+import { commandOfMoment, pastRegionMicros } from '../region-time.ts'
+import { now } from '../time.ts'
+import { useAnswer } from '../use-answer.ts'
 import { counted } from '../words.ts'
 import { SearchList } from './search-list.tsx'
 
@@ -29,7 +34,13 @@ const isInHsms = ({ origin }: Row): boolean => origin === 'AWS_CLOUDHSM'
 /** A key may have thousands. The command lists all. */
 const GRANTS_SHOWN = 50
 
-const HEADS = [{ text: 'Alias or id' }, { text: 'State' }, { text: 'Spec', isOptional: true }, { text: 'Material' }]
+const HEADS = [
+  { text: 'Alias or id' },
+  { text: 'State' },
+  { text: 'Spec', isOptional: true },
+  { text: 'Material' },
+  { text: 'Encrypts', isOptional: true },
+]
 
 const Stores = (): JSX.Element => (
   <section class="card pane">
@@ -106,56 +117,92 @@ const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
   </section>
 )
 
-/** The keys of KMS, and its key stores in CloudHSM clusters. */
-export const Kms = (): JSX.Element => (
-  <>
-    <Head title="KMS" command={commandOfMoment(listKmsKeys())}>
-      {shownHistory.value === undefined
-        ? 'Reading the logs …'
-        : `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
-    </Head>
-    {rows.value.length === 0 ? (
-      shownHistory.value && <Stores />
-    ) : (
-      <SearchList
-        items={rows.value}
-        heads={HEADS}
-        hint="Alias, id, state or spec"
-        label="KMS keys"
-        kinds={[
-          { value: 'all', text: 'All', count: rows.value.length },
-          { value: 'hsm', text: 'In HSMs', count: rows.value.filter(isInHsms).length },
-        ]}
-        isOf={isInHsms}
-        cells={(row, choose) => (
-          <>
-            <td class="wide cut">
-              <KeyLink name={row.arn}>{row.name}</KeyLink>
-            </td>
-            <td>
-              <button type="button" class="plain" onClick={choose}>
-                {row.state}
-              </button>
-            </td>
-            <td class="opt">{row.spec}</td>
-            <td>{isInHsms(row) ? 'your HSMs' : row.origin === 'EXTERNAL' ? 'imported' : 'KMS'}</td>
-          </>
-        )}
-        pane={(row) => (
-          <>
-            <section class="card pane" aria-label={row.name}>
-              <h2>{row.name}</h2>
-              <p class="m f">{row.arn}</p>
-              <p>{`${row.spec}, ${row.usage}, ${row.state}`}</p>
-              <Why subject="kmsKey" word={row.state} />
-              {row.description !== '' && <p>{row.description}</p>}
-              <KeyLink name={row.arn}>Its story, its policy, and what depends on it</KeyLink>
-            </section>
-            <Grants row={row} />
-            <Stores />
-          </>
-        )}
-      />
-    )}
-  </>
+/** The key's page lists more. */
+const ENCRYPTED_SHOWN = 50
+/** The logs of S3, EBS and the databases are replayed for each look. */
+const LOOK_MICROS = 10_000_000
+
+/** `2 buckets, 1 volume`. */
+const kindsText = (all: ReadonlyArray<Encrypted> = []): string =>
+  [...new Set(all.map(({ kind }) => kind))]
+    .map((kind) => counted(all.filter((each) => each.kind === kind).length, kind))
+    .join(', ')
+
+const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<Encrypted> }>): JSX.Element => (
+  <section class="card pane" aria-label="Encrypted under it">
+    <h2>Encrypted under it</h2>
+    {all.length === 0 && <p class="f">No object, volume, snapshot, database or trail.</p>}
+    <ul class="entries">
+      {all.slice(0, ENCRYPTED_SHOWN).map(({ kind, name, objects }) => (
+        <li key={`${kind} ${name}`}>
+          <span class="f">{kind}</span> {name} {objects > 0 && <span class="f">{counted(objects, 'object')}</span>}
+        </li>
+      ))}
+    </ul>
+    {all.length > ENCRYPTED_SHOWN && <p class="f">{`${all.length - ENCRYPTED_SHOWN} more.`}</p>}
+  </section>
 )
+
+/** The keys of KMS with what they encrypt, and its key stores in CloudHSM clusters. */
+export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
+  const regionMicros = pastRegionMicros.value
+  const { answer: encrypted } = useAnswer(
+    String(regionMicros),
+    async () => E.right(await ask({ kind: 'encrypted', regionMicros })),
+    `${rows.value.length} ${regionMicros ?? Math.floor(now.value / LOOK_MICROS)}`,
+  )
+  return (
+    <>
+      <Head title="KMS" command={commandOfMoment(listKmsKeys())}>
+        {shownHistory.value === undefined
+          ? 'Reading the logs …'
+          : `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
+      </Head>
+      {rows.value.length === 0 ? (
+        shownHistory.value && <Stores />
+      ) : (
+        <SearchList
+          items={rows.value}
+          heads={HEADS}
+          hint="Alias, id, state or spec"
+          label="KMS keys"
+          kinds={[
+            { value: 'all', text: 'All', count: rows.value.length },
+            { value: 'hsm', text: 'In HSMs', count: rows.value.filter(isInHsms).length },
+          ]}
+          isOf={isInHsms}
+          cells={(row, choose) => (
+            <>
+              <td class="wide cut">
+                <KeyLink name={row.arn}>{row.name}</KeyLink>
+              </td>
+              <td>
+                <button type="button" class="plain" onClick={choose}>
+                  {row.state}
+                </button>
+              </td>
+              <td class="opt">{row.spec}</td>
+              <td>{isInHsms(row) ? 'your HSMs' : row.origin === 'EXTERNAL' ? 'imported' : 'KMS'}</td>
+              <td class="opt cut action">{kindsText(encrypted?.get(row.arn))}</td>
+            </>
+          )}
+          pane={(row) => (
+            <>
+              <section class="card pane" aria-label={row.name}>
+                <h2>{row.name}</h2>
+                <p class="m f">{row.arn}</p>
+                <p>{`${row.spec}, ${row.usage}, ${row.state}`}</p>
+                <Why subject="kmsKey" word={row.state} />
+                {row.description !== '' && <p>{row.description}</p>}
+                <KeyLink name={row.arn}>Its story, its policy, and what depends on it</KeyLink>
+              </section>
+              {encrypted && <Encrypts all={encrypted.get(row.arn) ?? []} />}
+              <Grants row={row} />
+              <Stores />
+            </>
+          )}
+        />
+      )}
+    </>
+  )
+}

@@ -16,7 +16,6 @@ export const ProxyLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => 
   return (
     <div class={lookOf(hsm)}>
       <i style={{ width: widthOf(second?.calls ?? 0) }} />
-      {!hsm.isAnswering && <span>no answer</span>}
       {hsm.isAnswering && second && (
         <span>
           <b>{second.calls.toLocaleString('en')}/s</b>{' '}

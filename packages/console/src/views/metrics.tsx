@@ -1,102 +1,147 @@
+import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
+import type { ChartMethods, ResultOf, ShownAlarm } from '@hsmlab/protocol/local'
+import { periodsBetween } from '../chart-periods.ts'
 import { METRICS } from '../commands.ts'
-import { type Chart, CHARTS, type Lines, lines, measuredSince, type Point } from '../metrics.ts'
-import { Curve } from '../parts/curve.tsx'
-import { Head } from '../parts/head.tsx'
-import { clock, span } from '../time-text.ts'
-import { shownMicros } from '../time.ts'
 import { holders } from '../holding-hsms.ts'
+import { faults } from '../live.ts'
+import type { Call } from '../operator/http-calls.ts'
+import { Chart, type Line, type Mark } from '../parts/chart.tsx'
+import { Choice } from '../parts/choice.tsx'
+import { Head } from '../parts/head.tsx'
+import { atMachineTime, atRegionTime } from '../region-time.ts'
+import { range, showSpan, spanMicros } from '../time-range.ts'
+import { span } from '../time-text.ts'
+import { moment, now, shownMicros } from '../time.ts'
+import { useAnswer } from '../use-answer.ts'
+import { ALARM_COLOURS } from './alarms.tsx'
 
-/** Lines of one chart. The others are in `hsmlab metrics`. */
-const LINES_MAX = 8
-/** A line without a newer point has ended. */
-const FRESH_MICROS = 10_000_000
-const SPAN_SECONDS = { least: 60, most: 600 } as const
+/** `name`: of the figure that the operator samples. With several `statistics`, each is a line. */
+type Shown = Readonly<{ name: string; title: string; unit: string; statistics: ReadonlyArray<string> }>
 
-const figureText = (value: number): string =>
-  value.toLocaleString('en', { maximumFractionDigits: value >= 100 ? 0 : value >= 1 ? 1 : 3 })
+const rate = (name: string, title: string): Shown => ({ name, title, unit: '/s', statistics: ['Average'] })
+const gauge = (name: string, title: string): Shown => ({ name, title, unit: '', statistics: ['Maximum'] })
 
-/** `highest`: over the time that is shown. */
-type Line = Readonly<{ name: string; points: ReadonlyArray<Point>; value: number; highest: number }>
+const CHARTS: ReadonlyArray<Shown> = [
+  rate('load', 'Load of each HSM'),
+  { name: 'latency', title: 'Time until an HSM answers', unit: ' ms', statistics: ['p50', 'p90', 'p99'] },
+  gauge('unhealthy', 'HsmUnhealthy'),
+  rate('requests', 'Requests by operation'),
+  gauge('sessions', 'Client sessions'),
+  rate('failed', 'Requests that an HSM failed'),
+  gauge('keys', 'Token keys'),
+  gauge('lag', 'Records not yet replicated'),
+  rate('refused', 'Refused calls of programs'),
+  rate('awsCalls', 'AWS calls'),
+  rate('awsErrors', 'Refused AWS calls'),
+]
+const QUERIES = CHARTS.flatMap(({ name, statistics }) => statistics.map((statistic) => ({ name, statistic })))
 
-/** The lines that go on at the moment that is shown: HSMs in the order of their ids, others with the highest first. */
-const linesAt = ({ shows, isByHsm = false }: Chart, all: Lines, atMicros: number): ReadonlyArray<Line> =>
-  [...all]
-    .flatMap(([name, known]) => {
-      const points = known.filter((point) => point.atMicros <= atMicros)
-      const last = points.at(-1)
-      const highest = Math.max(...points.map(({ value }) => value))
-      const isIdle = shows === 'rate' && !isByHsm && highest === 0
-      if (last === undefined || isIdle || (shows !== 'mean' && last.atMicros < atMicros - FRESH_MICROS)) return []
-      return [{ name, points, value: last.value, highest }]
-    })
-    .sort((a, b) => (isByHsm ? 0 : b.highest - a.highest) || (a.name < b.name ? -1 : 1))
+const SPANS = [
+  { value: 300e6, text: '5 min' },
+  { value: 3600e6, text: '1 h' },
+  { value: 86_400e6, text: '1 day' },
+  { value: 0, text: 'All' },
+]
+const LOOK_MICROS = 2_000_000
 
-/** The HSM's zone says more to people than its id, and faults may hit either. */
-const zoneOf = (hsmId: string): string => holders.value.find((each) => each.hsmId === hsmId)?.availabilityZone ?? ''
+type Results = ResultOf<ChartMethods['charts']>['results']
 
-const Row = ({
-  chart: { unit, isByHsm = false },
-  line: { name, points, value, highest },
-  top,
-  seconds,
-}: Readonly<{ chart: Chart; line: Line; top: number; seconds: number }>): JSX.Element => (
-  <li>
-    <span class={isByHsm ? 'm' : ''}>{name}</span>
-    <Curve
-      seconds={points.map(({ atMicros, value: calls }) => ({ atMicros, calls, failed: 0 }))}
-      top={top}
-      endMicros={shownMicros.value}
-      where={isByHsm ? [name, zoneOf(name)] : []}
-      label={`${name}: highest ${figureText(highest)}${unit}`}
-      span={seconds}
-    />
-    <b class="figure">{`${figureText(value)}${unit}`}</b>
-  </li>
-)
-
-const OneChart = ({ chart, all, seconds }: Readonly<{ chart: Chart; all: Lines; seconds: number }>): JSX.Element => {
-  const found = linesAt(chart, all, shownMicros.value)
-  const shown = found.slice(0, LINES_MAX)
-  const top = Math.max(...shown.map(({ highest }) => highest))
-  return (
-    <section class="card chart" aria-label={chart.title}>
-      <h2>{chart.title}</h2>
-      <small class="m f">{chart.metric}</small>
-      <ul>
-        {shown.map((line) => (
-          <Row key={line.name} chart={chart} line={line} top={top} seconds={seconds} />
-        ))}
-      </ul>
-      {found.length === 0 && <p class="f">None.</p>}
-      {found.length > shown.length && (
-        <small class="f">{`${found.length - shown.length} more, with lower figures`}</small>
-      )}
-    </section>
-  )
+/** The zone says more to people than the id of an HSM. */
+const withZone = (name: string): string => {
+  const zone = holders.value.find(({ hsmId }) => hsmId === name)?.availabilityZone
+  return zone === undefined ? name : `${zone} ${name}`
 }
 
-/** The metrics of the product, over the time that this page has seen. */
-export const Metrics = (): JSX.Element => {
-  const since = measuredSince.value
-  const seen = since === undefined ? -1 : shownMicros.value - since
-  const seconds = Math.min(SPAN_SECONDS.most, Math.max(SPAN_SECONDS.least, seen / 1e6))
+const linesOf = ({ name, statistics }: Shown, results: Results): ReadonlyArray<Line> => {
+  const first = QUERIES.findIndex((query) => query.name === name)
+  return statistics
+    .flatMap((statistic, i) =>
+      (results[first + i]?.lines ?? []).map((line) => ({ ...line, name: withZone(line.name) || statistic })),
+    )
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+const marksOf = (alarms: ReadonlyArray<ShownAlarm>): ReadonlyArray<Mark> => [
+  ...faults.value.map(({ sinceMicros, endedMicros = now.value, text }) => ({
+    from: sinceMicros / 1e6,
+    to: endedMicros / 1e6,
+    colour: 'purpose',
+    text,
+  })),
+  ...alarms.flatMap(({ name, changes }) =>
+    changes.map(({ atMicros, to }) => ({
+      from: atMachineTime(atMicros) / 1e6,
+      colour: ALARM_COLOURS[to],
+      text: `${name}: ${to}`,
+    })),
+  ),
+  ...(moment.value === undefined ? [] : [{ from: moment.value / 1e6, colour: 'ink', text: '' }]),
+]
+
+const pick = (at: number): void => {
+  moment.value = Math.min(Math.round(at * 1e6), now.peek())
+}
+
+/** The stored figures of the product, over the time that the time bar shows. */
+export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
+  const { from, to } = range.value
+  const { times, ...periods } = periodsBetween(from, to, atRegionTime)
+  const { answer, problem } = useAnswer(
+    String(spanMicros.value),
+    async (until) => {
+      const told = await call('charts', { queries: QUERIES, ...periods }, undefined, until)
+      return E.isLeft(told) ? told : E.right({ times, periodSeconds: periods.periodSeconds, ...told.right })
+    },
+    `${times[0]} ${Math.floor(now.value / Math.max(LOOK_MICROS, periods.periodSeconds * 1e5))}`,
+  )
+  const alarms = useAnswer('', () => call('alarms', {}), Math.floor(now.value / LOOK_MICROS))
+  const marks = marksOf(alarms.answer?.alarms ?? [])
   return (
     <>
       <Head title="Metrics" command={METRICS}>
-        {since === undefined && 'Measuring …'}
-        {since !== undefined &&
-          (seen < 0
-            ? `hsmlab keeps no figures of the past. This page has measured since ${clock(since)}.`
-            : `The last ${span(seconds * 1e6)}, measured by this page since ${clock(since)}.`)}
+        {answer &&
+          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or hsmlab was down.`}
+        {problem !== undefined && `The charts cannot be read. ${problem}`}
+        {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>
-      {seen >= 0 && (
-        <div class="charts">
-          {CHARTS.map((chart, i) => (
-            <OneChart key={chart.title} chart={chart} all={lines.value[i] ?? new Map()} seconds={seconds} />
-          ))}
-        </div>
-      )}
+      <div class="bar">
+        <Choice
+          options={SPANS}
+          chosen={spanMicros.value ?? 0}
+          choose={(micros) => showSpan(micros || undefined)}
+          label="Time shown"
+        />
+        <small class="f marks-legend">
+          <span class="purpose">Violet</span> is a fault. An alarm fires at a <span class="bad">red</span> line, and is
+          OK again at a green one. A click goes to that moment.
+        </small>
+      </div>
+      <div class="charts">
+        {answer &&
+          CHARTS.map((chart) => {
+            const lines = linesOf(chart, answer.results)
+            const omitted = answer.results[QUERIES.findIndex(({ name }) => name === chart.name)]?.omitted ?? 0
+            return (
+              <section key={chart.name} class="card chart" aria-label={chart.title}>
+                <h2>{chart.title}</h2>
+                {lines.length === 0 ? (
+                  <p class="f">None in this time.</p>
+                ) : (
+                  <Chart
+                    times={answer.times}
+                    lines={lines}
+                    unit={chart.unit}
+                    marks={marks}
+                    at={shownMicros.value / 1e6}
+                    pick={pick}
+                  />
+                )}
+                {omitted > 0 && <small class="f">{`${omitted} more, with lower figures`}</small>}
+              </section>
+            )
+          })}
+      </div>
     </>
   )
 }

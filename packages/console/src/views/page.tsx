@@ -3,11 +3,13 @@ import { PRINT_ADDRESS, UP } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { healProblem } from '../heal.ts'
 import type { Ask } from '../history/ask.ts'
+import { isBehind } from '../history/past.ts'
 import { connection, status } from '../live.ts'
 import { ExplainButton } from '../parts/why.tsx'
-import { hrefOf, subject, type View, view, VIEWS } from '../route.ts'
+import { subject, view } from '../route.ts'
 import { isLive } from '../time.ts'
 import { counted } from '../words.ts'
+import { Alarms } from './alarms.tsx'
 import { Audit } from './audit.tsx'
 import { Aws } from './aws.tsx'
 import { Backups } from './backups.tsx'
@@ -24,22 +26,7 @@ import { Region } from './region.tsx'
 import { Scenarios } from './scenarios.tsx'
 import { TimeBar } from './time-bar.tsx'
 import { Users } from './users.tsx'
-
-const TITLES: Readonly<Record<Exclude<View, 'key'>, string>> = {
-  region: 'Region',
-  keys: 'Keys',
-  users: 'Users',
-  audit: 'Audit',
-  findings: 'Findings',
-  kms: 'KMS',
-  backups: 'Backups',
-  aws: 'AWS calls',
-  calls: 'Calls',
-  refusals: 'Refusals',
-  metrics: 'Metrics',
-  learn: 'Learn',
-  scenarios: 'Scenarios',
-}
+import { ViewMenu } from './view-menu.tsx'
 
 const PROBLEMS = {
   connecting: 'Connecting …',
@@ -50,13 +37,13 @@ const PROBLEMS = {
 /** The present, in all views. Screen readers tell when it changes. */
 const Health = (): JSX.Element | undefined => {
   if (connection.value !== 'live') return undefined
-  if (status.value?.controllerAway === true) return <span class="dot mid">controller silent</span>
+  if (status.value?.controllerAway === true) return <span class="dot mid">controller down</span>
   const hsms = status.value?.clusters.flatMap((cluster) => cluster.hsms) ?? []
   if (hsms.length === 0) return undefined
-  const silent = hsms.filter(({ digest }) => digest === undefined).length
+  const down = hsms.filter(({ digest }) => digest === undefined).length
   const now = isLive.value ? '' : 'now: '
-  if (silent === 0) return <span class="dot">{`${now}all HSMs answer`}</span>
-  return <span class={`dot ${silent === hsms.length ? 'bad' : 'mid'}`}>{`${now}${counted(silent, 'HSM')} silent`}</span>
+  if (down === 0) return <span class="dot">{`${now}all HSMs answer`}</span>
+  return <span class={`dot ${down === hsms.length ? 'bad' : 'mid'}`}>{`${now}${counted(down, 'HSM')} down`}</span>
 }
 
 export const Page = ({
@@ -67,13 +54,7 @@ export const Page = ({
   <>
     <header>
       <strong>hsmlab</strong>
-      <nav aria-label="Views">
-        {VIEWS.filter((name) => name !== 'key').map((name) => (
-          <a key={name} href={hrefOf(name)} {...(name === view.value && { 'aria-current': 'page' })}>
-            {TITLES[name]}
-          </a>
-        ))}
-      </nav>
+      <ViewMenu />
       <span class="health">
         <span role="status">
           <Health />
@@ -81,7 +62,7 @@ export const Page = ({
         <ExplainButton />
       </span>
     </header>
-    <main class={connection.value === 'live' ? '' : 'stale'}>
+    <main class={connection.value === 'live' ? '' : 'stale'} aria-busy={isBehind.value}>
       {notice}
       {connection.value !== 'live' && (
         <p class="notice" role="alert">
@@ -97,12 +78,13 @@ export const Page = ({
       {view.value === 'users' && <Users call={call} ask={ask} />}
       {view.value === 'audit' && <Audit call={call} ask={ask} />}
       {view.value === 'findings' && <Findings call={call} />}
-      {view.value === 'kms' && <Kms />}
+      {view.value === 'kms' && <Kms ask={ask} />}
       {view.value === 'backups' && <Backups />}
       {view.value === 'aws' && <Aws call={call} />}
       {view.value === 'calls' && <Calls call={call} />}
       {view.value === 'refusals' && <Refusals call={call} />}
-      {view.value === 'metrics' && <Metrics />}
+      {view.value === 'metrics' && <Metrics call={call} />}
+      {view.value === 'alarms' && <Alarms call={call} />}
       {view.value === 'learn' && <Learn call={call} ask={ask} />}
       {view.value === 'scenarios' && <Scenarios call={call} />}
     </main>

@@ -18,13 +18,16 @@ import { ProxyLink, StoreLink } from './link.tsx'
 import { Programs } from './programs.tsx'
 import { Summary } from './summary.tsx'
 
+const isDown = (hsms: DrawnZone['hsms']): boolean =>
+  hsms.length > 0 && hsms.every(({ condition }) => condition === 'down')
+
 const Zone = ({
   zone: { name, subnet, hsms },
   top,
   hasStore,
   call,
 }: Readonly<{ zone: DrawnZone; top: number; hasStore: boolean; call: Call }>): JSX.Element => (
-  <div>
+  <div class={isDown(hsms) ? 'down' : ''}>
     <div class="links">
       {hsms.map((hsm) => (
         <ProxyLink key={hsm.hsmId} hsm={hsm} />
@@ -33,7 +36,8 @@ const Zone = ({
     <section class="zone" aria-label={name}>
       <header>
         <h2>{name}</h2>
-        {subnet && (
+        {isDown(hsms) && <b class="bad">zone down</b>}
+        {subnet && !isDown(hsms) && (
           <small class="f" title={subnet.subnetId}>
             subnet {subnet.cidr}
           </small>

@@ -1,6 +1,6 @@
-import { computed, useSignal, useSignalEffect } from '@preact/signals'
+import * as E from 'fp-ts/lib/Either.js'
+import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
-import type { LineEvent } from '@hsmlab/inspect/replay'
 import { LIST_USERS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
@@ -13,6 +13,7 @@ import { Why } from '../parts/why.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { dateAndClock } from '../time-text.ts'
 import { moment } from '../time.ts'
+import { useAnswer } from '../use-answer.ts'
 import { counted, sentence } from '../words.ts'
 import { Quorum } from './quorum.tsx'
 import { SearchList } from './search-list.tsx'
@@ -42,7 +43,7 @@ const HEADS = [
   { text: 'Name' },
   { text: 'Role' },
   { text: 'MFA', isOptional: true },
-  { text: 'Refused logins', isOptional: true },
+  { text: 'Refused since last login', isOptional: true },
   { text: 'In zone' },
 ]
 
@@ -51,20 +52,15 @@ const flag = (value: boolean | 'inconsistent'): string => (value === true ? 'yes
 const EVENTS_MAX = 100
 
 const Life = ({ username, ask }: Readonly<{ username: string; ask: Ask }>): JSX.Element => {
-  const events = useSignal<ReadonlyArray<LineEvent>>([])
-  const asked = useSignal(username)
-  asked.value = username
-  const look = async (name: string, atMicros: number): Promise<void> => {
-    const found = await ask({ kind: 'events', atMicros, count: EVENTS_MAX, username: name })
-    if (asked.peek() === name) events.value = found.toReversed()
-  }
-  useSignalEffect(() => {
-    void news.value
-    void look(asked.value, moment.value ?? Infinity)
-  })
+  const atMicros = moment.value ?? Infinity
+  const { answer: events = [] } = useAnswer(
+    `${username} ${atMicros}`,
+    async () => E.right(await ask({ kind: 'events', atMicros, count: EVENTS_MAX, username })),
+    news.value,
+  )
   return (
     <ol class="life">
-      {events.value.map(({ atMicros, what }) => (
+      {events.toReversed().map(({ atMicros, what }) => (
         <li key={`${atMicros} ${what._tag}`}>
           <b>{sentence(what)}</b>
           <br />

@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { isZoneLost, lostZone } from './faults.ts'
 
@@ -22,7 +22,7 @@ ${AS_USER} key generate-symmetric aes --label lonely --key-length-bytes 32
 configure-cli --enable-key-availability-check`,
       look: 'hsmlab status',
       done: (action, { faults }) => {
-        const made = whatOf(action, 'KeyMade')
+        const made = keyMade(action, 'lonely')
         return made !== undefined && faults.filter(isZoneLost).length > 1
           ? `Key ${made.label} is on ${action.log} only`
           : undefined

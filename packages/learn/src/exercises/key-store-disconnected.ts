@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, kmsKeyMade, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 export const keyStoreDisconnected: Exercise = {
@@ -8,16 +8,18 @@ export const keyStoreDisconnected: Exercise = {
   steps: [
     {
       title: 'Encrypt with a key in your HSMs',
-      text: 'The first use of alias/hsmlab makes the key store, and an AES key in the cluster.',
+      text: 'The first use of alias/hsmlab makes the key store. A key in it is an AES key in the cluster.',
       command: `echo 'a letter' > letter.txt
-${AWS} kms encrypt --key-id alias/hsmlab --plaintext fileb://letter.txt --query CiphertextBlob --output text | base64 -d > letter.sealed`,
-      done: (action) => (whatOf(action, 'KmsKeyUsed') ?? whatOf(action, 'KmsKeyMade'))?.arn,
+store=$(${AWS} kms describe-key --key-id alias/hsmlab --query KeyMetadata.CustomKeyStoreId --output text)
+key=$(${AWS} kms create-key --description learn-letter --origin AWS_CLOUDHSM --custom-key-store-id $store \\
+  --query KeyMetadata.Arn --output text)
+${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query CiphertextBlob --output text | base64 -d > letter.sealed`,
+      done: (action) => kmsKeyMade(action, 'learn-letter'),
     },
     {
       title: 'Disconnect the key store',
       text: 'KMS logs out of your cluster. The keys stay where they are.',
-      command: `store=$(${AWS} kms describe-custom-key-stores --query 'CustomKeyStores[0].CustomKeyStoreId' --output text)
-${AWS} kms disconnect-custom-key-store --custom-key-store-id $store`,
+      command: `${AWS} kms disconnect-custom-key-store --custom-key-store-id $store`,
       done: (action) => whatOf(action, 'StoreDisconnected')?.storeId,
     },
     {
@@ -39,7 +41,12 @@ ${AWS} kms disconnect-custom-key-store --custom-key-store-id $store`,
       title: 'Decrypt',
       text: 'The same key is used again.',
       command: `${AWS} kms decrypt --ciphertext-blob fileb://letter.sealed --query Plaintext --output text | base64 -d`,
-      done: (action) => (whatOf(action, 'KmsKeyUsed')?.operation === 'Decrypt' ? 'KMS has decrypted.' : undefined),
+      done: (action, { ticked: [first] }) => {
+        const used = whatOf(action, 'KmsKeyUsed')
+        return used?.operation === 'Decrypt' && used.arn === whatOf(first, 'KmsKeyMade')?.arn
+          ? 'KMS has decrypted.'
+          : undefined
+      },
     },
   ],
 }

@@ -1,5 +1,5 @@
 import { isZoneLost, lostZone } from './faults.ts'
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 
 export const loseAZone: Exercise = {
@@ -35,7 +35,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       text: 'Two HSMs must have it before you may use it. Two are left.',
       command: `${AS_USER} key generate-symmetric aes --label away --key-length-bytes 32`,
       done: (action, { faults }) => {
-        const made = whatOf(action, 'KeyMade')
+        const made = keyMade(action, 'away')
         return made !== undefined && faults.some(isZoneLost) ? `Key ${made.label}` : undefined
       },
     },

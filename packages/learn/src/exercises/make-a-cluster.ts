@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, userCreated, whatOf } from '../progress.ts'
 import { ACTIVATE, AS_ADMIN, createCluster, createHsm, INITIALIZE } from './commands.ts'
 
 export const makeACluster: Exercise = {
@@ -38,10 +38,7 @@ export const makeACluster: Exercise = {
       title: 'Create a crypto user',
       text: 'Admins manage users. Crypto users have keys.',
       command: `${AS_ADMIN} user create --username alice --role crypto-user --password password2`,
-      done: (action) => {
-        const created = whatOf(action, 'UserCreated')
-        return created?.role === 'crypto-user' ? created.username : undefined
-      },
+      done: (action) => userCreated(action, 'alice'),
     },
     {
       title: 'Create a second HSM, in another zone',

@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, kmsKeyMade, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 export const objectWithoutKey: Exercise = {
@@ -9,8 +9,8 @@ export const objectWithoutKey: Exercise = {
     {
       title: 'Make a key',
       text: 'KMS keeps this one in HSMs of AWS.',
-      command: `key=$(${AWS} kms create-key --query KeyMetadata.Arn --output text)`,
-      done: (action) => whatOf(action, 'KmsKeyMade')?.arn,
+      command: `key=$(${AWS} kms create-key --description learn-diary --query KeyMetadata.Arn --output text)`,
+      done: (action) => kmsKeyMade(action, 'learn-diary'),
     },
     {
       title: 'Store an object under it',

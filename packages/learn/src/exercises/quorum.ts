@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, userCreated, whatOf } from '../progress.ts'
 import { AS_ADMIN } from './commands.ts'
 
 /** Signs all tokens of a file as AWS's pages tell: with `openssl pkeyutl`. */
@@ -26,12 +26,7 @@ export const quorum: Exercise = {
       command: `for name in anna ben; do
   ${AS_ADMIN} user create --username $name --role admin --password password2
 done`,
-      done: (action, { ticked }) => {
-        const created = whatOf(action, 'UserCreated')
-        return created?.role === 'admin' && created.username !== whatOf(ticked[0], 'UserCreated')?.username
-          ? created.username
-          : undefined
-      },
+      done: (action) => userCreated(action, 'ben'),
     },
     {
       title: 'Register their keys',
@@ -77,7 +72,7 @@ for name in anna ben; do (
       title: 'See the new user',
       text: 'The last command has created carol with the approved token.',
       command: 'cloudhsm-cli user list',
-      done: (action) => whatOf(action, 'UserCreated')?.username,
+      done: (action) => userCreated(action, 'carol'),
     },
   ],
 }

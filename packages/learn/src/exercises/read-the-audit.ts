@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, userCreated, whatOf } from '../progress.ts'
 import { AS_ADMIN, AS_USER } from './commands.ts'
 
 export const readTheAudit: Exercise = {
@@ -11,14 +11,14 @@ export const readTheAudit: Exercise = {
       text: 'Find CN_LOGIN with the name of the user, and the reason of the refusal.',
       command: 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:guess cloudhsm-cli key list',
       look: 'hsmlab audit show | tail -n 20',
-      done: (action) => whatOf(action, 'LoginRefused')?.username,
+      done: (action) => (whatOf(action, 'LoginRefused')?.username === 'user1' ? 'user1' : undefined),
     },
     {
       title: 'Create a user',
       text: 'Find CN_CREATE_USER. Each HSM has a record of its own, so there are three.',
       command: `${AS_ADMIN} user create --username auditor_$RANDOM --role crypto-user --password password3`,
       look: 'hsmlab audit show | grep -A 9 CN_CREATE_USER',
-      done: (action) => whatOf(action, 'UserCreated')?.username,
+      done: (action) => userCreated(action, 'auditor'),
     },
     {
       title: 'Make a key',
@@ -27,7 +27,7 @@ export const readTheAudit: Exercise = {
 ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       look: 'hsmlab audit show | grep -A 9 CN_GENERATE_KEY',
       done: (action) => {
-        const made = whatOf(action, 'KeyMade')
+        const made = keyMade(action, 'trace')
         return made && `Key ${made.label}`
       },
     },

@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, whatOf } from '../progress.ts'
 import { AS_USER, AWS } from './commands.ts'
 
 export const restoreABackup: Exercise = {
@@ -13,7 +13,7 @@ export const restoreABackup: Exercise = {
       command: `name=precious-$RANDOM
 ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       done: (action) => {
-        const made = whatOf(action, 'KeyMade')
+        const made = keyMade(action, 'precious')
         return made && `Key ${made.label}`
       },
     },

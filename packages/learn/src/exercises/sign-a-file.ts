@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 
 export const signAFile: Exercise = {
@@ -13,7 +13,7 @@ export const signAFile: Exercise = {
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true`,
       done: (action) => {
-        const made = whatOf(action, 'KeyMade')
+        const made = keyMade(action, 'contract')
         return made?.isPrivate === true ? `Key ${made.label}` : undefined
       },
     },

@@ -9,6 +9,7 @@ import {
   clusterLogins,
   controlHandlers,
   type Hosts,
+  sampleFigures,
   type ServiceHandle,
   startChaos,
 } from '@hsmlab/operator'
@@ -106,7 +107,9 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     chaos.close()
     return E.left({ _tag: 'SocketFailed', path: controlSocket, cause: control.left })
   }
+  const stopSampling = sampleFigures(systemClock, part.metrics, shown.cloudwatch.keepFigures)
   const close = async (): Promise<void> => {
+    stopSampling()
     await served?.close()
     chaos.close()
     await control.right.close()

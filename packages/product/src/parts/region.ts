@@ -16,6 +16,7 @@ import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
 import {
   type AwsCallReader,
+  type CloudWatchReader,
   dueWorkHandlers,
   faultHandlers,
   healthHandlers,
@@ -32,10 +33,12 @@ import { subjects } from '@hsmlab/protocol'
 import {
   ALARM_METHODS,
   AWS_CALL_METHODS,
+  CHART_METHODS,
   DUE_WORK_METHODS,
   ENDPOINT_METHODS,
   FAULT_METHODS,
   type FaultState,
+  FIGURE_METHODS,
   FILE_METHODS,
   FIXTURE_METHODS,
   HEALTH_METHODS,
@@ -189,6 +192,8 @@ const OPERATOR_METHODS = {
   ...FIXTURE_METHODS,
   ...AWS_CALL_METHODS,
   ...ALARM_METHODS,
+  ...CHART_METHODS,
+  ...FIGURE_METHODS,
   ...LOG_STATUS_METHODS,
   ...VOLUME_METHODS,
   ...RECORDING_METHODS,
@@ -214,6 +219,15 @@ const logStatusAt =
   ({ call }: LocalClient<typeof LOG_STATUS_METHODS>): AwsCallReader['logStatus'] =>
   () =>
     call('logStatus', {})
+
+/** These do not wait for a region that is away: the charts have a gap then. */
+const chartsAt = ({
+  call,
+}: LocalClient<typeof CHART_METHODS & typeof FIGURE_METHODS>): Omit<CloudWatchReader, 'alarms'> => ({
+  alarmChart: (params) => call('alarmChart', params),
+  charts: (params) => call('charts', params),
+  keepFigures: (params) => call('keepFigures', params),
+})
 
 /** The AWS endpoint, and every AWS service that is not the controller's. */
 export const region: Part = {
@@ -268,7 +282,10 @@ export const region: Part = {
       readVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('readVolume', params),
       writeVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('writeVolume', params),
     },
-    cloudwatch: { alarms: () => client(ALARM_METHODS, RESTART_MILLIS).call('alarms', {}) },
+    cloudwatch: {
+      ...chartsAt(client({ ...CHART_METHODS, ...FIGURE_METHODS })),
+      alarms: () => client(ALARM_METHODS, RESTART_MILLIS).call('alarms', {}),
+    },
     endpointCa: () => client(ENDPOINT_METHODS).call('endpointCa', {}),
     fixtures: {
       makeKmsKey: (key) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeKmsKey', key),

@@ -4,6 +4,7 @@ import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec, UsernameCodec } from
 import { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { TokenView } from '../session/quorum-bodies.ts'
 import { ALARM_METHODS } from './alarm-methods.ts'
+import { CHART_METHODS } from './chart-methods.ts'
 import { AWS_CALL_METHODS } from './aws-call-methods.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
@@ -300,6 +301,7 @@ export const CONTROL_METHODS = {
   ...FILE_METHODS,
   ...AWS_CALL_METHODS,
   ...ALARM_METHODS,
+  ...CHART_METHODS,
   ...CALL_METHODS,
   ...HISTORY_METHODS,
   ...REFUSAL_METHODS,

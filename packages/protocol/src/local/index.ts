@@ -170,3 +170,11 @@ export {
   ServiceCredentials,
   type ServiceStatus,
 } from './link-methods.ts'
+export {
+  CHART_METHODS,
+  type ChartMethods,
+  type Figure,
+  FIGURE_METHODS,
+  FIGURE_SECONDS,
+  type FigureMethods,
+} from './chart-methods.ts'

@@ -1,0 +1,134 @@
+import type { JSX } from 'preact'
+import type { ShownAlarm } from '@hsmlab/protocol/local'
+import { listAlarms } from '../commands.ts'
+import type { Call } from '../operator/http-calls.ts'
+import { Chart } from '../parts/chart.tsx'
+import { Head } from '../parts/head.tsx'
+import { pastRegionMicros, shownRegionMicros, timeOf } from '../region-time.ts'
+import { now } from '../time.ts'
+import { useAnswer } from '../use-answer.ts'
+import { counted } from '../words.ts'
+import { SearchList } from './search-list.tsx'
+
+export const ALARM_COLOURS = { OK: 'good', ALARM: 'bad', INSUFFICIENT_DATA: 'mid' } as const
+
+const LOOK_MICROS = 2_000_000
+const CHANGES_SHOWN = 10
+const HEADS = [{ text: 'Name' }, { text: 'State' }, { text: 'Flaws' }, { text: 'Rule', isOptional: true }]
+
+/** The alarm with the state that it had at a moment of the Region. `undefined`: now. */
+const alarmAt = (alarm: ShownAlarm, atMicros: number | undefined): ShownAlarm => {
+  const next = alarm.changes.find((change) => change.atMicros > (atMicros ?? Infinity))
+  if (next === undefined) return alarm
+  const changes = alarm.changes.slice(0, alarm.changes.indexOf(next))
+  return { ...alarm, changes, state: next.from, reason: changes.at(-1)?.reason ?? '' }
+}
+
+const State = ({ state }: Pick<ShownAlarm, 'state'>): JSX.Element => (
+  <span class={`dot ${ALARM_COLOURS[state]}`}>{state}</span>
+)
+
+const Watched = ({
+  alarm: { arn, threshold, changes },
+  call,
+}: Readonly<{ alarm: ShownAlarm; call: Call }>): JSX.Element => {
+  const at = Math.floor(shownRegionMicros.value / 1e6)
+  const { answer, problem } = useAnswer(
+    `${arn} ${pastRegionMicros.value}`,
+    (until) => call('alarmChart', { arn, at }, undefined, until),
+    Math.floor(shownRegionMicros.value / LOOK_MICROS),
+  )
+  if (answer === undefined) return <p class="f">{problem ?? 'Reading the history …'}</p>
+  const { from, periodSeconds, values } = answer
+  if (values.every((value) => value === null)) return <p class="f">{`No data in the last ${values.length} periods.`}</p>
+  return (
+    <div class="chart">
+      <Chart
+        times={values.map((_, i) => from + i * periodSeconds)}
+        lines={[{ name: `Threshold ${threshold} (dashed). Value:`, values }]}
+        unit=""
+        marks={changes.map(({ atMicros, to }) => ({ from: atMicros / 1e6, colour: ALARM_COLOURS[to], text: to }))}
+        at={at}
+        threshold={threshold}
+      />
+    </div>
+  )
+}
+
+const Pane = ({ alarm, call }: Readonly<{ alarm: ShownAlarm; call: Call }>): JSX.Element => (
+  <section class="card pane" aria-label="Alarm">
+    <div class="row wraps">
+      <h2>{alarm.name}</h2>
+      <State state={alarm.state} />
+    </div>
+    {alarm.description !== '' && <p>{alarm.description}</p>}
+    <p class="m">{alarm.rule}</p>
+    {alarm.flaws.map(({ message, cure }) => (
+      <p key={message}>
+        <b class="bad">{message}</b> {cure}
+      </p>
+    ))}
+    <Watched alarm={alarm} call={call} />
+    <p class="f">{alarm.reason}</p>
+    <ul class="entries">
+      {alarm.changes
+        .slice(-CHANGES_SHOWN)
+        .toReversed()
+        .map(({ atMicros, to }) => (
+          <li key={`${atMicros} ${to}`} class="row">
+            <span class="m">{timeOf(atMicros)}</span>
+            <State state={to} />
+          </li>
+        ))}
+    </ul>
+    <small class="f">{alarm.arn}</small>
+  </section>
+)
+
+/** CloudWatch's alarms: their states, their rules, and why one cannot do its job. */
+export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
+  const { answer, problem, isReading } = useAnswer('', () => call('alarms', {}), Math.floor(now.value / LOOK_MICROS))
+  const past = pastRegionMicros.value
+  const rows = (answer?.alarms ?? [])
+    .map((alarm) => alarmAt(alarm, past))
+    .map((alarm) => ({ ...alarm, id: alarm.arn, text: `${alarm.name} ${alarm.state} ${alarm.rule}`.toLowerCase() }))
+  const firing = rows.filter(({ state }) => state === 'ALARM')
+  const flawed = rows.filter(({ flaws }) => flaws.length > 0)
+  const summary = `${counted(rows.length, 'alarm')}: ${firing.length} in ALARM, ${flawed.length} with a flaw.`
+  return (
+    <>
+      <Head title="Alarms" command={listAlarms()}>
+        {isReading ? 'Reading the alarms …' : (problem ?? summary)}
+        {past !== undefined && ' The list, rules and flaws are those of now.'}
+      </Head>
+      <SearchList
+        items={rows}
+        isReading={isReading}
+        heads={HEADS}
+        hint="Name, state or metric"
+        label="Alarms"
+        kinds={[
+          { value: 'all', text: 'All', count: rows.length },
+          { value: 'firing', text: 'In ALARM', count: firing.length },
+          { value: 'flawed', text: 'With a flaw', count: flawed.length },
+        ]}
+        isOf={(row, kind) => (kind === 'firing' ? firing : flawed).includes(row)}
+        cells={(row, choose) => (
+          <>
+            <td class="wide">
+              <button type="button" class="plain cut" onClick={choose}>
+                {row.name}
+              </button>
+            </td>
+            <td>
+              <State state={row.state} />
+            </td>
+            <td>{row.flaws.length > 0 && <span class="no">{counted(row.flaws.length, 'flaw')}</span>}</td>
+            <td class="opt cut wide">{row.rule}</td>
+          </>
+        )}
+        pane={(row) => <Pane alarm={row} call={call} />}
+      />
+    </>
+  )
+}

@@ -1,0 +1,82 @@
+import { CloudWatch } from '@aws-sdk/client-cloudwatch'
+import test from 'ava'
+import type { ChartMethods, ResultOf } from '@hsmlab/protocol/local'
+import { type Running, startProduct, up } from '../support/product.ts'
+import { until } from '../support/until.ts'
+import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
+
+const browserFor = shareBrowser(test)
+
+test.serial(
+  'a lost zone shows in the charts, also after a reload, and a wrong alarm says what was meant',
+  async (t) => {
+    const browser = await browserFor(t)
+    if (browser === undefined) return
+    const product = await startProduct(t)
+    const credentials = { accessKeyId: 'test', secretAccessKey: 'test' }
+    const cloudwatch = new CloudWatch({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+    const rule = {
+      Namespace: 'AWS/CloudHSM',
+      Statistic: 'Maximum',
+      Period: 60,
+      EvaluationPeriods: 1,
+      Threshold: 1,
+      ComparisonOperator: 'GreaterThanOrEqualToThreshold',
+    } as const
+    await cloudwatch.putMetricAlarm({ ...rule, AlarmName: 'right', MetricName: 'HsmUnhealthy' })
+    await cloudwatch.putMetricAlarm({ ...rule, AlarmName: 'wrong', MetricName: 'HSMUnhealthy' })
+    await product.hsmlab('chaos', 'kill-az', 'us-east-1c')
+    const { page, errors } = await openPage(browser, product.ready.console)
+    await page.getByText('zone down').waitFor()
+
+    await openView(page, 'Alarms')
+    const alarm = page.getByRole('region', { name: 'Alarm', exact: true })
+    await alarm.getByText('Threshold 1 (dashed)').waitFor()
+    await page.getByRole('button', { name: 'wrong' }).click()
+    await alarm.getByText(/HsmUnhealthy/).waitFor()
+    t.deepEqual(await barriers(page), [])
+
+    await openView(page, 'Metrics')
+    const linesOf = (name: string) => page.getByRole('region', { name, exact: true }).getByRole('listitem')
+    await linesOf('HsmUnhealthy')
+      .filter({ hasText: /hsm-\S+ 1$/ })
+      .waitFor()
+    await page.reload()
+    await until(
+      () => linesOf('Client sessions').filter({ hasText: / \d+$/ }).allTextContents(),
+      (lines) => lines.length === 2 && !lines.join().includes('us-east-1c'),
+    )
+    await page.setViewportSize({ width: 390, height: 844 })
+    t.false(await isTooWide(page))
+    t.deepEqual(errors, [])
+  },
+)
+
+const PERIOD_SECONDS = 5
+const PERIODS = 200
+
+/** The first line of the chart of keys, as the page asks for it. */
+const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray<number | null>> => {
+  const { origin, hash } = new URL(ready.console)
+  const queries = [{ name: 'keys', statistic: 'Maximum' }]
+  const params = { queries, spans: [{ from, periods: PERIODS }], periodSeconds: PERIOD_SECONDS }
+  const answer = await fetch(`${origin}/door`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${hash.split('=')[1]}` },
+    body: JSON.stringify({ id: 1, method: 'charts', params }),
+  })
+  const { result } = (await answer.json()) as Readonly<{ result: ResultOf<ChartMethods['charts']> }>
+  return result.results[0]?.lines[0]?.values ?? []
+}
+
+test.serial('the history of the charts outlasts a restart', async (t) => {
+  const product = await startProduct(t)
+  const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
+  const before = await until(
+    () => keysFrom(product, from),
+    (values) => values.includes(0),
+  )
+  await product.stop()
+  const after = await keysFrom(await up(t, product), from)
+  t.is(after[before.indexOf(0)], 0)
+})
