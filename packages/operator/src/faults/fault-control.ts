@@ -44,7 +44,7 @@ export interface Chaos {
   readonly killed: () => Killed
   /** The faults that services were told last. */
   readonly state: () => FaultState
-  /** Stops telling services. */
+  /** Stops telling services, and cancels the timers of faults: they would keep the process alive. */
   readonly close: () => void
 }
 
@@ -163,6 +163,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
   return {
     close: () => {
       isClosed = true
+      for (const { cancel } of active.values()) cancel()
     },
     state: () => state,
     active: () => [...active.values()].map(shown),
