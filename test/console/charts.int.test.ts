@@ -69,15 +69,18 @@ const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray
   return result.results[0]?.lines[0]?.values ?? []
 }
 
-test.serial('the history of the charts outlasts a restart, and a fault with an end does not delay the stop', async (t) => {
-  const product = await startProduct(t)
-  const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
-  const before = await until(
-    () => keysFrom(product, from),
-    (values) => values.includes(0),
-  )
-  await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
-  t.is((await product.hsmlab('down')).status, 0)
-  const after = await keysFrom(await up(t, product), from)
-  t.is(after[before.indexOf(0)], 0)
-})
+test.serial(
+  'the history of the charts outlasts a restart, and a fault with an end does not delay the stop',
+  async (t) => {
+    const product = await startProduct(t)
+    const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
+    const before = await until(
+      () => keysFrom(product, from),
+      (values) => values.includes(0),
+    )
+    await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
+    t.is((await product.hsmlab('down')).status, 0)
+    const after = await keysFrom(await up(t, product), from)
+    t.is(after[before.indexOf(0)], 0)
+  },
+)
