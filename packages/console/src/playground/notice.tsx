@@ -22,7 +22,7 @@ export const Notice = ({
   return (
     <section class="notice playground" aria-label="Playground">
       <p>
-        <b>hsmlab is AWS CloudHSM on your own machine</b>, with KMS, S3 and CloudWatch around it. The AWS CLI, Terraform
+        <b>hsmlab: AWS CloudHSM on your own machine</b>, with KMS, S3 and CloudWatch around it. The AWS CLI, Terraform
         and PKCS#11 programs use it unchanged, and you can break it on purpose.
       </p>
       <div class="row">
@@ -36,8 +36,8 @@ export const Notice = ({
       <details>
         <summary>Get hsmlab</summary>
         <p>
-          It needs Linux and Node 20.19 or newer, and is not on the npm registry. Clone its repository, and run{' '}
-          <code>npm ci</code> and <code>npm start</code> there. Where it is installed already, this starts a cluster:
+          It needs Linux and Node 20.19 or newer. Clone its repository, and follow the first lines of the README. Once
+          it is installed, this starts a cluster:
         </p>
         <Command text={UP} />
       </details>

@@ -101,7 +101,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <>
       <Head title="Metrics" command={METRICS}>
         {answer &&
-          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or hsmlab was down.`}
+          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or the whole product was down.`}
         {problem !== undefined && `The charts cannot be read. ${problem}`}
         {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>
