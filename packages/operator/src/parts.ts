@@ -181,9 +181,7 @@ export interface CloudWatchReader {
   readonly alarms: () => Answer<ResultOf<AlarmMethods['alarms']>>
   readonly alarmChart: (params: ParamsOf<ChartMethods['alarmChart']>) => Answer<ResultOf<ChartMethods['alarmChart']>>
   readonly charts: (params: ParamsOf<ChartMethods['charts']>) => Answer<ResultOf<ChartMethods['charts']>>
-  readonly keepFigures: (
-    params: ParamsOf<FigureMethods['keepFigures']>,
-  ) => Answer<ResultOf<FigureMethods['keepFigures']>>
+  readonly keepFigures: (params: ParamsOf<FigureMethods['keepFigures']>) => Answer<object>
 }
 
 /** Reads the records of AWS calls. */
