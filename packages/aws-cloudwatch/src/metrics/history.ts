@@ -33,7 +33,7 @@ export interface History {
 /** Hears that the point at `at` was set or removed. A series without points is gone. */
 export type OnChange = (series: Series, at: number) => void
 
-export const lastAtOf = ({ at, step, times }: Point): number => at + step * (times - 1)
+const lastAtOf = ({ at, step, times }: Point): number => at + step * (times - 1)
 
 export const newestAtOf = ({ points }: Series): number => {
   const newest = points.get(points.maxKey() ?? 0)
