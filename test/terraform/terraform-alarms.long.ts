@@ -1,0 +1,52 @@
+import { cp, readFile } from 'node:fs/promises'
+import { delimiter, dirname, join } from 'node:path'
+import test from 'ava'
+import { execute, NODE } from '@hsmlab/ports/programs'
+import type { Report } from '@hsmlab/scenario'
+import { bin } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { withProvider } from '../support/terraform.ts'
+
+const RUN_MILLIS_MAX = 600_000
+
+for (const version of [5, 6] as const) {
+  test.serial(
+    `provider ${version} applies the recommended alarms without drift, and each fires for its cause alone`,
+    async (t) => {
+      t.timeout(2 * RUN_MILLIS_MAX)
+      const ready = await withProvider(t, version, '--strict')
+      if (ready === undefined) return
+      const { terraform, product, surroundings } = ready
+      const cwd = product.file('alarms')
+      await cp(join(root, 'examples/alarms'), cwd, {
+        recursive: true,
+        filter: (path) => !/\/\.terraform|\.tfstate/.test(path),
+      })
+      const PATH = `${dirname(terraform)}${delimiter}${process.env['PATH']}`
+      const TF_VAR_cluster_id = (await product.status()).clusters[0]?.clusterId
+      const options = {
+        cwd,
+        env: { ...product.env, ...surroundings, PATH, TF_VAR_cluster_id },
+        timeout: RUN_MILLIS_MAX,
+      }
+      const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> =>
+        void t.regex((await execute(terraform, ['-chdir=lab', ...words], options)).stdout, shows)
+
+      await does(new RegExp(`hashicorp/aws v${version}\\.`), 'init')
+      await does(/Apply complete! Resources: 10 added/, 'apply', '-auto-approve')
+      await does(/No changes\./, 'plan')
+      t.notRegex((await product.hsmlab('audit', 'findings')).text, /alarm/)
+
+      const words = ['chaos', 'run', 'alarms.yaml', '--data', product.data, '--move-time']
+      const ran = await run(NODE, [bin('hsmlab'), ...words], options)
+      t.log(ran.text)
+      t.is(ran.status, 0)
+      const { events } = JSON.parse(await readFile(join(cwd, 'hsmlab-reports/alarms.json'), 'utf8')) as Report
+      t.is(new Set(events.flatMap(({ alarm }) => (alarm?.state === 'ALARM' ? [alarm.name] : []))).size, 9)
+
+      await does(/Destroy complete! Resources: 10 destroyed/, 'destroy', '-auto-approve')
+      t.is((await product.hsmlab('replay', '--verify')).status, 0)
+    },
+  )
+}
