@@ -115,7 +115,7 @@ export const forBrowsers = {
   minify: true,
   mainFields: ['module', 'main'],
   alias: { 'fp-ts/lib': 'fp-ts/es6' },
-  plugins: [withoutOperations],
+  plugins: [withoutOperations, directImports],
 }
 
 /** The page of the console. Browsers load it from the product itself. */
