@@ -1,5 +1,5 @@
 import test from 'ava'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { memoryHistory, samplesIn, samplesOf, statisticNamed } from '../src/index.ts'
 import { KEPT_SECONDS, KEPT_VALUES } from '../src/metrics/history.ts'
 import { OWNER } from './world.ts'
