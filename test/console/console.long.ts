@@ -54,18 +54,18 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
   await page.getByRole('link', { name: 'Learn' }).click()
   await page.getByRole('link', { name: /Lose a zone/ }).click()
   t.is((await asUser1(SIGN)).status, 0)
-  const zone = page.getByRole('region', { name: 'us-east-1c', exact: true })
+  const zone = page.getByRole('region', { name: 'us-east-1a', exact: true })
   await zone.getByRole('button', { name: /^Break/ }).click()
   await page.getByRole('button', { name: 'until healed' }).click()
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
   await zone.getByText('down', { exact: true }).waitFor()
   const step = (title: string) => page.getByRole('listitem').filter({ hasText: title })
-  // A signature in the first second after the fault does not count: it may have been under way.
+  // A signature in the first seconds after the fault does not count: it may have been under way.
   await until(async () => {
     t.is((await asUser1(SIGN)).status, 0)
     return step('See that signing continues').getByRole('img', { name: 'done' }).isVisible()
   }, Boolean)
-  await step('Take a zone away').getByText('kill-az us-east-1c', { exact: true }).waitFor()
+  await step('Take a zone away').getByText('kill-az us-east-1a', { exact: true }).waitFor()
   await makeKey(t, product, 'away')
   await step('Make a key while the zone is gone').getByText('Key away').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()

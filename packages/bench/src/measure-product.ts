@@ -59,7 +59,8 @@ export const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
 export const byChaos =
   (loss: Loss) =>
   (control: ControlClient): ZoneBreaker => ({
-    take: async (zone) => void got('chaos', await control.call('chaosInject', { fault: faultOf(loss, zone) })),
+    take: async (zone) =>
+      void got('chaos', await control.call('chaosInject', { fault: faultOf(loss, zone), by: 'bench' })),
     giveBack: async () => void got('chaos', await control.call('chaosHeal', {})),
   })
 

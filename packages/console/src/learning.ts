@@ -3,7 +3,7 @@ import { EXERCISES } from '@hsmlab/learn/exercises'
 import { type Action, inOrder, type Progress, progressOf } from '@hsmlab/learn'
 import type { Ask } from './history/ask.ts'
 import { keepLooking } from './keep-looking.ts'
-import { faults, status } from './live.ts'
+import { faults } from './live.ts'
 import { moment } from './time.ts'
 
 const LOOK_MILLIS = 300
@@ -22,10 +22,8 @@ const isSame = (one: ReadonlyArray<Action>, other: ReadonlyArray<Action>): boole
 export const watchActions = (ask: Ask): (() => void) =>
   keepLooking(async () => {
     fromLogs = (await ask({ kind: 'actions' })) ?? fromLogs
-    if (status.value !== undefined) {
-      const all = inOrder(fromLogs, { status: status.value, faults: faults.value })
-      if (!isSame(all, actions.value)) actions.value = all
-    }
+    const all = inOrder(fromLogs, faults.value)
+    if (!isSame(all, actions.value)) actions.value = all
     return LOOK_MILLIS
   })
 

@@ -4,8 +4,8 @@ import { S3, type S3Event } from '@hsmlab/aws-s3'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { type ControlEvent, decodeControlFact } from '@hsmlab/domain/cluster'
 import { decodeHsmFact, type HsmEvent, type HsmFact, type KeyRecord } from '@hsmlab/domain/hsm'
-import { type Fact, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
-import type { Fault, LogName } from '@hsmlab/protocol/local'
+import { type Cause, type Fact, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
+import { type Fault, type LogName, OWN_USER_AGENT } from '@hsmlab/protocol/local'
 
 type Cluster = { clusterId: string }
 type Key = { handle: number; label: string; isPrivate: boolean }
@@ -16,7 +16,10 @@ type SomeFault = { id: string; fault: Fault; text: string }
 
 /** What steps of exercises can wait for. Secrets stay out: actions are shown, and pass between threads. */
 type Kinds = {
-  ClusterStarted: Cluster & { hsmType: string; backupId: string | undefined }
+  /** An AWS call that changed the things with these ids. `isOwn`: hsmlab sent it, at its start or for a scenario. */
+  Asked: { operation: string; ids: ReadonlyArray<string>; isOwn: boolean }
+  /** `name`: its tag `Name`. */
+  ClusterStarted: Cluster & { name: string | undefined; hsmType: string; backupId: string | undefined }
   ClusterInitialized: Cluster
   ClusterActivated: Cluster
   TypeChangeStarted: Cluster & { hsmType: string }
@@ -29,19 +32,20 @@ type Kinds = {
   UserCreated: User & { role: string }
   LoginRefused: User
   QuorumKeyRegistered: User
-  QuorumValueSet: { value: number }
-  TokenApproved: { approvals: number }
-  KmsKeyMade: KmsKey & { description: string }
+  QuorumValueSet: { service: string; value: number }
+  TokenApproved: User & { approvals: number }
+  KmsKeyMade: KmsKey & { description: string; storeId: string | undefined }
   KmsKeyUsed: KmsKey & { operation: string }
   KmsKeyEnabled: KmsKey
   KmsDeletionScheduled: KmsKey
   StoreConnected: Store
   StoreDisconnected: Store
   ObjectStored: { bucket: string; key: string; keyArn: string | undefined }
-  CallRefused: { operation: string; code: string }
+  CallRefused: { operation: string; code: string; keyArns: ReadonlyArray<string> }
   FaultBegan: SomeFault
   FaultEnded: SomeFault
-  Signed: { signatures: number }
+  /** The last signature is not older than `lastMicros`. `label`: that of the key, if its making is known. */
+  Signed: { handle: number; lastMicros: number; label?: string }
 }
 export type Kind = keyof Kinds
 export type WhatOf<Name extends Kind> = Tagged<Name, Kinds[Name]>
@@ -73,9 +77,9 @@ const onHsm = (event: HsmEvent): What | undefined => {
     case 'QuorumKeyRegistered':
       return { _tag: event.type, username: event.username }
     case 'QuorumValueSet':
-      return { _tag: 'QuorumValueSet', value: event.value }
+      return { _tag: 'QuorumValueSet', service: event.service, value: event.value }
     case 'QuorumTokenApproved':
-      return { _tag: 'TokenApproved', approvals: event.approvals }
+      return { _tag: 'TokenApproved', username: event.username, approvals: event.approvals }
     default:
       return undefined
   }
@@ -87,6 +91,7 @@ const onController = (event: ControlEvent): What | undefined => {
       return {
         _tag: 'ClusterStarted',
         clusterId: event.clusterId,
+        name: event.tags.find(({ key }) => key === 'Name')?.value,
         hsmType: event.hsmType,
         backupId: event.source?.backupId,
       }
@@ -119,7 +124,7 @@ const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
 const onKms = ({ event }: Fact<KmsEvent>): What | undefined => {
   switch (event.type) {
     case 'KeyCreated':
-      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description }
+      return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description, storeId: event.backing?.storeId }
     case 'KeyEnabled':
       return { _tag: 'KmsKeyEnabled', arn: event.arn }
     case 'KeyDeletionScheduled':
@@ -139,6 +144,17 @@ const onS3 = ({ event }: Fact<S3Event>): What | undefined => {
   return { _tag: 'ObjectStored', bucket, key, keyArn: seal?.type === 'customer' ? undefined : seal?.keyArn }
 }
 
+/** The members of a record of CloudTrail that tell who asked for what. */
+type Request = Readonly<{ eventName: string; userAgent: string }>
+
+const askedIn = (cause: Cause | undefined): What | undefined => {
+  const [line = ''] = cause?.records.split('\n') ?? []
+  if (cause === undefined || line === '') return undefined
+  const { eventName, userAgent } = JSON.parse(line) as Request
+  const ids = cause.changes.flatMap(({ type: _type, ...named }) => Object.values(named))
+  return { _tag: 'Asked', operation: eventName, ids, isOwn: userAgent === OWN_USER_AGENT }
+}
+
 /** What a fact of an HSM's log tells of exercises. */
 export const hsmAction = (log: LogName, { at, event }: HsmFact): Action | undefined => {
   const what = onHsm(event)
@@ -147,20 +163,20 @@ export const hsmAction = (log: LogName, { at, event }: HsmFact): Action | undefi
 
 /** What one record of a log tells of exercises. The time is that of the log's own clock. */
 export const actionsIn = (log: LogName, payload: Uint8Array): ReadonlyArray<Action> => {
-  const told = (atMicros: number, what: What | undefined): ReadonlyArray<Action> =>
-    what === undefined ? [] : [{ atMicros, log, what }]
+  const told = ({ at, cause }: Fact<unknown>, done: What | undefined): ReadonlyArray<Action> =>
+    [askedIn(cause), done].flatMap((what) => (what === undefined ? [] : [{ atMicros: at, log, what }]))
   switch (log) {
     case 'controller': {
       const fact = decodeControlFact(payload)
-      return E.isRight(fact) ? told(fact.right.at, onController(fact.right.event)) : []
+      return E.isRight(fact) ? told(fact.right, onController(fact.right.event)) : []
     }
     case 'kms': {
       const fact = KMS.facts.decode(payload)
-      return E.isRight(fact) ? [...told(fact.right.at, onKms(fact.right)), ...usesIn(fact.right)] : []
+      return E.isRight(fact) ? [...told(fact.right, onKms(fact.right)), ...usesIn(fact.right)] : []
     }
     case 's3': {
       const fact = S3.facts.decode(payload)
-      return E.isRight(fact) ? told(fact.right.at, onS3(fact.right)) : []
+      return E.isRight(fact) ? told(fact.right, onS3(fact.right)) : []
     }
     default: {
       if (!HsmIdCodec.is(log)) return []

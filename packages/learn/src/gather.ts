@@ -1,4 +1,4 @@
-import type { ControlMethods, EndedFault, LocalClient, LogName, ProductStatus } from '@hsmlab/protocol/local'
+import type { ControlMethods, EndedFault, LocalClient, LogName } from '@hsmlab/protocol/local'
 import {
   hasRegionTime,
   type Logs,
@@ -8,20 +8,15 @@ import {
   timeMovesIn,
 } from '@hsmlab/inspect/replay'
 import { type Action, actionsIn } from './action.ts'
-import { isOwnProduct } from './exercises/commands.ts'
-import { makeACluster } from './exercises/make-a-cluster.ts'
-import { whatOf } from './progress.ts'
 import { refusalReader } from './refusals.ts'
+import { signatureReader } from './signatures.ts'
 
 type SomeFault = Omit<EndedFault, 'endedMicros'> & Readonly<Partial<Pick<EndedFault, 'endedMicros'>>>
-
-/** What the running product tells of itself beside its logs. */
-export type Seen = Readonly<{ status: ProductStatus; faults: ReadonlyArray<SomeFault> }>
 
 /** Exercises are about what somebody has just done. */
 const ACTIONS_MAX = 2000
 
-/** Reads the actions of logs, and which AWS calls were refused. */
+/** Reads the actions of logs, which keys signed, and which AWS calls were refused. */
 export interface ActionReader {
   /** Records that were read before are not read again. The same array comes again as long as nothing is new. */
   readonly read: (logs: Logs) => Promise<ReadonlyArray<Action>>
@@ -42,6 +37,8 @@ const atMachineTime = (moves: ReadonlyArray<TimeMove>, action: Action): Action =
 export const actionReader = (call: LocalClient<ControlMethods>['call']): ActionReader => {
   const read = new Map<LogName, Readonly<{ length: number; actions: ReadonlyArray<Action> }>>()
   const readRefusals = refusalReader(call)
+  const readSignatures = signatureReader(call)
+  let signatures: ReadonlyArray<Action> = []
   let refusals: ReadonlyArray<Action> = []
   let all: ReadonlyArray<Action> = []
   let isChanged = true
@@ -66,15 +63,17 @@ export const actionReader = (call: LocalClient<ControlMethods>['call']): ActionR
   return {
     read: async (logs) => {
       for (const source of logs.sources) await readOn(source, logs)
-      const refused = await readRefusals()
-      if (isChanged || refused !== refusals) {
+      const [refused, signed] = [await readRefusals(), await readSignatures()]
+      if (isChanged || refused !== refusals || signed !== signatures) {
         const moves = await timeMovesIn(logs)
         all = [
           ...[...read.values()].flatMap(({ actions }) => actions),
           ...refused.map((action) => atMachineTime(moves, action)),
+          ...signed,
         ]
       }
       refusals = refused
+      signatures = signed
       isChanged = false
       return all
     },
@@ -92,31 +91,14 @@ const ofFault = ({ id, fault, text, sinceMicros, endedMicros }: SomeFault): Read
     : [{ atMicros: endedMicros, what: { _tag: 'FaultEnded', id, fault, text } } as const]),
 ]
 
-/** A signature that was under way when something happened tells nothing of what came after. */
-const SURELY_LATER_MICROS = 1_000_000
-
-/** hsmlab makes the ready-made cluster itself, and user1 as its first crypto user. The learner has done none of that. */
-const afterReadyMade = (actions: ReadonlyArray<Action>, { dataDirectory }: ProductStatus): ReadonlyArray<Action> => {
-  const [first] = actions
-    .filter((action) => whatOf(action, 'UserCreated')?.role === 'crypto-user')
-    .toSorted((a, b) => a.atMicros - b.atMicros)
-  const isReadyMade = whatOf(first, 'UserCreated')?.username === 'user1' && !isOwnProduct(makeACluster, dataDirectory)
-  return isReadyMade ? actions.filter(({ atMicros }) => atMicros > (first?.atMicros ?? 0)) : actions
-}
-
-/** All actions in the order of time. */
-export const inOrder = (fromLogs: ReadonlyArray<Action>, { status, faults }: Seen): ReadonlyArray<Action> => {
-  const signing = status.clusters.flatMap(({ hsms }) =>
-    hsms.flatMap(({ hsmId, traffic }) =>
-      (traffic?.signing ?? []).map(({ fromMicros, untilMicros, signatures }): Action => ({
-        atMicros: fromMicros,
-        untilMicros: untilMicros - SURELY_LATER_MICROS,
-        log: hsmId,
-        what: { _tag: 'Signed', signatures },
-      })),
-    ),
-  )
-  return [...afterReadyMade(fromLogs, status), ...signing, ...faults.flatMap(ofFault)].sort(
-    (a, b) => a.atMicros - b.atMicros,
-  )
+/** All actions in the order of time. The faults of scenarios and benchmarks are left out. */
+export const inOrder = (fromLogs: ReadonlyArray<Action>, faults: ReadonlyArray<SomeFault>): ReadonlyArray<Action> => {
+  const labels = new Map(fromLogs.flatMap(({ what }) => (what._tag === 'KeyMade' ? [[what.handle, what.label]] : [])))
+  const labelled = fromLogs.map((action): Action => {
+    const { what } = action
+    const label = what._tag === 'Signed' ? labels.get(what.handle) : undefined
+    return what._tag === 'Signed' && label !== undefined ? { ...action, what: { ...what, label } } : action
+  })
+  const ofUsers = faults.filter(({ by }) => by === undefined)
+  return [...labelled, ...ofUsers.flatMap(ofFault)].sort((a, b) => a.atMicros - b.atMicros)
 }

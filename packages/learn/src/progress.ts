@@ -1,11 +1,12 @@
 import type { Fault } from '@hsmlab/protocol/local'
 import type { Action, Kind, What, WhatOf } from './action.ts'
+import { byUsers } from './by-users.ts'
 
 /** What a step may look at beside the action itself. */
 export type Before = Readonly<{
   /** The actions that ticked the steps before it. */
   ticked: ReadonlyArray<Action>
-  /** The faults that were on. */
+  /** The users' faults that were on. */
   faults: ReadonlyArray<Fault>
 }>
 
@@ -41,10 +42,13 @@ export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name
   return action !== undefined && is(action.what) ? action.what : undefined
 }
 
-/** The key that was made, if its label begins as in the step's command. Keys of other programs tick no step. */
+/** The name of a step's command, with or without the random number after it. */
+const isNamed = (found: string | undefined, name: string): boolean => found?.replace(/[-_]\d+$/, '') === name
+
+/** The key that was made, if it has the label of the step's command. Keys of other programs tick no step. */
 export const keyMade = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
   const made = whatOf(action, 'KeyMade')
-  return made?.label.startsWith(label) === true ? made : undefined
+  return isNamed(made?.label, label) ? made : undefined
 }
 
 /** The ARN of the KMS key that was made, if it has the description of the step's command. */
@@ -53,10 +57,39 @@ export const kmsKeyMade = (action: Action, description: string): string | undefi
   return made?.description === description ? made.arn : undefined
 }
 
-/** The user that was created, if the name begins as in the step's command. */
+/** The user that was created, if it has the name of the step's command. */
 export const userCreated = (action: Action, name: string): string | undefined => {
   const created = whatOf(action, 'UserCreated')
-  return created?.username.startsWith(name) === true ? created.username : undefined
+  return isNamed(created?.username, name) ? created?.username : undefined
+}
+
+/** The signatures, if their key has the label of the step's command. */
+export const signedWith = (action: Action, label: string): WhatOf<'Signed'> | undefined => {
+  const signed = whatOf(action, 'Signed')
+  return isNamed(signed?.label, label) ? signed : undefined
+}
+
+/** The cluster that was begun, if it has the tag `Name` of the step's command. */
+export const clusterStarted = (action: Action, name: string): WhatOf<'ClusterStarted'> | undefined => {
+  const started = whatOf(action, 'ClusterStarted')
+  return started?.name === name ? started : undefined
+}
+
+/** What was done, if it is of this kind and concerns the cluster that an earlier step has begun. */
+export const onCluster = <Name extends Kind>(
+  action: Action,
+  kind: Name,
+  started: Action | undefined,
+): WhatOf<Name> | undefined =>
+  'clusterId' in action.what && action.what.clusterId === whatOf(started, 'ClusterStarted')?.clusterId
+    ? whatOf(action, kind)
+    : undefined
+
+/** The error code of a refused Decrypt or GetObject, if it concerns the KMS key that an earlier step has made. */
+export const readRefused = (action: Action, made: Action | undefined): string | undefined => {
+  const refused = whatOf(action, 'CallRefused')
+  const isOfKey = refused?.keyArns.includes(whatOf(made, 'KmsKeyMade')?.arn ?? '') === true
+  return isOfKey && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused.code : undefined
 }
 
 /** People begin again when a step went wrong. The newest attempts are followed, and the one that got furthest. */
@@ -92,7 +125,7 @@ export const progressOf = (exercise: Exercise, actions: ReadonlyArray<Action>): 
     while (lasting.some((action) => tick(attempt, action, atMicros))) continue
   }
 
-  for (const action of actions) {
+  for (const action of byUsers(actions)) {
     const { atMicros, untilMicros = atMicros, what } = action
     if (what._tag === 'FaultBegan' || what._tag === 'FaultEnded') {
       running = running.filter(({ id }) => id !== what.id)

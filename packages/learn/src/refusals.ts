@@ -1,26 +1,34 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlMethods, LocalClient } from '@hsmlab/protocol/local'
+import { type ControlMethods, type LocalClient, OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import type { Action } from './action.ts'
 
 type Call = LocalClient<ControlMethods>['call']
 
 /** The members of a record of CloudTrail that tell of a refusal. */
-type Refused = Readonly<{ eventName: string; eventTime: string; errorCode: string }>
+type Refused = Readonly<{ eventName: string; eventTime: string; errorCode: string; userAgent: string }>
 
 /** Records tell whole seconds. */
 const SECOND_MICROS = 1_000_000
 const PAGES_MAX = 10
 const REFUSALS_MAX = 500
+/** A refused call may name its key in the message alone. */
+const KEY_ARNS = /arn:[\w-]+:kms:[\w-]+:\d+:key\/[\w-]+/g
 
 const refusalIn = (line: string): ReadonlyArray<Action> => {
   if (!line.includes('"errorCode":')) return []
-  const { eventName, eventTime, errorCode } = JSON.parse(line) as Refused
+  const { eventName, eventTime, errorCode, userAgent } = JSON.parse(line) as Refused
+  if (userAgent === OWN_USER_AGENT) return []
   const atMicros = Date.parse(eventTime) * 1000
-  const what = { _tag: 'CallRefused', operation: eventName, code: errorCode } as const
+  const what = {
+    _tag: 'CallRefused',
+    operation: eventName,
+    code: errorCode,
+    keyArns: line.match(KEY_ARNS) ?? [],
+  } as const
   return [{ atMicros, untilMicros: atMicros + SECOND_MICROS, what }]
 }
 
-/** Reads which of the newest AWS calls were refused, by the Region's time. The same array comes again as long as nothing is new. */
+/** Reads which of the users' newest AWS calls were refused, by the Region's time. The same array comes again as long as nothing is new. */
 export const refusalReader = (call: Call): (() => Promise<ReadonlyArray<Action>>) => {
   let newest: string | undefined
   let refusals: ReadonlyArray<Action> = []

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { Fault } from '@hsmlab/protocol/local'
-import { type Action, EXERCISES, progressOf, type What } from '../src/index.ts'
+import { type Action, EXERCISES, inOrder, progressOf, type What } from '../src/index.ts'
 
 const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [HsmId, HsmId, HsmId]
 const SECOND = 1_000_000
@@ -23,35 +23,59 @@ const stepsOf = (name: string): number => EXERCISES.find((each) => each.name ===
 const made = (handle: number, label = 'k', isPrivate = false): What => ({ _tag: 'KeyMade', handle, label, isPrivate })
 const copied = (handle: number): What => ({ _tag: 'KeyCopied', handle, label: 'k', isPrivate: false })
 const deleted = (handle: number): What => ({ _tag: 'KeyDeleted', handle })
-const signed: What = { _tag: 'Signed', signatures: 1 }
+const signed = (handle: number, label: string, lastMicros = Infinity): What => ({
+  _tag: 'Signed',
+  handle,
+  label,
+  lastMicros,
+})
+const steady = signed(9, 'steady-1')
 const killed = (zone: string): Fault => ({ fault: 'kill-az', zone: zone as AvailabilityZone })
 const began = (zone: string): What => ({ _tag: 'FaultBegan', id: zone, fault: killed(zone), text: `kill-az ${zone}` })
 const ended = (zone: string): What => ({ ...began(zone), _tag: 'FaultEnded' }) as What
 const cluster = { clusterId: 'cluster-1' }
 const user = (username: string, role = 'crypto-user'): What => ({ _tag: 'UserCreated', username, role })
-const started = (hsmType: string, backupId?: string): What => ({
-  _tag: 'ClusterStarted',
-  ...cluster,
-  hsmType,
-  backupId,
+const asked = (operation: string, ...ids: ReadonlyArray<string>): What => ({
+  _tag: 'Asked',
+  operation,
+  ids,
+  isOwn: false,
 })
+const started = (name: string | undefined, hsmType: string, backupId?: string): ReadonlyArray<What> => [
+  asked('CreateCluster', cluster.clusterId),
+  { _tag: 'ClusterStarted', ...cluster, name, hsmType, backupId },
+]
+const hsmCreated = (hsmId: HsmId, clusterId = cluster.clusterId): ReadonlyArray<What> => [
+  asked('CreateHsm', clusterId, hsmId),
+  { _tag: 'HsmCreated', clusterId, hsmId },
+]
+const backupTaken: What = { _tag: 'BackupTaken', ...cluster, backupId: 'backup-1' }
+const disconnected = (storeId: string): ReadonlyArray<What> => [
+  asked('DisconnectCustomKeyStore', storeId),
+  { _tag: 'StoreDisconnected', storeId },
+]
 const key = { arn: 'arn:1' }
+const kmsKey = (description: string): What => ({ _tag: 'KmsKeyMade', ...key, description, storeId: 'cks-1' })
+const refused = (operation: string, arn = key.arn): What => ({
+  _tag: 'CallRefused',
+  operation,
+  code: 'KMSInvalidStateException',
+  keyArns: [arn],
+})
 
 /** What ticks all steps of each exercise. */
 const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
   'make-a-cluster': inTurn(
-    started('hsm2m.medium'),
-    { _tag: 'HsmCreated', ...cluster, hsmId: A },
+    ...started('learn-cluster', 'hsm2m.medium'),
+    ...hsmCreated(A),
+    asked('InitializeCluster', cluster.clusterId),
     { _tag: 'ClusterInitialized', ...cluster },
     { _tag: 'ClusterActivated', ...cluster },
     user('alice'),
-    { _tag: 'HsmCreated', ...cluster, hsmId: B },
+    ...hsmCreated(B),
   ),
-  'sign-a-file': inTurn([A, made(1, 'contract', true)], [B, copied(1)], [A, signed], [A, deleted(1)]),
-  'lose-a-zone': inTurn([A, signed], began('us-east-1c'), [B, signed], [A, made(2, 'away')], ended('us-east-1c'), [
-    C,
-    copied(2),
-  ]),
+  'sign-a-file': inTurn([A, made(1, 'contract', true)], [B, copied(1)], signed(1, 'contract'), [A, deleted(1)]),
+  'lose-a-zone': inTurn(steady, began('us-east-1a'), steady, [A, made(2, 'away')], ended('us-east-1a'), [C, copied(2)]),
   'key-on-one-hsm': inTurn(
     began('us-east-1b'),
     began('us-east-1c'),
@@ -62,30 +86,32 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
   ),
   quorum: inTurn(
     user('ben', 'admin'),
-    { _tag: 'QuorumKeyRegistered', username: 'anna' },
-    { _tag: 'QuorumValueSet', value: 2 },
-    { _tag: 'TokenApproved', approvals: 2 },
+    { _tag: 'QuorumKeyRegistered', username: 'ben' },
+    { _tag: 'QuorumValueSet', service: 'user', value: 2 },
+    { _tag: 'TokenApproved', username: 'admin', approvals: 2 },
     user('carol'),
   ),
   'restore-a-backup': inTurn(
     [A, made(5, 'precious')],
-    { _tag: 'BackupTaken', ...cluster, backupId: 'backup-1' },
+    asked('CreateHsm', cluster.clusterId, B),
+    backupTaken,
     [A, deleted(5)],
-    started('hsm2m.medium', 'backup-1'),
-    [C, copied(5)],
+    ...started('learn-restored', 'hsm2m.medium', 'backup-1'),
+    ...hsmCreated(C),
   ),
   'key-store-disconnected': inTurn(
-    { _tag: 'KmsKeyMade', ...key, description: 'learn-letter' },
-    { _tag: 'StoreDisconnected', storeId: 'cks-1' },
-    { _tag: 'CallRefused', operation: 'Decrypt', code: 'KMSInvalidStateException' },
+    kmsKey('learn-letter'),
+    ...disconnected('cks-1'),
+    refused('Decrypt'),
+    asked('ConnectCustomKeyStore', 'cks-1'),
     { _tag: 'StoreConnected', storeId: 'cks-1' },
     { _tag: 'KmsKeyUsed', ...key, operation: 'Decrypt' },
   ),
   'object-without-key': inTurn(
-    { _tag: 'KmsKeyMade', ...key, description: 'learn-diary' },
+    kmsKey('learn-diary'),
     { _tag: 'ObjectStored', bucket: 'b', key: 'o', keyArn: key.arn },
     { _tag: 'KmsDeletionScheduled', ...key },
-    { _tag: 'CallRefused', operation: 'GetObject', code: 'KMS.KMSInvalidStateException' },
+    refused('GetObject'),
     { _tag: 'KmsKeyEnabled', ...key },
     { _tag: 'KmsKeyUsed', ...key, operation: 'Decrypt' },
   ),
@@ -96,9 +122,10 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
     deleted(6),
   ),
   'from-hsm1-to-hsm2m': inTurn(
-    started('hsm1.medium'),
+    ...started('learn-hsm1', 'hsm1.medium'),
     { _tag: 'ClusterActivated', ...cluster },
-    { _tag: 'HsmCreated', ...cluster, hsmId: B },
+    ...hsmCreated(B),
+    asked('ModifyCluster', cluster.clusterId),
     { _tag: 'TypeChangeStarted', ...cluster, hsmType: 'hsm2m.medium' },
     { _tag: 'TypeChanged', ...cluster },
   ),
@@ -113,35 +140,39 @@ for (const { name, steps } of EXERCISES) {
 }
 
 test('a program that signs all the time is seen to go on when a zone is lost', (t) => {
-  const program: Action = { atMicros: SECOND, untilMicros: 60 * SECOND, log: B, what: signed }
-  const lost: Action = { atMicros: 10 * SECOND, what: began('us-east-1c') }
-  t.is(notesOf('lose-a-zone', [program, lost]).length, 3)
-  t.is(notesOf('lose-a-zone', [{ ...program, untilMicros: 9 * SECOND }, lost]).length, 2)
+  const until = (seconds: number): Action => ({
+    atMicros: SECOND,
+    untilMicros: (seconds + 3) * SECOND,
+    what: signed(9, 'steady-1', seconds * SECOND),
+  })
+  const lost: Action = { atMicros: 10 * SECOND, what: began('us-east-1a') }
+  t.is(notesOf('lose-a-zone', [until(60), lost]).length, 3)
+  t.is(notesOf('lose-a-zone', [until(9), lost]).length, 2)
 })
 
 test('a zone that is away already need not be taken away again', (t) => {
-  t.is(notesOf('lose-a-zone', inTurn(began('us-east-1c'), [A, signed], [B, signed])).length, 3)
-  t.is(notesOf('lose-a-zone', inTurn(began('us-east-1c'), ended('us-east-1c'), [A, signed], [B, signed])).length, 1)
+  t.is(notesOf('lose-a-zone', inTurn(began('us-east-1a'), steady, steady)).length, 3)
+  t.is(notesOf('lose-a-zone', inTurn(began('us-east-1a'), ended('us-east-1a'), steady, steady)).length, 1)
 })
 
 test('a key made before or after the zone was away does not count', (t) => {
-  const actions = inTurn([A, signed], began('us-east-1c'), [B, signed], ended('us-east-1c'), [A, made(2, 'away')])
+  const actions = inTurn(steady, began('us-east-1a'), steady, ended('us-east-1a'), [A, made(2, 'away')])
   t.is(notesOf('lose-a-zone', actions).length, 3)
 })
 
 test('whoever begins again with another key is not held up by the first one', (t) => {
   const again = inTurn(
-    [A, made(1, 'contract-first', true)],
+    [A, made(1, 'contract-11', true)],
     [B, copied(1)],
     [A, deleted(1)],
-    [A, made(2, 'contract-second', true)],
+    [A, made(2, 'contract-22', true)],
   )
-  const rest = inTurn([B, copied(2)], [A, signed], [A, deleted(2)]).map((action) => ({
+  const rest = inTurn([B, copied(2)], signed(2, 'contract-22'), [A, deleted(2)]).map((action) => ({
     ...action,
     atMicros: action.atMicros + 10 * SECOND,
   }))
   t.is(notesOf('sign-a-file', [...again, ...rest]).length, stepsOf('sign-a-file'))
-  t.regex(notesOf('sign-a-file', [...again, ...rest])[0] ?? '', /second/)
+  t.regex(notesOf('sign-a-file', [...again, ...rest])[0] ?? '', /contract-22/)
 })
 
 test('commands for AWS stay with the product: the shell refuses them without its address', (t) => {
@@ -151,17 +182,52 @@ test('commands for AWS stay with the product: the shell refuses them without its
   t.deepEqual(new Set(calls), new Set(['aws --endpoint-url ${AWS_ENDPOINT_URL:?}']))
 })
 
-test('keys and users of other programs tick no step', (t) => {
+test('keys, users, signatures and clusters of other programs tick no step', (t) => {
   const others = inTurn(
     [A, made(1, 'tls', true)],
-    { _tag: 'KmsKeyMade', ...key, description: 'payroll' },
+    kmsKey('payroll'),
     { _tag: 'KmsKeyUsed', ...key, operation: 'Encrypt' },
     { _tag: 'LoginRefused', username: 'kmsuser' },
-    user('operator', 'admin'),
+    user('benchmark', 'admin'),
+    made(2, 'contracts-of-2026', true),
+    signed(1, 'tls'),
+    ...started(undefined, 'hsm2m.medium'),
+    ...started('production', 'hsm1.medium'),
+    began('us-east-1a'),
     user('kmsuser'),
   )
   for (const { name } of EXERCISES) t.deepEqual(notesOf(name, others), [], name)
   t.deepEqual(notesOf('read-the-audit', inTurn({ _tag: 'LoginRefused', username: 'user1' }, user('kmsuser'))), [
     'user1',
   ])
+})
+
+test('a step waits for its own key, zone, cluster or key store', (t) => {
+  const ticks = (name: string, ...all: ReadonlyArray<What>): number => notesOf(name, inTurn(...all)).length
+  t.is(ticks('sign-a-file', made(1, 'contract', true), copied(1), signed(2, 'contract-2')), 2)
+  t.is(ticks('lose-a-zone', steady, began('us-east-1b'), began('us-east-1c')), 1)
+  t.is(ticks('lose-a-zone', steady, began('us-east-1a'), signed(1, 'tls')), 2)
+  t.is(ticks('key-on-one-hsm', began('us-east-1a'), began('us-east-1b')), 0)
+  t.is(ticks('make-a-cluster', ...started('learn-cluster', 'hsm2m.medium'), ...hsmCreated(A, 'cluster-2')), 1)
+  t.is(ticks('key-store-disconnected', kmsKey('learn-letter'), ...disconnected('cks-2')), 1)
+  t.is(
+    ticks('key-store-disconnected', kmsKey('learn-letter'), ...disconnected('cks-1'), refused('Decrypt', 'arn:2')),
+    2,
+  )
+})
+
+test('what hsmlab asks for, or does unasked, ticks no step on clusters and key stores', (t) => {
+  const own = (action: Action): Action =>
+    action.what._tag === 'Asked' ? { ...action, what: { ...action.what, isOwn: true } } : action
+  const ticks = (name: string): number => notesOf(name, (WHOLE[name] ?? []).map(own)).length
+  t.deepEqual(['make-a-cluster', 'key-store-disconnected', 'restore-a-backup'].map(ticks), [0, 1, 1])
+  const backupBefore = [asked('CreateHsm', cluster.clusterId, A), backupTaken]
+  t.is(notesOf('restore-a-backup', inTurn(...backupBefore, made(5, 'precious'), backupTaken)).length, 1)
+})
+
+test('the faults of a scenario tick no step', (t) => {
+  const faults = ['us-east-1b', 'us-east-1c'].map((id) => ({ id, fault: killed(id), text: id, sinceMicros: SECOND }))
+  const scripted = faults.map((fault) => ({ ...fault, by: 'scenario' as const }))
+  t.is(notesOf('key-on-one-hsm', inOrder([], faults)).length, 1)
+  t.is(notesOf('key-on-one-hsm', inOrder([], scripted)).length, 0)
 })

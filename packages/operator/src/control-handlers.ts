@@ -167,8 +167,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
       parts.holdWrites(pid)
       return E.right({})
     },
-    chaosInject: async ({ fault, forMillis, whileConnected }, { onGone }) => {
-      const injected = await chaos.inject(fault, forMillis)
+    chaosInject: async ({ fault, forMillis, whileConnected, by }, { onGone }) => {
+      const injected = await chaos.inject(fault, forMillis, by)
       if (whileConnected === true && E.isRight(injected)) onGone(() => void chaos.heal({ id: injected.right.id }))
       return injected
     },

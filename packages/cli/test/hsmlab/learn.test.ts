@@ -1,6 +1,6 @@
-import test from 'ava'
-import type { ProductStatus } from '@hsmlab/protocol/local'
-import { controlledBy } from '../support/control-server.ts'
+import test, { type ExecutionContext } from 'ava'
+import type { ActiveFault, ProductStatus } from '@hsmlab/protocol/local'
+import { controlledBy, KILLED } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 const HSM = {
@@ -9,12 +9,6 @@ const HSM = {
   eniIp: '10.0.2.10',
   state: 'ACTIVE',
   chaos: 'none',
-  traffic: {
-    failed: 0,
-    latencies: [3],
-    // Before and while the zone of the fake product is killed.
-    signing: [{ fromMicros: 1_699_999_990_000_000, untilMicros: 1_700_000_010_000_000, signatures: 3 }],
-  },
 }
 const STATUS = {
   version: '0.1.0',
@@ -36,20 +30,29 @@ const STATUS = {
   faults: [],
 } as unknown as ProductStatus
 
+/** The data folder of a product in which the first step of key-on-one-hsm is done. */
+const withTwoZonesKilled = async (t: ExecutionContext): Promise<string> => {
+  const { data, shown } = await controlledBy(t, STATUS)
+  shown.faults = ['us-east-1b', 'us-east-1c'].map(
+    (zone) => ({ ...KILLED, id: zone, fault: { fault: 'kill-az', zone } }) as ActiveFault,
+  )
+  return data
+}
+
 test('learn lists the exercises with their progress', async (t) => {
-  const { data } = await controlledBy(t, STATUS)
+  const data = await withTwoZonesKilled(t)
   const { code, output } = await hsmlab(data, 'learn')
   t.is(code, 0)
-  t.regex(output, /lose-a-zone +3 of 6 +Lose a zone\n/)
+  t.regex(output, /key-on-one-hsm +1 of 4 +A key on one HSM only\n/)
   const { json } = await hsmlab(data, 'learn --json')
   t.is((json as { exercises: unknown[] }).exercises.length, 10)
-  t.like((await hsmlab(data, 'learn lose-a-zone --json')).json, { name: 'lose-a-zone', done: 3 })
+  t.like((await hsmlab(data, 'learn key-on-one-hsm --json')).json, { name: 'key-on-one-hsm', done: 1 })
 })
 
 test('learn EXERCISE shows what is done and what to do, and ends with Ctrl-C', async (t) => {
-  const { data } = await controlledBy(t, STATUS)
+  const data = await withTwoZonesKilled(t)
   let stop = (): void => undefined
-  const { code, output } = await hsmlab(data, 'learn lose-a-zone', {
+  const { code, output } = await hsmlab(data, 'learn key-on-one-hsm', {
     onStopSignal: (run) => void (stop = run),
     onOutput: (text) => {
       if (text.includes('○')) stop()
@@ -57,8 +60,8 @@ test('learn EXERCISE shows what is done and what to do, and ends with Ctrl-C', a
   })
   t.is(code, 0)
   t.regex(output, /eval "\$\(hsmlab env --data '\/home\/ann\/it'\\''s here'\)"/)
-  t.regex(output, /✓ [\d:]+ {2}Take a zone away {2}kill-az us-east-1a\n/)
-  t.regex(output, /○ Make a key while the zone is gone\n/)
+  t.regex(output, /✓ [\d:]+ {2}Take two zones away {2}kill-az us-east-1b and us-east-1c\n/)
+  t.regex(output, /○ Make a key all the same\n/)
 })
 
 test('learn tells which exercises there are', async (t) => {

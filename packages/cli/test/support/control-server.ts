@@ -27,6 +27,7 @@ export type Shown = {
   /** Sends new audit records to a follower. `undefined`: nobody follows yet. */
   follower: ((records: ReadonlyArray<ChainedAuditRecord>) => void) | undefined
   asked: unknown[]
+  faults: ReadonlyArray<ActiveFault>
   logins: ReadonlyArray<ClusterLogins>
   calls: ReadonlyArray<RecordedCall>
   metrics: ReadonlyArray<Metric>
@@ -79,7 +80,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   recordedCalls: notHere,
   holdWrites: notHere,
   down: notHere,
-  chaosList: async () => E.right({ active: [KILLED], ended: [] }),
+  chaosList: async () => E.right({ active: shown.faults, ended: [] }),
   watch: notHere,
   awsCalls: notHere,
   alarms: notHere,
@@ -147,6 +148,7 @@ export const controlledBy = async (t: ExecutionContext, status: ProductStatus) =
     heads: [],
     follower: undefined,
     asked: [],
+    faults: [KILLED],
     logins: [],
     calls: [],
     metrics: [],

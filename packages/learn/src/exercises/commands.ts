@@ -31,9 +31,10 @@ export const preparation = (exercise: Exercise, dataDirectory: string): Readonly
   }
 }
 
-export const createCluster = (hsmType: string): string =>
+/** `name`: the tag by which the exercise knows its cluster. */
+export const createCluster = (hsmType: string, name?: string): string =>
   `cluster=$(${AWS} cloudhsmv2 create-cluster --hsm-type ${hsmType} \\
-  --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) \\
+${name === undefined ? '' : `  --tag-list Key=Name,Value=${name} \\\n`}  --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) \\
   --query Cluster.ClusterId --output text)
 show() { ${AWS} cloudhsmv2 describe-clusters --filters clusterIds=$cluster --query "Clusters[0].$1" --output text; }
 until [ "$(show State)" = UNINITIALIZED ]; do sleep 1; done`

@@ -1,15 +1,5 @@
 import type { Fault } from '@hsmlab/protocol/local'
-import type { Action } from '../action.ts'
-import { whatOf } from '../progress.ts'
 
-/** A zone without power, paused, or cut off. */
-export const isZoneLost = (fault: Fault): boolean =>
-  fault.fault === 'kill-az' ||
-  fault.fault === 'pause-az' ||
-  (fault.fault === 'cut' && fault.places.some((place) => /^[a-z]+(-[a-z]+)+-\d[a-z]$/.test(place)))
-
-/** The command of the fault that takes a zone away. */
-export const lostZone = (action: Action): string | undefined => {
-  const began = whatOf(action, 'FaultBegan')
-  return began !== undefined && isZoneLost(began.fault) ? began.text : undefined
-}
+/** Whether the faults take the power of each of these zones. */
+export const areKilled = (faults: ReadonlyArray<Fault>, ...zones: ReadonlyArray<string>): boolean =>
+  zones.every((zone) => faults.some((fault) => fault.fault === 'kill-az' && fault.zone === zone))

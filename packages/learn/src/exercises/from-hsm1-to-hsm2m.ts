@@ -1,4 +1,4 @@
-import { type Exercise, whatOf } from '../progress.ts'
+import { clusterStarted, type Exercise, onCluster } from '../progress.ts'
 import { ACTIVATE, AWS, INITIALIZE, createCluster, createHsm } from './commands.ts'
 
 export const fromHsm1ToHsm2m: Exercise = {
@@ -10,9 +10,9 @@ export const fromHsm1ToHsm2m: Exercise = {
     {
       title: 'Make a cluster of the old type',
       text: 'AWS accepts no new ones since April 2025. This product does, for the exercise.',
-      command: createCluster('hsm1.medium'),
+      command: createCluster('hsm1.medium', 'learn-hsm1'),
       done: (action) => {
-        const started = whatOf(action, 'ClusterStarted')
+        const started = clusterStarted(action, 'learn-hsm1')
         return started?.hsmType === 'hsm1.medium' ? started.clusterId : undefined
       },
     },
@@ -20,20 +20,20 @@ export const fromHsm1ToHsm2m: Exercise = {
       title: 'Activate it',
       text: 'It needs an HSM, a certificate of your CA, and an admin.',
       command: `${createHsm('us-east-1a', 0)}\n${INITIALIZE}\n${ACTIVATE}`,
-      done: (action) => whatOf(action, 'ClusterActivated')?.clusterId,
+      done: (action, { ticked: [first] }) => onCluster(action, 'ClusterActivated', first)?.clusterId,
     },
     {
       title: 'Add a second HSM',
       text: 'One serves the programs while the other is replaced.',
       command: createHsm('us-east-1b', 1),
-      done: (action) => whatOf(action, 'HsmCreated')?.hsmId,
+      done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
     {
       title: 'Change the type',
       text: 'Meanwhile programs can sign, but cannot change keys and users.',
       command: `${AWS} cloudhsmv2 modify-cluster --cluster-id $cluster --hsm-type hsm2m.medium`,
-      done: (action) => {
-        const started = whatOf(action, 'TypeChangeStarted')
+      done: (action, { ticked: [first] }) => {
+        const started = onCluster(action, 'TypeChangeStarted', first)
         return started?.hsmType === 'hsm2m.medium' ? started.clusterId : undefined
       },
     },
@@ -41,7 +41,7 @@ export const fromHsm1ToHsm2m: Exercise = {
       title: 'See that all HSMs are new',
       text: 'The users and keys came along. For 24 hours you can go back with the same command.',
       command: 'hsmlab status',
-      done: (action) => whatOf(action, 'TypeChanged') && 'All HSMs are hsm2m.medium.',
+      done: (action, { ticked: [first] }) => onCluster(action, 'TypeChanged', first) && 'All HSMs are hsm2m.medium.',
     },
   ],
 }

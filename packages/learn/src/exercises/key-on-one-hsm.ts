@@ -1,6 +1,8 @@
 import { type Exercise, keyMade, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
-import { isZoneLost, lostZone } from './faults.ts'
+import { areKilled } from './faults.ts'
+
+const ZONES = ['us-east-1b', 'us-east-1c']
 
 export const keyOnOneHsm: Exercise = {
   name: 'key-on-one-hsm',
@@ -9,9 +11,10 @@ export const keyOnOneHsm: Exercise = {
   steps: [
     {
       title: 'Take two zones away',
-      text: 'One HSM is left.',
-      command: 'hsmlab chaos kill-az us-east-1b\nhsmlab chaos kill-az us-east-1c',
-      done: (action, { faults }) => (faults.filter(isZoneLost).length > 1 ? lostZone(action) : undefined),
+      text: 'Only the HSM in us-east-1a is left.',
+      command: ZONES.map((zone) => `hsmlab chaos kill-az ${zone}`).join('\n'),
+      done: (action, { faults }) =>
+        whatOf(action, 'FaultBegan') && areKilled(faults, ...ZONES) ? `kill-az ${ZONES.join(' and ')}` : undefined,
     },
     {
       title: 'Make a key all the same',
@@ -23,7 +26,7 @@ configure-cli --enable-key-availability-check`,
       look: 'hsmlab status',
       done: (action, { faults }) => {
         const made = keyMade(action, 'lonely')
-        return made !== undefined && faults.filter(isZoneLost).length > 1
+        return made !== undefined && areKilled(faults, ...ZONES)
           ? `Key ${made.label} is on ${action.log} only`
           : undefined
       },
@@ -33,7 +36,9 @@ configure-cli --enable-key-availability-check`,
       text: 'The other HSMs return.',
       command: 'hsmlab chaos heal',
       done: (action, { faults }) =>
-        whatOf(action, 'FaultEnded') && !faults.some(isZoneLost) ? 'All zones are back.' : undefined,
+        whatOf(action, 'FaultEnded') && !ZONES.some((zone) => areKilled(faults, zone))
+          ? 'All zones are back.'
+          : undefined,
     },
     {
       title: 'See the key arrive',

@@ -1,5 +1,13 @@
-import { type Exercise, kmsKeyMade, whatOf } from '../progress.ts'
+import { type Exercise, kmsKeyMade, readRefused, type Step, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
+
+/** Waits for the key store of the first step's key. */
+const ofStore =
+  (kind: 'StoreConnected' | 'StoreDisconnected'): Step['done'] =>
+  (action, { ticked: [first] }) => {
+    const storeId = whatOf(action, kind)?.storeId
+    return storeId === whatOf(first, 'KmsKeyMade')?.storeId ? storeId : undefined
+  }
 
 export const keyStoreDisconnected: Exercise = {
   name: 'key-store-disconnected',
@@ -20,22 +28,19 @@ ${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query Cipherte
       title: 'Disconnect the key store',
       text: 'KMS logs out of your cluster. The keys stay where they are.',
       command: `${AWS} kms disconnect-custom-key-store --custom-key-store-id $store`,
-      done: (action) => whatOf(action, 'StoreDisconnected')?.storeId,
+      done: ofStore('StoreDisconnected'),
     },
     {
       title: 'See that KMS refuses',
       text: 'S3 and all others that ask KMS are refused too.',
       command: `${AWS} kms decrypt --ciphertext-blob fileb://letter.sealed`,
-      done: (action) => {
-        const refused = whatOf(action, 'CallRefused')
-        return refused?.operation === 'Decrypt' ? refused.code : undefined
-      },
+      done: (action, { ticked: [first] }) => readRefused(action, first),
     },
     {
       title: 'Connect it again',
       text: 'KMS logs in as kmsuser, and finds its keys.',
       command: `${AWS} kms connect-custom-key-store --custom-key-store-id $store`,
-      done: (action) => whatOf(action, 'StoreConnected')?.storeId,
+      done: ofStore('StoreConnected'),
     },
     {
       title: 'Decrypt',

@@ -1,6 +1,9 @@
-import { isZoneLost, lostZone } from './faults.ts'
-import { type Exercise, keyMade, whatOf } from '../progress.ts'
+import { type Exercise, keyMade, signedWith, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
+import { areKilled } from './faults.ts'
+
+/** Not a zone of the exercise with two lost zones: neither ticks the other's steps. */
+const ZONE = 'us-east-1a'
 
 export const loseAZone: Exercise = {
   name: 'lose-a-zone',
@@ -9,26 +12,36 @@ export const loseAZone: Exercise = {
   steps: [
     {
       title: 'Let a program sign',
-      text: 'Any program will do. This one signs until you stop it: run it in another terminal.',
+      text: 'This loop signs until you stop it: run it in another terminal.',
       command: `name=steady-$RANDOM
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true
 while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-key \\
   --hash-function sha256 --data aGVsbG8=; do :; done`,
-      done: (action) => whatOf(action, 'Signed') && `signed by ${action.log}`,
+      done: (action) => {
+        const signed = signedWith(action, 'steady')
+        return signed && `signed with ${signed.label}`
+      },
     },
     {
       title: 'Take a zone away',
-      text: 'Its HSM loses its power in the middle of its work.',
-      command: 'hsmlab chaos kill-az us-east-1c',
-      done: lostZone,
+      text: `The HSM in ${ZONE} loses its power in the middle of its work.`,
+      command: `hsmlab chaos kill-az ${ZONE}`,
+      done: (action) => {
+        const began = whatOf(action, 'FaultBegan')
+        return began !== undefined && areKilled([began.fault], ZONE) ? began.text : undefined
+      },
     },
     {
       title: 'See that signing continues',
       text: 'The client asks another HSM. The program waits a little, and gets its signature.',
       command: 'hsmlab status',
-      done: (action, { faults }) =>
-        whatOf(action, 'Signed') && faults.some(isZoneLost) ? `signed by ${action.log}` : undefined,
+      done: (action, { faults, ticked: [, lost] }) => {
+        const signed = signedWith(action, 'steady')
+        return signed !== undefined && areKilled(faults, ZONE) && signed.lastMicros > (lost?.atMicros ?? 0)
+          ? `signed with ${signed.label}`
+          : undefined
+      },
     },
     {
       title: 'Make a key while the zone is gone',
@@ -36,16 +49,16 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       command: `${AS_USER} key generate-symmetric aes --label away --key-length-bytes 32`,
       done: (action, { faults }) => {
         const made = keyMade(action, 'away')
-        return made !== undefined && faults.some(isZoneLost) ? `Key ${made.label}` : undefined
+        return made !== undefined && areKilled(faults, ZONE) ? `Key ${made.label}` : undefined
       },
     },
     {
       title: 'Give the zone back',
       text: 'Its HSM returns with its own log, which knows nothing of the new key.',
       command: 'hsmlab chaos heal',
-      done: (action, { faults }) => {
+      done: (action) => {
         const ended = whatOf(action, 'FaultEnded')
-        return ended !== undefined && isZoneLost(ended.fault) && !faults.some(isZoneLost) ? ended.text : undefined
+        return ended !== undefined && areKilled([ended.fault], ZONE) ? ended.text : undefined
       },
     },
     {

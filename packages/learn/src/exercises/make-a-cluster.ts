@@ -1,4 +1,4 @@
-import { type Exercise, userCreated, whatOf } from '../progress.ts'
+import { clusterStarted, type Exercise, onCluster, userCreated } from '../progress.ts'
 import { ACTIVATE, AS_ADMIN, createCluster, createHsm, INITIALIZE } from './commands.ts'
 
 export const makeACluster: Exercise = {
@@ -10,29 +10,27 @@ export const makeACluster: Exercise = {
     {
       title: 'Create the cluster',
       text: 'It spans the zones of its subnets, and has no HSM yet.',
-      command: createCluster('hsm2m.medium --mode FIPS'),
-      done: (action) => {
-        const started = whatOf(action, 'ClusterStarted')
-        return started?.backupId === undefined ? started?.clusterId : undefined
-      },
+      command: createCluster('hsm2m.medium --mode FIPS', 'learn-cluster'),
+      done: (action) => clusterStarted(action, 'learn-cluster')?.clusterId,
     },
     {
       title: 'Create the first HSM',
       text: 'It makes the key pair of the cluster, and a certificate request for it.',
       command: createHsm('us-east-1a', 0),
-      done: (action) => whatOf(action, 'HsmCreated')?.hsmId,
+      done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
     {
       title: 'Initialise it with your CA',
       text: 'Clients trust the cluster because your CA has signed its certificate.',
       command: INITIALIZE,
-      done: (action) => whatOf(action, 'ClusterInitialized') && 'The certificate is signed.',
+      done: (action, { ticked: [first] }) =>
+        onCluster(action, 'ClusterInitialized', first) && 'The certificate is signed.',
     },
     {
       title: 'Activate it',
       text: 'The first admin gets a password. AWS does not know it, and cannot set it back.',
       command: ACTIVATE,
-      done: (action) => whatOf(action, 'ClusterActivated')?.clusterId,
+      done: (action, { ticked: [first] }) => onCluster(action, 'ClusterActivated', first)?.clusterId,
     },
     {
       title: 'Create a crypto user',
@@ -44,7 +42,7 @@ export const makeACluster: Exercise = {
       title: 'Create a second HSM, in another zone',
       text: 'A key may be used when two HSMs have it.',
       command: createHsm('us-east-1b', 1),
-      done: (action) => whatOf(action, 'HsmCreated')?.hsmId,
+      done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
   ],
 }

@@ -1,4 +1,4 @@
-import { type Exercise, kmsKeyMade, whatOf } from '../progress.ts'
+import { type Exercise, kmsKeyMade, readRefused, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 export const objectWithoutKey: Exercise = {
@@ -38,10 +38,7 @@ ${AWS} s3 cp diary.txt s3://learn-diary/diary.txt --sse aws:kms --sse-kms-key-id
       title: 'Try to read the object',
       text: 'S3 has all its bytes, and cannot decrypt them.',
       command: `${AWS} s3 cp s3://learn-diary/diary.txt -`,
-      done: (action) => {
-        const refused = whatOf(action, 'CallRefused')
-        return refused !== undefined && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused.code : undefined
-      },
+      done: (action, { ticked: [first] }) => readRefused(action, first),
     },
     {
       title: 'Change your mind',

@@ -40,7 +40,7 @@ for name in anna ben; do (
   node sign.mjs $name $name.json
   cloudhsm-cli user change-quorum token-sign register --public-key $name.pub --signed-token $name.json
 ) done`,
-      done: (action) => whatOf(action, 'QuorumKeyRegistered')?.username,
+      done: (action) => (whatOf(action, 'QuorumKeyRegistered')?.username === 'ben' ? 'anna and ben' : undefined),
     },
     {
       title: 'Demand two approvals',
@@ -48,8 +48,8 @@ for name in anna ben; do (
       command: `${AS_ADMIN} quorum token-sign set-quorum-value --service user --value 2`,
       look: `${AS_ADMIN} user create --username eve --role crypto-user --password password3`,
       done: (action) => {
-        const value = whatOf(action, 'QuorumValueSet')?.value ?? 0
-        return value > 1 ? `${value} approvals` : undefined
+        const set = whatOf(action, 'QuorumValueSet')
+        return set?.service === 'user' && set.value === 2 ? '2 approvals' : undefined
       },
     },
     {
@@ -64,8 +64,10 @@ for name in anna ben; do (
   echo 'user create --username carol --role crypto-user --password password3 --approval carol.json'
 } | cloudhsm-cli interactive`,
       done: (action) => {
-        const approvals = whatOf(action, 'TokenApproved')?.approvals ?? 0
-        return approvals > 1 ? `${approvals} have approved` : undefined
+        const approved = whatOf(action, 'TokenApproved')
+        return approved?.username === 'admin' && approved.approvals > 1
+          ? `${approved.approvals} have approved`
+          : undefined
       },
     },
     {

@@ -1,4 +1,4 @@
-import { type Exercise, keyMade, whatOf } from '../progress.ts'
+import { clusterStarted, type Exercise, keyMade, onCluster, whatOf } from '../progress.ts'
 import { AS_USER, AWS } from './commands.ts'
 
 export const restoreABackup: Exercise = {
@@ -41,9 +41,10 @@ ${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone us-east-1
       text: 'It needs no certificate and no activation: it has those of the old one.',
       command: `backup=$(${AWS} cloudhsmv2 describe-backups --filters clusterIds=$cluster --query 'Backups[0].BackupId' --output text)
 clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --source-backup-id $backup \\
+  --tag-list Key=Name,Value=learn-restored \\
   --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) --query Cluster.ClusterId --output text)`,
       done: (action) => {
-        const started = whatOf(action, 'ClusterStarted')
+        const started = clusterStarted(action, 'learn-restored')
         return started?.backupId === undefined ? undefined : `${started.clusterId} from ${started.backupId}`
       },
     },
@@ -52,10 +53,10 @@ clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --s
       text: 'The HSM starts with all users and keys of the backup.',
       command: `until ${AWS} cloudhsmv2 create-hsm --cluster-id $clone --availability-zone us-east-1a; do sleep 1; done`,
       look: 'hsmlab replay',
-      done: (action, { ticked: [first] }) =>
-        whatOf(action, 'KeyCopied')?.handle === whatOf(first, 'KeyMade')?.handle
-          ? `The key is on ${action.log}`
-          : undefined,
+      done: (action, { ticked }) => {
+        const created = onCluster(action, 'HsmCreated', ticked[3])
+        return created && `${created.hsmId} has the keys of the backup`
+      },
     },
   ],
 }

@@ -32,7 +32,12 @@ ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $nam
       command: `echo 'a contract' > contract.txt
 ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-key \\
   --hash-function sha256 --data-path contract.txt`,
-      done: (action) => whatOf(action, 'Signed') && `signed by ${action.log}`,
+      done: (action, { ticked: [pair] }) => {
+        const made = whatOf(pair, 'KeyMade')
+        return made !== undefined && whatOf(action, 'Signed')?.handle === made.handle
+          ? `signed with ${made.label}`
+          : undefined
+      },
     },
     {
       title: 'Delete the key pair',

@@ -32,8 +32,15 @@ export type ChaosParts = Readonly<{
 
 /** Injects and heals faults, one request at a time. */
 export interface Chaos {
-  /** `forMillis`: the fault ends by itself after this time. Injecting an active fault again keeps its id, and it counts calls anew. */
-  readonly inject: (fault: Fault, forMillis?: number) => Answer<Injected & Readonly<{ id: string }>>
+  /**
+   * `forMillis`: the fault ends by itself after this time. Injecting an active fault again keeps its id, and it counts calls anew.
+   * `by`: no user asks. A fault that a user has asked for too is the user's.
+   */
+  readonly inject: (
+    fault: Fault,
+    forMillis?: number,
+    by?: ActiveFault['by'],
+  ) => Answer<Injected & Readonly<{ id: string }>>
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The last faults that have ended, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
@@ -125,7 +132,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
 
   const shown = ({ cancel: _cancel, ...rest }: Kept): ActiveFault => rest
 
-  const injectNow: Chaos['inject'] = async (fault, forMillis) => {
+  const injectNow: Chaos['inject'] = async (fault, forMillis, by) => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(way)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${way}.`)
     const unknown = fault.fault === 'aws' ? unknownAction(fault.action, awsActions) : undefined
@@ -133,12 +140,13 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
     const text = faultWords(fault)
     const before = [...active.values()].find((each) => each.text === text)
     const id = before?.id ?? `f${lastId + 1}`
+    const injector = by === undefined || (before !== undefined && before.by === undefined) ? {} : { by }
     const askedMicros = clock.wallMicros()
     const done = await begin(fault, id)
     if (E.isLeft(done)) return done
     if (before === undefined) lastId += 1
     if (atOnce) {
-      keepEnded({ id, fault, sinceMicros: askedMicros, text })
+      keepEnded({ id, fault, sinceMicros: askedMicros, text, ...injector })
       return E.right({ id, ...done.right })
     }
     before?.cancel()
@@ -153,7 +161,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
             () => void inTurn(async () => healNow([...active.values()].filter((each) => each.id === id))),
           )
     const untilMicros = forMillis === undefined ? {} : { untilMicros: clock.wallMicros() + forMillis * 1000 }
-    active.set(id, { id, fault, sinceMicros, text, ...untilMicros, cancel })
+    active.set(id, { id, fault, sinceMicros, text, ...untilMicros, ...injector, cancel })
     if (isTold(fault)) await tell()
     await follow(fault)
     keepTelling()
@@ -177,7 +185,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
       }
       return { zones, hsms }
     },
-    inject: (fault, forMillis) => inTurn(() => injectNow(fault, forMillis)),
+    inject: (fault, forMillis, by) => inTurn(() => injectNow(fault, forMillis, by)),
     heal: ({ id, what }) =>
       inTurn(async () => {
         const wanted = id ?? what

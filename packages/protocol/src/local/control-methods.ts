@@ -73,10 +73,13 @@ export const ClusterStatus = t.strict({
 })
 export type ClusterStatus = t.TypeOf<typeof ClusterStatus>
 
-/** An active fault. `text` is its command. Times are wall-clock microseconds. */
+/** The part of hsmlab that has injected a fault. */
+const Injector = t.union([t.literal('scenario'), t.literal('bench')])
+
+/** An active fault. `text` is its command. Times are wall-clock microseconds. Without `by` a user has injected it. */
 export const ActiveFault = t.intersection([
   t.strict({ id: t.string, fault: Fault, sinceMicros: t.number, text: t.string }),
-  optional({ untilMicros: t.number }),
+  optional({ untilMicros: t.number, by: Injector }),
 ])
 export type ActiveFault = t.TypeOf<typeof ActiveFault>
 
@@ -212,7 +215,11 @@ export const CONTROL_METHODS = {
   chaosInject: {
     params: t.intersection([
       t.strict({ fault: Fault }),
-      optional({ forMillis: numberParam('MILLIS', '', 1, FAULT_MILLIS_MAX).codec, whileConnected: t.boolean }),
+      optional({
+        forMillis: numberParam('MILLIS', '', 1, FAULT_MILLIS_MAX).codec,
+        whileConnected: t.boolean,
+        by: Injector,
+      }),
     ]),
     result: t.strict({ id: t.string, hsmIds: t.readonlyArray(HsmIdCodec), text: t.string }),
   },

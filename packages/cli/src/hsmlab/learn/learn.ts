@@ -32,8 +32,8 @@ const looker = (control: ControlClient): Look => {
     if (E.isLeft(status)) return status
     const faults = await control.call('chaosList', {})
     if (E.isLeft(faults)) return faults
-    const seen = { status: status.right, faults: [...faults.right.ended, ...faults.right.active] }
-    return E.right({ status: status.right, actions: inOrder(fromLogs, seen) })
+    const { ended, active } = faults.right
+    return E.right({ status: status.right, actions: inOrder(fromLogs, [...ended, ...active]) })
   }
 }
 

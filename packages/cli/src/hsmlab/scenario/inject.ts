@@ -11,7 +11,7 @@ type Injected = Readonly<{ id: string | undefined; text: string }>
  */
 export const faultCalls = (control: ControlClient): Pick<Product, 'inject' | 'heal'> => ({
   inject: async (fault: Fault): Answer<Injected> => {
-    const injected = await control.call('chaosInject', { fault, whileConnected: true })
+    const injected = await control.call('chaosInject', { fault, whileConnected: true, by: 'scenario' })
     if (E.isLeft(injected)) return injected
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id
     return E.right({ id, text: faultWords(fault) })
