@@ -122,7 +122,7 @@ export const startSimulatedCluster = async ({
     },
   ]
   const history = memoryHistory()
-  sampleFigures(world.clock, metrics, async ({ atMicros, figures }) => {
+  sampleFigures(world, metrics, async ({ atMicros, figures }) => {
     holdFigures(history, Math.floor(atMicros / 1e6), FIGURE_SECONDS, figures)
     return E.right({})
   })

@@ -1,4 +1,5 @@
-import type { Clock, Metric, MetricSource } from '@hsmlab/ports'
+import * as E from 'fp-ts/lib/Either.js'
+import type { HasClock, HasLogger, Metric, MetricSource } from '@hsmlab/ports'
 import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
 import type { CloudWatchReader } from '../parts.ts'
 import { figureReader } from './figures.ts'
@@ -7,29 +8,36 @@ const STEP_MICROS = FIGURE_SECONDS * 1e6
 /** A service that answers later is missing from the sample. */
 const PATIENCE_MILLIS = 1000
 
-/** Samples the metrics for the console's charts. What fails leaves a gap. The result ends the sampling at once. */
+/** Samples the metrics for the console's charts. What fails leaves a gap, and a line in the log. The result ends the sampling at once. */
 export const sampleFigures = (
-  clock: Clock,
+  { clock, logger }: HasClock & HasLogger,
   sources: ReadonlyArray<MetricSource>,
   keep: CloudWatchReader['keepFigures'],
 ): (() => void) => {
   const figuresOf = figureReader()
   /** Who has not answered yet is not asked again. */
   const busy = new Set<object>()
+  /** The cause of each one's last failure. A failure that repeats is logged once. */
+  const failures = new Map<object, string>()
   let isStopped = false
   let cancel = (): void => undefined
 
-  const unlessBusy = async (who: object, work: () => Promise<unknown>): Promise<void> => {
+  /** `work` throws, or answers why it failed. */
+  const unlessBusy = async (who: object, work: () => Promise<string | undefined>): Promise<void> => {
     if (busy.has(who)) return
     busy.add(who)
-    await work().catch(() => undefined)
+    const cause = await work().catch((thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown)))
     busy.delete(who)
+    if (cause === undefined) return void failures.delete(who)
+    if (!isStopped && cause !== failures.get(who))
+      logger.log('warn', 'the charts miss a sample of the metrics', { cause })
+    failures.set(who, cause)
   }
   const read = (): Promise<ReadonlyArray<Metric>> =>
     new Promise((resolve) => {
       const found: Metric[] = []
       cancel = clock.after(PATIENCE_MILLIS, () => resolve(found))
-      const asked = sources.map((source) => unlessBusy(source, async () => found.push(...(await source()))))
+      const asked = sources.map((source) => unlessBusy(source, async () => void found.push(...(await source()))))
       void Promise.all(asked).then(() => resolve(found))
     })
   /** `endMicros`: the end of the step that the sample stands for. The first reading only notes the counters. */
@@ -38,7 +46,12 @@ export const sampleFigures = (
     cancel()
     if (isStopped) return
     const figures = figuresOf(metrics, clock.monotonicMillis() / 1000)
-    if (endMicros !== undefined) void unlessBusy(keep, () => keep({ atMicros: endMicros - STEP_MICROS, figures }))
+    if (endMicros !== undefined) {
+      void unlessBusy(keep, async () => {
+        const kept = await keep({ atMicros: endMicros - STEP_MICROS, figures })
+        return E.isLeft(kept) ? kept.left.message : undefined
+      })
+    }
     // A timer may come a little early.
     const next = (Math.floor(clock.wallMicros() / STEP_MICROS + 0.1) + 1) * STEP_MICROS
     cancel = clock.after((next - clock.wallMicros()) / 1000, () => void sample(next))

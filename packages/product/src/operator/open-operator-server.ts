@@ -107,7 +107,11 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     chaos.close()
     return E.left({ _tag: 'SocketFailed', path: controlSocket, cause: control.left })
   }
-  const stopSampling = sampleFigures(systemClock, part.metrics, shown.cloudwatch.keepFigures)
+  const stopSampling = sampleFigures(
+    { clock: systemClock, logger: part.logger },
+    part.metrics,
+    shown.cloudwatch.keepFigures,
+  )
   const close = async (): Promise<void> => {
     stopSampling()
     await served?.close()
