@@ -6,7 +6,6 @@ export {
   derivedKey,
   foldOf,
   type HasCallService,
-  type HasInstanceProfiles,
   logMacKey,
   type Opening,
   type RunningService,

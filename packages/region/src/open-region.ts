@@ -15,7 +15,6 @@ import {
   type Sessions,
 } from '@hsmlab/aws-front'
 import { IAM } from '@hsmlab/aws-identity'
-import type { HasInstanceProfiles } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { invariant } from '@hsmlab/event-sourcing'
@@ -71,7 +70,6 @@ type Made =
   | 'profileNamed'
   | 'clusterGroups'
   | 'uniqueId'
-  | 'findInstanceProfile'
   | 'causes'
   | 'controllerCauses'
   | 'metricSources'
@@ -152,7 +150,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const callService = serviceCalls(calls, () => apis)
   const network = controller.services.find(({ model }) => model.serviceId === 'EC2')
   invariant(network !== undefined, 'the controller has EC2')
-  const envOf = ({ name, filesFolder = 'files' }: AnyService): AllEnv & HasInstanceProfiles => ({
+  const envOf = ({ name, filesFolder = 'files' }: AnyService): AllEnv => ({
     ...env,
     now,
     callService,
@@ -172,7 +170,6 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       return clusterGroups(controller, audit)(accountRegion)
     },
     uniqueId: sessions.uniqueId,
-    findInstanceProfile: (accountRegion, name) => services.running(IAM)?.findInstanceProfile(accountRegion, name),
     causes: [...services.logs].flatMap(([other, log]) => (other.name === name ? [] : log.causes())),
     controllerCauses: controller.causes,
     metricSources: {

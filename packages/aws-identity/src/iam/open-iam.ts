@@ -1,15 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Directory, Iam as IamFile, ServiceModel, Sessions } from '@hsmlab/aws-front'
-import {
-  type HasInstanceProfiles,
-  type Opening,
-  type RunningService,
-  type ServiceEnv,
-  serviceOn,
-} from '@hsmlab/aws-kit'
+import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
 import { sealedSecrets } from '@hsmlab/event-store'
-import { partitionOf } from '@hsmlab/policy'
-import { arnOfEntity, type Catalog, catalogsWith } from './catalog.ts'
+import { type Catalog, catalogsWith } from './catalog.ts'
 import { directoryOf } from './directory.ts'
 import { awsEntities, fileEntities } from './given-entities.ts'
 import { MODEL } from './model.ts'
@@ -24,7 +17,7 @@ export type IamEnv = ServiceEnv &
     uniqueId: Sessions['uniqueId']
   }>
 
-export type RunningIam = RunningService & HasInstanceProfiles & Readonly<{ directory: Directory }>
+export type RunningIam = RunningService & Readonly<{ directory: Directory }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
@@ -34,16 +27,6 @@ const warnOfHidden = ({ logger }: IamEnv, log: Iam['log'], ofFile: ReadonlyArray
     logger.log('warn', 'the IAM file hides a user or role that the API made, with its keys', { account, kind, name })
   }
 }
-
-const profileFinder =
-  (catalogNow: () => Catalog): RunningIam['findInstanceProfile'] =>
-  ({ account, region }, name) => {
-    const [catalog, partition] = [catalogNow(), partitionOf(region)]
-    const profile = catalog.find({ account, kind: 'instance-profile', name })
-    if (profile === undefined) return undefined
-    const role = catalog.find({ account, kind: 'role', name: profile.role })
-    return { arn: arnOfEntity(partition, profile), id: profile.id, roleArn: role && arnOfEntity(partition, role) }
-  }
 
 export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> => {
   const { iamFile, uniqueId } = env
@@ -55,6 +38,5 @@ export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> =>
   return E.right({
     services: [serviceOn(iam, iamService)],
     directory: directoryOf(catalogNow, iam.secrets),
-    findInstanceProfile: profileFinder(catalogNow),
   })
 }

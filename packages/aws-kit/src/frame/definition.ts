@@ -27,15 +27,6 @@ export type ServiceEnv = HasClock &
 /** For a service that calls others of the Region. */
 export type HasCallService = Readonly<{ callService: CallService }>
 
-/** For EC2, which sees IAM's instance profiles without a permission of its caller. */
-export type HasInstanceProfiles = Readonly<{
-  /** `roleArn`: of the role in it, if it has one. */
-  findInstanceProfile: (
-    accountRegion: Readonly<{ account: string; region: string }>,
-    name: string,
-  ) => Readonly<{ arn: string; id: string; roleArn: string | undefined }> | undefined
-}>
-
 /** What a service hands to the frame. */
 export type RunningService = Readonly<{
   /** Its APIs. One that the controller has too, such as EC2, gets these operations added. */
