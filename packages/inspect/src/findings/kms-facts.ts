@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG, type TrailRecord } from '@hsmlab/aws-cloudtrail'
-import { keyStateOf, KMS, type KmsEvent } from '@hsmlab/aws-kms'
+import { isCryptographic, keyStateOf, KMS, type KmsEvent } from '@hsmlab/aws-kms'
 import { dependantsOf } from '../keys/dependants.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
@@ -13,9 +13,6 @@ import type { Facts, KmsKeyFacts, Mark, StoreFacts, UseMark } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 
 const OF_KMS = '"eventSource":"kms.amazonaws.com"'
-
-const USES =
-  /^(?:(?:En|De|ReEn)crypt|GenerateDataKey\w*|GenerateMac|VerifyMac|Sign|Verify|DeriveSharedSecret|(?:En|De)capsulate)$/
 
 /** What CloudTrail says of one key. `callers`: who has last made each change, by its operation. */
 type Calls = {
@@ -44,14 +41,14 @@ const useMark = ({ record, reference, atMicros }: TrailEventAt): UseMark => ({
 /** The key of a successful use with one key and one account, as nearly all events are. Parsing them all takes much longer. */
 const keyOfPlainUse = (text: string): string | undefined => {
   const name = /"eventName":"(\w+)"/.exec(text)?.[1] ?? ''
-  if (!USES.test(name) || name === 'ReEncrypt' || text.includes('"errorCode":')) return undefined
+  if (!isCryptographic(name) || name === 'ReEncrypt' || text.includes('"errorCode":')) return undefined
   const resources = text.slice(text.lastIndexOf('"resources":['))
   return resources.includes('"sharedEventID":') ? undefined : /"ARN":"([^"]+)"/.exec(resources)?.[1]
 }
 
 const noteCall = (calls: Calls, arn: string, event: TrailEventAt): void => {
   const { eventName: operation, errorCode, errorMessage = '' } = event.record
-  if (!USES.test(operation)) {
+  if (!isCryptographic(operation)) {
     if (errorCode === undefined) calls.callers.set(operation, callerText(event.record))
   } else if (errorCode === undefined) calls.lastUse = () => event
   else if (event.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {

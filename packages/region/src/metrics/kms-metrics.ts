@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Gauge, KMS_NAMESPACE, type Occurred, samplesOf, type SeriesId } from '@hsmlab/aws-cloudwatch'
 import type { CallRecord } from '@hsmlab/aws-front'
 import { itemsIn } from '@hsmlab/aws-kit'
-import type { KmsKey, KmsState } from '@hsmlab/aws-kms'
+import { isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 
 /** The metrics of `AWS/KMS` ("Monitor KMS keys with Amazon CloudWatch", AWS KMS Developer Guide). They are the key owner's. */
 export interface KmsMetrics {
@@ -11,9 +11,6 @@ export interface KmsMetrics {
   readonly occurred: () => ReadonlyArray<Occurred>
   readonly gauges: () => ReadonlyArray<Gauge>
 }
-
-const CRYPTOGRAPHIC =
-  /^(?:(?:En|De|ReEn)crypt|GenerateDataKey\w*|GenerateMac|VerifyMac|Sign|Verify|DeriveSharedSecret|(?:En|De)capsulate)$/
 
 const idOf = (
   { account, region }: KmsKey,
@@ -49,7 +46,7 @@ export const kmsMetrics = (state: () => KmsState | undefined, now: () => number)
   return {
     count: ({ service, operation = '', outcome, asks }) => {
       const isSuccess = E.isRight(outcome)
-      if (service.model.serviceId !== 'KMS' || !CRYPTOGRAPHIC.test(operation)) return
+      if (service.model.serviceId !== 'KMS' || !isCryptographic(operation)) return
       if (!isSuccess && outcome.left.code !== 'ThrottlingException') return
       const name = `${operation} ${isSuccess} ${asks[0]?.resource} ${asks[1]?.resource}`
       const known = counted.get(name)
