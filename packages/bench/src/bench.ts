@@ -13,6 +13,7 @@ import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
 import { measureDistributed } from './measure-distributed.ts'
 import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts'
+import { measureIdle } from './measure-idle.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
 import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
@@ -45,6 +46,7 @@ type Stoppable = Readonly<{ stop: () => Promise<unknown> }>
 const ROUNDS = 3
 const STORY_EVENTS = 1_000_000
 const STARTS = 3
+const IDLE_SECONDS = { quick: 5, full: 60 }
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
 /** The last size is CloudHSM's quota of keys, with a long history. */
@@ -107,6 +109,8 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('start to ready …\n')
   const { product, readyMillis } = await measureStarts(folder, times(STARTS))
   const embedded = stopAtEnd(product)
+  say('an idle product …\n')
+  const idle = await measureIdle(embedded, quick ? IDLE_SECONDS.quick : IDLE_SECONDS.full)
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
   if (softHsm === undefined) say('SoftHSM2 or p11-kit is not installed: nothing to compare with.\n')
   const servers = options.nats ?? stopAtEnd(await startBenchNats())
@@ -171,6 +175,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     ...(network === undefined ? {} : { network }),
     handshakes,
     readyMillis,
+    idle,
     ownProgram,
     zoneLoss,
     zoneCut,

@@ -166,6 +166,9 @@ export type OwnProgram = Readonly<{
   exploreRunsPerMinute: number
 }>
 
+/** Shares of one core, from 0 to 1, of an idle product with three HSMs. `metrics`: the part of `whole` that collects metrics. */
+export type IdleCost = Readonly<{ seconds: number; whole: number; metrics: number }>
+
 export type Machine = Readonly<{
   cores: number
   processor: string
@@ -198,6 +201,7 @@ export type Figures = Readonly<{
   handshakes: ReadonlyArray<HandshakeRate>
   /** Time from the start of the process until it is ready. */
   readyMillis: Readonly<{ first: ReadonlyArray<number>; again: ReadonlyArray<number> }>
+  idle: IdleCost
   ownProgram: OwnProgram
   /** A zone loses power. */
   zoneLoss: ZoneLoss

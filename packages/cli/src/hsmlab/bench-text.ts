@@ -204,9 +204,14 @@ const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): 
   ]
 }
 
+const idleRow = ({ seconds, whole: all, metrics }: Figures['idle']): ReadonlyArray<string> => [
+  'An idle product',
+  `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %, the aim is under 1 %`,
+]
+
 /** All figures as text. */
 export const figuresText = (figures: Figures): string => {
-  const { machine, rounds, secondsEach, rates, readyMillis, ownProgram, replay, story, publish } = figures
+  const { machine, rounds, secondsEach, rates, readyMillis, idle, ownProgram, replay, story, publish } = figures
   const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
     figures
   const storyRow = [
@@ -234,6 +239,7 @@ export const figuresText = (figures: Figures): string => {
       'Replay with every integrity check',
       `${whole(replay.mixed)} events/s, one in ten with a key; ${whole(replay.sessions)} of sessions alone, ${whole(replay.keys)} of keys alone (logs of ${whole(replay.events)})`,
     ],
+    idleRow(idle),
     ['Resident memory', `${mebibytes(memoryPerThousandKeysBytes)} per 1,000 keys on three HSMs`],
     ...(publish === undefined
       ? []

@@ -10,6 +10,7 @@ const figures: Figures = {
   rates: [],
   handshakes: [],
   readyMillis: { first: [900], again: [600] },
+  idle: { seconds: 60, whole: 0.0125, metrics: 0.003 },
   ownProgram: { fromStateMillis: [450], exploreJobs: 2, exploreRunsPerMinute: 200 },
   zoneLoss: loss,
   zoneCut: loss,
@@ -63,4 +64,8 @@ test('half load is told with its rate', (t) => {
 test('the cost of TCP is shown with both times', (t) => {
   const network = { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 }
   t.is(rowOf('P-256 over TCP, own module', { network }), 'p50 230 µs, over the socket 200 µs: 30 µs more; 6 failed')
+})
+
+test('the cost of an idle product and of its metrics are in percent of a core', (t) => {
+  t.regex(rowOf('An idle product', {}) ?? '', /1\.25 % of a core over 60 s; collecting metrics 0\.30 %/)
 })
