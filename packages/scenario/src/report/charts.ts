@@ -39,12 +39,15 @@ export const alarmChart = ({ events }: Report, frame: Frame): Markup => {
     const bars = own.flatMap(({ at: from, state }, n) => {
       const to = own[n + 1]?.at ?? frame.toMillis
       return state === 'ALARM'
-        ? [{ from, to, style: 'bad', title: `${text} in ALARM, ${seconds(from)} to ${seconds(to)}`, text }]
+        ? [{ from, to, style: 'bad', title: `${text} in ALARM, ${seconds(from)} to ${seconds(to)}` }]
         : []
     })
-    return { name: `alarm ${i + 1}`, bars }
+    return { name: `alarm ${i + 1}`, bars: bars.map((bar, n) => (n === 0 ? { ...bar, text } : bar)) }
   })
-  return all.length === 0 ? NOTHING : rows('Alarms over time', frame, all)
+  const explained = html`<p class="legend">
+    A bar is a time in ALARM. The axis has real time, without the jumps of the Region's time.
+  </p>`
+  return all.length === 0 ? NOTHING : html`${rows('Alarms over time', frame, all)}${explained}`
 }
 
 const short = (hsmId: string): string => hsmId.slice(0, 9)

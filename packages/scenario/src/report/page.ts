@@ -172,7 +172,7 @@ export const reportPage = (report: Report): string => {
     ${verdict === 'failed' ? card('What broke', brokenTable(report)) : NOTHING}
     ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))} ${figures(report)}
     ${card('Assertions', assertionTable(report))}
-    ${card('Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
+    ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
     ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
     ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
     ${card('Faults, calls and output', storyTable(report))}

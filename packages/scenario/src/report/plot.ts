@@ -7,7 +7,7 @@ export type Frame = Readonly<{ toMillis: number; faults: ReadonlyArray<FaultSpan
 
 const WIDTH = 960
 const LEFT = 78
-const RIGHT = 12
+const RIGHT = 20
 const TOP = 10
 const BOTTOM = 22
 const TICKS = 8
@@ -158,8 +158,11 @@ export const rows = (
     ...bars.map(({ from, to, style, title, text = '' }) => {
       const [left, right] = [x(frame, from), x(frame, to)]
       const isNarrow = right - left < text.length * 7
-      const isFarRight = right > WIDTH * 0.6
-      const place = isNarrow && !isFarRight ? right + 4 : isNarrow ? left - 4 : left + 4
+      // The text stands beside all bars of its row, where that has room.
+      const end = x(frame, bars.at(-1)?.to ?? to)
+      const isFarRight = end > WIDTH * 0.6 && left - text.length * 7 > LEFT
+      const place =
+        isNarrow && !isFarRight ? (end + text.length * 7 < WIDTH ? end : right) + 4 : isNarrow ? left - 4 : left + 4
       const anchor = isNarrow && isFarRight ? 'end' : 'start'
       return html`<rect
           class="${style}"
