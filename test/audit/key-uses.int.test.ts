@@ -1,74 +1,29 @@
-import { rm, writeFile } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
+import test from 'ava'
 import { KMS } from '@aws-sdk/client-kms'
 import { harmLevelLog } from '@hsmlab/adapter-leveldb'
-import { connectControl } from '@hsmlab/adapter-node/local'
-import { type KeyUse, readUses, withAllLogs } from '@hsmlab/inspect'
+import type { KeyUse } from '@hsmlab/inspect'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { startCluster } from '@hsmlab/testing'
 import { makeKey } from '../support/make-key.ts'
-import { overNats, startNats } from '../support/nats.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
-import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { type Home, makeHome, PIN, type Product, startProduct, up, USER1 } from '../support/product.ts'
+import { files, systemPrograms } from '../support/pkcs11.ts'
+import { type Home, makeHome, PIN, up, USER1 } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
-import { until } from '../support/until.ts'
+import { outlivesFaults, ownModule, signer, sumsOf, usesIn } from './key-uses-setup.ts'
 
 const address = ownAddress()
 const shared = shareProduct(test, '--listen', address)
-
-const usesIn = async ({ data }: Pick<Home, 'data'>): Promise<ReadonlyArray<KeyUse>> => {
-  const uses: KeyUse[] = []
-  const read = await withAllLogs(data, (logs) => readUses(logs, (use, index) => void (uses[index] = use)))
-  if (E.isLeft(read)) throw new Error(read.left.message)
-  return uses
-}
-
-/** The sums of the counts, by user, program, operation and return code. */
-const sumsOf = (uses: ReadonlyArray<KeyUse>): Readonly<Record<string, number>> => {
-  const sums: Record<string, number> = {}
-  for (const { user, program, operation, refusal, count } of uses) {
-    const name = [user, program, operation, ...(refusal === undefined ? [] : [refusal.code])].join(' ')
-    sums[name] = (sums[name] ?? 0) + count
-  }
-  return sums
-}
 
 const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<ReadonlyArray<KeyUse>> => {
   const { length } = await usesIn(home)
   await work()
   return (await usesIn(home)).slice(length)
 }
-
-/** Makes a key pair, and resolves to what signs with it. pkcs11-tool passes a long message in parts. */
-const signer = async (
-  home: Home,
-  programs: Programs,
-  id = '01',
-  mechanism = 'ECDSA-SHA256',
-): Promise<() => Promise<unknown>> => {
-  await writeFile(home.file('message'), 'x'.repeat(mechanism === 'ECDSA' ? 32 : 5000))
-  await programs.asUser(
-    '--keypairgen',
-    '--key-type',
-    'EC:prime256v1',
-    '--id',
-    id,
-    '--label',
-    `pair${id}`,
-    '--usage-sign',
-  )
-  return () =>
-    programs.asUser('--sign', '--mechanism', mechanism, '--id', id, ...files(programs, 'message', 'signature'))
-}
-
-const ownModule = (t: ExecutionContext, product: Product): Programs | undefined =>
-  systemPrograms(t, product, 'libhsmlab_pkcs11.so')
 
 test.serial(
   'each operation of pkcs11-tool is one use, in one part or many, and a refusal has its reason',
@@ -214,58 +169,7 @@ test.serial("a test's own client is counted, and all session keys count as one",
   t.deepEqual([sumsOf(uses), new Set(uses.map(({ handle }) => handle))], [{ 'user1 tests sign': 3 }, new Set([0])])
 })
 
-/** The records on the disk. Asking for the lengths of the logs writes no counts. */
-const lengthIn = async ({ data }: Home): Promise<number> => {
-  const control = await connectControl(data)
-  if (E.isLeft(control)) throw new Error(control.left.message)
-  const answer = await control.right.call('logs', {})
-  control.right.close()
-  return E.isLeft(answer) ? 0 : (answer.right.logs.find(({ log }) => log === 'key-uses')?.length ?? 0)
-}
-
-const signatures = async (home: Home): Promise<number | undefined> =>
-  sumsOf(await usesIn(home))['user1 pkcs11-tool sign']
-
-/** `words`: options of `hsmlab up`. */
-const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<void> => {
-  const product = await startProduct(t, ...words)
-  const programs = ownModule(t, product)
-  if (programs === undefined) return
-  const sign = await signer(product, programs)
-  await sign()
-  await until(
-    () => lengthIn(product),
-    (length) => length === 2,
-  )
-  await product.kill()
-  // A client proxy in a process of its own holds the log until it has noticed the end.
-  t.is(
-    await until(
-      () => signatures(product).catch(() => undefined),
-      (count) => count !== undefined,
-    ),
-    1,
-  )
-
-  const again = await up(t, product, ...words)
-  await product.hsmlab('chaos', 'disk-full', 'proxy')
-  await sign()
-  t.is((await until(product.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
-  await sign()
-  await product.hsmlab('chaos', 'heal')
-  await until(product.status, ({ logProblems }) => logProblems === undefined)
-  t.is(await signatures(product), 3)
-  await sign()
-  await again.stop()
-  t.is(await signatures(product), 4)
-}
-
 test.serial('counts outlive kill -9, a full disk and a stop, and signing goes on', (t) => outlivesFaults(t))
-
-test.serial('so they do with a process for each service', async (t) => {
-  const server = await startNats(t)
-  if (server !== undefined) await outlivesFaults(t, ...overNats(server))
-})
 
 test.serial('a saved state has the latest uses; damage stops nothing, and is told for good', async (t) => {
   const product = await shared()

@@ -1,61 +1,14 @@
-import { CloudWatch, type PutMetricAlarmInput } from '@aws-sdk/client-cloudwatch'
+import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import { KMS } from '@aws-sdk/client-kms'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { startOverNats } from '../support/nats.ts'
-import { type Product, startProduct, up } from '../support/product.ts'
+import { startProduct, up } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { until } from '../support/until.ts'
-
-process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
-
-const optionsOf = ({ ready: { endpoint } }: Pick<Product, 'ready'>) => ({
-  endpoint,
-  region: 'us-east-1',
-  credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
-})
-
-const unhealthy = (clusterId: string): PutMetricAlarmInput => ({
-  AlarmName: 'hsm-lost',
-  Namespace: 'AWS/CloudHSM',
-  MetricName: 'HsmUnhealthy',
-  Dimensions: [{ Name: 'ClusterId', Value: clusterId }],
-  Statistic: 'Maximum',
-  Period: 60,
-  EvaluationPeriods: 2,
-  Threshold: 1,
-  ComparisonOperator: 'GreaterThanOrEqualToThreshold',
-})
+import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 
 /** Wide enough for the jumps of the Region's time in these tests. */
 const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
-
-const firesAndClears = async (t: ExecutionContext, product: Product): Promise<void> => {
-  const cloudwatch = new CloudWatch(optionsOf(product))
-  const { clusterId = '', hsms = [] } = (await product.status()).clusters[0] ?? {}
-  const stateAfter = async (time: string) => {
-    await succeeds(t, product, 'clock', 'forward', time)
-    return (await cloudwatch.describeAlarms({})).MetricAlarms?.[0]?.StateValue
-  }
-  const healthIs = (wanted: RegExp) =>
-    until(
-      () => product.hsmlab('metrics'),
-      ({ text }) => wanted.test(text),
-    )
-  await cloudwatch.putMetricAlarm(unhealthy(clusterId))
-  t.is(await stateAfter('3m'), 'OK')
-
-  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1b')
-  const dead = hsms.find(({ availabilityZone }) => availabilityZone === 'us-east-1b')?.hsmId ?? ''
-  const { text } = await healthIs(new RegExp(`hsm_unhealthy_average\\{.*${dead}.*\\} 1`))
-  t.notRegex(text, new RegExp(`session_count_average\\{.*${dead}`), 'a dead HSM has no sessions')
-  t.is(await stateAfter('3m'), 'ALARM')
-
-  await succeeds(t, product, 'chaos', 'heal')
-  await healthIs(/^(?![^]*hsm_unhealthy_average\{.*\} 1)/)
-  t.is(await stateAfter('3m'), 'OK')
-}
 
 test('an alarm fires while a zone is dead and clears afterwards, and alarms and data outlast kill -9', async (t) => {
   const product = await startProduct(t)
@@ -79,11 +32,6 @@ test('an alarm fires while a zone is dead and clears afterwards, and alarms and 
     'OK',
   ])
   await succeeds(t, product, 'replay', '--verify')
-})
-
-test('over NATS an alarm fires and clears too', async (t) => {
-  const product = await startOverNats(t)
-  if (product !== undefined) await firesAndClears(t, product)
 })
 
 test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are findings', async (t) => {

@@ -1,0 +1,96 @@
+import { writeFile } from 'node:fs/promises'
+import type { ExecutionContext } from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { connectControl } from '@hsmlab/adapter-node/local'
+import { type KeyUse, readUses, withAllLogs } from '@hsmlab/inspect'
+import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
+import { type Home, type Product, startProduct, up } from '../support/product.ts'
+import { until } from '../support/until.ts'
+
+export const usesIn = async ({ data }: Pick<Home, 'data'>): Promise<ReadonlyArray<KeyUse>> => {
+  const uses: KeyUse[] = []
+  const read = await withAllLogs(data, (logs) => readUses(logs, (use, index) => void (uses[index] = use)))
+  if (E.isLeft(read)) throw new Error(read.left.message)
+  return uses
+}
+
+/** The sums of the counts, by user, program, operation and return code. */
+export const sumsOf = (uses: ReadonlyArray<KeyUse>): Readonly<Record<string, number>> => {
+  const sums: Record<string, number> = {}
+  for (const { user, program, operation, refusal, count } of uses) {
+    const name = [user, program, operation, ...(refusal === undefined ? [] : [refusal.code])].join(' ')
+    sums[name] = (sums[name] ?? 0) + count
+  }
+  return sums
+}
+
+/** Makes a key pair, and resolves to what signs with it. pkcs11-tool passes a long message in parts. */
+export const signer = async (
+  home: Home,
+  programs: Programs,
+  id = '01',
+  mechanism = 'ECDSA-SHA256',
+): Promise<() => Promise<unknown>> => {
+  await writeFile(home.file('message'), 'x'.repeat(mechanism === 'ECDSA' ? 32 : 5000))
+  await programs.asUser(
+    '--keypairgen',
+    '--key-type',
+    'EC:prime256v1',
+    '--id',
+    id,
+    '--label',
+    `pair${id}`,
+    '--usage-sign',
+  )
+  return () =>
+    programs.asUser('--sign', '--mechanism', mechanism, '--id', id, ...files(programs, 'message', 'signature'))
+}
+
+export const ownModule = (t: ExecutionContext, product: Product): Programs | undefined =>
+  systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+
+/** The records on the disk. Asking for the lengths of the logs writes no counts. */
+const lengthIn = async ({ data }: Home): Promise<number> => {
+  const control = await connectControl(data)
+  if (E.isLeft(control)) throw new Error(control.left.message)
+  const answer = await control.right.call('logs', {})
+  control.right.close()
+  return E.isLeft(answer) ? 0 : (answer.right.logs.find(({ log }) => log === 'key-uses')?.length ?? 0)
+}
+
+const signatures = async (home: Home): Promise<number | undefined> =>
+  sumsOf(await usesIn(home))['user1 pkcs11-tool sign']
+
+/** `words`: options of `hsmlab up`. */
+export const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<void> => {
+  const product = await startProduct(t, ...words)
+  const programs = ownModule(t, product)
+  if (programs === undefined) return
+  const sign = await signer(product, programs)
+  await sign()
+  await until(
+    () => lengthIn(product),
+    (length) => length === 2,
+  )
+  await product.kill()
+  // A client proxy in a process of its own holds the log until it has noticed the end.
+  t.is(
+    await until(
+      () => signatures(product).catch(() => undefined),
+      (count) => count !== undefined,
+    ),
+    1,
+  )
+
+  const again = await up(t, product, ...words)
+  await product.hsmlab('chaos', 'disk-full', 'proxy')
+  await sign()
+  t.is((await until(product.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
+  await sign()
+  await product.hsmlab('chaos', 'heal')
+  await until(product.status, ({ logProblems }) => logProblems === undefined)
+  t.is(await signatures(product), 3)
+  await sign()
+  await again.stop()
+  t.is(await signatures(product), 4)
+}

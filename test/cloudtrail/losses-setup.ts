@@ -1,0 +1,60 @@
+import { cp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { TestFn } from 'ava'
+import { type Home, makeHome, startProduct, up } from '../support/product.ts'
+import { callJson, history } from './calls.ts'
+import { sharedOwner } from '../support/shared-product.ts'
+
+export const remove = (path: string): Promise<void> => rm(path, { recursive: true })
+
+/** What happens to the history, how it is done, and what hsmlab says of it. `older`: a copy of the folder from before the last calls. */
+type Damage = readonly [string, (folder: string, older: string) => Promise<unknown>, RegExp]
+
+/** A stopped product with calls from two starts. The last call changed nothing, so that no other log tells of it. */
+export const shareSound = (test: TestFn): (() => Promise<Home>) => {
+  const owner = sharedOwner(test)
+  const make = async (): Promise<Home> => {
+    const first = await startProduct(owner, '--empty')
+    await callJson(first.ready.endpoint, 'kms', 'CreateKey')
+    await callJson(first.ready.endpoint, 'kms', 'ListAliases')
+    await first.stop()
+    await cp(join(first.data, 'cloudtrail-events'), first.file('older'), { recursive: true })
+    const second = await up(owner, first, '--empty')
+    await callJson(second.ready.endpoint, 'kms', 'ListKeys')
+    await second.stop()
+    return first
+  }
+  let sound: Promise<Home> | undefined
+  return () => (sound ??= make())
+}
+
+/** One test for each damage. */
+export const damageTests = (test: TestFn, sound: () => Promise<Home>, damages: ReadonlyArray<Damage>): void => {
+  for (const [what, damage, told] of damages) {
+    test.serial(`when the history ${what}, up, status and audit verify say so for good`, async (t) => {
+      const kept = await sound()
+      const home = await makeHome(t)
+      t.teardown(() => home.hsmlab('down'))
+      await cp(kept.data, home.data, { recursive: true })
+      await damage(join(home.data, 'cloudtrail-events'), kept.file('older'))
+      const verify = async (): Promise<string> => {
+        const { status, text } = await home.hsmlab('audit', 'verify')
+        t.is(status, 4, text)
+        t.regex(text, /^cloudtrail-events {2}NOT SOUND$/m)
+        return text
+      }
+      await verify()
+      t.regex((await home.hsmlab('up', '--detach', '--empty', '--port', '0', '--no-console')).text, told)
+      t.regex((await home.hsmlab('status')).text, told)
+      await home.hsmlab('down')
+      t.regex(await verify(), told)
+
+      const { ready } = await up(t, home, '--empty')
+      await callJson(ready.endpoint, 'kms', 'CreateKey', { Description: 'later' })
+      const [newest, ...older] = await history(ready.endpoint)
+      t.like(newest, { requestParameters: { description: 'later' } })
+      t.is(older.filter(({ eventName }) => eventName === 'CreateKey').length, 1)
+      t.is((await home.status()).callsLost?.length, 1)
+    })
+  }
+}
