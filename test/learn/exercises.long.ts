@@ -59,28 +59,25 @@ for (const { name, steps, own } of EXERCISES) {
 /** Does what the next steps of three exercises wait for, with keys of its own. */
 const LOOK_ALIKE = `name: look-alike
 duration: 8s
-setup: { keys: [{ name: orders, type: kms }] }
 load: [{ name: signers, kind: sign-p256, rate: 20/s }]
 timeline:
-  - { at: 0s, do: disconnect-key-store }
-  - { at: 1s, do: decrypt, key: orders, expect: KMSInvalidStateException }
-  - { at: 2s, do: connect-key-store }
+  - { at: 0s, do: create-hsm, zone: us-east-1a }
   - { at: 4s, fault: kill-az, zone: us-east-1b, for: 2s }
   - { at: 4s, fault: kill-az, zone: us-east-1c, for: 2s }
 `
 
 test.serial('neither the ready-made cluster nor a scenario ticks a step', async (t) => {
-  if (!hasTools(t, 'aws', 'bash')) return
+  if (!hasTools(t, 'bash')) return
   const product = await startProduct(t)
   const begun = async (): Promise<ReadonlyArray<string>> => {
     const { exercises } = await product.asked<{ exercises: Array<{ name: string; done: number }> }>('learn')
     return exercises.filter(({ done }) => done > 0).map(({ name, done }) => `${name} ${done}`)
   }
   t.deepEqual(await begun(), [])
-  const first = EXERCISES.filter(({ name }) => name === 'sign-a-file' || name === 'key-store-disconnected')
+  const first = EXERCISES.filter(({ name }) => name === 'sign-a-file' || name === 'restore-a-backup')
   const script = [PROGRAMS_ON_PATH, ...first.map(({ steps }) => steps[0]?.command)].join('\n')
   await run(toolOf(t, 'bash'), ['-ec', script], { cwd: product.folder, env: product.env })
-  const own = ['sign-a-file 2', 'key-store-disconnected 1']
+  const own = ['sign-a-file 2', 'restore-a-backup 1']
   t.deepEqual(await begun(), own)
 
   const { report } = await runScenario(t, product, LOOK_ALIKE)
