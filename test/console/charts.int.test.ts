@@ -31,7 +31,7 @@ test.serial(
 
     await openView(page, 'Alarms')
     const alarm = page.getByRole('region', { name: 'Alarm', exact: true })
-    await alarm.getByText('Threshold 1 (dashed)').waitFor()
+    await alarm.getByText('Threshold 1', { exact: true }).waitFor()
     await page.getByRole('button', { name: 'wrong' }).click()
     await alarm.getByText(/HsmUnhealthy/).waitFor()
     t.deepEqual(await barriers(page), [])

@@ -90,6 +90,17 @@ test.serial('a scenario starts from the page, and its report opens in place', as
   t.deepEqual(errors, [])
 })
 
+test.serial('a scenario that needs a product of its own gets one, and leaves this one alone', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page } = await openPage(browser, product.ready.console)
+  await page.getByRole('link', { name: 'Scenarios' }).click()
+  await page.getByRole('button', { name: 'Run kms-user-logged-in', exact: true }).click()
+  await page.getByRole('region', { name: 'kms-user-logged-in' }).getByText('passed', { exact: true }).waitFor()
+  await page.getByText('hsmlab chaos run kms-user-logged-in --fresh').waitFor()
+  t.notRegex((await product.hsmlab('audit', 'show')).text, /kmsuser/)
+})
+
 test.serial('every view passes the accessibility checks, in a wide and a narrow window', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return

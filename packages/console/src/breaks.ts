@@ -1,19 +1,41 @@
 import type { Fault, HsmStatus } from '@hsmlab/protocol/local'
 
 export type Target = Pick<HsmStatus, 'hsmId' | 'availabilityZone'>
-type Entry = Readonly<{ text: string; fault: (target: Target) => Fault }>
+/** `effect` fits every duration that the menu offers. */
+type Entry = Readonly<{ text: string; effect: string; fault: (target: Target) => Fault }>
 
 /** What can be done to an HSM from here. The command line has more. */
 export const BREAKS: ReadonlyArray<Entry> = [
-  { text: 'Kill', fault: ({ hsmId }) => ({ fault: 'kill-hsm', hsm: hsmId }) },
-  { text: 'Pause', fault: ({ hsmId }) => ({ fault: 'pause-hsm', hsm: hsmId }) },
-  { text: 'Kill the zone', fault: ({ availabilityZone: zone }) => ({ fault: 'kill-az', zone }) },
-  { text: 'Cut off the zone', fault: ({ availabilityZone }) => ({ fault: 'cut', places: [availabilityZone] }) },
+  { text: 'Kill the HSM', effect: 'It loses its power', fault: ({ hsmId }) => ({ fault: 'kill-hsm', hsm: hsmId }) },
   {
-    text: 'Slow down the way',
+    text: 'Pause the HSM',
+    effect: 'It freezes, and keeps its state',
+    fault: ({ hsmId }) => ({ fault: 'pause-hsm', hsm: hsmId }),
+  },
+  {
+    text: 'Kill the zone',
+    effect: 'All its HSMs lose their power',
+    fault: ({ availabilityZone: zone }) => ({ fault: 'kill-az', zone }),
+  },
+  {
+    text: 'Cut off the zone',
+    effect: 'No message gets in or out',
+    fault: ({ availabilityZone }) => ({ fault: 'cut', places: [availabilityZone] }),
+  },
+  {
+    text: 'Slow down the network',
+    effect: '40 ms more to and from the zone',
     fault: ({ availabilityZone }) => ({ fault: 'latency', places: [availabilityZone], millis: 40 }),
   },
-  { text: 'Fill the disk', fault: ({ hsmId }) => ({ fault: 'disk-full', place: hsmId }) },
-  { text: 'Slow down the processor', fault: ({ hsmId }) => ({ fault: 'slow-hsm', place: hsmId, millis: 50 }) },
-  { text: 'Tamper', fault: ({ hsmId }) => ({ fault: 'tamper', hsm: hsmId }) },
+  {
+    text: 'Slow down the processor',
+    effect: 'Each operation takes 50 ms',
+    fault: ({ hsmId }) => ({ fault: 'slow-hsm', place: hsmId, millis: 50 }),
+  },
+  { text: 'Fill the disk', effect: 'Every write fails', fault: ({ hsmId }) => ({ fault: 'disk-full', place: hsmId }) },
+  {
+    text: 'Tamper',
+    effect: 'It destroys its keys for good',
+    fault: ({ hsmId }) => ({ fault: 'tamper', hsm: hsmId }),
+  },
 ]

@@ -58,7 +58,8 @@ export const makeCluster = (dataDirectory: string): ShownCommand =>
 export const injectFault = (fault: Fault, seconds: number): ShownCommand =>
   shown(`hsmlab chaos ${faultWords(fault)}${seconds === 0 || FAULTS[fault.fault].atOnce ? '' : ` --for ${seconds}s`}`)
 
-export const scenarioCommand = (name = 'az-outage'): ShownCommand => shown(`hsmlab chaos run ${name}`)
+export const scenarioCommand = (name = 'az-outage', isFresh = false): ShownCommand =>
+  shown(`hsmlab chaos run ${name}${isFresh ? ' --fresh' : ''}`)
 
 export const learn = ({ name }: Exercise): ShownCommand => shown(`hsmlab learn ${name}`)
 

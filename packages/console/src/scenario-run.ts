@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
+import type { ControlMethods, ResultOf } from '@hsmlab/protocol/local'
 import type { Report } from '@hsmlab/scenario'
 import type { Call } from './operator/http-calls.ts'
 
-export type Scenario = Readonly<{ name: string; description: string }>
+export type Scenario = ResultOf<ControlMethods['scenarios']>['scenarios'][number]
 
 export const scenarios = signal<ReadonlyArray<Scenario>>([])
 /** Why they cannot be listed. */

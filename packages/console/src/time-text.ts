@@ -14,6 +14,13 @@ export const date = (micros: number): string => {
   return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`
 }
 
+/** `UTC`, `UTC+5:30`: the time zone of `clock` and `date`. */
+export const timeZone = (micros: number): string => {
+  const ahead = -new Date(micros / 1000).getTimezoneOffset()
+  const [hours, minutes] = [Math.floor(Math.abs(ahead) / 60), Math.abs(ahead) % 60]
+  return ahead === 0 ? 'UTC' : `UTC${ahead > 0 ? '+' : '-'}${hours}${minutes === 0 ? '' : `:${two(minutes)}`}`
+}
+
 /** `2026-12-22 14:32:01`. */
 export const dateAndClock = (micros: number): string => `${date(micros)} ${clock(micros)}`
 

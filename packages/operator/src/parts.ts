@@ -155,7 +155,7 @@ export interface FixtureMaker {
 
 /** Runs the scenarios that come with hsmlab. */
 export interface ScenarioRunner {
-  readonly list: () => Answer<ReadonlyArray<Readonly<{ name: string; description: string }>>>
+  readonly list: () => Answer<ResultOf<ControlMethods['scenarios']>['scenarios']>
   /** Resolves to the report. `onGone` is given what ends the scenario early. */
   readonly run: (name: string, tell: (line: string) => void, onGone: (stop: () => void) => void) => Answer<unknown>
 }

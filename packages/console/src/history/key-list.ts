@@ -1,7 +1,7 @@
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
-import type { KeptMoment } from '@hsmlab/inspect/replay'
-import { CLASSES, TYPES } from '../words-of-keys.ts'
+import { hsmAlgorithm, type KeptMoment } from '@hsmlab/inspect/replay'
+import { CLASSES } from '../words-of-keys.ts'
 import { reference } from '../words.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
@@ -40,7 +40,7 @@ const LANE_UNIT = 2 ** 24
 
 const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): Named => {
   const label = utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
-  const [type, kind] = [TYPES[fixed.CKA_KEY_TYPE], CLASSES[fixed.CKA_CLASS]]
+  const [type, kind] = [hsmAlgorithm(fixed).name, CLASSES[fixed.CKA_CLASS]]
   return {
     label,
     owner,

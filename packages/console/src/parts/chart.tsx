@@ -89,7 +89,7 @@ const optionsOf = (drawn: () => Drawn, width: number, point: (index: number | un
 
 /** Lines over time, with a legend that has their figures. All charts of a page share one cursor. */
 export const Chart = (drawn: Drawn): JSX.Element => {
-  const { times, lines, unit, marks, at } = drawn
+  const { times, lines, unit, marks, at, threshold } = drawn
   const box = useRef<HTMLDivElement>(null)
   const plot = useRef<UPlot | undefined>(undefined)
   const newest = useRef(drawn)
@@ -139,6 +139,11 @@ export const Chart = (drawn: Drawn): JSX.Element => {
             </li>
           )
         })}
+        {threshold !== undefined && (
+          <li>
+            <i class="threshold" /> Threshold <b>{figureText(threshold) + unit}</b>
+          </li>
+        )}
       </ul>
       <small class="f cut">
         {pointed !== undefined &&

@@ -31,13 +31,16 @@ export const Notice = ({
           {actions.length === 1 ? '1 action' : `${actions.length} actions`}.{' '}
           <a href={writeLink(link.value)}>Play it again</a> or <a href={next}>begin another one</a>.
         </p>
-        <Choice options={OPTIONS} chosen={speed} choose={setSpeed} label="Speed of the simulation" />
+        <span>
+          <span class="f">Speed</span>{' '}
+          <Choice options={OPTIONS} chosen={speed} choose={setSpeed} label="Speed of the simulation" />
+        </span>
       </div>
       <details>
         <summary>Get hsmlab</summary>
         <p>
-          It needs Linux and Node 20.19 or newer. Clone its repository, and follow the first lines of the README. Once
-          it is installed, this starts a cluster:
+          It is open source (Apache-2.0), and needs Linux and Node 20.19 or newer. Get a clone of its repository, and
+          follow the first lines of the README. Once it is installed, this starts a cluster:
         </p>
         <Command text={UP} />
       </details>

@@ -45,7 +45,7 @@ const Watched = ({
     <div class="chart">
       <Chart
         times={values.map((_, i) => from + i * periodSeconds)}
-        lines={[{ name: `Threshold ${threshold} (dashed). Value:`, values }]}
+        lines={[{ name: 'Watched value', values }]}
         unit=""
         marks={changes.map(({ atMicros, to }) => ({ from: atMicros / 1e6, colour: ALARM_COLOURS[to], text: to }))}
         at={at}

@@ -22,11 +22,23 @@ const refused = signal('')
 
 const MENU = 'break'
 
-/** Opens the menu for one HSM. */
-export const openBreakMenu = (hsm: Target): void => {
+/** Pixels between the menu and its button, and the edges of the window. */
+const GAP = 8
+
+/** Opens the menu for one HSM: under its button, or over it where the window has no room. */
+export const openBreakMenu = (hsm: Target, button: Element): void => {
   target.value = hsm
   refused.value = ''
-  document.getElementById(MENU)?.showPopover()
+  const menu = document.getElementById(MENU)
+  if (menu === null) return
+  menu.showPopover()
+  const { top, bottom, right } = button.getBoundingClientRect()
+  const isUnder = bottom + menu.offsetHeight + 4 * GAP < innerHeight
+  const isOver = !isUnder && menu.offsetHeight + 4 * GAP < top
+  // The edge at the button is fixed: the height changes with the command that is shown.
+  menu.style.top = isOver ? 'auto' : `${isUnder ? bottom + GAP : GAP}px`
+  menu.style.bottom = isOver ? `${innerHeight - top + GAP}px` : 'auto'
+  menu.style.left = `${Math.max(GAP, right - menu.offsetWidth)}px`
 }
 
 const isAtOnce = (fault: Fault): boolean => FAULTS[fault.fault].atOnce
@@ -47,12 +59,12 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <div id={MENU} popover="auto" role="dialog" aria-label={`Break ${hsm.hsmId}`}>
       <div class="row">
         <h2>
-          Break <span class="m">{hsm.hsmId}</span>
+          Break <span class="m">{hsm.hsmId}</span> in {hsm.availabilityZone}
         </h2>
         <Choice options={SECONDS} chosen={seconds.value} choose={(to) => (seconds.value = to)} label="For how long" />
       </div>
       <div class="two">
-        {faults.map(({ text, fault }, i) => (
+        {faults.map(({ text, effect, fault }, i) => (
           <button
             key={text}
             type="button"
@@ -63,7 +75,7 @@ export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             onClick={() => void inject(call, fault)}
           >
             {text}
-            <small>{FAULTS[fault.fault].summary}</small>
+            <small>{effect}</small>
           </button>
         ))}
       </div>

@@ -10,7 +10,7 @@ export const BreakOrHeal = ({ hsm, call }: Readonly<{ hsm: DrawnHsm; call: Call 
   const mine = faultsOf(hsm)
   const isHit = mine.length > 0
   const isKilled = mine.some(({ fault }) => fault.fault === 'kill-hsm' || fault.fault === 'kill-az')
-  const open = (): void => openBreakMenu(hsm)
+  const open = ({ currentTarget }: Readonly<{ currentTarget: Element }>): void => openBreakMenu(hsm, currentTarget)
   // The last button changes its word, and so keeps the focus of the keyboard.
   return (
     <span class="buttons">

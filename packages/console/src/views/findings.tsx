@@ -10,7 +10,7 @@ import { useAnswer } from '../use-answer.ts'
 import { counted } from '../words.ts'
 import { type Found, SearchList } from './search-list.tsx'
 
-const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About' }]
+const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About', isOptional: true }]
 const SEVERITIES = ['high', 'medium', 'low'] as const
 const TONES = { high: 'bad', medium: 'mid', low: 'low' } as const
 
@@ -123,8 +123,9 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               <button type="button" class="plain cut" onClick={choose} title={title}>
                 {title}
               </button>
+              <small class="narrow f cut">{subject.name}</small>
             </td>
-            <td class="answer cut">
+            <td class="opt answer cut">
               <About subject={subject} />
             </td>
           </>

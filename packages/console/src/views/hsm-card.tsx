@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { Call } from '../operator/http-calls.ts'
-import { Curve, spanOf } from '../parts/curve.tsx'
+import { Curve } from '../parts/curve.tsx'
 import { Why } from '../parts/why.tsx'
 import { secondsOf } from '../rates.ts'
 import type { DrawnHsm } from '../shown-clusters.ts'
 import { faultsOf } from '../shown-faults.ts'
-import { span } from '../time-text.ts'
 import { isLive, shownMicros } from '../time.ts'
+import { counted } from '../words.ts'
 import { BreakOrHeal } from './break-or-heal.tsx'
 
 const DIGEST_SHOWN = 12
@@ -55,7 +55,9 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
         {hit.length > 0 ? (
           <small class="purpose m cut">{hit.join(', ')}</small>
         ) : (
-          <small class="f">{`0 to ${top.toLocaleString('en')} calls/s, last ${span(spanOf(shownMicros.value) * 1e6)}`}</small>
+          <small class="f">
+            {seconds.length === 0 ? 'calls not measured' : `${counted(seconds.at(-1)?.calls ?? 0, 'call')}/s`}
+          </small>
         )}
         {isLive.value && <BreakOrHeal hsm={hsm} call={call} />}
       </div>

@@ -14,6 +14,7 @@ import {
   scenarios,
   scenariosProblem,
 } from '../scenario-run.ts'
+import { span } from '../time-text.ts'
 import { isLive } from '../time.ts'
 import { SmallCluster } from './small-cluster.tsx'
 
@@ -87,6 +88,40 @@ const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
   )
 }
 
+const Topic = ({
+  topic,
+  isBusy,
+  call,
+}: Readonly<{ topic: string | undefined; isBusy: boolean; call: Call }>): JSX.Element => (
+  <>
+    <h2>{topic}</h2>
+    <ul>
+      {scenarios.value
+        .filter((each) => each.topic === topic)
+        .map(({ name, description, duration, isFresh }) => (
+          <li key={name}>
+            <div>
+              <b>{name}</b>{' '}
+              {duration !== undefined && (
+                <small class="f">{`${span(duration * 1000)}${isFresh === true ? ', on a cluster of its own' : ''}`}</small>
+              )}
+              <br />
+              <small class="f">{description}</small>
+            </div>
+            <button
+              type="button"
+              disabled={isBusy || !isLive.value}
+              onClick={() => void runScenario(call, name)}
+              aria-label={`Run ${name}`}
+            >
+              Run
+            </button>
+          </li>
+        ))}
+    </ul>
+  </>
+)
+
 /** Scenarios with a report: what an application sees while something breaks. */
 export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => void listScenarios(call), [connection.value])
@@ -94,33 +129,24 @@ export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const isBusy = run !== undefined && isRunning(run)
   return (
     <>
-      <Head title="Scenarios" command={scenarioCommand(run?.name)}>
+      <Head
+        title="Scenarios"
+        command={scenarioCommand(run?.name, scenarios.value.find(({ name }) => name === run?.name)?.isFresh)}
+      >
         {scenariosProblem.value ??
           'Programs sign while something breaks, and a report says what they saw. The scenario heals what it broke.'}
       </Head>
       <div class="split">
-        <ul class="card scenarios">
+        <div class="card scenarios">
           {scenarios.value.length === 0 && (
-            <li class="f">{scenariosProblem.value === undefined ? 'Looking for scenarios …' : 'None.'}</li>
+            <ul>
+              <li class="f">{scenariosProblem.value === undefined ? 'Looking for scenarios …' : 'None.'}</li>
+            </ul>
           )}
-          {scenarios.value.map(({ name, description }) => (
-            <li key={name}>
-              <div>
-                <b>{name}</b>
-                <br />
-                <small class="f">{description}</small>
-              </div>
-              <button
-                type="button"
-                disabled={isBusy || !isLive.value}
-                onClick={() => void runScenario(call, name)}
-                aria-label={`Run ${name}`}
-              >
-                Run
-              </button>
-            </li>
+          {[...new Set(scenarios.value.map(({ topic }) => topic))].map((topic) => (
+            <Topic key={topic} topic={topic} isBusy={isBusy} call={call} />
           ))}
-        </ul>
+        </div>
         <div class="panes result">
           {run && <Result run={run} />}
           <SmallCluster call={call} />

@@ -5,7 +5,7 @@ import { marks } from '../history/events.ts'
 import { isReading, reading } from '../history/past.ts'
 import { faults } from '../live.ts'
 import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
-import { clock, dateAndClock, span } from '../time-text.ts'
+import { clock, dateAndClock, span, timeZone } from '../time-text.ts'
 import { isLive, moment, now, shownMicros } from '../time.ts'
 import type { Mark } from '../words.ts'
 
@@ -91,19 +91,8 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
     <button type="button" onClick={() => step(ask, true)} disabled={isLive.value} aria-label="Event after">
       <Icon path="M11 3h2v10h-2zM3 3v10l7-5z" />
     </button>
-    <select
-      aria-label="Speed"
-      value={speed}
-      onChange={({ currentTarget }) => (speed.value = Number(currentTarget.value))}
-    >
-      {SPEEDS.map((times) => (
-        <option key={times} value={times}>
-          {times}x
-        </option>
-      ))}
-    </select>
     <span class="clock">
-      <b>{clock(shownMicros.value)}</b>{' '}
+      <b>{clock(shownMicros.value)}</b> <small class="f opt">{timeZone(shownMicros.value)}</small>{' '}
       <span class={isLive.value ? 'f opt' : 'moved opt'}>
         {isLive.value ? 'live' : `${span(now.value - shownMicros.value)} ago`}
       </span>
@@ -114,6 +103,20 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
     <button type="button" onClick={() => zoom('out')} disabled={!isZoomed.value} aria-label="Zoom out">
       −
     </button>
+    {!isLive.value && (
+      <select
+        aria-label="Speed of the replay"
+        title="Speed of the replay"
+        value={speed}
+        onChange={({ currentTarget }) => (speed.value = Number(currentTarget.value))}
+      >
+        {SPEEDS.map((times) => (
+          <option key={times} value={times}>
+            {times}x
+          </option>
+        ))}
+      </select>
+    )}
     {isReading.value && (
       <span class="f reading" role="progressbar" aria-label="Reading the past" aria-valuenow={readPercent.value}>
         {`reading the past: ${readPercent.value} %`}

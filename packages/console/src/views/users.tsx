@@ -111,7 +111,7 @@ export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
       label="Users"
       kinds={[
         { value: 'all', text: 'All', count: rows.value.length },
-        { value: 'inconsistent', text: 'inconsistent', count: rows.value.filter(isInconsistent).length },
+        { value: 'inconsistent', text: 'Inconsistent', count: rows.value.filter(isInconsistent).length },
         { value: 'locked', text: 'Locked out', count: rows.value.filter(isLockedOut).length },
       ]}
       isOf={(row, kind) => (kind === 'locked' ? isLockedOut(row) : isInconsistent(row))}

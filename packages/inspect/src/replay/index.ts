@@ -1,6 +1,7 @@
 /** Replays and checks what the caller brings: without a data folder, and in a browser too. */
 export { judgeAuditPart } from '../audit/judge.ts'
 export { keptLogs } from '../logs/kept-logs.ts'
+export { hsmAlgorithm } from '../inventory/algorithms.ts'
 export { isUsesLog } from '../logs/log-names.ts'
 export type { LogSource, Logs } from '../logs/log-source.ts'
 export type { Answer, Problem } from '../problem.ts'

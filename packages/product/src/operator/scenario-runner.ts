@@ -9,7 +9,11 @@ import { parseJson } from '@hsmlab/event-sourcing'
 import type { ScenarioRunner } from '@hsmlab/operator'
 import { outputOf, startHsmlab } from './start-hsmlab.ts'
 
-const Listed = t.type({ scenarios: t.readonlyArray(t.strict({ name: t.string, description: t.string })) })
+const Listed = t.type({
+  scenarios: t.readonlyArray(
+    t.strict({ name: t.string, description: t.string, topic: t.string, duration: t.number, isFresh: t.boolean }),
+  ),
+})
 const Problem = t.strict({ code: t.string, message: t.string })
 const Refused = t.union([t.type({ error: Problem }), t.type({ runs: t.tuple([t.type({ problem: Problem })]) })])
 

@@ -237,10 +237,17 @@ export const CONTROL_METHODS = {
     result: t.strict({ healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) }),
   },
 
-  /** The scenarios that come with hsmlab. */
+  /** The scenarios that come with hsmlab. `duration` is in milliseconds. `isFresh`: it runs on a new product of its own. */
   scenarios: {
     params: Nothing,
-    result: t.strict({ scenarios: t.readonlyArray(t.strict({ name: t.string, description: t.string })) }),
+    result: t.strict({
+      scenarios: t.readonlyArray(
+        t.intersection([
+          t.strict({ name: t.string, description: t.string }),
+          optional({ topic: t.string, duration: t.number, isFresh: t.boolean }),
+        ]),
+      ),
+    }),
   },
   /**
    * Runs one of them on this product, with a line for each thing that happens. `report` is what `hsmlab chaos run --json-report`

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
-import { doubtsAbout, readScenario, type Scenario } from '@hsmlab/scenario'
+import { doubtsAbout, needsFresh, readScenario, type Scenario } from '@hsmlab/scenario'
 import { problemText } from '@hsmlab/user-files'
 import { textTable } from '../../shared/table.ts'
 import { EXIT, type Outcome, type Problem, told } from '../outcome.ts'
@@ -60,7 +60,20 @@ export const checkScenarios = async (words: ReadonlyArray<string>): Promise<Outc
 
 const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
 
-/** `chaos scenarios`: the scenarios that come with hsmlab. */
+const TOPICS = ['Zones and HSMs', 'Network', 'Disks and clocks', 'KMS key stores', 'NATS'] as const
+
+/** The name of a shipped scenario tells its service. Among the others the first fault decides. */
+const topicOf = ({ name, timeline = [] }: Scenario): (typeof TOPICS)[number] => {
+  if (/^(kms|rds)-/.test(name)) return 'KMS key stores'
+  if (name.startsWith('nats-')) return 'NATS'
+  const first = String(timeline.find((step) => step._tag === 'fault')?.fault['fault'])
+  if (/^(cut|flap|latency|loss)$/.test(first)) return 'Network'
+  return /^(disk-\w+|flip-bit|lose-storage|roll-back|torn-write|clock-skew)$/.test(first)
+    ? 'Disks and clocks'
+    : 'Zones and HSMs'
+}
+
+/** `chaos scenarios`: the scenarios that come with hsmlab. Its text has them by topic. */
 export const shippedScenarios = async (): Promise<Outcome> => {
   const names = (await readdir(SHIPPED)).filter((name) => name.endsWith(ENDING)).toSorted()
   const opened = await Promise.all(names.map((name) => openScenario(join(SHIPPED, name))))
@@ -69,12 +82,24 @@ export const shippedScenarios = async (): Promise<Outcome> => {
     if (E.isLeft(one)) return one
     const { file, scenario } = one.right
     const { description = '', duration, requires } = scenario
-    scenarios.push({ name: basename(file, ENDING), file, description: firstSentence(description), duration, requires })
+    const [name, topic] = [basename(file, ENDING), topicOf(scenario)]
+    scenarios.push({
+      name,
+      file,
+      description: firstSentence(description),
+      duration,
+      requires,
+      topic,
+      isFresh: needsFresh(scenario) !== undefined,
+    })
   }
   const rows = scenarios.map(({ name, duration, description, requires }) => [
     name,
     `${Math.round(duration / 1000)} s`,
     `${description}${requires === undefined ? '' : ` (needs ${requires})`}`,
   ])
-  return E.right(told({ scenarios }, `${textTable(rows, '')}\nRun one with: hsmlab chaos run NAME --fresh`))
+  const lines = textTable(rows, '  ').split('\n')
+  const topics = scenarios.map(({ topic }) => topic)
+  const groups = TOPICS.map((topic) => [topic, ...lines.filter((_, i) => topics[i] === topic)].join('\n'))
+  return E.right(told({ scenarios }, `${groups.join('\n\n')}\n\nRun one with: hsmlab chaos run NAME --fresh`))
 }

@@ -9,6 +9,7 @@ import {
   type Command,
   commandText,
   junitXml,
+  needsFresh,
   type Product,
   type Report,
   reportPage,
@@ -151,7 +152,9 @@ const runOne = async (
     const message = `Its program is the container of the service ${service}. Run it in the folder of the compose project, with --docker`
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
   }
-  const options = { ...asked, fresh: asked.fresh ?? runsCommands(one.scenario) }
+  // The console has no way to add --fresh.
+  const isApart = asked.isFromConsole && needsFresh(one.scenario) !== undefined
+  const options = { ...asked, fresh: isApart || (asked.fresh ?? runsCommands(one.scenario)) }
   if (assertsAlarms(one.scenario) && asked.moveTime !== true && !options.fresh) {
     const message = `It asserts alarms, so it moves the Region's time forward, and that cannot be undone. Allow it with: hsmlab chaos run ${word} --move-time. Or use --fresh, and make the alarms in a step`
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
