@@ -5,6 +5,7 @@ import { succeeds } from '../support/cluster.ts'
 import { startProduct, up } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
+import { until } from '../support/until.ts'
 import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 
 /** Wide enough for the jumps of the Region's time in these tests. */
@@ -117,7 +118,11 @@ test('KMS counts successful and throttled calls by key', async (t) => {
   await succeeds(t, product, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
   await t.throwsAsync(kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext }), { name: 'ThrottlingException' })
 
-  const { Metrics = [] } = await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })
+  // A read right after a collection does not collect again, and lacks the calls since.
+  const Metrics = await until(
+    async () => (await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })).Metrics ?? [],
+    (listed) => listed.some(({ MetricName }) => MetricName === 'CloudHSMKeyStoreThrottle'),
+  )
   const sums = Metrics.map(async ({ Namespace, MetricName, Dimensions = [] }) => {
     const input = { Namespace, MetricName, Dimensions, ...around(), Period: 7200 }
     const { Datapoints } = await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Sum'] })
