@@ -61,7 +61,7 @@ export const changes = (before: Sight | undefined, { at, hsms }: Sight): Readonl
 
 export type Watch = Readonly<{ sights: () => ReadonlyArray<Sight>; done: Promise<void> }>
 
-/** Polls the status of the product until the signal is aborted. */
+/** Polls the status of the product until the signal is aborted, and once more then: assertions judge the last sight. */
 export const watch = (
   product: Product,
   now: () => number,
@@ -84,6 +84,7 @@ export const watch = (
       await look()
       await pause(LOOK_MILLIS, signal)
     }
+    await look()
   }
   return { sights: () => sights, done: loop() }
 }
