@@ -1,0 +1,120 @@
+import { once } from 'node:events'
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type Program, type Reporter, requireProgram, spawn, spawnSync } from './programs.ts'
+
+/** How tests run programs for Windows: under Wine, as Windows 10. */
+
+export type WineOptions = Readonly<{
+  /** A path of Linux. */
+  cwd?: string
+  /** More variables. Wine makes the program's PATH from WINEPATH. */
+  env?: NodeJS.ProcessEnv
+  input?: string
+}>
+
+/** `text` is all that it printed, standard output first. Lines end with `\n`. */
+export type WineRan = Readonly<{ status: number | null; stdout: string; stderr: string; text: string }>
+
+export type WineProcess = Readonly<{
+  /** What it has printed so far. */
+  printed: () => WineRan
+  ended: Promise<WineRan>
+  /** SIGINT arrives as Ctrl-C, and SIGKILL ends it at once. */
+  kill: (signal: 'SIGINT' | 'SIGKILL') => void
+}>
+
+export type Wine = Readonly<{
+  /** With `env`, it starts a program on pipes. Node for Windows cannot use those of Linux: `start` gives it files. */
+  loader: Program
+  env: Readonly<NodeJS.ProcessEnv>
+  /** `C:\`, as a path of Linux. */
+  driveC: string
+  /** The name that Windows has for a path of Linux. */
+  path: (linuxPath: string) => string
+  start: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => WineProcess
+  run: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
+  /** Ends all its programs, and removes its files. The end of this process does that too. */
+  close: () => void
+}>
+
+/** A machine under load takes its time; a program that hangs is ended. */
+const RUN_MILLIS_MAX = 300_000
+
+const textOf = (path: string): string => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
+
+const makeWine = (loader: Program, server: Program): Wine => {
+  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-wine-'))
+  const prefix = join(folder, 'prefix')
+  const driveC = join(prefix, 'drive_c')
+  const env = {
+    PATH: process.env['PATH'],
+    LC_ALL: 'C.UTF-8',
+    WINEPREFIX: prefix,
+    WINEDEBUG: '-all',
+    // Wine would offer to download .NET and a browser, write menus, and open a debugger after a crash.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,winedbg.exe=',
+  }
+  const close = (): void => {
+    process.off('exit', close)
+    for (const option of ['--kill', '--wait']) spawnSync(server, [option], { env, stdio: 'ignore' })
+    rmSync(folder, { recursive: true, force: true })
+  }
+  process.once('exit', close)
+
+  let count = 0
+  const start: Wine['start'] = (program, args, options = {}) => {
+    const [input = '', output = '', errors = ''] = [0, 1, 2].map((each) => join(folder, `${count}.${each}`))
+    count += 1
+    writeFileSync(input, options.input ?? '')
+    const stdio = [openSync(input, 'r'), openSync(output, 'a'), openSync(errors, 'a')]
+    const child = spawn(loader, [program, ...args], { cwd: options.cwd, env: { ...env, ...options.env }, stdio })
+    stdio.forEach((file) => closeSync(file))
+    const printed = (): WineRan => {
+      const [stdout, stderr] = [textOf(output), textOf(errors)]
+      return { status: child.exitCode, stdout, stderr, text: stdout + stderr }
+    }
+    return { printed, ended: once(child, 'exit').then(printed), kill: (signal) => void child.kill(signal) }
+  }
+
+  return {
+    loader,
+    env,
+    driveC,
+    close,
+    start,
+    path: (path) =>
+      (path.startsWith(driveC) ? `C:${path.slice(driveC.length) || '/'}` : `Z:${path}`).replaceAll('/', '\\'),
+    run: async (program, args, options) => {
+      const { ended, kill } = start(program, args, options)
+      const late = setTimeout(() => kill('SIGKILL'), RUN_MILLIS_MAX)
+      return ended.finally(() => clearTimeout(late))
+    },
+  }
+}
+
+const boot = async (loader: Program, server: Program): Promise<Wine> => {
+  const wine = makeWine(loader, server)
+  const set = await wine.run('winecfg', ['-v', 'win10'])
+  if (set.status !== 0) throw new Error(`Wine does not start: ${set.text}`)
+  // Wine's own services end soon after the last program, and take a second to start again.
+  spawnSync(server, ['--wait'], { env: wine.env, stdio: 'ignore' })
+  spawnSync(server, ['--persistent'], { env: wine.env, stdio: 'ignore' })
+  await wine.run('wineboot', [])
+  return wine
+}
+
+let shared: Promise<Wine> | undefined
+
+/**
+ * The Wine of this test file, which takes ten seconds to make. `undefined` after leaving the test out. Close it in
+ * `test.after.always`, with `closeWine`.
+ */
+export const requireWine = async (t: Reporter): Promise<Wine | undefined> => {
+  const loader = requireProgram(t, 'wine')
+  const server = loader && requireProgram(t, 'wineserver')
+  return loader && server && (shared ??= boot(loader, server))
+}
+
+export const closeWine = async (): Promise<void> => (await shared)?.close()
