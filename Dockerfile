@@ -32,7 +32,7 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
        done \
     && for library in pkcs11-module/dist/libhsmlab_pkcs11.so adapter-postgres/dist/libhsmlab_postgres.so; do \
          dist="packages/${library%/*}" && mkdir -p "/app/$dist" \
-         && if [ -e "$dist/ready-made/$(node -p process.arch)/${library##*/}" ]; then cp -R "$dist/ready-made" "/app/$dist/"; \
+         && if [ -e "$dist/ready-made/linux-$(node -p process.arch)/${library##*/}" ]; then cp -R "$dist/ready-made" "/app/$dist/"; \
             elif [ -e "packages/$library" ]; then cp "packages/$library" "/app/$dist/"; fi; \
        done
 

@@ -1,10 +1,8 @@
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 // @boundaries-ignore An installed package runs this script, and has no workspaces to import from.
 import { buildLibraries, sourcesIn } from '../pkcs11-module/c-library.mjs'
 
 /** Builds the library that encrypts the files of PostgreSQL. c-library.mjs has the options. */
 
-const home = dirname(fileURLToPath(import.meta.url))
+const home = 'adapter-postgres'
 
-buildLibraries([{ home, name: 'libhsmlab_postgres', files: sourcesIn(join(home, 'native')), definitions: [] }])
+await buildLibraries([{ home, name: 'hsmlab_postgres', files: { linux: sourcesIn(`${home}/native`) } }])

@@ -1,140 +1,278 @@
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { availableParallelism } from 'node:os'
+import { basename, dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Builds the libraries of a package from its native/ when they were built from something else: dist/<library>.so for this machine.
- *   --ready-made  instead the libraries that the package ships for machines without a C compiler, each where there is a
- *                 compiler for it: dist/ready-made/<processor>/<library>.so
- *   --check       builds nothing, and fails on any warning of the compiler. Without a compiler it fails only in CI.
- * A library that cannot be built is reported, and is no failure: hsmlab runs without it. The build id of a library is the digest
- * of what it was built from.
+ * Builds the libraries of a package from its native/ when they were built from something else: dist/<file> for this machine.
+ * It compiles nothing where the package came with a ready-made library that loads here. A library that cannot be built is
+ * reported, and is no failure: hsmlab runs without it.
+ *   --ready-made [TARGET...]  instead the libraries that the package ships: dist/ready-made/<target>/<file>. Without a target:
+ *                             on Linux those for Linux that there is a compiler for. A target that is named, or `all`, must build.
+ *   --check                   builds nothing, and fails on any warning of a compiler. Without one it fails only in CI.
+ *   -DNAME[=VALUE]            goes to the compiler.
+ * Each library contains the digest of what it was built from.
  */
 
-const portable = fileURLToPath(new URL('native/portable/portable.h', import.meta.url))
+/** Compilers work here, and paths of sources count from here. So a digest is the same on all machines. */
+const PACKAGES = fileURLToPath(new URL('..', import.meta.url))
+const PORTABLE = 'pkcs11-module/native/portable'
+const ALWAYS = ['pkcs11-module/c-library.mjs', `${PORTABLE}/portable.h`, `${PORTABLE}/built-from.c`]
 
-/** Sources and headers in one folder. */
+/** Sources and headers in one folder, such as `pkcs11-module/native`. */
 export const sourcesIn = (folder) =>
-  readdirSync(folder)
+  readdirSync(join(PACKAGES, folder))
     .filter((name) => /\.[ch]$/.test(name))
-    .map((name) => join(folder, name))
+    .toSorted()
+    .map((name) => posix.join(folder, name))
 
-/** Every library depends on these. */
-const always = [fileURLToPath(import.meta.url), portable]
+const COMMON = ['-std=c11', '-O2', '-Wall', '-Wextra', '-Wshadow']
+const UNIX = [...COMMON, '-fPIC', '-fvisibility=hidden', '-pthread']
+const MINGW = 'x86_64-w64-mingw32-gcc'
 
-const COMMON = [
-  '-std=c11',
-  '-O2',
-  '-Wall',
-  '-Wextra',
-  '-Wshadow',
-  '-fPIC',
-  '-fvisibility=hidden',
-  '-pthread',
-  '-shared',
-]
-const LINKED = ['-Wl,-z,relro,-z,now', '-Wl,-z,defs']
-
-/** With checks that only this machine's libc may know. */
-const own = ({ home, name, files, definitions }) => ({
-  home,
-  path: join(home, 'dist', `${name}.so`),
-  files,
-  compilers: [process.env.CC ?? 'cc'],
-  options: [...COMMON, ...LINKED, ...definitions, '-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
-  libraries: ['-ldl'],
-})
-
-/** Before glibc 2.34 these held functions that are in libc now. musl treats them as itself. */
-const OLD_LIBRARIES = ['-Wl,--no-as-needed', '-l:libpthread.so.0', '-l:libdl.so.2']
-
-const readyMade = ({ processor, compiler, options }, { home, name, files, definitions }) => ({
-  home,
-  path: join(home, 'dist/ready-made', processor, `${name}.so`),
-  files,
-  compilers: [compiler, ...(process.arch === processor ? ['cc'] : [])],
-  options: [...COMMON, ...LINKED, ...definitions, '-s', '-U_FORTIFY_SOURCE', '-include', portable, ...options],
-  libraries: OLD_LIBRARIES,
-})
-
-const PROCESSORS = [
-  { processor: 'x64', compiler: 'x86_64-linux-gnu-gcc', options: ['-fstack-protector-strong'] },
-  // There both the stack's guard and the choice of atomic instructions are glibc's own.
-  {
-    processor: 'arm64',
-    compiler: 'aarch64-linux-gnu-gcc',
-    options: ['-fno-stack-protector', '-mno-outline-atomics'],
+/** `compilers`: of a machine with that system. `machine`: what the right one says to -dumpmachine. */
+const SYSTEMS = {
+  linux: {
+    fileOf: (name) => `lib${name}.so`,
+    compilers: [['cc']],
+    machine: /linux/,
+    cure: 'Debian: apt-get install gcc libc6-dev',
+    options: UNIX,
+    // Checks that only this machine's libc may know.
+    hardening: ['-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
+    linking: () => ['-shared', '-Wl,-z,relro,-z,now', '-Wl,-z,defs'],
+    libraries: ['-ldl'],
   },
-]
-
-const digestOf = ({ home, files, options, libraries }) => {
-  const hash = createHash('sha1').update([...options, ...libraries].join(' ').replaceAll(dirname(home), ''))
-  for (const file of [...always, ...files]) hash.update(readFileSync(file))
-  return hash.digest()
+  darwin: {
+    fileOf: (name) => `lib${name}.dylib`,
+    compilers: [['cc']],
+    machine: /darwin|macos/,
+    cure: 'type: xcode-select --install',
+    // Without the developer tools, cc is there all the same. It opens a dialog.
+    precondition: ['xcode-select', '--print-path'],
+    options: [...UNIX, '-fstack-protector-strong'],
+    linking: (file) => ['-dynamiclib', `-Wl,-install_name,@rpath/${file}`, '-Wl,-headerpad_max_install_names'],
+    libraries: [],
+  },
+  win32: {
+    fileOf: (name) => `${name}.dll`,
+    compilers: [[MINGW], ['gcc']],
+    machine: /64.*(mingw|windows-gnu)/,
+    cure: 'put a 64-bit gcc of mingw-w64 on the PATH, or install a release of hsmlab, which has the DLL',
+    options: [...COMMON, '-D_WIN32_WINNT=0x0A00', '-D__USE_MINGW_ANSI_STDIO=1'],
+    linking: () => ['-shared', '-static', '-Wl,--dynamicbase,--high-entropy-va,--nxcompat,--no-insert-timestamp'],
+    libraries: ['-ladvapi32', '-lbcrypt', '-lcrypt32', '-lncrypt', '-lsecur32', '-lws2_32'],
+  },
 }
 
-const isFresh = ({ path }, digest) => existsSync(path) && readFileSync(path).includes(digest)
+const anyLinux = (compiler, cure, ...options) => ({
+  compilers: [[compiler]],
+  cure: `Debian: apt-get install ${cure}`,
+  options: [...UNIX, '-U_FORTIFY_SOURCE', '-include', `${PORTABLE}/portable.h`, ...options],
+  // Before glibc 2.34 these held functions that are in libc now. musl treats them as itself.
+  libraries: ['-Wl,--no-as-needed', '-l:libpthread.so.0', '-l:libdl.so.2'],
+})
 
-const NO_COMPILER = 'there is no C compiler (Debian: apt-get install gcc libc6-dev)'
+/** macOS 11 is the first for Apple's own processors. */
+const anyMac = (processor) => ({
+  compilers: [['zig', 'cc', '-target', `${processor}-macos.11.0`]],
+  cure: 'put zig on the PATH',
+  precondition: undefined,
+})
+
+/** How the libraries for other machines differ from those of their system. */
+const TARGETS = {
+  'linux-x64': anyLinux('x86_64-linux-gnu-gcc', 'gcc-x86-64-linux-gnu', '-fstack-protector-strong'),
+  // There both the stack's guard and the choice of atomic instructions are glibc's own.
+  'linux-arm64': anyLinux(
+    'aarch64-linux-gnu-gcc',
+    'gcc-aarch64-linux-gnu',
+    '-fno-stack-protector',
+    '-mno-outline-atomics',
+  ),
+  'darwin-x64': anyMac('x86_64'),
+  'darwin-arm64': anyMac('aarch64'),
+  'win32-x64': { compilers: [[MINGW]], cure: 'Debian: apt-get install gcc-mingw-w64-x86-64-win32' },
+}
+
+const HERE = `${process.platform}-${process.arch}`
+const words = process.argv.slice(2)
+const say = (text) => console.error(`hsmlab: ${text}`)
+const systemOf = (target) => target.split('-')[0]
+
+const planOf = ({ home, name, files, definitions = [] }, system, folder, changes) => {
+  const plan = { ...SYSTEMS[system], ...changes }
+  const file = plan.fileOf(name)
+  return {
+    ...plan,
+    path: join(PACKAGES, home, 'dist', folder, file),
+    files: [...files[system], ...ALWAYS],
+    options: [...plan.options, ...definitions, ...words.filter((word) => word.startsWith('-D'))],
+    linking: [...plan.linking(file), ...(plan.isShipped ? ['-s'] : []), ...plan.libraries],
+  }
+}
+
+const own = (library) => {
+  const { options, hardening = [] } = SYSTEMS[process.platform]
+  const chosen = process.env.CC ? { compilers: [[process.env.CC]], machine: /./, precondition: undefined } : {}
+  return planOf(library, process.platform, '', { options: [...options, ...hardening], ...chosen })
+}
+
+const readyMade = (library, target) => {
+  const isOwnLinux = target === HERE && process.platform === 'linux'
+  const compilers = [...TARGETS[target].compilers, ...(isOwnLinux ? [['cc']] : [])]
+  const changes = { ...TARGETS[target], compilers, target, isShipped: true }
+  return planOf(library, systemOf(target), `ready-made/${target}`, changes)
+}
+
+const hasSystem = (system) => (library) => system in library.files
+
+const digestOf = ({ files, options, linking }) => {
+  const hash = createHash('sha256').update([...options, ...linking].join(' '))
+  for (const file of files) hash.update(readFileSync(join(PACKAGES, file)))
+  return hash.digest('hex')
+}
+
+const isFresh = (plan) => existsSync(plan.path) && readFileSync(plan.path).includes(digestOf(plan))
+
+/** As `loads` of adapter-node, which is not compiled yet when this runs. */
+const loads = ({ path }) => {
+  try {
+    process.dlopen({ exports: {} }, path)
+    return true
+  } catch (error) {
+    return error.message.startsWith('Module did not self-register')
+  }
+}
+
+const run = ([program, ...rest]) =>
+  new Promise((resolve) => {
+    const child = spawn(program, rest, { cwd: PACKAGES, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true })
+    let output = ''
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk))
+    child.on('error', () => resolve({ isDone: false, output }))
+    child.on('close', (status) => resolve({ isDone: status === 0, output }))
+  })
+
+const findCompiler = async ({ compilers, machine, precondition }) => {
+  if (precondition !== undefined && !(await run(precondition)).isDone) return undefined
+  for (const compiler of compilers) {
+    const { isDone, output } = await run([...compiler, '-dumpmachine'])
+    if (isDone && machine.test(output)) return compiler
+  }
+  return undefined
+}
+
+/** One compiler for each processor of the machine. */
+const sideBySide = async (plans, work) => {
+  const waiting = [...plans]
+  const worker = async () => {
+    while (waiting.length > 0) await work(waiting.shift())
+  }
+  await Promise.all(Array.from({ length: availableParallelism() }, worker))
+}
+
+const titleOf = ({ path, target }) => `${basename(path)}${target === undefined ? '' : ` for ${target}`}`
+const noCompiler = ({ cure }) => `there is no C compiler (${cure})`
+
+const inputOf = (plan) => [
+  ...plan.options,
+  `-DBUILT_FROM="${digestOf(plan)}"`,
+  ...plan.files.filter((file) => file.endsWith('.c')),
+]
 
 /** Why it could not be built; `undefined` when it was. */
-const compile = ({ path, files, compilers, options, libraries }, digest) => {
-  const made = `${path}.${process.pid}`
-  mkdirSync(dirname(path), { recursive: true })
-  const sources = files.filter((file) => file.endsWith('.c'))
-  const words = [...options, `-Wl,--build-id=0x${digest.toString('hex')}`, '-o', made, ...sources, ...libraries]
-  let why = NO_COMPILER
-  for (const compiler of compilers) {
-    const { error, status, stderr } = spawnSync(compiler, words, { encoding: 'utf8' })
-    if (error !== undefined) continue
-    if (status === 0) {
-      if (stderr !== '') console.error(stderr)
-      renameSync(made, path)
-      return undefined
-    }
-    rmSync(made, { force: true })
-    why = stderr.split('\n').find((line) => line.includes('error')) ?? 'the C compiler failed'
+const compile = async (plan) => {
+  const compiler = await findCompiler(plan)
+  if (compiler === undefined) return noCompiler(plan)
+  say(`compiling ${titleOf(plan)}`)
+  // A DLL and a signature of macOS contain the name of their file.
+  const made = join(`${plan.path}.${process.pid}`, basename(plan.path))
+  try {
+    mkdirSync(dirname(made), { recursive: true })
+    const { isDone, output } = await run([...compiler, ...inputOf(plan), '-o', made, ...plan.linking])
+    if (!isDone) return output.split('\n').find((line) => /error|undefined/.test(line)) ?? 'the C compiler failed'
+    if (output !== '') console.error(output)
+    renameSync(made, plan.path)
+    return undefined
+  } catch (error) {
+    return error.message
+  } finally {
+    rmSync(dirname(made), { recursive: true, force: true })
   }
-  return why
 }
 
-const build = (library) => {
-  const digest = digestOf(library)
-  if (isFresh(library, digest)) return undefined
-  return compile(library, digest)
+const buildOwn = async (library) => {
+  const targets = Object.keys(TARGETS).filter((target) => systemOf(target) in library.files)
+  const shipped = targets.map((target) => readyMade(library, target))
+  const plan = own(library)
+  const isShipped = (each) => each.target === HERE && isFresh(each) && loads(each)
+  if (!existsSync(plan.path) && shipped.some(isShipped)) return
+  const why = isFresh(plan) ? undefined : await compile(plan)
+  if (why !== undefined) return say(`${titleOf(plan)} is not compiled: ${why}`)
+  // Those of older sources. The one that was compiled here takes their place.
+  for (const each of shipped) if (!isFresh(each)) rmSync(each.path, { force: true })
 }
 
-const check = ({ files, compilers: [compiler], options, libraries }) => {
-  const sources = files.filter((file) => file.endsWith('.c'))
-  const args = [...options, '-Werror', '-o', '/dev/null', ...sources, ...libraries]
-  const { error, status } = spawnSync(compiler, args, { stdio: 'inherit' })
-  if (error !== undefined) console.error(`The C sources are not checked: ${NO_COMPILER}`)
-  if (error === undefined ? status !== 0 : Boolean(process.env.CI)) process.exitCode = 1
-}
-
-/** A ready-made library of older sources. The one that was compiled here takes its place. */
-const removeOutdated = (library) => {
-  if (existsSync(library.path) && !isFresh(library, digestOf(library))) rmSync(library.path)
-}
-
-/** `libraries`: each has the folder `home` of its package, a `name`, its `files`, and `definitions` for the compiler. */
-export const buildLibraries = (libraries) => {
-  if (process.argv.includes('--check')) {
-    libraries.map(own).forEach(check)
-  } else if (process.argv.includes('--ready-made')) {
-    for (const library of PROCESSORS.flatMap((processor) => libraries.map((each) => readyMade(processor, each)))) {
-      const why = build(library)
-      // One that was built from other sources is not to be shipped.
-      if (why !== undefined) rmSync(library.path, { force: true })
-      if (why !== undefined) console.error(`${library.path} is not built: ${why}`)
-    }
-  } else if (process.platform === 'linux') {
-    for (const library of libraries) {
-      const why = build(own(library))
-      if (why !== undefined) console.error(`${library.name}.so is not compiled: ${why}`)
-      else PROCESSORS.map((processor) => readyMade(processor, library)).forEach(removeOutdated)
-    }
+const buildReadyMade = async (libraries) => {
+  const all = Object.keys(TARGETS)
+  const named = words.filter((word) => !word.startsWith('-')).flatMap((word) => (word === 'all' ? all : [word]))
+  const unknown = named.find((target) => !all.includes(target))
+  if (unknown !== undefined) {
+    process.exitCode = 2
+    return say(`there is no target ${unknown}. Name all, or some of: ${all.join(' ')}`)
   }
+  const usual = process.platform === 'linux' ? all.filter((target) => systemOf(target) === 'linux') : []
+  const plans = [...new Set(named.length > 0 ? named : usual)].flatMap((target) =>
+    libraries.filter(hasSystem(systemOf(target))).map((library) => readyMade(library, target)),
+  )
+  // What is in that folder is shipped.
+  const folder = join(PACKAGES, libraries[0].home, 'dist/ready-made')
+  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
+    if (!all.includes(name)) rmSync(join(folder, name), { recursive: true })
+  }
+  await sideBySide(plans, async (plan) => {
+    const why = isFresh(plan) ? undefined : await compile(plan)
+    if (why === undefined) return
+    rmSync(plan.path, { force: true })
+    say(`${titleOf(plan)} is not built: ${why}`)
+    if (named.length > 0) process.exitCode = 1
+  })
+}
+
+/** This machine's libraries are compiled and linked. For other systems the compiler only reads the sources. */
+const checksOf = (library) => {
+  const read = (plan, ...options) => ({ ...plan, output: [...options, '-fsyntax-only'] })
+  const plan = own(library)
+  const output = ['-o', process.platform === 'win32' ? 'NUL' : '/dev/null', ...plan.linking]
+  return [
+    { ...plan, output },
+    ...('darwin' in library.files && process.platform === 'linux' ? [read(plan, '-DPOSIX_ONLY')] : []),
+    ...('win32' in library.files ? [read(readyMade(library, 'win32-x64'))] : []),
+  ]
+}
+
+const check = async (plan) => {
+  const compiler = await findCompiler(plan)
+  if (compiler === undefined) {
+    if (process.env.CI) process.exitCode = 1
+    return say(`the sources of ${titleOf(plan)} are not checked: ${noCompiler(plan)}`)
+  }
+  const { isDone, output } = await run([...compiler, '-Werror', ...inputOf(plan), ...plan.output])
+  process.stderr.write(output)
+  if (!isDone) process.exitCode = 1
+}
+
+/**
+ * `libraries`: each has the folder `home` of its package, a `name`, `definitions` for the compiler, and its `files` for each
+ * system that it is for, by `process.platform`.
+ */
+export const buildLibraries = async (libraries) => {
+  const ofHere = libraries.filter(hasSystem(process.platform))
+  if (words.includes('--ready-made')) await buildReadyMade(libraries)
+  else if (words.includes('--check')) await sideBySide(ofHere.flatMap(checksOf), check)
+  else if (process.platform in SYSTEMS) await sideBySide(ofHere, buildOwn)
+  else say(`the C libraries of ${libraries[0].home} are not compiled: they are not written for ${process.platform}`)
 }

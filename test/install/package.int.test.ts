@@ -27,9 +27,9 @@ test('the package contains only the files that are needed at run time', (t) => {
   const jar = 'packages/jce-provider/dist/cloudhsm-jce.jar'
   t.is(files.includes(jar), findTool('cloudhsm-jce.jar') !== undefined)
   if (!hasTools(t, 'cc')) return
-  const module = `packages/pkcs11-module/dist/ready-made/${process.arch}/libhsmlab_pkcs11.so`
+  const module = `packages/pkcs11-module/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_pkcs11.so`
   t.true(files.includes(module), module)
-  const encryption = `packages/adapter-postgres/dist/ready-made/${process.arch}/libhsmlab_postgres.so`
+  const encryption = `packages/adapter-postgres/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_postgres.so`
   t.true(files.includes(encryption), encryption)
 })
 

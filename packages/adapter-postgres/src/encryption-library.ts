@@ -15,7 +15,10 @@ export const encryptionLibrary = (): E.Either<DatabaseFailure, string> => {
       'Databases run on Linux alone, because their files are encrypted by LD_PRELOAD. Run hsmlab in a container.',
     )
   }
-  known ??= firstThatLoads(import.meta.url, [`${DIST}/${NAME}`, `${DIST}/ready-made/${process.arch}/${NAME}`])
+  known ??= firstThatLoads(import.meta.url, [
+    `${DIST}/${NAME}`,
+    `${DIST}/ready-made/${process.platform}-${process.arch}/${NAME}`,
+  ])
   return known === undefined
     ? failed(
         `${NAME} does not load here. Install a C compiler (Debian: apt-get install gcc libc6-dev) and hsmlab again.`,

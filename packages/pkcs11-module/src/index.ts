@@ -9,7 +9,7 @@ const ENGINE = 'libcloudhsm_openssl_engine.so'
 const PROVIDER = 'libcloudhsm_openssl_provider.so'
 
 const compiled = (name: string): string => `${DIST}/${name}`
-const readyMade = (name: string): string => `${DIST}/ready-made/${process.arch}/${name}`
+const readyMade = (name: string): string => `${DIST}/ready-made/${process.platform}-${process.arch}/${name}`
 
 /** hsmlab's own module: compiled on this machine, else the one that was shipped; `undefined` where neither loads. */
 export const pkcs11Module = (): string | undefined => firstThatLoads(import.meta.url, [compiled(NAME), readyMade(NAME)])

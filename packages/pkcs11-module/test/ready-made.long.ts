@@ -20,7 +20,7 @@ const copySources = (t: ExecutionContext): string => {
 }
 
 const moduleIn = (folder: string, processor: string): string =>
-  join(folder, 'dist/ready-made', processor, 'libhsmlab_pkcs11.so')
+  join(folder, `dist/ready-made/linux-${processor}`, 'libhsmlab_pkcs11.so')
 
 const build = (folder: string) => execute(NODE, [join(folder, 'build.mjs'), '--ready-made'])
 
