@@ -27,20 +27,21 @@ const record = join(dist, 'cloudhsm-jce.built-from')
 /** All entries of the jar have it, so that the same sources make the same jar. */
 const DATE = '2026-01-01T00:00:00Z'
 
-const sources = readdirSync(join(home, 'java'), { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.name.endsWith('.java'))
-  .map((entry) => join(entry.parentPath, entry.name))
+/** From `home`: a command line of Windows is short. */
+const sources = readdirSync(join(home, 'java'), { recursive: true })
+  .filter((path) => path.endsWith('.java'))
+  .map((path) => join('java', path))
   .toSorted()
 
 const digest = () => {
   const hash = createHash('sha256').update(readFileSync(fileURLToPath(import.meta.url)))
-  for (const source of sources) hash.update(readFileSync(source))
+  for (const source of sources) hash.update(readFileSync(join(home, source)))
   return hash.digest('hex')
 }
 
 /** Why a program of the JDK did not do its work; `undefined` when it did, `''` where there is no JDK. */
 const run = (command, ...words) => {
-  const { error, status, stderr } = spawnSync(command, words, { encoding: 'utf8' })
+  const { error, status, stderr } = spawnSync(command, words, { cwd: home, encoding: 'utf8' })
   if (error !== undefined) return ''
   return status === 0 ? undefined : stderr
 }
@@ -50,7 +51,7 @@ const build = (built) => {
   const folder = mkdtempSync(join(dist, 'classes-'))
   const made = `${folder}.jar`
   const why =
-    run('javac', '--release', '17', '-d', folder, ...sources) ??
+    run('javac', '--release', '17', '-encoding', 'UTF-8', '-d', folder, ...sources) ??
     run('jar', '--create', '--file', made, `--date=${DATE}`, '-C', folder, '.')
   rmSync(folder, { recursive: true, force: true })
   if (why !== undefined) return why

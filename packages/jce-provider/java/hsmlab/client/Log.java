@@ -2,7 +2,7 @@ package hsmlab.client;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -54,8 +54,8 @@ public final class Log {
     if (written.equals(period.format(now))) return;
     try {
       Files.move(file, file.resolveSibling(file.getFileName() + "." + written));
-    } catch (FileAlreadyExistsException another) {
-      // Another program has done it just now.
+    } catch (FileSystemException another) {
+      // Another program has done it just now, or has the file open: Windows then does not rename it.
     }
   }
 

@@ -3,20 +3,26 @@ package hsmlab.client;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /** Finds the settings and the product by the rule of all clients (docs/client.md). */
 public final class Places {
-  private static final String SETTINGS = "etc/cloudhsm-jce.cfg";
-  /** The settings as `hsmlab install-client` writes them. */
+  private static final String NAME = "cloudhsm-jce.cfg";
+  private static final String SETTINGS = "etc/" + NAME;
+  /** The settings as `hsmlab install-client` writes them, from the folder above theirs. */
   private static final String UNCONFIGURED = "lib/hsmlab/unconfigured.cfg";
-  private static final Path AWS_FOLDER = Path.of("/opt/cloudhsm");
+  private static final Path OF_AWS = Platform.AWS_SETTINGS.resolve(NAME);
 
   private Places() {}
 
-  private static Path variable(String name) {
+  private static Path variable(String name) throws IOException {
     String value = System.getenv(name);
-    return value == null || value.isEmpty() ? null : UserFiles.path(value);
+    try {
+      return value == null || value.isEmpty() ? null : UserFiles.path(value);
+    } catch (InvalidPathException cause) {
+      throw new IOException(name + " is no path: " + cause.getMessage(), cause);
+    }
   }
 
   public static Place find() throws IOException {
@@ -46,32 +52,37 @@ public final class Places {
   }
 
   /** `null`: there is none. A file that is named need not exist. */
-  private static Path settingsFile(Path data, boolean isDataNamed) {
+  private static Path settingsFile(Path data, boolean isDataNamed) throws IOException {
     Path named = variable("CLOUDHSM_CONFIG_FILENAME");
     if (named != null) return named;
     Path inData = data != null && Files.isReadable(data.resolve(SETTINGS)) ? data.resolve(SETTINGS) : null;
-    Path prefix = aboveJar();
-    boolean isInstalled = prefix != null && Files.exists(prefix.resolve(SETTINGS));
-    if (isInstalled && !(inData != null && isDataNamed && isUnconfigured(prefix))) return prefix.resolve(SETTINGS);
+    Path installed = besideJar();
+    boolean isInstalled = installed != null && Files.exists(installed);
+    if (isInstalled && !(inData != null && isDataNamed && isUnconfigured(installed))) return installed;
     if (inData != null) return inData;
     // Maven copies the jar out of its folder. The settings of AWS's own client are not for a product on this host.
-    boolean isMeant = data == null || (isDataNamed && Files.exists(AWS_FOLDER.resolve(UNCONFIGURED)));
-    return isMeant && Files.exists(AWS_FOLDER.resolve(SETTINGS)) ? AWS_FOLDER.resolve(SETTINGS) : null;
+    boolean isMeant = data == null || (isDataNamed && Files.exists(unconfiguredOf(OF_AWS)));
+    return isMeant && Files.exists(OF_AWS) ? OF_AWS : null;
   }
 
-  private static boolean isUnconfigured(Path prefix) {
+  private static Path unconfiguredOf(Path settings) {
+    return settings.getParent().resolveSibling(UNCONFIGURED);
+  }
+
+  private static boolean isUnconfigured(Path settings) {
     try {
-      return Files.mismatch(prefix.resolve(SETTINGS), prefix.resolve(UNCONFIGURED)) < 0;
+      return Files.mismatch(settings, unconfiguredOf(settings)) < 0;
     } catch (IOException unknown) {
       return false;
     }
   }
 
-  /** The jar lies in `java`, its settings in the `etc` beside that. */
-  private static Path aboveJar() {
+  /** The jar lies in `java`, its settings in the `etc` beside that. AWS's folder for Windows has none. */
+  private static Path besideJar() {
     try {
       Path jar = Path.of(Places.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return jar.toRealPath().getParent().getParent();
+      Path prefix = jar.toRealPath().getParent().getParent();
+      return prefix.equals(Platform.AWS_PROGRAMS) ? OF_AWS : prefix.resolve(SETTINGS);
     } catch (URISyntaxException | IOException | RuntimeException unknown) {
       return null;
     }

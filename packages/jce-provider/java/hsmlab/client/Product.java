@@ -20,17 +20,17 @@ final class Product implements Place {
     return Stream.of("keys", "instance.json", "pkcs11.sock").anyMatch(name -> Files.exists(data.resolve(name)));
   }
 
-  /** `instance.json` names the socket: it is not in the folder when its path is too long. */
+  /** `instance.json` names the socket: it is not in the folder on Windows, or when its path is too long. */
   static Product in(Path data, Settings settings) throws IOException {
     Path instance = data.resolve("instance.json");
     Object named = Files.exists(instance) ? Json.member(Json.read(Files.readString(instance)), "pkcs11Socket") : null;
-    return new Product(named instanceof String path ? Path.of(path) : data.resolve("pkcs11.sock"), settings);
+    return new Product(named instanceof String path ? Path.of(path) : Platform.socketIn(data), settings);
   }
 
   @Override
   public Wire open() throws IOException {
     try {
-      return new UnixWire(socket);
+      return Platform.connect(socket);
     } catch (IOException cause) {
       throw new IOException("no hsmlab answers at " + socket + " (" + cause.getMessage() + "); is it up, and HSMLAB_DATA set?", cause);
     }

@@ -2,6 +2,7 @@ package hsmlab.client;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 public final class Settings {
   private static final int PORT = 2223;
   private static final int PORT_MAX = 65_535;
+  private static final String UNUSABLE = "The settings of the client cannot be used: ";
 
   /** A server of the cluster. */
   public record Server(String name, int port) {}
@@ -62,12 +64,17 @@ public final class Settings {
   static Settings read(Path file) throws IOException {
     String text = UserFiles.text(UserFiles.bytes(file));
     // The file itself may be a link, as those of Kubernetes are.
-    Path home = file.toAbsolutePath().getParent().toRealPath().getParent();
+    Path folder = file.toAbsolutePath().getParent().toRealPath();
     try {
       // A file that was copied out of a web page may have its code fence.
-      return new Settings(file, text, home == null ? Path.of("/") : home, Json.read(text.replaceAll("(?m)^[ \\t]*```.*", "")));
+      Object read = Json.read(text.replaceAll("(?m)^[ \\t]*```.*", ""));
+      Settings settings = new Settings(file, text, folder.getParent() == null ? folder : folder.getParent(), read);
+      settings.log();
+      return settings;
     } catch (IOException cause) {
-      throw new IOException("The settings of the client cannot be used: " + file + ":" + cause.getMessage(), cause);
+      throw new IOException(UNUSABLE + file + ":" + cause.getMessage(), cause);
+    } catch (InvalidPathException cause) {
+      throw new IOException(UNUSABLE + file + ": log_file is no path: " + cause.getMessage(), cause);
     }
   }
 
@@ -107,13 +114,18 @@ public final class Settings {
   }
 
   /** The path of a file that a setting names; `null` where it names none. */
-  Path file(String setting) {
-    return cluster.get(setting) instanceof String path ? home.resolve(UserFiles.path(path)) : null;
+  Path file(String setting) throws IOException {
+    try {
+      return cluster.get(setting) instanceof String path ? home.resolve(UserFiles.path(path)) : null;
+    } catch (InvalidPathException cause) {
+      throw new IOException(UNUSABLE + name() + ": " + setting + " is no path: " + cause.getMessage(), cause);
+    }
   }
 
-  Path caFile() {
+  Path caFile() throws IOException {
     Path named = file("hsm_ca_file");
-    return named == null ? home.resolve("etc").resolve("customerCA.crt") : named;
+    if (named != null) return named;
+    return home.equals(Platform.AWS_SETTINGS.getParent()) ? Platform.AWS_CERTIFICATE : home.resolve("etc").resolve("customerCA.crt");
   }
 
   private String logging(String name, String otherwise) {

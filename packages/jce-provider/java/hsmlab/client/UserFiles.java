@@ -16,11 +16,10 @@ final class UserFiles {
 
   private UserFiles() {}
 
-  /** A leading `~` means the home folder. */
+  /** A leading `~` means the home folder. Throws `InvalidPathException`: Windows forbids some characters, such as quotes. */
   static Path path(String named) {
-    if (!named.equals("~") && !named.startsWith("~/")) return Path.of(named);
-    String home = System.getenv("HOME");
-    return Path.of(home == null || home.isEmpty() ? System.getProperty("user.home") : home, named.substring(1));
+    boolean isInHome = named.startsWith("~") && (named.length() == 1 || Platform.isSeparator(named.charAt(1)));
+    return isInHome ? Path.of(Platform.home(), named.substring(1)) : Path.of(named);
   }
 
   static byte[] bytes(Path file) throws IOException {

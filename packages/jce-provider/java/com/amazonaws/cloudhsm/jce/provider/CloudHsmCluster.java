@@ -1,5 +1,6 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
+import hsmlab.client.Platform;
 import hsmlab.client.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,6 @@ import java.util.UUID;
 
 /** A cluster with its servers, its certificate and its options. */
 public class CloudHsmCluster {
-  private static final String CA_FILE = "/opt/cloudhsm/etc/customerCA.crt";
-
   private final String name;
   private final Settings settings;
 
@@ -37,7 +36,7 @@ public class CloudHsmCluster {
     private final List<Settings.Server> servers = new ArrayList<>();
     private final Map<String, Boolean> options = new TreeMap<>();
     private String name;
-    private String caFile = CA_FILE;
+    private String caFile = Platform.AWS_CERTIFICATE.toString();
 
     /** The name that the provider gets. Without it, a random one. */
     public Builder withClusterUniqueIdentifier(String name) {
