@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { constants, type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as TE from 'fp-ts/lib/TaskEither.js'
+import { system } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { Nvram, StoreFailure } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
-import { syncDirectory } from './sync-directory.ts'
 
 /**
  * Two slots, each in a page of its own, are written in turn, so that a write which the power cuts short leaves the
@@ -76,17 +76,17 @@ const headFailure = (error: unknown): StoreFailure =>
 /** A new file is made whole, in a folder of its own if need be, and its name synced before anything relies on it. */
 const openForWriting = async (path: string): Promise<Opened> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-  const handle = await open(path, constants.O_RDWR | constants.O_CREAT | constants.O_DSYNC, 0o600)
+  const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (system.files.syncedWrites ?? 0), 0o600)
   const { size } = await handle.stat()
   if (size < 2 * SLOT_BYTES) {
     await handle.truncate(2 * SLOT_BYTES)
     await handle.sync()
-    await syncDirectory(dirname(path))
+    await system.files.sync(dirname(path))
   }
   return { handle, counter: currentSlot(await readFile(handle), path)?.counter ?? 0n }
 }
 
-/** The HSM's NVRAM: one small file, written in place. Each write is one system call, on the disk when it returns. */
+/** The HSM's NVRAM: one small file, written in place. Each write is on the disk when it returns. */
 export const headFile = (path: string): HeadFile => {
   let opened: Opened | undefined
   let held = false
@@ -118,6 +118,7 @@ export const headFile = (path: string): HeadFile => {
     const slot = encodeSlot({ counter, cell })
     const { bytesWritten } = await opened.handle.write(slot, 0, slot.length, offsetOf(counter))
     if (bytesWritten !== slot.length) throw new Error(`${path}: ${bytesWritten} of ${slot.length} bytes were written`)
+    if (system.files.syncedWrites === undefined) await opened.handle.datasync()
     opened.counter = counter
     if (!held) await close()
   }

@@ -3,19 +3,19 @@ import { dirname, join, resolve } from 'node:path'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { Level } from 'level'
+import { system } from '@hsmlab/adapter-node/local'
 import type { Disk, KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import { exists } from './exists.ts'
 import { storeFailure } from './failure.ts'
 import { headFile } from './head-file.ts'
 import { type Database, levelStore } from './level-store.ts'
-import { syncDirectory } from './sync-directory.ts'
 
 /** Each missing folder from the top down, its name on the disk before anything is put in it. */
 const makeDirectory = async (directory: string): Promise<void> => {
   if (await exists(directory)) return
   await makeDirectory(dirname(directory))
   await mkdir(directory, { recursive: true, mode: 0o700 })
-  await syncDirectory(dirname(directory))
+  await system.files.sync(dirname(directory))
 }
 
 /** LevelDB makes files that all may read; the folder's 0700 keeps others out, and this keeps them out of copies. */
@@ -55,7 +55,7 @@ export const levelDisk = (directory: string): Disk => {
       await chmod(root, 0o700)
       const database = await openDatabase(location, !isThere)
       await restrict(location)
-      if (!isThere) await syncDirectory(location)
+      if (!isThere) await system.files.sync(location)
       nvram.hold()
       return E.right(levelStore(database, nvram.release))
     } catch (error) {

@@ -1,14 +1,14 @@
-import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { cp, mkdir, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import { Level } from 'level'
+import { system } from '@hsmlab/adapter-node/local'
 import type { DiskReplacement } from '@hsmlab/ports'
 import { exists } from './exists.ts'
 import { storeFailure } from './failure.ts'
 import { levelDisk } from './level-disk.ts'
 import { type Database, levelStore } from './level-store.ts'
-import { syncDirectory } from './sync-directory.ts'
 
 /** In LevelDB's binding for Node, and left out of the types that `level` shares with browsers. */
 const repair = (location: string): Promise<void> =>
@@ -36,11 +36,11 @@ export const levelReplacement = (directory: string): DiskReplacement => {
     await mkdir(aside, { recursive: true, mode: 0o700 })
     for (const part of PARTS) {
       if (!(await exists(join(ready, part)))) continue
-      if (await exists(join(root, part))) await rename(join(root, part), join(aside, part))
-      await rename(join(ready, part), join(root, part))
+      if (await exists(join(root, part))) await system.files.rename(join(root, part), join(aside, part))
+      await system.files.rename(join(ready, part), join(root, part))
     }
-    await syncDirectory(aside)
-    await syncDirectory(root)
+    await system.files.sync(aside)
+    await system.files.sync(root)
     await rm(ready, { recursive: true })
   }
 
@@ -68,8 +68,8 @@ export const levelReplacement = (directory: string): DiskReplacement => {
     finish: () =>
       TE.tryCatch(async () => {
         await rm(copy, { recursive: true, force: true })
-        await rename(join(root, NEW), join(root, `${READY}${time}`))
-        await syncDirectory(root)
+        await system.files.rename(join(root, NEW), join(root, `${READY}${time}`))
+        await system.files.sync(root)
         await recover()
       }, storeFailure),
     recover: () => TE.tryCatch(recover, storeFailure),

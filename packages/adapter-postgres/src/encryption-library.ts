@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { firstThatLoads } from '@hsmlab/adapter-node/local'
+import { firstThatLoads, needsLinux } from '@hsmlab/adapter-node/local'
 import type { DatabaseFailure } from '@hsmlab/ports'
 import { failed } from './failed.ts'
 
@@ -10,11 +10,9 @@ let known: string | undefined
 
 /** The library that encrypts the files of postgres: compiled on this machine, else the one that was shipped. */
 export const encryptionLibrary = (): E.Either<DatabaseFailure, string> => {
-  if (process.platform !== 'linux') {
-    return failed(
-      'Databases run on Linux alone, because their files are encrypted by LD_PRELOAD. Run hsmlab in a container.',
-    )
-  }
+  // Their files are encrypted by LD_PRELOAD.
+  const elsewhere = needsLinux('A database of RDS or Redshift')
+  if (elsewhere !== undefined) return failed(elsewhere)
   known ??= firstThatLoads(import.meta.url, [
     `${DIST}/${NAME}`,
     `${DIST}/ready-made/${process.platform}-${process.arch}/${NAME}`,

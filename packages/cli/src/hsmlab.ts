@@ -17,7 +17,9 @@ process.exitCode = await runHsmlab(process.argv.slice(2), {
   input: () => process.stdin,
   ...(process.stdin.isTTY && process.stderr.isTTY ? { ask } : {}),
   onStopSignal: (run) => {
-    process.on('SIGINT', run)
-    process.on('SIGTERM', run)
+    for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
+    // Windows has no signal by which a parent asks its child to stop.
+    process.on('message', (message) => message === 'stop' && run())
+    process.channel?.unref()
   },
 })

@@ -106,7 +106,8 @@ export interface ServicePower {
   readonly kill: () => Promise<void>
   readonly start: () => Promise<void>
   readonly restart: () => Promise<void>
-  readonly pause: () => Promise<void>
+  /** Missing where the system cannot pause a process: then `setFaults` pauses the service. */
+  readonly pause?: () => Promise<void>
   readonly resume: () => Promise<void>
 }
 

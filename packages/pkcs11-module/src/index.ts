@@ -1,12 +1,12 @@
-import { findAbove, firstThatLoads } from '@hsmlab/adapter-node/local'
+import { findAbove, firstThatLoads, system } from '@hsmlab/adapter-node/local'
 import { p11KitModule } from './p11-kit-module.ts'
 
 export { p11KitModule }
 
 const DIST = 'packages/pkcs11-module/dist'
-const NAME = 'libhsmlab_pkcs11.so'
-const ENGINE = 'libcloudhsm_openssl_engine.so'
-const PROVIDER = 'libcloudhsm_openssl_provider.so'
+const { module: NAME, ending, cure } = system.libraries
+const ENGINE = `libcloudhsm_openssl_engine${ending}`
+const PROVIDER = `libcloudhsm_openssl_provider${ending}`
 
 const compiled = (name: string): string => `${DIST}/${name}`
 const readyMade = (name: string): string => `${DIST}/ready-made/${process.platform}-${process.arch}/${name}`
@@ -34,5 +34,4 @@ export const vendorHeader = (): string =>
 export const moduleForPrograms = (): string | undefined => pkcs11Module() ?? p11KitModule()
 
 /** What to do where there is no module. */
-export const MODULE_CURE =
-  "no PKCS#11 module loads here. Install p11-kit's (Debian: apt-get install p11-kit-modules), or a C compiler and hsmlab again."
+export const MODULE_CURE = `no PKCS#11 module loads here. ${cure}`

@@ -5,10 +5,16 @@ import { loads } from '@hsmlab/adapter-node/local'
 const FILE = 'pkcs11/p11-kit-client.so'
 const LIBRARIES = '/usr/lib'
 
-/** Where distributions put p11-kit's client module: Debian has a folder for each processor. */
+/** Where distributions and Homebrew put p11-kit's client module: Debian has a folder for each processor. */
 const places = (): ReadonlyArray<string> => {
   const ofDebian = existsSync(LIBRARIES) ? readdirSync(LIBRARIES).filter((name) => name.includes('-linux-')) : []
-  return [...ofDebian.map((name) => join(LIBRARIES, name)), '/usr/lib64', LIBRARIES, '/usr/local/lib']
+  return [
+    ...ofDebian.map((name) => join(LIBRARIES, name)),
+    '/usr/lib64',
+    LIBRARIES,
+    '/usr/local/lib',
+    '/opt/homebrew/lib',
+  ]
 }
 
 /** p11-kit's module, by which PKCS#11 programs reach hsmlab too; `undefined` where it is not installed. */

@@ -5,6 +5,7 @@ import { rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { system } from '@hsmlab/adapter-node/local'
 import type { ProductStatus, WorkDone } from '@hsmlab/protocol/local'
 import { hsmClient, HsmError } from './hsm-client.ts'
 import type { Answer, ClusterFacts, Question } from './messages.ts'
@@ -100,6 +101,7 @@ export const startCluster = async ({
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     execArgv: [],
+    ...system.processes.survivor,
   })
   // The cluster removes its folder itself, unless it is killed.
   child.once('exit', () => rmSync(folder, { recursive: true, force: true }))

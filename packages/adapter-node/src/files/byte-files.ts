@@ -3,7 +3,7 @@ import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ByteFiles, GrowingFile, StoreFailure } from '@hsmlab/ports'
-import { syncPath } from '../local/whole-file.ts'
+import { system } from '../system/index.ts'
 
 /** Files that are made ahead in one go: their names reach the disk with one sync of their folder. */
 const SPARE_FILES = 16
@@ -50,14 +50,14 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
   const makeSpares = async (): Promise<void> => {
     const first = randomBytes(1).toString('hex')
     const folder = join(root, first)
-    if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) await syncPath(root)
+    if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) await system.files.sync(root)
     const made: Spare[] = []
     try {
       for (let count = 0; count < SPARE_FILES; count += 1) {
         const id = `${first}${randomBytes(9).toString('hex')}`
         made.push({ id, handle: await open(pathOf(id), 'wx', 0o600) })
       }
-      await syncPath(folder)
+      await system.files.sync(folder)
       spares.push(...made)
     } catch (cause) {
       await Promise.all(made.map(drop))

@@ -1,8 +1,9 @@
-import { chmod, lstat, unlink } from 'node:fs/promises'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
+import { system } from '../system/index.ts'
+import type { SocketUsers } from '../system/system.ts'
 
 /** `SocketInUse`: somebody answers there. */
 export type ListenFailure = Tagged<'SocketInUse'> | Tagged<'SocketUnavailable', { cause: unknown }>
@@ -33,16 +34,6 @@ const somebodyAnswers = (path: string): Promise<boolean> =>
     socket.once('error', settle(false))
   })
 
-/** Removes a socket file; any other file there is somebody's, and listening fails. */
-const removeStale = async (path: string): Promise<void> => {
-  const found = await lstat(path).catch(() => undefined)
-  if (found?.isSocket() === true) await unlink(path)
-}
-
-/** Who may connect to a Unix socket: `everybody` is every user who reaches its folder. */
-export type SocketUsers = 'owner' | 'everybody'
-const SOCKET_MODES = { owner: 0o600, everybody: 0o666 } as const satisfies Record<SocketUsers, number>
-
 /**
  * Listens at `path`, for this user only unless told; `accept` serves each connection. A socket file that a dead owner
  * left behind is replaced.
@@ -58,13 +49,13 @@ export const listenAt =
     const server = createServer((socket) => {
       sockets.add(socket)
       socket.on('close', () => sockets.delete(socket))
-      accept(socket)
+      system.sockets.admit(socket, () => accept(socket))
     })
     try {
       if (await somebodyAnswers(path)) return E.left({ _tag: 'SocketInUse' })
-      await removeStale(path)
+      await system.sockets.prepare(path)
       await listening(server, path)
-      await chmod(path, SOCKET_MODES[users])
+      await system.sockets.restrict(path, users)
     } catch (cause) {
       return E.left(codeOf(cause) === 'EADDRINUSE' ? { _tag: 'SocketInUse' } : { _tag: 'SocketUnavailable', cause })
     }

@@ -11,7 +11,7 @@ import { writeWholeFile } from './whole-file.ts'
 const TEXT_BYTES_MAX = 4 * 1024 * 1024
 
 /** Shells leave `~` as it is in `--data=~/lab` and in quotes; prompts, containers and CI know no shell at all. */
-export const withHome = (path: string): string => path.replace(/^~(?=\/|$)/, () => homedir())
+export const withHome = (path: string): string => path.replace(/^~(?=[\\/]|$)/, () => homedir())
 
 /** The absolute path that a person means: `~` is the home folder, and a relative path starts at `folder`. */
 export const namedPath = (path: string, folder = '.'): string => resolve(folder, withHome(path))

@@ -4,7 +4,8 @@ import { dirname } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
-import { isRunning, startOf } from './running-process.ts'
+import { system } from '../system/index.ts'
+import { isRunning } from '../system/running-process.ts'
 import { readFileIfAny } from './secret-file.ts'
 
 /** Another process, which is alive, holds the file. */
@@ -16,10 +17,10 @@ export type PidFileUnavailable = Tagged<'PidFileUnavailable', { path: string; ca
 const holderOf = async (path: string): Promise<Readonly<{ pid: number; isAlive: boolean }> | undefined> => {
   const text = await readFileIfAny(path)
   if (text === undefined) return undefined
-  const [pidText = '', start = ''] = text.split('\n')
+  const [pidText = '', mark = ''] = text.split('\n')
   const pid = Number(pidText)
   const isProcess = Number.isSafeInteger(pid) && pid > 0 && isRunning(pid)
-  return { pid, isAlive: isProcess && (start === '' || startOf(pid) === start) }
+  return { pid, isAlive: isProcess && (mark === '' || (await system.processes.hasMark(pid, mark))) }
 }
 
 /** Gives a file a second name, unless something has that name. */
@@ -50,7 +51,7 @@ type Taken = Readonly<{ release: () => Promise<void> }>
 const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const own = `${path}.${randomUUID()}`
-  await writeFile(own, `${process.pid}\n${startOf(process.pid)}\n`, { mode: 0o600 })
+  await writeFile(own, `${process.pid}\n${await system.processes.ownMark()}\n`, { mode: 0o600 })
   try {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       if (await linkNew(own, path)) return E.right({ release: () => rm(path, { force: true }) })
@@ -65,7 +66,7 @@ const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
 }
 
 /**
- * Takes `path` for this process: its number, and when it began. A file whose process is gone is taken over; one whose
+ * Takes `path` for this process: its number, and its mark. A file whose process is gone is taken over; one whose
  * process lives is left alone. The file comes to be with all that it says: nobody finds it empty.
  */
 export const takePidFile = async (path: string): Promise<E.Either<PidFileHeld | PidFileUnavailable, Taken>> => {

@@ -12,6 +12,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EDQUOT: 'your disk quota is exceeded',
   EFBIG: 'the file size limit is exceeded',
   EROFS: 'the disk is read-only',
+  EBUSY: 'another program uses it',
   EIO: 'the disk failed',
   EMFILE: 'too many files are open',
   ENFILE: 'too many files are open',

@@ -1,9 +1,8 @@
 import type { Socket } from 'node:net'
-import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
-import { listenAt, type ListenFailure, type Listening, type SocketUsers } from './listen.ts'
-import { makeSocketFolder } from './socket-path.ts'
+import { listenAt, type ListenFailure, type Listening } from './listen.ts'
+import type { SocketUsers } from '../system/system.ts'
 
 /** What a peer that reads nothing may leave unread before its own bytes wait. */
 const UNSENT_BYTES_MAX = 1024 * 1024
@@ -66,17 +65,11 @@ export const serveSocket = (socket: Socket, serve: ByteServer): void => {
 }
 
 /**
- * Serves the stream socket at `path`: a file of mode 0600, or 0666 for everybody, in a folder of mode 0700 where it makes
- * one. A peer that does not read is not
- * read from either, once enough waits for it; a peer that vanishes ends its own connection and no other.
+ * Serves the local socket at `path`. A peer that does not read is not read from either, once enough waits for it; a peer
+ * that vanishes ends its own connection and no other.
  */
-export const serveUnixSocket =
-  (path: string, serve: ByteServer, users: SocketUsers = 'owner'): TaskEither<ListenFailure, Listening> =>
-  async () => {
-    try {
-      await makeSocketFolder(path)
-    } catch (cause) {
-      return E.left({ _tag: 'SocketUnavailable', cause })
-    }
-    return listenAt(path, (socket) => serveSocket(socket, serve), users)()
-  }
+export const serveUnixSocket = (
+  path: string,
+  serve: ByteServer,
+  users: SocketUsers = 'owner',
+): TaskEither<ListenFailure, Listening> => listenAt(path, (socket) => serveSocket(socket, serve), users)

@@ -4,6 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
+import { system } from '../system/index.ts'
 import { codeOf, listenAt, type ListenFailure, type Listening } from './listen.ts'
 
 /** `NobodyListens`: no such socket, or one that its owner left behind. */
@@ -56,7 +57,7 @@ export const connectToUnixSocket =
       const socket = connect(path)
       const fail = (cause: Error): void => {
         const code = codeOf(cause)
-        const absent = code === 'ENOENT' || code === 'ECONNREFUSED'
+        const absent = code === 'ENOENT' || code === 'ECONNREFUSED' || (code === 'ENOTSOCK' && !system.sockets.areFiles)
         resolve(E.left(absent ? { _tag: 'NobodyListens' } : { _tag: 'SocketUnavailable', cause }))
       }
       socket.once('error', fail)

@@ -1,6 +1,7 @@
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { system } from '../system/index.ts'
 import { isSystemError, systemReason } from './system-reason.ts'
 
 /** More than a folder's own entry: a disk may have room for an empty file only. */
@@ -37,6 +38,7 @@ const makeFolders = async (path: string): Promise<void> => {
       if (!isSystemError(cause) || cause.code !== 'EEXIST') throw cause
     })
   }
+  if (path !== there) await system.files.makePrivate(path)
 }
 
 /** The name of a file that `usableFolder` writes and removes again. */

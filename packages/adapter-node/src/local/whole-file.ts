@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { open, rename, rm, writeFile } from 'node:fs/promises'
+import { open, rm, writeFile } from 'node:fs/promises'
+import { system } from '../system/index.ts'
 
 /**
  * Writes a file whole or not at all, synced. `mode` holds whatever the process's umask is. The folder must exist. Rejects
@@ -20,19 +21,9 @@ export const writeWholeFile = async (
     } finally {
       await file.close()
     }
-    await rename(draft, path)
+    await system.files.rename(draft, path)
   } catch (cause) {
     await rm(draft, { force: true })
     throw cause
-  }
-}
-
-/** Makes a file, or the names in a folder, durable. */
-export const syncPath = async (path: string): Promise<void> => {
-  const handle = await open(path, 'r')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
   }
 }

@@ -9,8 +9,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { LocalError, TunnelName } from '@hsmlab/protocol/local'
 import { joinSockets } from '../http/tunnel.ts'
 import { writeInstanceFile } from '../local/instance.ts'
-import { lastWill } from '../local/last-will.ts'
-import { socketPath, makeSocketFolder } from '../local/socket-path.ts'
+import { system } from '../system/index.ts'
 import { remoteAccess, type RemoteAccess, type RemoteProduct } from './remote-product.ts'
 import { type Trust, trustOf } from './trust.ts'
 
@@ -45,20 +44,22 @@ export const withStandInFolder = async <A>(
   const trust = await trustOf(access.right.url, remote.ca)
   if (E.isLeft(trust)) return trust
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-remote-'))
-  const will = lastWill('rm -rf "$1"', folder)
+  const will = system.processes.lastWill({ remove: folder })
   const closing = new AbortController()
   const open = new Set<Socket>()
   const listen = async (name: TunnelName, at: object): Promise<string | AddressInfo | null> => {
     const server = createServer({ noDelay: true }, (socket) => {
       open.add(socket.once('close', () => open.delete(socket)))
-      passOn(access.right, trust.right, name, socket)
+      const accept = (): void => passOn(access.right, trust.right, name, socket)
+      if (name === 'aws') accept()
+      else system.sockets.admit(socket, accept)
     })
     await once(server.listen({ ...at, signal: closing.signal }), 'listening')
     return server.address()
   }
   const socketOf = async (name: TunnelName): Promise<string> => {
-    const path = socketPath(folder, `${name}.sock`)
-    await makeSocketFolder(path)
+    const path = system.sockets.pathOf(folder, `${name}.sock`)
+    await system.sockets.prepare(path)
     await listen(name, { path })
     return path
   }

@@ -3,14 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { InstanceFile } from '@hsmlab/protocol/local'
-import {
-  nearestDataDirectory,
-  readInstanceFile,
-  removeInstanceFile,
-  socketPath,
-  writeInstanceFile,
-} from '../../src/local/index.ts'
-import { SOCKET_PATH_BYTES_MAX } from '../../src/local/socket-path.ts'
+import { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from '../../src/local/index.ts'
 
 const folder = (context: ExecutionContext): string => {
   const made = mkdtempSync(join(tmpdir(), 'hsmlab-instance-'))
@@ -54,13 +47,4 @@ test('the data folder is looked for here and in the parents', (t) => {
   t.is(nearestDataDirectory(join(root, 'a', 'b')), join(root, '.hsmlab'))
   mkdirSync(join(root, 'a', '.hsmlab'))
   t.is(nearestDataDirectory(join(root, 'a', 'b')), join(root, 'a', '.hsmlab'))
-})
-
-test('a socket stands in its data folder, unless the path is too long for one', (t) => {
-  t.is(socketPath('/data', 'control.sock', '/run/user/7'), '/data/control.sock')
-  const deep = `/${'x'.repeat(120)}`
-  const moved = socketPath(deep, 'control.sock', '/run/user/7')
-  t.regex(moved, /^\/run\/user\/7\/hsmlab-[0-9a-f]{16}\/control\.sock$/)
-  t.true(Buffer.byteLength(moved) <= SOCKET_PATH_BYTES_MAX)
-  t.not(socketPath(`${deep}y`, 'control.sock', '/run/user/7'), moved)
 })

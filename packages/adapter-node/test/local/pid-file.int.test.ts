@@ -8,7 +8,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { requireProgram, SH, spawn } from '@hsmlab/ports/programs'
 import { takePidFile } from '../../src/local/pid-file.ts'
-import { isRunning } from '../../src/local/running-process.ts'
+import { isRunning } from '../../src/system/running-process.ts'
 
 const makeFolder = async (t: ExecutionContext): Promise<string> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-pid-'))

@@ -83,7 +83,7 @@ const untilReady = async <A>(
   }
   return E.left({
     code: 'StartTooSlow',
-    message: `The product is not ready yet; see ${logPath(dataDirectory)}. Stop it with: kill ${child.pid ?? ''}`,
+    message: `The product is not ready yet; see ${logPath(dataDirectory)}. To stop it, end process ${child.pid ?? ''}.`,
   })
 }
 

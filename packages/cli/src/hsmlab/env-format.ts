@@ -40,9 +40,19 @@ export const fishWord = (text: string): string => `'${text.replaceAll(/['\\]/g, 
 
 const fish = ({ name, value }: Variable): string => `set -gx ${name} ${fishWord(value)}`
 
-const powershell = ({ name, value }: Variable): string => `$env:${name} = '${value.replaceAll("'", "''")}'`
+/**
+ * Quotes text as one expression of PowerShell, in ASCII: PowerShell reads a program's output in the console's code page, and takes
+ * typographic quotes for quotes.
+ */
+const powershellText = (text: string): string =>
+  `'${text.replaceAll("'", "''").replaceAll(/[^ -~]/g, (unit) => `' + [char]${unit.charCodeAt(0)} + '`)}'`
 
-const FORMATS = { shell, github, dotenv, fish, powershell } as const
+const powershell = ({ name, value }: Variable): string => `$env:${name} = ${powershellText(value)}`
+
+/** For the loop of `for /f`, which runs each line and expands nothing in it. cmd has no way to write a line break. */
+const cmd = ({ name, value }: Variable): string => `set "${name}=${value.replaceAll(/[\r\n]+/g, ' ')}"`
+
+const FORMATS = { shell, github, dotenv, fish, powershell, cmd } as const
 
 /** `json` is what `--json` prints. */
 export type EnvFormat = keyof typeof FORMATS | 'json'

@@ -108,6 +108,9 @@ export const env = async (
     ? shellVariables(product, options, environment, warn)
     : variablesForOtherHosts(product, remote === true ? undefined : remote, warn))
   if (E.isLeft(variables)) return variables
+  if (format === 'cmd' && variables.right.some(({ value }) => /[^\0-~]/.test(value))) {
+    warn('A path has letters outside ASCII. cmd reads them right only after: chcp 65001')
+  }
   const json = Object.fromEntries(variables.right.map(({ name, value }) => [name, value]))
   return E.right(told(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables.right, format)))
 }

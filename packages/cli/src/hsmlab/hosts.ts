@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Outcome, told } from './outcome.ts'
+import { ownShell } from './own-shell.ts'
 
 const ONLY_HERE =
   'Only this machine can use it. For other hosts, start hsmlab with --join-at and an address that they reach.'
@@ -42,7 +43,7 @@ export const joinedOn = async (dataDirectory: string): Promise<Outcome> => {
     isConnected
       ? `Its operator is at ${operator}.`
       : `Its operator at ${operator} does not answer. It is dialed again.`,
-    ...(isProxy ? [`For programs on this host: eval "$(hsmlab env --data ${dataDirectory})"`] : []),
+    ...(isProxy ? [`For programs on this host: ${ownShell().enter(dataDirectory)}`] : []),
     ...(title === 'region' ? [`The AWS endpoint is ${endpoint}`] : []),
     `Stop it with: hsmlab down --data ${dataDirectory}`,
     `Start it again with: hsmlab join --data ${dataDirectory}`,

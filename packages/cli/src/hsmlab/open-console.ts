@@ -6,18 +6,13 @@ import {
   type ProductAddress,
   remoteAccess,
   type RemoteProduct,
+  system,
   withControl,
 } from '@hsmlab/adapter-node/local'
 import { type Outcome, told } from './outcome.ts'
 
-/** The program that opens an address in the user's browser. */
-const OPENERS: Readonly<Partial<Record<NodeJS.Platform, ReadonlyArray<string>>>> = {
-  darwin: ['open'],
-  win32: ['cmd', '/c', 'start', ''],
-}
-
 const openInBrowser = async (url: string): Promise<boolean> => {
-  const [program = '', ...words] = OPENERS[process.platform] ?? ['xdg-open']
+  const [program = '', ...words] = system.processes.browser
   const child = spawn(program, [...words, url], { stdio: 'ignore', detached: true })
   try {
     await once(child, 'spawn')

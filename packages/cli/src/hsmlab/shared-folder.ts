@@ -1,7 +1,7 @@
 import { copyFile, mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { namedPath, systemReason } from '@hsmlab/adapter-node/local'
+import { namedPath, system, systemReason } from '@hsmlab/adapter-node/local'
 import { SHARED_MODULE } from '@hsmlab/product'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import type { Problem } from './outcome.ts'
@@ -14,6 +14,10 @@ export const prepareSharedFolder = async (
   given: string | undefined,
 ): Promise<E.Either<Problem, string | undefined>> => {
   if (given === undefined || given === '') return E.right(undefined)
+  if (!system.sockets.areFiles) {
+    const message = `${system.name} has no socket files to share. For other users and containers, start hsmlab with --listen: docs/network.md`
+    return E.left({ code: 'SharedFolderUnavailable', message })
+  }
   const folder = namedPath(given)
   const module = pkcs11Module()
   try {

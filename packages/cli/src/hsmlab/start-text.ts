@@ -1,3 +1,4 @@
+import { system } from '@hsmlab/adapter-node/local'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, ProductStatus } from '@hsmlab/protocol/local'
 import type { Environment } from '../shared/data-directory.ts'
@@ -66,9 +67,12 @@ export const startText = (started: Started, { empty = false, mode, settingsFile,
     ['AWS endpoint', instance.endpoint],
     ...(status.console === undefined ? [] : [['Console', status.console]]),
     ['Region', instance.region],
-    ['PKCS#11', `P11_KIT_SERVER_ADDRESS=unix:path=${instance.pkcs11Socket}`],
+    [
+      'PKCS#11',
+      `${system.sockets.areFiles ? 'P11_KIT_SERVER_ADDRESS=unix:path' : 'HSMLAB_PKCS11_SOCKET'}=${instance.pkcs11Socket}`,
+    ],
     ...(instance.network === undefined ? [] : [['Network', `PKCS#11 and cloudhsm-cli at ${instance.network}`]]),
-    ['Module', module ?? 'p11-kit-client.so (install p11-kit-modules)'],
+    ['Module', module ?? `none. ${system.libraries.cure}`],
     ...clusterRows(started),
     ...choiceRows(started),
     ...(started.switches.length === 0 ? [] : [['Switches', started.switches.join(' ')]]),
@@ -79,7 +83,7 @@ export const startText = (started: Started, { empty = false, mode, settingsFile,
   const unused =
     empty && mode !== undefined ? `--empty makes no cluster, so give --mode ${mode} to create-cluster.\n` : ''
   const title = `hsmlab ${status.version} is ready (pid ${instance.pid}, ${Math.round(readyMillis)} ms)`
-  const next = nextCommands(started, module ?? 'p11-kit-client.so', npmPrograms(environment))
+  const next = nextCommands(started, module ?? 'MODULE', npmPrograms(environment))
   return [`${first}${unused}${title}`, textTable(facts, '  '), ...lossTexts(status), `Try:\n${next}`].join('\n\n')
 }
 

@@ -82,13 +82,13 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
     const power = serviceNamed(fault.service)?.power
     if (power === undefined)
       return refusal('NotPossibleHere', `${fault.service} cannot be stopped alone: ${WHY_NOT[way]}.`)
-    await power[what]()
+    await power[what]?.()
     return E.right({ hsmIds: [], text })
   }
 
   const pausesByItself = (fault: Fault): boolean => {
     if (fault.fault === 'pause-az') return places.hsmNodeIn(fault.zone)?.pause !== undefined
-    return fault.fault === 'pause-service' && serviceNamed(fault.service)?.power !== undefined
+    return fault.fault === 'pause-service' && serviceNamed(fault.service)?.power?.pause !== undefined
   }
 
   const told = async (fault: Fault, text: (names: string) => string): Answer<Injected> =>

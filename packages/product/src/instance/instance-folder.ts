@@ -1,16 +1,17 @@
-import { mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { type HardwareRoots, openHardwareRoots, type RootsUnavailable, systemClock } from '@hsmlab/adapter-node'
 import {
-  type InstancePaths,
   instancePaths,
+  type InstancePaths,
   keepOutOfGit,
   readFileIfAny,
   readServiceKeys,
   type ServiceKeysFailure,
+  system,
   writeSecretFile,
 } from '@hsmlab/adapter-node/local'
 import type { CryptoEngine } from '@hsmlab/crypto'
@@ -215,7 +216,7 @@ export const lendKeys = async ({ paths, keys, isNew }: Instance): Promise<void> 
   await rm(draft.root, { recursive: true, force: true })
   for (const [{ keyFile }, content] of keys) await writeSecretFile(draft.keyFile(keyFile), text(content))
   await writeSecretFile(join(draft.keys, LOGS_TO_MAKE), '')
-  await rename(draft.keys, paths.keys)
+  await system.files.rename(draft.keys, paths.keys)
   await rm(draft.root, { recursive: true, force: true })
 }
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { socketPath } from '@hsmlab/adapter-node/local'
+import { system } from '@hsmlab/adapter-node/local'
 
 export type SocketFolders = Readonly<{
   /** Folder of the PKCS#11 socket for programs of every user who reaches it; left out: this user's, in the data folder. */
@@ -16,4 +16,4 @@ export const instanceSockets =
   (name: string): string =>
     name === PKCS11_SOCKET && sharedFolder !== undefined
       ? join(sharedFolder, name)
-      : socketPath(root, name, runtimeDirectory)
+      : system.sockets.pathOf(root, name, runtimeDirectory)

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { system } from '@hsmlab/adapter-node/local'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 
 /** Name of the PKCS#11 module in a shared folder. */
@@ -36,6 +37,7 @@ export const instanceVariables = (
   // Version 1 of the AWS CLI reads no other one.
   { name: 'AWS_DEFAULT_REGION', value: region },
   ...(hasIam ? [] : ANY_CREDENTIALS),
-  { name: 'P11_KIT_SERVER_ADDRESS', value: `unix:path=${pkcs11Socket}` },
-  ...sharedModule(pkcs11Socket),
+  ...(system.sockets.areFiles
+    ? [{ name: 'P11_KIT_SERVER_ADDRESS', value: `unix:path=${pkcs11Socket}` }, ...sharedModule(pkcs11Socket)]
+    : []),
 ]

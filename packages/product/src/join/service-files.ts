@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs'
 import { appendFile, chmod, mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { isSystemError, syncPath, systemReason } from '@hsmlab/adapter-node/local'
+import { isSystemError, system, systemReason } from '@hsmlab/adapter-node/local'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import {
   FILE_PART_BYTES_MAX,
@@ -79,7 +79,7 @@ export const fileReceiver = (root: string, { logFolders = [] }: Part): FileRecei
       return (size += content?.length ?? 0)
     },
     sync: async () => {
-      for (const path of [...written, root]) await syncPath(path)
+      for (const path of [...written, root]) await system.files.sync(path)
     },
   }
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { instancePaths, isRunning, runningChildrenOf, signal } from '@hsmlab/adapter-node/local'
+import { instancePaths, isRunning, runningChildrenOf, system } from '@hsmlab/adapter-node/local'
 
 /** Clients give up on a product that is silent for longer. */
 const HOLD_MILLIS_MAX = 10_000
@@ -10,7 +10,7 @@ const stopDescendants = (parent: number, spared: number): ReadonlyArray<number> 
   runningChildrenOf(parent)
     .filter((pid) => pid !== spared)
     .flatMap((pid) => {
-      signal(pid, 'SIGSTOP')
+      system.processes.signal(pid, 'SIGSTOP')
       return [pid, ...stopDescendants(pid, spared)]
     })
 
@@ -26,5 +26,5 @@ export const holdWrites = (root: string, pid: number): void => {
   const stopped = stopDescendants(process.pid, pid)
   const never = new Int32Array(new SharedArrayBuffer(4))
   while (isWanted()) Atomics.wait(never, 0, 0, LOOK_MILLIS)
-  for (const each of stopped) signal(each, 'SIGCONT')
+  for (const each of stopped) system.processes.signal(each, 'SIGCONT')
 }

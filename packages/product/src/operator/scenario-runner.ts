@@ -32,7 +32,7 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
       const paths = ['--json-report', report, '--html', join(folder, 'report.html')]
       const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
       // It heals its faults before it ends.
-      onGone(() => void child.kill('SIGINT'))
+      onGone(() => void child.send('stop', () => undefined))
       if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', tell)
       const [output] = await Promise.all([outputOf(child), once(child, 'exit')])
       const written = await readFile(report, 'utf8').catch(() => undefined)

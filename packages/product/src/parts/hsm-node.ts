@@ -113,7 +113,12 @@ export const hsmNode = (zone: AvailabilityZone): Part => {
         : E.right({ capacity, mlDsaInFips: mlDsaInFips === 'true' }),
     open,
     remoteView: ({ client, power }) => {
-      const own = power && { crash: power.kill, restart: power.start, pause: power.pause, resume: power.resume }
+      const own = power && {
+        crash: power.kill,
+        restart: power.start,
+        ...(power.pause && { pause: power.pause }),
+        resume: power.resume,
+      }
       return { hsmNodes: [remoteHsmNode(zone, client(HSM_NODE_METHODS), own)] }
     },
   }

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { findAbove, SERVICE_MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
+import { findAbove, SERVICE_MEMORY_ENVIRONMENT, system } from '@hsmlab/adapter-node/local'
 import type { Logger } from '@hsmlab/ports'
 
 export type ServiceProcessPart = Readonly<{
@@ -33,8 +33,8 @@ export interface ServiceProcess {
   readonly stop: () => Promise<void>
   /** SIGKILL. */
   readonly kill: () => Promise<void>
-  /** SIGSTOP: it neither answers nor dies. */
-  readonly pause: () => Promise<void>
+  /** SIGSTOP: it neither answers nor dies. Missing on a system without that signal. */
+  readonly pause?: () => Promise<void>
   readonly resume: () => Promise<void>
   /** Paused or stopped on purpose: it is not restarted. */
   readonly isPaused: () => boolean
@@ -44,6 +44,9 @@ export interface ServiceProcess {
 
 /** Services are started by path: nothing imports them. */
 const mainOf = (service: string): string => findAbove(import.meta.url, `services/${service}/dist/bundle/main.js`)
+
+/** `fork` takes this option of `spawn`, but its type lacks it. */
+const HIDDEN = { windowsHide: true }
 
 const STOP_MILLIS_MAX = 10_000
 /** How much of standard error is kept, to say why a service did not start. */
@@ -88,6 +91,7 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     const started = fork(mainOf(part.service), [], {
       env: { ...process.env, ...SERVICE_MEMORY_ENVIRONMENT, ...environment.right },
       stdio: ['ignore', log.fd, 'pipe', 'ipc'],
+      ...HIDDEN,
     })
     child = started
     paused = false
@@ -111,32 +115,33 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
   }
 
   /** Takes the process out of our hands first, so that its end is no death. */
-  const end = async (signal: NodeJS.Signals): Promise<void> => {
+  const end = async (by: (ending: ChildProcess) => void): Promise<void> => {
     orders += 1
     ended = true
     const ending = child
     child = undefined
     if (ending === undefined || ending.exitCode !== null || ending.signalCode !== null) return
     const exited = once(ending, 'exit')
-    ending.kill(signal)
-    ending.kill('SIGCONT')
+    by(ending)
     const late = setTimeout(() => ending.kill('SIGKILL'), STOP_MILLIS_MAX)
     await exited
     clearTimeout(late)
+  }
+
+  const pause = async (): Promise<void> => {
+    paused = child?.kill('SIGSTOP') === true
   }
 
   return {
     title: part.title,
     pid: () => child?.pid,
     start: () => launch((orders += 1)),
-    stop: () => end('SIGTERM'),
-    kill: () => end('SIGKILL'),
-    pause: async () => {
-      paused = child?.kill('SIGSTOP') === true
-    },
+    stop: () => end(system.processes.askToEnd),
+    kill: () => end((ending) => ending.kill('SIGKILL')),
+    ...(system.processes.canPause && { pause }),
     resume: async () => {
+      if (paused) child?.kill('SIGCONT')
       paused = false
-      child?.kill('SIGCONT')
     },
     isPaused: () => paused || ended,
     isStarting: () => reviving,

@@ -69,7 +69,7 @@ const powerOf = (service: ServiceProcess, logger: Logger): PartPower => {
     await kill()
     await start()
   }
-  return { kill, pause, resume, isPaused, isStarting, start, restart }
+  return { kill, ...(pause && { pause }), resume, isPaused, isStarting, start, restart }
 }
 
 /** `/metrics` of the services that do not have them at the endpoint: one port after another. */

@@ -51,8 +51,7 @@ export const commands = ({ variables, secrets, now, signal }: CommandsParts): Co
   const masked = (text: string): string => secrets().reduce((rest, secret) => rest.replaceAll(secret, '****'), text)
 
   const start = (of: string, command: Command, keep: (line: OutputLine) => void): StartedCommand => {
-    const words = typeof command === 'string' ? (['/bin/sh', '-c', command] as const) : command
-    const { stdout, stderr, ended, stop } = startInGroup(words, env)
+    const { stdout, stderr, ended, stop } = startInGroup(command, env)
     let telling: Readonly<{ rank: number; text: string }> | undefined
     for (const stream of [stdout, stderr]) {
       eachLine(stream, (line) => {

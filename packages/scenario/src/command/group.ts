@@ -1,8 +1,7 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { PassThrough, type Readable } from 'node:stream'
 import { setTimeout as after } from 'node:timers/promises'
-import { lastWill, signal, systemReason } from '@hsmlab/adapter-node/local'
+import { startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
+import type { Command } from '../file/own-programs.ts'
 
 /** A command has this long between SIGTERM and SIGKILL. */
 const STOP_MILLIS = 3000
@@ -19,30 +18,43 @@ export type Group = Readonly<{ stdout: Readable; stderr: Readable; ended: Promis
 const atMost = (millis: number, done: Promise<unknown>): Promise<unknown> =>
   Promise.race([done, after(millis, undefined, { ref: false })])
 
-/** Starts a program without input in a process group of its own. What it has started ends with it. */
-export const startInGroup = ([program, ...words]: readonly [string, ...string[]], env: NodeJS.ProcessEnv): Group => {
-  const will = lastWill('[ -z "$pid" ] || kill -KILL "-$pid"')
-  const child = spawn(program, words, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+/** Starts a command without input in a process group of its own. What it has started ends with it. */
+export const startInGroup = (command: Command, env: NodeJS.ProcessEnv): Group => {
+  const { lastWill, ownGroup, signal, sweep } = system.processes
+  const will = lastWill({})
+  const shell = typeof command === 'string'
+  const [program, ...words] = shell ? [command] : command
+  const child = startProgram(program, words, {
+    env,
+    shell,
+    ...ownGroup,
+    windowsHide: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   const { pid, stdout, stderr } = child
+  const failed = new Promise<Ended>((done) =>
+    child.once('error', (cause) => done({ _tag: 'NotStarted', reason: `${program}: ${systemReason(cause)}` })),
+  )
   if (pid === undefined) {
     will.revoke()
-    const ended = once(child, 'error').then(([cause]): Ended => ({
-      _tag: 'NotStarted',
-      reason: `${program}: ${systemReason(cause)}`,
-    }))
-    return { stdout: new PassThrough(), stderr: new PassThrough(), ended, stop: async () => undefined }
+    return { stdout: new PassThrough(), stderr: new PassThrough(), ended: failed, stop: async () => undefined }
   }
   will.concerns(pid)
-  const closed = once(child, 'close')
+  const closed = new Promise((done) => child.once('close', done))
+  const exited = new Promise<Ended>((done) =>
+    child.once('exit', (code, name) =>
+      done(name === null ? { _tag: 'Exited', code: code ?? 0 } : { _tag: 'Killed', signal: name }),
+    ),
+  )
   let isOver = false
-  const ended = once(child, 'exit').then(async (): Promise<Ended> => {
+  // On Windows the shell starts, and then does not find the program.
+  const ended = Promise.race([exited, failed]).then(async (how) => {
     isOver = true
-    signal(-pid, 'SIGKILL')
+    sweep(pid)
     will.revoke()
     await atMost(LAST_OUTPUT_MILLIS, closed)
     for (const stream of [stdout, stderr]) stream.destroy()
-    const { exitCode, signalCode } = child
-    return signalCode === null ? { _tag: 'Exited', code: exitCode ?? 0 } : { _tag: 'Killed', signal: signalCode }
+    return how
   })
   const stop = async (): Promise<void> => {
     if (!isOver) signal(-pid, 'SIGTERM')

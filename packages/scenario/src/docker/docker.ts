@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { systemReason } from '@hsmlab/adapter-node/local'
+import { system, systemReason } from '@hsmlab/adapter-node/local'
 
 /** docker cannot do what was asked. `message` has the reason. */
 export class DockerFailure extends Error {}
@@ -12,7 +12,7 @@ export type Docker = (words: ReadonlyArray<string>, input?: string) => Promise<s
 /** The `docker` on the PATH. It has a process group of its own, so that Ctrl-C does not leave a fault half done. */
 export const dockerClient: Docker = (words, input = '') =>
   new Promise((resolve, reject) => {
-    const child = spawn('docker', words, { detached: true })
+    const child = spawn('docker', words, { ...system.processes.ownGroup, windowsHide: true })
     const late = setTimeout(() => child.kill('SIGKILL'), ANSWER_MILLIS_MAX)
     const said = { output: '', errors: '' }
     child.stdout.setEncoding('utf8').on('data', (text: string) => (said.output += text))

@@ -1,7 +1,7 @@
 import { isObject } from '@hsmlab/event-sourcing'
 import { count, duration, type Field, form, object, text, word, written } from './codecs.ts'
 
-/** A line for `sh -c`, or a program and its arguments, which no shell sees. */
+/** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which no shell sees. */
 export type Command = string | readonly [string, ...string[]]
 
 const isText = (value: unknown): value is string => typeof value === 'string' && !value.includes('\0')

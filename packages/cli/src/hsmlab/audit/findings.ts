@@ -1,4 +1,4 @@
-import { relative, resolve } from 'node:path'
+import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, readNamedBytes } from '@hsmlab/adapter-node/local'
@@ -43,8 +43,10 @@ const acceptedIn = async (file: string | undefined): Promise<E.Either<Problem, R
 
 /** Code hosts want a path in the repository. A file outside the current folder keeps its whole address. */
 const uriOf = (file: string): string => {
-  const steps = relative('', file).split('/')
-  return steps[0] === '..' ? pathToFileURL(resolve(file)).href : steps.map(encodeURIComponent).join('/')
+  const steps = relative('', file).split(sep)
+  return steps[0] === '..' || isAbsolute(steps.join(sep))
+    ? pathToFileURL(resolve(file)).href
+    : steps.map(encodeURIComponent).join('/')
 }
 
 const exitOf = ({ findings: open, broken }: FindingsReport, failOn: FindingsFlags['failOn']): ExitCode => {

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { socketPath } from '@hsmlab/adapter-node/local'
+import { system } from '@hsmlab/adapter-node/local'
 
 /** The data folder in the folder of a host. */
 export const dataIn = (folder: string): string => join(folder, 'data')
@@ -10,8 +10,8 @@ export const removeTree = (path: string): Promise<void> => rm(path, { recursive:
 
 /** Removes the folder of a host, and the folder of sockets whose paths were too long for it. */
 export const removeHostFolder = async (folder: string): Promise<void> => {
-  await removeTree(
-    dirname(socketPath(dataIn(folder), 'longer-than-the-name-of-any-socket', process.env['XDG_RUNTIME_DIR'])),
-  )
+  const { areFiles, pathOf } = system.sockets
+  const longest = pathOf(dataIn(folder), 'longer-than-the-name-of-any-socket', process.env['XDG_RUNTIME_DIR'])
+  if (areFiles) await removeTree(dirname(longest))
   await removeTree(folder)
 }

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { isSystemError, signal, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isSystemError, system, systemComplaint } from '@hsmlab/adapter-node/local'
 import type { Embedded } from '@hsmlab/product'
 import { startHere } from '../up.ts'
 import { dataIn, removeHostFolder, removeTree } from './folder.ts'
@@ -48,7 +48,7 @@ export const hostPrivateProducts = (folder: string): void => {
     process.send?.(started, () => undefined)
   }
   const end = async (): Promise<void> => {
-    for (const pid of guarded) signal(pid, 'SIGKILL')
+    for (const pid of guarded) system.processes.signal(pid, 'SIGKILL')
     await Promise.race([turn.then(stopProduct), after(STOP_MILLIS_MAX)])
     await removeHostFolder(folder)
     process.exit()

@@ -1,8 +1,7 @@
-import { spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
-import { isSystemError, signal, systemReason } from '@hsmlab/adapter-node/local'
+import { isSystemError, startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
 import type { Environment } from '../../shared/data-directory.ts'
 import type { Problem } from '../outcome.ts'
 import { type Host, openHost } from './host.ts'
@@ -14,9 +13,9 @@ export const RUN_EXIT = { notStarted: 125, notExecutable: 126, notFound: 127 } a
 /** How `hsmlab run` ends. `problem`: why the command did not run. */
 export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 
-const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const
+const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const
 /** A terminal sends these to the command too. A second one would cut its clean-up short. */
-const OF_THE_KEYBOARD: ReadonlySet<string> = new Set(['SIGINT', 'SIGQUIT'])
+const OF_THE_KEYBOARD: ReadonlySet<string> = new Set(['SIGINT', 'SIGQUIT', 'SIGBREAK'])
 
 const exitBy = (name: NodeJS.Signals): number => 128 + constants.signals[name]
 
@@ -24,7 +23,7 @@ const exitBy = (name: NodeJS.Signals): number => 128 + constants.signals[name]
 const notRunnable = (program: string, cause: unknown): Required<RunEnd> => {
   const isMissing = isSystemError(cause) && cause.code === 'ENOENT'
   const cure = isMissing
-    ? "Check its name and the PATH. For shell syntax, use: sh -c '…'"
+    ? `Check its name and the PATH. For shell syntax, use: ${system.shellLine}`
     : 'Check that it is executable.'
   return {
     exit: isMissing ? RUN_EXIT.notFound : RUN_EXIT.notExecutable,
@@ -36,25 +35,27 @@ type Command = Readonly<{ pass: (name: NodeJS.Signals) => void; ended: Promise<R
 
 /** At a terminal the command stays in our process group, to keep the terminal. Elsewhere its own group ends with it. */
 const startCommand = (host: Host, [program = '', ...words]: ReadonlyArray<string>, env: Environment): Command => {
+  const { ownGroup, signal, sweep } = system.processes
   const isAtTerminal = [0, 1, 2].some((descriptor) => isatty(descriptor))
-  const child = spawn(program, words, { env, stdio: 'inherit', detached: !isAtTerminal })
-  if (child.pid === undefined) {
-    const ended = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
-    return { pass: () => undefined, ended }
-  }
-  const target = isAtTerminal ? child.pid : -child.pid
+  const child = startProgram(program, words, { env, stdio: 'inherit', ...(!isAtTerminal && ownGroup) })
+  const { pid } = child
+  const failed = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
+  if (pid === undefined) return { pass: () => undefined, ended: failed }
+  const target = isAtTerminal ? pid : -pid
   const release = host.guard(target)
+  const exited = new Promise<RunEnd>((done) =>
+    child.once('exit', (code, name) => {
+      if (!isAtTerminal) sweep(pid)
+      done({ exit: name === null ? (code ?? 0) : exitBy(name) })
+    }),
+  )
+  const hearsKeyboard = isAtTerminal || !ownGroup.detached
   return {
     pass: (name) => {
-      if (!isAtTerminal || !OF_THE_KEYBOARD.has(name)) signal(target, name)
+      if (!hearsKeyboard || !OF_THE_KEYBOARD.has(name)) signal(target, name)
     },
-    ended: new Promise((done) =>
-      child.once('exit', (code, name) => {
-        if (!isAtTerminal) signal(target, 'SIGKILL')
-        release()
-        done({ exit: name === null ? (code ?? 0) : exitBy(name) })
-      }),
-    ),
+    // On Windows the shell starts, and then does not find the program.
+    ended: Promise.race([exited, failed]).finally(release),
   }
 }
 

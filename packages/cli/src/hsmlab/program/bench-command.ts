@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import { needsLinux } from '@hsmlab/adapter-node/local'
 import { hideLogins } from '../nats/nats-address.ts'
 import { type NatsOptions, natsOptions, natsWords } from '../nats/nats-options.ts'
 import { type Problem, told } from '../outcome.ts'
@@ -38,6 +39,8 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     .addOption(new Option('--echo <SUBJECT>', 'answer the bare requests of another hsmlab bench').hideHelp())
   for (const option of natsOptions('use this NATS server instead of a new one')) command.addOption(option)
   command.action(async (options: Bench) => {
+    const message = needsLinux('hsmlab bench')
+    if (message !== undefined) return tell(E.left({ code: 'NeedsLinux', message }), options)
     // Loaded only here, like the product in `up`.
     const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),

@@ -20,7 +20,7 @@ export type HsmlabIo = Readonly<{
   input: () => Readable
   /** Asks a question at the terminal. Missing when there is no terminal. */
   ask?: (question: string) => Promise<string | undefined>
-  /** Calls `run` at each SIGINT and SIGTERM. */
+  /** Calls `run` at each SIGINT and SIGTERM, and at Ctrl-Break on Windows. */
   onStopSignal: (run: () => void) => void
 }>
 

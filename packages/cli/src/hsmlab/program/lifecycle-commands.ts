@@ -22,6 +22,7 @@ import { openConsole } from '../open-console.ts'
 import { ENV_FORMATS } from '../env-format.ts'
 import { CLUSTER_GROUP, type ClientPlace, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
 import type { Problem } from '../outcome.ts'
+import { ownShell } from '../own-shell.ts'
 import { type Started, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
 import { status, watchStatus } from '../status.ts'
@@ -210,9 +211,11 @@ const ENV_EXAMPLES = `
 For the later steps of a CI job:
   hsmlab env --format github >> "$GITHUB_ENV"      GitHub Actions
   hsmlab env --format dotenv > hsmlab.env          GitLab's dotenv reports, docker --env-file, dotenv
-Other shells:
+In each shell:
+  eval "$(hsmlab env --format shell)"
   hsmlab env --format fish | source
-  hsmlab env --format powershell | Out-String | Invoke-Expression
+  hsmlab env --format powershell | Invoke-Expression
+  for /f "delims=" %i in ('hsmlab env --format cmd') do @%i
 Commands on another host use these variables in place of a data folder. --data overrides them:
   HSMLAB_URL         https://HOST:4581; http:// only for the loopback. Start hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0
   HSMLAB_API_TOKEN   the token. Set it at the start of hsmlab to choose one
@@ -338,8 +341,8 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
       const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
       context.end(await watchStatus(context.product(options), watching, io.output.isTTY === true), options)
     })
-  commandUnder(program, 'env', 'Print the environment variables for programs: eval "$(hsmlab env)"')
-    .addOption(new Option('--format <FORMAT>', 'output format').choices(ENV_FORMATS).default('shell'))
+  commandUnder(program, 'env', `Print the environment variables for programs: ${ownShell().enter()}`)
+    .addOption(new Option('--format <FORMAT>', 'output format').choices(ENV_FORMATS).default(ownShell().format))
     .option('--https', 'let all programs reach the AWS endpoint by HTTPS, and trust its CA beside their others')
     .option('--remote [HOST]', 'print URL, token and CA for commands on another host [the name of this host]')
     .addHelpText('after', ENV_EXAMPLES)

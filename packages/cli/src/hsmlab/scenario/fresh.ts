@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
-import { findAbove, lastWill } from '@hsmlab/adapter-node/local'
+import { findAbove, system } from '@hsmlab/adapter-node/local'
 import { type Product, type Scenario, wantsStrict } from '@hsmlab/scenario'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
@@ -25,7 +25,7 @@ const onProduct = async <A>(
     ...(nats?.words ?? []),
   ]
   const bin = findAbove(import.meta.url, 'bin/hsmlab.mjs')
-  const will = lastWill('"$1" "$2" down --data "$3"; rm -rf "$3"', process.execPath, bin, folder)
+  const will = system.processes.lastWill({ run: [process.execPath, bin, 'down', '--data', folder], remove: folder })
   try {
     const started = await startDetached(
       folder,

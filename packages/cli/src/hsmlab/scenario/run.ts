@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { cpus, release, type } from 'node:os'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { canStart, system } from '@hsmlab/adapter-node/local'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/product/facts'
 import {
@@ -28,7 +29,6 @@ import { withFreshProduct } from './fresh.ts'
 import { runningProduct } from './product.ts'
 import { progressOn } from './progress.ts'
 import { type Reached, withReached } from './reach.ts'
-import { canStart } from './surroundings.ts'
 
 export type ScenarioOptions = Readonly<{
   files: ReadonlyArray<string>
@@ -197,7 +197,7 @@ export const runScenarios = async (
   }
   const [program] = typeof options.command === 'object' ? options.command : []
   if (program !== undefined && !canStart(program)) {
-    const message = `There is no program ${program} here. Check its name and the PATH. For shell syntax, use: -- sh -c '…'`
+    const message = `There is no program ${program} here. Check its name and the PATH. For shell syntax, use: -- ${system.shellLine}`
     return E.right(told({ runs: [], error: { code: 'CommandNotRunnable', message } }, message, EXIT.usage))
   }
   const stopping = new AbortController()

@@ -1,5 +1,4 @@
-import { accessSync, constants } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { canStart } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
 import type { Surroundings } from '@hsmlab/scenario'
@@ -24,21 +23,6 @@ const COMMON_ERRORS = [
   'ThrottlingException',
   'TooManyRequestsException',
 ]
-
-const isExecutable = (path: string): boolean => {
-  try {
-    accessSync(path, constants.X_OK)
-    return true
-  } catch {
-    return false
-  }
-}
-
-/** Whether this machine has the program. */
-export const canStart = (program: string): boolean =>
-  program.includes('/')
-    ? isExecutable(program)
-    : (process.env['PATH'] ?? '').split(delimiter).some((folder) => isExecutable(join(folder, program)))
 
 /** The AWS actions and errors of this hsmlab, and the programs of this machine. */
 export const surroundings = async (): Promise<Surroundings> => {

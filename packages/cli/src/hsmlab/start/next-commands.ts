@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
-import { shellWord } from '@hsmlab/user-files'
+import { ownShell } from '../own-shell.ts'
 import type { Started } from '../start-text.ts'
 import { loginOn } from './logins.ts'
 
@@ -38,7 +38,7 @@ const choosing = (started: Started, clusterId: string): ReadonlyArray<Try> =>
     const { configured, dataDirectory } = started
     const known = configured[tool]
     if (known.includes(clusterId) || (known.length === 0 && !mustChoose(started))) return []
-    const ca = shellWord(join(dataDirectory, 'clusters', clusterId, 'customerCA.crt'))
+    const ca = ownShell().word(join(dataDirectory, 'clusters', clusterId, 'customerCA.crt'))
     const verb = known.length > 1 ? ' add-cluster' : ''
     return [
       [
@@ -87,7 +87,7 @@ const withCluster = (started: Started, cluster: ClusterStatus, module: string): 
 
 const tries = (started: Started, module: string): ReadonlyArray<Try> => {
   const { instance, dataDirectory } = started
-  const environment: Try = [`eval "$(hsmlab env --data ${shellWord(dataDirectory)})"`, 'use it from this shell']
+  const environment: Try = [ownShell().enter(dataDirectory), 'use it from this shell']
   const cluster = chosenCluster(started)
   if (cluster !== undefined) return [environment, ...withCluster(started, cluster, module)]
   return [environment, ['aws cloudhsmv2 describe-clusters', `AWS API at ${instance.endpoint}`]]
@@ -103,8 +103,8 @@ const tryText = ([command, remark]: Try): string => {
 }
 
 const onPath = (programs: string | undefined): ReadonlyArray<Try> =>
-  programs === undefined ? [] : [[`export PATH=${shellWord(programs)}:"$PATH"`, "hsmlab's programs"]]
+  programs === undefined ? [] : [[ownShell().addToPath(programs), "hsmlab's programs"]]
 
 /** Example commands for the current clusters. `programs` is a folder that the shell needs on its PATH first. */
 export const nextCommands = (started: Started, module: string, programs: string | undefined): string =>
-  [...onPath(programs), ...tries(started, module)].map(tryText).join('\n')
+  [...onPath(programs), ...tries(started, ownShell().word(module))].map(tryText).join('\n')

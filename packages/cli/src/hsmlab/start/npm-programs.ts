@@ -9,4 +9,6 @@ import type { Environment } from '../../shared/data-directory.ts'
 export const npmPrograms = ({ npm_execpath: npm, PATH = '' }: Environment): string | undefined =>
   npm === undefined
     ? undefined
-    : PATH.split(delimiter).find((folder) => folder.endsWith('node_modules/.bin') && existsSync(join(folder, 'hsmlab')))
+    : PATH.split(delimiter).find(
+        (folder) => folder.endsWith(join('node_modules', '.bin')) && existsSync(join(folder, 'hsmlab')),
+      )

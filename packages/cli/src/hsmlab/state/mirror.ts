@@ -1,10 +1,10 @@
 import { constants, readdirSync, statSync } from 'node:fs'
-import { copyFile, mkdir, rm } from 'node:fs/promises'
+import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 
 /** File times advance in ticks of the kernel, so a file that changed this recently can change again under the same time. */
-export const TICK_MILLIS = 12
+export const TICK_MILLIS = 20
 
 /** A copy of a folder that is brought up to date pass by pass. */
 export interface Mirror {
@@ -56,8 +56,10 @@ export const mirrorOf = (source: string, target: string, isWanted: (name: string
       return before?.stamp !== stamp || !before.isSettled
     })
     for (const path of gone) await rm(join(target, path), { recursive: true, force: true })
-    for (const [path, { isFolder }] of changed) {
+    for (const [path, { isFolder, size }] of changed) {
       if (isFolder) await mkdir(join(target, path), { recursive: true, mode: 0o700 })
+      // LevelDB's lock is an empty file, which Windows lets nobody else open.
+      else if (size === 0) await writeFile(join(target, path), '', { mode: 0o600 })
       else await copyFile(join(source, path), join(target, path), constants.COPYFILE_FICLONE).catch(ignoreMissing)
     }
     copied = found

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { instancePaths, syncPath, takePidFile } from '@hsmlab/adapter-node/local'
+import { instancePaths, system, takePidFile } from '@hsmlab/adapter-node/local'
+import { parseJson } from '@hsmlab/event-sourcing'
 import { describeStartFailure } from '@hsmlab/product'
 import { isState, PID_FILE, RESTORE_DRAFT } from '../data-contents.ts'
 import type { Problem } from '../outcome.ts'
@@ -11,14 +12,19 @@ import { unpack } from './unpack.ts'
 /** `isTemporary`: the data need not survive a power cut. */
 export type RestoreOptions = Readonly<{ file: string; dataDirectory: string; isTemporary: boolean }>
 
-/** The settings of clients name certificates and logs by their paths in the data folder. */
+/** The settings of clients name certificates and logs by their paths in the data folder. `from` may be of another system. */
 const movePaths = async (draft: string, from: string, to: string): Promise<void> => {
-  const quoted = (folder: string): string => JSON.stringify(`${folder}/`).slice(0, -1)
+  const moved = (quoted: string): string => {
+    const path = parseJson(quoted)
+    if (typeof path !== 'string' || !path.startsWith(from)) return quoted
+    const [first, ...names] = path.slice(from.length).split(/[\\/]/)
+    return first === '' ? JSON.stringify(join(to, ...names)) : quoted
+  }
   const folder = join(draft, 'etc')
   for (const name of existsSync(folder) ? await readdir(folder) : []) {
     if (!name.endsWith('.cfg')) continue
     const text = await readFile(join(folder, name), 'utf8')
-    await writeFile(join(folder, name), text.split(quoted(from)).join(quoted(to)))
+    await writeFile(join(folder, name), text.replaceAll(/"(?:[^"\\\n]|\\.)*"/g, moved))
   }
 }
 
@@ -27,7 +33,8 @@ const SYNCS_AT_ONCE = 32
 
 const syncAllIn = async (folder: string): Promise<void> => {
   const paths = await readdir(folder, { recursive: true })
-  while (paths.length > 0) await Promise.all(paths.splice(0, SYNCS_AT_ONCE).map((path) => syncPath(join(folder, path))))
+  while (paths.length > 0)
+    await Promise.all(paths.splice(0, SYNCS_AT_ONCE).map((path) => system.files.sync(join(folder, path))))
 }
 
 const restoreBy = async (draft: string, options: RestoreOptions): Promise<Problem | undefined> => {
@@ -48,8 +55,8 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
   if (!isTemporary) await syncAllIn(draft)
   // The keys come first: with them a start notices each log that is missing.
   const others = (await readdir(draft)).filter((name) => isState(name) && name !== 'keys')
-  for (const name of ['keys', ...others]) await rename(join(draft, name), join(dataDirectory, name))
-  if (!isTemporary) await syncPath(dataDirectory)
+  for (const name of ['keys', ...others]) await system.files.rename(join(draft, name), join(dataDirectory, name))
+  if (!isTemporary) await system.files.sync(dataDirectory)
   return undefined
 }
 

@@ -1,12 +1,19 @@
 import { createWriteStream, existsSync, rmSync } from 'node:fs'
-import { mkdtemp, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { dirname, join, relative, resolve } from 'node:path'
+import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, normalize, relative, resolve, sep } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { setTimeout as after } from 'node:timers/promises'
 import { createGzip } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import { create } from 'tar/create'
-import { connectControl, instancePaths, isSystemError, systemComplaint, systemReason } from '@hsmlab/adapter-node/local'
+import {
+  connectControl,
+  instancePaths,
+  isSystemError,
+  system,
+  systemComplaint,
+  systemReason,
+} from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { servicesElsewhere } from '@hsmlab/inspect'
 import { packageVersion } from '../../shared/version.ts'
@@ -76,7 +83,7 @@ const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }
   const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
   let done = 0
   const onWriteEntry = ({ path }: Readonly<{ path: string }>): void =>
-    onProgress?.((done += sizes.get(path) ?? 0), total)
+    onProgress?.((done += sizes.get(normalize(path)) ?? 0), total)
   const archive = join(draft, 'archive')
   await pipeline(
     create({ cwd: draft, portable: true, noDirRecurse: true, strict: true, onWriteEntry }, [
@@ -102,7 +109,7 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<Outcome> => 
       `The files in ${dataDirectory} keep changing. Stop the programs that use hsmlab, and save again.`,
     )
   }
-  await rename(await pack(draft, mirror, options), file)
+  await system.files.rename(await pack(draft, mirror, options), file)
   const { size } = await stat(file)
   const text = `Saved ${dataDirectory} to ${file} (${Math.ceil(size / 1024).toLocaleString('en')} KiB). The file holds private keys.
 Start on it with: hsmlab up --from FILE --data DIR`
@@ -127,7 +134,7 @@ export const save = async (options: SaveOptions): Promise<Outcome> => {
       `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${cure}`,
     )
   }
-  if (isState(relative(dataDirectory, file).split('/')[0] ?? '')) {
+  if (isState(relative(dataDirectory, file).split(sep)[0] ?? '')) {
     return refuse('NotSaved', `${file} would be among the data that is saved. Choose a file outside ${dataDirectory}.`)
   }
   const draft = await mkdtemp(join(dirname(file), '.hsmlab-save-')).then(E.right, E.left)

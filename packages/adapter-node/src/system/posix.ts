@@ -1,0 +1,121 @@
+import { execFile, spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { chmod, constants, lstat, mkdir, open, rename, unlink } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
+import { startOf } from './running-process.ts'
+import type { Files, Processes, Sockets, SocketUsers, System } from './system.ts'
+
+const SOCKET_MODES = { owner: 0o600, everybody: 0o666 } as const satisfies Record<SocketUsers, number>
+
+/** `pathBytesMax`: of `sun_path`, without the closing zero. */
+const socketFiles = (pathBytesMax: number): Sockets => ({
+  areFiles: true,
+  pathOf: (dataDirectory, name, runtimeDirectory) => {
+    const folder = resolve(dataDirectory)
+    const plain = join(folder, name)
+    if (Buffer.byteLength(plain) <= pathBytesMax) return plain
+    const digest = createHash('sha256').update(folder).digest('hex').slice(0, 16)
+    return join(runtimeDirectory ?? tmpdir(), `hsmlab-${digest}`, name)
+  },
+  prepare: async (path) => {
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 })
+    // Any other file there is somebody's, and listening fails.
+    const found = await lstat(path).catch(() => undefined)
+    if (found?.isSocket() === true) await unlink(path)
+  },
+  restrict: (path, users) => chmod(path, SOCKET_MODES[users]),
+  admit: (_socket, accept) => accept(),
+})
+
+const files: Files = {
+  sync: async (path) => {
+    const handle = await open(path, 'r')
+    try {
+      await handle.sync()
+    } finally {
+      await handle.close()
+    }
+  },
+  syncedWrites: constants.O_DSYNC,
+  rename,
+  makePrivate: async () => undefined,
+}
+
+const signal: Processes['signal'] = (pid, name) => {
+  try {
+    process.kill(pid, name)
+  } catch {
+    // It has ended already.
+  }
+}
+
+/** Reads process ids until its input ends. `$1` is the folder, and the rest is the command. */
+const EXECUTOR = `pid=; while read -r line; do [ "$line" = revoked ] && exit; pid=$line; done
+[ -z "$pid" ] || kill -KILL "-$pid"; folder=$1; shift; "$@"; [ -z "$folder" ] || rm -rf "$folder"`
+
+const lastWill: Processes['lastWill'] = ({ run = [], remove = '' }) => {
+  const executor = spawn('/bin/sh', ['-c', EXECUTOR, 'sh', remove, ...run], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  })
+  for (const each of [executor, executor.stdin]) each.on('error', () => undefined)
+  return {
+    concerns: (pid) => void executor.stdin.write(`${pid}\n`),
+    revoke: () => void executor.stdin.end('revoked\n'),
+  }
+}
+
+/** `markOf`: when a process began. */
+const processes = (browser: string, markOf: (pid: number) => Promise<string>): Processes => ({
+  ownGroup: { detached: true },
+  survivor: { detached: false },
+  signal,
+  sweep: (pid) => signal(-pid, 'SIGKILL'),
+  canPause: true,
+  askToEnd: (child) => {
+    child.kill('SIGTERM')
+    child.kill('SIGCONT')
+  },
+  lastWill,
+  ownMark: () => markOf(process.pid),
+  hasMark: async (pid, mark) => (await markOf(pid)) === mark,
+  browser: [browser],
+})
+
+/** A socket's path has 108 bytes (unix(7)). */
+export const linux: System = {
+  name: 'Linux',
+  shell: 'shell',
+  shellLine: "sh -c '…'",
+  libraries: {
+    module: 'libhsmlab_pkcs11.so',
+    ending: '.so',
+    cure: "Install p11-kit's (Debian: apt-get install p11-kit-modules), or a C compiler and hsmlab again.",
+  },
+  sockets: socketFiles(107),
+  files,
+  processes: processes('xdg-open', async (pid) => startOf(pid)),
+}
+
+const startByPs = (pid: number): Promise<string> =>
+  new Promise((done) => {
+    const env = { LC_ALL: 'C', TZ: 'UTC' }
+    execFile('/bin/ps', ['-o', 'lstart=', '-p', String(pid)], { env }, (_error, output) => done(output.trim()))
+  })
+
+/** A socket's path has 104 bytes (unix(4)), and there is no /proc. */
+export const macos: System = {
+  name: 'macOS',
+  shell: 'shell',
+  shellLine: "sh -c '…'",
+  wayToLinux: 'Run hsmlab in Docker',
+  libraries: {
+    module: 'libhsmlab_pkcs11.dylib',
+    ending: '.dylib',
+    cure: "Install the tarball of a release, or Apple's compiler (xcode-select --install) and hsmlab again.",
+  },
+  sockets: socketFiles(103),
+  files,
+  processes: processes('open', startByPs),
+}

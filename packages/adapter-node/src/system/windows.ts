@@ -1,0 +1,151 @@
+import { spawn, spawnSync } from 'node:child_process'
+import { createHash, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { open, rename, stat } from 'node:fs/promises'
+import { connect, createServer } from 'node:net'
+import { tmpdir, userInfo } from 'node:os'
+import { join, resolve } from 'node:path'
+import { setTimeout as after } from 'node:timers/promises'
+import type { Files, Processes, Sockets, System } from './system.ts'
+
+const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in cause ? cause.code : undefined)
+
+/** By its whole path: Windows looks for a bare name in the current folder first. */
+const systemProgram = (name: string): string => join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', name)
+
+const runQuietly = (name: string, words: ReadonlyArray<string>): void =>
+  void spawnSync(systemProgram(name), words, { stdio: 'ignore', windowsHide: true })
+
+const pipeNamed = (name: string): string => `\\\\.\\pipe\\hsmlab-${name}`
+
+/**
+ * Node's pipes have the default security: their owner, administrators and the system may write, and everybody may read ("Named
+ * Pipe Security and Access Rights"). Node cannot change that. So a peer is served only when it has written.
+ */
+const sockets: Sockets = {
+  areFiles: false,
+  pathOf: (dataDirectory, name) => {
+    const digest = createHash('sha256').update(resolve(dataDirectory).toLowerCase()).digest('hex')
+    return pipeNamed(`${digest.slice(0, 16)}-${name}`)
+  },
+  prepare: async () => undefined,
+  restrict: async () => undefined,
+  admit: (socket, accept) => {
+    socket.on('error', () => socket.destroy())
+    socket.once('readable', () => (socket.readableLength > 0 ? accept() : socket.destroy()))
+  },
+}
+
+/** Virus scanners and the search index open new files for a moment, and an open file cannot be replaced. */
+const IN_USE: ReadonlySet<unknown> = new Set(['EPERM', 'EACCES', 'EBUSY'])
+const RENAME_ATTEMPTS = 100
+const RENAME_PAUSE_MILLIS = 20
+
+/** The well-known ids of the system and of the administrators. */
+const SYSTEM_USERS = ['*S-1-5-18', '*S-1-5-32-544']
+
+const files: Files = {
+  // FlushFileBuffers takes only files, and only those that are open for writing.
+  sync: async (path) => {
+    if ((await stat(path)).isDirectory()) return
+    const handle = await open(path, 'r+')
+    try {
+      await handle.sync()
+    } finally {
+      await handle.close()
+    }
+  },
+  syncedWrites: undefined,
+  rename: async (from, to) => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await rename(from, to)
+      } catch (cause) {
+        if (attempt === RENAME_ATTEMPTS || !IN_USE.has(codeOf(cause))) throw cause
+        await after(RENAME_PAUSE_MILLIS)
+      }
+    }
+  },
+  // It fails on file systems without permissions, and then changes nothing.
+  makePrivate: async (folder) => {
+    const user = [process.env['USERDOMAIN'], userInfo().username].filter(Boolean).join('\\')
+    const grants = [user, ...SYSTEM_USERS].map((each) => `${each}:(OI)(CI)F`)
+    runQuietly('icacls.exe', [folder, '/inheritance:r', '/grant:r', ...grants])
+  },
+}
+
+/** Does the will when its input ends with nothing in it. */
+const EXECUTOR = `const [folder, program, ...words] = process.argv.slice(1)
+process.stdin.on('data', () => process.exit()).on('close', () => {
+  if (program) require('node:child_process').spawnSync(program, words, { stdio: 'ignore', windowsHide: true })
+  if (folder) require('node:fs').rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+})`
+
+const lastWill: Processes['lastWill'] = ({ run = [], remove = '' }) => {
+  // Windows ends the children of Node with it, unless they are detached.
+  const concerns = (): void => undefined
+  if (run.length === 0 && remove === '') return { concerns, revoke: () => undefined }
+  const executor = spawn(process.execPath, ['-e', EXECUTOR, '--', remove, ...run], {
+    // The current folder of a process cannot be removed.
+    cwd: tmpdir(),
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  })
+  for (const each of [executor, executor.stdin]) each.on('error', () => undefined)
+  return { concerns, revoke: () => void executor.stdin.end('revoked') }
+}
+
+/** Windows gives the number of a process to the next one soon. A mark is the name of a pipe, which ends with its process. */
+const makeMark = async (): Promise<string> => {
+  const mark = randomUUID()
+  const server = createServer((socket) => socket.destroy())
+  await once(server.listen(pipeNamed(mark)).unref(), 'listening')
+  return mark
+}
+
+let ownMark: Promise<string> | undefined
+
+const hasMark = async (_pid: number, mark: string): Promise<boolean> => {
+  if (!/^[\da-f-]+$/.test(mark)) return false
+  const socket = connect(pipeNamed(mark))
+  try {
+    await once(socket, 'connect')
+    return true
+  } catch (cause) {
+    return codeOf(cause) !== 'ENOENT'
+  } finally {
+    socket.destroy()
+  }
+}
+
+const processes: Processes = {
+  // A detached process has no console, so each program that it starts would open a window.
+  ownGroup: { detached: false },
+  survivor: { detached: true },
+  signal: (pid) => runQuietly('taskkill.exe', ['/f', '/t', '/pid', String(Math.abs(pid))]),
+  // Children are found only through a parent that lives.
+  sweep: () => undefined,
+  canPause: false,
+  askToEnd: (child) => {
+    if (child.connected) child.disconnect()
+  },
+  lastWill,
+  ownMark: () => (ownMark ??= makeMark()),
+  hasMark,
+  browser: [systemProgram('rundll32.exe'), 'url.dll,FileProtocolHandler'],
+}
+
+export const windows: System = {
+  name: 'Windows',
+  shell: 'powershell',
+  shellLine: 'cmd /c "…"',
+  wayToLinux: 'Run hsmlab in WSL 2, or in Docker',
+  libraries: {
+    module: 'hsmlab_pkcs11.dll',
+    ending: '.dll',
+    cure: 'Install the tarball of a release, and run it with Node for x64: docs/install.md',
+  },
+  sockets,
+  files,
+  processes,
+}

@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync } from 'node:fs'
+import { join } from 'node:path'
+import type { ExecutionContext } from 'ava'
+import { requireWine, type Wine, type WineOptions, type WineRan } from '@hsmlab/ports/wine'
+import { root } from './repository.ts'
+import { requireTool } from './tools.ts'
+
+type Command = (words: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
+
+/** The folder of a user of Windows, in which Node for Windows runs the programs of this repository. */
+export type OnWindows = Readonly<{
+  wine: Wine
+  /** A path of Linux. Its name has a space and letters outside ASCII. */
+  folder: string
+  /** node.exe, as Windows names it. */
+  nodePath: string
+  /** The script of one of hsmlab's programs, as Windows names it. */
+  script: (program: string) => string
+  node: Command
+  hsmlab: Command
+  cloudhsmCli: Command
+  /** What `hsmlab` prints as JSON. Rejects if it fails. */
+  json: <A = Record<string, string>>(...words: ReadonlyArray<string>) => Promise<A>
+}>
+
+/** Free ports, for `hsmlab up`. */
+export const ANY_PORTS = ['--port', '0', '--console-port', '0'] as const
+
+/** `undefined` after leaving the test out. A product in the folder is stopped after the test. */
+export const onWindows = async (t: ExecutionContext): Promise<OnWindows | undefined> => {
+  const program = requireTool(t, 'Node for Windows')
+  const wine = program && (await requireWine(t))
+  if (program === undefined || wine === undefined) return undefined
+  mkdirSync(join(wine.driveC, 'work'), { recursive: true })
+  const folder = mkdtempSync(join(wine.driveC, 'work', 'Zoë 山 '))
+  const script = (name: string): string => wine.path(join(root, `packages/cli/bin/${name}.mjs`))
+  const node: Command = (words, options) => wine.run(program, words, { cwd: folder, ...options })
+  const hsmlab: Command = (words, options) => node([script('hsmlab'), ...words], options)
+  t.teardown(async () => void (await hsmlab(['down'])))
+  return {
+    wine,
+    folder,
+    nodePath: wine.path(program),
+    script,
+    node,
+    hsmlab,
+    cloudhsmCli: (words, options) => node([script('cloudhsm-cli'), ...words], options),
+    json: async <A>(...words: ReadonlyArray<string>) => {
+      const { status, stdout, text } = await hsmlab([...words, '--json'])
+      if (status !== 0) throw new Error(`hsmlab ${words.join(' ')} ended with ${status}: ${text}`)
+      return JSON.parse(stdout) as A
+    },
+  }
+}
