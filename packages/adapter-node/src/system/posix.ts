@@ -84,6 +84,13 @@ const processes = (browser: string, markOf: (pid: number) => Promise<string>): P
 })
 
 /** A socket's path has 108 bytes (unix(7)). */
+const awsClient = (module: string): System['awsClient'] => ({
+  prefix: '/opt/cloudhsm',
+  module,
+  hasBatchFiles: false,
+  permissionCure: 'Run this as root',
+})
+
 export const linux: System = {
   name: 'Linux',
   shell: 'shell',
@@ -93,6 +100,7 @@ export const linux: System = {
     ending: '.so',
     cure: "Install p11-kit's (Debian: apt-get install p11-kit-modules), or a C compiler and hsmlab again.",
   },
+  awsClient: awsClient('libcloudhsm_pkcs11.so'),
   sockets: socketFiles(107),
   files,
   processes: processes('xdg-open', async (pid) => startOf(pid)),
@@ -115,6 +123,7 @@ export const macos: System = {
     ending: '.dylib',
     cure: "Install the tarball of a release, or Apple's compiler (xcode-select --install) and hsmlab again.",
   },
+  awsClient: awsClient('libcloudhsm_pkcs11.dylib'),
   sockets: socketFiles(103),
   files,
   processes: processes('open', startByPs),

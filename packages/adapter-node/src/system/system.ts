@@ -77,6 +77,20 @@ export interface Libraries {
   readonly cure: string
 }
 
+/** AWS's client on this system, which `hsmlab install-client` replaces. */
+export interface AwsClient {
+  /** The folder with `bin`, `lib` and `java`. */
+  readonly prefix: string
+  /** The folder with the certificate, and the settings in `data`. Missing where both are in `etc` below the prefix. */
+  readonly sharedFolder?: string
+  /** The file of the PKCS#11 library. */
+  readonly module: string
+  /** Commands are `.cmd` files, because no file can name its interpreter. */
+  readonly hasBatchFiles: boolean
+  /** How to get the right to change these folders, as a sentence without its full stop. */
+  readonly permissionCure: string
+}
+
 /** What differs between Linux, macOS and Windows. */
 export interface System {
   /** As people say it. */
@@ -88,6 +102,7 @@ export interface System {
   /** Where to turn for what needs Linux, as a sentence without its full stop. Missing on Linux. */
   readonly wayToLinux?: string
   readonly libraries: Libraries
+  readonly awsClient: AwsClient
   readonly sockets: Sockets
   readonly files: Files
   readonly processes: Processes

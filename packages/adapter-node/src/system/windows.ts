@@ -145,6 +145,13 @@ export const windows: System = {
     ending: '.dll',
     cure: 'Install the tarball of a release, and run it with Node for x64: docs/install.md',
   },
+  awsClient: {
+    prefix: join(process.env['ProgramFiles'] || 'C:\\Program Files', 'Amazon', 'CloudHSM'),
+    sharedFolder: join(process.env['ProgramData'] || 'C:\\ProgramData', 'Amazon', 'CloudHSM'),
+    module: 'cloudhsm_pkcs11.dll',
+    hasBatchFiles: true,
+    permissionCure: "Run this in an administrator's prompt, while no program has loaded the client's library or jar",
+  },
   sockets,
   files,
   processes,

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { clientConfigurationPath, namedPath, readNamedFile } from '@hsmlab/adapter-node/local'
 import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
 import { problemText } from '@hsmlab/user-files'
-import { clientHome, UNCONFIGURED_PATH } from '../shared/client-home.ts'
+import { certificateIn, clientHome, UNCONFIGURED_PATH } from '../shared/client-home.ts'
 import { dataDirectory, type Environment, isOfProduct } from '../shared/data-directory.ts'
 
 /** The settings file of `cloudhsm-cli`. One that is named need not exist. */
@@ -27,9 +27,9 @@ export const isDataChosen = (environment: Environment): boolean => {
   return isDataNamed(environment) && (isOfProduct(data) || !existsSync(clientConfigurationPath(data, 'cli')))
 }
 
-const isUnconfigured = (path: string, prefix: string): boolean => {
+const isUnconfigured = (path: string, home: string): boolean => {
   try {
-    return readFileSync(path).equals(readFileSync(join(prefix, UNCONFIGURED_PATH)))
+    return readFileSync(path).equals(readFileSync(join(home, UNCONFIGURED_PATH)))
   } catch {
     return false
   }
@@ -63,7 +63,7 @@ export const readOwnSettings = async (
   if (product !== undefined && realpathSync(path) === clientConfigurationPath(product, 'cli')) return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return text
-  const read = readClientConfiguration(text.right, join(folder, 'etc/customerCA.crt'))
+  const read = readClientConfiguration(text.right, certificateIn(folder))
   if (E.isLeft(read)) return E.left(problemText(path, [read.left]))
   return E.right({ ...file, text: text.right, configuration: read.right.configuration })
 }

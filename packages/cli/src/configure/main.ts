@@ -10,7 +10,7 @@ import {
 } from '@hsmlab/client'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { type FileProblem, problemText } from '@hsmlab/user-files'
-import { type ClientHome, clientHome } from '../shared/client-home.ts'
+import { type ClientHome, clientHome, whyNoOpenssl } from '../shared/client-home.ts'
 import { dataDirectory, type Environment, isOfProduct } from '../shared/data-directory.ts'
 import { textOf } from '../shared/syntax/given.ts'
 import { parseCommand } from '../shared/syntax/parse-command.ts'
@@ -174,7 +174,8 @@ export const runConfigure = async (
     errors.write(parsed.text)
     return 2
   }
-  const result = await configured(verb, tool, parsed.given, environment)
+  const lacking = tool === 'dyn' || tool === 'openssl-provider' ? whyNoOpenssl() : undefined
+  const result = lacking === undefined ? await configured(verb, tool, parsed.given, environment) : E.left(lacking)
   if (E.isLeft(result)) {
     errors.write(`error: ${result.left}\n`)
     return 1

@@ -1,20 +1,21 @@
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { writeWholeFile } from '@hsmlab/adapter-node/local'
+import { certificateIn, settingsHomeOf, whyNoOpenssl } from '../../shared/client-home.ts'
 import { packageVersion } from '../../shared/version.ts'
 import { type Outcome, told } from '../outcome.ts'
 import { makeFolders } from './make-folders.ts'
 import { linkOpenssl } from './openssl-links.ts'
 import { digestOf, digestOfFile, readRecord, RECORD_PATH, type TreeRecord, writeRecord } from './record.ts'
 import { removeRecorded, removeUnchanged } from './remove.ts'
-import { type TreeFile, treeFiles } from './tree-files.ts'
+import { MODULE_PATH, type TreeFile, treeFiles } from './tree-files.ts'
 import { treeProblem } from './tree-problem.ts'
 
 /** What to do with a file: `foreign` is a program that hsmlab did not install. */
 type Plan = Readonly<{ file: TreeFile; step: 'write' | 'unchanged' | 'kept' | 'foreign' }>
 
 const planOf = async (prefix: string, file: TreeFile, record: TreeRecord | undefined): Promise<Plan> => {
-  const found = await digestOfFile(join(prefix, file.path))
+  const found = await digestOfFile(resolve(prefix, file.path))
   const known = record?.files[file.path]
   if (found === digestOf(file.content)) return { file, step: 'unchanged' }
   if (found === undefined || known?.includes(found) === true) return { file, step: 'write' }
@@ -63,7 +64,7 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
   const pathsOf = (step: Plan['step']) => plans.filter((plan) => plan.step === step).map(({ file }) => file.path)
   const [foreign] = pathsOf('foreign')
   if (foreign !== undefined) {
-    const message = `${join(prefix, foreign)} was not installed by hsmlab. Remove it, or choose another folder with --prefix. Nothing was changed.`
+    const message = `${resolve(prefix, foreign)} was not installed by hsmlab. Remove it, or choose another folder with --prefix. Nothing was changed.`
     return E.left({ code: 'ForeignFile', message })
   }
   const folders: string[] = []
@@ -73,27 +74,29 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
     // First: after an interruption the next run knows which files are hsmlab's.
     await writeRecord(prefix, record)
     for (const { file, step } of plans) {
-      if (step === 'write') await writeWholeFile(join(prefix, file.path), file.content, file.mode)
+      if (step === 'write') await writeWholeFile(resolve(prefix, file.path), file.content, file.mode)
     }
     await removeUnchanged(prefix, formerFiles(before, files))
   } catch (cause) {
     if (before === undefined) await removeRecorded(prefix, nextRecord(before, plans, folders)).catch(() => undefined)
     throw cause
   }
-  const { linked, skipped } = await linkOpenssl(prefix)
+  const { linked, skipped } = whyNoOpenssl() === undefined ? await linkOpenssl(prefix) : { linked: [], skipped: [] }
   const [written, kept] = [pathsOf('write'), pathsOf('kept')]
   const done = before === undefined ? 'Installed' : written.length === 0 ? 'Nothing to change:' : 'Updated'
   const unchanged = kept.length === 0 ? '' : `\nKept as they are, because they were changed: ${kept.join(', ')}`
+  const module = join(prefix, MODULE_PATH)
   const text = `${done} the client in ${prefix}.${unchanged}
 Configure it with: ${join(prefix, 'bin/configure-pkcs11')} -a ADDRESS, and the same with configure-cli
-PKCS#11 programs load ${join(prefix, 'lib/libcloudhsm_pkcs11.so')}
-${opensslText(prefix, linked, skipped)}`
-  return E.right(told({ prefix, version: packageVersion(), written, kept, linked, skipped }, text))
+The certificate of the cluster's CA belongs in ${certificateIn(settingsHomeOf(prefix))}
+PKCS#11 programs load ${module}
+${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`
+  return E.right(told({ prefix, module, version: packageVersion(), written, kept, linked, skipped }, text))
 }
 
-/** `hsmlab install-client`: lays out the client below `prefix`, as AWS's packages do below /opt/cloudhsm. */
+/** `hsmlab install-client`: lays out the client below `prefix`, as AWS's packages do below theirs. */
 export const installClient = async (prefix: string): Promise<Outcome> => {
-  const files = await treeFiles()
+  const files = await treeFiles(prefix)
   if (E.isLeft(files)) return files
   try {
     return await install(prefix, files.right)

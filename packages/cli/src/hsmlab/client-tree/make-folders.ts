@@ -1,6 +1,7 @@
 import { chmod, mkdir, stat } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
+import { settingsHomeOf } from '../../shared/client-home.ts'
 import { LOG_FOLDER } from './tree-files.ts'
 
 const isFolder = async (path: string): Promise<boolean> => {
@@ -18,8 +19,8 @@ const missing = async (path: string): Promise<ReadonlyArray<string>> =>
 
 /** Makes the folders of `files` below `prefix` for all users to read. Adds the new ones to `made`, outermost first. */
 export const makeFolders = async (prefix: string, files: ReadonlyArray<string>, made: string[]): Promise<void> => {
-  const logs = join(prefix, LOG_FOLDER.path)
-  for (const folder of new Set([...files.map((file) => dirname(join(prefix, file))), logs])) {
+  const logs = join(settingsHomeOf(prefix), LOG_FOLDER.path)
+  for (const folder of new Set([...files.map((file) => dirname(resolve(prefix, file))), logs])) {
     for (const path of await missing(folder)) {
       await mkdir(path)
       made.push(path)

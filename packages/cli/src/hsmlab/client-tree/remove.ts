@@ -1,10 +1,12 @@
 import { readdir, rm, rmdir } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError } from '@hsmlab/adapter-node/local'
+import { certificateIn, settingsHomeOf, settingsIn } from '../../shared/client-home.ts'
 import { type Outcome, told } from '../outcome.ts'
 import { unlinkOpenssl } from './openssl-links.ts'
 import { digestOfFile, readRecord, RECORD_PATH, type TreeRecord } from './record.ts'
+import { LOG_FOLDER, nameIn } from './tree-files.ts'
 import { treeProblem } from './tree-problem.ts'
 
 /** Removes a folder unless it holds something, or is gone. */
@@ -29,31 +31,33 @@ const filesIn = async (folder: string): Promise<ReadonlyArray<string>> => {
 }
 
 /** What people and programs add to a client: certificates, settings and logs. The folder may also serve others. */
-const ADDED = /^(?:etc|run)\/(?:cloudhsm-|customerCA)/
+const ADDED = /^(?:cloudhsm-|customerCA)/
 
 /** Removes files that nobody has changed. Resolves to the others. */
 export const removeUnchanged = async (prefix: string, files: TreeRecord['files']): Promise<ReadonlyArray<string>> => {
   const changed: string[] = []
   for (const [path, digests] of Object.entries(files)) {
-    const found = await digestOfFile(join(prefix, path))
+    const found = await digestOfFile(resolve(prefix, path))
     if (found === undefined) continue
-    if (digests.includes(found)) await rm(join(prefix, path))
+    if (digests.includes(found)) await rm(resolve(prefix, path))
     else changed.push(path)
   }
   return changed
 }
 
-/** Removes what `record` lists, unless somebody has changed it. Resolves to the files that are left, from the prefix. */
+/** Removes what `record` lists, unless somebody has changed it. Resolves to the files that are left, by `nameIn`. */
 export const removeRecorded = async (prefix: string, record: TreeRecord): Promise<ReadonlyArray<string>> => {
   const left = new Set(await removeUnchanged(prefix, record.files))
   await rm(join(prefix, RECORD_PATH), { force: true })
   // Innermost first.
   for (const folder of record.folders.toReversed()) await removeIfEmpty(folder)
-  const made = record.folders.filter((folder) => !relative(prefix, folder).startsWith('..'))
-  for (const folder of [...made, join(prefix, 'etc'), join(prefix, 'run')]) {
+  const home = settingsHomeOf(prefix)
+  const isBelow = (top: string, folder: string): boolean => nameIn(top, folder) !== folder
+  const made = record.folders.filter((folder) => isBelow(prefix, folder) || isBelow(home, folder))
+  const shared = [dirname(settingsIn(home, 'cli')), dirname(certificateIn(home)), join(home, LOG_FOLDER.path)]
+  for (const folder of [...made, ...shared]) {
     for (const file of await filesIn(folder)) {
-      const path = relative(prefix, file)
-      if (made.includes(folder) || ADDED.test(path)) left.add(path)
+      if (made.includes(folder) || ADDED.test(basename(file))) left.add(nameIn(prefix, file))
     }
   }
   return [...left].toSorted()

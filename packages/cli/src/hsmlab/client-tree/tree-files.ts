@@ -1,18 +1,18 @@
 import { readFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { dirname, isAbsolute, join, relative, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { findAbove } from '@hsmlab/adapter-node/local'
+import { findAbove, system } from '@hsmlab/adapter-node/local'
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
 import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
 import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@hsmlab/pkcs11-module'
-import { UNCONFIGURED_PATH } from '../../shared/client-home.ts'
+import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '../../shared/client-home.ts'
 import { packageVersion } from '../../shared/version.ts'
 import type { Problem } from '../outcome.ts'
 
 /** A file of the tree that `hsmlab install-client` makes. */
 export type TreeFile = Readonly<{
-  /** From the prefix, such as `bin/cloudhsm-cli`. */
+  /** As `nameIn` gives it, such as `bin/cloudhsm-cli`. */
   path: string
   content: Uint8Array
   mode: number
@@ -26,8 +26,14 @@ export const PROGRAM_FOLDER = 'lib/hsmlab'
 /** Every user may write logs there, and nobody can remove those of others (sticky bit, as in /tmp). */
 export const LOG_FOLDER = { path: 'run', mode: 0o1777 } as const
 
-const TOOLS: ReadonlyArray<ClientTool> = ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider']
-const COMMANDS = ['cloudhsm-cli', ...TOOLS.map((tool) => `configure-${tool}`)]
+/** The PKCS#11 library, from the prefix. */
+export const MODULE_PATH = `lib/${system.awsClient.module}`
+
+/** A path from the prefix with `/`, or the whole path of what lies outside. */
+export const nameIn = (prefix: string, path: string): string => {
+  const name = relative(prefix, path)
+  return isAbsolute(name) || name.split(sep)[0] === '..' ? path : name.replaceAll(sep, '/')
+}
 
 const BUNDLE = 'packages/cli/dist/bundle'
 
@@ -39,11 +45,20 @@ const program = (path: string, content: string | Uint8Array, mode = 0o644): Tree
 })
 
 /** `import()` works in files without an ending whatever module system Node takes them for. */
-const launcherOf = (command: string): TreeFile => {
+const scriptOf = (command: string): ReadonlyArray<TreeFile> => {
   const text = `#!/usr/bin/env node
 import('../${PROGRAM_FOLDER}/bin/start.mjs').then(({ start }) => start('${command}'))
 `
-  return program(`bin/${command}`, text, 0o755)
+  return [program(`bin/${command}`, text, 0o755)]
+}
+
+/** PowerShell runs a batch file too, whatever its execution policy is. `%~dp0` is the folder of the file. */
+const batchFileOf = (command: string): ReadonlyArray<TreeFile> => {
+  const script = `${PROGRAM_FOLDER}/bin/${command}.mjs`
+  return [
+    program(script, `import { start } from './start.mjs'\n\nawait start('${command}')\n`),
+    program(`bin/${command}.cmd`, `@node.exe "%~dp0..\\${script.replaceAll('/', '\\')}" %*\r\n`),
+  ]
 }
 
 /**
@@ -59,13 +74,17 @@ const unconfigured = (): string => {
   return `${JSON.stringify(settings, undefined, 2)}\n`
 }
 
-const settingsOf = (tool: ClientTool): TreeFile => ({
-  ...program(`etc/cloudhsm-${tool}.cfg`, unconfigured()),
-  isSettings: true,
-})
+const settingsOf = (prefix: string, tools: ReadonlyArray<ClientTool>): ReadonlyArray<TreeFile> => {
+  const home = settingsHomeOf(prefix)
+  const at = (path: string): TreeFile => program(nameIn(prefix, path), unconfigured())
+  return [
+    ...tools.map((tool) => ({ ...at(settingsIn(home, tool)), isSettings: true })),
+    at(join(home, UNCONFIGURED_PATH)),
+  ]
+}
 
 const NO_MODULE =
-  'there is no PKCS#11 module that loads on this machine. Install a C compiler (Debian: apt-get install gcc libc6-dev) and hsmlab again.'
+  'there is no PKCS#11 module that loads on this machine. Install a release of hsmlab, or a C compiler and hsmlab again: docs/install.md'
 
 /**
  * The engine and the provider `cloudhsm`. OpenSSL finds them through links in its own folders, or by the name cloudhsm.so in
@@ -92,14 +111,14 @@ const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
 }
 
 /** All files of the tree. Left: the package lacks a part. */
-export const treeFiles = async (): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
+export const treeFiles = async (prefix: string): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
   const module = portableModule()
   if (module === undefined) return E.left({ code: 'ModuleMissing', message: `Nothing was installed: ${NO_MODULE}` })
   const list = findAbove(import.meta.url, `${BUNDLE}/client-files.json`)
   const names = JSON.parse(await readFile(list, 'utf8')) as ReadonlyArray<string>
   const root = list.slice(0, -`/${BUNDLE}/client-files.json`.length)
   const copies: ReadonlyArray<readonly [to: string, from: string]> = [
-    ['lib/libcloudhsm_pkcs11.so', module],
+    [MODULE_PATH, module],
     ...opensslLibraries(),
     ...javaProvider(),
     ['include/pkcs11/cloudhsm_pkcs11_vendor_defs.h', vendorHeader()],
@@ -109,12 +128,14 @@ export const treeFiles = async (): Promise<E.Either<Problem, ReadonlyArray<TreeF
     ['doc/hsmlab/NOTICE', join(root, 'NOTICE')],
   ]
   const manifest = { name: 'hsmlab-client', version: packageVersion(), private: true, type: 'module' }
+  const ofOpenssl = whyNoOpenssl() === undefined ? (['dyn', 'openssl-provider'] as const) : []
+  const tools: ReadonlyArray<ClientTool> = ['cli', 'pkcs11', 'jce', ...ofOpenssl]
+  const commands = ['cloudhsm-cli', ...tools.map((tool) => `configure-${tool}`)]
   return E.right([
-    ...TOOLS.map(settingsOf),
-    program(UNCONFIGURED_PATH, unconfigured()),
+    ...settingsOf(prefix, tools),
     program(`${PROGRAM_FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`),
     ...(await Promise.all(copies.map(async ([to, from]) => program(to, await readFile(from))))),
     // Last: a command that is there works.
-    ...COMMANDS.map(launcherOf),
+    ...commands.flatMap(system.awsClient.hasBatchFiles ? batchFileOf : scriptOf),
   ])
 }

@@ -1,11 +1,14 @@
-import { isSystemError, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isSystemError, system, systemComplaint } from '@hsmlab/adapter-node/local'
 import type { Problem } from '../outcome.ts'
 
 const OTHER_FOLDER = 'Choose another folder with --prefix.'
 
+const PERMISSION = `${system.awsClient.permissionCure}, or choose a folder of yours with --prefix.`
+
 const CURES: Readonly<Record<string, string>> = {
-  EACCES: 'Run this as root, or choose a folder of yours with --prefix.',
-  EPERM: 'Run this as root, or choose a folder of yours with --prefix.',
+  EACCES: PERMISSION,
+  EPERM: PERMISSION,
+  EBUSY: 'End the programs that use the client, or choose another folder with --prefix.',
   ENOSPC: 'Make room, or choose a folder on another disk with --prefix.',
   EDQUOT: 'Make room, or choose a folder on another disk with --prefix.',
 }
