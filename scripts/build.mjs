@@ -2,7 +2,9 @@ import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
+import { createInterface } from 'node:readline'
+import { isFromGit, show } from './progress.mjs'
 import { root, sources } from './sources.mjs'
 
 /**
@@ -10,6 +12,7 @@ import { root, sources } from './sources.mjs'
  * to find that nothing has changed, so each step records its inputs (docs/decisions/0019-the-build-does-not-use-turbo.md).
  *   --prepare  for npm, after an installation and before it packs: also builds the ready-made C libraries and the types of the
  *              package. Does nothing where the compiler is not installed.
+ *   --start    for `npm start`: says at the end that hsmlab starts.
  */
 
 const COMPILER = join(root, 'node_modules/typescript/bin/tsc')
@@ -22,13 +25,17 @@ const LIBRARIES = [
 
 const isPreparing = process.argv.includes('--prepare')
 
-const say = (text) => console.error(`hsmlab: ${text}`)
+const say = (text) => show(`hsmlab: ${text}`)
 const exists = (path) => existsSync(join(root, path))
-const foldersIn = (group) => readdirSync(join(root, group)).map((name) => join(group, name))
+const foldersIn = (group) => readdirSync(join(root, group)).map((name) => posix.join(group, name))
+
+const PROJECTS = ['packages', 'services'].flatMap(foldersIn)
 
 /** Resolves to whether the script succeeded. Its failure fails the build. */
 const run = async (...args) => {
-  const [status] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit')
+  const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'inherit', 'pipe'] })
+  createInterface(child.stderr).on('line', show)
+  const [status] = await once(child, 'close')
   if (status !== 0) process.exitCode = status ?? 1
   return status === 0
 }
@@ -57,8 +64,14 @@ const step = (name, inputs, outputs, action) => {
 const compiling = step(
   'compiled',
   stamps,
-  ['packages', 'services'].flatMap(foldersIn).map((folder) => join(folder, 'dist/src.tsbuildinfo')),
+  PROJECTS.map((folder) => join(folder, 'dist/src.tsbuildinfo')),
   () => {
+    if (isFromGit) {
+      say('building from git. A release is built already: see docs/install.md')
+      say('compiling TypeScript')
+      // The package needs no tests, and CI has checked the types of the commit.
+      return run(COMPILER, '-b', '--noCheck', ...PROJECTS)
+    }
     say('compiling what has changed; the first time takes about 20 seconds')
     return run(COMPILER, '-b')
   },
@@ -84,7 +97,8 @@ const bundling = step(
 const buildLibraries = async () => {
   // A compiler for C or Java may have been installed since.
   if (!bundling.isFresh || !LIBRARIES.every(exists)) {
-    for (const script of [...C_BUILDS, 'packages/jce-provider/build.mjs']) await run(script)
+    // The libraries for this machine are not packed.
+    for (const script of [...(isFromGit ? [] : C_BUILDS), 'packages/jce-provider/build.mjs']) await run(script)
   }
   if (isPreparing) for (const script of C_BUILDS) await run(script, '--ready-made')
 }
@@ -99,3 +113,7 @@ if (existsSync(COMPILER)) {
   say('the compiler is not installed. Type: npm ci')
   process.exitCode = 1
 }
+if (isFromGit && !bundling.isFresh && !process.exitCode) {
+  say('built. If npm warns about install scripts, see "Warnings of npm" in docs/install.md')
+}
+if (process.argv.includes('--start') && !process.exitCode) say('starting')

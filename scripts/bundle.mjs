@@ -1,15 +1,15 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import * as native from 'node:path'
+import { dirname, join, relative } from 'node:path/posix'
 import { build } from 'esbuild'
 import { directImports } from './direct-imports.mjs'
+import { root } from './sources.mjs'
 
 /**
  * Bundles the compiled programs: the commands of packages/cli, each service, and the cluster of packages/testing. They share
  * their code in one folder (docs/decisions/0007-programs-are-bundled.md).
  */
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
 const TESTING = 'packages/testing/dist/src/index.js'
@@ -25,7 +25,7 @@ const CLIENT_COMMANDS = [
 ]
 
 const COMMANDS = ['hsmlab', ...CLIENT_COMMANDS]
-const services = readdirSync(join(root, 'services'))
+const services = readdirSync(native.join(root, 'services'))
 
 /** Names in the shared folder, and their compiled sources. */
 const entryPoints = {
@@ -44,6 +44,9 @@ const launchers = {
   ...Object.fromEntries(services.map((service) => [`services/${service}/dist/bundle/main.js`, service])),
 }
 
+/** The name that esbuild has for a file: from the root, and with `/` on all systems. */
+const nameOf = (path) => native.relative(root, path).replaceAll(native.sep, '/')
+
 const common = {
   absWorkingDir: root,
   bundle: true,
@@ -61,7 +64,9 @@ const nativeOutside = {
   name: 'native-outside',
   setup: (bundler) =>
     bundler.onResolve({ filter: /^\.\/binding$/ }, ({ importer }) =>
-      importer.includes('/classic-level/') ? { path: 'classic-level/binding.js', external: true } : undefined,
+      native.basename(native.dirname(importer)) === 'classic-level'
+        ? { path: 'classic-level/binding.js', external: true }
+        : undefined,
     ),
 }
 
@@ -143,14 +148,14 @@ const clientFiles = ({ outputs }) => {
 /** Leaves unchanged files in place: a running product loads some of them later. */
 const replaceFiles = (files) => {
   for (const [name, content] of files) {
-    const path = join(root, name)
+    const path = native.join(root, name)
     if (existsSync(path) && readFileSync(path).equals(Buffer.from(content))) continue
-    mkdirSync(dirname(path), { recursive: true })
+    mkdirSync(native.dirname(path), { recursive: true })
     writeFileSync(path, content)
   }
-  for (const entry of readdirSync(join(root, BUNDLE), { recursive: true, withFileTypes: true })) {
-    const path = join(entry.parentPath, entry.name)
-    if (entry.isFile() && !files.has(relative(root, path))) rmSync(path)
+  for (const entry of readdirSync(native.join(root, BUNDLE), { recursive: true, withFileTypes: true })) {
+    const path = native.join(entry.parentPath, entry.name)
+    if (entry.isFile() && !files.has(nameOf(path))) rmSync(path)
   }
 }
 
@@ -159,9 +164,9 @@ export const bundle = async () => {
   const built = await Promise.all([bundlePrograms(), ...bundleTesting(), bundleConsole()])
   replaceFiles(
     new Map([
-      ...built.flatMap(({ outputFiles }) => outputFiles).map(({ path, contents }) => [relative(root, path), contents]),
+      ...built.flatMap(({ outputFiles }) => outputFiles).map(({ path, contents }) => [nameOf(path), contents]),
       ...Object.entries(launchers).map(launcher),
-      [join(CONSOLE_FILES, 'index.html'), readFileSync(join(root, CONSOLE_PAGE))],
+      [join(CONSOLE_FILES, 'index.html'), readFileSync(native.join(root, CONSOLE_PAGE))],
       [join(BUNDLE, 'client-files.json'), clientFiles(built[0].metafile)],
     ]),
   )

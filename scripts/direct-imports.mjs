@@ -48,7 +48,7 @@ const withDirectImports = (text, path) =>
   )
 
 /** Matches the paths of our compiled files. */
-const COMPILED = /\/(packages|services)\/[^/]+\/dist\/.*\.js$/
+const COMPILED = /[\\/](packages|services)[\\/][^\\/]+[\\/]dist[\\/].*\.js$/
 
 /** The plugin for esbuild. */
 export const directImports = {

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** What the build reads. Paths are relative to `root`. */
+/** What the build reads. Paths are relative to `root`, and have `/` on all systems. */
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
@@ -13,7 +13,7 @@ const NOT_SOURCES = new Set(['node_modules', 'dist', '.turbo'])
 const sourcesIn = (folder) =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     if (NOT_SOURCES.has(entry.name)) return []
-    const path = join(folder, entry.name)
+    const path = posix.join(folder, entry.name)
     return entry.isDirectory() ? sourcesIn(path) : [path]
   })
 

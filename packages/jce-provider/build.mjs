@@ -47,6 +47,9 @@ const run = (command, ...words) => {
 }
 
 const build = (built) => {
+  // macOS has a javac that only says where to get a JDK.
+  if (run('javac', '-version') !== undefined) return ''
+  console.error('hsmlab: compiling cloudhsm-jce.jar')
   mkdirSync(dist, { recursive: true })
   const folder = mkdtempSync(join(dist, 'classes-'))
   const made = `${folder}.jar`

@@ -1,0 +1,26 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { root } from './sources.mjs'
+
+/**
+ * `npm run check`, after the build. It stops at the first step that fails. The commands of one step run side by side.
+ *   --boundaries  only the first step
+ */
+
+const STEPS = [
+  ['turbo boundaries --no-update-notifier'],
+  ['npm run check:native'],
+  ['npm run unused'],
+  ['npm run format:check', 'npm run lint'],
+]
+
+const env = { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }
+
+const succeeds = async (command) => {
+  const [status] = await once(spawn(command, { cwd: root, env, shell: true, stdio: 'inherit' }), 'exit')
+  return status === 0
+}
+
+for (const commands of process.argv.includes('--boundaries') ? STEPS.slice(0, 1) : STEPS) {
+  if ((await Promise.all(commands.map(succeeds))).includes(false)) process.exit(1)
+}
