@@ -24,6 +24,8 @@ type Stored = Readonly<{
   snapshot: Readonly<{ id: string; block: number; sha256: string }>
 }>
 
+type Reached = Pick<Running, 'ready' | 'env'>
+
 const sha256 = (bytes: Uint8Array = new Uint8Array()): string => createHash('sha256').update(bytes).digest('hex')
 
 const kmsKeysWork = async (t: ExecutionContext, endpoint: string, stored: Stored): Promise<void> => {
@@ -63,7 +65,7 @@ const snapshotIsIntact = async (t: ExecutionContext, endpoint: string, { snapsho
   t.is(sha256(BlockData), snapshot.sha256)
 }
 
-const trailIsValid = async (t: ExecutionContext, { ready, env }: Running, { trail }: Stored): Promise<void> => {
+const trailIsValid = async (t: ExecutionContext, { ready, env }: Reached, { trail }: Stored): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const cloudtrail = async (...words: ReadonlyArray<string>): Promise<string> =>
@@ -76,7 +78,7 @@ const trailIsValid = async (t: ExecutionContext, { ready, env }: Running, { trai
 }
 
 /** The product has all that `<release>.json` lists. */
-export const regionDataIsIntact = async (t: ExecutionContext, product: Running, release: string): Promise<void> => {
+export const regionDataIsIntact = async (t: ExecutionContext, product: Reached, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
   await kmsKeysWork(t, product.ready.endpoint, stored)
   await objectsAreIntact(t, product.ready.endpoint, stored)

@@ -191,6 +191,7 @@ const finders = {
   /** PostgreSQL 15 or newer, with which databases run. */
   postgres: () => onPath('postgres') ?? debianPostgres(),
   promtool: findPromtool,
+  pwsh: () => inTools('powershell/bin/pwsh')() ?? onPath('pwsh'),
   /** The client of PostgreSQL. */
   psql: () => onPath('psql'),
   /** Debian's Python. */

@@ -1,10 +1,7 @@
-import type { spawn } from 'node:child_process'
+import { spawn, type SpawnOptions } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
-import { delimiter, basename, join } from 'node:path'
+import { basename, delimiter, join } from 'node:path'
 import crossSpawn from 'cross-spawn'
-
-/** `spawn` for a program that a person named. It also starts `npm` and other batch files on Windows. */
-export const startProgram = crossSpawn as typeof spawn
 
 const isExecutable = (path: string): boolean => {
   try {
@@ -23,3 +20,12 @@ export const canStart = (program: string): boolean => {
   const endings = ['', ...(PATHEXT?.split(';') ?? [])]
   return places.some((place) => endings.some((ending) => isExecutable(place + ending)))
 }
+
+/**
+ * `spawn` for a program that a person named. It also starts `npm` and other batch files on Windows. cross-spawn would hand a
+ * missing program to cmd, and take exit code 1 of a shell line for a missing program.
+ */
+export const startProgram = ((program: string, words: ReadonlyArray<string>, options: SpawnOptions) =>
+  options.shell === true || !canStart(program)
+    ? spawn(program, words, options)
+    : crossSpawn(program, words, options)) as typeof spawn

@@ -2,10 +2,11 @@ import { createHash, X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
+import { rootCertificates } from 'node:tls'
 import type { Environment } from '../shared/data-directory.ts'
 import type { Variable } from './env-format.ts'
 
-/** Where Debian, Red Hat and Alpine keep the system's CAs. */
+/** Where Debian, Red Hat and Alpine keep the system's CAs. Windows has no such file: there Node's own stand in. */
 const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']
 const SYSTEM_FOLDERS = ['/etc/ssl/certs', '/etc/pki/tls/certs']
 
@@ -61,10 +62,10 @@ export const trustVariables = async ({
   isForAll,
 }: TrustPart): Promise<ReadonlyArray<Variable>> => {
   const own = await keep(join(folder, 'certs', hashedName(ca)), ca)
-  const bundle = async (others: string | undefined): Promise<string> => {
-    if (others === undefined) return own
-    const before = await readFile(others, 'utf8')
-    if (before.includes(ca)) return others
+  const bundle = async (others: string | undefined, otherwise = ''): Promise<string> => {
+    const before = others === undefined ? otherwise : await readFile(others, 'utf8')
+    if (before === '') return own
+    if (others !== undefined && before.includes(ca)) return others
     const text = `${before}\n${ca}`
     return keep(join(folder, `bundle-${createHash('sha256').update(text).digest('hex').slice(0, 12)}.pem`), text)
   }
@@ -74,7 +75,7 @@ export const trustVariables = async ({
   const values = {
     HSMLAB_ENDPOINT_CA: own,
     SSL_CERT_DIR: [...new Set([dirname(own), ...others])].join(delimiter),
-    ...((isForAll || Boolean(AWS_CA_BUNDLE)) && { AWS_CA_BUNDLE: await bundle(forAws) }),
+    ...((isForAll || Boolean(AWS_CA_BUNDLE)) && { AWS_CA_BUNDLE: await bundle(forAws, rootCertificates.join('\n')) }),
     ...(isForAll && { NODE_EXTRA_CA_CERTS: await bundle(firstOf([NODE_EXTRA_CA_CERTS])) }),
   }
   return Object.entries(values).map(([name, value]) => ({ name, value }))

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { PassThrough, type Readable } from 'node:stream'
 import { setTimeout as after } from 'node:timers/promises'
 import { startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
@@ -32,29 +33,25 @@ export const startInGroup = (command: Command, env: NodeJS.ProcessEnv): Group =>
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   const { pid, stdout, stderr } = child
-  const failed = new Promise<Ended>((done) =>
-    child.once('error', (cause) => done({ _tag: 'NotStarted', reason: `${program}: ${systemReason(cause)}` })),
-  )
   if (pid === undefined) {
     will.revoke()
-    return { stdout: new PassThrough(), stderr: new PassThrough(), ended: failed, stop: async () => undefined }
+    const ended = once(child, 'error').then(([cause]): Ended => ({
+      _tag: 'NotStarted',
+      reason: `${program}: ${systemReason(cause)}`,
+    }))
+    return { stdout: new PassThrough(), stderr: new PassThrough(), ended, stop: async () => undefined }
   }
   will.concerns(pid)
-  const closed = new Promise((done) => child.once('close', done))
-  const exited = new Promise<Ended>((done) =>
-    child.once('exit', (code, name) =>
-      done(name === null ? { _tag: 'Exited', code: code ?? 0 } : { _tag: 'Killed', signal: name }),
-    ),
-  )
+  const closed = once(child, 'close')
   let isOver = false
-  // On Windows the shell starts, and then does not find the program.
-  const ended = Promise.race([exited, failed]).then(async (how) => {
+  const ended = once(child, 'exit').then(async (): Promise<Ended> => {
     isOver = true
     sweep(pid)
     will.revoke()
     await atMost(LAST_OUTPUT_MILLIS, closed)
     for (const stream of [stdout, stderr]) stream.destroy()
-    return how
+    const { exitCode, signalCode } = child
+    return signalCode === null ? { _tag: 'Exited', code: exitCode ?? 0 } : { _tag: 'Killed', signal: signalCode }
   })
   const stop = async (): Promise<void> => {
     if (!isOver) signal(-pid, 'SIGTERM')

@@ -39,23 +39,24 @@ const startCommand = (host: Host, [program = '', ...words]: ReadonlyArray<string
   const isAtTerminal = [0, 1, 2].some((descriptor) => isatty(descriptor))
   const child = startProgram(program, words, { env, stdio: 'inherit', ...(!isAtTerminal && ownGroup) })
   const { pid } = child
-  const failed = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
-  if (pid === undefined) return { pass: () => undefined, ended: failed }
+  if (pid === undefined) {
+    const ended = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
+    return { pass: () => undefined, ended }
+  }
   const target = isAtTerminal ? pid : -pid
   const release = host.guard(target)
-  const exited = new Promise<RunEnd>((done) =>
-    child.once('exit', (code, name) => {
-      if (!isAtTerminal) sweep(pid)
-      done({ exit: name === null ? (code ?? 0) : exitBy(name) })
-    }),
-  )
   const hearsKeyboard = isAtTerminal || !ownGroup.detached
   return {
     pass: (name) => {
       if (!hearsKeyboard || !OF_THE_KEYBOARD.has(name)) signal(target, name)
     },
-    // On Windows the shell starts, and then does not find the program.
-    ended: Promise.race([exited, failed]).finally(release),
+    ended: new Promise((done) =>
+      child.once('exit', (code, name) => {
+        if (!isAtTerminal) sweep(pid)
+        release()
+        done({ exit: name === null ? (code ?? 0) : exitBy(name) })
+      }),
+    ),
   }
 }
 

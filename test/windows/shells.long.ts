@@ -1,0 +1,52 @@
+import { writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import test from 'ava'
+import { closeWine } from '@hsmlab/ports/wine'
+import { run } from '../support/run.ts'
+import { requireTool } from '../support/tools.ts'
+import { ANY_PORTS, onWindows } from '../support/windows.ts'
+
+/** `hsmlab env` of Node for Windows, read by Wine's cmd and by PowerShell for Linux. */
+
+test.after.always(closeWine)
+
+const PRINT = 'console.log(JSON.stringify(process.env))'
+
+test('PowerShell gets every value as it is, in any code page, and Git Bash gets its own format', async (t) => {
+  const pwsh = requireTool(t, 'pwsh')
+  const windows = pwsh && (await onWindows(t))
+  if (pwsh === undefined || windows === undefined) return
+  const data = ['--data', 'it’s $HOME; `x` 😀']
+  await windows.json('up', '--detach', ...ANY_PORTS, ...data)
+  t.teardown(() => windows.hsmlab(['down', ...data]))
+  const { stdout } = await windows.hsmlab(['env', ...data])
+  t.regex(stdout, /^[ -~\n]+$/)
+  const script = `$input | Invoke-Expression; & '${process.execPath}' -e '${PRINT}'`
+  const env = {
+    HOME: windows.folder,
+    POWERSHELL_TELEMETRY_OPTOUT: '1',
+    POWERSHELL_UPDATECHECK: 'Off',
+    DOTNET_ROOT: `${dirname(pwsh)}/../lib/dotnet`,
+  }
+  const ran = await run(pwsh, ['-NoProfile', '-Command', script], { input: stdout, env })
+  t.is(ran.status, 0, ran.text)
+  t.like(JSON.parse(ran.stdout.toString()), await windows.json('env', ...data))
+  t.regex((await windows.hsmlab(['env', ...data], { env: { MSYSTEM: 'MINGW64' } })).stdout, /^export HSMLAB_DATA='C:\\/)
+})
+
+test('cmd gets the variables by the loop of the manual', async (t) => {
+  const windows = await onWindows(t)
+  if (windows === undefined) return
+  const { wine, nodePath, script } = windows
+  const data = ['--data', 'C:\\R&D lab']
+  await windows.json('up', '--detach', ...ANY_PORTS, ...data)
+  t.teardown(() => windows.hsmlab(['down', ...data]))
+  const lines = [
+    `@for /f "delims=" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd') do @%%i`,
+    `@${nodePath} -e "${PRINT}"`,
+  ]
+  writeFileSync(`${wine.driveC}/enter.cmd`, lines.join('\r\n'))
+  const { stdout, text } = await wine.run('cmd', ['/c', 'C:\\enter.cmd'], { env: { HSMLAB_DATA: data[1] } })
+  t.regex(stdout, /^\{/, text)
+  t.like(JSON.parse(stdout), await windows.json('env', ...data))
+})
