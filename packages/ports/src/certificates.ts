@@ -95,7 +95,7 @@ export type ListenerRequest = Readonly<{
   clusterKey: Uint8Array
   /** PEM: what the customer's CA has signed for that key. */
   clusterCertificate: string
-  /** Ed25519, raw. */
+  /** An uncompressed point of P-256, or a raw Ed25519 key. */
   listenerKey: Uint8Array
   nowMicros: number
 }>

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
+import { opensslEngine, systemRandom, listenerPublicKey } from '@hsmlab/adapter-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { partsIn } from '../src/parts/index.ts'
 import { titleOf } from '../src/part/part.ts'
@@ -103,6 +103,11 @@ test('its keys are for the eyes of their owner, one file a service', async (t) =
   for (const file of files) t.is((await stat(join(folder, 'keys', file))).mode & 0o777, 0o600, file)
 })
 
+const listenerKeyOf = (doorKey: unknown): string =>
+  Buffer.from(listenerPublicKey(Buffer.from((doorKey as { privateKey: string }).privateKey, 'base64'))).toString(
+    'base64',
+  )
+
 test('no service is told what only another one may know', async (t) => {
   const { folder, open } = await lab(t)
   const keys = keysOf(right(await open()))
@@ -111,7 +116,7 @@ test('no service is told what only another one may know', async (t) => {
   const { doorKey, ...known } = JSON.parse(await read('client-proxy')) as Record<string, Record<string, string>>
   t.false(JSON.stringify(known).includes('privateKey'))
   const node = await read('rack-us-east-1a')
-  t.true(node.includes(doorKey?.['publicKey'] ?? 'none'))
+  t.true(node.includes(listenerKeyOf(doorKey)))
   t.false(node.includes(doorKey?.['privateKey'] ?? ''))
   t.notDeepEqual(keys['hsm-node-us-east-1a']?.['channelKey'], keys['hsm-node-us-east-1b']?.['channelKey'])
 })
@@ -123,7 +128,7 @@ test('an instance of an older version gets a key for its TLS listener, which its
   const { doorKey: _none, ...older } = JSON.parse(await readFile(file, 'utf8')) as Record<string, unknown>
   await writeFile(file, JSON.stringify(older))
   const keys = keysOf(right(await open()))
-  t.like(keys['client-proxy']?.['doorKey'], { publicKey: keys['hsm-node-us-east-1a']?.['doorPublicKey'] })
+  t.is(keys['hsm-node-us-east-1a']?.['doorPublicKey'], listenerKeyOf(keys['client-proxy']?.['doorKey']))
   t.deepEqual(keysOf(right(await open())), keys)
 })
 

@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
+import { createECDH, createPrivateKey, createPublicKey, hkdfSync, type JsonWebKey, X509Certificate } from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import {
   AttributeTypeAndValue,
@@ -31,8 +31,26 @@ const PROXY_CERT_INFO = new Extension({
 
 const raw = (key: Uint8Array): string => Buffer.from(key).toString('base64url')
 
-const ed25519 = (key: Uint8Array): KeyObject =>
-  createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x: raw(key) }, format: 'jwk' })
+const ED25519_BYTES = 32
+
+/** A point of P-256. An hsm-node that has joined an earlier release may still know the Ed25519 key. */
+const publicJwk = (key: Uint8Array): JsonWebKey =>
+  key.length === ED25519_BYTES
+    ? { kty: 'OKP', crv: 'Ed25519', x: raw(key) }
+    : { kty: 'EC', crv: 'P-256', x: raw(key.subarray(1, 33)), y: raw(key.subarray(33)) }
+
+/** The TLS of Windows has no Ed25519. So the listener's key is on P-256, and follows from the stored one. */
+const derivePair = (storedKey: Uint8Array): Readonly<{ scalar: Uint8Array; point: Uint8Array }> => {
+  const scalar = new Uint8Array(hkdfSync('sha256', storedKey, '', 'hsmlab TLS listener P-256', 32))
+  // Between 2^254 and 2^255, and so below the order of the curve.
+  scalar[0] = ((scalar[0] ?? 0) & 0x7f) | 0x40
+  const curve = createECDH('prime256v1')
+  curve.setPrivateKey(scalar)
+  return { scalar, point: Uint8Array.from(curve.getPublicKey()) }
+}
+
+/** What HSMs are to certify, for the private half of the client proxy's stored key. */
+export const listenerPublicKey = (storedKey: Uint8Array): Uint8Array => derivePair(storedKey).point
 
 /** RFC 3820 §3.4: the issuer's name and one more common name. */
 const nameUnder = (issuer: Name): Name => {
@@ -57,7 +75,7 @@ export const certifyListener = ({
   const usage = extension(id_ce_keyUsage, true, new KeyUsage(KeyUsageFlags.digitalSignature))
   return issueCertificate({
     subject: nameUnder(issuer),
-    subjectKey: ed25519(listenerKey),
+    subjectKey: createPublicKey({ key: publicJwk(listenerKey), format: 'jwk' }),
     issuer,
     issuerKey: createPrivateKey({ key: Buffer.from(clusterKey), format: 'der', type: 'pkcs8' }),
     isCa: false,
@@ -67,11 +85,11 @@ export const certifyListener = ({
   })
 }
 
-/** PEM of the private key (PKCS#8), for a TLS server. */
-export const listenerPrivateKey = (privateKey: Uint8Array, publicKey: Uint8Array): string =>
-  createPrivateKey({
-    key: { kty: 'OKP', crv: 'Ed25519', d: raw(privateKey), x: raw(publicKey) },
-    format: 'jwk',
-  })
+/** PEM of the private key (PKCS#8) of the first of `certificates`, for a TLS server. */
+export const listenerPrivateKey = (storedKey: Uint8Array, certificates: string): string => {
+  const certified = new X509Certificate(certificates).publicKey.export({ format: 'jwk' })
+  const d = raw(certified.kty === 'EC' ? derivePair(storedKey).scalar : storedKey)
+  return createPrivateKey({ key: { ...certified, d }, format: 'jwk' })
     .export({ type: 'pkcs8', format: 'pem' })
     .toString()
+}

@@ -1,6 +1,13 @@
-import { generateKeyPairSync } from 'node:crypto'
+import {
+  createPrivateKey,
+  generateKeyPairSync,
+  randomBytes,
+  sign as signWith,
+  verify as verifyWith,
+  X509Certificate,
+} from 'node:crypto'
 import test from 'ava'
-import { createHardwareRoots, hardwareIssuer } from '../../src/index.ts'
+import { createHardwareRoots, hardwareIssuer, listenerPrivateKey, listenerPublicKey } from '../../src/index.ts'
 import { isOfCustomer } from '../../src/x509/listener-chain.ts'
 import { pemBlocks } from '../../src/x509/pem.ts'
 import { opensslFolder } from './openssl-ca.ts'
@@ -9,9 +16,8 @@ const nowMicros = Date.now() * 1000
 const issuer = hardwareIssuer(createHardwareRoots(nowMicros))
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
 const clusterKey = Uint8Array.from(privateKey.export({ type: 'pkcs8', format: 'der' }))
-const listenerKey = Uint8Array.from(
-  Buffer.from(generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x ?? '', 'base64url'),
-)
+const storedKey = randomBytes(32)
+const listenerKey = listenerPublicKey(storedKey)
 const openssl = opensslFolder()
 test.after.always(() => openssl.close())
 
@@ -48,3 +54,17 @@ for (const extensions of CLUSTERS) {
     t.false(isOfCustomer(chain, openssl.run('x509', '-in', 'ca.crt'), Date.now()), 'a CA of the same name')
   })
 }
+
+test('the listener has the private key for its certificate on P-256, and for one of an earlier release', (t) => {
+  const { d = '', x = '' } = generateKeyPairSync('ed25519').privateKey.export({ format: 'jwk' })
+  const [stored, earlier] = [Buffer.from(d, 'base64url'), Buffer.from(x, 'base64url')]
+  const clusterCertificate = issuer.roots.aws
+  const types = [listenerPublicKey(stored), earlier].map((key) => {
+    const certificate = issuer.certifyListener({ clusterKey, clusterCertificate, listenerKey: key, nowMicros })
+    const { publicKey } = new X509Certificate(certificate)
+    const own = createPrivateKey(listenerPrivateKey(stored, certificate))
+    t.true(verifyWith(null, stored, publicKey, signWith(null, stored, own)))
+    return publicKey.asymmetricKeyType
+  })
+  t.deepEqual(types, ['ec', 'ed25519'])
+})

@@ -1,15 +1,13 @@
-import { generateKeyPairSync, type KeyObject } from 'node:crypto'
+import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import {
   createCustomerCa,
   createHardwareRoots,
   listenerPrivateKey,
+  listenerPublicKey,
   hardwareIssuer,
   signClusterCsr,
 } from '@hsmlab/adapter-node'
 import type { TlsIdentity } from '@hsmlab/adapter-node/local'
-
-const raw = (key: KeyObject, half: 'd' | 'x'): Uint8Array =>
-  Uint8Array.from(Buffer.from(key.export({ format: 'jwk' })[half] ?? '', 'base64url'))
 
 /** A TLS listener that a cluster vouches for, and the CA that the cluster's customer gives to clients. */
 export const makeIdentity = (): Readonly<{ customerCa: string; identity: TlsIdentity }> => {
@@ -20,13 +18,13 @@ export const makeIdentity = (): Readonly<{ customerCa: string; identity: TlsIden
   const clusterKey = Uint8Array.from(privateKey.export({ type: 'pkcs8', format: 'der' }))
   const hsm = { clusterKey, serialNumber: '0123456789AB', partition: 1, mode: 'FIPS', nowMicros } as const
   const clusterCertificate = signClusterCsr(ca, issuer.issueIdentity(hsm).clusterCsr, nowMicros) ?? ''
-  const listener = generateKeyPairSync('ed25519')
-  const listenerKey = raw(listener.publicKey, 'x')
+  const storedKey = randomBytes(32)
+  const listenerKey = listenerPublicKey(storedKey)
   const own = issuer.certifyListener({ clusterKey, clusterCertificate, listenerKey, nowMicros })
   return {
     customerCa: ca.certificate,
     identity: {
-      privateKey: listenerPrivateKey(raw(listener.privateKey, 'd'), listenerKey),
+      privateKey: listenerPrivateKey(storedKey, own),
       certificates: `${own}${clusterCertificate}`,
     },
   }

@@ -1,4 +1,5 @@
 import * as t from 'io-ts'
+import { listenerPublicKey } from '@hsmlab/adapter-node'
 import type { Primitives } from '@hsmlab/crypto'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
@@ -21,7 +22,7 @@ const secretCodecs = {
   /** Backups are encrypted under these two. All hsm-nodes have the same. */
   manufacturerKey: Base64Codec,
   awsKey: Base64Codec,
-  /** Ed25519: the key of the client proxy's TLS listener. */
+  /** Ed25519: the key of the client proxy's TLS listener follows from it. */
   doorKey: KeyPair,
   /** Of the Region: seals the secrets of KMS. */
   rootKey: Base64Codec,
@@ -104,11 +105,12 @@ export type Others = Readonly<{
 }>
 
 export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
-  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey') => (part: string) => {
+  const pairOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey', part: string): KeyPair => {
     const found = [...secrets].find(([{ name }]) => name === part)?.[1][key]
     if (found === undefined) throw new Error(`${part} has no ${key}: its entry in the list of parts names none`)
-    return found.publicKey
+    return found
   }
+  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey') => (part: string) => pairOf(key, part).publicKey
   const hsmNodes = [...secrets].flatMap(([{ zone }, { channelKey }]) =>
     zone === undefined || channelKey === undefined ? [] : [{ availabilityZone: zone, publicKey: channelKey.publicKey }],
   )
@@ -116,7 +118,7 @@ export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
     signingKeyOf: keyOf('signingKey'),
     channelKeyOf: keyOf('channelKey'),
     callKeyOf: keyOf('callKey'),
-    listenerKeyOf: keyOf('doorKey'),
+    listenerKeyOf: (part) => toBase64(listenerPublicKey(fromBase64(pairOf('doorKey', part).privateKey))),
     hsmNodes,
   }
 }

@@ -23,11 +23,14 @@ export const openTlsListener = async (
   { host, port }: ListenAddress,
   { proxy, listenerKey, gated }: Needs,
 ): Promise<E.Either<StartFailure, Listening>> => {
-  const privateKey = listenerPrivateKey(fromBase64(listenerKey.privateKey), fromBase64(listenerKey.publicKey))
+  const storedKey = fromBase64(listenerKey.privateKey)
   /** Clients that are configured for a cluster ask for it by its id. Others may ask for the name of a host. */
   const identity = async (name?: string): Promise<E.Either<string, TlsIdentity>> => {
     const certified = await proxy.certifyListener(ClusterIdCodec.is(name) ? name : undefined)
-    return E.map(({ certificates }: ListenerIdentity) => ({ privateKey, certificates }))(certified)
+    return E.map(({ certificates }: ListenerIdentity) => ({
+      privateKey: listenerPrivateKey(storedKey, certificates),
+      certificates,
+    }))(certified)
   }
   const serve = (certificates: string): ByteServer => {
     const programs = pkcs11Server(proxy, env.logger, env.tracer, { certificates })

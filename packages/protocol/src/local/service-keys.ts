@@ -25,7 +25,7 @@ export const HsmNodeKeys = t.strict({
   controllerPublicKey: Base64Codec,
   manufacturerKey: Base64Codec,
   awsKey: Base64Codec,
-  /** Ed25519 key of the client proxy's TLS listener, which HSMs certify. */
+  /** The public key of the client proxy's TLS listener, which HSMs certify. */
   doorPublicKey: Base64Codec,
 })
 export type HsmNodeKeys = t.TypeOf<typeof HsmNodeKeys>
@@ -33,7 +33,7 @@ export type HsmNodeKeys = t.TypeOf<typeof HsmNodeKeys>
 export const AuditSinkKeys = t.strict({ logMacKey: Base64Codec, controllerSigningKey: Base64Codec })
 export type AuditSinkKeys = t.TypeOf<typeof AuditSinkKeys>
 
-/** `doorKey`: Ed25519, the key of the TLS listener. */
+/** `doorKey`: Ed25519. The key of the TLS listener follows from it. */
 export const ClientProxyKeys = t.strict({ controllerSigningKey: Base64Codec, doorKey: KeyPair })
 export type ClientProxyKeys = t.TypeOf<typeof ClientProxyKeys>
 
