@@ -9,12 +9,16 @@ const sources = (...folders) => ['', ...folders].flatMap((folder) => sourcesIn(`
 const forOpenssl = (name, component, folder) => ({
   home,
   name,
-  files: { linux: sources('keys', folder) },
+  files: { linux: sources('system/posix', 'keys', folder) },
   definitions: [`-DCOMPONENT="${component}"`, `-DLIBRARY="lib${name}"`, '-DPKCS11_VISIBILITY="hidden"'],
 })
 
 await buildLibraries([
-  { home, name: 'hsmlab_pkcs11', files: { linux: sources() } },
+  {
+    home,
+    name: 'hsmlab_pkcs11',
+    files: { linux: sources('system/posix'), darwin: sources('system/posix'), win32: sources('system/windows') },
+  },
   forOpenssl('cloudhsm_openssl_engine', 'dyn', 'engine'),
   forOpenssl('cloudhsm_openssl_provider', 'openssl-provider', 'provider'),
 ])

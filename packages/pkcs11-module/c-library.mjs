@@ -63,7 +63,7 @@ const SYSTEMS = {
     cure: 'put a 64-bit gcc of mingw-w64 on the PATH, or install a release of hsmlab, which has the DLL',
     options: [...COMMON, '-D_WIN32_WINNT=0x0A00', '-D__USE_MINGW_ANSI_STDIO=1'],
     linking: () => ['-shared', '-static', '-Wl,--dynamicbase,--high-entropy-va,--nxcompat,--no-insert-timestamp'],
-    libraries: ['-ladvapi32', '-lbcrypt', '-lcrypt32', '-lncrypt', '-lsecur32', '-lws2_32'],
+    libraries: ['-ladvapi32', '-lbcrypt', '-lcrypt32', '-lsecur32', '-lws2_32'],
   },
 }
 

@@ -10,8 +10,8 @@
 size_t count_clusters(void);
 
 /*
- * Connects `wire`, whose calls then wait for a second at most. It leads to the product's socket, or to the servers of `cluster`
- * in the settings: docs/client.md has the rule.
+ * Connects `wire`. It leads to the product's socket or pipe, or to the servers of `cluster` in the settings: docs/client.md has
+ * the rule.
  */
 bool connect_to_product(size_t cluster, wire_t *wire);
 

@@ -13,7 +13,7 @@ void put_input(call_t *call, const char *what, const CK_BYTE *bytes, CK_ULONG le
   put_string(&call->request, bytes, call->code == CKR_OK ? length : 0);
 }
 
-uint32_t room_of(const void *buffer, CK_ULONG length) {
+uint32_t room_of(const void *buffer, uint64_t length) {
   if (buffer == NULL) return 0;
   if (length == 0) return EMPTY_BUFFER;
   return length < EMPTY_BUFFER ? (uint32_t)length : EMPTY_BUFFER - 1;

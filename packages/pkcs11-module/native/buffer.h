@@ -9,7 +9,7 @@ void put_input(call_t *call, const char *what, const CK_BYTE *bytes, CK_ULONG le
 
 /* Room as it travels: a null pointer asks for the length, which an empty buffer does not. */
 #define EMPTY_BUFFER 0xffffffffU
-uint32_t room_of(const void *buffer, CK_ULONG length);
+uint32_t room_of(const void *buffer, uint64_t length);
 
 /* Asks for an output. */
 void put_room(call_t *call, const CK_BYTE *buffer, const CK_ULONG *room);

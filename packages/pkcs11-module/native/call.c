@@ -87,7 +87,7 @@ void put_session(call_t *call) {
 void take_turn(call_t *call, CK_SESSION_HANDLE session) {
   if (call->session == NULL) return;
   call->turn = sessions_turn(call->link->sessions, call->session);
-  pthread_mutex_lock(call->turn);
+  mutex_lock(call->turn);
   /* Meanwhile it may have been closed, and another one opened in its place. */
   if (atomic_load(&call->session->handle) == session) return;
   call->session = NULL;
@@ -157,7 +157,7 @@ bool perform(call_t *call) {
   number &= ~WATCHED;
   if (number == 0) {
     /* An error: its return value, and why. */
-    CK_RV code = get_u64(&call->answer);
+    CK_RV code = get_ulong(&call->answer);
     call->answered = code != CKR_OK && !call->answer.malformed;
     if (call->answered) call->code = code;
     if (call->answered) tell_reason(&call->answer);
@@ -171,7 +171,7 @@ bool perform(call_t *call) {
 
 CK_RV end(call_t *call) {
   expect_form(call, !call->answer.malformed && call->answer.at == call->answer.end);
-  if (call->turn != NULL) pthread_mutex_unlock(call->turn);
+  if (call->turn != NULL) mutex_unlock(call->turn);
   if (call->link != NULL) link_return(call->link);
   message_end(&call->request);
   message_end(&call->received);

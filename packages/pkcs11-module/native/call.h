@@ -4,6 +4,7 @@
 
 #include "link.h"
 #include "message.h"
+#include "number.h"
 #include "pkcs11.h"
 #include "refusal.h"
 #include "session.h"
@@ -39,7 +40,7 @@ typedef struct {
   bool bound;
   session_t *session;
   /* Held until the end of the call. */
-  pthread_mutex_t *turn;
+  mutex_t *turn;
   /* Where the session's number stands in the request: a new connection may have another one for it. */
   size_t numbers[2], number_count;
   message_t request, received;

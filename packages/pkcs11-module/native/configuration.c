@@ -1,27 +1,17 @@
-#define _GNU_SOURCE
 #include "configuration.h"
 
-#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #include "component.h"
 #include "json.h"
+#include "path.h"
 #include "text.h"
 
 /* A file with all that AWS's tools write for a cluster has less than 1 KiB. */
 enum { CONFIGURATION_MAX = 256 * 1024 };
-
-size_t read_file(const char *path, unsigned char *bytes, size_t room) {
-  FILE *file = fopen(path, "re");
-  if (file == NULL) return 0;
-  size_t length = fread(bytes, 1, room, file);
-  fclose(file);
-  return length;
-}
 
 size_t read_text(const char *path, char *text, size_t room) {
   unsigned char *bytes = malloc(room);
@@ -30,40 +20,33 @@ size_t read_text(const char *path, char *text, size_t room) {
   return length;
 }
 
-bool with_home(const char *path, char expanded[PATH_ROOM]) {
-  const char *home = "";
-  char texts[PATH_ROOM];
-  struct passwd entry, *user = NULL;
-  if (path[0] == '~' && (path[1] == '/' || path[1] == '\0')) {
-    path++;
-    home = secure_getenv("HOME");
-    /* Servers such as nginx clear the environment of their workers. */
-    if (home == NULL || *home == '\0') {
-      if (getpwuid_r(geteuid(), &entry, texts, sizeof texts, &user) != 0 || user == NULL) return false;
-      home = user->pw_dir;
-    }
-  }
-  return snprintf(expanded, PATH_ROOM, "%s%s", home, path) < PATH_ROOM;
+/* `etc/cloudhsm-pkcs11.cfg` lies two levels below the folder from which its paths count. */
+static void find_base(const char *configuration, char folder[PATH_ROOM]) {
+  snprintf(folder, PATH_ROOM, "%s", configuration);
+  for (int level = 0; level < 2; level++) to_parent(folder);
 }
 
-/* `etc/cloudhsm-pkcs11.cfg` lies two levels below the folder from which its paths count. */
 static void resolve(const char *configuration, const char *path, char resolved[PATH_ROOM]) {
   char folder[PATH_ROOM];
-  snprintf(folder, sizeof folder, "%s", configuration);
-  for (int level = 0; level < 2; level++) {
-    char *slash = strrchr(folder, '/');
-    if (slash != NULL) *slash = '\0';
-  }
-  int length = *path == '/' ? snprintf(resolved, PATH_ROOM, "%s", path)
-                            : snprintf(resolved, PATH_ROOM, "%s/%s", folder, path);
-  if (length >= PATH_ROOM) *resolved = '\0';
+  find_base(configuration, folder);
+  if (!(is_absolute(path) ? copy_path(resolved, path) : join(resolved, folder, path))) *resolved = '\0';
+}
+
+/* Whether these are the settings of AWS's client on Windows, which lie apart from its library. */
+static bool is_in_client_data(const char *configuration) {
+  char folder[PATH_ROOM], data[PATH_ROOM], real[PATH_ROOM];
+  find_base(configuration, folder);
+  return find_client_data(data) && find_real_path(data, real) && strcmp(folder, real) == 0;
 }
 
 bool is_unconfigured(const char *path) {
   enum { INSTALLED_MAX = 1024 };
-  char original[PATH_ROOM];
+  char original[PATH_ROOM], library[PATH_ROOM];
   unsigned char found[INSTALLED_MAX], installed[INSTALLED_MAX];
   resolve(path, "lib/hsmlab/unconfigured.cfg", original);
+  if (!exists(original) && is_in_client_data(path) && find_this_library(library)) {
+    resolve(library, "lib/hsmlab/unconfigured.cfg", original);
+  }
   size_t length = read_file(original, installed, sizeof installed);
   return length > 0 && read_file(path, found, sizeof found) == length && memcmp(found, installed, length) == 0;
 }
@@ -115,7 +98,8 @@ bool read_remote(const char *path, size_t index, remote_t *remote) {
     for (const char *each = first_cluster(text); each != NULL && remote->server_count == 0; each = json_next(each)) {
       read_servers(json_member(json_member(each, "cluster"), "servers"), remote);
     }
-    read_path(path, json_member(cluster, "hsm_ca_file"), "etc/customerCA.crt", remote->ca);
+    const char *usual_ca = is_in_client_data(path) ? "customerCA.crt" : "etc/customerCA.crt";
+    read_path(path, json_member(cluster, "hsm_ca_file"), usual_ca, remote->ca);
     read_path(path, json_member(cluster, "client_cert_path"), NULL, remote->certificate);
     read_path(path, json_member(cluster, "client_key_path"), NULL, remote->key);
     if (!json_text(json_member(cluster, "cluster_id"), remote->cluster_id, sizeof remote->cluster_id)) {

@@ -2,10 +2,9 @@
 #ifndef HSMLAB_CONFIGURATION_H
 #define HSMLAB_CONFIGURATION_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "system.h"
 
-enum { PATH_ROOM = 4096, SERVERS_MAX = 28, CLUSTERS_MAX = 64 };
+enum { SERVERS_MAX = 28, CLUSTERS_MAX = 64 };
 
 typedef struct {
   char name[256], port[8];
@@ -25,12 +24,6 @@ typedef struct {
   bool to_terminal, is_named;
   char file[PATH_ROOM], level[16], interval[16];
 } logging_t;
-
-/* `path` with the home folder in the place of a leading `~`. False where that is too long, or there is no home folder. */
-bool with_home(const char *path, char expanded[PATH_ROOM]);
-
-/* Reads at most `room` bytes of a file, and gives their count: 0 where there are none. */
-size_t read_file(const char *path, unsigned char *bytes, size_t room);
 
 /* The text of a file in UTF-8, at most `room` - 1 bytes, and a null byte; gives its length: 0 where there is none. */
 size_t read_text(const char *path, char *text, size_t room);

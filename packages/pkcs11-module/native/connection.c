@@ -1,14 +1,8 @@
-#define _GNU_SOURCE
 #include "connection.h"
 
-#include <errno.h>
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <time.h>
-#include <unistd.h>
 
 /* The byte that both sides send first: hsmlab's dialect of p11-kit's RPC protocol. */
 enum { GREETING = 0x48, FIRST_ROOM = 16 * 1024 };
@@ -17,17 +11,16 @@ typedef struct waiter {
   uint32_t code;
   enum { WAITING, DELIVERED, FORGOTTEN } state;
   message_t *answer;
-  pthread_cond_t wake;
+  condition_t wake;
   struct waiter *next;
 } waiter_t;
 
 struct connection {
   wire_t wire;
-  pthread_condattr_t monotonic;
   /* Held while a request is written, so that requests are whole. */
-  pthread_mutex_t sending;
+  mutex_t sending;
   /* Held for all that follows, but not while somebody waits for bytes. */
-  pthread_mutex_t lock;
+  mutex_t lock;
   atomic_bool broken;
   bool greeted, reading;
   uint32_t last_code;
@@ -40,7 +33,7 @@ struct connection {
 connection_t *connection_open(wire_t wire) {
   connection_t *connection = calloc(1, sizeof *connection);
   uint8_t *received = malloc(FIRST_ROOM), greeting = GREETING;
-  if (connection == NULL || received == NULL || wire_send(&wire, &greeting, 1) != 1) {
+  if (connection == NULL || received == NULL || wire_send(&wire, &greeting, 1, now_nanos() + SECOND_NANOS) != 1) {
     wire_close(&wire);
     free(received);
     free(connection);
@@ -49,10 +42,8 @@ connection_t *connection_open(wire_t wire) {
   connection->wire = wire;
   connection->received = received;
   connection->room = FIRST_ROOM;
-  pthread_condattr_init(&connection->monotonic);
-  pthread_condattr_setclock(&connection->monotonic, CLOCK_MONOTONIC);
-  pthread_mutex_init(&connection->sending, NULL);
-  pthread_mutex_init(&connection->lock, NULL);
+  mutex_init(&connection->sending);
+  mutex_init(&connection->lock);
   return connection;
 }
 
@@ -61,52 +52,28 @@ bool connection_is_broken(connection_t *connection) { return atomic_load(&connec
 /* Nobody who waits will hear anything any more. The socket stays open while somebody may be reading from it. */
 static void break_locked(connection_t *connection) {
   atomic_store(&connection->broken, true);
-  shutdown(connection->wire.socket, SHUT_RDWR);
+  stream_break(&connection->wire.stream);
   for (waiter_t *each = connection->waiting; each != NULL; each = each->next) {
     each->state = FORGOTTEN;
-    pthread_cond_signal(&each->wake);
+    condition_signal(&each->wake);
   }
   connection->waiting = NULL;
 }
 
 void connection_break(connection_t *connection) {
-  pthread_mutex_lock(&connection->lock);
+  mutex_lock(&connection->lock);
   break_locked(connection);
-  pthread_mutex_unlock(&connection->lock);
+  mutex_unlock(&connection->lock);
 }
 
 void connection_free(connection_t *connection) {
   wire_close(&connection->wire);
-  explicit_bzero(connection->received, connection->room);
+  wipe(connection->received, connection->room);
   free(connection->received);
   free(connection);
 }
 
-void connection_abandon(connection_t *connection) { close(connection->wire.socket); }
-
-static struct timespec from_now(time_t seconds) {
-  struct timespec time;
-  clock_gettime(CLOCK_MONOTONIC, &time);
-  time.tv_sec += seconds;
-  return time;
-}
-
-static bool is_past(const struct timespec *deadline) {
-  struct timespec now = from_now(0);
-  return now.tv_sec > deadline->tv_sec || (now.tv_sec == deadline->tv_sec && now.tv_nsec >= deadline->tv_nsec);
-}
-
-/* How much of the request went out. */
-static size_t send_all(connection_t *connection, const message_t *request, const struct timespec *deadline) {
-  size_t sent = 0;
-  while (sent < request->length) {
-    ssize_t written = wire_send(&connection->wire, request->bytes + sent, request->length - sent);
-    if (written > 0) sent += (size_t)written;
-    else if (errno != EINTR && errno != EAGAIN) return sent;
-    else if (is_past(deadline)) return sent;
-  }
-  return sent;
-}
+void connection_abandon(connection_t *connection) { stream_close(&connection->wire.stream); }
 
 static void forget(connection_t *connection, waiter_t *waiter) {
   waiter_t **link = &connection->waiting;
@@ -138,7 +105,7 @@ static bool deliver(connection_t *connection) {
     put_bytes(waiter->answer, start + FRAME_HEADER, body);
     waiter->state = DELIVERED;
     forget(connection, waiter);
-    pthread_cond_signal(&waiter->wake);
+    condition_signal(&waiter->wake);
   }
   return true;
 }
@@ -155,41 +122,57 @@ static bool receive(connection_t *connection) {
     connection->received = grown;
     connection->room *= 2;
   }
-  ssize_t got = wire_receive(&connection->wire, connection->received + kept, connection->room - kept);
+  ptrdiff_t got = wire_receive(&connection->wire, connection->received + kept, connection->room - kept);
   if (got > 0) connection->to += (size_t)got;
-  return got > 0 || (got < 0 && (errno == EAGAIN || errno == EINTR));
+  return got >= 0;
+}
+
+/* With the lock, which it gives up meanwhile. */
+static void read_for_all(connection_t *connection) {
+  connection->reading = true;
+  mutex_unlock(&connection->lock);
+  bool goes_on = receive(connection);
+  mutex_lock(&connection->lock);
+  connection->reading = false;
+  if (!goes_on || !deliver(connection)) break_locked(connection);
+}
+
+static void wake_next_reader(connection_t *connection) {
+  if (!connection->reading && connection->waiting != NULL) condition_signal(&connection->waiting->wake);
 }
 
 /* Reads for all while nobody else does, and leaves that to the next when its own answer is there. */
-static void wait_for_answer(connection_t *connection, waiter_t *self, const struct timespec *deadline) {
-  pthread_mutex_lock(&connection->lock);
+static void wait_for_answer(connection_t *connection, waiter_t *self, int64_t deadline) {
+  mutex_lock(&connection->lock);
   while (self->state == WAITING) {
     if (connection->reading) {
-      if (pthread_cond_timedwait(&self->wake, &connection->lock, deadline) == ETIMEDOUT) break;
+      if (now_nanos() >= deadline) break;
+      condition_wait(&self->wake, &connection->lock, deadline);
       continue;
     }
-    connection->reading = true;
-    pthread_mutex_unlock(&connection->lock);
-    bool goes_on = receive(connection);
-    pthread_mutex_lock(&connection->lock);
-    connection->reading = false;
-    if (!goes_on || !deliver(connection)) break_locked(connection);
-    else if (self->state == WAITING && is_past(deadline)) break;
+    read_for_all(connection);
+    if (now_nanos() >= deadline) break;
   }
   if (self->state == WAITING) forget(connection, self);
-  if (!connection->reading && connection->waiting != NULL) pthread_cond_signal(&connection->waiting->wake);
-  pthread_mutex_unlock(&connection->lock);
+  wake_next_reader(connection);
+  mutex_unlock(&connection->lock);
 }
 
 static bool begin_waiting(connection_t *connection, waiter_t *self) {
-  pthread_mutex_lock(&connection->lock);
+  mutex_lock(&connection->lock);
+  /* While others wait, one of them sees the end of the connection at once. */
+  while (connection->waiting == NULL && !connection->reading && !connection_is_broken(connection) &&
+         wire_has_news(&connection->wire)) {
+    read_for_all(connection);
+    wake_next_reader(connection);
+  }
   bool open = !connection_is_broken(connection);
   if (open) {
     self->code = connection->last_code = connection->last_code == UINT32_MAX ? 1 : connection->last_code + 1;
     self->next = connection->waiting;
     connection->waiting = self;
   }
-  pthread_mutex_unlock(&connection->lock);
+  mutex_unlock(&connection->lock);
   return open;
 }
 
@@ -202,21 +185,21 @@ static void write_header(message_t *request, uint32_t code) {
 }
 
 outcome_t connection_exchange(connection_t *connection, message_t *request, message_t *answer, int seconds_max) {
-  struct timespec deadline = from_now(seconds_max);
+  int64_t deadline = now_nanos() + seconds_max * SECOND_NANOS;
   waiter_t self = { .state = WAITING, .answer = answer };
-  pthread_cond_init(&self.wake, &connection->monotonic);
+  condition_init(&self.wake);
   outcome_t outcome = UNSENT;
   if (begin_waiting(connection, &self)) {
     write_header(request, self.code);
-    pthread_mutex_lock(&connection->sending);
-    size_t sent = send_all(connection, request, &deadline);
-    pthread_mutex_unlock(&connection->sending);
+    mutex_lock(&connection->sending);
+    size_t sent = wire_send(&connection->wire, request->bytes, request->length, deadline);
+    mutex_unlock(&connection->sending);
     if (sent < request->length) connection_break(connection);
     if (sent > 0) {
-      wait_for_answer(connection, &self, &deadline);
+      wait_for_answer(connection, &self, deadline);
       outcome = self.state == DELIVERED && !answer->failed ? ANSWERED : LOST;
     }
   }
-  pthread_cond_destroy(&self.wake);
+  condition_destroy(&self.wake);
   return outcome;
 }

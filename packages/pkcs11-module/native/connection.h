@@ -13,7 +13,7 @@ typedef struct connection connection_t;
 /* UNSENT: the connection had ended before, and nobody has seen the request. LOST: nobody knows what became of it. */
 typedef enum { ANSWERED, UNSENT, LOST } outcome_t;
 
-/* Takes over a connected wire, whose calls wait for a second at most; NULL when nothing can be said on it. */
+/* Takes over a connected wire; NULL when nothing can be said on it. */
 connection_t *connection_open(wire_t wire);
 /* Wakes everybody who waits. */
 void connection_break(connection_t *connection);

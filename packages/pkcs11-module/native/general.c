@@ -40,7 +40,7 @@ CK_RV C_GetInfo(CK_INFO *info) {
   if (perform(&call)) {
     info->cryptokiVersion = get_version(&call.answer);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
-    info->flags = get_u64(&call.answer);
+    info->flags = get_ulong(&call.answer);
     get_text(&call.answer, info->libraryDescription, sizeof info->libraryDescription);
     info->libraryVersion = get_version(&call.answer);
   }
@@ -85,10 +85,10 @@ CK_RV C_GetSessionInfo(CK_SESSION_HANDLE session, CK_SESSION_INFO *info) {
   begin_in_session(&call, GET_SESSION_INFO, session);
   refuse_null(&call, info, "the CK_SESSION_INFO");
   if (perform(&call)) {
-    info->slotID = get_u64(&call.answer) + call.link->cluster;
-    info->state = get_u64(&call.answer);
-    info->flags = get_u64(&call.answer);
-    info->ulDeviceError = get_u64(&call.answer);
+    info->slotID = get_ulong(&call.answer) + call.link->cluster;
+    info->state = get_ulong(&call.answer);
+    info->flags = get_ulong(&call.answer);
+    info->ulDeviceError = get_ulong(&call.answer);
   }
   return end(&call);
 }

@@ -1,35 +1,30 @@
-#define _GNU_SOURCE
 #include "link.h"
 
-#include <errno.h>
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "address.h"
 #include "call.h"
 #include "component.h"
 #include "log.h"
+#include "path.h"
 #include "reason.h"
 
 typedef struct {
   /* Held while its link is made: calls to other clusters go on. */
-  pthread_mutex_t lock;
+  mutex_t lock;
   link_t *current;
   /* By the monotonic clock. */
   int64_t look_again_at_nanos;
 } line_t;
 
-static line_t lines[CLUSTERS_MAX] = { [0 ... CLUSTERS_MAX - 1] = { .lock = PTHREAD_MUTEX_INITIALIZER } };
+static line_t lines[CLUSTERS_MAX] = { [0 ... CLUSTERS_MAX - 1] = { .lock = MUTEX_INITIALIZER } };
 static atomic_size_t line_count = 1;
 
 /* Held by C_Initialize and C_Finalize. */
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static mutex_t lock = MUTEX_INITIALIZER;
 static atomic_bool initialized;
 /* The parent process called C_Initialize. Its child may too (PKCS#11 v2.40, "Applications and processes"), or go on. */
 static bool inherited;
@@ -72,14 +67,10 @@ static void put_seed_and_settings(message_t *request, size_t cluster) {
 
 /* The header of a frame, with the name of the program's file in its options. Its uses of keys are counted under that name. */
 static void put_header_and_program(message_t *request) {
-  static const char option[] = "program ", replaced[] = " (deleted)";
+  static const char option[] = "program ";
   char path[PATH_ROOM];
-  ssize_t got = readlink("/proc/self/exe", path, sizeof path - 1);
-  size_t length = got < 0 ? 0 : (size_t)got, mark = sizeof replaced - 1;
-  if (length > mark && memcmp(path + length - mark, replaced, mark) == 0) length -= mark;
-  path[length] = '\0';
-  const char *slash = strrchr(path, '/'), *name = slash == NULL ? path : slash + 1;
-  size_t name_length = strnlen(name, NAME_LENGTH_MAX);
+  const char *name = find_program(path) ? name_in(path) : "";
+  size_t name_length = strlen(name) < NAME_LENGTH_MAX ? strlen(name) : NAME_LENGTH_MAX;
   put_u32(request, 0);
   put_u32(request, (uint32_t)(sizeof option - 1 + name_length));
   put_u32(request, 0);
@@ -145,12 +136,6 @@ static void drop_current(line_t *line) {
   line->current = NULL;
 }
 
-static int64_t now_nanos(void) {
-  struct timespec now;
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
-}
-
 /* With the lock of the line. */
 static CK_RV connect_line(line_t *line) {
   int64_t begin = now_nanos();
@@ -179,7 +164,7 @@ static CK_RV reconnect(line_t *line, bool backs_off) {
 
 static CK_RV take(line_t *line, link_t **link, bool backs_off) {
   *link = NULL;
-  pthread_mutex_lock(&line->lock);
+  mutex_lock(&line->lock);
   CK_RV code = check_initialized();
   if (code == CKR_OK) {
     bool connected = line->current != NULL && !connection_is_broken(line->current->connection);
@@ -187,7 +172,7 @@ static CK_RV take(line_t *line, link_t **link, bool backs_off) {
     *link = line->current;
     if (*link != NULL) link_share(*link);
   }
-  pthread_mutex_unlock(&line->lock);
+  mutex_unlock(&line->lock);
   return code;
 }
 
@@ -202,9 +187,9 @@ CK_RV link_look(size_t cluster, link_t **link) { return take(&lines[cluster], li
  * was at work on is in no state to be freed.
  */
 static void in_child(void) {
-  pthread_mutex_init(&lock, NULL);
+  mutex_init(&lock);
   for (line_t *line = lines; line < lines + CLUSTERS_MAX; line++) {
-    pthread_mutex_init(&line->lock, NULL);
+    mutex_init(&line->lock);
     if (line->current != NULL && atomic_load(&line->current->users) == 1) link_free(line->current);
     else if (line->current != NULL) connection_abandon(line->current->connection);
     line->current = NULL;
@@ -212,16 +197,14 @@ static void in_child(void) {
   inherited = atomic_load(&initialized);
 }
 
-static void watch_forks(void) { pthread_atfork(NULL, NULL, in_child); }
-
 /* Programs begin while one cluster answers. The others have told their reasons, and are looked for again. */
 static bool connect_all(void) {
   bool connected = false;
   atomic_store(&line_count, count_clusters());
   for (line_t *line = lines; line < lines + link_count(); line++) {
-    pthread_mutex_lock(&line->lock);
+    mutex_lock(&line->lock);
     if (line->current != NULL || connect_line(line) == CKR_OK) connected = true;
-    pthread_mutex_unlock(&line->lock);
+    mutex_unlock(&line->lock);
   }
   return connected;
 }
@@ -229,9 +212,9 @@ static bool connect_all(void) {
 static bool is_any_connected(void) {
   bool connected = false;
   for (line_t *line = lines; line < lines + CLUSTERS_MAX && !connected; line++) {
-    pthread_mutex_lock(&line->lock);
+    mutex_lock(&line->lock);
     connected = line->current != NULL;
-    pthread_mutex_unlock(&line->lock);
+    mutex_unlock(&line->lock);
   }
   return connected;
 }
@@ -239,13 +222,12 @@ static bool is_any_connected(void) {
 static atomic_bool is_log_open;
 
 static void open_log(void) {
-  static pthread_once_t once = PTHREAD_ONCE_INIT;
-  pthread_once(&once, watch_forks);
+  after_fork(in_child);
   char settings[PATH_ROOM];
-  pthread_mutex_lock(&lock);
+  mutex_lock(&lock);
   log_open(find_own_settings(settings) ? settings : NULL);
   atomic_store(&is_log_open, true);
-  pthread_mutex_unlock(&lock);
+  mutex_unlock(&lock);
 }
 
 void link_open_log(void) {
@@ -254,9 +236,9 @@ void link_open_log(void) {
 
 /* CKR_GENERAL_ERROR is what C_Initialize of AWS's library says when no HSM answers. */
 static CK_RV begin_links(void) {
-  if (getrandom(object_seed, sizeof object_seed, 0) < 0) {
-    return refusal(CKR_GENERAL_ERROR, "The system gives no random bytes: %s", strerror(errno));
-  }
+  char text[EXPLANATION_ROOM];
+  problem_t problem = draw_random(object_seed, sizeof object_seed);
+  if (problem != 0) return refusal(CKR_GENERAL_ERROR, "The system gives no random bytes: %s", explain_problem(problem, text));
   if (connect_all()) return CKR_OK;
   if (!is_product_remote()) tell_no_product();
   return refusal(CKR_GENERAL_ERROR, "%s", last_reason());
@@ -265,23 +247,23 @@ static CK_RV begin_links(void) {
 CK_RV link_initialize(void) {
   prepare_to_connect();
   open_log();
-  pthread_mutex_lock(&lock);
+  mutex_lock(&lock);
   CK_RV code = atomic_load(&initialized) && !inherited ? CKR_CRYPTOKI_ALREADY_INITIALIZED : CKR_OK;
   if (code == CKR_OK && !is_any_connected()) code = begin_links();
   if (code == CKR_OK) {
     atomic_store(&initialized, true);
     inherited = false;
   }
-  pthread_mutex_unlock(&lock);
+  mutex_unlock(&lock);
   return code;
 }
 
 /* The link of a line, shared; NULL where it is not connected. */
 static link_t *share_connected(line_t *line) {
-  pthread_mutex_lock(&line->lock);
+  mutex_lock(&line->lock);
   link_t *link = line->current != NULL && !connection_is_broken(line->current->connection) ? line->current : NULL;
   if (link != NULL) link_share(link);
-  pthread_mutex_unlock(&line->lock);
+  mutex_unlock(&line->lock);
   return link;
 }
 
@@ -325,14 +307,14 @@ CK_RV link_finalize(void (*end_there)(size_t cluster)) {
     link_return(link);
     end_there(cluster);
   }
-  pthread_mutex_lock(&lock);
+  mutex_lock(&lock);
   atomic_store(&initialized, false);
   inherited = false;
   for (line_t *line = lines; line < lines + CLUSTERS_MAX; line++) {
-    pthread_mutex_lock(&line->lock);
+    mutex_lock(&line->lock);
     drop_current(line);
-    pthread_mutex_unlock(&line->lock);
+    mutex_unlock(&line->lock);
   }
-  pthread_mutex_unlock(&lock);
+  mutex_unlock(&lock);
   return CKR_OK;
 }

@@ -1,18 +1,12 @@
-#define _GNU_SOURCE
 #include "log.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "component.h"
 #include "configuration.h"
+#include "path.h"
 
 enum { LINE_MAX_BYTES = 2000, PERIOD_ROOM = 16 };
 
@@ -38,77 +32,55 @@ void log_open(const char *settings) {
 
 /* The day (UTC) of a time, and its hour where the log is begun anew each hour. */
 static void period_of(time_t time, char period[PERIOD_ROOM]) {
-  struct tm utc;
-  gmtime_r(&time, &utc);
+  struct tm utc = utc_of(time);
   strftime(period, PERIOD_ROOM, strcasecmp(logging.interval, "hourly") == 0 ? "%Y-%m-%d-%H" : "%Y-%m-%d", &utc);
 }
 
-/* Before version 2.33 glibc has no function `stat` to link with. The system call is the same everywhere. */
-static bool find_file(const char *path, struct stat *found) {
-#ifdef SYS_newfstatat
-  return syscall(SYS_newfstatat, AT_FDCWD, path, found, 0) == 0;
-#else
-  return stat(path, found) == 0;
-#endif
-}
-
-/* A file of an earlier day or hour gets that as its ending. Only one process does it: `link` replaces no file. */
+/* A file of an earlier day or hour gets that as its ending. */
 static void put_away(time_t now) {
-  struct stat found;
+  time_t changed;
   char written[PERIOD_ROOM], current[PERIOD_ROOM], old[PATH_ROOM + PERIOD_ROOM + 1];
-  if (strcasecmp(logging.interval, "never") == 0 || !find_file(logging.file, &found) || !S_ISREG(found.st_mode)) return;
-  period_of(found.st_mtime, written);
+  if (strcasecmp(logging.interval, "never") == 0 || !find_time_of_change(logging.file, &changed)) return;
+  period_of(changed, written);
   period_of(now, current);
   if (strcmp(written, current) == 0) return;
   snprintf(old, sizeof old, "%s.%s", logging.file, written);
-  if (link(logging.file, old) == 0) unlink(logging.file);
+  rename_file(logging.file, old);
 }
 
 static void make_folders(void) {
   char folder[PATH_ROOM];
-  for (const char *slash = logging.file; *slash != '\0' && (slash = strchr(slash + 1, '/')) != NULL;) {
-    snprintf(folder, sizeof folder, "%.*s", (int)(slash - logging.file), logging.file);
-    if (mkdir(folder, 0755) != 0 && errno != EEXIST) return;
+  for (size_t length = length_of_root(logging.file) + 1; length < strlen(logging.file); length++) {
+    if (!is_separator(logging.file[length])) continue;
+    snprintf(folder, sizeof folder, "%.*s", (int)length, logging.file);
+    make_folder(folder);
   }
 }
 
-/* A pipe that nobody reads is refused, and does not stop the program. */
-static int open_file(void) { return open(logging.file, O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0644); }
-
-static bool append(const char *line, size_t length) {
-  int file = open_file();
-  if (file < 0 && errno == ENOENT) make_folders(), file = open_file();
-  if (file < 0) return false;
-  bool written = write(file, line, length) == (ssize_t)length;
-  int why = errno;
-  close(file);
-  errno = why;
-  return written;
+static void append(const char *line, size_t length) {
+  problem_t problem = append_to_file(logging.file, line, length);
+  if (is_missing(problem)) make_folders(), problem = append_to_file(logging.file, line, length);
+  if (problem == 0 || !logging.is_named || has_complained) return;
+  has_complained = true;
+  char why[EXPLANATION_ROOM], text[PATH_ROOM + EXPLANATION_ROOM + 100];
+  snprintf(text, sizeof text, LIBRARY ": the log file %s cannot be written: %s\n", logging.file, explain_problem(problem, why));
+  write_to_standard_error(text, strlen(text));
 }
 
 void log_line(const char *level, const char *text, size_t length) {
   size_t rank = rank_of(level);
   if (!is_open || rank > least) return;
-  int before = errno;
-  struct timespec now;
-  struct tm utc;
+  int64_t now = wall_millis();
+  struct tm utc = utc_of(now / 1000);
   char line[LINE_MAX_BYTES + 1], time[32], word[8] = "";
-  clock_gettime(CLOCK_REALTIME, &now);
-  gmtime_r(&now.tv_sec, &utc);
   strftime(time, sizeof time, "%Y-%m-%dT%H:%M:%S", &utc);
   for (size_t i = 0; LEVELS[rank][i] != '\0'; i++) word[i] = LEVELS[rank][i] & ~0x20;
   int shown = length < LINE_MAX_BYTES - 100 ? (int)length : LINE_MAX_BYTES - 100;
-  int whole = snprintf(line, sizeof line, "%s.%03ldZ %s %.*s\n", time, now.tv_nsec / 1000000, word, shown, text);
+  int whole = snprintf(line, sizeof line, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, shown, text);
   for (int i = 0; i < whole - 1; i++) if ((unsigned char)line[i] < ' ') line[i] = ' ';
-  if (logging.to_terminal) fwrite(line, 1, (size_t)whole, stderr);
-  else {
-    put_away(now.tv_sec);
-    if (!append(line, (size_t)whole) && logging.is_named && !has_complained) {
-      has_complained = true;
-      fprintf(stderr, LIBRARY ": the log file %s cannot be written: %s\n", logging.file, strerror(errno));
-    }
-  }
-  errno = before;
+  if (logging.to_terminal) return write_to_standard_error(line, (size_t)whole);
+  put_away(now / 1000);
+  append(line, (size_t)whole);
 }
 
 void log_success(const char *function) {

@@ -21,7 +21,7 @@ uint64_t mix(uint64_t fingerprint, uint64_t value) {
 }
 
 static void put_number(writer_t *writer, CK_ULONG value) {
-  put_u64(&writer->call->request, value);
+  put_u64(&writer->call->request, widened(value));
   writer->fingerprint = mix(writer->fingerprint, value);
 }
 

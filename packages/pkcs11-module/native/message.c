@@ -1,8 +1,8 @@
-#define _DEFAULT_SOURCE
 #include "message.h"
 
 #include <stdlib.h>
-#include <string.h>
+
+#include "system.h"
 
 #define NULL_LENGTH 0xffffffffU
 
@@ -14,7 +14,7 @@ void message_start(message_t *message) {
 }
 
 void message_end(message_t *message) {
-  explicit_bzero(message->bytes, message->length);
+  wipe(message->bytes, message->length);
   if (message->bytes != message->small) free(message->bytes);
   message_start(message);
 }
@@ -28,7 +28,7 @@ static bool grow(message_t *message, size_t wanted) {
     return false;
   }
   memcpy(bytes, message->bytes, message->length);
-  explicit_bzero(message->bytes, message->length);
+  wipe(message->bytes, message->length);
   if (message->bytes != message->small) free(message->bytes);
   message->bytes = bytes;
   message->room = room;

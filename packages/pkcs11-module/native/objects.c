@@ -10,9 +10,9 @@ static void put_key_mechanism(call_t *call, const CK_MECHANISM *mechanism) {
   put_mechanism(call, mechanism);
 }
 
-static CK_RV get_object(call_t *call, CK_OBJECT_HANDLE *object) {
+static CK_RV receive_object(call_t *call, CK_OBJECT_HANDLE *object) {
   refuse_null(call, object, "the object's handle");
-  if (perform(call)) *object = get_u64(&call->answer);
+  if (perform(call)) *object = get_object(&call->answer);
   return end(call);
 }
 
@@ -20,16 +20,16 @@ CK_RV C_CreateObject(CK_SESSION_HANDLE session, CK_ATTRIBUTE *template, CK_ULONG
   call_t call;
   begin_in_session(&call, CREATE_OBJECT, session);
   put_template(&call, template, count);
-  return get_object(&call, object);
+  return receive_object(&call, object);
 }
 
 CK_RV C_CopyObject(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE *template, CK_ULONG count,
                    CK_OBJECT_HANDLE *copy) {
   call_t call;
   begin_in_session(&call, COPY_OBJECT, session);
-  put_u64(&call.request, object);
+  put_object(&call.request, object);
   put_template(&call, template, count);
-  return get_object(&call, copy);
+  return receive_object(&call, copy);
 }
 
 /* What an object may be used for is another matter after this. */
@@ -41,14 +41,14 @@ static CK_RV change(call_t *call) {
 CK_RV C_DestroyObject(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object) {
   call_t call;
   begin_in_session(&call, DESTROY_OBJECT, session);
-  put_u64(&call.request, object);
+  put_object(&call.request, object);
   return change(&call);
 }
 
 CK_RV C_SetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE *template, CK_ULONG count) {
   call_t call;
   begin_in_session(&call, SET_ATTRIBUTE_VALUE, session);
-  put_u64(&call.request, object);
+  put_object(&call.request, object);
   put_template(&call, template, count);
   return change(&call);
 }
@@ -58,7 +58,7 @@ CK_RV C_GetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK
   static const char unread[] = "An attribute is sensitive, or missing, or longer than its buffer";
   call_t call;
   begin_in_session(&call, GET_ATTRIBUTE_VALUE, session);
-  put_u64(&call.request, object);
+  put_object(&call.request, object);
   put_rooms(&call, template, count);
   if (perform(&call)) {
     CK_RV code = get_attributes(&call.answer, template, count);
@@ -89,7 +89,7 @@ CK_RV C_FindObjects(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE *objects, CK_ULO
                 "The pointer that is to receive the objects is null. C_FindObjects does not count objects: give it a buffer, "
                 "and call it until it finds none");
   if (objects == NULL) room = 0;
-  put_u32(&call.request, room > UINT32_MAX ? UINT32_MAX : (uint32_t)room);
+  put_u32(&call.request, at_most_u32(room));
   if (perform(&call)) {
     bool present = get_u8(&call.answer) != 0;
     *count = get_u32(&call.answer);
@@ -97,7 +97,7 @@ CK_RV C_FindObjects(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE *objects, CK_ULO
       call.answer.malformed = true;
       *count = 0;
     }
-    for (CK_ULONG i = 0; i < *count; i++) objects[i] = get_u64(&call.answer);
+    for (CK_ULONG i = 0; i < *count; i++) objects[i] = get_object(&call.answer);
   }
   return end(&call);
 }
@@ -114,7 +114,7 @@ CK_RV C_GenerateKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_ATTRI
   begin_in_session(&call, GENERATE_KEY, session);
   put_key_mechanism(&call, mechanism);
   put_template(&call, template, count);
-  return get_object(&call, key);
+  return receive_object(&call, key);
 }
 
 CK_RV C_GenerateKeyPair(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_ATTRIBUTE *public_template,
@@ -128,8 +128,8 @@ CK_RV C_GenerateKeyPair(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_A
   put_template(&call, public_template, public_count);
   put_template(&call, private_template, private_count);
   if (perform(&call)) {
-    *public_key = get_u64(&call.answer);
-    *private_key = get_u64(&call.answer);
+    *public_key = get_object(&call.answer);
+    *private_key = get_object(&call.answer);
   }
   return end(&call);
 }
@@ -139,8 +139,8 @@ CK_RV C_WrapKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_OBJECT_HA
   call_t call;
   begin_in_session(&call, WRAP_KEY, session);
   put_key_mechanism(&call, mechanism);
-  put_u64(&call.request, wrapping_key);
-  put_u64(&call.request, key);
+  put_object(&call.request, wrapping_key);
+  put_object(&call.request, key);
   put_room(&call, output, room);
   if (perform(&call)) {
     get_output(&call, output, room);
@@ -154,10 +154,10 @@ CK_RV C_UnwrapKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_OBJECT_
   call_t call;
   begin_in_session(&call, UNWRAP_KEY, session);
   put_key_mechanism(&call, mechanism);
-  put_u64(&call.request, unwrapping_key);
+  put_object(&call.request, unwrapping_key);
   put_input(&call, "the wrapped key", wrapped, length);
   put_template(&call, template, count);
-  return get_object(&call, key);
+  return receive_object(&call, key);
 }
 
 CK_RV C_DeriveKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_OBJECT_HANDLE base_key, CK_ATTRIBUTE *template,
@@ -165,9 +165,9 @@ CK_RV C_DeriveKey(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_OBJECT_
   call_t call;
   begin_in_session(&call, DERIVE_KEY, session);
   put_key_mechanism(&call, mechanism);
-  put_u64(&call.request, base_key);
+  put_object(&call.request, base_key);
   put_template(&call, template, count);
-  return get_object(&call, key);
+  return receive_object(&call, key);
 }
 
 static CK_RV random_piece(CK_SESSION_HANDLE session, CK_BYTE *random, CK_ULONG length) {

@@ -64,7 +64,7 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
   take_turn(&call, session);
   const size_t opening = call.request.length;
   uint64_t fingerprint = put_mechanism(&call, mechanism);
-  if (key != NULL) put_u64(&call.request, *key);
+  if (key != NULL) put_object(&call.request, *key);
   operation_t *operation = operation_of(&call, kind);
   if (operation == NULL) return end(&call);
   /* Without a mechanism it ends the operation (PKCS#11 v3.0 §5.8). */

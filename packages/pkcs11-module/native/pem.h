@@ -5,18 +5,12 @@
 #ifndef HSMLAB_PEM_H
 #define HSMLAB_PEM_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "message.h"
 
-typedef struct {
-  /* What OpenSSL is to read: a copy in memory, or the file itself where the system gives no memory that has a path. */
-  const char *path;
-  int copy;
-  char copy_path[32];
-} pem_t;
-
-/* `what`: "certificate" or "private key". False where the file has none; `why` then says so, with its path. */
-bool pem_open(const char *path, const char *what, pem_t *pem, char *why, size_t room);
-void pem_close(const pem_t *pem);
+/*
+ * Adds the blocks of a file to `pem` in their strict form, and a null byte. `what`: "certificate" or "private key". Gives their
+ * count. With 0, `why` has the reason and the path.
+ */
+size_t read_pem(const char *path, const char *what, message_t *pem, char *why, size_t room);
 
 #endif

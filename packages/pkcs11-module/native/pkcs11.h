@@ -1,6 +1,6 @@
 /*
  * What this module needs of PKCS#11 v2.40 (and of its v3.0 for three parameters): names, values and layouts are the
- * specification's, the text is ours. For 64-bit little-endian systems, where structures are not packed.
+ * specification's, the text is ours. On Windows CK_ULONG has 4 bytes, as every `long`, and structures are packed.
  */
 #ifndef HSMLAB_PKCS11_H
 #define HSMLAB_PKCS11_H
@@ -11,7 +11,9 @@ typedef unsigned char CK_BYTE, CK_BBOOL, CK_UTF8CHAR;
 typedef unsigned long CK_ULONG, CK_RV, CK_FLAGS, CK_SLOT_ID, CK_SESSION_HANDLE, CK_OBJECT_HANDLE, CK_USER_TYPE;
 typedef unsigned long CK_MECHANISM_TYPE, CK_ATTRIBUTE_TYPE, CK_STATE, CK_NOTIFICATION;
 
-_Static_assert(sizeof(CK_ULONG) == 8, "attributes travel as memory, and CK_ULONG has 8 bytes there");
+#ifdef _WIN32
+#pragma pack(push, 1)
+#endif
 
 #define CK_UNAVAILABLE_INFORMATION (~0UL)
 
@@ -105,6 +107,18 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 #define CKA_WRAP_TEMPLATE 0x40000211UL
 #define CKA_UNWRAP_TEMPLATE 0x40000212UL
 #define CKA_DERIVE_TEMPLATE 0x40000213UL
+
+/* The attributes of CloudHSM's objects whose value is a CK_ULONG, or an array of them. */
+#define ATTRIBUTES_OF_NUMBERS(F) \
+  F(CKA_CLASS, 0x0UL) \
+  F(CKA_CERTIFICATE_TYPE, 0x80UL) \
+  F(CKA_CERTIFICATE_CATEGORY, 0x87UL) \
+  F(CKA_KEY_TYPE, 0x100UL) \
+  F(CKA_MODULUS_BITS, 0x121UL) \
+  F(CKA_VALUE_LEN, 0x161UL) \
+  F(CKA_KEY_GEN_MECHANISM, 0x166UL) \
+  F(CKA_ALLOWED_MECHANISMS, 0x40000600UL) \
+  F(CKA_CLOUDHSM_PARAMETER_SET, 0x80485301UL)
 
 #define CKM_RSA_PKCS_OAEP 0x9UL
 #define CKM_RSA_PKCS_PSS 0xdUL
@@ -212,7 +226,12 @@ typedef struct CK_FUNCTION_LIST CK_FUNCTION_LIST;
 #ifndef PKCS11_VISIBILITY
 #define PKCS11_VISIBILITY "default"
 #endif
-#define PKCS11_PROTOTYPE(name, arguments) __attribute__((visibility(PKCS11_VISIBILITY))) CK_RV name arguments;
+#ifdef _WIN32
+#define PKCS11_EXPORT __declspec(dllexport)
+#else
+#define PKCS11_EXPORT __attribute__((visibility(PKCS11_VISIBILITY)))
+#endif
+#define PKCS11_PROTOTYPE(name, arguments) PKCS11_EXPORT CK_RV name arguments;
 PKCS11_FUNCTIONS(PKCS11_PROTOTYPE, PKCS11_PROTOTYPE)
 
 #define PKCS11_MEMBER(name, arguments) CK_RV(*name) arguments;
@@ -220,5 +239,9 @@ struct CK_FUNCTION_LIST {
   CK_VERSION version;
   PKCS11_FUNCTIONS(PKCS11_MEMBER, PKCS11_MEMBER)
 };
+
+#ifdef _WIN32
+#pragma pack(pop)
+#endif
 
 #endif

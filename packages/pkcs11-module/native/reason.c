@@ -1,10 +1,8 @@
-#define _GNU_SOURCE
 #include "reason.h"
 
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "component.h"
 #include "log.h"
@@ -15,15 +13,15 @@ enum { TEXT_MAX = REASON_ROOM - 1, AGAIN_SECONDS = 10, KEPT = 8 };
 
 typedef struct {
   char text[TEXT_MAX + 1];
-  time_t told_at;
+  int64_t told_at;
 } told_t;
 
 /* Whether the line was told just now. Else it is kept, in the place of the oldest. */
-static bool is_told(const char *line, time_t now) {
+static bool is_told(const char *line, int64_t now) {
   static told_t kept[KEPT];
   told_t *oldest = kept;
   for (told_t *each = kept; each < kept + KEPT; each++) {
-    if (strcmp(line, each->text) == 0 && now - each->told_at < AGAIN_SECONDS) return true;
+    if (strcmp(line, each->text) == 0 && now - each->told_at < AGAIN_SECONDS * SECOND_NANOS) return true;
     if (each->told_at < oldest->told_at) oldest = each;
   }
   strcpy(oldest->text, line);
@@ -38,13 +36,13 @@ static void print(const char *text, size_t length) {
   /* No byte of an answer moves the cursor of a terminal. */
   for (size_t i = 0; i < length; i++) line[i] = (unsigned char)text[i] < ' ' || text[i] == 0x7f ? ' ' : text[i];
   line[length] = '\0';
-  struct timespec now = { 0 };
-  clock_gettime(CLOCK_MONOTONIC, &now);
   /* Another thread is telling something: it need not be waited for. */
   if (length == 0 || atomic_flag_test_and_set(&busy)) return;
-  bool again = is_told(line, now.tv_sec);
+  bool again = is_told(line, now_nanos());
   atomic_flag_clear(&busy);
-  if (!again) fprintf(stderr, LIBRARY ": %s\n", line);
+  if (again) return;
+  char whole[sizeof LIBRARY + sizeof line + 2];
+  write_to_standard_error(whole, (size_t)snprintf(whole, sizeof whole, LIBRARY ": %s\n", line));
 }
 
 void tell(const char *text, size_t length) {

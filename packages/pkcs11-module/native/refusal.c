@@ -1,9 +1,7 @@
 #include "refusal.h"
 
-#include <pthread.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "link.h"
@@ -17,31 +15,8 @@ typedef struct {
   bool is_reporting;
 } failure_t;
 
-/* Not _Thread_local: glibc has those in a library that musl lacks. */
-static pthread_key_t key;
-static bool has_key;
-
-/* A thread may end after this library is unloaded, so the function that cleans up is libc's. */
-__attribute__((constructor)) static void make_key(void) { has_key = pthread_key_create(&key, free) == 0; }
-
-/* A process has few keys, and some programs load a module again and again. */
-__attribute__((destructor)) static void delete_key(void) {
-  if (!has_key) return;
-  free(pthread_getspecific(key));
-  pthread_setspecific(key, NULL);
-  pthread_key_delete(key);
-}
-
 /* Made at the thread's first failure; NULL without memory. */
-static failure_t *own_failure(void) {
-  if (!has_key) return NULL;
-  failure_t *failure = pthread_getspecific(key);
-  if (failure != NULL) return failure;
-  failure = calloc(1, sizeof *failure);
-  if (failure == NULL || pthread_setspecific(key, failure) == 0) return failure;
-  free(failure);
-  return NULL;
-}
+static failure_t *own_failure(void) { return thread_memory(sizeof(failure_t)); }
 
 void keep_reason(const char *text, size_t length) {
   failure_t *failure = own_failure();

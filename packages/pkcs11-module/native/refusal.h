@@ -5,16 +5,15 @@
 #ifndef HSMLAB_REFUSAL_H
 #define HSMLAB_REFUSAL_H
 
-#include <stdbool.h>
-
 #include "pkcs11.h"
+#include "system.h"
 
 /* With the null byte. OpenSSL 3 drops a longer text of an error. */
 enum { REASON_ROOM = 1024 };
 
 /* Gives `code`, and keeps the reason. That is written as for printf, and may contain `last_reason()`. */
 #define refusal(code, ...) keep_refusal(code, #code, __VA_ARGS__)
-__attribute__((format(printf, 3, 4))) CK_RV keep_refusal(CK_RV code, const char *name, const char *format, ...);
+LIKE_PRINTF(3, 4) CK_RV keep_refusal(CK_RV code, const char *name, const char *format, ...);
 
 /*
  * Gives `code`, which `function` is about to return. If `refusal` made it, the log gets a line, and the product is told for

@@ -3,7 +3,6 @@
  * when HSMs come back. So do we. Sessions keep their handles, and token objects theirs; session keys are gone, and what an
  * operation had been given in parts.
  */
-#define _DEFAULT_SOURCE
 #include "resume.h"
 
 #include <stdatomic.h>
@@ -24,7 +23,7 @@ static CK_RV open_again(link_t *link, session_t *session) {
 }
 
 /* A program whose password was changed meanwhile is not logged in any more. */
-static CK_RV log_in_again(link_t *link, slot_t *slot, CK_SESSION_HANDLE remote) {
+static CK_RV log_in_again(link_t *link, slot_t *slot, uint64_t remote) {
   if (slot->pin_length == 0) return CKR_OK;
   call_t call;
   begin_on(&call, link, LOGIN);
@@ -33,13 +32,13 @@ static CK_RV log_in_again(link_t *link, slot_t *slot, CK_SESSION_HANDLE remote) 
   put_input(&call, "the PIN", slot->pin, slot->pin_length);
   CK_RV code = perform_and_end(&call);
   if (code != CKR_PIN_INCORRECT && code != CKR_PIN_LOCKED) return code == CKR_USER_ALREADY_LOGGED_IN ? CKR_OK : code;
-  explicit_bzero(slot->pin, sizeof slot->pin);
+  wipe(slot->pin, sizeof slot->pin);
   slot->pin_length = 0;
   return CKR_OK;
 }
 
 /* The other side knows an object's handle once a search has handed it out. */
-static CK_RV find_all(link_t *link, CK_SESSION_HANDLE remote) {
+static CK_RV find_all(link_t *link, uint64_t remote) {
   call_t call;
   begin_on(&call, link, FIND_OBJECTS_INIT);
   put_u64(&call.request, remote);
@@ -58,7 +57,7 @@ static CK_RV find_all(link_t *link, CK_SESSION_HANDLE remote) {
 }
 
 static CK_RV resume_locked(link_t *link, slot_t *slot) {
-  CK_SESSION_HANDLE remote = 0;
+  uint64_t remote = 0;
   CK_RV code = CKR_OK;
   for (session_t *session = link->sessions->all; session < link->sessions->all + SESSIONS_MAX; session++) {
     if (atomic_load(&session->handle) == 0 || session->slot != slot) continue;
@@ -75,19 +74,19 @@ static CK_RV resume_locked(link_t *link, slot_t *slot) {
 
 /* Whatever keeps the product from it just after its start will pass. */
 static CK_RV unlocked(link_t *link, CK_RV code) {
-  pthread_mutex_unlock(&link->sessions->lock);
+  mutex_unlock(&link->sessions->lock);
   if (code == CKR_OK) return code;
   return refusal(CKR_DEVICE_ERROR, "The sessions are not open again on the new connection to hsmlab: %s", last_reason());
 }
 
 CK_RV resume_session(link_t *link, session_t *session) {
   if (atomic_load(&session->link) == link->serial && atomic_load(&session->slot->link) == link->serial) return CKR_OK;
-  pthread_mutex_lock(&link->sessions->lock);
+  mutex_lock(&link->sessions->lock);
   return unlocked(link, atomic_load(&session->handle) == 0 ? CKR_OK : resume_locked(link, session->slot));
 }
 
 CK_RV resume_slot(link_t *link, CK_SLOT_ID id) {
-  pthread_mutex_lock(&link->sessions->lock);
+  mutex_lock(&link->sessions->lock);
   slot_t *slot = sessions_slot(link->sessions, id);
   bool known = slot == NULL || atomic_load(&slot->link) == link->serial;
   return unlocked(link, known ? CKR_OK : resume_locked(link, slot));

@@ -1,6 +1,6 @@
-#define _DEFAULT_SOURCE
 #include "session.h"
 
+#include <limits.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,7 @@ sessions_t *sessions_new(size_t cluster) {
   sessions_t *sessions = calloc(1, sizeof *sessions);
   if (sessions == NULL) return NULL;
   sessions->cluster = cluster;
-  pthread_mutex_init(&sessions->lock, NULL);
+  mutex_init(&sessions->lock);
   sessions_share(sessions);
   return sessions;
 }
@@ -19,7 +19,7 @@ void sessions_share(sessions_t *sessions) { atomic_fetch_add(&sessions->users, 1
 
 void sessions_return(sessions_t *sessions) {
   if (atomic_fetch_sub(&sessions->users, 1) != 1) return;
-  explicit_bzero(sessions->slots, sizeof sessions->slots);
+  wipe(sessions->slots, sizeof sessions->slots);
   free(sessions);
 }
 
@@ -43,26 +43,26 @@ static slot_t *slot_for(sessions_t *sessions, CK_SLOT_ID id, uint64_t link) {
 }
 
 /* A handle is a serial number, the cluster and, in its last digits, the place of its session. */
-CK_SESSION_HANDLE sessions_add(sessions_t *sessions, CK_SLOT_ID id, CK_FLAGS flags, CK_SESSION_HANDLE remote,
-                               uint64_t link) {
-  static _Atomic CK_SESSION_HANDLE serial;
+CK_SESSION_HANDLE sessions_add(sessions_t *sessions, CK_SLOT_ID id, CK_FLAGS flags, uint64_t remote, uint64_t link) {
+  static const uint64_t serials = LONG_MAX / (CLUSTERS_MAX * SESSIONS_MAX);
+  static _Atomic uint64_t serial;
   CK_SESSION_HANDLE handle = 0;
-  pthread_mutex_lock(&sessions->lock);
+  mutex_lock(&sessions->lock);
   slot_t *slot = slot_for(sessions, id, link);
   for (size_t place = 0; place < SESSIONS_MAX && handle == 0 && slot != NULL; place++) {
     session_t *session = &sessions->all[place];
     if (atomic_load(&session->handle) != 0) continue;
-    if (place == sessions->places) pthread_mutex_init(&sessions->turns[sessions->places++], NULL);
+    if (place == sessions->places) mutex_init(&sessions->turns[sessions->places++]);
     memset(session, 0, sizeof *session);
     session->remote = remote;
     session->link = link;
     session->slot = slot;
     session->flags = flags;
     slot->open++;
-    handle = ((atomic_fetch_add(&serial, 1) + 1) * CLUSTERS_MAX + sessions->cluster) * SESSIONS_MAX + place;
+    handle = ((atomic_fetch_add(&serial, 1) % serials + 1) * CLUSTERS_MAX + sessions->cluster) * SESSIONS_MAX + place;
     atomic_store(&session->handle, handle);
   }
-  pthread_mutex_unlock(&sessions->lock);
+  mutex_unlock(&sessions->lock);
   return handle;
 }
 
@@ -73,44 +73,44 @@ session_t *sessions_find(sessions_t *sessions, CK_SESSION_HANDLE handle) {
   return handle != 0 && atomic_load(&session->handle) == handle ? session : NULL;
 }
 
-pthread_mutex_t *sessions_turn(sessions_t *sessions, const session_t *session) {
+mutex_t *sessions_turn(sessions_t *sessions, const session_t *session) {
   return &sessions->turns[session - sessions->all];
 }
 
 static void remove_locked(session_t *session) {
   if (atomic_exchange(&session->handle, 0) == 0) return;
-  if (--session->slot->open == 0) explicit_bzero(session->slot, sizeof *session->slot);
+  if (--session->slot->open == 0) wipe(session->slot, sizeof *session->slot);
 }
 
 void sessions_remove(sessions_t *sessions, session_t *session) {
-  pthread_mutex_lock(&sessions->lock);
+  mutex_lock(&sessions->lock);
   remove_locked(session);
-  pthread_mutex_unlock(&sessions->lock);
+  mutex_unlock(&sessions->lock);
 }
 
 void sessions_remove_all(sessions_t *sessions, CK_SLOT_ID id) {
-  pthread_mutex_lock(&sessions->lock);
+  mutex_lock(&sessions->lock);
   const slot_t *slot = sessions_slot(sessions, id);
   for (size_t place = 0; place < SESSIONS_MAX && slot != NULL; place++) {
     if (sessions->all[place].slot == slot) remove_locked(&sessions->all[place]);
   }
-  pthread_mutex_unlock(&sessions->lock);
+  mutex_unlock(&sessions->lock);
 }
 
 void sessions_log_in(sessions_t *sessions, slot_t *slot, CK_USER_TYPE user, const CK_BYTE *pin, CK_ULONG length) {
-  pthread_mutex_lock(&sessions->lock);
+  mutex_lock(&sessions->lock);
   slot->user = user;
   /* Another thread may have closed the last session, and the login with it. */
   slot->pin_length = slot->open > 0 && length <= PIN_MAX ? length : 0;
   if (slot->pin_length > 0) memcpy(slot->pin, pin, length);
-  pthread_mutex_unlock(&sessions->lock);
+  mutex_unlock(&sessions->lock);
 }
 
 void sessions_log_out(sessions_t *sessions, slot_t *slot) {
-  pthread_mutex_lock(&sessions->lock);
-  explicit_bzero(slot->pin, sizeof slot->pin);
+  mutex_lock(&sessions->lock);
+  wipe(slot->pin, sizeof slot->pin);
   slot->pin_length = 0;
-  pthread_mutex_unlock(&sessions->lock);
+  mutex_unlock(&sessions->lock);
   for (size_t place = 0; place < SESSIONS_MAX; place++) {
     session_t *session = &sessions->all[place];
     if (atomic_load(&session->handle) == 0 || session->slot != slot) continue;

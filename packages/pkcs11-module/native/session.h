@@ -2,8 +2,6 @@
 #ifndef HSMLAB_SESSION_H
 #define HSMLAB_SESSION_H
 
-#include <pthread.h>
-
 #include "configuration.h"
 #include "message.h"
 #include "pkcs11.h"
@@ -46,7 +44,7 @@ typedef struct {
   /* 0 where there is no session. */
   _Atomic CK_SESSION_HANDLE handle;
   /* Its number on the other side, and the link on which it has that number. */
-  _Atomic CK_SESSION_HANDLE remote;
+  _Atomic uint64_t remote;
   _Atomic uint64_t link;
   slot_t *slot;
   CK_FLAGS flags;
@@ -61,14 +59,14 @@ typedef struct {
   _Atomic unsigned users;
   size_t cluster;
   /* Held for all that follows, and while sessions are opened again. */
-  pthread_mutex_t lock;
+  mutex_t lock;
   slot_t slots[SLOTS_MAX];
   session_t all[SESSIONS_MAX];
   /*
    * Threads that share a session against the rules step on its operations one after the other. The places in use so far have
    * a lock, which outlives the session that stands there.
    */
-  pthread_mutex_t turns[SESSIONS_MAX];
+  mutex_t turns[SESSIONS_MAX];
   size_t places;
 } sessions_t;
 
@@ -76,11 +74,10 @@ sessions_t *sessions_new(size_t cluster);
 void sessions_share(sessions_t *sessions);
 /* Wiped when nobody shares them any more. */
 void sessions_return(sessions_t *sessions);
-/* Gives a handle that was never given before in this process; 0 when there are too many sessions. */
-CK_SESSION_HANDLE sessions_add(sessions_t *sessions, CK_SLOT_ID slot, CK_FLAGS flags, CK_SESSION_HANDLE remote,
-                               uint64_t link);
+/* Gives a new handle; 0 when there are too many sessions. One of 32 bits may come again after 32,767 others. */
+CK_SESSION_HANDLE sessions_add(sessions_t *sessions, CK_SLOT_ID slot, CK_FLAGS flags, uint64_t remote, uint64_t link);
 /* Whose turn it is with the operations of a session. */
-pthread_mutex_t *sessions_turn(sessions_t *sessions, const session_t *session);
+mutex_t *sessions_turn(sessions_t *sessions, const session_t *session);
 /* With which cluster a session is, by its handle. */
 size_t sessions_cluster(CK_SESSION_HANDLE handle);
 session_t *sessions_find(sessions_t *sessions, CK_SESSION_HANDLE handle);

@@ -10,13 +10,13 @@
 static CK_RV get_list(call_t *call, CK_ULONG *list, CK_ULONG *count) {
   refuse_null(call, count, "the length of the list");
   CK_ULONG room = list == NULL || count == NULL ? 0 : *count;
-  put_u32(&call->request, room > UINT32_MAX ? UINT32_MAX : (uint32_t)room);
+  put_u32(&call->request, at_most_u32(room));
   if (perform(call)) {
     bool present = get_u8(&call->answer) != 0;
     *count = get_u32(&call->answer);
     if (!present && list != NULL && *count > 0) call->code = CKR_BUFFER_TOO_SMALL;
     if (present && *count > room) call->answer.malformed = true;
-    for (CK_ULONG i = 0; present && i < *count && !call->answer.malformed; i++) list[i] = get_u64(&call->answer);
+    for (CK_ULONG i = 0; present && i < *count && !call->answer.malformed; i++) list[i] = get_ulong(&call->answer);
   }
   return end(call);
 }
@@ -87,7 +87,7 @@ CK_RV C_GetSlotInfo(CK_SLOT_ID slot, CK_SLOT_INFO *info) {
   if (perform(&call)) {
     get_text(&call.answer, info->slotDescription, sizeof info->slotDescription);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
-    info->flags = get_u64(&call.answer);
+    info->flags = get_ulong(&call.answer);
     info->hardwareVersion = get_version(&call.answer);
     info->firmwareVersion = get_version(&call.answer);
   }
@@ -106,15 +106,15 @@ CK_RV C_GetTokenInfo(CK_SLOT_ID slot, CK_TOKEN_INFO *info) {
   begin_on_slot(&call, GET_TOKEN_INFO, slot);
   refuse_null(&call, info, "the CK_TOKEN_INFO");
   if (perform(&call)) {
-    CK_ULONG *numbers[] = { &info->flags, &info->ulMaxSessionCount, &info->ulSessionCount, &info->ulMaxRwSessionCount,
-                            &info->ulRwSessionCount, &info->ulMaxPinLen, &info->ulMinPinLen, &info->ulTotalPublicMemory,
-                            &info->ulFreePublicMemory, &info->ulTotalPrivateMemory, &info->ulFreePrivateMemory };
     get_text(&call.answer, info->label, sizeof info->label);
     if (call.link->cluster > 0) name_token(info->label, slot);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
     get_text(&call.answer, info->model, sizeof info->model);
     get_text(&call.answer, info->serialNumber, sizeof info->serialNumber);
-    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) *numbers[i] = get_u64(&call.answer);
+    /* From `flags` on, all members are numbers. */
+    for (size_t at = offsetof(CK_TOKEN_INFO, flags); at < offsetof(CK_TOKEN_INFO, hardwareVersion); at += sizeof(CK_ULONG)) {
+      memcpy((char *)info + at, &(CK_ULONG){ get_ulong(&call.answer) }, sizeof(CK_ULONG));
+    }
     info->hardwareVersion = get_version(&call.answer);
     info->firmwareVersion = get_version(&call.answer);
     get_text(&call.answer, info->utcTime, sizeof info->utcTime);
@@ -128,9 +128,9 @@ CK_RV C_GetMechanismInfo(CK_SLOT_ID slot, CK_MECHANISM_TYPE type, CK_MECHANISM_I
   refuse_null(&call, info, "the CK_MECHANISM_INFO");
   put_u64(&call.request, type);
   if (perform(&call)) {
-    info->ulMinKeySize = get_u64(&call.answer);
-    info->ulMaxKeySize = get_u64(&call.answer);
-    info->flags = get_u64(&call.answer);
+    info->ulMinKeySize = get_ulong(&call.answer);
+    info->ulMaxKeySize = get_ulong(&call.answer);
+    info->flags = get_ulong(&call.answer);
   }
   return end(&call);
 }

@@ -7,8 +7,38 @@
 /* As deep and as many as the other side reads. */
 enum { DEPTH_MAX = 8, ATTRIBUTES_MAX = 4096 };
 
-static uint32_t type_of(const CK_ATTRIBUTE *attribute) {
-  return attribute->type > UINT32_MAX ? UINT32_MAX : (uint32_t)attribute->type;
+/* On the wire a CK_ULONG has 8 bytes, the lowest first, and a CK_ATTRIBUTE three of them. */
+enum { NUMBER_SIZE = 8, ATTRIBUTE_SIZE = 3 * NUMBER_SIZE, WIDENING = NUMBER_SIZE / sizeof(CK_ULONG) };
+
+#define VALUE_OF(name, value) value,
+static const CK_ATTRIBUTE_TYPE OF_NUMBERS[] = { ATTRIBUTES_OF_NUMBERS(VALUE_OF) };
+
+static uint32_t type_of(const CK_ATTRIBUTE *attribute) { return at_most_u32(attribute->type); }
+
+static bool has_numbers(const CK_ATTRIBUTE *attribute) {
+  for (size_t i = 0; i < sizeof OF_NUMBERS / sizeof *OF_NUMBERS; i++) if (OF_NUMBERS[i] == attribute->type) return true;
+  return false;
+}
+
+/* How many bytes on the wire stand for one of the program's. So a wrong length is a wrong one there too. */
+static uint64_t widening_of(const CK_ATTRIBUTE *attribute) { return has_numbers(attribute) ? WIDENING : 1; }
+
+static void put_numbers(message_t *message, const CK_BYTE *numbers, size_t length) {
+  put_u32(message, (uint32_t)(length * WIDENING));
+  for (size_t at = 0; at < length; at += sizeof(CK_ULONG)) {
+    CK_ULONG number = 0;
+    size_t size = length - at < sizeof number ? length - at : sizeof number;
+    memcpy(&number, numbers + at, size);
+    for (size_t i = 0; i < size * WIDENING; i++) put_u8(message, (uint8_t)(widened(number) >> 8 * i));
+  }
+}
+
+static void take_numbers(CK_BYTE *numbers, const uint8_t *bytes, size_t length) {
+  for (size_t place = 0; place < length / NUMBER_SIZE; place++) {
+    uint64_t number = 0;
+    for (size_t i = 0; i < NUMBER_SIZE; i++) number |= (uint64_t)bytes[place * NUMBER_SIZE + i] << 8 * i;
+    memcpy(numbers + place * sizeof(CK_ULONG), &(CK_ULONG){ narrowed(number) }, sizeof(CK_ULONG));
+  }
 }
 
 static bool is_template(CK_ATTRIBUTE_TYPE type) {
@@ -50,8 +80,13 @@ static void put_attributes(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG 
     if (call->code != CKR_OK) return;
     put_u32(message, type_of(each));
     put_u8(message, 1);
-    put_u32(message, (uint32_t)each->ulValueLen);
-    if (is_template(each->type)) put_attributes(call, each->pValue, each->ulValueLen / sizeof *each, depth + 1);
+    if (is_template(each->type)) {
+      put_u32(message, (uint32_t)(each->ulValueLen / sizeof *each * ATTRIBUTE_SIZE));
+      put_attributes(call, each->pValue, each->ulValueLen / sizeof *each, depth + 1);
+      continue;
+    }
+    put_u32(message, (uint32_t)(each->ulValueLen * widening_of(each)));
+    if (has_numbers(each)) put_numbers(message, each->pValue, each->ulValueLen);
     else put_string(message, each->pValue, each->ulValueLen);
   }
 }
@@ -61,7 +96,7 @@ void put_template(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) { 
 void put_rooms(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
   uint32_t asked = put_count(call, template, count);
   for (uint32_t i = 0; i < asked && !call->request.failed; i++) {
-    uint32_t room = room_of(template[i].pValue, template[i].ulValueLen);
+    uint32_t room = room_of(template[i].pValue, template[i].ulValueLen * widening_of(&template[i]));
     put_u32(&call->request, type_of(&template[i]));
     /* There is no word for an empty buffer here: what fits one byte is refused when it comes. */
     put_u32(&call->request, room == EMPTY_BUFFER ? 1 : room);
@@ -78,12 +113,13 @@ static bool get_attribute(reader_t *reader, CK_ATTRIBUTE *attribute) {
   if (get_u8(reader) == 0) return true;
   uint32_t told = get_u32(reader);
   if (!get_string(reader, &value, &length)) {
-    if (attribute->pValue == NULL && !reader->malformed) attribute->ulValueLen = told;
+    if (attribute->pValue == NULL && !reader->malformed) attribute->ulValueLen = told / widening_of(attribute);
     return true;
   }
-  if (length > room) return false;
-  if (length > 0) memcpy(attribute->pValue, value, length);
-  attribute->ulValueLen = length;
+  if (length / widening_of(attribute) > room) return false;
+  if (has_numbers(attribute)) take_numbers(attribute->pValue, value, length);
+  else if (length > 0) memcpy(attribute->pValue, value, length);
+  attribute->ulValueLen = length / widening_of(attribute);
   return true;
 }
 
@@ -91,6 +127,6 @@ CK_RV get_attributes(reader_t *reader, CK_ATTRIBUTE *template, CK_ULONG count) {
   bool fit = true;
   if (get_u32(reader) != count) reader->malformed = true;
   for (CK_ULONG i = 0; i < count; i++) fit &= get_attribute(reader, &template[i]);
-  CK_RV code = get_u64(reader);
+  CK_RV code = get_ulong(reader);
   return code == CKR_OK && !fit ? CKR_BUFFER_TOO_SMALL : code;
 }

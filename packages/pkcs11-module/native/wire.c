@@ -1,19 +1,18 @@
 #include "wire.h"
 
-#include <sys/socket.h>
-#include <unistd.h>
-
-ssize_t wire_send(const wire_t *wire, const void *bytes, size_t length) {
-  if (wire->tls != NULL) return tls_send(wire->tls, wire->socket, bytes, length);
-  return send(wire->socket, bytes, length, MSG_NOSIGNAL);
+size_t wire_send(const wire_t *wire, const void *bytes, size_t length, int64_t deadline_nanos) {
+  if (wire->tls != NULL) return tls_send(wire->tls, &wire->stream, bytes, length, deadline_nanos);
+  return stream_send(&wire->stream, bytes, length, deadline_nanos);
 }
 
-ssize_t wire_receive(const wire_t *wire, void *bytes, size_t room) {
-  if (wire->tls != NULL) return tls_receive(wire->tls, wire->socket, bytes, room);
-  return recv(wire->socket, bytes, room, 0);
+ptrdiff_t wire_receive(const wire_t *wire, void *bytes, size_t room) {
+  if (wire->tls != NULL) return tls_receive(wire->tls, &wire->stream, bytes, room);
+  return stream_receive(&wire->stream, bytes, room);
 }
+
+bool wire_has_news(const wire_t *wire) { return wire->tls != NULL && stream_is_readable(&wire->stream); }
 
 void wire_close(const wire_t *wire) {
-  close(wire->socket);
+  stream_close(&wire->stream);
   if (wire->tls != NULL) tls_free(wire->tls);
 }

@@ -1,23 +1,15 @@
-import { appendFileSync, cpSync, existsSync, readFileSync, statSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { execute, leaveOut, NODE, type Program, requireProgram } from '@hsmlab/ports/programs'
 import { openHouse } from './support/house.ts'
-import { compileFor, makeFolder, native } from './support/native.ts'
+import { compileFor, copySources } from './support/native.ts'
 
 /** The modules that the package ships for machines without a C compiler. */
 
 const PIN = 'user1:password1'
 /** Node 20 itself needs 2.28. */
 const OLDEST_GLIBC = 25
-
-/** What an installed package has of the module: its sources, and what builds it. */
-const copySources = (t: ExecutionContext): string => {
-  const packages = makeFolder(t)
-  const parts = ['pkcs11-module/native', 'pkcs11-module/build.mjs', 'pkcs11-module/c-library.mjs']
-  for (const part of parts) cpSync(join(native, '../..', part), join(packages, part), { recursive: true })
-  return join(packages, 'pkcs11-module')
-}
 
 const moduleIn = (folder: string, processor: string): string =>
   join(folder, `dist/ready-made/linux-${processor}`, 'libhsmlab_pkcs11.so')
@@ -46,7 +38,7 @@ for (const { name, processor, compiler, emulator } of MACHINES) {
     const [emulatorName = 'env', ...options] = emulator
     const [cc, launcher, readelf] = [compiler, emulatorName, 'readelf'].map((each) => requireProgram(t, each))
     if (cc === undefined || launcher === undefined || readelf === undefined) return
-    const folder = copySources(t)
+    const folder = copySources()
     await build(folder)
     const module = moduleIn(folder, processor)
     const house = await openHouse(t)
@@ -61,7 +53,7 @@ for (const { name, processor, compiler, emulator } of MACHINES) {
 }
 
 test.serial('a ready-made module is built again when a source has changed, and only then', async (t) => {
-  const folder = copySources(t)
+  const folder = copySources()
   const module = moduleIn(folder, process.arch)
   await build(folder)
   if (!existsSync(module)) return leaveOut(t, 'there is no C compiler')

@@ -4,12 +4,11 @@
  *
  *   derives MODULE PIN
  */
-#include <dlfcn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include PKCS11_HEADER
+#include "program.h"
 
 #include "../../native/include/pkcs11/cloudhsm_pkcs11_vendor_defs.h"
 
@@ -29,7 +28,7 @@ static void derive(CK_OBJECT_HANDLE base, CK_PRF_DATA_TYPE of_label, CK_PRF_DATA
   CK_SP800_108_KDF_PARAMS parameter = { CKM_AES_CMAC, .ulNumberOfDataParams = 4, .pDataParams = parts };
   CK_MECHANISM mechanism = { CKM_CLOUDHSM_SP800_108_COUNTER_KDF, &parameter, sizeof parameter };
   CK_BYTE check[3];
-  CK_ATTRIBUTE template[] = { { CKA_CLASS, &secret, 8 }, { CKA_KEY_TYPE, &aes, 8 }, { CKA_VALUE_LEN, &length, 8 } };
+  CK_ATTRIBUTE template[] = { { CKA_CLASS, &secret, ULONG_SIZE }, { CKA_KEY_TYPE, &aes, ULONG_SIZE }, { CKA_VALUE_LEN, &length, ULONG_SIZE } };
   CK_ATTRIBUTE asked = { CKA_CHECK_VALUE, check, sizeof check };
   CK_OBJECT_HANDLE key;
   MUST(p11->C_DeriveKey(session, &mechanism, base, template, 3, &key));
@@ -38,12 +37,10 @@ static void derive(CK_OBJECT_HANDLE base, CK_PRF_DATA_TYPE of_label, CK_PRF_DATA
 }
 
 int main(int count, char **arguments) {
-  CK_C_GetFunctionList get_function_list = NULL;
-  void *module = count == 3 ? dlopen(arguments[1], RTLD_NOW | RTLD_LOCAL) : NULL;
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) return 2;
+  if (count != 3) return 2;
+  p11 = load_module(arguments[1]);
   CK_BYTE zeros[32] = { 0 };
-  CK_ATTRIBUTE template[] = { { CKA_CLASS, &secret, 8 }, { CKA_KEY_TYPE, &aes, 8 }, { CKA_VALUE, zeros, 32 }, { CKA_DERIVE, &yes, 1 } };
+  CK_ATTRIBUTE template[] = { { CKA_CLASS, &secret, ULONG_SIZE }, { CKA_KEY_TYPE, &aes, ULONG_SIZE }, { CKA_VALUE, zeros, 32 }, { CKA_DERIVE, &yes, 1 } };
   CK_OBJECT_HANDLE base;
   MUST(p11->C_Initialize(NULL));
   MUST(p11->C_OpenSession(1, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &session));

@@ -38,9 +38,9 @@ size_t count_clusters(void) { return 1; }
 
 bool connect_to_product(size_t cluster, wire_t *wire) {
   (void)cluster;
-  *wire = (wire_t){ module_end, NULL };
+  *wire = (wire_t){ { module_end }, NULL };
   module_end = -1;
-  return wire->socket >= 0;
+  return wire->stream.socket >= 0;
 }
 
 void prepare_to_connect(void) {}

@@ -4,13 +4,12 @@
  *
  *   letter MODULE PIN
  */
-#include <dlfcn.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "../../native/pkcs11.h"
+#include "program.h"
 
 enum { ARGUMENTS_BAD = 0x7, VALUE_INVALID = 0x13, PARAM_INVALID = 0x71, ACTIVE = 0x90, NOT_INITIALIZED = 0x91 };
 enum { BLOCK = 16, ROOM = 512 };
@@ -23,7 +22,7 @@ static CK_BYTE p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 
 static CK_MECHANISM aes_gen = { 0x1080, NULL, 0 }, ec_gen = { 0x1040, NULL, 0 }, sha256 = { 0x250, NULL, 0 };
 static CK_MECHANISM ecdsa = { 0x1044, NULL, 0 }, cbc = { 0x1082, iv, BLOCK }, ecb = { 0x1081, NULL, 0 };
 static CK_MECHANISM key_wrap = { 0x80002109, NULL, 0 };
-static CK_ATTRIBUTE template[] = { { 0x161, length32, 8 }, { 0x104, &yes, 1 }, { 0x105, &yes, 1 }, { 0x106, &yes, 1 } };
+static CK_ATTRIBUTE template[] = { { 0x161, length32, ULONG_SIZE }, { 0x104, &yes, 1 }, { 0x105, &yes, 1 }, { 0x106, &yes, 1 } };
 
 static CK_RV first_wrong;
 static int wrong_line;
@@ -248,10 +247,8 @@ static void set_up(const char *pin) {
 }
 
 int main(int count, char **arguments) {
-  CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
-  void *module = count == 3 ? dlopen(arguments[1], RTLD_NOW | RTLD_LOCAL) : NULL;
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) return 2;
+  if (count != 3) return 2;
+  p11 = load_module(arguments[1]);
   set_up(arguments[2]);
   const kind_t kinds[] = {
     { "encrypt", p11->C_EncryptInit, &cbc, aes, p11->C_Encrypt, p11->C_EncryptUpdate, p11->C_EncryptFinal, NULL },

@@ -5,16 +5,18 @@
  *   p11-script MODULE < SCRIPT
  */
 #define _GNU_SOURCE
-#include <dlfcn.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
+#ifndef _WIN32
+#include <sys/wait.h>
+#endif
 
-#include "../../native/pkcs11.h"
+#include "program.h"
 
-enum { WORDS_MAX = 8, BYTES_MAX = 1 << 16, LINE_MAX = 4 * BYTES_MAX };
+enum { WORDS_MAX = 8, BYTES_MAX = 1 << 16, LINE_ROOM = 4 * BYTES_MAX };
 
 static CK_FUNCTION_LIST *p11;
 static char *words[WORDS_MAX];
@@ -104,10 +106,10 @@ static CK_RV verify(void) {
 
 /* pair SESSION [token] */
 static CK_RV make_pair(void) {
-  CK_BYTE token = words[2] != NULL;
+  CK_BYTE is_token = words[2] != NULL;
   CK_MECHANISM how = { 0x1040, NULL, 0 };
-  CK_ATTRIBUTE for_public[] = { { 0x180, p256, sizeof p256 }, { 0x10a, &yes, 1 }, { 1, &token, 1 } };
-  CK_ATTRIBUTE for_private[] = { { 0x108, &yes, 1 }, { 1, &token, 1 } };
+  CK_ATTRIBUTE for_public[] = { { 0x180, p256, sizeof p256 }, { 0x10a, &yes, 1 }, { 1, &is_token, 1 } };
+  CK_ATTRIBUTE for_private[] = { { 0x108, &yes, 1 }, { 1, &is_token, 1 } };
   CK_OBJECT_HANDLE public_key = 0, private_key = 0;
   CK_RV code = p11->C_GenerateKeyPair(number(1), &how, for_public, 3, for_private, 2, &public_key, &private_key);
   printf(" %lu %lu", public_key, private_key);
@@ -171,6 +173,53 @@ static CK_RV random_bytes(void) {
   return code;
 }
 
+static const char *module_path;
+
+static CK_RV reload(void) {
+  dlclose(loaded_module);
+  p11 = load_module(module_path);
+  return CKR_OK;
+}
+
+static void *ask(void *session) {
+  CK_SESSION_INFO told;
+  p11->C_GetSessionInfo((CK_SESSION_HANDLE)(size_t)session, &told);
+  return NULL;
+}
+
+/* aside SESSION: another thread makes a call, and nobody waits for it. */
+static CK_RV aside(void) {
+  pthread_t thread;
+  return (CK_RV)pthread_create(&thread, NULL, ask, (void *)(size_t)number(1));
+}
+
+/* token: the memory, and the longest PIN before it. */
+static CK_RV token(void) {
+  CK_TOKEN_INFO told = { 0 };
+  CK_RV code = p11->C_GetTokenInfo(1, &told);
+  printf(" %.4s %lu %ld", (char *)told.label, told.ulMaxPinLen, (long)told.ulFreePrivateMemory);
+  return code;
+}
+
+/* guarded SESSION LENGTH: a key that wraps only AES keys. LENGTH is that of the key type in its inner template. */
+static CK_RV make_guarded(void) {
+  CK_MECHANISM how = { 0x1080, NULL, 0 };
+  CK_ULONG length = 32, aes[2] = { 0x1f }, key = 0;
+  CK_ATTRIBUTE inner[] = { { 0x104, &yes, 1 }, { 0x100, aes, number(2) } };
+  CK_ATTRIBUTE template[] = { { 0x161, &length, sizeof length }, { 0x106, &yes, 1 }, { CKA_WRAP_TEMPLATE, inner, sizeof inner } };
+  CK_RV code = p11->C_GenerateKey(number(1), &how, template, 3, &key);
+  printf(" %lu", key);
+  return code;
+}
+
+/* wrap SESSION WRAPPING_KEY KEY */
+static CK_RV wrap(void) {
+  CK_MECHANISM how = { 0x80002109, NULL, 0 };
+  CK_ULONG room = sizeof output;
+  return p11->C_WrapKey(number(1), &how, number(2), number(3), output, &room);
+}
+
+#ifndef _WIN32
 /* What follows is done by a child process, until it says `exit`; then the parent goes on. */
 static CK_RV fork_here(void) {
   int status = 0;
@@ -179,6 +228,7 @@ static CK_RV fork_here(void) {
   if (child > 0) waitpid(child, &status, 0);
   return (CK_RV)status;
 }
+#endif
 
 static CK_RV initialize(void) { return p11->C_Initialize(NULL); }
 static CK_RV finalize(void) { return p11->C_Finalize(NULL); }
@@ -197,7 +247,10 @@ static const struct { const char *name; CK_RV (*run)(void); } COMMANDS[] = {
   { "aes", make_aes }, { "attribute", attribute }, { "destroy", destroy }, { "random", random_bytes },
   { "search", search }, { "find", find },
   { "begin", begin }, { "whole", whole }, { "part", part }, { "finish", finish }, { "verify", verify },
-  { "fork", fork_here }, { "exit", leave },
+  { "token", token }, { "guarded", make_guarded }, { "wrap", wrap }, { "reload", reload }, { "aside", aside }, { "exit", leave },
+#ifndef _WIN32
+  { "fork", fork_here },
+#endif
 };
 
 static void obey(char *line) {
@@ -217,14 +270,9 @@ static void obey(char *line) {
 }
 
 int main(int count, char **arguments) {
-  static char line[LINE_MAX];
-  CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
-  void *module = dlopen(count > 1 ? arguments[1] : "", RTLD_NOW | RTLD_LOCAL);
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) {
-    fprintf(stderr, "p11-script: %s\n", dlerror());
-    return 2;
-  }
+  static char line[LINE_ROOM];
+  if (count != 2) return 2;
+  p11 = load_module(module_path = arguments[1]);
   /* Unbuffered, so that a child process reads on where its parent stopped. */
   setvbuf(stdin, NULL, _IONBF, 0);
   while (fgets(line, sizeof line, stdin) != NULL) obey(line);

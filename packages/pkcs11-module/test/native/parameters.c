@@ -5,12 +5,11 @@
  *
  *   parameters MODULE PIN
  */
-#include <dlfcn.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "../../native/pkcs11.h"
+#include "program.h"
 
 static CK_FUNCTION_LIST *p11;
 static CK_SESSION_HANDLE session;
@@ -31,12 +30,12 @@ static CK_ULONG aes = AES, secret = SECRET, length = 32;
 enum { ENCRYPT = 0x104, DECRYPT, WRAP, UNWRAP, SIGN, VERIFY = 0x10a, DERIVE = 0x10c };
 
 /* An unwrapped key brings its length with it, a derived one is told. */
-static CK_ATTRIBUTE made_key[] = { { 0, &secret, 8 }, { 0x100, &aes, 8 }, FLAG(ENCRYPT), { 0x161, &length, 8 } };
+static CK_ATTRIBUTE made_key[] = { { 0, &secret, ULONG_SIZE }, { 0x100, &aes, ULONG_SIZE }, FLAG(ENCRYPT), { 0x161, &length, ULONG_SIZE } };
 enum { UNWRAPPED = 3, DERIVED = 4 };
 
 static bool make_aes(CK_OBJECT_HANDLE *key) {
   CK_MECHANISM how = { 0x1080, NULL, 0 };
-  CK_ATTRIBUTE template[] = { { 0x161, &length, 8 }, FLAG(ENCRYPT), FLAG(DECRYPT),
+  CK_ATTRIBUTE template[] = { { 0x161, &length, ULONG_SIZE }, FLAG(ENCRYPT), FLAG(DECRYPT),
                               FLAG(WRAP),            FLAG(UNWRAP),  FLAG(DERIVE) };
   MUST(p11->C_GenerateKey(session, &how, template, 6, key));
   return true;
@@ -127,7 +126,7 @@ static bool aes_wraps(void) {
 
 static bool rsa(void) {
   CK_ULONG bits = 2048;
-  CK_ATTRIBUTE size = { 0x121, &bits, 8 };
+  CK_ATTRIBUTE size = { 0x121, &bits, ULONG_SIZE };
   CK_RSA_PKCS_OAEP_PARAMS oaep = { SHA256, MGF1_SHA256, 1, NULL, 0 };
   CK_RSA_AES_KEY_WRAP_PARAMS both = { 256, &oaep };
   CK_MECHANISM with_oaep = { CKM_RSA_PKCS_OAEP, &oaep, sizeof oaep };
@@ -165,9 +164,10 @@ static bool counter_kdf(void) {
   CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT bits = { 1, 32 };
   CK_SP800_108_COUNTER_FORMAT full_counter = { 0, 32 };
   CK_SP800_108_DKM_LENGTH_FORMAT full_bits = { 1, 0, 32 };
-  CK_PRF_DATA_PARAM vendor[] = { { 1, &counter, 8 }, { 2, &bits, 16 }, { 3, header, 4 }, { 3, block, 5 } };
-  CK_PRF_DATA_PARAM older[] = { { 4, &counter, 8 }, { 7, &bits, 16 }, { 5, header, 4 }, { 6, block, 5 } };
-  CK_PRF_DATA_PARAM standard[] = { { 1, &full_counter, 16 }, { 3, &full_bits, 24 }, { 4, header, 4 }, { 4, block, 5 } };
+  CK_PRF_DATA_PARAM vendor[] = { { 1, &counter, sizeof counter }, { 2, &bits, sizeof bits }, { 3, header, 4 }, { 3, block, 5 } };
+  CK_PRF_DATA_PARAM older[] = { { 4, &counter, sizeof counter }, { 7, &bits, sizeof bits }, { 5, header, 4 }, { 6, block, 5 } };
+  CK_PRF_DATA_PARAM standard[] = { { 1, &full_counter, sizeof full_counter }, { 3, &full_bits, sizeof full_bits },
+                                   { 4, header, 4 }, { 4, block, 5 } };
   CK_CLOUDHSM_SP800_108_KDF_PARAMS of_vendor = { 0x251, 4, vendor }, of_older = { 0x251, 4, older };
   CK_SP800_108_KDF_PARAMS of_standard = { 0x251, 4, standard, 0, NULL };
   CK_MECHANISM mechanisms[] = { { CKM_CLOUDHSM_SP800_108_COUNTER_KDF, &of_vendor, sizeof of_vendor },
@@ -200,7 +200,7 @@ static bool eddsa(void) {
 
 static bool pss(void) {
   CK_ULONG bits = 2048;
-  CK_ATTRIBUTE size = { 0x121, &bits, 8 };
+  CK_ATTRIBUTE size = { 0x121, &bits, ULONG_SIZE };
   CK_RSA_PKCS_PSS_PARAMS parameter = { SHA256, MGF1_SHA256, 32 };
   CK_MECHANISM how = { CKM_SHA256_RSA_PKCS_PSS, &parameter, sizeof parameter };
   CK_OBJECT_HANDLE pair[2];
@@ -214,10 +214,8 @@ static const struct { const char *name; bool (*check)(void); } CHECKS[] = {
 };
 
 int main(int count, char **arguments) {
-  CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
-  void *module = count == 3 ? dlopen(arguments[1], RTLD_NOW | RTLD_LOCAL) : NULL;
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) return 2;
+  if (count != 3) return 2;
+  p11 = load_module(arguments[1]);
   if (p11->C_Initialize(NULL) != CKR_OK || p11->C_OpenSession(1, 6, NULL, NULL, &session) != CKR_OK) return 3;
   if (p11->C_Login(session, 1, (CK_UTF8CHAR *)arguments[2], strlen(arguments[2])) != CKR_OK) return 4;
   for (size_t i = 0; i < sizeof CHECKS / sizeof *CHECKS; i++) {

@@ -1,15 +1,14 @@
 /*
- * Makes the calls of `cases.h`, which pointers.int.test.ts writes. A line for each call: its return value, whether the operation
+ * Makes the calls of `cases.h`, which contract/pointers.ts writes. A line for each call: its return value, whether the operation
  * is active afterwards, and how many objects it has made.
  *
  *   pointers MODULE PIN
  */
-#include <dlfcn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "../../native/pkcs11.h"
+#include "program.h"
 
 enum { ROOM = 1024, LABEL = 0x3, SHA256 = 0x250, HMAC = 0x251 };
 
@@ -27,8 +26,8 @@ static CK_ULONG secret_class = 4, aes_type = 0x1f, length32 = 32, bits = 2048;
 #define PLAIN(type) (&(CK_MECHANISM){ type, NULL, 0 })
 #define WITH(type, structure, ...) (&(CK_MECHANISM){ type, &(structure){ __VA_ARGS__ }, sizeof(structure) })
 static CK_BYTE p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07 };
-static CK_ATTRIBUTE secret[] = { { 0, &secret_class, 8 }, { 0x100, &aes_type, 8 }, { 0x161, &length32, 8 } };
-static CK_ATTRIBUTE imported[] = { { 0, &secret_class, 8 }, { 0x100, &aes_type, 8 }, { 0x11, data, 32 } };
+static CK_ATTRIBUTE secret[] = { { 0, &secret_class, ULONG_SIZE }, { 0x100, &aes_type, ULONG_SIZE }, { 0x161, &length32, ULONG_SIZE } };
+static CK_ATTRIBUTE imported[] = { { 0, &secret_class, ULONG_SIZE }, { 0x100, &aes_type, ULONG_SIZE }, { 0x11, data, 32 } };
 static CK_ATTRIBUTE label[] = { { LABEL, data, 5 } }, curve[] = { { 0x180, p256, sizeof p256 }, FLAG(0x10a) };
 static CK_MECHANISM cbc = { 0x1082, data, 16 }, ecdsa = { 0x1044, NULL, 0 }, key_wrap = { 0x80002109, NULL, 0 };
 static CK_RSA_PKCS_OAEP_PARAMS oaep = { SHA256, 2, 1, NULL, 0 };
@@ -95,7 +94,7 @@ static void make_pair(CK_MECHANISM_TYPE type, CK_ATTRIBUTE *template, CK_ULONG c
 
 static void set_up(void) {
   CK_ATTRIBUTE of_aes[] = { secret[2], FLAG(0x104), FLAG(0x105), FLAG(0x106), FLAG(0x107), FLAG(0x10c) };
-  CK_ATTRIBUTE of_rsa[] = { { 0x121, &bits, 8 }, { 0x122, "\1\0\1", 3 }, FLAG(0x104), FLAG(0x106) };
+  CK_ATTRIBUTE of_rsa[] = { { 0x121, &bits, ULONG_SIZE }, { 0x122, "\1\0\1", 3 }, FLAG(0x104), FLAG(0x106) };
   CK_ATTRIBUTE of_edwards = { 0x180, "\x06\x03\x2b\x65\x70", 5 }, asked = { 0x181, point, sizeof point };
   MUST(p11->C_Initialize(NULL));
   MUST(p11->C_OpenSession(1, 6, NULL, NULL, &session));
@@ -115,10 +114,8 @@ static void set_up(void) {
 }
 
 int main(int count, char **arguments) {
-  CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
-  void *module = count == 3 ? dlopen(arguments[1], RTLD_NOW | RTLD_LOCAL) : NULL;
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) return 2;
+  if (count != 3) return 2;
+  p11 = load_module(arguments[1]);
   pin = (CK_UTF8CHAR *)arguments[2];
   pin_length = strlen(arguments[2]);
   set_up();

@@ -7,14 +7,13 @@
  * `retry`: what fails because the product is away is tried again until it is back.
  */
 #define _DEFAULT_SOURCE
-#include <dlfcn.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "../../native/pkcs11.h"
+#include "program.h"
 
 enum { THREADS = 8, MESSAGE = 40000, DIGEST = 32 };
 
@@ -61,7 +60,7 @@ static void *work(void *argument) {
   CK_ULONG bits = 2048;
   CK_OBJECT_HANDLE pair[2];
   CK_MECHANISM rsa = { 0, NULL, 0 };
-  CK_ATTRIBUTE for_public[] = { { 0x121, &bits, 8 }, { 0x122, f4, 3 }, { 0x10a, &yes, 1 } };
+  CK_ATTRIBUTE for_public[] = { { 0x121, &bits, ULONG_SIZE }, { 0x122, f4, 3 }, { 0x10a, &yes, 1 } };
   CK_ATTRIBUTE for_private = { 0x108, &yes, 1 };
   MUST(C_OpenSession(1, 6, NULL, NULL, &session));
   memset(message, (int)number, sizeof message);
@@ -79,10 +78,8 @@ static void *work(void *argument) {
 }
 
 int main(int count, char **arguments) {
-  CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
-  void *module = count >= 4 ? dlopen(arguments[1], RTLD_NOW | RTLD_LOCAL) : NULL;
-  if (module != NULL) *(void **)&get_function_list = dlsym(module, "C_GetFunctionList");
-  if (get_function_list == NULL || get_function_list(&p11) != CKR_OK) return 2;
+  if (count < 4) return 2;
+  p11 = load_module(arguments[1]);
   CK_SESSION_HANDLE session;
   rounds = atol(arguments[3]);
   retrying = count == 5;

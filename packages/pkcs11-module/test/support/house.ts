@@ -57,16 +57,32 @@ const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array 
   return Buffer.concat([frame.subarray(0, 8), u32(body.length), body])
 }
 
-type Transport = Readonly<{ env: House['env']; open: (serve: ByteServer) => Promise<E.Either<unknown, Listening>> }>
+export type Transport = Readonly<{
+  env: House['env']
+  open: (serve: ByteServer) => Promise<E.Either<unknown, Listening>>
+}>
+
+/** The system of the programs. */
+export type System = Readonly<{
+  /** Its name for a path of Linux. */
+  path: (path: string) => string
+  /** How they reach a product on their host. The path is free for a socket. */
+  here: (socket: string) => Transport
+}>
+
+export const LINUX: System = {
+  path: (path) => path,
+  here: (socket) => ({ env: { HSMLAB_PKCS11_SOCKET: socket }, open: (serve) => serveUnixSocket(socket, serve)() }),
+}
 
 /** An address of this host that no other test has. */
-const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`
+export const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`
 
 /** One for all houses of a test file: its RSA key takes longer to make than most tests. */
 let identityOfAll: ReturnType<typeof makeIdentity> | undefined
 
 /** A port with TLS, and a folder with what a client on another host has: a configuration and the customer's CA. */
-const tlsTransport = (folder: string): Transport => {
+const tlsTransport = (folder: string, { path }: System): Transport => {
   const { customerCa, identity } = (identityOfAll ??= makeIdentity())
   const [host, port] = [ownAddress(), 2223]
   const servers = [{ hostname: host, port, enable: true }]
@@ -75,7 +91,7 @@ const tlsTransport = (folder: string): Transport => {
   writeFileSync(join(folder, 'customerCA.crt'), customerCa)
   writeFileSync(join(folder, 'etc/cloudhsm-pkcs11.cfg'), JSON.stringify({ clusters }))
   return {
-    env: { HSMLAB_PKCS11_SOCKET: '', HSMLAB_DATA: folder },
+    env: { HSMLAB_PKCS11_SOCKET: '', HSMLAB_DATA: path(folder) },
     open: (serve) =>
       serveTls({ host, port, identity: async () => E.right(identity), serve: () => serve, refused: () => undefined })(),
   }
@@ -85,13 +101,11 @@ export const openHouse = async (
   t: ExecutionContext,
   mode: ClusterMode = 'FIPS',
   way: Way = 'socket',
+  system: System = LINUX,
 ): Promise<House> => {
   const folder = makeFolder(t)
   const socket = join(folder, 'pkcs11.sock')
-  const transport: Transport =
-    way === 'network'
-      ? tlsTransport(folder)
-      : { env: { HSMLAB_PKCS11_SOCKET: socket }, open: (serve) => serveUnixSocket(socket, serve)() }
+  const transport = way === 'network' ? tlsTransport(folder, system) : system.here(socket)
   const engine = opensslEngine({ workers: 1 })
   const users: Record<string, string> = { user1: 'password1' }
   const cluster = softCluster({ engine, randomBytes: systemRandom.bytes, users, mode, clusterId: 'cluster-a' })

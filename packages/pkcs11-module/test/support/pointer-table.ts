@@ -115,13 +115,16 @@ const derive = (mechanism: string, key = 'aes'): Row =>
 const ecdh = (shared: string, point: string): Row =>
   derive(`WITH(CKM_ECDH1_DERIVE, CK_ECDH1_DERIVE_PARAMS, 0x80485303, 4, ${shared}, point_length, ${point})`, 'ec[1]')
 const kdf = (counter: string, length: string, bytes: string): Row => {
-  const fields = `(CK_PRF_DATA_PARAM[]){ { 1, ${counter}, 8 }, { 2, ${length}, 16 }, { 3, ${bytes}, 4 } }`
+  const fields = `(CK_PRF_DATA_PARAM[]){ { 1, ${counter}, ULONG_SIZE }, { 2, ${length}, 2 * ULONG_SIZE }, { 3, ${bytes}, 4 } }`
   return derive(`WITH(0x80000001, CK_CLOUDHSM_SP800_108_KDF_PARAMS, HMAC, 3, ${fields})`)
 }
 /** All four mutex functions or none (§5.4). None is called, so any address stands for one. */
 const mutexes = (place: number): Row => {
-  const four = [0, 1, 2, 3].map((each) => (each === place ? '<out>' : 'out')).join(', ')
-  return { ...row(`C_Initialize(&(CK_C_INITIALIZE_ARGS){ ${four}, CKF_OS_LOCKING_OK, NULL })`, BAD), whole: AGAIN.code }
+  const four = [0, 1, 2, 3].map((each) => (each === place ? '<(void *)out>' : '(void *)out')).join(', ')
+  return {
+    ...row(`C_Initialize(&(CK_C_INITIALIZE_ARGS){ ${four}, .flags = CKF_OS_LOCKING_OK })`, BAD),
+    whole: AGAIN.code,
+  }
 }
 
 /** The pointers inside structures. */
@@ -133,7 +136,7 @@ export const MEMBERS: Readonly<Record<string, ReadonlyArray<Row>>> = {
   'CK_C_INITIALIZE_ARGS.LockMutex': [mutexes(2)],
   'CK_C_INITIALIZE_ARGS.UnlockMutex': [mutexes(3)],
   'CK_C_INITIALIZE_ARGS.pReserved': [
-    { ...row('C_Initialize(&(CK_C_INITIALIZE_ARGS){ .pReserved = <out> })', AGAIN), whole: BAD.code },
+    { ...row('C_Initialize(&(CK_C_INITIALIZE_ARGS){ .pReserved = <(void *)out> })', AGAIN), whole: BAD.code },
   ],
   'CK_RSA_PKCS_OAEP_PARAMS.pSourceData': [
     encrypt('WITH(CKM_RSA_PKCS_OAEP, CK_RSA_PKCS_OAEP_PARAMS, SHA256, 2, 1, <data>, 4)', 'rsa[0]'),
@@ -173,6 +176,6 @@ export const MEMBERS: Readonly<Record<string, ReadonlyArray<Row>>> = {
   ],
   'CK_SP800_108_KDF_PARAMS.pDataParams': [derive('WITH(0x3ac, CK_SP800_108_KDF_PARAMS, HMAC, 1, <fields>, 0, NULL)')],
   'CK_SP800_108_KDF_PARAMS.pAdditionalDerivedKeys': [
-    { ...derive('WITH(0x3ac, CK_SP800_108_KDF_PARAMS, HMAC, 1, fields, 1, <out>)'), whole: BAD_PARAMETER.code },
+    { ...derive('WITH(0x3ac, CK_SP800_108_KDF_PARAMS, HMAC, 1, fields, 1, <(void *)out>)'), whole: BAD_PARAMETER.code },
   ],
 }

@@ -13,24 +13,23 @@ export type ScriptedProgram = Readonly<{
   code: (...words: ReadonlyArray<string | number>) => Promise<string>
   /** What a call gave that must succeed. */
   done: (...words: ReadonlyArray<string | number>) => Promise<string>
+  /** Its standard error. That is whole after `end`. */
+  told: () => string
   /** Lets it end; its exit code. */
   end: () => Promise<number | null>
 }>
 
 const codeName = (value: string | undefined): string => (value === undefined ? 'ended' : nameOf(CKR, Number(value)))
 
-/** `command` goes before the program: a tool that watches it. */
-export const startProgram = async (
-  t: ExecutionContext,
-  module: string,
-  env: NodeJS.ProcessEnv,
-  command: readonly [] | readonly [Program, ...string[]] = [],
-): Promise<ScriptedProgram> => {
-  const script = await compile('p11-script')
-  const [name, ...words] = command.length === 0 ? [script, module] : [...command, script, module]
-  const child = spawn(name, words, { env: { ...process.env, ...env } })
-  child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk))
-  const exited = once(child, 'exit').then(([status]) => status as number | null)
+/** A command line, with the variables of its environment. */
+export type Command = Readonly<{ program: Program; words: ReadonlyArray<string>; env: NodeJS.ProcessEnv; cwd?: string }>
+
+/** `command` runs native/p11-script.c. */
+export const startScripted = (t: ExecutionContext, { program, words, ...options }: Command): ScriptedProgram => {
+  const child = spawn(program, words, options)
+  let told = ''
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (told += text))
+  const exited = once(child, 'close').then(([status]) => status as number | null)
   t.teardown(() => child.kill('SIGKILL'))
   const answers = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const say: ScriptedProgram['say'] = async (...said) => {
@@ -43,12 +42,25 @@ export const startProgram = async (
     code: async (...said) => codeName((await say(...said)).at(-1)),
     done: async (...said) => {
       const answer = await say(...said)
-      t.is(codeName(answer.at(-1)), 'CKR_OK', said.join(' '))
+      t.is(codeName(answer.at(-1)), 'CKR_OK', `${said.join(' ')}\n${told}`)
       return answer.slice(0, -1).join(' ')
     },
+    told: () => told,
     end: () => {
       child.stdin.end()
       return exited
     },
   }
+}
+
+/** `command` goes before the program: a tool that watches it. */
+export const startProgram = async (
+  t: ExecutionContext,
+  module: string,
+  env: NodeJS.ProcessEnv,
+  command: readonly [] | readonly [Program, ...string[]] = [],
+): Promise<ScriptedProgram> => {
+  const script = await compile('p11-script')
+  const [program, ...words] = command.length === 0 ? [script, module] : [...command, script, module]
+  return startScripted(t, { program, words, env: { ...process.env, ...env } })
 }

@@ -135,7 +135,7 @@ export const toKeyValue = (name: AttributeName, value: AttributeValue): KeyValue
 
 const FORM_NAMES: Readonly<Record<Form, string>> = {
   flag: 'a CK_BBOOL of 1 byte, CK_TRUE or CK_FALSE',
-  number: `a CK_ULONG of ${ULONG_SIZE} bytes`,
+  number: 'a CK_ULONG, with its size as ulValueLen',
   bytes: 'bytes at a pointer that is not null',
   class: `one of ${Object.keys(CLASSES).join(', ')}`,
   'key type': `one of ${Object.keys(KEY_TYPES).join(', ')}`,

@@ -75,6 +75,11 @@ typedef CK_MECHANISM_TYPE CK_SP800_108_PRF_TYPE;
 typedef CK_ULONG CK_PRF_DATA_TYPE;
 typedef CK_ULONG CK_SP800_108_DKM_LENGTH_METHOD;
 
+/* As all structures of PKCS#11 there. */
+#ifdef _WIN32
+#pragma pack(push, 1)
+#endif
+
 typedef struct CK_SP800_108_COUNTER_FORMAT {
   CK_ULONG ulWidthInBits;
 } CK_SP800_108_COUNTER_FORMAT;
@@ -95,6 +100,10 @@ typedef struct CK_SP800_108_KDF_PARAMS {
   CK_ULONG ulNumberOfDataParams;
   CK_PRF_DATA_PARAM *pDataParams;
 } CK_SP800_108_KDF_PARAMS;
+
+#ifdef _WIN32
+#pragma pack(pop)
+#endif
 
 typedef CK_SP800_108_COUNTER_FORMAT *CK_SP800_108_COUNTER_FORMAT_PTR;
 typedef CK_SP800_108_DKM_LENGTH_FORMAT *CK_SP800_108_DKM_LENGTH_FORMAT_PTR;

@@ -2,10 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { CKR, nameOf } from '@hsmlab/pkcs11'
-import { execute } from '@hsmlab/ports/programs'
-import { openHouse } from './support/house.ts'
-import { compile, makeFolder, native, requireModule } from './support/native.ts'
-import { BAD_PARAMETER, BAD_VALUE, FUNCTIONS, MEMBERS, type Outcome, type Row } from './support/pointer-table.ts'
+import { makeFolder, native } from '../support/native.ts'
+import { BAD_PARAMETER, BAD_VALUE, FUNCTIONS, MEMBERS, type Outcome, type Row } from '../support/pointer-table.ts'
+import { type Build, houseFor, linesOf, withRig } from './build.ts'
 
 type Declared = Readonly<{ name: string; isSupported: boolean; parameters: ReadonlyArray<string> }>
 /** `outcome.isActive` counts only with `isNull`. */
@@ -69,48 +68,49 @@ const casesOfFunction = ({ name, isSupported, parameters }: Declared): ReadonlyA
 const statementOf = ({ row: { before = 'CKR_OK', kind }, call }: Case): string =>
   `MUST(${before}); report(${kind ?? 'NONE'}, p11->${call});\n`
 
-test('the table has every pointer of every function and of every structure', (t) => {
-  const functions = declaredFunctions()
-  t.is(functions.length, 68)
-  const withPointers = functions.filter(({ isSupported, parameters }) => isSupported && parameters.some(isPointer))
-  t.deepEqual(
-    Object.entries(FUNCTIONS).map(([name, { text }]) => [
-      name,
-      text.replaceAll(POINTER, '*').split(',').map(isPointer),
-    ]),
-    withPointers.map(({ name, parameters }) => [name, parameters.map(isPointer)]),
-  )
-  t.deepEqual(Object.keys(MEMBERS), declaredMembers())
-  for (const row of [...Object.values(FUNCTIONS), ...Object.values(MEMBERS).flat()]) {
-    if (row !== FUNCTIONS['C_Finalize']) t.is(row.nulls.length, row.text.match(POINTER)?.length ?? 0, row.text)
-  }
-})
+export const pointersContract = (build: Build): void => {
+  test('the table has every pointer of every function and of every structure', (t) => {
+    const functions = declaredFunctions()
+    t.is(functions.length, 68)
+    const withPointers = functions.filter(({ isSupported, parameters }) => isSupported && parameters.some(isPointer))
+    t.deepEqual(
+      Object.entries(FUNCTIONS).map(([name, { text }]) => [
+        name,
+        text.replaceAll(POINTER, '*').split(',').map(isPointer),
+      ]),
+      withPointers.map(({ name, parameters }) => [name, parameters.map(isPointer)]),
+    )
+    t.deepEqual(Object.keys(MEMBERS), declaredMembers())
+    for (const row of [...Object.values(FUNCTIONS), ...Object.values(MEMBERS).flat()]) {
+      if (row !== FUNCTIONS['C_Finalize']) t.is(row.nulls.length, row.text.match(POINTER)?.length ?? 0, row.text)
+    }
+  })
 
-test('each null pointer gives the return value and the state of PKCS#11, makes no object, and has a reason', async (t) => {
-  const module = requireModule(t)
-  if (module === undefined) return
-  const members = Object.values(MEMBERS).flatMap((rows) => rows.flatMap((row) => casesOf(row, row.text)))
-  const cases = [...declaredFunctions().flatMap(casesOfFunction), ...members]
-  const folder = makeFolder(t)
-  writeFileSync(join(folder, 'cases.h'), cases.map(statementOf).join(''))
-  // Ed25519 is not for FIPS clusters.
-  const house = await openHouse(t, 'NON_FIPS')
-  const env = { ...process.env, ...house.env }
-  const { stdout } = await execute(await compile('pointers', '-I', folder), [module, 'user1:password1'], { env })
-  const lines = stdout.trim().split('\n')
-  t.is(lines.length, cases.length)
-  // The program learns that an operation is active by beginning another.
-  const unheard = house.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
-  for (const [place, { call, outcome, isNull }] of cases.entries()) {
-    const [code, state, objects] = lines[place]?.split(' ') ?? []
-    t.is(nameOf(CKR, Number(code)), outcome.code, call)
-    if (isNull) t.deepEqual([state, objects], [outcome.isActive === true ? 'active' : 'idle', '0'], call)
-    const name = call.slice(0, call.indexOf('('))
-    const isOnPurpose = name === 'C_WaitForSlotEvent' || outcome.code === 'CKR_CRYPTOKI_ALREADY_INITIALIZED'
-    if (outcome.code === 'CKR_OK' || isOnPurpose) continue
-    const heard = unheard.shift() ?? ''
-    t.true(heard.startsWith(`${name}: ${outcome.code}: `), `${call} was heard as ${heard}`)
-    if (isNull) t.regex(heard, /: CKR_\w+: .{20}/, call)
-  }
-  t.deepEqual(unheard, [])
-})
+  test(
+    'each null pointer gives the return value and the state of PKCS#11, makes no object, and has a reason',
+    withRig(build, async (t, rig) => {
+      const members = Object.values(MEMBERS).flatMap((rows) => rows.flatMap((row) => casesOf(row, row.text)))
+      const cases = [...declaredFunctions().flatMap(casesOfFunction), ...members]
+      const folder = makeFolder(t)
+      writeFileSync(join(folder, 'cases.h'), cases.map(statementOf).join(''))
+      // Ed25519 is not for FIPS clusters.
+      const house = await houseFor(t, rig, 'socket', 'NON_FIPS')
+      const lines = await linesOf(rig, await rig.command('pointers', '-I', folder), house.env)
+      t.is(lines.length, cases.length)
+      // The program learns that an operation is active by beginning another.
+      const unheard = house.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
+      for (const [place, { call, outcome, isNull }] of cases.entries()) {
+        const [code, state, objects] = lines[place]?.split(' ') ?? []
+        t.is(nameOf(CKR, Number(code)), outcome.code, call)
+        if (isNull) t.deepEqual([state, objects], [outcome.isActive === true ? 'active' : 'idle', '0'], call)
+        const name = call.slice(0, call.indexOf('('))
+        const isOnPurpose = name === 'C_WaitForSlotEvent' || outcome.code === 'CKR_CRYPTOKI_ALREADY_INITIALIZED'
+        if (outcome.code === 'CKR_OK' || isOnPurpose) continue
+        const heard = unheard.shift() ?? ''
+        t.true(heard.startsWith(`${name}: ${outcome.code}: `), `${call} was heard as ${heard}`)
+        if (isNull) t.regex(heard, /: CKR_\w+: .{20}/, call)
+      }
+      t.deepEqual(unheard, [])
+    }),
+  )
+}

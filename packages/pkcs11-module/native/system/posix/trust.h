@@ -2,7 +2,7 @@
 #ifndef HSMLAB_TRUST_H
 #define HSMLAB_TRUST_H
 
-#include "configuration.h"
+#include "../../configuration.h"
 #include "openssl.h"
 
 /* With the certificates and the key that `remote` names. NULL where they cannot be used; `why` then has the reason. */

@@ -12,13 +12,16 @@ typedef struct ssl_method_st SSL_METHOD;
 typedef struct bio_st BIO;
 typedef struct bio_method_st BIO_METHOD;
 typedef struct X509_VERIFY_PARAM_st X509_VERIFY_PARAM;
+typedef struct x509_st X509;
+typedef struct x509_store_st X509_STORE;
+typedef struct evp_pkey_st EVP_PKEY;
 typedef struct ossl_lib_ctx_st OSSL_LIB_CTX;
 
 enum {
-  SSL_FILETYPE_PEM = 1,
   SSL_VERIFY_PEER = 1,
   SSL_READING = 3,
   SSL_CTRL_SET_TLSEXT_HOSTNAME = 55,
+  SSL_CTRL_CHAIN_CERT = 89,
   SSL_CTRL_SET_MIN_PROTO_VERSION = 123,
   TLS1_2_VERSION = 0x0303,
   BIO_CTRL_PENDING = 10,
@@ -33,11 +36,18 @@ enum {
   F(void, SSL_CTX_free, (SSL_CTX *))                                                     \
   F(long, SSL_CTX_ctrl, (SSL_CTX *, int, long, void *))                                  \
   F(void, SSL_CTX_set_verify, (SSL_CTX *, int, void *))                                  \
-  F(int, SSL_CTX_load_verify_locations, (SSL_CTX *, const char *, const char *))         \
+  F(X509_STORE *, SSL_CTX_get_cert_store, (const SSL_CTX *))                             \
+  F(int, X509_STORE_add_cert, (X509_STORE *, X509 *))                                    \
   F(X509_VERIFY_PARAM *, SSL_CTX_get0_param, (SSL_CTX *))                                \
   F(int, X509_VERIFY_PARAM_set_flags, (X509_VERIFY_PARAM *, unsigned long))              \
-  F(int, SSL_CTX_use_certificate_chain_file, (SSL_CTX *, const char *))                  \
-  F(int, SSL_CTX_use_PrivateKey_file, (SSL_CTX *, const char *, int))                    \
+  F(int, SSL_CTX_use_certificate, (SSL_CTX *, X509 *))                                   \
+  F(int, SSL_CTX_use_PrivateKey, (SSL_CTX *, EVP_PKEY *))                                \
+  F(X509 *, PEM_read_bio_X509_AUX, (BIO *, X509 **, void *, void *))                     \
+  F(EVP_PKEY *, PEM_read_bio_PrivateKey, (BIO *, EVP_PKEY **, void *, void *))           \
+  F(void, X509_free, (X509 *))                                                           \
+  F(void, EVP_PKEY_free, (EVP_PKEY *))                                                   \
+  F(BIO *, BIO_new_mem_buf, (const void *, int))                                         \
+  F(int, BIO_free, (BIO *))                                                              \
   F(int, SSL_CTX_check_private_key, (const SSL_CTX *))                                   \
   F(SSL *, SSL_new, (SSL_CTX *))                                                         \
   F(long, SSL_ctrl, (SSL *, int, long, void *))                                          \
@@ -68,9 +78,13 @@ typedef struct {
   /* Of OpenSSL 3 only; else NULL. */
   OSSL_LIB_CTX *(*OSSL_LIB_CTX_new)(void);
   SSL_CTX *(*SSL_CTX_new_ex)(OSSL_LIB_CTX *, const char *, const SSL_METHOD *);
+  X509 *(*X509_new_ex)(OSSL_LIB_CTX *, const char *);
+  EVP_PKEY *(*PEM_read_bio_PrivateKey_ex)(BIO *, EVP_PKEY **, void *, void *, OSSL_LIB_CTX *, const char *);
 } openssl_t;
 
 /* NULL where the system has none. */
 const openssl_t *openssl_load(void);
+/* What to tell then. */
+extern const char NO_OPENSSL[];
 
 #endif

@@ -1,0 +1,33 @@
+import test, { type ExecutionContext } from 'ava'
+import { type House, type Way, WAYS } from '../support/house.ts'
+import type { ScriptedProgram } from '../support/script.ts'
+import { type Build, houseFor, PIN, type Rig, startIn, withRig } from './build.ts'
+
+export const DIGEST = '5a'.repeat(32)
+export const ROOM = 512
+
+export type Scene = Readonly<{ house: House; program: ScriptedProgram; session: string }>
+
+/** The same over the socket or pipe, and over the network. */
+export const overBoth =
+  (build: Build) =>
+  (title: string, run: (t: ExecutionContext, rig: Rig, way: Way) => Promise<void>): void => {
+    for (const way of WAYS)
+      test(
+        `${title} (${way})`,
+        withRig(build, (t, rig) => run(t, rig, way)),
+      )
+  }
+
+/** With a program that has logged in to a house. */
+export const inHouse =
+  (build: Build) =>
+  (title: string, run: (t: ExecutionContext, scene: Scene) => Promise<void>): void =>
+    overBoth(build)(title, async (t, rig, way) => {
+      const house = await houseFor(t, rig, way)
+      const program = await startIn(t, rig, house.env)
+      await program.done('initialize')
+      const session = await program.done('open', 1)
+      await program.done('login', session, PIN)
+      await run(t, { house, program, session })
+    })
