@@ -14,7 +14,7 @@ type Packed = Readonly<{ filename: string; size: number; files: ReadonlyArray<Re
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
 
 /** npm may need certificates for its registry, which ava.bundles.config.mjs keeps from other programs. */
-const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
+export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
 const npm = async (words: Words, cwd: string): Promise<Ran> => {
   const ran = await run(NPM, words, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })

@@ -12,6 +12,8 @@ export type RunOptions = Readonly<{
   env?: NodeJS.ProcessEnv
   /** What it reads from its standard input; nothing by default. */
   input?: string | Buffer
+  /** After this time it is ended; 3 minutes by default. */
+  millisMax?: number
 }>
 
 /** A machine under load takes its time; a command that hangs is ended. */
@@ -49,7 +51,7 @@ export const run = (command: Program, args: ReadonlyArray<string>, options: RunO
     const stderr: Buffer[] = []
     child.stdout.on('data', (chunk: Buffer) => stdout.push(chunk))
     child.stderr.on('data', (chunk: Buffer) => stderr.push(chunk))
-    const late = setTimeout(() => killGroup(child), RUN_MILLIS_MAX)
+    const late = setTimeout(() => killGroup(child), options.millisMax ?? RUN_MILLIS_MAX)
     child.once('error', reject)
     child.once('close', (status) => {
       clearTimeout(late)
