@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { renameSync, type Stats, statSync } from 'node:fs'
 import { type DestinationStream, pino } from 'pino'
 
@@ -43,12 +44,17 @@ const putAside = (path: string): void => {
   }
 }
 
+export interface LogFile extends DestinationStream {
+  /** Writes what waits, and drops later lines. Windows removes no folder that has an open file. Never rejects. */
+  readonly close: () => Promise<void>
+}
+
 /**
  * A log file that is put aside when it has `bytesMax` bytes: with those before it, 40 MiB at most. When somebody else
  * puts it aside, a new one is begun in its place. Lines of one turn of the event loop are written together: a write costs as much
  * as a whole request.
  */
-export const limitedFile = (path: string, bytesMax = FILE_BYTES_MAX): DestinationStream => {
+export const limitedFile = (path: string, bytesMax = FILE_BYTES_MAX): LogFile => {
   const stream = lineStream(path)
   let own = fileAt(path)
   let written = own?.size ?? 0
@@ -80,8 +86,16 @@ export const limitedFile = (path: string, bytesMax = FILE_BYTES_MAX): Destinatio
     written += lines.length
     stream.write(lines)
   }
+  let closed: Promise<unknown> | undefined
   return {
+    close: async () => {
+      flush()
+      closed ??= once(stream, 'close').catch(() => undefined)
+      stream.destroy()
+      await closed
+    },
     write: (line) => {
+      if (closed !== undefined) return
       waiting += line
       if (waiting.length >= Math.min(bytesMax, TOGETHER_MAX)) flush()
       else if (!flushes.has(flush)) {

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
@@ -75,6 +75,18 @@ test('a log file that is full is put aside, and three of them are kept', async (
   t.is(read('hsmlab.log'), 'line 8\n')
   t.is(read('hsmlab.log.1'), 'line 6\nline 7\n')
   t.is(read('hsmlab.log.3'), 'line 2\nline 3\n')
+})
+
+test('a log file that is closed has all its lines, and a later one does not bring its folder back', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-log-'))
+  const file = limitedFile(join(folder, 'hsmlab.log'), 10)
+  file.write('last\n')
+  await Promise.all([file.close(), file.close()])
+  t.is(readFileSync(join(folder, 'hsmlab.log'), 'utf8'), 'last\n')
+  rmSync(folder, { recursive: true })
+  for (let line = 0; line < 9; line += 1) file.write('too late\n')
+  await nextTurn()
+  t.false(existsSync(folder))
 })
 
 test('a device is written to, and never put aside', (t) => {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { pinoLogger } from '@hsmlab/adapter-node'
+import { limitedFile, pinoLogger } from '@hsmlab/adapter-node'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import {
@@ -32,7 +32,7 @@ import {
   readMode,
   readOrigins,
 } from '@hsmlab/product/facts'
-import type { Logger, LogLevel } from '@hsmlab/ports'
+import type { LogLevel } from '@hsmlab/ports'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import type { Environment } from '../shared/data-directory.ts'
 import { packageVersion } from '../shared/version.ts'
@@ -135,16 +135,6 @@ const natsAccessOf = async ({
   return readNatsAccess(nats, environment, busRights(regions))
 }
 
-const loggers = new Map<string, Logger>()
-
-/** A logger keeps its file open, so a process that starts many products in one folder has one for all of them. */
-const loggerOf = (dataDirectory: string, level: LogLevel): Logger => {
-  const key = `${level} ${dataDirectory}`
-  const logger = loggers.get(key) ?? pinoLogger({ level, destination: logPath(dataDirectory) })
-  loggers.set(key, logger)
-  return logger
-}
-
 type StartEmbedded = Parameters<typeof startEmbedded>[0]
 
 /** Starts the whole product in this process, with traces when they are switched on. */
@@ -239,6 +229,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     if (problem !== undefined) return E.left(problem)
   }
   const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
+  const logFile = limitedFile(logPath(dataDirectory))
   const common = {
     dataDirectory,
     host: options.host ?? (environment['HSMLAB_HOST'] || undefined),
@@ -255,7 +246,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     clientPlace,
     fixtures: fixtures.right,
     version: packageVersion(),
-    logger: loggerOf(dataDirectory, logLevel ?? 'info'),
+    logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
     sharedFolder: sharedFolder.right,
     listen,
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
@@ -286,7 +277,8 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
           },
           options,
         )
-  if (E.isRight(started)) return started
+  if (E.isRight(started)) return E.right({ ...started.right, stop: () => started.right.stop().finally(logFile.close) })
+  await logFile.close()
   return E.left({ code: started.left._tag, message: failureText(started.left, options) })
 }
 
