@@ -109,7 +109,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, words: Wo
   if (programs !== undefined) await keysWork(t, home, programs)
   t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
   t.regex((await home.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
-  if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
+  if (release !== '0.1.0') await regionDataIsIntact(t, product.ready.endpoint, release)
 
   await makeKey(t, home, 'later')
   await product.kill()

@@ -10,7 +10,6 @@ import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { sdkFor } from '../ebs/sdk.ts'
 import { checkedClient } from '../kms/clients.ts'
-import type { Running } from '../support/product.ts'
 import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -23,8 +22,6 @@ type Stored = Readonly<{
   trail: string
   snapshot: Readonly<{ id: string; block: number; sha256: string }>
 }>
-
-type Reached = Pick<Running, 'ready' | 'env'>
 
 const sha256 = (bytes: Uint8Array = new Uint8Array()): string => createHash('sha256').update(bytes).digest('hex')
 
@@ -65,11 +62,19 @@ const snapshotIsIntact = async (t: ExecutionContext, endpoint: string, { snapsho
   t.is(sha256(BlockData), snapshot.sha256)
 }
 
-const trailIsValid = async (t: ExecutionContext, { ready, env }: Reached, { trail }: Stored): Promise<void> => {
+const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: Stored): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
+  const env = {
+    PATH: process.env['PATH'],
+    // validate-logs makes a client for S3, which --endpoint-url does not reach.
+    AWS_ENDPOINT_URL: new URL(endpoint).origin,
+    AWS_ACCESS_KEY_ID: '000000000000',
+    AWS_SECRET_ACCESS_KEY: 'anything',
+    AWS_DEFAULT_REGION: 'us-east-1',
+  }
   const cloudtrail = async (...words: ReadonlyArray<string>): Promise<string> =>
-    (await run(aws, ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudtrail', ...words], { env })).text
+    (await run(aws, ['--endpoint-url', endpoint, '--output', 'json', 'cloudtrail', ...words], { env })).text
   t.regex(await cloudtrail('get-trail-status', '--name', trail), /"IsLogging": true/)
   const always = ['--start-time', '2020-01-01T00:00:00Z', '--end-time', '2100-01-01T00:00:00Z']
   const validated = await cloudtrail('validate-logs', '--trail-arn', trail, ...always)
@@ -78,10 +83,10 @@ const trailIsValid = async (t: ExecutionContext, { ready, env }: Reached, { trai
 }
 
 /** The product has all that `<release>.json` lists. */
-export const regionDataIsIntact = async (t: ExecutionContext, product: Reached, release: string): Promise<void> => {
+export const regionDataIsIntact = async (t: ExecutionContext, endpoint: string, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
-  await kmsKeysWork(t, product.ready.endpoint, stored)
-  await objectsAreIntact(t, product.ready.endpoint, stored)
-  await snapshotIsIntact(t, product.ready.endpoint, stored)
-  await trailIsValid(t, product, stored)
+  await kmsKeysWork(t, endpoint, stored)
+  await objectsAreIntact(t, endpoint, stored)
+  await snapshotIsIntact(t, endpoint, stored)
+  await trailIsValid(t, endpoint, stored)
 }

@@ -14,12 +14,6 @@ import { homeOnWindows } from './home.ts'
 test.after.always(closeWine)
 
 const RELEASE = '0.2.0'
-const AWS_ENV = {
-  ...process.env,
-  AWS_ACCESS_KEY_ID: '000000000000',
-  AWS_SECRET_ACCESS_KEY: 'any',
-  AWS_DEFAULT_REGION: 'us-east-1',
-}
 
 const isWhole = async (t: ExecutionContext, home: Home, ready: Ready, labels: ReadonlyArray<string>): Promise<void> => {
   await agreement(home, 3)
@@ -28,7 +22,7 @@ const isWhole = async (t: ExecutionContext, home: Home, ready: Ready, labels: Re
     ['released-aes', ...labels].filter((label) => !found.includes(label)),
     [],
   )
-  await regionDataIsIntact(t, { ready, env: AWS_ENV }, RELEASE)
+  await regionDataIsIntact(t, ready.endpoint, RELEASE)
   await auditIsComplete(t, home)
   await replayGivesTheLiveState(t, home)
 }
