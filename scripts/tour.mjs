@@ -40,7 +40,7 @@ const SHELLS = {
   },
   cmd: {
     start: (line) => ['cmd.exe', ['/d', '/s', '/c', `"${line}"`], { windowsVerbatimArguments: true }],
-    entering: (line) => `(for /f "delims=" %i in ('hsmlab env --format cmd') do @%i) && ${line}`,
+    entering: (line) => `(for /f "tokens=1,*" %i in ('hsmlab env --format cmd') do @set %j) && ${line}`,
     variable: (name) => `"%${name}%"`,
     dashes: '--',
   },

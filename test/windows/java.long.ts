@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { closeWine, type WineProcess, type WineRan } from '@hsmlab/ports/wine'
+import { ownAddress } from '../support/network.ts'
 import { PIN, USER1, type Words } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -210,7 +211,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   t.is((await cmd(`"${programs}\\bin\\configure-cli" --nonsense`)).status, 2)
   t.true((await type('configure-pkcs11', ...SUN_OPTIONS)).includes(`Wrote ${shared}\\data\\cloudhsm-pkcs11.cfg`))
 
-  await json('up', '--detach', ...ANY_PORTS, '--listen', '127.0.0.1:0')
+  await json('up', '--detach', ...ANY_PORTS, '--listen', ownAddress())
   env['HSMLAB_DATA'] = wine.path(join(folder, '.hsmlab'))
   await signsJar(providers[0], 'sun-pipe')
   await signsJar(providers[1], 'jce-pipe')

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import test from 'ava'
@@ -12,9 +13,7 @@ import { homeOnWindows } from './home.ts'
 test.after.always(closeWine)
 
 const temporaryFolders = ({ driveC }: Wine): ReadonlyArray<string> =>
-  readdirSync(join(driveC, 'users'), { recursive: true, encoding: 'utf8' }).filter((path) =>
-    /Temp\/hsmlab-[^/]*$/.test(path),
-  )
+  readdirSync(join(driveC, 'users', userInfo().username, 'Temp')).filter((name) => name.startsWith('hsmlab-'))
 
 const nothingIsLeft = async (wine: Wine): Promise<void> =>
   void (await until(

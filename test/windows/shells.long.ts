@@ -42,11 +42,14 @@ test('cmd gets the variables by the loop of the manual', async (t) => {
   await windows.json('up', '--detach', ...ANY_PORTS, ...data)
   t.teardown(() => windows.hsmlab(['down', ...data]))
   const lines = [
-    `@for /f "delims=" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd') do @%%i`,
+    `@for /f "tokens=1,*" %%i in ('${nodePath} ${script('hsmlab')} env --format cmd') do @set %%j`,
     `@${nodePath} -e "${PRINT}"`,
   ]
   writeFileSync(`${wine.driveC}/enter.cmd`, lines.join('\r\n'))
-  const { stdout, text } = await wine.run('cmd', ['/c', 'C:\\enter.cmd'], { env: { HSMLAB_DATA: data[1] } })
+  const { stdout, text } = await wine.run('cmd', ['/c', 'C:\\enter.cmd'], {
+    cwd: windows.folder,
+    env: { HSMLAB_DATA: data[1] },
+  })
   t.regex(stdout, /^\{/, text)
   t.like(JSON.parse(stdout), await windows.json('env', ...data))
 })

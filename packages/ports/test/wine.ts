@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Program, type Reporter, requireProgram, spawn, spawnSync } from './programs.ts'
@@ -42,7 +42,8 @@ export type Wine = Readonly<{
 /** A machine under load takes its time; a program that hangs is ended. */
 const RUN_MILLIS_MAX = 300_000
 
-const textOf = (path: string): string => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
+/** A program may end after its Wine was closed, and its files with that. */
+const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : '')
 
 const makeWine = (loader: Program, server: Program): Wine => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-wine-'))

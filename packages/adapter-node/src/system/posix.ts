@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { chmod, constants, lstat, mkdir, open, rename, unlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { startOf } from './running-process.ts'
+import { kill, startOf } from './running-process.ts'
 import type { Files, Processes, Sockets, SocketUsers, System } from './system.ts'
 
 const SOCKET_MODES = { owner: 0o600, everybody: 0o666 } as const satisfies Record<SocketUsers, number>
@@ -42,14 +42,6 @@ const files: Files = {
   makePrivate: async () => undefined,
 }
 
-const signal: Processes['signal'] = (pid, name) => {
-  try {
-    process.kill(pid, name)
-  } catch {
-    // It has ended already.
-  }
-}
-
 /** Reads process ids until its input ends. `$1` is the folder, and the rest is the command. */
 const EXECUTOR = `pid=; while read -r line; do [ "$line" = revoked ] && exit; pid=$line; done
 [ -z "$pid" ] || kill -KILL "-$pid"; folder=$1; shift; "$@"; [ -z "$folder" ] || rm -rf "$folder"`
@@ -70,8 +62,8 @@ const lastWill: Processes['lastWill'] = ({ run = [], remove = '' }) => {
 const processes = (browser: string, markOf: (pid: number) => Promise<string>): Processes => ({
   ownGroup: { detached: true },
   survivor: { detached: false },
-  signal,
-  sweep: (pid) => signal(-pid, 'SIGKILL'),
+  signal: kill,
+  sweep: (pid) => kill(-pid, 'SIGKILL'),
   canPause: true,
   askToEnd: (child) => {
     child.kill('SIGTERM')
@@ -83,7 +75,6 @@ const processes = (browser: string, markOf: (pid: number) => Promise<string>): P
   browser: [browser],
 })
 
-/** A socket's path has 108 bytes (unix(7)). */
 const awsClient = (module: string): System['awsClient'] => ({
   prefix: '/opt/cloudhsm',
   module,
@@ -91,6 +82,7 @@ const awsClient = (module: string): System['awsClient'] => ({
   permissionCure: 'Run this as root',
 })
 
+/** A socket's path has 108 bytes (unix(7)). */
 export const linux: System = {
   name: 'Linux',
   shell: 'shell',

@@ -53,3 +53,12 @@ export const runningChildrenOf = (parent: number): ReadonlyArray<number> =>
   candidatesOf(parent)
     .map(Number)
     .filter((pid) => pid > 0 && fieldOf(pid, PARENT) === String(parent) && fieldOf(pid, STATE) !== 'T')
+
+/** As kill(2), but a process that has ended is no error. */
+export const kill = (pid: number, name: NodeJS.Signals): void => {
+  try {
+    process.kill(pid, name)
+  } catch {
+    // It has ended already.
+  }
+}

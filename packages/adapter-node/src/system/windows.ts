@@ -6,6 +6,7 @@ import { connect, createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
+import { kill } from './running-process.ts'
 import type { Files, Processes, Sockets, System } from './system.ts'
 
 const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in cause ? cause.code : undefined)
@@ -13,8 +14,9 @@ const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in
 /** By its whole path: Windows looks for a bare name in the current folder first. */
 const systemProgram = (name: string): string => join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', name)
 
-const runQuietly = (name: string, words: ReadonlyArray<string>): void =>
-  void spawnSync(systemProgram(name), words, { stdio: 'ignore', windowsHide: true })
+/** Whether it has succeeded. */
+const runQuietly = (name: string, words: ReadonlyArray<string>): boolean =>
+  spawnSync(systemProgram(name), words, { stdio: 'ignore', windowsHide: true }).status === 0
 
 const pipeNamed = (name: string): string => `\\\\.\\pipe\\hsmlab-${name}`
 
@@ -118,11 +120,16 @@ const hasMark = async (_pid: number, mark: string): Promise<boolean> => {
   }
 }
 
+/** Where taskkill cannot end a tree, as in Wine 8, at least its root ends. */
+const endTree = (pid: number): void => {
+  if (!runQuietly('taskkill.exe', ['/f', '/t', '/pid', String(pid)])) kill(pid, 'SIGKILL')
+}
+
 const processes: Processes = {
   // A detached process has no console, so each program that it starts would open a window.
   ownGroup: { detached: false },
   survivor: { detached: true },
-  signal: (pid) => runQuietly('taskkill.exe', ['/f', '/t', '/pid', String(Math.abs(pid))]),
+  signal: (pid) => endTree(Math.abs(pid)),
   // Children are found only through a parent that lives.
   sweep: () => undefined,
   canPause: false,

@@ -49,7 +49,7 @@ const powershellText = (text: string): string =>
 
 const powershell = ({ name, value }: Variable): string => `$env:${name} = ${powershellText(value)}`
 
-/** For the loop of `for /f`, which runs each line and expands nothing in it. cmd has no way to write a line break. */
+/** For the loop of `for /f`, which expands nothing in a line. cmd has no way to write a line break. */
 const cmd = ({ name, value }: Variable): string => `set "${name}=${value.replaceAll(/[\r\n]+/g, ' ')}"`
 
 const FORMATS = { shell, github, dotenv, fish, powershell, cmd } as const

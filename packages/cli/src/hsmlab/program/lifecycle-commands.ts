@@ -215,7 +215,7 @@ In each shell:
   eval "$(hsmlab env --format shell)"
   hsmlab env --format fish | source
   hsmlab env --format powershell | Invoke-Expression
-  for /f "delims=" %i in ('hsmlab env --format cmd') do @%i
+  for /f "tokens=1,*" %i in ('hsmlab env --format cmd') do @set %j
 Commands on another host use these variables in place of a data folder. --data overrides them:
   HSMLAB_URL         https://HOST:4581; http:// only for the loopback. Start hsmlab with HSMLAB_CONSOLE_HOST=0.0.0.0
   HSMLAB_API_TOKEN   the token. Set it at the start of hsmlab to choose one
