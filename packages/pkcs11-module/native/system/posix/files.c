@@ -4,10 +4,13 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "../../system.h"
+
+#ifdef HAS_LINUX_CALLS
+#include <sys/syscall.h>
+#endif
 
 _Static_assert(PATH_ROOM >= PATH_MAX, "realpath writes so much");
 
