@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
-import { copyFile, cp, mkdir, symlink } from 'node:fs/promises'
+import { copyFile, cp, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { basename, delimiter, dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE, NPM } from '@hsmlab/ports/programs'
@@ -132,6 +132,9 @@ test("npm for Windows installs a release, and the tour works in cmd with npm's b
   await cp(npmFolder(), join(node, 'node_modules/npm'), { recursive: true })
   await copyFile(join(npmFolder(), 'bin/npm.cmd'), join(node, 'npm.cmd'))
   await copyFile(toolOf(t, 'Node for Windows'), join(node, 'node.exe'))
+  // npm's batch files jump to a label that does not exist, so that Ctrl-C asks no question. Wine 8's cmd ends there.
+  const shims = join(node, 'node_modules/npm/node_modules/cmd-shim/lib/index.js')
+  await writeFile(shims, readFileSync(shims, 'utf8').replace(/endLocal & goto .* %COMSPEC% & /, ''))
   const env = { WINEPATH: [node, jdk].map(wine.path).join(';') }
   const words = [wine.path(TOUR), wine.path(release.tarball), '--signer', 'keytool']
   const { status, text } = await wine.start(join(node, 'node.exe'), words, { env }).ended

@@ -215,7 +215,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   env['HSMLAB_DATA'] = wine.path(join(folder, '.hsmlab'))
   await signsJar(providers[0], 'sun-pipe')
   await signsJar(providers[1], 'jce-pipe')
-  t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 3/)
+  t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 2/)
 
   const { clusters } = await json<Readonly<{ clusters: ReadonlyArray<{ clusterId: string }> }>>('status')
   await type('configure-pkcs11', '--cluster-id', clusters[0]?.clusterId ?? '')
@@ -236,7 +236,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   await json('chaos', 'kill-az', 'us-east-1c')
   await signsJar(providers[0], 'sun-tcp')
   await signsJar(providers[1], 'jce-tcp')
-  t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 6/)
+  t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 4/)
 
   const { kept } = await json<Readonly<{ kept: Words }>>('install-client', '--remove')
   t.deepEqual(

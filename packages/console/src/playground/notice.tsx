@@ -39,8 +39,8 @@ export const Notice = ({
       <details>
         <summary>Get hsmlab</summary>
         <p>
-          It is open source (Apache-2.0), and needs Linux and Node 20.19 or newer. Get a clone of its repository, and
-          follow the first lines of the README. Once it is installed, this starts a cluster:
+          It is open source (Apache-2.0), and needs Node 20.19 or newer. Get a clone of its repository, and follow the
+          first lines of the README. Once it is installed, this starts a cluster:
         </p>
         <Command text={UP} />
       </details>
