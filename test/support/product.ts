@@ -58,7 +58,7 @@ export type Home = Readonly<{
   asked: <A>(...words: Words) => Promise<A>
   status: () => Promise<ProductStatus>
   cloudhsmCli: (as: As | undefined, ...words: Words) => Promise<Ran>
-  configure: (tool: 'configure-cli' | 'configure-pkcs11', ...words: Words) => Promise<Ran>
+  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...words: Words) => Promise<Ran>
 }>
 
 /** A product that runs in a process of its own. */

@@ -53,6 +53,10 @@ test('while a zone is lost, the SDK and cloudhsm-cli work; afterwards audit and 
   await succeeds(t, home, 'audit', 'check', 'story')
   t.regex((await home.hsmlab('audit', 'findings')).text, /\d+ findings: /)
   t.is((await home.hsmlab('open', '--print')).text.trim(), address)
+  const [, script = 'none'] = /<script[^>]* src="([^"]+)"/.exec(await (await fetch(address ?? '')).text()) ?? []
+  t.regex((await fetch(new URL(script, address))).headers.get('content-type') ?? '', /javascript/)
+  const headers = { authorization: `Bearer ${env['HSMLAB_API_TOKEN']}` }
+  t.regex(await (await fetch(new URL('/v1/status', address), { headers })).text(), /"ACTIVE"/)
   t.regex((await home.hsmlab('down')).text, /^Stopped/)
   t.is((await home.hsmlab('status')).status, 3)
   await succeeds(t, home, 'reset', '--yes')

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { CKA, CKD, CKK, CKM, CKP, CKR } from '@hsmlab/pkcs11'
+import { ATTRIBUTES_OF_NUMBERS } from '@hsmlab/pkcs11-server'
 import { native } from './support/native.ts'
 
 test('the constants of the header are those of PKCS#11', (t) => {
@@ -10,6 +11,14 @@ test('the constants of the header are those of PKCS#11', (t) => {
   const constants = [...defined].map(([, name = '', value = '']) => [name, Number(value)] as const)
   t.true(constants.length > 30)
   for (const [name, value] of constants) t.is(tables[name], value, name)
+})
+
+test('the module knows each attribute whose value is a number', (t) => {
+  const listed = readFileSync(join(native, 'pkcs11.h'), 'utf8').matchAll(/^ {2}F\((CKA_\w+), (0x[0-9a-f]+)UL\)/gm)
+  t.deepEqual(
+    Object.fromEntries([...listed].map(([, name = '', value = '']) => [name, Number(value)])),
+    Object.fromEntries([...ATTRIBUTES_OF_NUMBERS, 'CKA_ALLOWED_MECHANISMS' as const].map((name) => [name, CKA[name]])),
+  )
 })
 
 test("the header for programs has CloudHSM's own constants", (t) => {

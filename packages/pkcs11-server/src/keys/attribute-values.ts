@@ -79,6 +79,11 @@ const NAMES: ReadonlyMap<number, AttributeName> = new Map(
   (Object.keys(FORMS) as ReadonlyArray<AttributeName>).map((name) => [CKA[name], name]),
 )
 
+/** Those whose value is a CK_ULONG. A module must know them, to convert between its program's size and the wire's. */
+export const ATTRIBUTES_OF_NUMBERS: ReadonlyArray<AttributeName> = [...NAMES.values()].filter((name) =>
+  ['number', 'class', 'key type'].includes(FORMS[name]),
+)
+
 /** The name of a `CKA_` value; `undefined`: no object here has this attribute. */
 export const attributeName = (type: number): AttributeName | undefined => NAMES.get(type)
 

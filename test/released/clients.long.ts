@@ -1,0 +1,66 @@
+import { existsSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { leaveOut, NODE, type Program } from '@hsmlab/ports/programs'
+import { ownAddress } from '../support/network.ts'
+import { type Home, makeHome, PIN, startProduct } from '../support/product.ts'
+import { root } from '../support/repository.ts'
+import { run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+
+/** Clients are copied into images and onto other hosts, and stay there when the product is upgraded. */
+
+/** Release 0.2.0. */
+const COMMIT = '8b5326d'
+const PACKAGES = ['packages/pkcs11-module', 'packages/jce-provider', 'packages/postgres/native']
+const PROVIDER = 'com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider'
+
+/** Runs a line of words without blanks, which must succeed. */
+const typeIn =
+  (t: ExecutionContext, { folder }: Home, variables: NodeJS.ProcessEnv = {}) =>
+  async (program: Program, line: string): Promise<string> => {
+    const env = { PATH: process.env['PATH'], LC_ALL: 'C.UTF-8', ...variables }
+    const { status, text } = await run(program, line.split(' '), { cwd: folder, env })
+    t.is(status, 0, text)
+    return text
+  }
+
+test('the module and the jar of release 0.2.0 sign over the socket and over the network', async (t) => {
+  if (!hasTools(t, 'git', 'tar', 'cc', 'javac', 'keytool', 'pkcs11-tool', 'openssl')) return
+  const sources = await makeHome(t)
+  const words = ['archive', '--output', sources.file('sources.tar'), COMMIT, ...PACKAGES]
+  const archived = await run(toolOf(t, 'git'), words, { cwd: root })
+  if (archived.status !== 0) return leaveOut(t, `this checkout lacks commit ${COMMIT}: git fetch --unshallow`)
+  await typeIn(t, sources)(toolOf(t, 'tar'), '-xf sources.tar')
+  for (const each of PACKAGES.slice(0, 2)) await typeIn(t, sources)(NODE, `${each}/build.mjs`)
+  const module = sources.file('packages/pkcs11-module/dist/libhsmlab_pkcs11.so')
+  const jar = sources.file('packages/jce-provider/dist/cloudhsm-jce.jar')
+  t.true(existsSync(module) && existsSync(jar))
+
+  const address = ownAddress()
+  const product = await startProduct(t, '--listen', address)
+  const remote = await makeHome(t)
+  for (const tool of ['configure-pkcs11', 'configure-jce'] as const) {
+    const ca = join(product.data, 'customerCA.crt')
+    t.is((await remote.configure(tool, '-a', address, '--hsm-ca-cert', ca)).status, 0)
+  }
+
+  for (const [index, home] of [product, remote].entries()) {
+    const type = typeIn(t, home, { HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
+    const p11 = (line: string) =>
+      type(toolOf(t, 'pkcs11-tool'), `--module ${module} --login --pin ${PIN} --id 0${index} ${line}`)
+    await writeFile(home.file('message'), 'of an earlier release')
+    await p11('--keypairgen --key-type rsa:2048')
+    await p11('--sign --mechanism SHA256-RSA-PKCS -i message -o signature')
+    await p11('--read-object --type pubkey -o public.der')
+    const verify = 'dgst -sha256 -verify public.der -keyform DER -signature signature message'
+    t.regex(await type(toolOf(t, 'openssl'), verify), /Verified OK/)
+
+    const store = `-keystore keys -storetype CLOUDHSM -storepass changeit -providerClass ${PROVIDER} -J-classpath -J${jar}`
+    const keytool = (line: string) => type(toolOf(t, 'keytool'), line)
+    await keytool(`-genkeypair ${store} -keypass changeit -alias java${index} -keyalg EC -keysize 256 -dname CN=old`)
+    await keytool(`-certreq ${store} -alias java${index} -file request`)
+    t.regex(await keytool('-printcertreq -file request'), /CN=old/)
+  }
+})
