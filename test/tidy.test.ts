@@ -129,8 +129,10 @@ test('no variable of the environment switches tests on or off', (t) => {
 test('tests stand only in files that npm test or npm run test:long runs', (t) => {
   const declaresTests = /^import \w+.* from 'ava'$/m
   const withoutTypes = (path: string): string => read(path).replaceAll(/^import type .*$/gm, '')
+  // A contract declares its tests for the file that calls it. knip names one that nobody calls.
+  const isRun = /\.(test|long)\.ts$|\/test\/contract\//
   t.deepEqual(
-    testSources.filter((path) => !/\.(test|long)\.ts$/.test(path) && declaresTests.test(withoutTypes(path))),
+    testSources.filter((path) => !isRun.test(path) && declaresTests.test(withoutTypes(path))),
     [],
   )
 })

@@ -92,8 +92,9 @@ const describeHeadFile = (what: HeadFileDamaged['what']): string => {
 
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
-const becauseOf = (cause: unknown): string =>
-  cause instanceof Error ? ` (${cause.message.trim().replace(/\.$/, '')})` : ''
+/** The system's code, such as EPERM. A message could quote what was written. */
+const codeOf = (cause: unknown): string =>
+  cause instanceof Error && 'code' in cause && typeof cause.code === 'string' ? ` (${cause.code})` : ''
 
 /** What happened to `identity`'s log, in one sentence for the user, without its content. */
 export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, identity: string): string => {
@@ -109,7 +110,7 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
     case 'StoreFull':
       return `The disk that holds ${identity}'s log is full.`
     case 'StoreUnavailable':
-      return `The files of ${identity}'s log cannot be read or written${becauseOf(failure.cause)}.`
+      return `The files of ${identity}'s log cannot be read or written${codeOf(failure.cause)}.`
     case 'LogDamaged':
       return `The log of ${identity} is damaged: ${describeFlaw(failure.what, failure.position)}.`
     case 'LogRolledBack':

@@ -37,6 +37,8 @@ test('no failure is told like another', (t) => {
   t.is(new Set(failures.map(said)).size, failures.length)
 })
 
-test('the cause of a failure is not part of what is said', (t) => {
+test('of the cause of a failure only its code is said', (t) => {
+  const cause = Object.assign(new Error('password1'), { code: 'EPERM' })
+  t.is(said({ _tag: 'StoreUnavailable', cause }), "The files of hsm-one's log cannot be read or written (EPERM).")
   t.false(said({ _tag: 'StoreUnavailable', cause: new Error('password1') }).includes('password1'))
 })

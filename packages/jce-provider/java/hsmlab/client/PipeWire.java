@@ -22,7 +22,7 @@ final class PipeWire implements Wire {
   private static final Duration BUSY_MAX = Duration.ofSeconds(10);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(10);
   /** A pipe ignores it. */
-  private static final long POSITION = 0;
+  private static final int POSITION = 0;
 
   private final AsynchronousFileChannel channel;
 

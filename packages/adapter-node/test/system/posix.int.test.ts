@@ -36,7 +36,8 @@ test('after kill -9 a last will runs its command, and then removes its folder', 
   const script = `const { linux } = await import(${JSON.stringify(import.meta.resolve('../../src/system/posix.js'))})
 linux.processes.lastWill(${JSON.stringify({ run, remove: folder })})
 process.kill(process.pid, 'SIGKILL')`
-  await once(spawn(NODE, ['--input-type=module', '-e', script]), 'exit')
+  t.timeout(120_000)
+  t.deepEqual(await once(spawn(NODE, ['--input-type=module', '-e', script]), 'exit'), [null, 'SIGKILL'])
   while (existsSync(folder)) await after(20)
   t.is(readFileSync(trace, 'utf8'), 'true')
 })
