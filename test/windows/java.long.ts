@@ -218,6 +218,9 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 2/)
 
   const { clusters } = await json<Readonly<{ clusters: ReadonlyArray<{ clusterId: string }> }>>('status')
+  // Wine 8 refuses a socket that is to be kept alive, and so Node's own fetch.
+  await writeFile(join(wine.driveC, 'wine.cjs'), "require('net').Socket.prototype.setKeepAlive = () => {}")
+  env['NODE_OPTIONS'] = '--require C:/wine.cjs'
   await type('configure-pkcs11', '--cluster-id', clusters[0]?.clusterId ?? '')
   t.deepEqual(
     await readFile(join(sharedHere, 'customerCA.crt')),
