@@ -103,7 +103,8 @@ const terminalIn = (folder, shell) => {
     const [program, words, options] = shell.start(line)
     const settings = { cwd: folder, env, encoding: 'utf8', timeout: STEP_MILLIS_MAX, stdio: ['ignore', 'pipe', 'pipe'] }
     const { error, status, stdout, stderr } = spawnSync(program, words, { ...settings, ...options })
-    return { status, text: `${stdout ?? ''}${stderr ?? ''}${error?.message ?? ''}` }
+    // A command may end well, and leave a process behind that holds its output open.
+    return { status: error?.code ?? status, text: `${stdout ?? ''}${stderr ?? ''}${error?.message ?? ''}` }
   }
   /** Throws unless the command succeeds, and prints what is `expected`. */
   const type = (line, expected = /^/) => {

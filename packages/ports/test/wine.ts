@@ -54,8 +54,9 @@ const makeWine = (loader: Program, server: Program): Wine => {
     LC_ALL: 'C.UTF-8',
     WINEPREFIX: prefix,
     WINEDEBUG: '-all',
-    // Wine would offer to download .NET and a browser, write menus, and open a debugger after a crash.
-    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,winedbg.exe=',
+    // Wine would offer to download .NET and a browser, write menus, and open a debugger after a crash. Its desktop would
+    // keep the output of the first Java program open.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,winedbg.exe,explorer.exe=',
   }
   const close = (): void => {
     process.off('exit', close)
