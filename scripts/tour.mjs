@@ -173,8 +173,8 @@ if (values.help) {
 } else {
   if (positionals.length !== 1) refuse('name one tarball')
   if (!existsSync(positionals[0])) refuse(`${positionals[0]} does not exist`)
-  if (!Object.hasOwn(SHELLS, values.shell)) refuse(`there is no shell ${values.shell}`)
-  if (!Object.hasOwn(SIGNERS, values.signer)) refuse(`there is no signer ${values.signer}`)
+  if (!Object.hasOwn(SHELLS, values.shell)) refuse(`there is no shell ${String(values.shell)}`)
+  if (!Object.hasOwn(SIGNERS, values.signer)) refuse(`there is no signer ${String(values.signer)}`)
   // Home folders often have a blank in their path.
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab tour '))
   try {

@@ -277,9 +277,15 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
           },
           options,
         )
-  if (E.isRight(started)) return E.right({ ...started.right, stop: () => started.right.stop().finally(logFile.close) })
-  await logFile.close()
-  return E.left({ code: started.left._tag, message: failureText(started.left, options) })
+  if (E.isLeft(started)) {
+    await logFile.close()
+    return E.left({ code: started.left._tag, message: failureText(started.left, options) })
+  }
+  const stop = async (): Promise<void> => {
+    await started.right.stop()
+    await logFile.close()
+  }
+  return E.right({ ...started.right, stop })
 }
 
 /** Waits for a signal or `hsmlab down`, then stops the product. */
