@@ -2,30 +2,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { startJoined } from '@hsmlab/product/join'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { labelsOf } from '../support/nats-services.ts'
-import { type Home, makeHome, up, type Words } from '../support/product.ts'
+import { makeHome, up } from '../support/product.ts'
 import { until } from '../support/until.ts'
-
-const tokenFor = async ({ hsmlab }: Home, ...words: Words): Promise<string> =>
-  (await hsmlab('invite', ...words)).stdout.toString().trim()
-
-/** A folder that stands for another host. What runs on it ends with the test. */
-const otherHost = async (t: ExecutionContext): Promise<Home> => {
-  const home = await makeHome(t)
-  t.teardown(async () => void (await home.hsmlab('down')))
-  return home
-}
-
-const refused = async (t: ExecutionContext, { asked }: Home, code: string, ...words: Words): Promise<unknown> =>
-  t.like(await asked(...words), { error: { code } })
-
-const allConnected = (home: Home) =>
-  until(home.status, ({ services = [] }) => services.every(({ isConnected }) => isConnected))
+import { allConnected, otherHost, refused, tokenFor } from './folder-hosts.ts'
 
 test('a zone moves to another host with its keys, a proxy joins beside it, and both outlast the operator', async (t) => {
   const product = await startOverNats(t)

@@ -141,3 +141,14 @@ export const headFile = (path: string): HeadFile => {
     },
   }
 }
+
+/** The newest cell of a head file, for a reader beside the log's owner. `undefined`: a slot is unreadable, and may be the newest. */
+export const intactHeadCell = async (path: string): Promise<Uint8Array | undefined> => {
+  const handle = await open(path, 'r').catch(() => undefined)
+  if (handle === undefined) return undefined
+  const file = await readFile(handle).catch(() => Buffer.alloc(2 * SLOT_BYTES))
+  await handle.close()
+  const [first, second] = [decodeSlot(file.subarray(0, SLOT_BYTES)), decodeSlot(file.subarray(SLOT_BYTES))]
+  const isIntact = first !== undefined && (second !== undefined || first.counter === 1n)
+  return isIntact ? newestSlot(file)?.cell : undefined
+}

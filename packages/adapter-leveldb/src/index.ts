@@ -1,4 +1,5 @@
 export { freeBytes, levelDisk } from './level-disk.ts'
+export { intactHeadCell } from './head-file.ts'
 export { levelLogStorage } from './level-log-storage.ts'
 export { isLevelDamaged, levelReplacement, repairLevel } from './level-replacement.ts'
 export { levelStorage } from './level-storage.ts'

@@ -14,6 +14,7 @@ export {
 export { type FilesInUse, filesInUse } from './files-in-use.ts'
 export { keepSnapshots } from './keep-snapshots.ts'
 export { recordKey } from './layout.ts'
+export { claimedHead } from './mark.ts'
 export { checkFiles, type FilesChecked, type FileState, type NamedFile, stateAfter } from './named-file.ts'
 export { inspectLog, type LogOwner, openEventStore } from './open-event-store.ts'
 export { type LogStorage, openStateLog } from './open-state-log.ts'

@@ -47,3 +47,7 @@ export const openMark = (seal: Seal, domain: MarkDomain, sealed: Uint8Array): Ma
 /** Whom a mark names that is not sealed under our key: a claim, to be checked against the log's genesis. */
 export const claimedIdentity = (sealed: Uint8Array): string | undefined =>
   utf8Text(sealed.subarray(HASH_BYTES + IDENTITY_AT))
+
+/** The end of the log that a mark names. Its seal is not checked. */
+export const claimedHead = (sealed: Uint8Array): Head | undefined =>
+  sealed.length < HASH_BYTES + IDENTITY_AT ? undefined : decodeMark(sealed.subarray(HASH_BYTES))

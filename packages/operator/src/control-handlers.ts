@@ -44,6 +44,8 @@ export type InstanceFacts = Readonly<{
   strict?: boolean | undefined
   /** Shell variables, in the order of printing. */
   variables: () => ReadonlyArray<Readonly<{ name: string; value: string }>>
+  /** A warning that `hsmlab env` prints with them. */
+  warning?: (() => string | undefined) | undefined
   /** The URL of the console, if there is one. */
   console: () => string | undefined
   /** The address that the console listens on, and its CA in PEM. */
@@ -78,6 +80,7 @@ export type OperatorParts = Readonly<{
   scenarios?: ScenarioRunner | undefined
   /** Left out: all services are in this process. */
   hosts?: Hosts | undefined
+  hostLosses: () => ReturnType<LocalHandlers<ControlMethods>['hostLosses']>
   clock: Clock
   chaos: Chaos
   /** The published logins of the ready-made cluster. */
@@ -119,6 +122,10 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     if (told !== undefined && E.isRight(told)) region = told.right
     const logProblems = [...controllerProblems, ...region.problems, ...(await proxy.logProblems())]
     const ended = chaos.ended().at(-1)
+    const recorded = await parts.hostLosses()
+    if (E.isLeft(recorded))
+      logProblems.push({ log: 'host-losses', kind: 'history-damaged', message: recorded.left.message })
+    const hostLosses = E.isRight(recorded) ? recorded.right.losses : []
     return E.right({
       version,
       pid,
@@ -128,6 +135,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
       ...(facts.strict === true && { strict: true }),
       faults: chaos.active(),
       ...(parts.hosts && { services: parts.hosts.services(), forgottenProxies: parts.hosts.forgotten() }),
+      ...(hostLosses.length > 0 && { hostLosses }),
       ...(ended !== undefined && { lastEndedFault: ended.id }),
       ...(lost.length > 0 && { auditLost: lost }),
       ...(repairs.length > 0 && { auditRepairs: repairs }),
@@ -142,8 +150,8 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     status,
     watch: watchHandler(status, parts.clock),
     env: async () => {
-      const listener = facts.listener?.()
-      return E.right({ variables: facts.variables(), ...(listener !== undefined && { listener }) })
+      const [listener, warning] = [facts.listener?.(), facts.warning?.()]
+      return E.right({ variables: facts.variables(), ...(listener && { listener }), ...(warning && { warning }) })
     },
     readyMadeLogins: async () =>
       E.right({ clusters: await clusterLogins(controller, hsmNodes, parts.readyMadeLogins) }),
@@ -194,6 +202,7 @@ export const controlHandlers = (parts: OperatorParts): LocalHandlers<ControlMeth
     customerCa: ({ clusterId }) => controller.customerCa(clusterId),
     invite: async (params) => parts.hosts?.invite(params) ?? oneProcess,
     forget: async (params) => parts.hosts?.forget(params) ?? oneProcess,
+    hostLosses: parts.hostLosses,
     calls: () => proxy.calls(),
     refusals: joinedRefusals(parts.clock, parts.refusals),
     ...joinedRecorder(parts.recorders),

@@ -9,6 +9,8 @@ import { fits } from '../src/join/refusals.ts'
 import { fileReceiver } from '../src/join/service-files.ts'
 import { readToken, tokenText } from '../src/join/token.ts'
 import { readAddress } from '../src/link/address.ts'
+import { issuedAt, joinedSecret, type Roster } from '../src/link/roster.ts'
+import { boundUrl, movedEndpoint, publishedAt } from '../src/processes/endpoint-address.ts'
 import { controller } from '../src/parts/controller.ts'
 
 const tokenAt = (host: string) => ({
@@ -64,4 +66,37 @@ test('a host that joins takes no file outside the folders of its service', async
     await t.throwsAsync(take({ path, mode: 0o600, bytes: toBase64(Uint8Array.of(1)) }), { message: /no file of this/ })
   }
   t.false(existsSync(join(folder, 'file')))
+})
+
+test('other hosts get an address on which the AWS endpoint listens, and learn if that is a loopback', (t) => {
+  const at = (url: string, bound: string | undefined, host: string) => publishedAt(boundUrl(url, bound), host)
+  const local = 'http://127.0.0.1:4580'
+  t.deepEqual(at(local, undefined, '192.0.2.1'), { endpoint: local, loopbackOf: '192.0.2.1' })
+  t.deepEqual(at(local, undefined, '127.0.0.1'), { endpoint: local })
+  t.deepEqual(at(local, '0.0.0.0', '192.0.2.1'), { endpoint: 'http://192.0.2.1:4580' })
+  t.deepEqual(at('http://[::1]:99', '::', 'fd00::1'), { endpoint: 'http://[fd00::1]:99' })
+  t.deepEqual(at('http://192.0.2.7:99', '192.0.2.7', '192.0.2.1'), { endpoint: 'http://192.0.2.7:99' })
+  const moved = (address: string, endpoint: string) =>
+    movedEndpoint({ joined: [{ title: 'region', secretHash: '', address, endpoint }] }, 'first')
+  t.deepEqual(moved('192.0.2.2', 'http://0.0.0.0:99'), { endpoint: 'http://192.0.2.2:99' })
+  t.deepEqual(moved('127.0.0.1', 'http://0.0.0.0:99'), { endpoint: 'http://first:99' })
+  t.deepEqual(moved('192.0.2.2', local), { endpoint: local, loopbackOf: '192.0.2.2' })
+})
+
+test('a secret proves its time of issue only to its operator, and only for its title', (t) => {
+  const roster: Roster = {
+    certificate: '',
+    privateKey: 'one',
+    port: 0,
+    joined: [],
+    invitations: [],
+    forgotten: [],
+    proxies: 1,
+  }
+  const secret = joinedSecret(roster, 'region', 1234)
+  t.is(issuedAt(roster, 'region', secret), 1234)
+  t.is(issuedAt(roster, 'controller', secret), undefined)
+  t.is(issuedAt({ ...roster, privateKey: 'other' }, 'region', secret), undefined)
+  for (const wrong of [secret.replace('1234', '1235'), '', 's'.repeat(22)])
+    t.is(issuedAt(roster, 'region', wrong), undefined)
 })

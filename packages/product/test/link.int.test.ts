@@ -4,16 +4,19 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { createCa } from '@hsmlab/adapter-node'
 import { fingerprintOf, servingLines } from '@hsmlab/adapter-node/link'
+import { memoryLogger } from '@hsmlab/ports/memory'
 import { AUDIT_READER_METHODS } from '@hsmlab/protocol/local'
 import { greetOperator, STREAMS } from '../src/link/greet-operator.ts'
 import { openHub } from '../src/link/hub.ts'
+import { keepLinked } from '../src/link/keep-linked.ts'
 import { linkClient } from '../src/link/link-client.ts'
 import { serverOf } from '../src/part/open-part.ts'
 
 const NONE = E.right({ streams: [] })
 const AWAY = { left: { code: 'ServiceAway' } }
 
-const house = async (t: ExecutionContext) => {
+/** `errors`: the codes with which the operator answers the first callers. */
+const house = async (t: ExecutionContext, errors: string[] = []) => {
   const roster = {
     ...createCa('operator', Date.now() * 1000),
     port: 0,
@@ -23,9 +26,12 @@ const house = async (t: ExecutionContext) => {
     proxies: 1,
   }
   const secrets: string[] = []
-  const opened = await openHub({ host: '127.0.0.1', port: 0 }, roster, async ({ hello }) => {
-    secrets.push(hello.secret)
-    return E.right(undefined)
+  const opened = await openHub({ host: '127.0.0.1', port: 0 }, roster, {
+    admit: async ({ hello }) => {
+      secrets.push(hello.secret)
+      const code = errors.shift()
+      return code === undefined ? E.right(undefined) : E.left({ code, message: code })
+    },
   })
   if (E.isLeft(opened)) throw new Error(String(opened.left))
   const hub = opened.right
@@ -49,7 +55,7 @@ const house = async (t: ExecutionContext) => {
   }
   const ask = (options: Parameters<typeof linkClient>[3] = {}) =>
     linkClient(hub, 'sink', AUDIT_READER_METHODS, options).call('auditStreams', {})
-  return { hub, greet, link, ask, secrets }
+  return { hub, operator, greet, link, ask, secrets }
 }
 
 test('a service tells its secret only to the pinned certificate', async (t) => {
@@ -114,4 +120,18 @@ test('bytes that are no TLS, and links that end in the middle of calls, do not s
   }
   await link()
   t.deepEqual(await ask(), NONE)
+})
+
+test('a service dials again after every error of the operator, and stops only for a refusal', async (t) => {
+  const errors = ['OperatorFailed', 'RosterNotWritten', 'InternalError', 'CodeOfALaterVersion', 'ServiceUnknown']
+  for (const purpose of ['serve', 'report'] as const) {
+    const { operator, secrets } = await house(t, [...errors])
+    const linked = await keepLinked(
+      () => ({ operator, hello: { purpose, title: 'sink', secret: 'word' } }),
+      memoryLogger(),
+    )
+    t.teardown(linked.close)
+    t.like(await linked.refused, { code: 'ServiceUnknown' })
+    t.is(secrets.length, errors.length)
+  }
 })

@@ -20,6 +20,7 @@ export const instancePaths = (dataDirectory: string) => {
     hold: (pid: number) => join(root, `hold-${pid}`),
     /** Keys of one service of the product. */
     keyFile: (name: string) => join(root, 'keys', `${name}.json`),
+    hostLosses: join(root, 'keys', 'host-losses.json'),
     controllerKeys: join(root, 'keys', 'controller.json'),
     auditSinkKeys: join(root, 'keys', 'audit-sink.json'),
   } as const

@@ -1,6 +1,9 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 
+/** No parent process kills a service that stops by itself, so it exits after this time whatever is still open. */
+const STOP_MILLIS_MAX = 10_000
+
 /** A service that runs, and how it ends in good order. */
 export type RunningService = Readonly<{
   /** Where it serves the AWS API, if it does. */
@@ -31,8 +34,13 @@ export const runService = async (
   const { refused = new Promise<never>(() => undefined) } = started.right
   const why = await Promise.race([once(process, 'SIGTERM'), once(process, 'SIGINT'), ended, refused])
   if (typeof why === 'string') process.stderr.write(`${name}: ${why}\n`)
+  const isRefused = typeof why === 'string'
+  if (isRefused || (process.send !== undefined && !process.connected))
+    setTimeout(() => process.exit(1), STOP_MILLIS_MAX).unref()
   await started.right.stop()
+  // A connection that is still being dialed would keep the process alive.
+  if (isRefused) process.exit(1)
   // The listener for `disconnect` keeps the channel open, and the channel keeps the process alive.
   if (process.connected) process.disconnect()
-  return typeof why === 'string' ? 1 : 0
+  return 0
 }

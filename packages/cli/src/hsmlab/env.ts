@@ -36,6 +36,7 @@ const productVariables = (product: ProductAddress, environment: Environment, war
   return withControl(product, async (control) => {
     const answer = await control.call('env', {})
     if (E.isLeft(answer)) return answer
+    if (answer.right.warning !== undefined && !environment['HSMLAB_ENDPOINT']) warn(answer.right.warning)
     const own = asPublished(answer.right.variables, environment)
     // It would override HSMLAB_DATA in later commands.
     const noUrl = (environment['HSMLAB_URL'] ?? '') === '' ? [] : [{ name: 'HSMLAB_URL', value: '' }]

@@ -23,9 +23,9 @@ export const invite = (
     return E.right(told({ token, service: title, until, isLocal }, token))
   })
 
-export const forget = (product: ProductAddress, service: string): Promise<Outcome> =>
+export const forget = (product: ProductAddress, service: string, discardData: boolean): Promise<Outcome> =>
   withControl(product, async ({ call }): Promise<Outcome> => {
-    const answer = await call('forget', { service })
+    const answer = await call('forget', { service, discardData })
     return E.isLeft(answer) ? answer : E.right(told({ service: answer.right.title }, answer.right.text))
   })
 

@@ -11,7 +11,7 @@ import { readNatsCredentials } from './nats/read-nats-credentials.ts'
 import type { Problem } from './outcome.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
 
-type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort'> &
+type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'> &
   NatsCredentialOptions &
   Readonly<{ listen?: string; share?: string; environment: Environment; say: (text: string) => void }>
 

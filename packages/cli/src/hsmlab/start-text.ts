@@ -99,5 +99,6 @@ export const startedJson = ({ instance, status, readyMillis, dataDirectory }: St
   ...(status.auditRepairs && { auditRepairs: status.auditRepairs }),
   ...(status.callsLost && { callsLost: status.callsLost }),
   ...(status.logProblems && { logProblems: status.logProblems }),
+  ...(status.hostLosses && { hostLosses: status.hostLosses }),
   ...(status.logRepairs && { logRepairs: status.logRepairs }),
 })

@@ -73,6 +73,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   quorumTokens: notHere,
   invite: notHere,
   forget: notHere,
+  hostLosses: async () => E.right({ losses: [] }),
   customerCa: notHere,
   endpointCa: notHere,
   startRecording: notHere,

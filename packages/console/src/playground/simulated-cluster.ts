@@ -170,6 +170,7 @@ export const startSimulatedCluster = async ({
     volumes: { volumeSize: refuse, readVolume: refuse, writeVolume: refuse },
     clock: wallClock,
     chaos,
+    hostLosses: async () => E.right({ losses: [] }),
     readyMadeLogins: [],
     stop: NO_SERVER,
   })

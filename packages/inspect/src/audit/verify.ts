@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
-import type { AuditGap, AuditRepair, LogRepair } from '@hsmlab/protocol/local'
+import type { AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
+import { areRecovered, hostLossesOf } from './host-losses.ts'
 import { type AuditVerdict, isSound, judgeAudit } from './judge.ts'
 import { keptAudit } from './kept-audit.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
@@ -22,6 +23,8 @@ export type AuditReport = RegionVerdicts &
     auditLost: ReadonlyArray<AuditGap>
     /** Logs that `hsmlab repair` has replaced; left out where there are none. */
     logRepairs?: ReadonlyArray<LogRepair>
+    /** Data that was lost with hosts; left out where there is none. */
+    hostLosses?: ReadonlyArray<HostLoss>
     /** Logs whose services are out of reach. With any of them, the report is not sound. */
     unreached?: ReadonlyArray<BrokenLog>
     /** Services that do not answer, and whose logs were checked in the data folder. */
@@ -56,7 +59,10 @@ export const verifyAudit = async (
     const [objects, blocks] = files.right
     const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
     const auditLost = await lostOfDeparted(logs, kept.right)
+    const hostLosses = await hostLossesOf(product)
+    if (E.isLeft(hostLosses)) return hostLosses
     const sound =
+      (await areRecovered(logs, hostLosses.right)) &&
       unreached.length === 0 &&
       hsms.every(isSound) &&
       auditLost.length === 0 &&
@@ -73,6 +79,7 @@ export const verifyAudit = async (
       auditLost,
       ...(unreached.length > 0 && { unreached }),
       ...(logs.readFromFolder !== undefined && { readFromFolder: logs.readFromFolder }),
+      ...(hostLosses.right.length > 0 && { hostLosses: hostLosses.right }),
       ...(logRepairs.length > 0 && { logRepairs }),
     })
   })

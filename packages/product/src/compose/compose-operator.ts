@@ -50,11 +50,8 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
     version,
     joinAt: OPERATOR_AT,
     inContainers: hostFolder === undefined ? instance.parts.map(titleOf) : [],
-    surroundings: () => ({
-      nats,
-      variables: { ...variables, HSMLAB_STRICT: String(strict) },
-      shell: { endpoint: controllerUrl, hasIam: false },
-    }),
+    settings: () => ({ nats, variables: { ...variables, HSMLAB_STRICT: String(strict) } }),
+    shell: () => ({ endpoint: controllerUrl, hasIam: false }),
   })
 }
 

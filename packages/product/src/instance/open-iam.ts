@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto'
 import { systemClock } from '@hsmlab/adapter-node'
 import type { Access, Directory, Sessions } from '@hsmlab/aws-front'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
@@ -13,6 +14,16 @@ export const drawOwnKey = (random: Random): OwnKey => ({
   accessKeyId: `hsmlab_${hex(random)}`,
   secretAccessKey: hex(random),
 })
+
+/** The same key at each start, for a region that outlives the operator. `secret` is known only to those two. */
+export const derivedOwnKey = (secret: string): OwnKey => {
+  const derive = (label: string): string =>
+    createHmac('sha256', secret)
+      .update(label)
+      .digest('hex')
+      .slice(0, 2 * KEY_BYTES)
+  return { accessKeyId: `hsmlab_${derive('own access key id')}`, secretAccessKey: derive('own secret access key') }
+}
 
 /** What verifies signatures is loaded only where IAM is on. */
 export const openIam = async (

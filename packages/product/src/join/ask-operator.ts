@@ -6,9 +6,11 @@ import type { Answer } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import { LogsKept, type NatsAccess, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { rightsOf } from '../bus-rights.ts'
+import { readFolderReport } from '../checkpoints/folder-checkpoints.ts'
 import { readCredentials, writeCredentials } from '../link/credentials.ts'
-import { greetOperator, NO_ANSWER } from '../link/greet-operator.ts'
+import { greetOperator } from '../link/greet-operator.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import { clearRefusal, isRefusal, storedRefusal, storeRefusal } from '../link/refusal.ts'
 import { hashOf } from '../link/roster.ts'
 import type { Part } from '../part/part.ts'
 import { openBus } from '../part/start-part.ts'
@@ -108,8 +110,11 @@ const logsOf = ({ keys }: ServiceCredentials): ReadonlyArray<string> => (LogsKep
 /** `ownAddress`: the address from which this host reaches the operator, if that has answered. */
 export type Renewed = Readonly<{ credentials: ServiceCredentials; ownAddress: string | undefined }>
 
-/** Fetches the current credentials before a start. A service that has moved here starts without the operator too. */
-export const renew = async (host: JoiningHost, folder: JoinedFolder): Answer<Renewed> => {
+/**
+ * Has the operator check the folder before a start, and fetches the current credentials. A service that has moved here starts without
+ * the operator too, unless it was refused before. `isRestore`: the operator accepts an outdated folder, and records the loss.
+ */
+export const renew = async (host: JoiningHost, folder: JoinedFolder, isRestore = false): Answer<Renewed> => {
   const { root } = host
   const { part } = folder
   const kept = await readCredentials(root, part)
@@ -117,16 +122,27 @@ export const renew = async (host: JoiningHost, folder: JoinedFolder): Answer<Ren
   const { operator, title, secret } = kept.right
   let credentials = kept.right
   const takeCredentials = async (given: ServiceCredentials): Answer<object> => {
-    credentials = withOwnNats(given, host.nats)
+    // An operator that is starting does not know the endpoint yet.
+    const { shell } = kept.right
+    credentials = withOwnNats({ ...given, ...(given.shell === undefined && shell && { shell }) }, host.nats)
     return E.right({})
   }
-  const hello = { purpose: 'start', title, secret, ...facts(host) } as const
+  const report = folder.isConfirmed && { folder: await readFolderReport(root, [part]), isRestore }
+  const hello = { purpose: 'start', title, secret, ...facts(host), ...report } as const
   const greeted = await greetOperator({ operator, hello, takes: { takeCredentials } })
   if (E.isLeft(greeted)) {
-    if (!folder.isConfirmed || !NO_ANSWER.includes(greeted.left.code)) return greeted
+    if (isRefusal(greeted.left)) await storeRefusal(root, greeted.left)
+    if (!folder.isConfirmed || isRefusal(greeted.left)) return greeted
+    const { code, message } = greeted.left
+    if (isRestore) return refuse(code, `${message} A restore needs the operator, which records the loss.`)
+    const before = await storedRefusal(root)
+    if (before !== undefined) {
+      return refuse(before.code, `${message} It has refused this folder before: ${before.message}`)
+    }
     credentials = withOwnNats(kept.right, host.nats)
   } else greeted.right.close()
   const written = await writing(host, async () => {
+    if (E.isRight(greeted)) await clearRefusal(root)
     // A later version of hsmlab may have given the service another log.
     const added = logsOf(credentials).filter((log) => !logsOf(kept.right).includes(log))
     if (added.length > 0) await writeLogsToMake(root, part, [...(await readLogsToMake(root, part)), ...added])

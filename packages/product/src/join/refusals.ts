@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { LinkHello, LocalError } from '@hsmlab/protocol/local'
+import { type Refusal, refusal } from '../link/refusal.ts'
 import { hashOf, type Invitation, type Roster } from '../link/roster.ts'
 
 export const refuse = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
@@ -8,15 +9,15 @@ export const refuse = (code: string, message: string): E.Either<LocalError, neve
 const CLOCK_OFF_SECONDS_MAX = 60
 
 /** Whether a host may run a service: it has the operator's version, and about its time. */
-export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Either<LocalError, void> => {
+export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Either<Refusal, void> => {
   if (hello.version !== version) {
     const both = `This host has hsmlab ${hello.version ?? 'of no known version'}, and the operator has ${version}.`
-    return refuse('WrongVersion', `${both} Install the same version on all hosts.`)
+    return refusal('WrongVersion', `${both} Install the same version on all hosts.`)
   }
   const ahead = Math.round(((hello.nowMicros ?? 0) - nowMicros) / 1e6)
   if (Math.abs(ahead) <= CLOCK_OFF_SECONDS_MAX) return E.right(undefined)
   const off = `${Math.abs(ahead)} s ${ahead > 0 ? 'ahead of' : 'behind'} the operator's`
-  return refuse(
+  return refusal(
     'ClockOff',
     `The clock of this host is ${off}, and may differ by ${CLOCK_OFF_SECONDS_MAX} s at most. Set both clocks, for example by NTP.`,
   )

@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs'
+import { createReadStream, existsSync } from 'node:fs'
 import { appendFile, chmod, mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -11,6 +11,7 @@ import {
   type LocalError,
   type ParamsOf,
 } from '@hsmlab/protocol/local'
+import { servicePaths } from '../link/credentials.ts'
 import type { Part } from '../part/part.ts'
 import { refuse } from './refusals.ts'
 
@@ -56,6 +57,16 @@ export const sendFiles = async (
 
 export const removeFiles = async (root: string, { logFolders = [] }: Part): Promise<void> => {
   for (const folder of logFolders) await rm(join(root, folder), { recursive: true, force: true })
+}
+
+/** Moves the logs of a stopped service into a new folder, and resolves with its path. Rejects with the system's error. */
+export const setFilesAside = async (root: string, part: Part): Promise<string> => {
+  const aside = join(servicePaths(root, part).folder, `superseded-${new Date().toISOString().replaceAll(':', '-')}`)
+  for (const folder of part.logFolders ?? []) {
+    await mkdir(dirname(join(aside, folder)), { recursive: true, mode: 0o700 })
+    if (existsSync(join(root, folder))) await system.files.rename(join(root, folder), join(aside, folder))
+  }
+  return aside
 }
 
 /** Both functions reject with the system's error. `take` resolves with the bytes so far. */

@@ -21,8 +21,12 @@ import { instanceFileOf } from '../instance-file.ts'
 import { instanceSockets, type SocketFolders } from '../instance/instance-sockets.ts'
 import { instanceVariables } from '../instance/instance-variables.ts'
 import { addressText } from '../link/address.ts'
+import { readCredentials } from '../link/credentials.ts'
+import { isFinal } from '../link/refusal.ts'
 import { hashOf } from '../link/roster.ts'
 import { serverOf } from '../part/open-part.ts'
+import type { Part } from '../part/part.ts'
+import { loopbackWarning } from '../processes/endpoint-address.ts'
 import { serviceProcess } from '../processes/service-process.ts'
 import { type HostOptions, hostVariables } from '../processes/service-variables.ts'
 import type { Embedded } from '../start-embedded.ts'
@@ -42,10 +46,16 @@ export type JoinOptions = Omit<JoiningHost, 'root'> &
     /** Left out: the service that has joined with this folder before. */
     token: string | undefined
     switches?: ClientSwitches | undefined
+    /** The folder may be an outdated copy. The operator accepts it, and records the loss. */
+    restore?: boolean | undefined
   }>
 
 /** A service that runs on this host for a product elsewhere. */
-export type Joined = Omit<Embedded, 'readyMade'>
+export type Joined = Omit<Embedded, 'readyMade'> &
+  Readonly<{
+    /** The operator's refusal, if that has requested the stop. */
+    refusal: () => LocalError | undefined
+  }>
 
 /** The folder of the service: the one that has joined before, or what the token brings. */
 const folderOf = async (host: JoiningHost, text: string | undefined): Answer<JoinedFolder> => {
@@ -74,14 +84,25 @@ const folderOf = async (host: JoiningHost, text: string | undefined): Answer<Joi
 }
 
 /** Commands on this host can stop the service, and set up a shell. The others need the operator. */
-const controlHandlers = (file: InstanceFile, root: string, { credentials }: Renewed, stop: () => void) => {
-  const { title, operator, shell } = credentials
+const controlHandlers = (file: InstanceFile, root: string, part: Part, { credentials }: Renewed, stop: () => void) => {
+  const { title, operator } = credentials
   const cure = 'Run the command there, or set HSMLAB_URL and HSMLAB_API_TOKEN, and leave out --data.'
   const elsewhere = async () =>
     refuse('OperatorElsewhere', `${root} has only ${title}. The operator runs on ${operator.host}. ${cure}`)
   return {
     ...Object.fromEntries(Object.keys(CONTROL_METHODS).map((method) => [method, elsewhere])),
-    env: async () => E.right({ variables: instanceVariables(file, root, shell?.hasIam === true) }),
+    env: async () => {
+      // The service keeps the endpoint in this file up to date.
+      const current = await readCredentials(root, part)
+      if (E.isLeft(current)) return refuse('JoinedFolderDamaged', `${current.left}.`)
+      const { endpoint = '', hasIam = false, loopbackOf } = current.right.shell ?? {}
+      const own = part.hasEndpoint === true ? file : { ...file, endpoint }
+      // AWS's tools take an empty endpoint for AWS itself.
+      if (own.endpoint === '')
+        return refuse('EndpointUnknown', 'The operator has not named the AWS endpoint yet. See: hsmlab status')
+      const warning = part.hasEndpoint === true ? undefined : loopbackWarning(loopbackOf)
+      return E.right({ variables: instanceVariables(own, root, hasIam), ...(warning && { warning }) })
+    },
     down: async () => {
       stop()
       return E.right({ pid: process.pid })
@@ -89,7 +110,7 @@ const controlHandlers = (file: InstanceFile, root: string, { credentials }: Rene
   } as unknown as LocalHandlers<ControlMethods>
 }
 
-/** Runs the service of an invitation on this host, in a process of its own, and starts it again when it ends. */
+/** Runs the service of an invitation on this host, in a process of its own, and starts it again when it ends. A final refusal requests the stop. */
 export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const root = resolve(options.dataDirectory)
   const closers: Closers = []
@@ -103,7 +124,7 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const host = { ...options, root }
   const folder = await folderOf(host, options.token)
   if (E.isLeft(folder)) return abandon(closers, folder.left)
-  const first = await renew(host, folder.right)
+  const first = await renew(host, folder.right, options.restore)
   if (E.isLeft(first)) return abandon(closers, first.left)
   await keepOutOfGit(root)
   const switched = await writeSwitches(root, options.switches)
@@ -112,6 +133,11 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const { part, title } = folder.right
   const socket = instanceSockets(root, options)
   const own = { ...options, host: options.host ?? first.right.ownAddress ?? '0.0.0.0' }
+  let requestStop = (): void => undefined
+  const stopRequested = new Promise<void>((done) => {
+    requestStop = done
+  })
+  let refused: LocalError | undefined
   let isFirst = true
   const service = serviceProcess({
     service: part.name,
@@ -119,6 +145,10 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
     environment: async () => {
       const renewed = isFirst ? first : await renew(host, { ...folder.right, isConfirmed: true })
       isFirst = false
+      if (E.isLeft(renewed) && isFinal(renewed.left)) {
+        refused = renewed.left
+        requestStop()
+      }
       return E.isLeft(renewed) ? E.left(renewed.left.message) : E.right(hostVariables(own, root, socket, part))
     },
     logFile: join(root, 'log', `${title}.log`),
@@ -136,16 +166,12 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const joined = { title, operator: addressText(operator), isConnected: first.right.ownAddress !== undefined }
   const file = { ...instanceFileOf(socket, endpoint, options.listen), joined }
 
-  let requestStop = (): void => undefined
-  const stopRequested = new Promise<void>((done) => {
-    requestStop = done
-  })
-  const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, first.right, requestStop))
+  const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, part, first.right, requestStop))
   const control = await listenOnUnixSocket(file.controlSocket, serve)()
   if (E.isLeft(control)) return fail({ _tag: 'SocketFailed', path: file.controlSocket, cause: control.left })
   closers.push(control.right.close)
   await writeInstanceFile(root, file)
   closers.push(() => removeInstanceFile(root))
   let ending: Promise<void> | undefined
-  return E.right({ instance: file, stopRequested, stop: () => (ending ??= closeAll(closers)) })
+  return E.right({ instance: file, stopRequested, refusal: () => refused, stop: () => (ending ??= closeAll(closers)) })
 }

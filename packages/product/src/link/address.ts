@@ -8,7 +8,7 @@ const PORT_MAX = 65_535
 export const readAddress = (text: string): JoinAddress | undefined => {
   const { v6, name, port } = ADDRESS.exec(text)?.groups ?? {}
   const host = v6 ?? name
-  if (host === undefined || host === '0.0.0.0' || host === '::' || Number(port ?? 0) > PORT_MAX) return undefined
+  if (host === undefined || isWildcard(host) || Number(port ?? 0) > PORT_MAX) return undefined
   return { host, port: port === undefined ? undefined : Number(port) }
 }
 
@@ -17,3 +17,8 @@ export const hostText = (host: string): string => (host.includes(':') ? `[${host
 
 export const addressText = ({ host, port }: Readonly<{ host: string; port: number }>): string =>
   `${hostText(host)}:${port}`
+
+export const isLoopback = (host: string): boolean => /^(127\.|localhost$|::1$)/.test(host)
+
+/** Whether a server on this address listens on all addresses. */
+export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::'

@@ -15,14 +15,11 @@ import { addressText } from './address.ts'
 /** Names of the streams on a link. A service's sockets for programs go by the names of their files. */
 export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const
 
-/** The operator has said nothing. Other codes are its refusals, or those of `takes`. */
-export const NO_ANSWER: ReadonlyArray<string> = ['OperatorUnreachable', 'OtherOperator']
-
 export type Greeting = Readonly<{
   operator: OperatorAddress
   hello: Omit<LinkHello, 'run'>
-  /** What this side does with the credentials and files that it is given. */
-  takes?: Partial<Pick<LocalHandlers<LinkMethods>, 'takeCredentials' | 'takeFile' | 'keep'>>
+  /** What this side does with the credentials, files and records that it is given. */
+  takes?: Partial<Pick<LocalHandlers<LinkMethods>, 'takeCredentials' | 'takeFile' | 'keep' | 'checkpoint'>>
   servers?: LinkServers
 }>
 
@@ -30,7 +27,7 @@ const RUN = randomUUID()
 
 const unasked = async () => E.left({ code: 'NotAskedFor', message: 'This was not asked for.' })
 
-/** Dials the operator and says who this is. Right: the link, after the operator's welcome. */
+/** Dials the operator and says who this is. Right: the link, after the operator's welcome. Left: `isRefusal` tells a decision from a failure. */
 export const greetOperator = async ({
   operator,
   hello,
@@ -49,6 +46,7 @@ export const greetOperator = async ({
     takeCredentials: unasked,
     takeFile: unasked,
     keep: unasked,
+    checkpoint: unasked,
     ...takes,
     refuse: async (why) => {
       decide(E.left(why))

@@ -10,10 +10,23 @@ import {
   type LocalError,
 } from '@hsmlab/protocol/local'
 import { STREAMS } from './greet-operator.ts'
+import { isRefusal, type Refusal, refusal } from './refusal.ts'
 import type { Roster } from './roster.ts'
 
 /** Somebody who has dialed, and is not known yet. */
-export type Caller = Readonly<{ hello: LinkHello; address: string; client: LocalClient<LinkMethods> }>
+export type Caller = Readonly<{
+  hello: LinkHello
+  address: string
+  client: LocalClient<LinkMethods>
+  /** Refuses the caller if another process with its title answers. */
+  alone: () => Promise<E.Either<Refusal, void>>
+}>
+
+export type Admission = Readonly<{
+  admit: (caller: Caller) => Promise<E.Either<LocalError, void>>
+  /** Uses the greeting's stream after a service was welcomed. `drop` ends its link. */
+  follow?: (caller: Caller, drop: () => void) => Promise<void>
+}>
 
 /** The links of the services to the operator, by their titles. */
 export interface Links {
@@ -34,17 +47,17 @@ const HELLO_MILLIS_MAX = 10_000
 export const openHub = async (
   at: Readonly<{ host: string | undefined; port: number }>,
   { certificate, privateKey }: Roster,
-  admit: (caller: Caller) => Promise<E.Either<LocalError, void>>,
+  { admit, follow }: Admission,
 ): Promise<E.Either<unknown, Hub>> => {
   const links = new Map<string, Readonly<{ link: Link; run: string }>>()
   const lostAt = new Map<string, number>()
 
   /** A copy of a service's folder must not run beside the service. */
-  const alone = async ({ purpose, title, run }: LinkHello): Promise<E.Either<LocalError, void>> => {
-    const other = purpose === 'join' ? undefined : links.get(title)
+  const alone = async ({ title, run }: LinkHello): Promise<E.Either<Refusal, void>> => {
+    const other = links.get(title)
     if (other === undefined || other.run === run || !(await other.link.answers())) return E.right(undefined)
     const message = `${title} runs already, on ${other.link.address}. Stop it there first: hsmlab down`
-    return E.left({ code: 'AlreadyRunning', message })
+    return refusal('AlreadyRunning', message)
   }
 
   const keep = async ({ title, run }: LinkHello, link: Link): Promise<void> => {
@@ -61,14 +74,17 @@ export const openHub = async (
     const told = await inTime(systemClock, HELLO_MILLIS_MAX, client.call('hello', {}))
     if (told === undefined || E.isLeft(told)) return link.close()
     const hello = told.right
-    const admitted = await admit({ hello, address: link.address, client })
-    const verdict = E.isLeft(admitted) ? admitted : await alone(hello)
+    const caller = { hello, address: link.address, client, alone: () => alone(hello) }
+    const verdict = await admit(caller)
+    // Services of 0.3.0 stop after any `refuse`. After a closed link they dial again.
+    if (E.isLeft(verdict) && hello.purpose === 'serve' && !isRefusal(verdict.left)) return link.close()
     const isKept = E.isRight(verdict) && hello.purpose === 'serve'
     if (isKept) void keep(hello, link)
     const last = E.isLeft(verdict) ? client.call('refuse', verdict.left) : client.call('welcome', {})
     await inTime(systemClock, HELLO_MILLIS_MAX, last)
-    if (isKept) client.close()
-    else link.close()
+    if (!isKept) return link.close()
+    await follow?.(caller, link.close)
+    client.close()
   }
 
   const listening = await listenForLinks(at, { privateKey, certificates: certificate }, (link) => void accept(link))

@@ -1,20 +1,29 @@
 import { isIP } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
+import { mutex } from '@hsmlab/event-sourcing'
 import type { Hosts } from '@hsmlab/operator'
 import type { OperatorAddress } from '@hsmlab/protocol/local'
-import { type HostsPart, openHosts } from '../join/hosts.ts'
+import { type Ledger, openLedger } from '../checkpoints/ledger.ts'
+import type { HostsPart } from '../join/hosts-part.ts'
+import { openHosts } from '../join/hosts.ts'
 import { type Member, membersOf } from '../join/members.ts'
 import type { StartFailure } from '../start-failure.ts'
 import type { JoinAddress } from './address.ts'
-import { type Hub, openHub } from './hub.ts'
+import { type Admission, type Hub, openHub } from './hub.ts'
 import { readRoster, type Roster, writeRoster } from './roster.ts'
 
 /** The port at which other hosts and containers reach the operator, unless told. */
 export const JOIN_PORT = 4582
 const LOOPBACK = '127.0.0.1'
 
-export type LinksPart = Pick<HostsPart, 'instance' | 'logger' | 'version' | 'surroundings' | 'home'> &
+const latch = (): Readonly<{ opened: Promise<void>; open: () => void }> => {
+  let open = (): void => undefined
+  const opened = new Promise<void>((resolve) => (open = resolve))
+  return { opened, open }
+}
+
+export type LinksPart = Pick<HostsPart, 'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home'> &
   Readonly<{
     /** Left out: the loopback, at the port of the last start if it is free. */
     joinAt: JoinAddress | undefined
@@ -32,27 +41,57 @@ export type OpenLinks = Readonly<{
   members: () => ReadonlyArray<Member>
   /** Calls back when a service has joined, moved or been forgotten. */
   onChange: (listener: () => void) => void
+  /** Lets hosts use their tokens. They wait until the services on this host have started. */
+  acceptTokens: () => void
 }>
 
-/** Opens the port that services dial. The keys of the instance must be on the disk. */
+/**
+ * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `part` may be called before this
+ * resolves.
+ */
 export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure, OpenLinks>> => {
   const { instance, joinAt, inContainers = [] } = part
   const read = await readRoster(instance.paths)
   if (E.isLeft(read)) return read
+  const ledger = await openLedger(instance, part.logger).catch((cause: unknown) =>
+    E.left<StartFailure, Ledger>({ _tag: 'FolderUnavailable', path: instance.paths.root, cause }),
+  )
+  if (E.isLeft(ledger)) return ledger
   let roster = read.right
   const listeners: Array<() => void> = []
+  const notify = (): void => {
+    for (const listener of listeners) listener()
+  }
   const keep = async (next: Roster): Promise<void> => {
     await writeRoster(instance.paths, next, inContainers)
     const hasChanged = next.joined !== roster.joined
     roster = next
-    if (hasChanged) for (const listener of listeners) listener()
+    if (hasChanged) notify()
   }
 
   const host = joinAt?.host ?? LOOPBACK
   const operator = (): OperatorAddress => ({ host, port: hub.port, fingerprint: fingerprintOf(roster.certificate) })
-  const hosts = openHosts({ ...part, roster: () => roster, keep, links: () => hub, operator })
+  const inTurn = mutex()
+  const hosts = openHosts({
+    ...part,
+    roster: () => roster,
+    keep,
+    notify,
+    inTurn,
+    ledger: ledger.right,
+    links: () => hub,
+    operator,
+  })
+  const [listening, started] = [latch(), latch()]
+  const admission: Admission = {
+    ...hosts,
+    admit: async (caller) => {
+      await (caller.hello.purpose === 'join' ? started : listening).opened
+      return hosts.admit(caller)
+    },
+  }
   // A name may stand for several addresses, or for one that a router translates.
-  const listenAt = (port: number) => openHub({ host: isIP(host) === 0 ? undefined : host, port }, roster, hosts.admit)
+  const listenAt = (port: number) => openHub({ host: isIP(host) === 0 ? undefined : host, port }, roster, admission)
   const port = joinAt === undefined ? roster.port : (joinAt.port ?? JOIN_PORT)
   let opened = await listenAt(port)
   if (E.isLeft(opened) && joinAt === undefined) opened = await listenAt(0)
@@ -64,6 +103,7 @@ export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure,
     await hub.close()
     return E.left({ _tag: 'FolderUnavailable', path: instance.paths.root, cause })
   }
+  listening.open()
   return E.right({
     hub,
     hosts,
@@ -71,5 +111,6 @@ export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure,
     roster: () => roster,
     members: () => membersOf(instance.parts, roster),
     onChange: (listener) => void listeners.push(listener),
+    acceptTokens: started.open,
   })
 }

@@ -22,18 +22,24 @@ const Invitation = t.strict({ title: t.string, secretHash: t.string, untilMicros
 export type Invitation = t.TypeOf<typeof Invitation>
 
 /** `keys/operator.json`: how the operator proves who it is, and whom it knows on other hosts. */
-const Roster = t.strict({
-  certificate: t.string,
-  privateKey: t.string,
-  /** The port of its last start; 0: none yet. */
-  port: t.number,
-  joined: t.readonlyArray(Joined),
-  invitations: t.readonlyArray(Invitation),
-  /** Titles of client proxies that were given up, with their counts of key uses. */
-  forgotten: t.readonlyArray(t.string),
-  /** Client proxies so far. A number is never used again, because references to key uses have it. */
-  proxies: t.number,
-})
+const Roster = struct(
+  {
+    certificate: t.string,
+    privateKey: t.string,
+    /** The port of its last start; 0: none yet. */
+    port: t.number,
+    joined: t.readonlyArray(Joined),
+    invitations: t.readonlyArray(Invitation),
+    /** Titles of client proxies that were given up, with their counts of key uses. */
+    forgotten: t.readonlyArray(t.string),
+    /** Client proxies so far. A number is never used again, because references to key uses have it. */
+    proxies: t.number,
+  },
+  {
+    /** When each title last joined or was forgotten. A secret that was issued later belongs to a move that this roster has missed. */
+    settledMicros: t.record(t.string, t.number),
+  },
+)
 export type Roster = t.TypeOf<typeof Roster>
 
 const pathOf = (paths: InstancePaths): string => paths.keyFile('operator')
@@ -70,6 +76,17 @@ export const hashOf = (text: string): string => createHash('sha256').update(text
 /** The secret of a service that has not moved. */
 export const homeSecret = ({ privateKey }: Roster, title: string): string =>
   createHmac('sha256', privateKey).update(title).digest('base64url')
+
+/** The secret of a service that joins at `atMicros`. It has that time and a MAC, so that a backup of the roster can verify it too. */
+export const joinedSecret = (roster: Roster, title: string, atMicros: number): string =>
+  `${atMicros}.${homeSecret(roster, `${title} joined at ${atMicros}`)}`
+
+/** When this operator issued a `joinedSecret`, in microseconds. `undefined`: it did not, or version 0.3.0 did. */
+export const issuedAt = (roster: Roster, title: string, secret: string): number | undefined => {
+  const atMicros = Number.parseInt(secret, 10)
+  const [one, other] = [hashOf(secret), hashOf(joinedSecret(roster, title, atMicros))]
+  return timingSafeEqual(Buffer.from(one), Buffer.from(other)) ? atMicros : undefined
+}
 
 /** Whether `secret` proves a title. `isAtHome`: the operator's own host, or a container beside it, runs this service. */
 export const proves = (roster: Roster, title: string, secret: string, isAtHome: boolean): boolean => {

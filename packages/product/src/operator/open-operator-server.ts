@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { listenOnUnixSocket } from '@hsmlab/adapter-node/local'
+import { listenOnUnixSocket, readHostLosses } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import type { Primitives } from '@hsmlab/crypto'
 import { serviceMacKey } from '@hsmlab/inspect'
@@ -42,6 +42,8 @@ export type OperatorServerPart = Readonly<{
   controlSocket: string
   /** The AWS endpoint as this process sees it, where `file` has another address. */
   endpoint?: () => string
+  /** A warning for `hsmlab env`. */
+  envWarning?: () => string | undefined
   /** What people are told: the data folder, and where everything is. */
   dataDirectory: string
   file: () => InstanceFile
@@ -85,6 +87,7 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
       dataDirectory,
       startedAtMicros: systemClock.wallMicros(),
       variables: () => [...instanceVariables(file(), dataDirectory, part.hasIam), ...(served?.variables ?? [])],
+      warning: part.envWarning,
       console: () => served?.url,
       listener: () => served?.listener,
     },
@@ -93,6 +96,10 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     clock: systemClock,
     chaos,
     hosts: part.hosts,
+    hostLosses: async () => {
+      const read = await readHostLosses(part.root)
+      return E.isLeft(read) ? read : E.right({ losses: read.right })
+    },
     readyMadeLogins: READY_MADE_LOGINS,
     stop: part.stop,
     holdWrites: way === 'compose' ? undefined : (pid) => holdWrites(part.root, pid),

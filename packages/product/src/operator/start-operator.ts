@@ -86,5 +86,6 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
       logger.log('error', `instance.json cannot be written: ${systemReason(cause)}`),
     )
   })
+  links.acceptTokens()
   return E.right({ readyMade: made.right, close })
 }

@@ -15,11 +15,14 @@ import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { metricsRoute } from '@hsmlab/operator'
 import type { Logger, MetricSource } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
+import { reportCheckpoints } from '../checkpoints/report-checkpoints.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { readCredentials, servicePaths } from '../link/credentials.ts'
-import { STREAMS } from '../link/greet-operator.ts'
+import { type Greeting, STREAMS } from '../link/greet-operator.ts'
 import { keepLinked } from '../link/keep-linked.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import { storeRefusal } from '../link/refusal.ts'
+import { boundUrl } from '../processes/endpoint-address.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import { serveHealth } from './health-sockets.ts'
 import type { PartHost } from './open-part.ts'
@@ -83,6 +86,11 @@ const runPart = async (
   if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
   const bus = connected.right
   closers.push(bus.close)
+  // Only the credentials of a joined service have a digest.
+  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, part, credentials)
+  if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
+  const reporting = announced?.right
+  if (reporting !== undefined) closers.push(reporting.close)
 
   const socketAt = (variable: string): string => sockets.right.get(variable) ?? ''
   const sources: MetricSource[] = [processMetrics()]
@@ -130,14 +138,33 @@ const runPart = async (
 
   const { title, secret, operator, digest } = credentials
   const endpoint = served?.right.endpoint
-  const hello = { purpose: 'serve', title, secret, ...(digest && { digest }), ...(endpoint && { endpoint }) } as const
+  const hello = {
+    purpose: 'serve',
+    title,
+    secret,
+    ...(digest && { digest }),
+    ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
+  } as const
   const servers = {
     [STREAMS.methods]: servingLines(running.forOperator(bus.isConnected)),
     ...Object.fromEntries(Object.entries(part.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))])),
   }
-  const linked = await keepLinked({ operator, hello, servers }, logger)
+  const greeting = (): Greeting =>
+    reporting === undefined
+      ? { operator, hello, servers }
+      : {
+          operator,
+          hello: { ...hello, folder: reporting.report() },
+          servers,
+          takes: { checkpoint: reporting.checkpoint },
+        }
+  const linked = await keepLinked(greeting, logger)
   closers.push(linked.close)
-  return E.right({ endpoint, refused: linked.refused, stop: () => closeAll(closers) })
+  const refused = linked.refused.then(async (refusal) => {
+    if (reporting !== undefined) await storeRefusal(root, refusal)
+    return refusal.message
+  })
+  return E.right({ endpoint, refused, stop: () => closeAll(closers) })
 }
 
 /**

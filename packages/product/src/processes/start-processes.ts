@@ -2,26 +2,27 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { takePidFile } from '@hsmlab/adapter-node/local'
+import { invariant } from '@hsmlab/event-sourcing'
 import type { Chaos } from '@hsmlab/operator'
 import type { Logger, LogLevel } from '@hsmlab/ports'
-import type { InstanceFile, NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
+import { type InstanceFile, type NatsAccess, RegionKeys, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../instance-file.ts'
 import { clearUnfinished, type Instance, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
 import { instanceSockets } from '../instance/instance-sockets.ts'
-import { drawOwnKey } from '../instance/open-iam.ts'
+import { derivedOwnKey } from '../instance/open-iam.ts'
 import { credentialsOf, writeCredentials } from '../link/credentials.ts'
-import { writeLogsToMake } from '../link/logs-to-make.ts'
-import { hostText, type JoinAddress } from '../link/address.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import type { JoinAddress } from '../link/address.ts'
 import { type OpenLinks, openLinks } from '../link/open-links.ts'
 import { homeSecret } from '../link/roster.ts'
 import type { PartPower } from '../operator/remote-services.ts'
 import { startOperator } from '../operator/start-operator.ts'
 import { type Part, titleOf } from '../part/part.ts'
-import { DEFAULT_PORT } from '../ready-made/facts.ts'
 import type { Embedded, EmbeddedOptions } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { zonesWith } from '../zones.ts'
+import { boundUrl, loopbackWarning, movedEndpoint, publishedAt } from './endpoint-address.ts'
 import { type ReadyMessage, type ServiceProcess, serviceProcess } from './service-process.ts'
 import { faultVariables, hostVariables, productSettings } from './service-variables.ts'
 
@@ -53,7 +54,8 @@ const startAll = (services: ReadonlyArray<ServiceProcess>): Promise<E.Either<str
     const startOne = async (service: ServiceProcess): Promise<ReadyMessage> => {
       const started = await service.start()
       if (E.isRight(started)) return started.right
-      resolve(started)
+      // The operator stops a service that turns out to run on another host.
+      if (!service.isPaused()) resolve(started)
       return {}
     }
     void Promise.all(services.map(startOne)).then((ready) => resolve(E.right(ready)))
@@ -91,7 +93,9 @@ const handOut = async (
       const given = { title, secret: homeSecret(roster(), title), operator, ...settingsOf(part) }
       await writeCredentials(root, part, credentialsOf(instance, part, given))
       const logs = instance.logsToMake.flatMap((log) => (log.part === part ? [log.folder] : []))
-      if (only === undefined) await writeLogsToMake(root, part, logs)
+      // `forget` may have asked for logs just before the operator stopped.
+      if (only === undefined)
+        await writeLogsToMake(root, part, [...new Set([...logs, ...(await readLogsToMake(root, part))])])
     }
     return E.right(undefined)
   } catch (cause) {
@@ -99,9 +103,12 @@ const handOut = async (
   }
 }
 
-/** A URL of a server on `host`, as other hosts reach it. */
-const seenFromOutside = (url: string, host: string): string =>
-  url.replace(/\/\/(0\.0\.0\.0|127\.0\.0\.1|\[::1?\]):/, `//${hostText(host)}:`)
+/** The region's own secret, from which the operator's access key is derived. */
+const regionSecret = ({ keys }: Instance): string => {
+  const region = RegionKeys.decode([...keys].find(([part]) => part.hasEndpoint === true)?.[1])
+  invariant(E.isRight(region), 'an instance has the keys of its region')
+  return region.right.rootKey
+}
 
 /**
  * Starts the product as processes that meet only on NATS: one for each part in the list that has not moved to another host. This process is the operator,
@@ -123,7 +130,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
 
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
-  const iam = options.iamFile && { ...options.iamFile, ownKey: drawOwnKey(systemRandom) }
+  const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
   const settingsOf = (part: Part) => productSettings(options, instance, iam, part)
   /** Of the region on this host. Its port is kept, so that the next process is found at the same. */
   let ownEndpoint: string | undefined
@@ -142,33 +149,36 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   )
   const powers = new Map([...services].map(([part, service]) => [part, powerOf(service, logger)]))
 
-  const endpoint = (): string => {
-    const moved = links.roster().joined.find(({ title }) => title === 'region')
-    if (moved === undefined) return ownEndpoint ?? ''
-    return seenFromOutside(moved.endpoint ?? `http://0.0.0.0:${DEFAULT_PORT}`, moved.address)
-  }
+  const operatorHost = options.joinAt?.host ?? '127.0.0.1'
   const linked = await openLinks({
     instance,
     logger,
     version: options.version,
     joinAt: options.joinAt,
-    surroundings: (part) => ({
-      ...settingsOf(part),
-      shell: { endpoint: seenFromOutside(endpoint(), options.joinAt?.host ?? '127.0.0.1'), hasIam: iam !== undefined },
-    }),
+    settings: settingsOf,
+    shell: (roster) => {
+      const own = ownEndpoint === undefined ? undefined : publishedAt(boundUrl(ownEndpoint, options.host), operatorHost)
+      const address = movedEndpoint(roster, operatorHost) ?? own
+      return address && { ...address, hasIam: iam !== undefined }
+    },
     home: {
       stop: async (part) => services.get(part)?.stop(),
+      // Only commands and tokens start a service, and neither is served before `links` is set.
       start: async (part) => {
         if (isStopping) return
         const given = await handOut(instance, links, settingsOf, part)
         if (E.isLeft(given)) logger.log('error', describeStartFailure(given.left, root))
-        await powers.get(part)?.start()
+        const back = await services.get(part)?.start()
+        if (back !== undefined && E.isLeft(back)) logger.log('error', back.left, { service: titleOf(part) })
+        else ownEndpoint = back?.right.endpoint ?? ownEndpoint
       },
     },
   })
   if (E.isLeft(linked)) return abandon(closers, linked.left)
   const links: OpenLinks = linked.right
   closers.push(links.hub.close)
+  const moved = () => movedEndpoint(links.roster(), operatorHost)
+  const endpoint = (): string => moved()?.endpoint ?? ownEndpoint ?? ''
   const given = await handOut(instance, links, settingsOf)
   if (E.isLeft(given)) return abandon(closers, given.left)
 
@@ -202,6 +212,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     clientSocket: file().clientSocket,
     controlSocket: file().controlSocket,
     endpoint,
+    envWarning: () => loopbackWarning(moved()?.loopbackOf),
     dataDirectory: root,
     file,
     version: options.version,

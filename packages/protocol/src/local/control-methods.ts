@@ -10,6 +10,7 @@ import { CALL_METHODS } from './call-methods.ts'
 import { AuditGap, AuditRepair } from './audit-repair.ts'
 import { Fault, FAULT_MILLIS_MAX } from './faults.ts'
 import { HISTORY_METHODS } from './history-methods.ts'
+import { HostLoss, HostLosses } from './checkpoints.ts'
 import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
@@ -109,6 +110,8 @@ export const ProductStatus = t.intersection([
     services: t.readonlyArray(ServiceStatus),
     /** Client proxies on other hosts that were given up. Their counts of key uses are lost. */
     forgottenProxies: t.readonlyArray(t.string),
+    /** Data that was lost with a host, if there is any. */
+    hostLosses: t.readonlyArray(HostLoss),
     /** The id of the fault that has ended last. `chaosList` has it. */
     lastEndedFault: t.string,
     /** The programs of the client proxy. */
@@ -185,7 +188,7 @@ export const CONTROL_METHODS = {
     params: Nothing,
     result: struct(
       { variables: t.readonlyArray(t.strict({ name: t.string, value: t.string })) },
-      { listener: t.strict({ host: t.string, ca: t.string }) },
+      { listener: t.strict({ host: t.string, ca: t.string }), warning: t.string },
     ),
   },
   /**
@@ -260,6 +263,7 @@ export const CONTROL_METHODS = {
   },
 
   ...HOST_METHODS,
+  hostLosses: { params: Nothing, result: HostLosses },
   /** The CA of the AWS endpoint's certificate, as PEM. */
   endpointCa: { params: Nothing, result: t.strict({ certificate: t.string }) },
   /** The certificate of the customer's CA of an initialized cluster, as PEM. */

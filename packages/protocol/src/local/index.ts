@@ -161,6 +161,14 @@ export {
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
 export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileFlaw } from './stored-methods.ts'
 export {
+  Checkpoint,
+  FolderReport,
+  HostLoss,
+  HostLosses,
+  type MissingRecords,
+  missingRecordsText,
+} from './checkpoints.ts'
+export {
   FILE_PART_BYTES_MAX,
   type HostMethods,
   LINK_METHODS,

@@ -4,8 +4,10 @@ import {
   auditGapText,
   type AuditRepair,
   type CallLoss,
+  type HostLoss,
   type LogProblem,
   type LogRepair,
+  missingRecordsText,
   type ProductStatus,
 } from '@hsmlab/protocol/local'
 
@@ -50,6 +52,25 @@ export const logRepairText = (repair: LogRepair): string =>
     `  ${repairLossText(repair)} The old log is kept in ${repair.keptIn}`,
   ].join('\n')
 
+export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros, keptIn }: HostLoss): string => {
+  const at = timeOf(atMicros)
+  const upTo = lastSeenMicros === undefined ? '' : `, written up to ${timeOf(lastSeenMicros)}`
+  const lost =
+    missing.length === 0
+      ? 'It is unknown whether records were lost.'
+      : `Lost: at least ${missingRecordsText(missing)}${upTo}.`
+  switch (kind) {
+    case 'restored':
+      return `The data folder of ${service} was restored from an older copy at ${at}.\n  ${lost}`
+    case 'forgotten':
+      return service === 'audit-sink'
+        ? `The host of ${service} was given up at ${at}.\n  Its log is rebuilt from the HSMs. Records of HSMs that no longer exist are lost.`
+        : `The host of ${service} was given up at ${at}, and the service has started without its data.\n  ${lost}`
+    case 'superseded':
+      return `The operator's restored folder had an outdated copy of ${service}, which the joined service replaced at ${at}.\n  Changes made to that copy since the restore are lost. It is kept in ${keptIn ?? ''}`
+  }
+}
+
 /** Its log is damaged, so the clusters are not known. */
 export const isControllerStopped = ({ logProblems = [] }: ProductStatus): boolean =>
   logProblems.some(({ log, kind }) => log === 'controller' && kind === 'damaged')
@@ -69,11 +90,13 @@ export const lossTexts = ({
   auditLost = [],
   auditRepairs = [],
   callsLost = [],
+  hostLosses = [],
   logProblems = [],
   logRepairs = [],
 }: ProductStatus): ReadonlyArray<string> => [
   ...problemTexts(logProblems),
   ...logRepairs.map(logRepairText),
+  ...hostLosses.map(hostLossText),
   ...auditRepairs.map((repair) => `${repairText(repair)}\n  To see whether all is back: hsmlab audit verify`),
   ...auditLostTexts(auditLost),
   ...callsLost.map(callLossText),

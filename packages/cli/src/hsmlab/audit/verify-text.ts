@@ -2,7 +2,7 @@ import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { type AuditReport, type AuditVerdict, type FilesVerdict, isSound, type LogVerdict } from '@hsmlab/inspect'
 import type { FileFlaw } from '@hsmlab/protocol/local'
 import { readFromFolderText } from '../replay/broken-text.ts'
-import { auditLostTexts, callLossText, logRepairText, repairText } from './loss-text.ts'
+import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
 
 const verdictText = (verdict: AuditVerdict): string => {
   const { hsmId, records, signedUpTo, forgedHeads, findings } = verdict
@@ -54,6 +54,7 @@ export const auditReportText = (report: AuditReport): string => {
     objects,
     blocks,
     logRepairs = [],
+    hostLosses = [],
     unreached = [],
     readFromFolder = [],
     ...verdicts
@@ -70,5 +71,6 @@ export const auditReportText = (report: AuditReport): string => {
     ...repairs.map(repairText),
     ...auditLostTexts(auditLost),
     ...logRepairs.map(logRepairText),
+    ...hostLosses.map(hostLossText),
   ].join('\n')
 }

@@ -12,7 +12,15 @@ import { switchesOf, switchOptions } from './switch-options.ts'
 type Join = Common &
   ClientSwitches &
   NatsCredentialOptions &
-  Readonly<{ detach?: true; host?: string; port: number; listen?: string; share?: string; metricsPort?: number }>
+  Readonly<{
+    detach?: true
+    restore?: true
+    host?: string
+    port: number
+    listen?: string
+    share?: string
+    metricsPort?: number
+  }>
 
 const HOUR_MILLIS = 3_600_000
 
@@ -27,6 +35,12 @@ Example:
   hsmlab invite us-east-1b      prints the token
   hsmlab join TOKEN             on the other host`
 
+const FORGET_HELP = `
+Every service but a proxy then starts on the operator's host:
+  a zone                the controller replaces its HSMs, which get the keys from the other zones
+  audit                 the audit log is rebuilt from the HSMs
+  controller, region    they start empty. With a backup of the data folder, use instead: hsmlab join --restore`
+
 const joinHere = async (context: Context, token: string | undefined, options: Join): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
   const [{ startJoinedHere }, { runUntilStopped }] = await Promise.all([import('../join.ts'), import('../up.ts')])
@@ -37,13 +51,16 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
   const started = await startJoinedHere({ ...own, dataDirectory, token, environment, say })
   if (E.isLeft(started)) return context.fail(started.left, options)
   context.tell(await joinedOn(dataDirectory), options)
-  context.end(E.right(await runUntilStopped(started.right, signals, say)), options)
+  const exit = await runUntilStopped(started.right, signals, say)
+  const refusal = started.right.refusal()
+  context.end(refusal === undefined ? E.right(exit) : E.left(refusal), options)
 }
 
 const addJoinCommand = (program: Command, context: Context): void => {
   const join = commandUnder(program, 'join', 'Run a service of a product on another host; Ctrl-C stops it')
     .argument('[TOKEN]', 'what hsmlab invite has printed; later starts need none [HSMLAB_JOIN_TOKEN]')
     .option('--detach', 'run in the background; stop it with: hsmlab down')
+    .option('--restore', 'the data folder is a backup: accept that it lacks later changes, and record the loss')
     .option('--listen <ADDRESS>', 'proxy: let programs connect to port 2223 of this address', listenAddressArgument)
     .option('--share <DIR>', 'proxy: put the PKCS#11 socket and module there, for other users [HSMLAB_SHARE]')
     .option(
@@ -74,9 +91,11 @@ export const addHostCommands = (program: Command, context: Context): void => {
       context.tell(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, say), options)
     })
   addJoinCommand(program, context)
-  commandUnder(program, 'forget', 'Give up a zone or a client proxy whose host is lost')
-    .argument('<SERVICE>', 'a zone, whose HSMs are then replaced on this host, or a proxy, such as proxy-2')
-    .action(async (service: string, options: Common) =>
-      context.tell(await forget(context.product(options), service), options),
+  commandUnder(program, 'forget', 'Give up a service whose host is lost')
+    .argument('<SERVICE>', 'a zone, a proxy such as proxy-2, audit, controller or region')
+    .option('--discard-data', 'controller, region: there is no backup, so start the service without its data')
+    .addHelpText('after', FORGET_HELP)
+    .action(async (service: string, options: Common & Readonly<{ discardData?: true }>) =>
+      context.tell(await forget(context.product(options), service, options.discardData === true), options),
     )
 }

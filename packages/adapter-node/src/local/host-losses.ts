@@ -1,0 +1,16 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type HostLoss, HostLosses, type LocalError } from '@hsmlab/protocol/local'
+import { instancePaths } from './instance-paths.ts'
+import { readServiceKeys } from './service-keys-file.ts'
+
+/** The losses that the operator with this data folder has recorded. Left: their file cannot be read. */
+export const readHostLosses = async (dataDirectory: string): Promise<E.Either<LocalError, ReadonlyArray<HostLoss>>> => {
+  const path = instancePaths(dataDirectory).hostLosses
+  const read = await readServiceKeys(path, HostLosses).catch(() => undefined)
+  if (read !== undefined && E.isRight(read)) return E.right(read.right.losses)
+  if (read?.left._tag === 'InstanceKeysMissing') return E.right([])
+  return E.left({
+    code: 'HostLossesDamaged',
+    message: `${path}, the list of data lost with hosts, cannot be read. Restore it, or move it away and restart hsmlab: joined services have copies of the list.`,
+  })
+}

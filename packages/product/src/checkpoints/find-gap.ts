@@ -1,0 +1,28 @@
+import type { Checkpoint, MissingRecords } from '@hsmlab/protocol/local'
+
+/** A data folder remembers this many of its runs. */
+export const RUNS_MAX = 50
+
+/** The last checkpoint that another host has seen. `isStopped`: the run ended there, so no later change can exist. */
+export type Seen = Checkpoint & Readonly<{ isStopped: boolean }>
+
+/**
+ * What a folder lacks. `base`: its last checkpoint before the histories part. `missing` is empty if the logs have the same lengths:
+ * the other run may have ended before it reported its changes.
+ */
+export type Gap = Readonly<{ base: Checkpoint | undefined; missing: ReadonlyArray<MissingRecords> }>
+
+/** Compares the runs of a folder with a checkpoint that was seen. `undefined`: the folder has everything up to that checkpoint. */
+export const findGap = (runs: ReadonlyArray<Checkpoint>, seen: Seen): Gap | undefined => {
+  const same = runs.find(({ run }) => run === seen.run)
+  if (same !== undefined && same.step >= seen.step) return undefined
+  const isBeyondMemory = runs.length >= RUNS_MAX && runs.every(({ step }) => step > seen.step)
+  if (isBeyondMemory) return undefined
+  const hasSameLogs = runs.some(({ digest }) => digest === seen.digest)
+  if (hasSameLogs && (same !== undefined || seen.isStopped)) return undefined
+  const base = same ?? runs.findLast(({ atMicros }) => atMicros <= seen.atMicros) ?? runs[0]
+  const missing = Object.entries(seen.records)
+    .map(([log, records]) => ({ log, records: records - (base?.records[log] ?? 0) }))
+    .filter(({ records }) => records > 0)
+  return { base, missing }
+}

@@ -1,0 +1,101 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { systemClock } from '@hsmlab/adapter-node'
+import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
+import { mutex } from '@hsmlab/event-sourcing'
+import { type Checkpoint, FolderReport } from '@hsmlab/protocol/local'
+import { hashOf } from '../link/roster.ts'
+import type { Part } from '../part/part.ts'
+import { RUNS_MAX } from './find-gap.ts'
+import { type LogHead, logHeads } from './log-heads.ts'
+
+/** `services/checkpoints.json`. `repairs`: the newest repair of each log at the last checkpoint. */
+const Stored = t.strict({ report: FolderReport, repairs: t.record(t.string, t.string) })
+type Stored = t.TypeOf<typeof Stored>
+
+/** A joined service's copies of the operator's records. */
+type Copies = Pick<FolderReport, 'operator' | 'losses'>
+
+/** The checkpoints of the current run on a data folder. Each is on the disk before anybody sees it. */
+export interface FolderRun {
+  readonly report: () => FolderReport
+  /** Looks at the logs, and stores a checkpoint if they have changed. If that fails, the result is the previous checkpoint. */
+  readonly checkpoint: (copies?: Copies) => Promise<Checkpoint>
+}
+
+const pathOf = (root: string): string => join(root, 'services', 'checkpoints.json')
+
+const readStored = async (root: string): Promise<Stored | undefined> => {
+  const read = await readServiceKeys(pathOf(root), Stored)
+  return E.isRight(read) ? read.right : undefined
+}
+
+const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Checkpoint, 'digest' | 'records'> => ({
+  digest: hashOf(JSON.stringify(heads.map(({ log, hash }) => [log, hash]))),
+  records: Object.fromEntries(heads.map(({ log, records }) => [log, records])),
+})
+
+const repairsOf = (heads: ReadonlyArray<LogHead>): Stored['repairs'] =>
+  Object.fromEntries(heads.flatMap(({ log, repair }) => (repair === '' ? [] : [[log, repair]])))
+
+/** Only a repair shortens a log. Otherwise the log comes from an older copy than the checkpoint file. */
+const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Checkpoint, repairs: Stored['repairs']): boolean =>
+  heads.some(({ log, records, repair }) => records < (last.records[log] ?? 0) && repair <= (repairs[log] ?? ''))
+
+/** Without a file that fits its logs, a folder is identified by the content of the logs alone. */
+const reportOf = (stored: Stored | undefined, heads: ReadonlyArray<LogHead>): FolderReport => {
+  const { report = { runs: [], losses: [] }, repairs = {} } = stored ?? {}
+  const [last, state] = [report.runs.at(-1), stateOf(heads)]
+  return last === undefined || hasOlderLog(heads, last, repairs)
+    ? { ...report, runs: [{ run: state.digest, step: 0, atMicros: 0, ...state }] }
+    : { ...report, runs: report.runs.with(-1, { ...last, ...state }) }
+}
+
+/** Describes a data folder whose services are stopped, and changes nothing. Rejects with the system's error. */
+export const readFolderReport = async (root: string, parts: ReadonlyArray<Part>): Promise<FolderReport> =>
+  reportOf(await readStored(root), await logHeads(root, parts))
+
+/** Adds a run to a data folder, before its logs are opened. Rejects with the system's error. */
+export const beginRun = async (root: string, parts: ReadonlyArray<Part>): Promise<FolderRun> => {
+  const write = (next: Stored): Promise<void> => writeSecretFile(pathOf(root), `${JSON.stringify(next)}\n`)
+  const atStart = await logHeads(root, parts)
+  const before = reportOf(await readStored(root), atStart)
+  const run = randomUUID()
+  const after = (previous: Checkpoint | undefined, heads: ReadonlyArray<LogHead>): Checkpoint => ({
+    run,
+    step: (previous?.step ?? 0) + 1,
+    atMicros: systemClock.wallMicros(),
+    ...stateOf(heads),
+  })
+  let last = after(before.runs.at(-1), atStart)
+  let stored: Stored = {
+    report: { ...before, runs: [...before.runs, last].slice(-RUNS_MAX) },
+    repairs: repairsOf(atStart),
+  }
+  await write(stored)
+
+  const update = async (copies: Copies | undefined): Promise<void> => {
+    const heads = await logHeads(root, parts)
+    const current = stateOf(heads).digest === last.digest ? last : after(last, heads)
+    const report = { ...stored.report, ...copies, runs: stored.report.runs.with(-1, current) }
+    const next = { report, repairs: repairsOf(heads) }
+    if (isDeepStrictEqual(next, stored)) return
+    // A process that is slow to exit must not remove the run of its successor.
+    const onDisk = (await readStored(root))?.report.runs ?? []
+    if (onDisk.slice(0, -1).some((each) => each.run === run)) return
+    await write(next)
+    ;[stored, last] = [next, current]
+  }
+  const inTurn = mutex()
+  return {
+    report: () => stored.report,
+    checkpoint: async (copies) => {
+      // The services report a full disk themselves, and the next call tries again.
+      await inTurn(() => update(copies)).catch(() => undefined)
+      return last
+    },
+  }
+}

@@ -1,0 +1,37 @@
+import { readdir } from 'node:fs/promises'
+import { join, posix, sep } from 'node:path'
+import { intactHeadCell } from '@hsmlab/adapter-leveldb'
+import { claimedHead } from '@hsmlab/event-store'
+import type { Part } from '../part/part.ts'
+
+/** The end of a log, by its head file. `repair`: the newest folder that a repair has left beside it, or an empty text. */
+export type LogHead = Readonly<{ log: string; records: number; hash: string; repair: string }>
+
+const namesIn = async (folder: string): Promise<ReadonlyArray<string>> =>
+  (await readdir(folder).catch((): string[] => [])).sort()
+
+/** A zone has a log for each HSM. */
+const logsOf = async (root: string, { zone, logFolders = [] }: Part): Promise<ReadonlyArray<string>> => {
+  if (zone === undefined) return logFolders
+  const hsms = logFolders.map(async (folder) => (await namesIn(join(root, folder))).map((hsm) => join(folder, hsm)))
+  return (await Promise.all(hsms)).flat()
+}
+
+const headOf = async (root: string, log: string): Promise<ReadonlyArray<LogHead>> => {
+  const cell = await intactHeadCell(join(root, log, 'head'))
+  const head = cell && claimedHead(cell)
+  if (head === undefined) return []
+  // Listed after the head was read: a repair creates its folder before it replaces the head.
+  const repair = (await namesIn(join(root, log))).findLast((name) => name.startsWith('damaged-')) ?? ''
+  const hash = Buffer.from(head.hash).toString('base64url')
+  return [{ log: log.replaceAll(sep, posix.sep), records: head.revision, hash, repair }]
+}
+
+/**
+ * The ends of the logs that `parts` have in the data folder `root`. No log is opened, so the services may run. A log whose head
+ * file is missing or damaged is left out: its service reports that damage.
+ */
+export const logHeads = async (root: string, parts: ReadonlyArray<Part>): Promise<ReadonlyArray<LogHead>> => {
+  const logs = (await Promise.all(parts.map((part) => logsOf(root, part)))).flat()
+  return (await Promise.all(logs.map((log) => headOf(root, log)))).flat()
+}

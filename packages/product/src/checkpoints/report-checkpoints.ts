@@ -1,0 +1,70 @@
+import { isDeepStrictEqual } from 'node:util'
+import * as E from 'fp-ts/lib/Either.js'
+import { systemClock } from '@hsmlab/adapter-node'
+import { systemReason } from '@hsmlab/adapter-node/local'
+import { inTime } from '@hsmlab/ports'
+import type { FolderReport, LinkMethods, LocalHandlers, ServiceCredentials } from '@hsmlab/protocol/local'
+import { writeCredentials } from '../link/credentials.ts'
+import { greetOperator } from '../link/greet-operator.ts'
+import { isRefusal, storeRefusal } from '../link/refusal.ts'
+import type { Part } from '../part/part.ts'
+import { beginRun, type FolderRun } from './folder-checkpoints.ts'
+
+export type Reporting = Readonly<{
+  report: () => FolderReport
+  /** Answers the operator's polls. */
+  checkpoint: LocalHandlers<LinkMethods>['checkpoint']
+  /** Reports the end of the run. Call it after the logs are closed. */
+  close: () => Promise<void>
+}>
+
+/** A silent operator does not delay a stop for longer. */
+const LAST_REPORT_MILLIS_MAX = 3000
+
+/**
+ * Begins the run of a joined service, and announces it to the operator before any log is opened. Left: why the service must not
+ * start. An operator that does not answer is no reason.
+ */
+export const reportCheckpoints = async (
+  root: string,
+  part: Part,
+  credentials: ServiceCredentials,
+): Promise<E.Either<string, Reporting>> => {
+  let run: FolderRun
+  try {
+    run = await beginRun(root, [part])
+  } catch (cause) {
+    return E.left(`The data folder ${root} cannot be written: ${systemReason(cause)}.`)
+  }
+  const { title, secret, operator } = credentials
+  const send = async (isStopped: boolean) => {
+    const folder = { ...run.report(), isStopped }
+    const greeted = await greetOperator({ operator, hello: { purpose: 'report', title, secret, folder } })
+    if (E.isRight(greeted)) greeted.right.close()
+    return greeted
+  }
+  const announced = await send(false)
+  if (E.isLeft(announced) && isRefusal(announced.left)) {
+    await storeRefusal(root, announced.left)
+    return E.left(announced.left.message)
+  }
+
+  let storedShell = credentials.shell
+  return E.right({
+    report: run.report,
+    checkpoint: async ({ shell, ...copies }) => {
+      const checkpoint = await run.checkpoint(copies)
+      if (shell === undefined || isDeepStrictEqual(shell, storedShell)) return E.right(checkpoint)
+      // `hsmlab env` on this host reads the endpoint from the credentials. After a failure, the next poll writes them again.
+      await writeCredentials(root, part, { ...credentials, shell }).then(
+        () => (storedShell = shell),
+        () => undefined,
+      )
+      return E.right(checkpoint)
+    },
+    close: async () => {
+      await run.checkpoint()
+      await inTime(systemClock, LAST_REPORT_MILLIS_MAX, send(true))
+    },
+  })
+}

@@ -1,0 +1,78 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { systemClock } from '@hsmlab/adapter-node'
+import { systemReason } from '@hsmlab/adapter-node/local'
+import type { Answer } from '@hsmlab/operator'
+import { writeLogsToMake } from '../link/logs-to-make.ts'
+import { emptyHomes } from './empty-homes.ts'
+import { changeRoster, type HostsPart } from './hosts-part.ts'
+import { type Member, wordOf } from './members.ts'
+import { refuse } from './refusals.ts'
+import { removeFiles } from './service-files.ts'
+
+/** What is lost with the services whose data no other service has. */
+const ONLY_COPY: Readonly<Record<string, string>> = {
+  region: 'all KMS keys, buckets, volumes, databases, trails, alarms and IAM changes',
+  controller: 'all clusters with their keys, all backups and all networks',
+}
+
+const resultText = ({ part, title }: Member): string => {
+  if (part.isClient === true) return `${title} is forgotten, with its counts of key uses.`
+  if (part.zone !== undefined) return `${title} runs here again, without its HSMs. The controller replaces them.`
+  const lost = ONLY_COPY[title]
+  return lost === undefined
+    ? `${title} runs here again, and rebuilds the audit log from the HSMs. To see whether all is back: hsmlab audit verify`
+    : `${title} runs here again, without its data. Lost: ${lost}.`
+}
+
+/** Prepares a start on this host. The loss is recorded first, so that no crash can hide it. */
+const prepare = async ({ instance: { paths }, links, ledger }: HostsPart, { part, title }: Member): Answer<void> => {
+  if (part.isClient === true) return E.right(undefined)
+  if (part.zone !== undefined) return emptyHomes(paths, links(), part.zone)
+  const seen = ledger.lastSeen(title)
+  const missing = Object.entries(seen?.records ?? {}).flatMap(([log, records]) =>
+    records > 0 ? [{ log, records }] : [],
+  )
+  try {
+    await ledger.recordLoss({
+      service: title,
+      kind: 'forgotten',
+      missing,
+      ...(seen && { lastSeenMicros: seen.atMicros }),
+    })
+    await removeFiles(paths.root, part)
+    // The audit sink takes a missing log for a damaged one, and rebuilds it.
+    await writeLogsToMake(paths.root, part, title in ONLY_COPY ? (part.logFolders ?? []) : [])
+    return E.right(undefined)
+  } catch (cause) {
+    return refuse('FolderUnavailable', `${paths.root} cannot be written: ${systemReason(cause)}.`)
+  }
+}
+
+/** Gives up a service whose host is lost, and starts it on this host unless it is a client proxy. Right: the text for the user. */
+export const forgetService = async (house: HostsPart, member: Member, discardsData: boolean): Answer<string> => {
+  const { part, title, isElsewhere } = member
+  if (!isElsewhere) return refuse('NotElsewhere', `${title} has not joined from another host.`)
+  if (title in ONLY_COPY && !discardsData) {
+    return refuse(
+      'NotPossibleHere',
+      `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${wordOf(member)} --discard-data`,
+    )
+  }
+  const link = house.links().of(title)
+  if (await link?.answers()) {
+    return refuse('StillRunning', `${title} runs on ${link?.address}. Stop it there: hsmlab down`)
+  }
+  const prepared = await prepare(house, member)
+  if (E.isLeft(prepared)) return prepared
+  const kept = await changeRoster(house, ({ joined, forgotten, settledMicros }) => ({
+    joined: joined.filter((each) => each.title !== title),
+    forgotten: part.isClient === true ? [...forgotten, title] : forgotten,
+    settledMicros: { ...settledMicros, [title]: Math.max(settledMicros?.[title] ?? 0, systemClock.wallMicros()) },
+  }))
+  if (E.isLeft(kept)) return kept
+  house.links().of(title)?.close()
+  house.logger.log('warn', 'a service on another host was given up', { service: title })
+  if (part.isClient !== true) await house.home?.start(part)
+  house.notify()
+  return E.right(resultText(member))
+}

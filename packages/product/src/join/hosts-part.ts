@@ -1,0 +1,59 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { systemReason } from '@hsmlab/adapter-node/local'
+import type { Answer } from '@hsmlab/operator'
+import type { Logger } from '@hsmlab/ports'
+import type { OperatorAddress, ServiceCredentials } from '@hsmlab/protocol/local'
+import type { Ledger } from '../checkpoints/ledger.ts'
+import type { Instance } from '../instance/instance-folder.ts'
+import { credentialsOf, type Surroundings } from '../link/credentials.ts'
+import type { Links } from '../link/hub.ts'
+import { hashOf, type Roster } from '../link/roster.ts'
+import type { Part } from '../part/part.ts'
+import { refuse } from './refusals.ts'
+
+/** What the operator needs to manage services on other hosts. */
+export type HostsPart = Readonly<{
+  instance: Instance
+  logger: Logger
+  version: string
+  roster: () => Roster
+  /** Rejects with the system's error, and the roster stays as it was. */
+  keep: (roster: Roster) => Promise<void>
+  /** Runs changes of the roster one after another. */
+  inTurn: <A>(work: () => Promise<A>) => Promise<A>
+  /** Announces that a service has another address. `keep` does so for changes of the roster. */
+  notify: () => void
+  ledger: Ledger
+  links: () => Links
+  /** Where other hosts reach the operator. */
+  operator: () => OperatorAddress
+  /** Settings of a part that hold on every host. */
+  settings: (part: Part) => Pick<Surroundings, 'nats' | 'variables'>
+  /** For `hsmlab env` on other hosts. `undefined`: the AWS endpoint does not listen yet. */
+  shell: (roster: Roster) => Surroundings['shell']
+  /** Stops and starts the process of a part on this host. Left out: the services are containers. */
+  home?: Readonly<{ stop: (part: Part) => Promise<void>; start: (part: Part) => Promise<void> }> | undefined
+}>
+
+export const changeRoster = async (
+  { keep, roster, instance }: HostsPart,
+  change: (before: Roster) => Partial<Roster>,
+): Answer<void> => {
+  try {
+    return E.right(await keep({ ...roster(), ...change(roster()) }))
+  } catch (cause) {
+    return refuse('RosterNotWritten', `The operator cannot write to ${instance.paths.keys}: ${systemReason(cause)}.`)
+  }
+}
+
+/** The digest leaves out what only `hsmlab env` prints: no service restarts for that. */
+export const credentialsFor = (house: HostsPart, part: Part, title: string, secret: string): ServiceCredentials => {
+  const shell = house.shell(house.roster())
+  const own = credentialsOf(house.instance, part, {
+    title,
+    secret,
+    operator: house.operator(),
+    ...house.settings(part),
+  })
+  return { ...own, ...(shell && { shell }), digest: hashOf(JSON.stringify([own, house.version])) }
+}

@@ -1,0 +1,289 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { rm, writeFile } from 'node:fs/promises'
+import {
+  CloudHSMV2Client,
+  CreateClusterCommand,
+  CreateHsmCommand,
+  DescribeClustersCommand,
+  ListTagsCommand,
+  TagResourceCommand,
+} from '@aws-sdk/client-cloudhsm-v2'
+import test, { type ExecutionContext } from 'ava'
+import { agreement, hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
+import { overNats, startOverNats } from '../support/nats.ts'
+import { auditIsComplete, labelsOf } from '../support/nats-services.ts'
+import { type Home, up } from '../support/product.ts'
+import { until } from '../support/until.ts'
+import {
+  allConnected,
+  awsOn,
+  backUp,
+  copyOf,
+  createKmsKey,
+  hasKmsKeys,
+  join,
+  lose,
+  lossIsNamed,
+  move,
+  otherHost,
+  refused,
+} from './folder-hosts.ts'
+
+/** The rows of the table "When a host is lost" in docs/distributed.md. */
+
+const cloudHsmOn = async (t: ExecutionContext, host: Home): Promise<CloudHSMV2Client> => {
+  const client = new CloudHSMV2Client(await awsOn(host))
+  t.teardown(() => client.destroy())
+  return client
+}
+
+const logOf = ({ file }: Home): string => readFileSync(file('data/hsmlab.log'), 'utf8')
+
+const pidOf = ({ file }: Home): number =>
+  (JSON.parse(readFileSync(file('data/instance.json'), 'utf8')) as { pid: number }).pid
+
+/** The process of the service, below that of `hsmlab join`. */
+const servicePidOf = (host: Home): number =>
+  Number.parseInt(readFileSync(`/proc/${pidOf(host)}/task/${pidOf(host)}/children`, 'utf8'), 10)
+
+const isAlive = (pid: number): boolean => {
+  try {
+    return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
+  } catch {
+    return false
+  }
+}
+
+const untilExited = (...pids: ReadonlyArray<number>) =>
+  until(
+    async () => pids.filter(isAlive),
+    (alive) => alive.length === 0,
+  )
+
+test.serial('a zone comes back from a backup, and without one; a forgotten zone that returns exits', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  const zone = await move(t, product, 'us-east-1b')
+  const backup = await backUp(t, zone)
+  await agreement(product, 3)
+  await makeKey(t, product, 'later')
+  await agreement(product, 3)
+  await lose(t, zone)
+  await refused(t, backup, 'StaleFolder', 'join')
+  await join(t, backup, '--restore')
+  await agreement(product, 3)
+  await lossIsNamed(t, product, /hsm-node-us-east-1b was restored.*\n.*of hsm\/us-east-1b\/hsm-/)
+
+  const before = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+  const pids = [pidOf(backup), servicePidOf(backup)] as const
+  process.kill(pids[1], 'SIGSTOP')
+  await succeeds(t, product, 'forget', 'us-east-1b')
+  process.kill(pids[1], 'SIGCONT')
+  await untilExited(...pids)
+  t.regex(logOf(backup), /was forgotten/)
+  await until(
+    () => hsmsOf(product),
+    (hsms) => hsms.some(({ hsmId }) => !before.includes(hsmId)),
+  )
+  await agreement(product, 3)
+  t.deepEqual(await labelsOf(product), ['later'])
+})
+
+test.serial('a proxy comes back from a backup, and is replaced without one', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  const proxy = await move(t, product, 'proxy')
+  await makeKey(t, proxy, 'key')
+  const backup = await backUp(t, proxy)
+  const pids = [pidOf(proxy), servicePidOf(proxy)]
+  for (const pid of pids) process.kill(pid, 'SIGKILL')
+  await untilExited(...pids)
+  await refused(t, backup, 'StaleFolder', 'join')
+  await join(t, backup, '--restore')
+  t.deepEqual(await labelsOf(backup), ['key'])
+  await lossIsNamed(t, product, /client-proxy-2 was restored/)
+  await lose(t, backup)
+  await succeeds(t, product, 'forget', 'proxy-2')
+  t.deepEqual(await labelsOf(await move(t, product, 'proxy')), ['key'])
+})
+
+test.serial('the audit sink is rebuilt from the HSMs without a backup, and catches up after a restore', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  const records = async (): Promise<number> =>
+    (await product.asked<{ hsms: Array<{ records: number }> }>('audit', 'verify')).hsms.reduce(
+      (sum, hsm) => sum + hsm.records,
+      0,
+    )
+  const lost = await move(t, product, 'audit')
+  await auditIsComplete(t, product)
+  const before = await records()
+  await lose(t, lost)
+  await makeKey(t, product, 'meanwhile')
+  await succeeds(t, product, 'forget', 'audit')
+  await auditIsComplete(t, product)
+  t.true((await records()) > before)
+  for (const words of [['status'], ['audit', 'verify']]) {
+    t.regex((await product.hsmlab(...words)).text, /The host of audit-sink was given up/)
+  }
+
+  const sink = await move(t, product, 'audit')
+  const backup = await backUp(t, sink)
+  const atBackup = await records()
+  await makeKey(t, product, 'later')
+  const atLoss = await until(records, (count) => count > atBackup)
+  await lose(t, sink)
+  await refused(t, backup, 'StaleFolder', 'join')
+  await join(t, backup, '--restore')
+  await until(records, (count) => count >= atLoss)
+  await lossIsNamed(t, product, /audit-sink was restored/)
+})
+
+test.serial('a new audit sink is not called complete if an HSM had left its cluster before', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  await replaceHsm(t, product, (await hsmsOf(product))[0])
+  await lose(t, await move(t, product, 'audit'))
+  await succeeds(t, product, 'forget', 'audit')
+  await lossIsNamed(t, product, /Records of HSMs that no longer exist are lost/)
+})
+
+test.serial('the region starts empty without a backup, and the cluster keeps its keys', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  await makeKey(t, product, 'key')
+  const region = await move(t, product, 'region')
+  const lost = await createKmsKey(product)
+  await lose(t, region)
+  await refused(t, product, 'NotPossibleHere', 'forget', 'region')
+  await succeeds(t, product, 'forget', 'region', '--discard-data')
+  t.deepEqual(await hasKmsKeys(product, lost, await createKmsKey(product)), [false, true])
+  t.deepEqual(await labelsOf(product), ['key'])
+  const named = /host of region was given up.*\n.*records? of kms/
+  await lossIsNamed(t, product, named)
+  // The record stays when hsmlab is stopped, and when it runs in one process.
+  await product.stop()
+  t.regex((await product.hsmlab('audit', 'verify')).text, named)
+  await up(t, product)
+  await lossIsNamed(t, product, named)
+})
+
+test.serial('the controller comes back from a backup, and starts empty without one', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  const aws = await cloudHsmOn(t, product)
+  const ResourceId = product.ready.clusters[0]?.clusterId
+  const kmsKey = await createKmsKey(product)
+  const controller = await move(t, product, 'controller')
+  const backup = await backUp(t, controller)
+  await aws.send(new TagResourceCommand({ ResourceId, TagList: [{ Key: 'later', Value: 'yes' }] }))
+  await replaceHsm(t, product, (await hsmsOf(product))[0])
+  await makeKey(t, product, 'key')
+  await lose(t, controller)
+  await refused(t, backup, 'StaleFolder', 'join')
+  await join(t, backup, '--restore')
+  t.false((await aws.send(new ListTagsCommand({ ResourceId }))).TagList?.some(({ Key }) => Key === 'later'))
+  await lossIsNamed(t, product, /controller was restored/)
+  await agreement(product, 3)
+  await makeKey(t, product, 'restored')
+  await agreement(product, 3)
+  t.deepEqual((await labelsOf(product)).toSorted(), ['key', 'restored'])
+
+  const [{ SubnetMapping = {} } = {}] = (await aws.send(new DescribeClustersCommand({}))).Clusters ?? []
+  await lose(t, backup)
+  await succeeds(t, product, 'forget', 'controller', '--discard-data')
+  t.deepEqual((await aws.send(new DescribeClustersCommand({}))).Clusters, [])
+  t.deepEqual(await hasKmsKeys(product, kmsKey), [true])
+  await lossIsNamed(t, product, /host of controller was given up/)
+  const asked = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: Object.values(SubnetMapping) } as const
+  const ClusterId = (await aws.send(new CreateClusterCommand(asked))).Cluster?.ClusterId
+  await until(product.status, ({ clusters }) => clusters[0]?.state === 'UNINITIALIZED')
+  await aws.send(new CreateHsmCommand({ ClusterId, AvailabilityZone: 'us-east-1a' }))
+  await until(product.status, ({ clusters }) => clusters[0]?.hsms[0]?.state === 'ACTIVE')
+})
+
+test.serial(
+  'an older backup of the operator takes back the services that joined later, and names its loss',
+  async (t) => {
+    const product = await startOverNats(t)
+    if (product === undefined) return
+    const zone = await move(t, product, 'us-east-1b')
+    await product.stop()
+    const backup = await copyOf(t, product)
+    const running = await up(t, product, ...overNats(product.server))
+    await makeKey(t, product, 'later')
+    const [region, proxy] = [await move(t, product, 'region'), await move(t, product, 'proxy')]
+    const kmsKey = await createKmsKey(product)
+    await agreement(product, 3)
+    const pids = [zone, region, proxy].map(servicePidOf)
+    await running.kill()
+    await rm(product.data, { recursive: true })
+
+    await up(t, backup, ...overNats(product.server))
+    await until(
+      backup.status,
+      ({ services = [] }) => services.filter((each) => each.isElsewhere && each.isConnected).length === 3,
+    )
+    t.deepEqual(await hasKmsKeys(backup, kmsKey), [true])
+    await agreement(backup, 3)
+    t.deepEqual(await labelsOf(proxy), ['later'])
+    t.deepEqual([zone, region, proxy].map(servicePidOf), pids)
+    await lossIsNamed(t, backup, /data folder of operator was restored.*\n.*of hsm\/us-east-1a/)
+    const { hostLosses = [] } = await backup.status()
+    t.deepEqual(hostLosses.map(({ service, kind }) => `${service} ${kind}`).toSorted(), [
+      'operator restored',
+      'region superseded',
+    ])
+    t.true(existsSync(`${hostLosses.find(({ keptIn }) => keptIn !== undefined)?.keptIn}/kms/head`))
+  },
+)
+
+test.serial(
+  'without a backup of the operator, joined services keep serving beside a new hsmlab on its port',
+  async (t) => {
+    const product = await startOverNats(t, '--empty')
+    if (product === undefined) return
+    const region = await move(t, product, 'region')
+    const key = await createKmsKey(region)
+    const { port } = JSON.parse(readFileSync(product.file('data/keys/operator.json'), 'utf8')) as { port: number }
+    await product.kill()
+    const second = await startOverNats(t, '--empty', '--join-at', `127.0.0.1:${port}`)
+    t.not(second, undefined)
+    await until(
+      async () => readFileSync(region.file('data/log/region.log'), 'utf8'),
+      (log) => log.includes('is not the operator of this product'),
+    )
+    t.deepEqual(await hasKmsKeys(region, key), [true])
+  },
+)
+
+test.serial(
+  'restarts of the operator stop no joined service, with IAM too, and kill -9 accuses no folder',
+  async (t) => {
+    const settings = await otherHost(t)
+    const accessKeys = [{ accessKeyId: 'AKIAIOSFODNN7EXAMPLE', secretAccessKey: 'secret' }]
+    await writeFile(
+      settings.file('iam.json'),
+      JSON.stringify({ accounts: { '111122223333': { root: { accessKeys } } } }),
+    )
+    const words = ['--empty', '--iam', settings.file('iam.json')]
+    const product = await startOverNats(t, ...words)
+    if (product === undefined) return
+    const hosts: Home[] = []
+    for (const service of ['region', 'controller', 'audit', 'us-east-1a', 'proxy'])
+      hosts.push(await move(t, product, service))
+    const pids = hosts.map(servicePidOf)
+    await product.kill()
+    await (await up(t, product, ...overNats(product.server), ...words)).stop()
+    await up(t, product, ...overNats(product.server), ...words)
+    await allConnected(product)
+    t.deepEqual(hosts.map(servicePidOf), pids)
+
+    for (const pid of pids) process.kill(pid, 'SIGKILL')
+    await until(
+      async () => hosts.map(logOf),
+      (logs) => logs.every((log) => log.includes('died')),
+    )
+    t.is((await allConnected(product)).hostLosses, undefined)
+  },
+)

@@ -1,0 +1,39 @@
+import test from 'ava'
+import { succeeds } from '../support/cluster.ts'
+import { startOverNats } from '../support/nats.ts'
+import { until } from '../support/until.ts'
+import { copyOf, createKmsKey, endpointOf, hasKmsKeys, join, lossIsNamed, move, refused } from './folder-hosts.ts'
+
+test('the old folder of a moved region is refused until it is restored, and hsmlab env beside a proxy follows', async (t) => {
+  const product = await startOverNats(t, '--empty')
+  if (product === undefined) return
+  const proxy = await move(t, product, 'proxy')
+  t.is(await endpointOf(proxy), product.ready.endpoint)
+  const old = await move(t, product, 'region')
+  const first = await createKmsKey(product)
+  await succeeds(t, old, 'down')
+  const current = await copyOf(t, old)
+  await join(t, current)
+  const endpoint = await endpointOf(current)
+  await until(
+    () => endpointOf(proxy),
+    (printed) => printed === endpoint,
+  )
+  const second = await createKmsKey(proxy)
+  await succeeds(t, current, 'down')
+
+  t.regex(
+    (await old.hsmlab('join', '--detach')).text,
+    /outdated copy, and lacks at least 1 record of kms.*join --restore/,
+  )
+  t.is((await product.status()).hostLosses, undefined)
+  await join(t, old, '--restore')
+  t.deepEqual(await hasKmsKeys(product, first, second), [true, false])
+  await lossIsNamed(t, product, /data folder of region was restored from an older copy.*\n.*at least 1 record of kms/)
+
+  await succeeds(t, old, 'down')
+  await refused(t, current, 'StaleFolder', 'join', '--port', '0')
+  // A refused folder does not use the operator's absence.
+  await product.stop()
+  await refused(t, current, 'StaleFolder', 'join', '--port', '0')
+})
