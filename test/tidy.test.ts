@@ -113,9 +113,9 @@ test('a test that cannot run says so through leaveOut', (t) => {
   t.deepEqual(found, [], 'use leaveOut of @hsmlab/ports/programs, or move a slow test to a .long.ts file')
 })
 
-/** They say where things are, or how large a long test is. None of them chooses tests. */
+/** They say where things are, how large a long test is, or its seed. None of them chooses tests. */
 const VARIABLES =
-  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|REGISTRY_CA_CERTS))$/
+  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|DAMAGE_SEED|REGISTRY_CA_CERTS))$/
 
 test('no variable of the environment switches tests on or off', (t) => {
   const found = testSources.flatMap((path) =>

@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { KMS } from '@aws-sdk/client-kms'
-import { harmLevelLog } from '@hsmlab/adapter-leveldb'
+import { alterRecord } from '../event-log/damage-oracle.ts'
 import type { KeyUse } from '@hsmlab/inspect'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { startCluster } from '@hsmlab/testing'
@@ -192,7 +192,7 @@ test.serial('a saved state has the latest uses; damage stops nothing, and is tol
   t.like(await home.hsmlab('replay', '--verify'), { status: 0 })
   await restored.stop()
 
-  await harmLevelLog(join(home.data, 'key-uses'), { type: 'flip-bit' })
+  await alterRecord(join(home.data, 'key-uses'))
   await t.throwsAsync(usesIn(home), { message: /hsmlab repair key-uses/ })
   t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired key-uses\./)
   const after = await usesIn(home)

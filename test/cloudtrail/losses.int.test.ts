@@ -1,7 +1,7 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { harmLevelLog } from '@hsmlab/adapter-leveldb'
+import { alterRecord } from '../event-log/damage-oracle.ts'
 import { until } from '../support/until.ts'
 import { makeHome, startProduct, up } from '../support/product.ts'
 import { callJson } from './calls.ts'
@@ -11,11 +11,7 @@ const sound = shareSound(test)
 
 damageTests(test, sound, [
   ['is removed', remove, /has lost records of calls before 20\S+ \(at least \d+ batches\)\.\n.*There is no log/],
-  [
-    'has a flipped bit',
-    (folder) => harmLevelLog(folder, { type: 'flip-bit' }),
-    /has lost records of calls .*\n.*\n.*kept in/,
-  ],
+  ['has a flipped bit', (folder) => alterRecord(folder), /has lost records of calls .*\n.*\n.*kept in/],
 ])
 
 test.serial('a second loss does not hide the first', async (t) => {

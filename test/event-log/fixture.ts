@@ -15,10 +15,10 @@ export const temporaryDirectory = async (t: Teardown): Promise<string> => {
   return directory
 }
 
-const primitives = {
+export const primitives = {
   sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()),
 }
-const macKey = new Uint8Array(32).fill(42)
+export const macKey = new Uint8Array(32).fill(42)
 
 export const openLog = (
   directory: string,

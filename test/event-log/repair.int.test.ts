@@ -2,10 +2,11 @@ import { cp, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { levelDisk } from '@hsmlab/adapter-leveldb'
-import { recordKey } from '@hsmlab/event-store'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { type Home, makeHome, startProduct, up, USER1 } from '../support/product.ts'
 import { clientsAt } from './clients.ts'
+import { servesOrExplains, withoutRecord } from './controller-gaps.ts'
+import { alterRecord, valuesOf } from './damage-oracle.ts'
 import { right } from './fixture.ts'
 
 const ends: Array<() => unknown> = []
@@ -36,11 +37,9 @@ const copyOfSound = async (t: ExecutionContext): Promise<Home> => {
 }
 
 const flipBit = async ({ data }: Home, log: string, position: number): Promise<void> => {
-  const store = right(await levelDisk(join(data, log)).open(false)())
-  const value = right(await store.get(recordKey(position))())!
-  value[value.length - 5]! ^= 1
-  right(await store.batch([{ type: 'put', key: recordKey(position), value }])())
-  right(await store.close()())
+  // Opening moves the records into a table, where LevelDB returns them although they are altered.
+  right(await right(await levelDisk(join(data, log)).open(false)()).close()())
+  await alterRecord(join(data, log), position)
 }
 
 const filesBelow = async (folder: string): Promise<number> =>
@@ -75,6 +74,20 @@ test.serial('a flipped bit stops S3 alone, and repair keeps its sound records', 
   t.is(verified.status, 4)
   t.regex(verified.text, /The log of s3 was repaired at/)
 })
+
+test.serial(
+  'the controller gets a damaged record back from its copy, and status names one that is lost in both',
+  async (t) => {
+    const records = await valuesOf(join(sound.data, 'controller'))
+    const position = records.findIndex((record) => record.includes('ClusterInitializationStarted'))
+    const home = await copyOfSound(t)
+    await flipBit(home, 'controller', position)
+    t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired controller\. No record is lost/)
+    t.is(await servesOrExplains(t, home), undefined)
+    const message = await servesOrExplains(t, await withoutRecord(t, home, records[position]!))
+    t.regex(message ?? '', /has lost the certificate of cluster-\w+, so no program can use that cluster/)
+  },
+)
 
 test.serial('repair --reset empties one service, and the others keep their data', async (t) => {
   const home = await copyOfSound(t)
@@ -139,3 +152,10 @@ test.serial(
     t.true(await listsKeys(home))
   },
 )
+
+test.serial('status names the backups that the store of backups has lost', async (t) => {
+  const home = await copyOfSound(t)
+  await rm(join(home.data, 'controller/backups'), { recursive: true })
+  await up(t, home)
+  t.regex((await home.hsmlab('status')).text, /These backups are damaged or missing on the disk.*: backup-\w+/)
+})

@@ -2,6 +2,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { HsmStatus } from '@hsmlab/protocol/local'
+import { alterRecord } from '../event-log/damage-oracle.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { killService } from '../support/processes.ts'
@@ -114,7 +115,7 @@ test.serial(
   'a flipped bit in a table of an HSM is noticed and named, the other HSMs serve, and another takes its place',
   async (t) => {
     const stopped = await stoppedProduct(t)
-    flipBit(stopped.log, '.ldb')
+    await alterRecord(stopped.hsm, 1)
     await servesAndReplaces(t, stopped, /is damaged: record \d+/)
   },
 )
@@ -197,7 +198,7 @@ test.serial(
 
 test.serial('a damaged log of the controller stops it alone, and is named', async (t) => {
   const stopped = await stoppedProduct(t)
-  flipBit(join(stopped.data, 'controller/log'), '.ldb')
+  await alterRecord(join(stopped.data, 'controller'), 1)
   await up(t, stopped)
   t.like((await stopped.status()).logProblems, [{ log: 'controller', kind: 'damaged' }])
 })

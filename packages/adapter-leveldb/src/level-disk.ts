@@ -1,13 +1,15 @@
-import { chmod, mkdir, readdir, statfs } from 'node:fs/promises'
+import { chmod, copyFile, link, mkdir, readdir, rm, statfs } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { Level } from 'level'
 import { system } from '@hsmlab/adapter-node/system'
 import type { Disk, KeyValueStore, StoreFailure } from '@hsmlab/ports'
+import { checkFolder, namesIn } from './check-folder.ts'
 import { exists } from './exists.ts'
 import { storeFailure } from './failure.ts'
 import { headFile } from './head-file.ts'
+import { isTable, isWriteAheadLog } from './level-format.ts'
 import { type Database, levelStore } from './level-store.ts'
 
 /** Each missing folder from the top down, its name on the disk before anything is put in it. */
@@ -26,10 +28,10 @@ const restrict = async (directory: string): Promise<void> => {
   )
 }
 
-const openDatabase = async (location: string, create: boolean): Promise<Database> => {
+const openDatabase = async (location: string, create: boolean, errorIfExists = false): Promise<Database> => {
   const database: Database = new Level(location, { keyEncoding: 'view', valueEncoding: 'view' })
   try {
-    await database.open({ createIfMissing: create, compression: false, multithreading: false })
+    await database.open({ createIfMissing: create, errorIfExists, compression: false, multithreading: false })
     return database
   } catch (error) {
     await database.close()
@@ -37,10 +39,50 @@ const openDatabase = async (location: string, create: boolean): Promise<Database
   }
 }
 
+/** With `errorIfExists`, LevelDB takes the lock and then fails before it reads or changes any data. */
+const lockFailure = async (location: string): Promise<StoreFailure | undefined> => {
+  const failure = await openDatabase(location, false, true).then((database) => database.close(), storeFailure)
+  return failure?._tag === 'StoreLocked' ? failure : undefined
+}
+
+const TORN = '.torn'
+
+/** Gives a file a second name that LevelDB ignores. Some file systems have no hard links. */
+const preserve = async (path: string, suffix: string): Promise<void> => {
+  if (!(await exists(path + suffix))) await link(path, path + suffix).catch(() => copyFile(path, path + suffix))
+}
+
+/** Preserves the files that LevelDB would drop entries of. Returns a failure if LevelDB must not open the folder. */
+const protect = async (location: string): Promise<StoreFailure | undefined> => {
+  const checked = await TE.tryCatch(() => checkFolder(location), storeFailure)()
+  // Windows may refuse to read the files of an open database.
+  if (E.isLeft(checked)) return (await lockFailure(location)) ?? checked.left
+  const { isManifestDamaged, malformed, damaged, torn } = checked.right
+  if (!isManifestDamaged && malformed.length + damaged.length + torn.length === 0) return undefined
+  // The files of an open database change while they are read.
+  const locked = await lockFailure(location)
+  if (locked !== undefined) return locked
+  if (isManifestDamaged || malformed.length > 0) return { _tag: 'StoreDamaged' }
+  for (const name of damaged) await preserve(join(location, name), '.damaged')
+  for (const name of torn) await preserve(join(location, name), TORN)
+  return undefined
+}
+
+/** The owner writes only after it has verified the store. So a write shows that no acknowledged batch was torn. */
+const droppingTorn = (store: KeyValueStore, paths: ReadonlyArray<string>): KeyValueStore => {
+  const torn = [...paths]
+  const batch: KeyValueStore['batch'] = (operations) => async () => {
+    for (const path of torn.splice(0)) await rm(path, { force: true }).catch(() => undefined)
+    return store.batch(operations)()
+  }
+  return torn.length === 0 ? store : { ...store, batch }
+}
+
 /**
  * The disk of one log: a LevelDB in `directory`/log and the head file `directory`/head, for the eyes of this user only.
  * Values are not compressed (most are sealed) and each batch is synced. Files that are there, but not as LevelDB left
- * them, answer `StoreDamaged`; a folder without a database answers `StoreMissing` and is left as it is.
+ * them, answer `StoreDamaged`; a folder without a database answers `StoreMissing` and is left as it is. Opening never
+ * destroys an entry that is still intact.
  */
 export const levelDisk = (directory: string): Disk => {
   const root = resolve(directory)
@@ -48,16 +90,22 @@ export const levelDisk = (directory: string): Disk => {
   const nvram = headFile(join(root, 'head'))
 
   const open = async (create: boolean): Promise<E.Either<StoreFailure, KeyValueStore>> => {
-    const isThere = await exists(join(location, 'CURRENT'))
-    if (!isThere && !create) return E.left({ _tag: 'StoreMissing' })
     try {
+      const names = await namesIn(location)
+      const isThere = names.includes('CURRENT')
+      if (!isThere && names.some((name) => isTable(name) || isWriteAheadLog(name)))
+        return E.left({ _tag: 'StoreDamaged' })
+      if (!isThere && !create) return E.left({ _tag: 'StoreMissing' })
+      const refusal = isThere ? await protect(location) : undefined
+      if (refusal !== undefined) return E.left(refusal)
+      const torn = (await namesIn(location)).filter((name) => name.endsWith(TORN)).map((name) => join(location, name))
       await makeDirectory(location)
       await chmod(root, 0o700)
       const database = await openDatabase(location, !isThere)
       await restrict(location)
       if (!isThere) await system.files.sync(location)
       nvram.hold()
-      return E.right(levelStore(database, nvram.release))
+      return E.right(droppingTorn(levelStore(database, nvram.release), torn))
     } catch (error) {
       return E.left(storeFailure(error))
     }

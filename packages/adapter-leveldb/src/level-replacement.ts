@@ -1,14 +1,16 @@
-import { cp, mkdir, readdir, rm } from 'node:fs/promises'
+import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import * as TE from 'fp-ts/lib/TaskEither.js'
 import { Level } from 'level'
 import { system } from '@hsmlab/adapter-node/system'
 import type { DiskReplacement } from '@hsmlab/ports'
+import { checkFolder, namesIn } from './check-folder.ts'
 import { exists } from './exists.ts'
 import { storeFailure } from './failure.ts'
+import { intactHeadCell } from './head-file.ts'
 import { levelDisk } from './level-disk.ts'
-import { type Database, levelStore } from './level-store.ts'
+import { levelRemains } from './level-remains.ts'
 
 /** In LevelDB's binding for Node, and left out of the types that `level` shares with browsers. */
 const repair = (location: string): Promise<void> =>
@@ -27,7 +29,6 @@ const DAMAGED = 'damaged-'
  */
 export const levelReplacement = (directory: string): DiskReplacement => {
   const root = resolve(directory)
-  const copy = join(root, NEW, 'salvage')
   let time = ''
 
   const move = async (name: string): Promise<void> => {
@@ -57,23 +58,30 @@ export const levelReplacement = (directory: string): DiskReplacement => {
         return { disk: levelDisk(join(root, NEW)), keptIn: join(root, `${DAMAGED}${time}`) }
       }, storeFailure),
     salvage: () =>
-      TE.tryCatch(async () => {
-        await rm(copy, { recursive: true, force: true })
-        await cp(join(root, 'log'), copy, { recursive: true })
-        await repair(copy)
-        const database: Database = new Level(copy, { keyEncoding: 'view', valueEncoding: 'view' })
-        await database.open({ createIfMissing: false, compression: false })
-        return levelStore(database, async () => undefined)
-      }, storeFailure),
+      TE.tryCatch(
+        async () => ({
+          files: await levelRemains(join(root, 'log')),
+          isCellNewest: (await intactHeadCell(join(root, 'head'))) !== undefined,
+        }),
+        storeFailure,
+      ),
     finish: () =>
       TE.tryCatch(async () => {
-        await rm(copy, { recursive: true, force: true })
         await system.files.rename(join(root, NEW), join(root, `${READY}${time}`))
         await system.files.sync(root)
         await recover()
       }, storeFailure),
     recover: () => TE.tryCatch(recover, storeFailure),
   }
+}
+
+/** The folder in which the last replacement in `directory` has kept the damaged log. Empty if there is none. */
+export const newestDamagedFolder = async (directory: string): Promise<string> => {
+  const name = (await namesIn(directory))
+    .filter((each) => each.startsWith(DAMAGED))
+    .toSorted()
+    .at(-1)
+  return name === undefined ? '' : resolve(directory, name)
 }
 
 /** Whether the store of `levelDisk(directory)` is there, and cannot be opened or read to its end. */
@@ -86,4 +94,12 @@ export const isLevelDamaged = async (directory: string): Promise<boolean> => {
 }
 
 /** Makes that store readable by dropping what is not. Only for values that are checked when they are read. */
-export const repairLevel = (directory: string): Promise<void> => repair(join(directory, 'log'))
+export const repairLevel = async (directory: string): Promise<void> => {
+  const location = join(directory, 'log')
+  // Without CURRENT all tables are checked, as LevelDB's repair reads them all.
+  await rm(join(location, 'CURRENT'), { force: true })
+  for (const name of (await checkFolder(location)).malformed) {
+    await system.files.rename(join(location, name), join(location, `${name}.damaged`))
+  }
+  await repair(location)
+}

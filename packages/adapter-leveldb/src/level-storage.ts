@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import type { DeviceStorage } from '@hsmlab/ports'
 import { headFile } from './head-file.ts'
 import { levelDisk } from './level-disk.ts'
+import { levelReplacement } from './level-replacement.ts'
 
 /**
  * A folder for each device in `directory`: its log and head file, and `device.key`. A person who copies a device's folder has
@@ -19,7 +20,11 @@ export const levelStorage = (directory: string): DeviceStorage => {
         return []
       }
     },
-    home: (name) => ({ disk: levelDisk(join(root, name)), deviceKey: headFile(join(root, name, 'device.key')) }),
+    home: (name) => ({
+      disk: levelDisk(join(root, name)),
+      deviceKey: headFile(join(root, name, 'device.key')),
+      replacement: levelReplacement(join(root, name)),
+    }),
     remove: (name) => rm(join(root, name), { recursive: true, force: true }),
   }
 }

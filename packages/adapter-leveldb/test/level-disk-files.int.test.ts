@@ -49,6 +49,15 @@ test('a manifest that is damaged or gone is a damaged store', async (t) => {
   t.is(tagOf(await levelDisk(directory).open(true)()), 'StoreDamaged')
 })
 
+test('a CURRENT that is gone or names no manifest is a damaged store, and is never replaced', async (t) => {
+  const directory = await storeIn(t)
+  const path = join(directory, 'log', 'CURRENT')
+  for (const content of ['', '\n', '\0\0\n', 'LOCK\n', undefined]) {
+    await (content === undefined ? rm(path) : writeFile(path, content))
+    t.is(tagOf(await levelDisk(directory).open(true)()), 'StoreDamaged', JSON.stringify(content))
+  }
+})
+
 test('a place where no folder can be made is unavailable', async (t) => {
   const file = join(await temporaryDirectory(t), 'file')
   await writeFile(file, '')

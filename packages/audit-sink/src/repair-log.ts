@@ -4,14 +4,15 @@ import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { DiskReplacement, HasClock, StoreFailure } from '@hsmlab/ports'
 import type { AuditDamage, AuditGap } from '@hsmlab/protocol/local'
 import {
-  type EventStore,
   type AppendRefusal,
   type OpenFailure,
   type LogOwner,
-  openEventStore,
+  LOSS_UNKNOWN,
   type HasDisk,
   type Salvaged,
-  salvageRecords,
+  type SalvageEnv,
+  salvageLog,
+  writeLog,
   type HasSha256,
 } from '@hsmlab/event-store'
 import { auditCatalogue } from './catalogue.ts'
@@ -124,30 +125,12 @@ const sorting = () => {
   return { sort, rest, findings }
 }
 
-const append = async (
-  store: EventStore,
-  events: ReadonlyArray<AuditSinkEvent>,
-): Promise<E.Either<RepairFailure, unknown>> => {
-  if (events.length === 0) return E.right(undefined)
-  const appended = store.append(store.speculativeHead().revision, events.map(encodeAuditSinkEvent))
-  return E.isLeft(appended) ? appended : appended.right.durable()
-}
-
-/** The damaged store; its copy, where it cannot be opened; `undefined`: there is nothing at all. */
-const openDamaged = async ({ disk }: HasDisk, replacement: DiskReplacement) => {
-  const opened = await disk.open(false)()
-  if (E.isRight(opened)) return opened.right
-  const salvaged = opened.left._tag === 'StoreDamaged' ? await replacement.salvage()() : opened
-  return E.isRight(salvaged) ? salvaged.right : undefined
-}
-
 /** What stood in the damaged records of a log that nobody runs. Nothing is changed. */
-export const findAuditDamage = async (env: HasDisk & HasSha256, owner: LogOwner): Promise<AuditDamage | undefined> => {
-  const opened = await env.disk.open(false)()
-  if (E.isLeft(opened)) return undefined
+export const findAuditDamage = async (env: SalvageEnv, owner: LogOwner): Promise<AuditDamage | undefined> => {
+  const salvaged = await salvageLog(env, owner)
+  if (E.isLeft(salvaged)) return undefined
   const { sort, rest, findings } = sorting()
-  await salvageRecords(env, owner, opened.right, async (run) => void run.flatMap(sort))
-  await opened.right.close()()
+  salvaged.right.records.forEach(sort)
   rest()
   return findings()
 }
@@ -162,33 +145,22 @@ export const repairAuditLog = async (
   replacement: DiskReplacement,
   why: string,
 ): Promise<E.Either<RepairFailure | StoreFailure, EventOf<'LogRepaired'>>> => {
+  const salvaged = await salvageLog({ ...env, replacement }, owner)
+  if (E.isLeft(salvaged)) return salvaged
   const begun = await replacement.begin()()
   if (E.isLeft(begun)) return begun
   const { disk, keptIn } = begun.right
-  const made = await openEventStore({ ...env, disk }, { ...owner, create: true })()
-  if (E.isLeft(made)) return made
   const { sort, rest, findings } = sorting()
-  let written: E.Either<RepairFailure, unknown> = E.right(undefined)
-  const write = async (events: ReadonlyArray<AuditSinkEvent>): Promise<void> => {
-    if (E.isRight(written)) written = await append(made.right, events)
-  }
-  const damaged = await openDamaged(env, replacement)
-  if (damaged !== undefined) {
-    await salvageRecords(env, owner, damaged, (run) => write(run.flatMap(sort)))
-    await damaged.close()()
-  }
-  await write(rest())
+  const events = [...salvaged.right.records.flatMap(sort), ...rest()]
   const repaired: EventOf<'LogRepaired'> = {
     type: 'LogRepaired',
     atMicros: env.clock.wallMicros(),
-    why,
+    why: salvaged.right.isLossUnknown ? `${why} ${LOSS_UNKNOWN}` : why,
     keptIn,
     ...findings(),
   }
-  await write([repaired])
-  const closed = await made.right.close()()
+  const written = await writeLog({ ...env, disk }, owner, [...events, repaired].map(encodeAuditSinkEvent))
   if (E.isLeft(written)) return written
-  if (E.isLeft(closed)) return closed
   const finished = await replacement.finish()()
   return E.isLeft(finished) ? finished : E.right(repaired)
 }

@@ -28,7 +28,7 @@ const replaceable = () => {
       next = memoryDisk()
       return E.right({ disk: next, keptIn: `shelf ${kept.length}` })
     },
-    salvage: () => async () => E.left({ _tag: 'StoreDamaged' }),
+    salvage: () => async () => E.right({ files: [], isCellNewest: true }),
     finish: () => async () => {
       kept.push(current)
       current = next

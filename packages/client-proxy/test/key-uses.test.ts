@@ -36,7 +36,7 @@ const machine = () => {
   }
   const replacement: DiskReplacement = {
     begin: () => async () => E.right({ disk: (next = memoryDisk()), keptIn: '/kept' }),
-    salvage: () => present.open(false),
+    salvage: () => async () => E.right({ files: [], isCellNewest: true }),
     finish: () => async () => E.right(void (present = next)),
     recover: () => async () => E.right(undefined),
   }

@@ -12,6 +12,7 @@ import type { ControllerEnv, ControllerPart } from './controller-env.ts'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 import { type ControllerLog, type ControllerOpenFailure, openControllerLog } from './controller-log.ts'
 import { controllerDueWork } from './due-work.ts'
+import { logGapProblems, lostBackupProblems, readyBackups, withLogGaps } from './log-gaps.ts'
 import { controllerNetworks } from './networks.ts'
 import { plan } from './plan.ts'
 import { withHindrances } from './hindrances.ts'
@@ -52,7 +53,7 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
   }
   const watch = watchHsmNodes(env, { log, hsmNodes, sightings: seen, settings, onSight: changed })
 
-  const shown = (cluster: Cluster): Cluster => withHindrances(cluster, { sight, settings })
+  const shown = (cluster: Cluster): Cluster => withHindrances(withLogGaps(cluster), { sight, settings })
 
   const memberships = (question: Uint8Array): ClusterMemberships => {
     const clusters = allClusters(log.durable().plane).filter(isReachable)
@@ -116,7 +117,11 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
     store: log.store,
     problems: () => {
       const trouble = log.trouble()
-      return trouble === undefined ? [] : [logProblem(trouble, CONTROLLER_LOG.name, CONTROLLER_LOG.title)]
+      return [
+        ...(trouble === undefined ? [] : [logProblem(trouble, CONTROLLER_LOG.name, CONTROLLER_LOG.title)]),
+        ...logGapProblems(log.durable().plane, seen.descriptions()),
+        ...lostBackupProblems(log.durable().plane, vault.damaged),
+      ]
     },
     sighting: (hsmId) => {
       const { description, silentMillis } = sight(hsmId)
@@ -149,7 +154,8 @@ export const openController =
   async () => {
     const log = await openControllerLog(env, part)()
     if (E.isLeft(log)) return log
-    const vault = await openVault(env.vault, env.engine, neededBackups(log.right.durable().plane))()
+    const { plane } = log.right.durable()
+    const vault = await openVault(env.vault, env.engine, neededBackups(plane), readyBackups(plane))()
     if (E.isRight(vault)) return E.right(runController(env, part, log.right, vault.right))
     await log.right.close()
     return E.left({ _tag: 'VaultUnavailable', cause: vault.left })

@@ -18,6 +18,8 @@ export type Sighting = Readonly<{
 
 export interface Sightings {
   readonly of: (hsmId: HsmId) => Sighting
+  /** The newest description of every HSM that an hsm-node has reported. */
+  readonly descriptions: () => ReadonlyArray<HsmDescription>
   readonly describe: (description: HsmDescription) => void
   /** Notes that an hsm-node has answered. */
   readonly hearHsmNode: () => void
@@ -67,6 +69,7 @@ export const sightings = (clock: Clock, pollMillis: number): Sightings => {
       const hindrance = noted && { why: noted.why, millis: clock.monotonicMillis() - noted.since }
       return { description, membershipVersion, silentMillis, missedMillis, troubles, hindrance }
     },
+    descriptions: () => [...kept.values()].flatMap(({ description }) => description ?? []),
     describe: (description) => {
       const entry = keptOf(description.hsmId)
       entry.description = description

@@ -18,6 +18,8 @@ export interface Vault {
   readonly put: (backupId: BackupId, bytes: Uint8Array) => TaskEither<VaultFailure, void>
   readonly get: (backup: Pick<Backup, 'backupId' | 'size' | 'digest'>) => TaskEither<VaultFailure, Uint8Array>
   readonly remove: (backupId: BackupId) => TaskEither<VaultFailure, void>
+  /** The backups that were missing or altered when the vault was opened. */
+  readonly damaged: ReadonlySet<BackupId>
   readonly close: () => Promise<void>
 }
 
@@ -55,13 +57,14 @@ const removePieces = async (
 
 /**
  * Opens the vault, and removes all backups but the `needed` ones: the controller may have died while it stored or deleted
- * a backup.
+ * a backup. It verifies the `ready` ones.
  */
 export const openVault =
   (
     disk: Disk,
     primitives: Pick<Primitives, 'sha256'>,
     needed: ReadonlySet<BackupId>,
+    ready: ReadonlyArray<Pick<Backup, 'backupId' | 'size' | 'digest'>> = [],
   ): TaskEither<StoreFailure, Vault> =>
   async () => {
     const opened = await disk.open(true)()
@@ -109,7 +112,14 @@ export const openVault =
       return isWhole ? E.right(bytes) : E.left({ _tag: 'BackupDamaged', backupId } as const)
     }
 
+    const damaged = new Set<BackupId>()
+    for (const backup of ready) {
+      const read: E.Either<VaultFailure, unknown> = await get(opened.right, backup)
+      if (E.isLeft(read) && read.left._tag === 'BackupDamaged') damaged.add(backup.backupId)
+    }
+
     return E.right({
+      damaged,
       put: (backupId, bytes) => () => withStore((open) => put(open, backupId, bytes)),
       get: (backup) => () => withStore((open) => get(open, backup)),
       remove: (backupId) => () => withStore((open) => removePieces(open, piecesOf(backupId), () => true)),

@@ -12,6 +12,7 @@ export {
   type StoreStopped,
 } from './failure.ts'
 export { type FilesInUse, filesInUse } from './files-in-use.ts'
+export { type GappedLog, writeGappedLog } from './gapped-log.ts'
 export { keepSnapshots } from './keep-snapshots.ts'
 export { recordKey } from './layout.ts'
 export { claimedHead } from './mark.ts'
@@ -30,11 +31,13 @@ export {
   previousHashOf,
 } from './record.ts'
 export { removeUnfinished } from './remove-unfinished.ts'
+export { restoreLog } from './restore-log.ts'
 export { rollBackStore } from './roll-back.ts'
-export { type Salvaged, salvageDisk, salvageRecords } from './salvage.ts'
-export { salvageState, writeLog } from './salvage-state.ts'
+export { LOSS_UNKNOWN, type Salvaged, type SalvageEnv, salvageLog } from './salvage.ts'
+export { salvageState } from './salvage-state.ts'
 export { type SealedSecrets, sealedSecrets } from './sealed-secrets.ts'
 export { type HasSha256, macUnder, sameBytes } from './seal.ts'
 export { type FoldEnd, folding, replaying, type StateFold } from './state-fold.ts'
 export { causedBy, damagedLog, type Decision, logProblem, type LogTrouble, type StateLog } from './state-log.ts'
 export { recordVerifier, verifyRecords } from './verify.ts'
+export { writeLog } from './write-log.ts'

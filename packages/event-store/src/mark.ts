@@ -37,6 +37,9 @@ const decodeMark = (body: Uint8Array): Mark => ({
   identity: utf8Text(body.subarray(IDENTITY_AT)) ?? '',
 })
 
+/** The size of a sealed mark of `identity`. */
+export const markBytes = (identity: string): number => HASH_BYTES + IDENTITY_AT + utf8Bytes(identity).length
+
 export const sealMark = (seal: Seal, domain: MarkDomain, mark: Mark): Uint8Array => seal.seal(encodeMark(domain, mark))
 
 export const openMark = (seal: Seal, domain: MarkDomain, sealed: Uint8Array): Mark | 'malformed' | 'mac' => {

@@ -64,7 +64,7 @@ const openVerified = async (parts: Parts, store: KeyValueStore, options: OpenOpt
   return E.right(verifiedStore(parts, store, { head, bootCounter, snapshots, snapshotsDropped: strays.length }))
 }
 
-const partsOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, macKey }: LogOwner): Parts => {
+export const partsOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, macKey }: LogOwner): Parts => {
   invariant(IDENTITY.test(identity), 'an identity is 1 to 64 printable ASCII characters')
   const env = { primitives }
   const genesis = genesisHash(env, identity)

@@ -1,115 +1,106 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { DiskReplacement, KeyValueStore, StoreEntry, StoreFailure } from '@hsmlab/ports'
+import type { DiskReplacement, StoreFailure } from '@hsmlab/ports'
 import { mayPass } from './failure.ts'
-import { HEAD_KEY, positionOfKey, recordKey, recordsFrom } from './layout.ts'
-import { type Mark, openMark } from './mark.ts'
-import type { LogOwner } from './open-event-store.ts'
+import { type Remains, remainsFinder, type RemainsFinder } from './find-remains.ts'
+import { HEAD_KEY, positionOfKey, recordsFrom } from './layout.ts'
+import type { Mark } from './mark.ts'
+import { type LogOwner, partsOf } from './open-event-store.ts'
 import type { HasDisk } from './parts.ts'
-import { payloadOf } from './record.ts'
-import { DOMAIN, type HasSha256, macUnder, sealUnder } from './seal.ts'
-import { recordVerifier } from './verify.ts'
+import { hashRecord, type LogRecord, payloadOf, previousHashOf } from './record.ts'
+import { type HasSha256, sameBytes } from './seal.ts'
+import type { Snapshot } from './snapshot.ts'
+import { readCell } from './verify-log.ts'
 
-/** One record of a damaged log: its payload when it is sound by itself, else the bytes that are left of it, if any. */
+/** One record of a damaged log: its payload if it is intact, else the bytes that are left of it, if any. */
 export type Salvaged = Readonly<{ position: number }> &
-  (Readonly<{ sound: true; payload: Uint8Array }> | Readonly<{ sound: false; left: Uint8Array | undefined }>)
+  (
+    | Readonly<{ sound: true; record: LogRecord; payload: Uint8Array }>
+    | Readonly<{ sound: false; left: Uint8Array | undefined }>
+  )
 
-const RUN_RECORDS = 100
-/** How far behind unreadable bytes is looked for records when nothing tells how long the log was. */
-const BLIND_RECORDS = 10_000
+export type SalvagedLog = Readonly<{
+  /** One for each position that the log is known to have had. */
+  records: ReadonlyArray<Salvaged>
+  /** The intact snapshots, newest first. */
+  snapshots: ReadonlyArray<Snapshot>
+  /** The number of records that are missing or altered. */
+  lost: number
+  /** The head file is damaged too, so any number of records may be missing after these. */
+  isLossUnknown: boolean
+  /** The highest count of openings that the log remembers. */
+  bootCounter: number
+}>
 
-const after = (key: Uint8Array): Uint8Array => Uint8Array.from([...key, 0])
+export type SalvageEnv = HasDisk & HasSha256 & Readonly<{ replacement: Pick<DiskReplacement, 'salvage'> }>
 
-/** How many records the log had, by whichever of its two marks can still be read. */
-const rememberedLength = async (
-  env: HasDisk & HasSha256,
-  { macKey, identity }: LogOwner,
-  store: KeyValueStore,
-): Promise<number | undefined> => {
-  const seal = sealUnder(env, macKey)
-  const cell = await env.disk.nvram.read()()
+/** A sentence for the record of a repair with `isLossUnknown`. */
+export const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head file, the newest records may be missing.'
+
+/** Adds what the store itself still returns, such as the values of a table that another tool has compressed. */
+const readStore = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Either<StoreFailure, void>> => {
+  const opened = await disk.open(false)()
+  if (E.isLeft(opened)) return mayPass(opened.left) ? opened : E.right(undefined)
+  const store = opened.right
+  await store.iterate(recordsFrom(0), (entries) => {
+    for (const { key, value } of entries) {
+      const position = positionOfKey(key)
+      if (!finder.addRecord(value) && position !== undefined) finder.found().altered.set(position, value)
+    }
+  })()
   const head = await store.get(HEAD_KEY)()
-  const marks: ReadonlyArray<Mark | string | undefined> = [
-    E.isRight(cell) && cell.right !== undefined ? openMark(seal, DOMAIN.cell, cell.right) : undefined,
-    E.isRight(head) && head.right !== undefined ? openMark(seal, DOMAIN.head, head.right) : undefined,
-  ]
-  const lengths = marks.flatMap((mark) => (typeof mark === 'object' && mark.identity === identity ? mark.revision : []))
-  return lengths.length === 0 ? undefined : Math.max(...lengths)
+  if (E.isRight(head) && head.right !== undefined) finder.addHead(head.right)
+  return store.close()()
+}
+
+/** Follows the chain backwards, so that a record of a torn write is not taken for the one that replaced it. */
+const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, end: Mark | undefined) => {
+  const chain: Salvaged[] = []
+  let next: LogRecord | undefined
+  for (let position = length - 1; position >= 0; position--) {
+    const candidates = records.get(position) ?? []
+    const hash = next === undefined ? end?.hash : previousHashOf(next)
+    const chained: LogRecord | undefined = hash && candidates.find((each) => sameBytes(hashRecord(env, each), hash))
+    next = chained ?? (next === undefined ? candidates.at(-1) : undefined)
+    chain.push(
+      next === undefined
+        ? { position, sound: false, left: altered.get(position) }
+        : { position, sound: true, record: next, payload: payloadOf(next) },
+    )
+  }
+  return chain.toReversed()
 }
 
 /**
- * Hands over every record of a damaged log in order, each with its position. A record whose MAC holds is sound whatever
- * lies around it: its owner wrote it there.
+ * Reads every intact record of the closed, damaged log on `env.disk` into memory. A record with a valid MAC is intact, whatever
+ * lies around it. Left: the files cannot be read now.
  */
-export const salvageRecords = async (
-  env: HasDisk & HasSha256,
-  owner: LogOwner,
-  store: KeyValueStore,
-  visit: (run: ReadonlyArray<Salvaged>) => Promise<void>,
-): Promise<void> => {
-  const mac = macUnder(env, owner.macKey)
-  const length = await rememberedLength(env, owner, store)
-  let next = 0
+export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Either<StoreFailure, SalvagedLog>> => {
+  const parts = partsOf(env, owner)
+  const finder = remainsFinder(parts)
+  const remains = await env.replacement.salvage()()
+  if (E.isLeft(remains)) return remains
+  remains.right.files.forEach(finder.scan)
+  const read = await readStore(env, finder)
+  if (E.isLeft(read)) return read
 
-  const missingUpTo = (end: number): ReadonlyArray<Salvaged> => {
-    const missing = Array.from({ length: Math.max(0, end - next) }, (_, i) => ({
-      position: next + i,
-      sound: false as const,
-      left: undefined,
-    }))
-    next = Math.max(next, end)
-    return missing
-  }
-
-  const sort = ({ key, value }: StoreEntry): ReadonlyArray<Salvaged> => {
-    const position = positionOfKey(key)
-    if (position === undefined || position < next) return []
-    if (recordVerifier(env, mac, { revision: position }).check(value) === undefined) {
-      const missing = missingUpTo(position)
-      next = position + 1
-      return [...missing, { position, sound: true, payload: payloadOf(value) }]
-    }
-    // A key that was damaged as well may say anything: only the next one is believed without a MAC.
-    if (position !== next) return []
-    next = position + 1
-    return [{ position, sound: false, left: value }]
-  }
-
-  /** The first record that can be read again behind a place that cannot. */
-  const behindDamage = async (): Promise<Uint8Array | undefined> => {
-    const end = length ?? next + BLIND_RECORDS
-    for (let position = next + 1; position < end; position++) {
-      const record = await store.get(recordKey(position))()
-      if (E.isRight(record) && record.right !== undefined) return recordKey(position)
-    }
-    return undefined
-  }
-
-  const { from, to } = recordsFrom(0)
-  for (let cursor: Uint8Array | undefined = from; cursor !== undefined;) {
-    const entries: StoreEntry[] = []
-    const read: E.Either<unknown, void> = await store.iterate({ from: cursor, to, limit: RUN_RECORDS }, (run) => {
-      entries.push(...run.map(({ key, value }) => ({ key: key.slice(), value: value.slice() })))
-    })()
-    const found = entries.flatMap(sort)
-    if (found.length > 0) await visit(found)
-    const last = entries.at(-1)
-    if (E.isLeft(read)) cursor = await behindDamage()
-    else cursor = last === undefined ? undefined : after(last.key)
-  }
-  const lost = missingUpTo(length ?? next)
-  if (lost.length > 0) await visit(lost)
-}
-
-/** The same from the damaged log on `env.disk`. A store that cannot be opened is read from a repaired copy; a missing one is empty. */
-export const salvageDisk = async (
-  env: HasDisk & HasSha256,
-  owner: LogOwner,
-  replacement: DiskReplacement,
-  visit: (run: ReadonlyArray<Salvaged>) => Promise<void>,
-): Promise<E.Either<StoreFailure, void>> => {
-  const opened = await env.disk.open(false)()
-  const store = E.isLeft(opened) && opened.left._tag === 'StoreDamaged' ? await replacement.salvage()() : opened
-  if (E.isLeft(store)) return mayPass(store.left) ? store : E.right(undefined)
-  await salvageRecords(env, owner, store.right, visit)
-  return store.right.close()()
+  const cell = E.getOrElseW(() => undefined)(await readCell(parts))
+  const found = finder.found()
+  const { head } = found
+  let length = Math.max(cell?.revision ?? 0, head?.revision ?? 0)
+  for (const position of found.records.keys()) length = Math.max(length, position + 1)
+  const records = chainOf(
+    env,
+    found,
+    length,
+    [cell, head].find((mark) => mark?.revision === length),
+  )
+  // The cell is written after each batch, so it is at most one batch behind the head.
+  const isCellCurrent = cell !== undefined && cell.revision >= (head?.previousRevision ?? 0)
+  return E.right({
+    records,
+    snapshots: found.snapshots.toSorted((a, b) => b.revision - a.revision),
+    lost: records.filter(({ sound }) => !sound).length,
+    isLossUnknown: !isCellCurrent || !remains.right.isCellNewest,
+    bootCounter: Math.max(cell?.bootCounter ?? 0, head?.bootCounter ?? 0),
+  })
 }

@@ -20,7 +20,8 @@ export const sealSnapshot = (seal: Seal, genesis: Uint8Array, snapshot: Snapshot
   return seal.seal(body)
 }
 
-const openSnapshot = (seal: Seal, genesis: Uint8Array, sealed: Uint8Array): Snapshot | undefined => {
+/** `undefined`: the bytes are damaged, or of another log. */
+export const openSnapshot = (seal: Seal, genesis: Uint8Array, sealed: Uint8Array): Snapshot | undefined => {
   const body = seal.open(sealed, DOMAIN.snapshot, STATE_AT)
   if (typeof body === 'string' || !sameBytes(body.subarray(GENESIS_AT, REVISION_AT), genesis)) return undefined
   return {

@@ -143,9 +143,13 @@ export const faultyHsmNode = (
       list: storage.list,
       remove: storage.remove,
       home: (name) => {
-        const { disk, deviceKey } = storage.home(name)
+        const { disk, deviceKey, ...home } = storage.home(name)
         const fault = () => diskFaultOf(standOf(name).own())
-        return { disk: faultyDisk(disk, fault, ports.clock), deviceKey: faultyNvram(deviceKey, fault, ports.clock) }
+        return {
+          ...home,
+          disk: faultyDisk(disk, fault, ports.clock),
+          deviceKey: faultyNvram(deviceKey, fault, ports.clock),
+        }
       },
     }),
   }

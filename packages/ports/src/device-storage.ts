@@ -1,7 +1,7 @@
-import type { Disk, Nvram } from './key-value-store.ts'
+import type { Disk, DiskReplacement, Nvram } from './key-value-store.ts'
 
-/** Where one device lives: its log with the head file, and the cell of its keys. */
-export type DeviceHome = Readonly<{ disk: Disk; deviceKey: Nvram }>
+/** Where one device lives: its log with the head file, and the cell of its keys. Without `replacement`, damaged files are never restored. */
+export type DeviceHome = Readonly<{ disk: Disk; deviceKey: Nvram; replacement?: DiskReplacement }>
 
 /** Where the devices of one hsm-node live, by name. */
 export interface DeviceStorage {

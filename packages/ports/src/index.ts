@@ -66,7 +66,9 @@ export type {
   Nvram,
   StoreEntry,
   StoreFailure,
+  StoreFile,
   StoreOperation,
+  StoreRemains,
 } from './key-value-store.ts'
 export type { ClientCredentials, ClientFiles, ClientTool, HasClientFiles, LogInterval } from './client-files.ts'
 export type { DeviceHome, DeviceStorage } from './device-storage.ts'

@@ -47,6 +47,16 @@ export interface Disk {
   readonly nvram: Nvram
 }
 
+/** The raw content of a file of a store, in which each value is contiguous. Any byte may be wrong. */
+export type StoreFile = Readonly<{
+  bytes: Uint8Array
+  /** The lengths that the bytes before `offset` may give to a value that starts there. */
+  lengthsAt: (offset: number) => ReadonlyArray<number>
+}>
+
+/** What is left of a damaged log. `isCellNewest`: the NVRAM is undamaged, so its cell is the last one that was written. */
+export type StoreRemains = Readonly<{ files: ReadonlyArray<StoreFile>; isCellNewest: boolean }>
+
 /**
  * Puts another log in the place of a damaged one, whose files are kept. A replacement that is cut short before `finish`
  * is as if it had never begun; after it, `recover` brings it to its end.
@@ -54,8 +64,8 @@ export interface Disk {
 export interface DiskReplacement {
   /** An empty disk for what comes, and where the damaged files will be kept: a path for people. */
   readonly begin: () => TaskEither<StoreFailure, Readonly<{ disk: Disk; keptIn: string }>>
-  /** Copies a store that cannot be opened, and makes readable what there is in the copy. */
-  readonly salvage: () => TaskEither<StoreFailure, KeyValueStore>
+  /** Reads the files of the closed, damaged store, and changes none. */
+  readonly salvage: () => TaskEither<StoreFailure, StoreRemains>
   /** All stores must be closed. */
   readonly finish: () => TaskEither<StoreFailure, void>
   /** To be asked before the disk is opened. */

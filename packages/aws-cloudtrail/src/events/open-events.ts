@@ -5,13 +5,14 @@ import {
   describeOpenFailure,
   isDamage,
   type LogStorage,
+  LOSS_UNKNOWN,
   openStateLog,
   payloadOf,
   type StateLog,
 } from '@hsmlab/event-store'
 import { change, type CloudTrail, decided } from '../cloudtrail.ts'
 import { EVENTS_LOG } from '../definition.ts'
-import type { Loss } from '../trails/events.ts'
+import type { TrailEvent, Loss } from '../trails/events.ts'
 import { type Batch, eventFold, timeOfBatch } from './event-fold.ts'
 import { salvageEvents } from './salvage-events.ts'
 
@@ -89,17 +90,21 @@ export const openEvents = async (env: Env, storage: LogStorage, options: Options
   // The loss cannot be recorded before the log of trails is repaired.
   if (trails.isDamaged()) return E.right(damagedLog(logEnv, { ...owner, fold }, failure))
   const why = describeOpenFailure(failure, owner.identity)
-  const salvage = await salvageEvents(logEnv, owner, replacement)
+  const salvage = await salvageEvents({ ...logEnv, replacement }, owner)
   if (E.isLeft(salvage)) {
     logger.log('error', 'CloudTrail: the damaged log of events cannot be made anew', { why, cause: salvage.left._tag })
     return opened
   }
-  const { lost, from, length } = salvage.right
+  const { lost, isLossUnknown, from, length } = salvage.right
   const cutOff = Math.max(0, lengthKnown - length)
   const to = (cutOff === 0 ? salvage.right.to : undefined) ?? now()
   const keptIn = failure._tag === 'StoreMissing' ? '' : salvage.right.keptIn
-  if (!(await noteLoss(trails, { why, batches: lost + cutOff, fromMicros: from, toMicros: to, keptIn })))
-    return LOSS_UNRECORDED
+  const loss = { why: isLossUnknown ? `${why} ${LOSS_UNKNOWN}` : why, batches: lost + cutOff, keptIn }
+  const event: TrailEvent =
+    loss.batches > 0 || isLossUnknown
+      ? { type: 'HistoryLost', ...loss, fromMicros: from, toMicros: to }
+      : { type: 'LogRepaired', log: EVENTS_LOG, why, isReset: false, lost: 0, dropped: 0, keptIn }
+  if (E.isLeft(await change({ log: trails }, () => decided([event], undefined)))) return LOSS_UNRECORDED
   const finished = await replacement.finish()()
   if (E.isLeft(finished)) return finished
   logger.log('error', 'CloudTrail: the log of events was damaged, and is made anew', {

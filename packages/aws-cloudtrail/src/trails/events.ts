@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { Base64Codec, type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
+import { Base64Codec, type EventOf, struct, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
 
 /** Trails are named by ARNs. Moments are microseconds of the Region's time. */
 
@@ -43,8 +43,7 @@ export type DeliveredDigest = t.TypeOf<typeof Digest>
 const Loss = t.strict({ why: t.string, batches: t.number, fromMicros: t.number, toMicros: t.number, keptIn: t.string })
 export type Loss = t.TypeOf<typeof Loss>
 
-/** `lost`, `dropped`: records that were damaged, and sound ones that were left out. `keptIn`: the folder with the old log. */
-const Repair = t.strict({
+const RepairV1 = t.strict({
   log: t.string,
   why: t.string,
   isReset: t.boolean,
@@ -52,6 +51,13 @@ const Repair = t.strict({
   dropped: t.number,
   keptIn: t.string,
 })
+
+/**
+ * `lost`, `dropped`: records that were damaged, and sound ones that were left out. `isLossUnknown`: any number of further records
+ * may be lost.
+ * `isStateKept`: a snapshot has the effect of the lost records. `keptIn`: the folder with the old log.
+ */
+const Repair = struct(RepairV1.type.props, { isLossUnknown: t.literal(true), isStateKept: t.literal(true) })
 export type Repair = t.TypeOf<typeof Repair>
 
 const EVENTS = {
@@ -103,4 +109,6 @@ export type TrailEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type TrailEvent = EventOf<Codecs, keyof Codecs>
 
 /** How the facts of trails lie on their log. */
-export const trailFacts: TableFacts<TrailEvent> = tableFacts('a fact of CloudTrail', EVENTS)
+export const trailFacts: TableFacts<TrailEvent> = tableFacts('a fact of CloudTrail', EVENTS, {
+  LogRepaired: [upcast(1, RepairV1, (repair) => repair)],
+})

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { recordKey, salvageState, writeLog } from '@hsmlab/event-store'
-import type { Disk, DiskReplacement } from '@hsmlab/ports'
+import type { Disk } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { foldOf, logMacKey, openService } from '../../src/index.ts'
 import { notesWorld, written } from './notes.ts'
@@ -76,7 +76,11 @@ test('a salvage keeps the sound records, except those that need a lost one', asy
   await flipBit(world.disk, 1)
   const { engine: primitives, rootKey } = world.env
   const owner = { identity: 'notes', macKey: logMacKey(primitives, rootKey, 'notes') }
-  const env = { disk: world.disk, primitives, replacement: {} as DiskReplacement }
+  const env = {
+    disk: world.disk,
+    primitives,
+    replacement: { salvage: () => async () => E.right({ files: [], isCellNewest: true }) },
+  }
   const salvaged = await salvageState(env, { ...owner, fold: foldOf(first.definition) })
   if (E.isLeft(salvaged)) return t.fail(salvaged.left._tag)
   t.like(salvaged.right, { lost: 1, dropped: 1 })

@@ -13,14 +13,19 @@ const LOST_CHANGES =
   'A lost record is a change that is undone: look at policies, disabled keys and deletions afterwards.'
 const LOST_KEYS = 'What is encrypted under a lost key of KMS cannot be read again.'
 
+const mayLose = ({ lost, dropped, isLossUnknown, isStateKept }: RepairReport): boolean =>
+  (lost + dropped > 0 && isStateKept !== true) || isLossUnknown === true
+
 const costText = (report: RepairReport): string =>
-  report.kept === undefined ? 'Its sound records are kept.' : `${repairLossText(report)} Kept: ${report.kept}.`
+  `${repairLossText(report)} ${report.kept === undefined ? 'Its intact records are kept.' : `Kept: ${report.kept}.`}`
 
 const planText = (planned: ReadonlyArray<RepairReport>): string =>
   [
     ...planned.map((report) => `${report.log}: ${report.why} ${costText(report)}`),
-    ...(planned.some(({ isReset, lost }) => !isReset && lost > 0) ? [LOST_CHANGES] : []),
-    ...(planned.some(({ log, lost, dropped }) => log === 'kms' && lost + dropped > 0) ? [LOST_KEYS] : []),
+    ...(planned.some((report) => !report.isReset && report.kept !== undefined && mayLose(report))
+      ? [LOST_CHANGES]
+      : []),
+    ...(planned.some((report) => report.log === 'kms' && mayLose(report)) ? [LOST_KEYS] : []),
   ].join('\n')
 
 const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: Repaired): string => {

@@ -4,7 +4,14 @@ import { encodeHsmFact, type HsmEvent, type HsmIdentity, type HsmProvisioned } f
 import type { HsmId } from '@hsmlab/domain'
 import { type DecodeError, type Tagged, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ControlReplyOf, ControlRequestOf } from '@hsmlab/protocol'
-import { type OpenFailure, describeOpenFailure, type ReadFailure, openEventStore } from '@hsmlab/event-store'
+import {
+  type OpenFailure,
+  describeOpenFailure,
+  type ReadFailure,
+  openEventStore,
+  restoreLog,
+  type LogOwner,
+} from '@hsmlab/event-store'
 import { encodeClusterKey, makeClusterKey, privateBytesOf } from '../keys/cluster-key.ts'
 import { clusterKeyOf } from '../backup/content.ts'
 import {
@@ -170,12 +177,35 @@ export const createHsm = async (
 
 type Opened = Readonly<{ log: HsmLog; identity: HsmIdentity; deviceKeys: DeviceKeys; sealer: Sealer }>
 
+/**
+ * Opens the store. If its files cannot be opened but hold every record, as without `CURRENT` or `MANIFEST`, they are written anew:
+ * the HSM may have the only copy of its keys.
+ */
+const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: DeviceHome, owner: LogOwner) => {
+  const env = { disk, primitives: engine }
+  const open = async () => {
+    const fold = hsmFold()
+    return { fold, store: await openEventStore(env, { ...owner, create: false, replay: fold.replay })() }
+  }
+  const recovered = await replacement?.recover()()
+  if (recovered !== undefined && E.isLeft(recovered)) return { fold: hsmFold(), store: recovered }
+  const first = await open()
+  if (replacement === undefined || E.isRight(first.store) || first.store.left._tag !== 'StoreDamaged') return first
+  const restored = await restoreLog({ ...env, replacement }, owner)
+  if (E.isLeft(restored))
+    return { ...first, store: E.left({ _tag: 'StoreUnavailable', cause: restored.left } as const) }
+  if (restored.right === undefined) return first
+  logger.log('warn', 'the files of a log were damaged, and are restored without a loss', {
+    hsmId: owner.identity,
+    keptIn: restored.right,
+  })
+  return open()
+}
+
 const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, Opened>> => {
   const deviceKeys = await readDeviceKeys(home.deviceKey)()
   if (E.isLeft(deviceKeys)) return deviceKeys
-  const fold = hsmFold()
-  const options = { create: false, macKey: deviceKeys.right.macKey, identity: hsmId, replay: fold.replay }
-  const store = await openEventStore({ disk: home.disk, primitives: env.engine }, options)()
+  const { fold, store } = await openStore(env, home, { macKey: deviceKeys.right.macKey, identity: hsmId })
   if (E.isLeft(store)) return store
   const log = await hsmLog(store.right, fold, env.clock)()
   const identity = E.isRight(log) ? log.right.state.identity : undefined

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk } from '@hsmlab/adapter-leveldb'
+import { levelLogStorage } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
@@ -51,7 +51,7 @@ export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
   const heads: SignedAuditHead[] = []
   const repairs: AuditRepair[] = []
   let unreadable: number | undefined
-  const log = { disk: levelDisk(paths.audit), ...HASHES }
+  const log = { ...levelLogStorage(paths.audit), ...HASHES }
   const owner = { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY }
   const inspected = await inspectLog(log, {
     ...owner,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk, levelReplacement } from '@hsmlab/adapter-leveldb'
+import { levelDisk, levelReplacement, recordCopy } from '@hsmlab/adapter-leveldb'
 import { keepCustomerCas } from '@hsmlab/adapter-node/local'
 import {
   CONTROLLER_LOG,
@@ -28,6 +28,7 @@ import {
 import { subjects } from '@hsmlab/protocol'
 import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys, DUE_WORK_METHODS } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
+import { keepRecordCopy } from '../repair/keep-record-copy.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from '../part/any-subject.ts'
 import { rawPair } from '../part/keys.ts'
@@ -112,11 +113,18 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   }
   const controller = opened.right
   keepCustomerCas(controller, paths.root)
+  // One lost record can make a whole cluster unusable, and the log is small.
+  const updateCopy = keepRecordCopy(controller.store, recordCopy(paths.controller))
+  controller.onChange(() => void updateCopy())
+  void updateCopy()
   const side = gatedSide(faulty.gate, controllerSide({ controller, random: env.random }))
   return E.right({
     ...partOf(localController(controller, host.loseFeed), side, localDueWork('controller', controller.dueWork)),
     onChange: controller.onChange,
-    close: controller.close,
+    close: async () => {
+      await updateCopy()
+      await controller.close()
+    },
   })
 }
 

@@ -5,11 +5,13 @@ import { VAULT_DAMAGED } from '@hsmlab/controller'
 import {
   describeOpenFailure,
   folding,
+  type GappedLog,
   type HasSha256,
   inspectLog,
   isDamage,
   type OpenFailure,
   type RecordUnreadable,
+  salvageLog,
   salvageState,
 } from '@hsmlab/event-store'
 import type { LocalError } from '@hsmlab/protocol/local'
@@ -25,8 +27,12 @@ export type PlannedRepair = Readonly<{
   stillStarts: boolean
   /** The records of the new log; `undefined` for a log that its service repairs. */
   payloads: ReadonlyArray<Uint8Array> | undefined
+  /** Written instead of `payloads`: a snapshot lets the service start again with all its data. */
+  gapped?: GappedLog | undefined
   lost: number
   dropped: number
+  /** Any number of further records may be lost. */
+  isLossUnknown: boolean
 }>
 
 export const logFailure = (log: string, failure: OpenFailure | RecordUnreadable): E.Either<LocalError, never> =>
@@ -54,22 +60,35 @@ export const planRepair = async (
   if (E.isLeft(verified) && !isDamage(verified.left)) return logFailure(identity, verified.left)
   const repairsVault = stored.vault !== undefined && (await isLevelDamaged(stored.vault))
   if (E.isRight(verified) && !isReset && !repairsVault) return E.right(undefined)
-  const otherwise = repairsVault ? VAULT_DAMAGED : 'The log was sound.'
-  const why = E.isLeft(verified) ? describeOpenFailure(verified.left, identity) : otherwise
+  const causes = [
+    ...(E.isLeft(verified) ? [describeOpenFailure(verified.left, identity)] : []),
+    ...(repairsVault ? [`${VAULT_DAMAGED} If a backup is lost, hsmlab status names it after the repair.`] : []),
+  ]
+  const why = causes.join(' ') || 'The log was sound.'
   const planned = { stored, why, isReset, repairsVault, stillStarts: false }
-  if (fold === undefined) return E.right({ ...planned, payloads: undefined, lost: 0, dropped: 0 })
+  if (fold === undefined) {
+    const found = await salvageLog(env, { identity, macKey })
+    if (E.isLeft(found)) return logFailure(identity, found.left)
+    const { lost, isLossUnknown } = found.right
+    return E.right({ ...planned, payloads: undefined, lost, dropped: 0, isLossUnknown })
+  }
 
   const started = await inspectLog(env, { identity, macKey, replay: folding(fold).replay })()
   const salvaged = await salvageState(env, { identity, macKey, fold })
   if (E.isLeft(salvaged)) return logFailure(identity, salvaged.left)
-  const { payloads: sound, lost, dropped } = salvaged.right
+  const { payloads: sound, lost, dropped, isLossUnknown } = salvaged.right
   const keptByReset = identity === CLOUDTRAIL.name ? sound.filter(isOfLoss) : []
   const payloads = isReset ? keptByReset : sound
+  const stillStarts = E.isRight(started) && !repairsVault && lost > 0
+  // A person who names a log that still starts wants a history without gaps.
+  const gapped = isReset || stillStarts ? undefined : salvaged.right.gapped
   return E.right({
     ...planned,
-    stillStarts: E.isRight(started) && !repairsVault,
+    stillStarts,
+    gapped,
     payloads,
     lost,
-    dropped: dropped + sound.length - payloads.length,
+    isLossUnknown: isLossUnknown && E.isLeft(verified),
+    dropped: gapped === undefined ? dropped + sound.length - payloads.length : 0,
   })
 }

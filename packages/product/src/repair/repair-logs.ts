@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { repairLevel } from '@hsmlab/adapter-leveldb'
+import { newestDamagedFolder, repairLevel } from '@hsmlab/adapter-leveldb'
 import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
 import {
   CLOUDTRAIL,
@@ -15,7 +15,7 @@ import {
 import { openServiceLog, type ServiceEnv, type ServiceLog } from '@hsmlab/aws-kit'
 import { KEY_USES_LOG, openUseLog } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG } from '@hsmlab/controller'
-import { writeLog } from '@hsmlab/event-store'
+import { writeGappedLog, writeLog } from '@hsmlab/event-store'
 import type { Logger } from '@hsmlab/ports'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { giveTo } from './give-to.ts'
@@ -48,13 +48,24 @@ const SILENT: Logger = { log: () => undefined, with: () => SILENT }
 
 const refuse = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 
-const reportOf = ({ stored, why, isReset, lost, dropped, payloads }: PlannedRepair): RepairReport => ({
+const reportOf = ({
+  stored,
+  why,
+  isReset,
+  lost,
+  dropped,
+  isLossUnknown,
+  payloads,
+  gapped,
+}: PlannedRepair): RepairReport => ({
   log: stored.identity,
   why,
   isReset,
   lost,
   dropped,
-  ...(payloads && { kept: payloads.length }),
+  ...(isLossUnknown && { isLossUnknown }),
+  ...(payloads && { kept: gapped?.records.size ?? payloads.length }),
+  ...(gapped && { isStateKept: true }),
 })
 
 const withTrails = async <A>(
@@ -77,23 +88,24 @@ const repairUses = async (env: Env, planned: PlannedRepair): Answer<RepairReport
   const log = await openUseLog({ ...env, ...stored, primitives: env.engine, create: false }, stored.macKey, true)
   if (E.isLeft(log)) return logFailure(stored.identity, log.left)
   await log.right.close()
-  const { records = 0, keptIn = '' } = log.right.state().at(-1) ?? {}
-  return E.right({ ...reportOf(planned), lost: records, keptIn })
+  return E.right({ ...reportOf(planned), keptIn: await newestDamagedFolder(stored.folder) })
 }
 
 /** The loss is on record before the new log takes the place of the old one, so that no crash can hide it. */
 const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): Answer<RepairReport> => {
-  const { stored, payloads } = planned
+  const { stored, payloads, gapped } = planned
   const { identity, replacement, folder, filesFolder } = stored
   if (identity === KEY_USES_LOG) return repairUses(env, planned)
   if (payloads === undefined) {
     return withTrails(env, trails, async (log) => {
       const options = { trails: log, lengthKnown: historyLengthKnown(log.state()), readsAll: true }
+      const lossesBefore = log.state().losses.length
       const events = await openEvents(env, { ...stored, create: false }, options)
       if (E.isLeft(events)) return logFailure(identity, events.left)
       await events.right.close()
-      const { batches = 0, keptIn = '' } = log.state().losses.at(-1) ?? {}
-      return E.right({ ...reportOf(planned), lost: batches, keptIn })
+      // The log of trails may know of more batches than the head file.
+      const { batches = 0 } = log.state().losses[lossesBefore] ?? {}
+      return E.right({ ...reportOf(planned), lost: batches, keptIn: await newestDamagedFolder(folder) })
     })
   }
   const notWritten = refuse(
@@ -103,20 +115,21 @@ const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): An
   const begun = await replacement.begin()()
   if (E.isLeft(begun)) return logFailure(identity, begun.left)
   const { disk, keptIn } = begun.right
-  const { why, isReset, lost, dropped } = planned
-  const event = { type: 'LogRepaired', log: identity, why, isReset, lost, dropped, keptIn } as const
-  const own = stored === trails ? [CLOUDTRAIL.facts.encode({ at: env.now(), event })] : []
-  if (E.isLeft(await writeLog({ disk, primitives: env.engine }, stored, [...payloads, ...own]))) return notWritten
+  const { kept: _, ...repair } = reportOf(planned)
+  const event = { type: 'LogRepaired', ...repair, keptIn } as const
+  const note = (log: StoredLog): Answer<void> =>
+    withTrails(env, log, async ({ submit }) =>
+      E.isRight(await submit(() => E.right({ events: [event], reply: undefined }))) ? E.right(undefined) : notWritten,
+    )
+  const target = { disk, primitives: env.engine }
+  const written = await (gapped === undefined
+    ? writeLog(target, stored, payloads)
+    : writeGappedLog(target, stored, gapped))
+  if (E.isLeft(written)) return notWritten
   // The next start removes the files that the new log does not name.
   if (filesFolder !== undefined) await keepFiles(join(folder, filesFolder), join(keptIn, filesFolder))
-  if (stored !== trails) {
-    const noted = await withTrails(env, trails, async (log) =>
-      E.isRight(await log.submit(() => E.right({ events: [event], reply: undefined })))
-        ? E.right(undefined)
-        : notWritten,
-    )
-    if (E.isLeft(noted)) return noted
-  }
+  const noted = await note(stored === trails ? { ...trails, disk } : trails)
+  if (E.isLeft(noted)) return noted
   // A backup that has lost bytes is refused by its digest when it is used.
   if (planned.repairsVault && stored.vault !== undefined) await repairLevel(stored.vault)
   const finished = await replacement.finish()()

@@ -37,5 +37,7 @@ export const auditDamageText = ({ records, damaged, signatures, sound }: AuditDa
   ]
   if (named.length > 0) return named.join(', ')
   if (sound.length === 0) return 'all that was in it'
-  return records === 0 ? 'none of its records' : `what came after ${sound.map(auditGapText).join(', ')}`
+  return records === 0
+    ? 'none of the records that it is known to have had'
+    : `what came after ${sound.map(auditGapText).join(', ')}`
 }

@@ -1,4 +1,5 @@
 import * as t from 'io-ts'
+import { struct } from '@hsmlab/event-sourcing'
 
 /**
  * Records of AWS calls that CloudTrail has lost. Moments are microseconds of the Region's time: the loss was noticed `atMicros`, and
@@ -19,7 +20,8 @@ export type CallLoss = t.TypeOf<typeof CallLoss>
  * What is wrong with the log of the controller, of a service of the Region, or of key uses.
  * - `damaged`: its service is stopped until `hsmlab repair`.
  * - `disk-full`, `not-writable`: its service refuses changes, and answers reads.
- * - `history-damaged`: its service runs from a snapshot, and an older record is damaged. Or uses of keys were lost.
+ * - `history-damaged`: its service runs from a snapshot, and an older record is damaged. Or uses of keys were lost. Or the
+ *   controller's log lacks a record that a cluster needs.
  */
 export const LogProblem = t.strict({
   log: t.string,
@@ -30,17 +32,21 @@ export type LogProblem = t.TypeOf<typeof LogProblem>
 
 /**
  * A log that `hsmlab repair` has replaced, `atMicros`. `lost`, `dropped`: records that were damaged, and sound ones that were left
- * out. `keptIn`: the folder with the old log.
+ * out. `isLossUnknown`: any number of further records may be lost.
+ * `isStateKept`: a snapshot has the effect of the lost records. `keptIn`: the folder with the old log.
  */
-export const LogRepair = t.strict({
-  atMicros: t.number,
-  log: t.string,
-  why: t.string,
-  isReset: t.boolean,
-  lost: t.number,
-  dropped: t.number,
-  keptIn: t.string,
-})
+export const LogRepair = struct(
+  {
+    atMicros: t.number,
+    log: t.string,
+    why: t.string,
+    isReset: t.boolean,
+    lost: t.number,
+    dropped: t.number,
+    keptIn: t.string,
+  },
+  { isLossUnknown: t.literal(true), isStateKept: t.literal(true) },
+)
 export type LogRepair = t.TypeOf<typeof LogRepair>
 
 const LogStatus = t.strict({

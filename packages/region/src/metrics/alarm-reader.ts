@@ -8,7 +8,7 @@ const CHANGES_MAX = 100
 /** `undefined`: the controller does not answer. */
 export const clusterHsms = async ({ view }: ControllerSide): Promise<ReadonlyArray<ClusterHsms> | undefined> => {
   const seen = await view()
-  if (E.isLeft(seen) || seen.right.problems.length > 0) return undefined
+  if (E.isLeft(seen) || seen.right.problems.some(({ kind }) => kind !== 'history-damaged')) return undefined
   return seen.right.clusters.filter(({ state }) => state !== 'DELETED')
 }
 

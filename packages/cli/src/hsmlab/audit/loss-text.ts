@@ -36,14 +36,19 @@ export const repairText = (repair: AuditRepair): string =>
 export const auditLostTexts = (lost: ReadonlyArray<AuditGap>): ReadonlyArray<string> =>
   lost.length === 0 ? [] : [`Audit records lost in a damaged log: ${lost.map(auditGapText).join(', ')}`]
 
+const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head file, the newest records may be missing.'
+
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
 /** What a repair costs. */
-export const repairLossText = ({ isReset, lost, dropped }: Pick<LogRepair, 'isReset' | 'lost' | 'dropped'>): string => {
-  if (isReset) return `Given up: ${records(lost + dropped)}.`
-  if (lost + dropped === 0) return 'No record is lost.'
+export const repairLossText = (repair: Omit<LogRepair, 'atMicros' | 'keptIn'>): string => {
+  const { isReset, lost, dropped, isLossUnknown = false, isStateKept = false } = repair
+  const atLeast = isLossUnknown ? 'at least ' : ''
+  if (isReset) return `Given up: ${atLeast}${records(lost + dropped)}.`
   const needing = dropped === 0 ? '' : `, and ${records(dropped)} that cannot do without them`
-  return `Lost: ${records(lost)}${needing}.`
+  const known = lost + dropped === 0 ? [] : [`Lost: ${atLeast}${records(lost)}${needing}.`]
+  const covered = isStateKept ? ['A snapshot has their effect, so only the history lacks them.'] : []
+  return [...known, ...covered, ...(isLossUnknown ? [LOSS_UNKNOWN] : [])].join(' ') || 'No record is lost.'
 }
 
 export const logRepairText = (repair: LogRepair): string =>

@@ -9,7 +9,9 @@ const REPAIR_HELP = `
 It shows what would be lost, and asks. The old log and its files are kept in a folder damaged-TIME beside the new one.
 "hsmlab status" and "hsmlab audit verify" name every repair from then on.
 
-A service that still runs from a snapshot has all its data, and is repaired only when you name it.
+A service that still runs from a snapshot has all its data, and is repaired only when you name it. That undoes
+the lost records.
+Without an intact head file the loss is reported as unknown: the newest records may be missing.
 The controller replaces a damaged HSM by itself.`
 
 type Logs = Common & Readonly<{ follow?: true; lines: number }>

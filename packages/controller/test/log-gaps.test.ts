@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs'
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { allClusters, type ControlFact, emptyControlPlane, evolveControl, hsmsOf } from '@hsmlab/domain/cluster'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { DEFAULT_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
+import { controllerFold } from '../src/controller-fold.ts'
+import { logGapProblems, withLogGaps } from '../src/log-gaps.ts'
+import { plan } from '../src/plan.ts'
+import type { Sighting } from '../src/sightings.ts'
+
+/** The golden logs of `domain` have every type of event. */
+const goldenLog = (path: string): ReadonlyArray<ControlFact> =>
+  readFileSync(new URL(`../../../domain/test/${path}`, import.meta.url), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const fact = controllerFold.facts.decode(utf8Bytes(line))
+      if (E.isLeft(fact)) throw new Error(line)
+      return fact.right
+    })
+
+const UNSEEN: Sighting = {
+  description: undefined,
+  membershipVersion: undefined,
+  silentMillis: 0,
+  missedMillis: 0,
+  troubles: 0,
+  hindrance: undefined,
+}
+
+test('a complete log has no gap at any length', (t) => {
+  let plane = emptyControlPlane
+  for (const fact of goldenLog('cluster/golden/v1.jsonl')) {
+    plane = evolveControl(plane, fact)
+    t.deepEqual(logGapProblems(plane, []), [], fact.event.type)
+  }
+})
+
+test('without any one record the controller can plan, and shows no HSM as ACTIVE that clients cannot verify', (t) => {
+  for (const path of ['cluster/golden/v1.jsonl', 'network/golden/v1.jsonl', 'network/golden/surroundings-v1.jsonl']) {
+    const facts = goldenLog(path)
+    for (const [position, lost] of facts.entries()) {
+      let plane = emptyControlPlane
+      for (const fact of facts.toSpliced(position, 1)) {
+        plane = evolveControl(plane, fact)
+        plan(plane, { sight: () => UNSEEN, settings: DEFAULT_CONTROLLER_SETTINGS, nowMicros: fact.at })
+        const unusable = allClusters(plane)
+          .map(withLogGaps)
+          .filter(({ phase }) => phase === 'ACTIVE')
+          .flatMap((cluster) =>
+            hsmsOf(cluster).filter((hsm) => hsm.state === 'ACTIVE' && !(hsm.identityKey && cluster.trustAnchor)),
+          )
+        t.deepEqual(unusable, [], `without ${lost.event.type}`)
+      }
+    }
+  }
+})

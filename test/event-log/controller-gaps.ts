@@ -1,0 +1,49 @@
+import { cp, readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { ExecutionContext } from 'ava'
+import { type Home, makeHome, up, USER1 } from '../support/product.ts'
+import { until } from '../support/until.ts'
+import { edit } from './fixture.ts'
+
+/** A copy of a stopped hsmlab in which a record of the controller is altered in every file that has it, and then repaired. */
+export const withoutRecord = async (t: ExecutionContext, template: Home, record: Buffer): Promise<Home> => {
+  const home = await makeHome(t)
+  await cp(template.data, home.data, { recursive: true })
+  const folder = join(home.data, 'controller/log')
+  for (const name of await readdir(folder)) {
+    await edit(join(folder, name), (bytes) => {
+      const at = bytes.indexOf(record.subarray(0, 32))
+      if (at >= 0) bytes[at]! ^= 1
+    })
+  }
+  t.like(await home.asked('repair', '--yes'), { repaired: [{ log: 'controller', lost: 1, dropped: 0 }] })
+  return home
+}
+
+/**
+ * Starts hsmlab. Either programs reach every HSM that `status` calls ACTIVE, or `status` names the gap and the way back. Returns
+ * that message.
+ */
+export const servesOrExplains = async (t: ExecutionContext, home: Home): Promise<string | undefined> => {
+  const running = await up(t, home)
+  const { status, reached } = await until(
+    async () => {
+      const info = await home.cloudhsmCli(undefined, 'cluster', 'hsm-info')
+      return { reached: info.text.match(/"serial-number"/g)?.length ?? 0, status: await home.status() }
+    },
+    ({ status: { clusters, logProblems }, reached: count }) => {
+      const hsms = clusters.flatMap((cluster) => cluster.hsms)
+      const active = hsms.filter(({ state }) => state === 'ACTIVE').length
+      const isSettled = clusters[0]?.state === 'ACTIVE' && active === 3
+      return count === active && (isSettled || logProblems !== undefined)
+    },
+  )
+  const message = status.logProblems?.[0]?.message
+  if (message !== undefined) t.regex(message, /The controller's log has lost .*\n {2}To get it back, /)
+  if (reached > 0) {
+    const listed = await home.cloudhsmCli(USER1, 'key', 'list')
+    t.is(listed.status, 0, listed.text)
+  } else t.false(status.clusters.some(({ state }) => state === 'ACTIVE'))
+  await running.stop()
+  return message
+}
