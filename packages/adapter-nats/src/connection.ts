@@ -1,6 +1,7 @@
 import type { Unsubscribe } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
-import { connect, type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError, type Status } from 'nats'
+import { type ConnectionOptions, ErrorCode, Events, type NatsConnection, NatsError, type Status } from 'nats'
+import { connect } from './connect.ts'
 import { CONNECT_WITHIN_MILLIS, inboxOf, type NatsBusOptions } from './options.ts'
 import { member } from './member.ts'
 import { probeTls } from './probe-tls.ts'

@@ -14,7 +14,7 @@ export type NatsBusOptions = NatsAccess &
     feed?: boolean
     /** First word of each subject, and of the stream's name; default `hsmlab`. Buses meet only within one. */
     namespace?: string
-    /** A feed over so many bytes refuses new messages; default: as much as the server has room for. */
+    /** A feed over so many bytes refuses new messages; default: as much as the server has room for. A limit that does not fit is halved. */
     feedBytesMax?: number
     /** How long to wait for a server at start; default 10,000. */
     connectWithinMillis?: number

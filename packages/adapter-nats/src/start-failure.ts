@@ -14,6 +14,7 @@ export type NatsStartFailure =
   | Tagged<'JetStreamUnproven', { server: string; monitors: ReadonlyArray<string>; cause: unknown }>
   | Tagged<'FeedMisconfigured', { stream: string; setting: string; found: string; wanted: string }>
   | Tagged<'FeedNotMade', { stream: string; cause: unknown }>
+  | Tagged<'FeedHasNoRoom', { stream: string; cause: unknown }>
   | Tagged<'NatsClusterIncomplete', { stream: string; cause: unknown }>
 
 const because = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
@@ -50,6 +51,8 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
       return `The JetStream stream ${failure.stream} has a setting that hsmlab cannot use: ${failure.setting} is ${failure.found}, not ${failure.wanted}. Change it with the nats tool, or remove the stream (it holds copies only).`
     case 'FeedNotMade':
       return `The JetStream stream ${failure.stream} cannot be made (${because(failure.cause)}).`
+    case 'FeedHasNoRoom':
+      return `NATS has no room for the JetStream stream ${failure.stream} (${because(failure.cause)}). Give the account and the server at least 4 MiB of free file storage for each replica.`
     case 'NatsClusterIncomplete':
       return `The JetStream stream ${failure.stream} needs three NATS servers, and fewer take part in the cluster (${because(failure.cause)}). Start those that are missing. If all run, restart them one by one: servers older than 2.11 sometimes start without taking part.`
   }

@@ -174,3 +174,37 @@ test(
     t.deepEqual([allow_rollup_hdrs, allow_direct, num_replicas, config.max_age], [false, false, 1, 0])
   }),
 )
+
+const MIB = 2 ** 20
+const LAB = { user: 'lab', password: 'lab' }
+const accountWith = (limits: string) => ({
+  configuration: `accounts { LAB { jetstream { max_mem: 0, max_bytes_required: true, ${limits} }, users: [{ user: lab, password: lab }] } }`,
+})
+
+for (const [limits, mebibytes] of [
+  ['max_file: 1GB', 256],
+  ['max_file: 100MB', 64],
+  ['max_file: 1GB, disk_max_stream_bytes: 10MB', 8],
+] as const) {
+  test(
+    `an account that requires max_bytes and has ${limits} gets a feed of ${mebibytes} MiB, also from services that start together`,
+    withNats(async (t) => {
+      const server = await serverFor(t, accountWith(limits))
+      await Promise.all([busFor(t, server, LAB), busFor(t, server, LAB)])
+      await busFor(t, server, LAB)
+      const nats = await connect({ servers: server.url, user: LAB.user, pass: LAB.password })
+      t.teardown(() => nats.close())
+      const { config } = await (await nats.jetstreamManager()).streams.info('hsmlab-feed')
+      t.is(config.max_bytes, mebibytes * MIB)
+    }),
+  )
+}
+
+test(
+  'an account that is too small for the feed is refused with the size that it needs',
+  withNats(async (t) => {
+    const [tag, message] = await refusal(t, { ...optionsFor(await serverFor(t, accountWith('max_file: 1MB'))), ...LAB })
+    t.is(tag, 'FeedHasNoRoom')
+    t.regex(message, /at least 4 MiB/)
+  }),
+)

@@ -18,6 +18,7 @@ export const STREAM_NOT_FOUND = 10_059
 const STREAM_NAME_IN_USE = 10_058
 export const NO_SUITABLE_PEERS = 10_005
 const NOT_FOR_ACCOUNT = 10_039
+const MAX_BYTES_REQUIRED = 10_113
 const STORE_FAILED = 10_077
 const NO_ROOM: ReadonlySet<number> = new Set([10_002, 10_023, 10_028, 10_047, 10_122])
 /**
@@ -97,12 +98,38 @@ const checkConfig = (wanted: FeedConfig, { config: found }: StreamInfo): E.Eithe
   return E.left({ _tag: 'FeedMisconfigured', stream: wanted.stream, setting, ...values })
 }
 
-const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise<E.Either<NatsStartFailure, void>> => {
+/** The sizes that the feed tries, halving from `first`, where the account requires a limit. The last holds four of the largest messages. */
+const REQUIRED_LIMIT_BYTES = { first: 256 * 2 ** 20, last: 4 * 2 ** 20 }
+
+/** The limit to try after a refusal. `undefined`: no other limit helps. */
+const nextLimit = (cause: unknown, bytesMax: number | undefined): number | undefined => {
+  if (bytesMax === undefined) return errorCodeOf(cause) === MAX_BYTES_REQUIRED ? REQUIRED_LIMIT_BYTES.first : undefined
+  // A cluster reports a lack of room as a lack of suitable servers.
+  const isTooLarge = isNoRoom(cause) || (cause instanceof NatsError && /insufficient storage/.test(cause.message))
+  return isTooLarge && bytesMax > REQUIRED_LIMIT_BYTES.last ? Math.floor(bytesMax / 2) : undefined
+}
+
+const findStream = async (manager: JetStreamManager, { stream }: FeedConfig): Promise<StreamInfo | undefined> => {
   try {
-    return checkConfig(config, await manager.streams.add(streamConfig(config)))
+    return await manager.streams.info(stream)
   } catch (cause) {
-    if (errorCodeOf(cause) !== STREAM_NAME_IN_USE) throw cause
-    return checkConfig(config, await manager.streams.info(config.stream))
+    if (errorCodeOf(cause) === STREAM_NOT_FOUND) return undefined
+    throw cause
+  }
+}
+
+/** Rejects with the server's refusal. */
+const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise<StreamInfo> => {
+  try {
+    return await manager.streams.add(streamConfig(config))
+  } catch (cause) {
+    const bytesMax = nextLimit(cause, config.bytesMax)
+    // The server checks limits before the name, so the stream may exist already and have taken the room itself.
+    const mayExist = bytesMax !== undefined || errorCodeOf(cause) === STREAM_NAME_IN_USE || isNoRoom(cause)
+    const found = mayExist ? await findStream(manager, config) : undefined
+    if (found !== undefined) return found
+    if (bytesMax === undefined) throw cause
+    return addOrFind(manager, { ...config, bytesMax })
   }
 }
 
@@ -135,10 +162,11 @@ export const ensureStream = async (
   let reportAt = performance.now() + REPORT_MILLIS
   for (;;) {
     try {
-      return await addOrFind(manager, config)
+      return checkConfig(config, await addOrFind(manager, config))
     } catch (cause) {
       const now = performance.now()
       if (errorCodeOf(cause) === NOT_FOR_ACCOUNT) return E.left({ _tag: 'JetStreamNotForAccount' })
+      if (isNoRoom(cause) && !mayPass(cause)) return E.left({ _tag: 'FeedHasNoRoom', stream: config.stream, cause })
       if (!mayPass(cause)) return E.left({ _tag: 'FeedNotMade', stream: config.stream, cause })
       if (now + RETRY_MILLIS > deadline) return E.left(tooLate(config, cause))
       if (now > reportAt) {

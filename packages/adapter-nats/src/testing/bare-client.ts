@@ -1,5 +1,5 @@
 import type { NatsAccess } from '@hsmlab/protocol/local'
-import { connect } from 'nats'
+import { connect } from '../connect.ts'
 import { securityOptions } from '../security-options.ts'
 
 /** The NATS client with nothing of ours on top, to compare with. */

@@ -1,4 +1,5 @@
-import { connect, StorageType } from 'nats'
+import { StorageType } from 'nats'
+import { connect } from '../connect.ts'
 import { delay } from '../connection.ts'
 import { errorCodeOf, NO_SUITABLE_PEERS } from '../feed/feed-stream.ts'
 import { freePort, onFreePorts } from './free-port.ts'
