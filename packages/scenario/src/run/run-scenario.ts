@@ -18,7 +18,7 @@ import type { Report } from '../report/report.ts'
 import { actions, AGREEMENT_MILLIS_MAX } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
-import { pause, poll, runClock } from './clock.ts'
+import { poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import type { RunEvent } from './events.ts'
 import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
@@ -155,7 +155,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
   const loads = Promise.all(clients.map((client) => client.run(paced)))
-  await Promise.all([line.run(scenario.timeline ?? []), pause(duration, signal)])
+  await line.run(scenario.timeline ?? [], duration)
   endedAt = clock.now()
   loadEnd.abort()
   await loads

@@ -11,8 +11,11 @@ import type { InjectedFault, RunEvent } from './events.ts'
 import type { Product } from './product.ts'
 
 export type Timeline = Readonly<{
-  /** Runs the steps in order, each at its time or as soon as the previous one is done. */
-  run: (steps: ReadonlyArray<Step>) => Promise<void>
+  /**
+   * Runs the steps in order, and resolves when `durationMillis` are over. When a step or the end of a fault is late, the later steps and
+   * the end of the run move by as much. Faults therefore overlap only where the scenario says so.
+   */
+  run: (steps: ReadonlyArray<Step>, durationMillis: number) => Promise<void>
   /** Heals the faults of this run. */
   healOwn: () => Promise<void>
   spans: () => ReadonlyArray<InjectedFault>
@@ -29,6 +32,12 @@ export type TimelineParts = Readonly<{
 }>
 
 type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
+
+/** The end of a fault that has `for`. `planned`: its time in the scenario. `done` resolves to the time at which it was healed. */
+type Healing = Readonly<{ planned: number; done: Promise<number> }>
+
+/** A smaller delay moves nothing, so that the usual few milliseconds of each step do not add up. */
+const LATE_MILLIS = 250
 
 const meets = (expected: Expected, code: string): boolean => {
   if (expected === 'anything') return true
@@ -49,7 +58,24 @@ export const timeline = (parts: TimelineParts): Timeline => {
   const { product, places, actions, alarms, now, tell, signal } = parts
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
-  const healings: Promise<void>[] = []
+  const healings: Healing[] = []
+  /** How many milliseconds the run is behind the scenario. */
+  let delay = 0
+
+  /** Notes that something that the scenario has at `planned` happened at `actual`. */
+  const reached = (planned: number, actual: number): void => {
+    if (actual - planned < delay + LATE_MILLIS) return
+    delay = actual - planned
+    tell({ at: now(), kind: 'clock', text: `${(delay / 1000).toFixed(1)} s behind the timeline: later steps move` })
+  }
+
+  /** Waits for the faults that the scenario ends by `planned`, and then for that time. */
+  const until = async (planned: number): Promise<void> => {
+    for (const healing of healings) if (healing.planned <= planned) reached(healing.planned, await healing.done)
+    await pause(planned + delay - now(), signal)
+  }
+
+  const allHealed = (): Promise<unknown> => Promise.all(healings.map(({ done }) => done))
 
   const problem = (text: string): undefined => {
     tell({ at: now(), kind: 'problem', text, isUnexpected: true })
@@ -66,10 +92,11 @@ export const timeline = (parts: TimelineParts): Timeline => {
     })
   }
 
-  const healLater = async (one: Active, millis: number): Promise<void> => {
+  const healLater = async (one: Active, millis: number): Promise<number> => {
     await pause(millis, signal)
     await heal(one)
     void alarms.look()
+    return now()
   }
 
   /** Answers whether the fault lasts. `undefined`: it was refused. */
@@ -90,7 +117,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
     const one = { id, span, step }
     active = [...active, one]
     const { for: lasts } = step
-    if (lasts !== undefined) healings.push(healLater(one, lasts))
+    if (lasts !== undefined) healings.push({ planned: step.at + lasts, done: healLater(one, lasts) })
     return true
   }
 
@@ -117,21 +144,24 @@ export const timeline = (parts: TimelineParts): Timeline => {
 
   return {
     spans: () => spans,
-    run: async (steps) => {
+    run: async (steps, durationMillis) => {
       for (const [i, step] of steps.entries()) {
         // Steps with the same time are one change for the alarms.
         const isLater = step.at !== steps[i - 1]?.at
         if (isLater) void alarms.look()
-        await pause(step.at - now(), signal)
+        await until(step.at)
         if (isLater) await alarms.look()
         if (signal.aborted) return
+        const begun = now()
         await alarms.begin(step, () => take(step))
+        // A fault or a healing counts from when it has taken effect. An action may run for as long as the next step leaves it.
+        reached(step.at, step._tag === 'action' ? begun : now())
       }
       void alarms.look()
-      await Promise.all([...healings, alarms.lookAtCauses()])
+      await Promise.all([until(durationMillis), allHealed(), alarms.lookAtCauses()])
     },
     healOwn: async () => {
-      await Promise.all(healings)
+      await allHealed()
       for (const one of active) await heal(one)
     },
   }

@@ -1,0 +1,72 @@
+import { setTimeout as after } from 'node:timers/promises'
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Step } from '../../src/file/steps.ts'
+import { runClock } from '../../src/run/clock.ts'
+import { timeline, type TimelineParts } from '../../src/run/timeline.ts'
+
+const SLOW_MILLIS = 500
+/** Timers may fire a millisecond early. */
+const SLACK_MILLIS = 5
+
+const kill = (zone: string, at: number, lasts: number) =>
+  ({ _tag: 'fault', at, for: lasts, fault: { fault: 'kill-az', zone } }) as unknown as Step
+
+/** Runs steps against a system in which one operation is slow. Resolves to the operations in the order of their start and end. */
+const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: string) => {
+  const clock = runClock()
+  const times = new Map<string, number>()
+  const texts: string[] = []
+  const perform = async (operation: string): Promise<void> => {
+    times.set(`${operation} begins`, clock.now())
+    if (operation === slow) await after(SLOW_MILLIS)
+    times.set(`${operation} ends`, clock.now())
+  }
+  const parts = {
+    product: {
+      inject: async ({ zone }: { zone: string }) => perform(`kill ${zone}`).then(() => E.right({ id: zone })),
+      heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right(undefined)),
+    },
+    places: { fault: async (fault: unknown) => E.right(fault), zonesOf: () => [] },
+    actions: { run: () => perform('action').then(() => 'ok') },
+    alarms: {
+      begin: async (_: Step, take: () => Promise<unknown>) => void (await take()),
+      end: (_: Step, heal: () => Promise<void>) => heal(),
+      look: async () => undefined,
+      lookAtCauses: async () => undefined,
+    },
+    now: clock.now,
+    tell: ({ text }: { text: string }) => texts.push(text),
+    signal: new AbortController().signal,
+  }
+  clock.begin()
+  await timeline(parts as unknown as TimelineParts).run(steps, durationMillis)
+  times.set('the run ends', clock.now())
+  const between = (first: string, second: string): number =>
+    (times.get(second) ?? NaN) - (times.get(first) ?? NaN) + SLACK_MILLIS
+  return { between, texts }
+}
+
+const ONE_AFTER_THE_OTHER = [kill('a', 0, 100), kill('b', 200, 100), kill('c', 400, 100)]
+
+for (const slow of ['kill a', 'heal a', 'kill b', 'heal b', 'heal c']) {
+  test(`faults that follow each other do not overlap when "${slow}" is slow`, async (t) => {
+    const { between, texts } = await run(ONE_AFTER_THE_OTHER, 600, slow)
+    for (const zone of 'abc') t.true(between(`kill ${zone} ends`, `heal ${zone} begins`) >= 100, zone)
+    t.true(between('heal a ends', 'kill b begins') >= 0)
+    t.true(between('heal b ends', 'kill c begins') >= 0)
+    t.true(between('kill a begins', 'the run ends') >= 600 + SLOW_MILLIS / 2)
+    t.true(texts.some((text) => text.endsWith('behind the timeline: later steps move')))
+  })
+}
+
+test('steps after a slow action keep their distance from each other', async (t) => {
+  const action = { _tag: 'action', at: 0, action: { do: 'create-key', key: 'k' } } as unknown as Step
+  const { between } = await run([action, kill('a', 100, 50), kill('b', 400, 50)], 500, 'action')
+  t.true(between('action ends', 'kill b begins') >= 300)
+})
+
+test('faults that the timeline overlaps still overlap when the first is slow', async (t) => {
+  const { between } = await run([kill('a', 0, 3000), kill('b', 100, 100)], 300, 'kill a')
+  t.true(between('kill b begins', 'heal a begins') > SLACK_MILLIS)
+})
