@@ -37,7 +37,8 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
        done
 
 # The client, for the images of programs: COPY --from=hsmlab /opt/cloudhsm /opt/cloudhsm
-RUN node packages/cli/bin/hsmlab.mjs install-client
+# The image runs as another user, who must be able to read the files whatever the umask of the clone was.
+RUN node packages/cli/bin/hsmlab.mjs install-client && chmod -R a+rX /app /opt/cloudhsm
 
 FROM ${NODE_IMAGE}
 WORKDIR /app
@@ -53,4 +54,5 @@ ENV NODE_ENV=production HSMLAB_DATA=/hsmlab/data PATH=/app/bin:$PATH:/opt/postgr
 USER 1000:1000
 EXPOSE 4580 4581 2223
 ENTRYPOINT ["/app/docker-entrypoint.sh"]
-HEALTHCHECK --interval=5s --timeout=15s --start-period=120s --retries=3 CMD ["node", "/app/healthcheck.mjs"]
+# On a busy machine a start takes minutes, and a healthy service may miss several checks while the others start.
+HEALTHCHECK --interval=5s --timeout=30s --start-period=600s --retries=6 CMD ["node", "/app/healthcheck.mjs"]

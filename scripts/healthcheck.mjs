@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline'
  * `/health` at the AWS endpoint.
  */
 
-const LIMIT_MILLIS = 10_000
+const LIMIT_MILLIS = 20_000
 
 const end = (why) => {
   if (why !== undefined) process.stdout.write(`${why}\n`)

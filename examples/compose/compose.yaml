@@ -24,5 +24,5 @@ services:
     healthcheck:
       test: [CMD, python3, -c, 'import socket; socket.create_connection(("127.0.0.1", 8080))']
       interval: 3s
-      start_period: 60s
+      start_period: 300s
     init: true

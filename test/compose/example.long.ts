@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import type { Report } from '@hsmlab/scenario'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
-import { builtContext, DEBIAN_IMAGE, makeNodeImage, NODE_IMAGE } from '../support/compose/images.ts'
+import { builtContext, DEBIAN_IMAGE, makeNodeImage, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
 import { commandsUnder, openTerminal } from '../support/compose/terminal.ts'
 import { root } from '../support/repository.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -20,6 +20,7 @@ test('the application of examples/compose signs while docker takes zones away, a
   t.teardown(() => rm(clone, { recursive: true, force: true }))
   const folder = join(clone, EXAMPLE)
   await cp(join(root, EXAMPLE), folder, { recursive: true })
+  withStrictModes(folder)
 
   const text = await terminal.type(
     folder,

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { makeDebianImage } from '../support/compose/debian-image.ts'
-import { DEBIAN_IMAGE, NODE_IMAGE } from '../support/compose/images.ts'
+import { DEBIAN_IMAGE, NODE_IMAGE, withStrictModes } from '../support/compose/images.ts'
 import { commandsUnder, openTerminal, type Terminal } from '../support/compose/terminal.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -18,7 +18,7 @@ const makeClone = async (t: ExecutionContext): Promise<string> => {
   const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
   const { stdout } = await run(toolOf(t, 'git'), words, { cwd: root })
   for (const path of stdout.toString().split('\0').filter(Boolean)) await cp(join(root, path), join(clone, path))
-  return clone
+  return withStrictModes(clone)
 }
 
 /** Node, npm and a C compiler. The tests' docker has no network, so npm's cache has the packages, which npm fetches here. */

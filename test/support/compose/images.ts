@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import {
+  chmodSync,
   copyFileSync,
   cpSync,
   existsSync,
@@ -8,6 +9,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -32,7 +34,7 @@ export const DEBIAN_IMAGE = 'hsmlab-test/debian'
 const librariesOf = ({ tool }: Docker, program: string): ReadonlyArray<string> =>
   [...spawnSync(tool('ldd'), [program]).stdout.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path)
 
-const APPLETS = ['sh', 'cp', 'rm', 'mkdir', 'ln', 'wget', 'grep', 'ls', 'cat', 'id']
+const APPLETS = ['sh', 'cp', 'rm', 'mkdir', 'ln', 'wget', 'grep', 'ls', 'cat', 'id', 'chmod']
 
 /** A root folder that holds one program of this system. */
 const rootWith = (docker: Docker, program: string, name: string, busybox: string): string => {
@@ -97,6 +99,14 @@ const runtimePackages = (): ReadonlySet<string> => {
   return found
 }
 
+/** Gives files the modes that they have in a clone made with umask 027. The image runs as another user than their owner. */
+export const withStrictModes = (folder: string): string => {
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    chmodSync(join(folder, name), statSync(join(folder, name)).mode & 0o750)
+  }
+  return folder
+}
+
 /** A build context that has been built already: no registry is asked. */
 export const builtContext = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-context-'))
@@ -112,7 +122,7 @@ export const builtContext = (): string => {
   for (const module of modules) if (existsSync(join(root, module))) take(module)
   for (const service of readdirSync(join(root, 'services'))) take(join('services', service, 'dist/bundle'))
   for (const name of runtimePackages()) take(join('node_modules', name))
-  return folder
+  return withStrictModes(folder)
 }
 
 export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> =>

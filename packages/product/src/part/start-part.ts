@@ -13,7 +13,7 @@ import {
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { metricsRoute } from '@hsmlab/operator'
-import type { Logger, MetricSource } from '@hsmlab/ports'
+import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { reportCheckpoints } from '../checkpoints/report-checkpoints.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
@@ -40,6 +40,25 @@ export const openBus = (
   const { publishes = [], follows = false, manages = false } = part.rights
   const options = { ...nats, name: busNameOf(part), logger, feed: publishes.length > 0 || follows || manages }
   return part.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
+}
+
+/** Failures that a slow NATS server can cause. */
+const MAY_PASS: ReadonlySet<string> = new Set([
+  'NatsUnreachable',
+  'JetStreamUnproven',
+  'FeedNotMade',
+  'NatsClusterIncomplete',
+])
+const RETRY_MILLIS = 1000
+
+/** Docker calls a container unhealthy when it exits, and that fails `docker compose up`. So a container waits for NATS instead. */
+const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Logger): ReturnType<typeof openBus> => {
+  for (;;) {
+    const opened = await open()
+    if (E.isRight(opened) || !MAY_PASS.has(opened.left._tag)) return opened
+    logger.log('warn', 'waiting for NATS', { error: describeBusFailure(opened.left) })
+    await sleep(systemClock, RETRY_MILLIS)
+  }
 }
 
 /** The sockets of a part, by the variables that say where they are. */
@@ -82,7 +101,8 @@ const runPart = async (
   closers.push(async () => tracer?.close())
   const engine = opensslEngine()
   closers.push(engine.close)
-  const connected = await openBus(part, credentials.nats, settings.zones, logger)
+  const open = (): ReturnType<typeof openBus> => openBus(part, credentials.nats, settings.zones, logger)
+  const connected = await (environment['HSMLAB_HEALTH_SOCKET'] ? untilBusOpens(open, logger) : open())
   if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
   const bus = connected.right
   closers.push(bus.close)
