@@ -22,6 +22,7 @@ const LABELS = ['away', 'released-aes', 'released-ec', 'released-ec', 'released-
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
   '0.2.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
+  '0.3.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -77,7 +78,7 @@ const backupCount = async ({ ready }: Product): Promise<number> => {
 const keysHaveStories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
   const gone = await storyOf(home, 'gone')
   t.deepEqual(actsIn(gone), ['user1 generated', 'user1 deleted', 'user1 deleted', 'user1 deleted'])
-  t.is(gone.usesCountedSinceMicros, null)
+  t.is(gone.usesCountedSinceMicros === null, release < '0.3.0')
   await succeeds(t, home, 'audit', 'key', release === '0.1.0' ? 'released-aes' : 'alias/hsmlab', '--bundle', 'story')
   await succeeds(t, home, 'audit', 'check', 'story')
   if (release === '0.1.0') return
@@ -92,24 +93,29 @@ const keysHaveStories = async (t: ExecutionContext, home: Home, release: string)
   )
 }
 
+/** A running instance has all that the release stored. */
+export const hasAllData = async (t: ExecutionContext, product: Product, release: string): Promise<void> => {
+  t.like(product.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
+  await agreement(product, 3)
+  t.true((await backupCount(product)) >= 2)
+  const { users } = dataOf<Users>(await product.cloudhsmCli(USER1, 'user', 'list'))
+  t.deepEqual(users.map(({ username }) => username).toSorted(), USERS[release])
+  t.deepEqual((await labelsOf(product)).toSorted(), LABELS)
+  t.regex((await product.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
+  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+  if (programs !== undefined) await keysWork(t, product, programs)
+  t.regex((await product.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+  t.regex((await product.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
+  if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
+}
+
 export const opensWhole = async (t: ExecutionContext, release: string, words: Words): Promise<void> => {
   if (!hasTools(t, 'tar')) return
   const home = await unpacked(t, release)
   await succeeds(t, home, 'replay', '--verify')
   await keysHaveStories(t, home, release)
   const product = { ...home, ...(await up(t, home, ...words)) }
-  t.like(product.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
-  await agreement(home, 3)
-  t.true((await backupCount(product)) >= 2)
-  const { users } = dataOf<Users>(await home.cloudhsmCli(USER1, 'user', 'list'))
-  t.deepEqual(users.map(({ username }) => username).toSorted(), USERS[release])
-  t.deepEqual((await labelsOf(home)).toSorted(), LABELS)
-  t.regex((await home.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
-  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
-  if (programs !== undefined) await keysWork(t, home, programs)
-  t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
-  t.regex((await home.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
-  if (release !== '0.1.0') await regionDataIsIntact(t, product.ready.endpoint, release)
+  await hasAllData(t, product, release)
 
   await makeKey(t, home, 'later')
   await product.kill()

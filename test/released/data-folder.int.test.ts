@@ -1,5 +1,9 @@
+import { join } from 'node:path'
 import test from 'ava'
-import { opensWhole, USERS } from './data-folder-setup.ts'
+import { succeeds } from '../support/cluster.ts'
+import { makeHome, startProduct } from '../support/product.ts'
+import { read, root } from '../support/repository.ts'
+import { hasAllData, opensWhole, USERS } from './data-folder-setup.ts'
 
 /**
  * Each archive is a data folder that a release wrote, started on the folder of the release before. Every later release opens it,
@@ -9,3 +13,15 @@ import { opensWhole, USERS } from './data-folder-setup.ts'
 for (const release of Object.keys(USERS)) {
   test.serial(`the data folder of ${release} opens with all its data and history`, (t) => opensWhole(t, release, []))
 }
+
+test.serial('the saved state of 0.3.0 starts with all its data and history', async (t) => {
+  const product = await startProduct(t, '--from', join(root, 'test/released/0.3.0.hsmlab'))
+  await hasAllData(t, product, '0.3.0')
+  await succeeds(t, product, 'replay', '--verify')
+  await succeeds(t, product, 'audit', 'verify')
+})
+
+test.serial('the bundle of 0.3.0 proves all its records', async (t) => {
+  const { bundle } = JSON.parse(read('test/released/0.3.0.json')) as { bundle: { file: string; key: string } }
+  await succeeds(t, await makeHome(t), 'audit', 'check', join(root, 'test/released', bundle.file), '--key', bundle.key)
+})

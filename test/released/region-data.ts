@@ -10,6 +10,8 @@ import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { sdkFor } from '../ebs/sdk.ts'
 import { checkedClient } from '../kms/clients.ts'
+import { storyOf } from '../support/audit/key-story.ts'
+import type { Home, Running } from '../support/product.ts'
 import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -21,7 +23,19 @@ type Stored = Readonly<{
   objects: ReadonlyArray<Readonly<{ key: string; version: string; sha256: string }>>
   trail: string
   snapshot: Readonly<{ id: string; block: number; sha256: string }>
+}> &
+  Partial<StoredSince3>
+
+/** The logs that 0.3.0 has added: IAM, CloudWatch, log groups and uses of keys. */
+type StoredSince3 = Readonly<{
+  identity: Readonly<Record<'role' | 'roleId' | 'policy' | 'user' | 'accessKeyId', string>>
+  alarm: Readonly<{ name: string; threshold: number }>
+  logGroup: Readonly<{ name: string; days: number }>
+  keyPair: Readonly<{ name: string; fingerprint: string }>
+  uses: Readonly<{ key: string; program: string }>
 }>
+
+type Instance = Home & Pick<Running, 'ready'>
 
 const sha256 = (bytes: Uint8Array = new Uint8Array()): string => createHash('sha256').update(bytes).digest('hex')
 
@@ -82,9 +96,37 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
   t.notRegex(validated, /INVALID/)
 }
 
-/** The product has all that `<release>.json` lists. */
-export const regionDataIsIntact = async (t: ExecutionContext, endpoint: string, release: string): Promise<void> => {
+const laterLogsAreIntact = async (t: ExecutionContext, product: Instance, stored: Stored): Promise<void> => {
+  const { identity, alarm, logGroup, keyPair, uses } = stored
+  if (!identity || !alarm || !logGroup || !keyPair || !uses) return
+  const { totals } = await storyOf(product, uses.key, '--to', '2026-12-27T11:00:00Z')
+  t.true(totals.some(({ through }) => through === uses.program))
+  const sdk = sdkFor(t, product.ready.endpoint)
+  if (sdk === undefined) return
+  const iam = sdk('IAM')
+  t.like(await iam('getRole', { RoleName: identity.role }), { Role: { RoleId: identity.roleId } })
+  t.like(await iam('listAttachedRolePolicies', { RoleName: identity.role }), {
+    AttachedPolicies: [{ PolicyArn: identity.policy }],
+  })
+  t.like(await iam('listAccessKeys', { UserName: identity.user }), {
+    AccessKeyMetadata: [{ AccessKeyId: identity.accessKeyId }],
+  })
+  t.like(await sdk('CloudWatch')('describeAlarms', { AlarmNames: [alarm.name] }), {
+    MetricAlarms: [{ Threshold: alarm.threshold }],
+  })
+  t.like(await sdk('CloudWatchLogs')('describeLogGroups', { logGroupNamePrefix: logGroup.name }), {
+    logGroups: [{ retentionInDays: logGroup.days }],
+  })
+  t.like(await sdk('EC2')('describeKeyPairs', { KeyNames: [keyPair.name] }), {
+    KeyPairs: [{ KeyFingerprint: keyPair.fingerprint }],
+  })
+}
+
+/** The instance has all that `<release>.json` lists. */
+export const regionDataIsIntact = async (t: ExecutionContext, product: Instance, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
+  const { endpoint } = product.ready
+  await laterLogsAreIntact(t, product, stored)
   await kmsKeysWork(t, endpoint, stored)
   await objectsAreIntact(t, endpoint, stored)
   await snapshotIsIntact(t, endpoint, stored)

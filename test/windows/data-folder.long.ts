@@ -22,7 +22,7 @@ const isWhole = async (t: ExecutionContext, home: Home, ready: Ready, labels: Re
     ['released-aes', ...labels].filter((label) => !found.includes(label)),
     [],
   )
-  await regionDataIsIntact(t, ready.endpoint, RELEASE)
+  await regionDataIsIntact(t, { ...home, ready }, RELEASE)
   await auditIsComplete(t, home)
   await replayGivesTheLiveState(t, home)
 }
