@@ -1,10 +1,11 @@
-import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, symlink, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CreateKeyCommand } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import { type Home, makeHome, startProduct, type Words } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
+import { smallDisk } from '../support/small-disk.ts'
 import { requireTool } from '../support/tools.ts'
 import { privateHome } from './private-home.ts'
 import { clientsOf, savesUnderLoad } from './save-setup.ts'
@@ -65,6 +66,18 @@ test('archives of tar with other files, links, paths that lead out or a newer fo
   await refusesArchive('not a file of hsmlab save', 'keys')
   await refusesArchive('"../outside" leads out of the data folder', 'hsmlab-state.json', '../outside')
   await refusesArchive('"keys" is a link', 'hsmlab-state.json', 'keys')
+  await truncate(join(cwd, 'hsmlab-state.json'), 2 ** 21)
+  await refusesArchive('"hsmlab-state.json" is larger than 1 MiB', 'hsmlab-state.json')
   await manifest(2)
   await refusesArchive('a newer hsmlab wrote it', 'hsmlab-state.json')
+})
+
+test('up --from on a disk that is too small asks for room, and does not blame the file', async (t) => {
+  const home = await makeHome(t)
+  const disk = await smallDisk(t, home.file('small'), 1)
+  if (disk === undefined) return
+  const from = ['--from', join(root, 'test/released/0.3.0.hsmlab')]
+  const { status, text } = await home.hsmlab('up', '--port', '0', ...from, '--data', join(disk.path, 'data'))
+  t.is(status, 1)
+  t.regex(text, /cannot unpack .*ENOSPC.*Make room there/)
 })

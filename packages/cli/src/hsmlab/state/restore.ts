@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { instancePaths, system, takePidFile } from '@hsmlab/adapter-node/local'
+import { instancePaths, isSystemError, system, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { describeStartFailure } from '@hsmlab/product'
 import { isState, PID_FILE, RESTORE_DRAFT } from '../data-contents.ts'
@@ -37,6 +37,11 @@ const syncAllIn = async (folder: string): Promise<void> => {
     await Promise.all(paths.splice(0, SYNCS_AT_ONCE).map((path) => system.files.sync(join(folder, path))))
 }
 
+const unwritable = ({ file, dataDirectory }: RestoreOptions, why: string): Problem => ({
+  code: 'DataFolderUnwritable',
+  message: `hsmlab cannot unpack ${file} into ${dataDirectory}: ${why}. Make room there, or name another folder with --data.`,
+})
+
 const restoreBy = async (draft: string, options: RestoreOptions): Promise<Problem | undefined> => {
   const { file, dataDirectory, isTemporary } = options
   const unusable = (why: string): Problem => ({
@@ -49,7 +54,10 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
   }
   await mkdir(draft, { mode: 0o700 })
   const manifest = await unpack(file, draft)
-  if (E.isLeft(manifest)) return unusable(manifest.left)
+  if (E.isLeft(manifest)) {
+    const { why, isUnwritable } = manifest.left
+    return isUnwritable === true ? unwritable(options, why) : unusable(why)
+  }
   if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of a product')
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
@@ -69,6 +77,9 @@ export const restore = async (options: RestoreOptions): Promise<Problem | undefi
   try {
     await rm(draft, { recursive: true, force: true })
     return await restoreBy(draft, options)
+  } catch (cause) {
+    if (!isSystemError(cause)) throw cause
+    return unwritable(options, systemReason(cause))
   } finally {
     await rm(draft, { recursive: true, force: true })
     await held.right.release()
