@@ -61,8 +61,10 @@ export interface AuditSink {
   /** What there is to read, an HSM each. */
   readonly streams: () => ReadonlyArray<AuditStream>
   readonly onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void) => Unsubscribe
-  /** The longest heads that HSMs signed. */
+  /** The longest heads that HSMs signed. A head is stored after the records that it covers, so a later `read` has them all. */
   readonly signedHeads: () => ReadonlyArray<SignedAuditHead>
+  /** Stores the records and the signed head that each HSM has now. An HSM that does not answer is skipped. Takes 5 seconds at most. */
+  readonly refresh: () => Promise<void>
   /** How often its log was damaged, and made anew. */
   readonly repairs: () => ReadonlyArray<AuditRepair>
   /** Missing records that cannot come any more, because the HSM has left. */
@@ -83,6 +85,8 @@ type Following = { source: Source; end: Unsubscribe; busy: Promise<void>; looksT
 const REQUEST_MILLIS = 1000
 /** After a repair, HSMs that do not answer are waited for no longer than this. */
 const WHOLE_MILLIS = 5000
+/** A reader waits no longer than this for the newest records. */
+const REFRESH_MILLIS_MAX = 5000
 /** Runs that one look at an HSM may take: the rest at the next look. */
 const RUNS_MAX = 1000
 /** An HSM that had no records beyond the feed's is asked at every fourth look only: each answer is signed and verified. */
@@ -106,6 +110,7 @@ export const startAuditSink = (
   /** How many records of the log are in `state` and `catalogue`. */
   let taken = part.store.durableHead().revision
   let gaps = 0
+  let readersWaiting = 0
   let closed = false
   let isWhole = !part.wasRepaired
   let whole = (): void => undefined
@@ -163,35 +168,45 @@ export const startAuditSink = (
     return run === undefined ? undefined : { ...run, nonce }
   }
 
-  /** Takes what the HSM has; false when it did not answer. */
-  const catchUp = async (hsmId: HsmId, source: Source): Promise<boolean> => {
+  /** Takes what the HSM has, or stops as soon as `isEnough`. False: the HSM did not answer. */
+  const catchUp = async (hsmId: HsmId, source: Source, isEnough: () => boolean): Promise<boolean> => {
     for (let runs = 0; runs < RUNS_MAX && !closed; runs++) {
       const run = await ask(hsmId, source)
       if (run === undefined) return false
-      if ((await take(hsmId, source, run, run.nonce)) !== 'taken') return true
+      if ((await take(hsmId, source, run, run.nonce)) !== 'taken' || isEnough()) return true
     }
     return false
   }
+  /** A busy HSM always has more records, so routine work gives way to a reader. */
+  const isReaderWaiting = (): boolean => readersWaiting > 0
 
-  const noteHead = async (hsmId: HsmId, { availabilityZone, identityKey }: Source): Promise<void> => {
-    const log = followedLog(state, hsmId)
-    if (log.signed?.head.length === log.head.length) return
+  /** The head that the HSM signs now. `undefined`: it did not answer, or the answer is forged. */
+  const askForHead = async (hsmId: HsmId, source: Source): Promise<SignedAuditHead | undefined> => {
+    const { availabilityZone, identityKey } = source
     const reply = await bus.request(
       subject(subjects.auditHead({ hsmId, availabilityZone })),
       new Uint8Array(0),
       REQUEST_MILLIS,
     )()
     const signed = SignedAuditHead.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
-    if (E.isLeft(signed) || signed.right.head.hsmId !== hsmId || closed) return
+    if (E.isLeft(signed) || signed.right.head.hsmId !== hsmId || closed) return undefined
     const statement = utf8Bytes(auditHeadStatement(signed.right.head))
-    // Whose key it is said to be is not signed, and is kept.
+    // The signature does not cover the key that is stored beside it.
     const isHsms = signed.right.identityKey === toBase64(identityKey)
-    if (!isHsms || !engine.ed25519.verify(identityKey, statement, fromBase64(signed.right.signature))) {
-      return drops.add({ hsmId })
-    }
-    if ((log.signed?.head.length ?? -1) < signed.right.head.length) {
-      await append([{ type: 'AuditHeadSigned', ...signed.right }])
-    }
+    if (isHsms && engine.ed25519.verify(identityKey, statement, fromBase64(signed.right.signature))) return signed.right
+    drops.add({ hsmId })
+    return undefined
+  }
+
+  /** A head without its records would look like a log that was cut, so the records are stored first. */
+  const storeHead = async (hsmId: HsmId, source: Source): Promise<void> => {
+    const signed = await askForHead(hsmId, source)
+    if (signed === undefined) return
+    const lead = (): number => followedLog(state, hsmId).head.length - signed.head.length
+    // An HSM with fewer records than the sink has lost history, and its next run proves that.
+    if (lead() !== 0) await catchUp(hsmId, source, () => lead() >= 0)
+    const isNewer = (followedLog(state, hsmId).signed?.head.length ?? -1) < signed.head.length
+    if (lead() >= 0 && isNewer && !closed) await append([{ type: 'AuditHeadSigned', ...signed }])
   }
 
   /** One thing at a time per HSM, in order. */
@@ -213,7 +228,7 @@ export const startAuditSink = (
         if (closed || run === undefined) return
         if ((await take(hsmId, source, run)) !== 'ahead') return
         gaps += 1
-        await catchUp(hsmId, source)
+        await catchUp(hsmId, source, isReaderWaiting)
       }),
     )
   }
@@ -249,7 +264,7 @@ export const startAuditSink = (
   /** False when the HSM did not answer. */
   const askForRecords = async (hsmId: HsmId, each: Following): Promise<boolean> => {
     const before = followedLog(state, hsmId).length
-    const isCaughtUp = await catchUp(hsmId, each.source)
+    const isCaughtUp = await catchUp(hsmId, each.source, isReaderWaiting)
     if (isWhole && isCaughtUp && followedLog(state, hsmId).length === before) each.looksToSkip = QUIET_LOOKS
     return isCaughtUp
   }
@@ -262,12 +277,28 @@ export const startAuditSink = (
         if (closed) return
         if (each.looksToSkip > 0) each.looksToSkip -= 1
         else if (!(await askForRecords(hsmId, each))) behind += 1
-        await noteHead(hsmId, each.source)
+        const { signed, head } = followedLog(state, hsmId)
+        if (signed?.head.length !== head.length) await storeHead(hsmId, each.source)
       }),
     )
     await Promise.all(looks)
     if (!isWhole && looks.length > 0 && behind === 0) becomeWhole()
     if (!closed) cancel = clock.after(part.periodMillis, () => void look())
+  }
+
+  const refresh = async (): Promise<void> => {
+    await wholeness
+    readersWaiting += 1
+    const storeHeads = async (): Promise<void> => {
+      await learnMembers()
+      if (closed) return
+      await Promise.all([...following].map(([hsmId, each]) => inTurn(each, () => storeHead(hsmId, each.source))))
+    }
+    await new Promise<void>((resolve) => {
+      const cancelTimeout = clock.after(REFRESH_MILLIS_MAX, resolve)
+      void storeHeads().then(cancelTimeout).then(resolve)
+    })
+    readersWaiting -= 1
   }
 
   let cancel = clock.after(0, () => void look())
@@ -318,6 +349,7 @@ export const startAuditSink = (
       return () => void listeners.delete(listener)
     },
     signedHeads: () => [...state.logs.values()].flatMap(({ signed }) => signed ?? []),
+    refresh,
     repairs: () => state.repairs,
     lost: () => {
       // Only the controller knows who has left.

@@ -185,6 +185,7 @@ export const openAuditSink = async (
       return () => void listeners.delete(listener)
     },
     signedHeads: () => sink.signedHeads(),
+    refresh: () => sink.refresh(),
     repairs: () => sink.repairs(),
     lost: () => sink.lost(),
     whenWhole: () => sink.whenWhole(),

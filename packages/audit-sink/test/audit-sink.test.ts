@@ -1,8 +1,9 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import type { AvailabilityZone } from '@hsmlab/domain'
 import { type ChainedAuditRecord, verifyAuditChain } from '@hsmlab/domain/hsm'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { subject } from '@hsmlab/ports'
+import { type Bus, subject } from '@hsmlab/ports'
 import { memoryDisk } from '@hsmlab/ports/memory'
 import { decodeLogRun, encodeLogRequest, encodeLogRun, subjects } from '@hsmlab/protocol'
 import { canonicalAuditSinkState } from '../src/state.ts'
@@ -26,6 +27,45 @@ test('every audited command of every HSM is in the sink, chained and vouched for
     t.true(opcodes.includes(opcode), opcode)
   }
   t.is(audit.sink.dropped(), 0)
+})
+
+test('a refresh stores the newest records and heads at once', async (t) => {
+  const cluster = await realCluster()
+  const audit = await sinkOf(cluster, memoryDisk(), { periodMillis: 3_600_000 })
+  await cluster.clock.advance(1000)
+  const user = await cluster.loggedIn()
+  await cluster.settled(user.logout())
+  await cluster.settled(audit.sink.refresh())
+  const all = await recordsOf(audit)
+  for (const { hsmId } of cluster.hsms) {
+    const own = all.filter(({ record }) => record.hsmId === hsmId)
+    t.is(own.at(-1)?.record.opcode, 'CN_LOGOUT')
+    t.is(audit.sink.signedHeads().find(({ head }) => head.hsmId === hsmId)?.head.length, own.length)
+  }
+})
+
+test('a signed head is not stored while its records cannot be fetched', async (t) => {
+  const cluster = await realCluster()
+  const withheld = new Set<string>()
+  const bus: Bus = {
+    ...cluster.bus,
+    follow: () => () => undefined,
+    request: (to, ...rest) => cluster.bus.request(withheld.has(to) ? subject('nobody') : to, ...rest),
+  }
+  const audit = await sinkOf({ ...cluster, bus: bus as typeof cluster.bus })
+  await cluster.clock.advance(1000)
+  for (const [i, { hsmId }] of cluster.hsms.entries()) {
+    const availabilityZone = `us-east-1${'abc'[i]}` as AvailabilityZone
+    withheld.add(subject(subjects.logRecords({ hsmId, availabilityZone })))
+  }
+  await cluster.loggedIn()
+  await cluster.settled(audit.sink.refresh())
+  const [all, heads] = [await recordsOf(audit), audit.sink.signedHeads().map(({ head }) => head)]
+  t.is(heads.length, cluster.hsms.length)
+  for (const { hsmId } of cluster.hsms) {
+    const own = all.filter(({ record }) => record.hsmId === hsmId)
+    t.deepEqual(verifyAuditChain(hsmId, own, heads), [])
+  }
 })
 
 test('a sink that was away asks for what it missed', async (t) => {

@@ -16,13 +16,14 @@ export type SinkOptions = Readonly<{
   replacement?: DiskReplacement
   /** So many of the cluster's HSMs are its members still. */
   members?: number
+  periodMillis?: number
 }>
 
 /** An audit sink on `disk`, and the controller that tells it of the cluster's HSMs. */
 export const sinkOf = async (
   cluster: Awaited<ReturnType<typeof realCluster>>,
   disk = memoryDisk(),
-  { create = true, replacement, members: count = Infinity }: SinkOptions = {},
+  { create = true, replacement, members: count = Infinity, periodMillis = 100 }: SinkOptions = {},
 ) => {
   const { bus, clock, engine, controller, hsms, settled } = cluster
   const identityKeys = await Promise.all(
@@ -50,7 +51,7 @@ export const sinkOf = async (
       create,
       logMacKey: LOG_MAC_KEY,
       controllerKey: controller.publicKey,
-      periodMillis: 100,
+      periodMillis,
       ...(replacement !== undefined && { replacement }),
     },
   )

@@ -87,6 +87,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
   return E.right({
     services: [strict ? withLookupRate(service, rateLimit(clock)) : service],
     otherLogs: { [EVENTS_LOG]: events },
+    flush: async () => writer.add([], true),
     ...recorder(cloudtrail, { random, identityOf: userIdentities(uniqueId) }, writer, openCalls),
     calls: (before) => newestCalls(cloudtrail.events, before),
     start: () => {

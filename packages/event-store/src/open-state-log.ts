@@ -163,6 +163,7 @@ export const openStateLog = async <State, Event>(
   if (makesRoom !== undefined && store.durableHead().revision > 0) space?.keepReserve()
   return E.right({
     state: () => folded.state,
+    length: () => (stopped === undefined ? store.speculativeHead() : store.durableHead()).revision,
     lastAt: () => folded.at,
     submit,
     readable: () => (stopped === undefined ? settled() : isRolledBack),

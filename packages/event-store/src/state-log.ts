@@ -27,6 +27,8 @@ export type Decision<Event, Reply> = Readonly<{ events: ReadonlyArray<Event>; re
 export interface StateLog<State, Event> {
   /** The newest state. Its last records may not be on the disk yet: answer after `readable`. */
   readonly state: () => State
+  /** The number of records that `state` is folded from. */
+  readonly length: () => number
   /** The time of the newest record, in microseconds. */
   readonly lastAt: () => number
   /** Appends the events of a decision. Refusals wait for the disk too, because the newest records may be their reason. */
@@ -73,6 +75,7 @@ export const damagedLog = <State, Event>(
   const never = (): Unsubscribe => () => undefined
   return {
     state: () => state,
+    length: () => 0,
     lastAt: () => 0,
     submit: async () => UNAVAILABLE,
     readable: () => false,

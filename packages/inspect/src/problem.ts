@@ -10,3 +10,6 @@ export const isDamage = ({ code }: Problem): boolean =>
 
 /** Whether a service, or the operator itself, does not answer. */
 export const isAway = ({ code }: Problem): boolean => /^(?:ServiceAway|ConnectionClosed|ConnectionLost)$/.test(code)
+
+/** Whether the owner of a log has stopped or cannot write, so that it has no live state. Its log may be intact. */
+export const hasStopped = ({ code }: Problem): boolean => /^(?:SwitchedOff|LogUnavailable)$/.test(code)

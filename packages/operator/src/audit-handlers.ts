@@ -47,9 +47,6 @@ export const auditHandlers = (audit: AuditHandle): Omit<LocalHandlers<AuditMetho
     const streams = await audit.streams()
     return E.isLeft(streams) ? streams : E.right({ streams: streams.right })
   },
-  auditHeads: async () => {
-    const heads = await audit.signedHeads()
-    return E.isLeft(heads) ? heads : E.right({ heads: heads.right })
-  },
+  auditHeads: (options) => audit.signedHeads(options),
   auditRepairs: () => audit.repairs(),
 })

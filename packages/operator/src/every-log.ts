@@ -21,12 +21,19 @@ export const everyLogHandlers = ({ engine, hsmNodes, owners, macKeyOf }: EveryLo
   /** Remembered, so that a silent service delays only the questions about its own logs. */
   const known = new Map<LogName, LogOwner>()
 
-  const offersOf = async (owner: LogOwner): Promise<ReadonlyArray<LogOffer>> => {
-    const offers = await owner.logs()
-    for (const { log } of offers) known.set(log, owner)
-    return offers
+  const offersOf = async (group: ReadonlyArray<LogOwner>, cut: boolean): Promise<ReadonlyArray<LogOffer>> => {
+    const ofOwner = async (owner: LogOwner): Promise<ReadonlyArray<LogOffer>> => {
+      const offers = await owner.logs({ cut })
+      for (const { log } of offers) known.set(log, owner)
+      return offers
+    }
+    return (await Promise.all(group.map(ofOwner))).flat()
   }
-  const logs = async () => (await Promise.all([...owners(), ...hsmNodes].map(offersOf))).flat()
+  /** The other logs refer to the keys and states of HSMs. A cut takes the HSMs last, so that it includes all that they refer to. */
+  const logs: LogOwner['logs'] = async ({ cut = false } = {}) =>
+    cut
+      ? [...(await offersOf(owners(), true)), ...(await offersOf(hsmNodes, true))]
+      : offersOf([...owners(), ...hsmNodes], false)
 
   const withOwner = async <A>(log: LogName, use: (owner: LogOwner) => Answer<A>): Answer<A> => {
     // A service that has moved to another host is another owner.
@@ -43,7 +50,8 @@ export const everyLogHandlers = ({ engine, hsmNodes, owners, macKeyOf }: EveryLo
   }
   return {
     ...logHandlers(every, engine),
-    logs: async ({ all = false }) => E.right({ logs: (await logs()).filter(({ is }) => all || is === undefined) }),
+    logs: async ({ all = false, cut = false }) =>
+      E.right({ logs: (await logs({ cut })).filter(({ is }) => all || is === undefined) }),
     storedLog: ({ log }, events) =>
       withOwner(
         log,

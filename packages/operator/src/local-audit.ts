@@ -15,6 +15,10 @@ export const localAudit = (sink: AuditSink): AuditHandle => ({
   },
   streams: async () => E.right(sink.streams()),
   onRecords: sink.onRecords,
-  signedHeads: async () => E.right(sink.signedHeads()),
+  signedHeads: async ({ fresh = false }) => {
+    if (fresh) await sink.refresh()
+    const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
+    return E.right({ heads: sink.signedHeads(), forked })
+  },
   repairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

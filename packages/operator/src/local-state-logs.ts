@@ -7,10 +7,18 @@ import { readStore } from './read-store.ts'
 /** The log of a service of the Region. */
 export type StateLogShown = Readonly<{
   store: Pick<EventStore, 'durableHead' | 'read'>
-  live: () => Promise<LiveState>
+  /** `undefined`: the newest records could not be written. */
+  live: () => Promise<LiveState | undefined>
+  /** Writes the records that the service has buffered, if the disk takes them. */
+  flush: (() => Promise<void>) | undefined
   /** Why the log cannot be read, if it is damaged. */
   damage: () => string | undefined
 }>
+
+const notWritable = (log: LogName) => ({
+  code: 'LogUnavailable',
+  message: `The log of ${log} cannot be written at the moment. See: hsmlab status`,
+})
 
 /** The logs of the Region's services in this process, by their names. */
 export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogShown>): LogOwner => {
@@ -21,8 +29,11 @@ export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogShown>): LogOw
     return message === undefined ? use(found) : E.left({ code: 'LogDamaged', message })
   }
   return {
-    logs: async () => [...logs].map(([log, { store }]) => ({ log, length: store.durableHead().revision })),
+    logs: async ({ cut = false } = {}) => {
+      if (cut) for (const { flush } of logs.values()) await flush?.()
+      return [...logs].map(([log, { store }]) => ({ log, length: store.durableHead().revision }))
+    },
     readLog: (log, from, to, visit) => withLog(log, ({ store }) => readStore(store, from, to, visit)),
-    liveState: (log) => withLog(log, async ({ live }) => E.right(await live())),
+    liveState: (log) => withLog(log, async ({ live }) => E.fromNullable(notWritable(log))(await live())),
   }
 }

@@ -10,7 +10,7 @@ export const logHandlers = (
   owner: LogOwner,
   { sha256 }: Pick<Primitives, 'sha256'>,
 ): Pick<LocalHandlers<ControlMethods>, 'logs' | 'streamLog' | 'liveState'> => ({
-  logs: async () => E.right({ logs: await owner.logs() }),
+  logs: async ({ cut = false }) => E.right({ logs: await owner.logs({ cut }) }),
   streamLog: async ({ log, from, to }, { emit }) => {
     const length = await owner.readLog(log, from, to, (first, records) =>
       emit({ from: first, records: records.map(toBase64) }),

@@ -51,8 +51,8 @@ export type LiveState = Readonly<{ length: number; state: string }>
 
 /** A service with logs. */
 export interface LogOwner {
-  /** One that does not answer offers its logs as `away`. */
-  readonly logs: () => Promise<ReadonlyArray<LogOffer>>
+  /** A service that does not answer offers its logs as `away`. With `cut`, it first writes the records that it has buffered. */
+  readonly logs: (options?: Readonly<{ cut?: boolean }>) => Promise<ReadonlyArray<LogOffer>>
   /** Reads records `from` (inclusive) to `to` (exclusive). Answers with the length of the log. */
   readonly readLog: (log: LogName, from: number, to: number, visit: VisitLog) => Answer<number>
   readonly liveState: (log: LogName) => Answer<LiveState>
@@ -222,6 +222,8 @@ export type AuditRepairs = Readonly<{ repairs: ReadonlyArray<AuditRepair>; lost:
 export interface AuditHandle extends AuditReader {
   /** `lost` is called when no more records will come, because the sink has gone. */
   readonly onRecords: (listener: (records: ReadonlyArray<ChainedAuditRecord>) => void, lost: () => void) => Unsubscribe
-  readonly signedHeads: () => Answer<ReadonlyArray<SignedAuditHead>>
+  readonly signedHeads: (
+    options: Readonly<{ fresh?: boolean }>,
+  ) => Answer<Readonly<{ heads: ReadonlyArray<SignedAuditHead>; forked?: ReadonlyArray<HsmId> }>>
   readonly repairs: () => Answer<AuditRepairs>
 }

@@ -30,8 +30,8 @@ const logClient = (client: LocalClient<HsmNodeMethods> | LocalClient<ControllerM
 
 /** The logs of another process. `names`: what it is known to keep, for the time when it does not answer. */
 export const remoteLogs = ({ call }: LocalClient<LogMethods>, names: ReadonlyArray<LogName>): LogOwner => ({
-  logs: async () => {
-    const answer = await call('logs', {})
+  logs: async (options = {}) => {
+    const answer = await call('logs', options)
     return E.isLeft(answer) ? names.map((log) => ({ log, length: 0, is: 'away' })) : answer.right.logs
   },
   readLog: async (log, from, to, visit) => {
@@ -173,9 +173,6 @@ export const remoteAudit = (
       following?.close()
     }
   },
-  signedHeads: async () => {
-    const answer = await client.call('auditHeads', {})
-    return E.isLeft(answer) ? answer : E.right(answer.right.heads)
-  },
+  signedHeads: (options) => client.call('auditHeads', options),
   repairs: () => client.call('auditRepairs', {}),
 })

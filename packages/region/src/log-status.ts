@@ -5,7 +5,7 @@ import type { LogStatus } from '@hsmlab/protocol/local'
 import type { Services } from './open-services.ts'
 
 type Log = Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>
-type NamedLog = Readonly<{ name: string; title: string; log: Log; live: StateLogShown['live'] }>
+type NamedLog = Readonly<{ name: string; title: string; log: Log }> & Pick<StateLogShown, 'live' | 'flush'>
 
 const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
   [...all].flatMap(([{ name, title, canonical }, { log, running }]) => [
@@ -14,26 +14,30 @@ const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
       title,
       log,
       live: async () => {
-        await log.readable()
-        return { length: log.store.durableHead().revision, state: canonical(log.state()) }
+        // State and length are taken together, because further commands change both while this waits for the disk.
+        const live = { length: log.length(), state: canonical(log.state()) }
+        return (await log.readable()) ? live : undefined
       },
+      flush: undefined,
     },
     ...Object.entries(running.otherLogs ?? {}).map(([name, log]) => ({
       name,
       title,
       log,
       live: async () => ({ length: log.store.durableHead().revision, state: '' }),
+      flush: running.flush,
     })),
   ])
 
 /** The logs of the Region, for `hsmlab replay` and `hsmlab audit`. */
 export const shownLogs = (services: Services): ReadonlyMap<string, StateLogShown> =>
   new Map(
-    logsOf(services).map(({ name, log, live }): readonly [string, StateLogShown] => [
+    logsOf(services).map(({ name, log, live, flush }): readonly [string, StateLogShown] => [
       name,
       {
         store: log.store,
         live,
+        flush,
         damage: () => {
           const trouble = log.trouble()
           return trouble?.kind === 'damaged' ? describeOpenFailure(trouble.cause, name) : undefined

@@ -73,10 +73,14 @@ export const eventWriter = (
       const isWritten = lines.length === 0 || (await write(lines))
       for (const { done } of taken) done?.()
       if (!isWritten) {
+        // Nobody waits for a disk that takes nothing, however far back the lines are.
+        for (const { done } of waiting) done?.()
         const lost = Math.max(0, waiting.length - WAITING_MAX)
         dropped = { calls: (dropped?.calls ?? 0) + lost, since: dropped?.since ?? clock.wallMicros() }
         for (const { written } of waiting.splice(0, lost)) written?.()
-        waiting = [...taken.map((each) => ({ lines: each.lines, written: each.written })), ...waiting]
+        waiting = [...taken, ...waiting].flatMap((each) =>
+          each.lines.length === 0 && each.written === undefined ? [] : { lines: each.lines, written: each.written },
+        )
         logger.log('error', 'CloudTrail: events cannot be written, trying again', { waiting: waiting.length, lost })
         return RETRY_MILLIS
       }

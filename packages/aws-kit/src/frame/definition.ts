@@ -34,6 +34,8 @@ export type RunningService = Readonly<{
   due?: DueTasks
   /** Logs that it has opened itself, by the names in `otherLogs` of its definition. */
   otherLogs?: Readonly<Record<string, Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>>>
+  /** Writes the records that it has buffered for these logs, if the disk takes them. */
+  flush?: () => Promise<void>
   /** Removes the files that the state does not name. The frame calls it once, and never for a damaged log. */
   removeUnnamed?: () => Promise<void>
   /** Takes up what a stop cut short. The other services answer by now. Never called for a damaged log. */

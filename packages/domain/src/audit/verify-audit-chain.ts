@@ -19,6 +19,8 @@ export type AuditFinding =
   | Tagged<'RecordForeign', { sequence: number; hsmId: HsmId }>
   /** The chain is whole, but it is not the one that the HSM vouched for: records of this range were written anew. */
   | Tagged<'LogRewritten', { from: number; to: number }>
+  /** The HSM's own log does not continue the history that it signed. Its records from this number on cannot be collected. */
+  | Tagged<'HistoryForked', { from: number }>
 
 const orderFindings = (log: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<AuditFinding> => {
   const inOrder = new Set(longestIncreasing(log.map(({ record }) => record.sequence)))
@@ -123,5 +125,7 @@ export const describeAuditFinding = (finding: AuditFinding): string => {
       return `${range(finding.sequence, finding.sequence)} belongs to ${finding.hsmId}`
     case 'LogRewritten':
       return `${range(finding.from, finding.to)} rewritten: not the log that the HSM signed`
+    case 'HistoryForked':
+      return `the HSM's storage was rolled back or replaced: its log contradicts the ${finding.from} records that it signed before`
   }
 }

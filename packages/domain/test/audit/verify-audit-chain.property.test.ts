@@ -10,7 +10,9 @@ const place = fc.nat({ max: LENGTH - 1 })
 /** Is `sequence` named by one of `findings`? */
 const named = (findings: ReadonlyArray<AuditFinding>, sequence: number): boolean =>
   findings.some((finding) =>
-    'sequence' in finding ? finding.sequence === sequence : finding.from <= sequence && sequence <= finding.to,
+    'sequence' in finding
+      ? finding.sequence === sequence
+      : finding.from <= sequence && (!('to' in finding) || sequence <= finding.to),
   )
 
 const changeOf = (entry: ChainedAuditRecord): fc.Arbitrary<ChainedAuditRecord> =>

@@ -313,10 +313,9 @@ export const runHsm = (env: HsmEnv, part: RunningHsmPart): Hsm => {
       loginState(core, state.users.get(username as Username), role, password),
     store,
     canonicalState: async () => {
-      for (let pending = log.settled(); pending !== undefined; pending = log.settled()) {
-        if (!(await pending)) return refusal('damaged', 'The HSM could not write its log.')
-      }
-      return E.right({ revision: store.durableHead().revision, state: canonicalHsmState(state) })
+      // A busy HSM always has records on their way to the disk, so this waits only for those of the state that it took.
+      const live = { revision: log.revision(), state: canonicalHsmState(state) }
+      return (await log.settled()) === false ? refusal('damaged', 'The HSM could not write its log.') : E.right(live)
     },
     stop: async () => {
       if (ended) return

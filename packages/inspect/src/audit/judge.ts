@@ -9,6 +9,7 @@ import {
 } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
+import type { KeptAudit } from './stored-audit.ts'
 
 /** The result for the audit log of one HSM. Its signature covers the first `signedUpTo` records. */
 export type AuditVerdict = Readonly<{
@@ -51,21 +52,19 @@ export const judgeAuditPart = (
 }
 
 /** Checks each HSM's records against its heads. An HSM whose records are all missing is known by its heads. */
-export const judgeAudit = (
-  records: ReadonlyArray<ChainedAuditRecord>,
-  heads: ReadonlyArray<SignedAuditHead>,
-): ReadonlyArray<AuditVerdict> => {
+export const judgeAudit = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'>): ReadonlyArray<AuditVerdict> => {
   const hsmIds = new Set([...records.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
   return [...hsmIds].sort().map((hsmId) => {
     const own = records.filter(({ record }) => record.hsmId === hsmId)
     const ownHeads = heads.filter(({ head }) => head.hsmId === hsmId)
     const signed: ReadonlyArray<AuditHead> = ownHeads.filter(isSigned).map(({ head }) => head)
+    const forks = forked.includes(hsmId) ? [{ _tag: 'HistoryForked', from: own.length } as const] : []
     return {
       hsmId,
       records: own.length,
       signedUpTo: signed.reduce((length, head) => Math.max(length, head.length), 0),
       forgedHeads: ownHeads.length - signed.length,
-      findings: verifyAuditChain(hsmId, own, signed),
+      findings: [...verifyAuditChain(hsmId, own, signed), ...forks],
     }
   })
 }

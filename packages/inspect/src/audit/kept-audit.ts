@@ -26,14 +26,16 @@ export const collectAudit = async (
   return E.isLeft(answer) ? answer : E.right(records)
 }
 
+/** The heads are read first: the log only grows, so the records that are read afterwards reach every head. */
 const runningAudit = async (control: ControlClient): Answer<KeptAudit> => {
+  const signed = await control.call('auditHeads', { fresh: true })
+  if (E.isLeft(signed)) return signed
   const records = await collectAudit(control, {})
   if (E.isLeft(records)) return records
-  const heads = await control.call('auditHeads', {})
-  if (E.isLeft(heads)) return heads
   const repairs = await control.call('auditRepairs', {})
   if (E.isLeft(repairs)) return repairs
-  return E.right({ records: records.right, heads: heads.right.heads, repairs: repairs.right.repairs })
+  const { heads, forked = [] } = signed.right
+  return E.right({ records: records.right, heads, forked, repairs: repairs.right.repairs })
 }
 
 /** The whole audit log: from the running product, otherwise from the disk. */

@@ -7,7 +7,7 @@ import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
 import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
-import { isWithin, type Period, regionNow, spanOf } from '../replay/when.ts'
+import { isWithin, type Period, spanOf } from '../replay/when.ts'
 import { type AllUses, allUsesIn } from '../story/all-uses.ts'
 import { type AuditAct, auditActs } from './acts.ts'
 import { keptAudit } from './kept-audit.ts'
@@ -33,6 +33,7 @@ export const auditPeriod = async (
   period: Period,
   progress?: Progress,
 ): Answer<AuditPeriod> => {
+  const cutMicros = Date.now() * 1000
   const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
   return withAllLogs(product, async (all) => {
@@ -47,7 +48,10 @@ export const auditPeriod = async (
     const timeOf = ({ record }: AuditAct): number => momentAtMachineTime(index.moves, record.timeMicros).regionMicros
     const acts = auditActs(records).filter((act) => isWithin(span.right, timeOf(act)))
     const uses = await allUsesIn(logs, index, span.right)
-    const { toMicros = regionNow(index.moves) } = span.right
+    // Records that were written while the logs were read are not in the report, so its period must not include them.
+    const afterLastAct = acts.reduce((end, act) => Math.max(end, timeOf(act) + 1), 0)
+    const cutInRegion = momentAtMachineTime(index.moves, cutMicros).regionMicros
+    const { toMicros = Math.max(cutInRegion, afterLastAct, (uses.lines.at(-1)?.atMicros ?? 0) + 1) } = span.right
     const first = Math.min(acts[0] === undefined ? toMicros : timeOf(acts[0]), uses.lines[0]?.atMicros ?? toMicros)
     const labels: AuditPeriod['labels'] = (hsmId, handle) => {
       const key = index.hsmKey(index.clusterOf.get(hsmId) ?? '', handle)

@@ -16,6 +16,8 @@ import type { Answer, Problem } from '../problem.ts'
 export type KeptAudit = Readonly<{
   records: ReadonlyArray<ChainedAuditRecord>
   heads: ReadonlyArray<SignedAuditHead>
+  /** HSMs whose log does not continue the history that they signed before. */
+  forked: ReadonlyArray<HsmId>
   repairs: ReadonlyArray<AuditRepair>
 }>
 
@@ -49,6 +51,7 @@ export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
   const records: ChainedAuditRecord[] = []
   const kept: ChainedAuditRecord[] = []
   const heads: SignedAuditHead[] = []
+  const forked: HsmId[] = []
   const repairs: AuditRepair[] = []
   let unreadable: number | undefined
   const log = { ...levelLogStorage(paths.audit), ...HASHES }
@@ -63,6 +66,7 @@ export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
         else if (event.right.type === 'LogTaken') records.push(...event.right.audit)
         else if (event.right.type === 'AuditHeadSigned') heads.push(event.right)
         else if (event.right.type === 'RecordsKept') kept.push(...event.right.audit)
+        else if (event.right.type === 'LogForked') forked.push(event.right.hsmId)
         else if (event.right.type === 'LogRepaired') repairs.push(event.right)
       },
     },
@@ -74,7 +78,7 @@ export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
     const stood = damage === undefined ? '' : ` Damaged: ${auditDamageText(damage)}.`
     return problem(inspected.left._tag, `${what}${stood} ${CURE}`)
   }
-  if (unreadable === undefined) return E.right({ records: withKept(records, kept), heads, repairs })
+  if (unreadable === undefined) return E.right({ records: withKept(records, kept), heads, forked, repairs })
   return problem(
     'FactUnreadable',
     `Record ${unreadable} of the audit log cannot be read. A newer version of hsmlab may have written it.`,

@@ -27,7 +27,7 @@ export type LogVerdict = Readonly<{
   losses?: ReadonlyArray<CallLoss>
 }>
 
-/** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged. Further client proxies add `key-uses-2` and so on. */
+/** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged or cannot be read. Further client proxies add `key-uses-2` and so on. */
 export type RegionVerdicts = Readonly<
   Partial<Record<ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | 'controller', LogVerdict>>
 >
@@ -83,7 +83,8 @@ export const verifyRegion = async (
   const verdicts: Array<readonly [string, LogVerdict]> = []
   const controller = sources.find(({ log }) => log === 'controller')
   const ofController = controller && (await judge(controller))
-  if (ofController?.damage !== undefined) verdicts.push(['controller', ofController])
+  if (ofController !== undefined && (ofController.damage ?? ofController.unread) !== undefined)
+    verdicts.push(['controller', ofController])
   for (const source of sources.filter(({ log }) => REGION_LOGS.includes(log))) {
     verdicts.push([source.log, await (source.log === EVENTS_LOG ? judgeEvents(source, state) : judge(source))])
   }

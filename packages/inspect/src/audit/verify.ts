@@ -43,8 +43,8 @@ export const verifyAudit = async (
 ): Answer<AuditReport> => {
   const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
-  const { records, heads, repairs } = kept.right
-  const hsms = judgeAudit(records, heads)
+  const { repairs } = kept.right
+  const hsms = judgeAudit(kept.right)
   return withAllLogs(product, async (logs, control) => {
     const filesOf = async (name: string): Answer<FilesVerdict | undefined> => {
       const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)
@@ -67,7 +67,7 @@ export const verifyAudit = async (
       hsms.every(isSound) &&
       auditLost.length === 0 &&
       logRepairs.length === 0 &&
-      Object.values(region).every(({ damage, losses }) => damage === undefined && losses === undefined) &&
+      Object.values(region).every(({ damage, unread, losses }) => (damage ?? unread ?? losses) === undefined) &&
       [objects, blocks].every((verdict) => verdict === undefined || verdict.flaws.length === 0)
     return E.right({
       sound,

@@ -7,9 +7,8 @@ import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import type { Answer } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
-import type { Moment } from '../replay/moment.ts'
+import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import { momentOf, type Place } from '../replay/place.ts'
-import { regionNow } from '../replay/when.ts'
 import type { ClusterFacts, Facts } from './facts.ts'
 import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
 import { hsmUsers } from './hsm-users.ts'
@@ -46,6 +45,7 @@ const alarmsIn = async (
  * `at` is no place in the history. Other damaged logs count up to their damage, and are named in `broken`.
  */
 export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): Answer<Facts> => {
+  const cutMicros = Date.now() * 1000
   const logs = withProgress(source, progress)
   const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)
   if (E.isLeft(moment)) return moment
@@ -85,7 +85,7 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     }
   }
   return E.right({
-    atMicros: end?.regionMicros ?? regionNow(index.moves),
+    atMicros: end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros,
     usesCountedSinceMicros: uses.countedSinceMicros,
     clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys,

@@ -1,3 +1,5 @@
+import { setTimeout } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
@@ -11,7 +13,7 @@ import type { Answer, Problem } from '../problem.ts'
 import { clientSettingsIn } from './client-settings.ts'
 import type { Facts } from './facts.ts'
 import { factsIn, type FactsOptions } from './facts-in.ts'
-import type { FindingsReport } from './finding.ts'
+import type { Finding, FindingsReport } from './finding.ts'
 import { judgeFacts, type JudgeOptions } from './judge-facts.ts'
 
 export type FindingsOptions = FactsOptions & Pick<JudgeOptions, 'keyManagers' | 'accepted'>
@@ -47,11 +49,7 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${cure}` }
 }
 
-/**
- * What is unsafe in a data folder, now or `at` a place in its history. The product may be running or stopped. Fails as `factsIn`
- * does, and with `UserUnknown` for a key manager that no cluster has now.
- */
-export const findings = (product: ProductAddress, options: FindingsOptions = {}): Answer<FindingsReport> =>
+const findingsAtCut = (product: ProductAddress, options: FindingsOptions): Answer<FindingsReport> =>
   withAllLogs(product, async (logs, control) => {
     const facts = await factsIn(logs, options)
     if (E.isLeft(facts)) return facts
@@ -71,6 +69,31 @@ export const findings = (product: ProductAddress, options: FindingsOptions = {})
     const notes = unread.map((why) => `A client's settings are not judged: ${why}`)
     return E.right({ ...report, notes: [...report.notes, ...notes] })
   })
+
+/** A command for users reaches the HSMs one after the other. It has reached all that answer within this time. */
+const USER_COMMAND_MILLIS = 2000
+
+/** Whether the finding may be a command for users that was still on its way to some HSMs at `atMicros`. */
+const mayBeInFlight = ({ rule, evidence }: Finding, atMicros: number): boolean =>
+  rule === 'users-out-of-step' && evidence.some((each) => atMicros - (each.atMicros ?? 0) < USER_COMMAND_MILLIS * 1000)
+
+/**
+ * What is unsafe in a data folder, now or `at` a place in its history. The product may be running or stopped. Fails as `factsIn`
+ * does, and with `UserUnknown` for a key manager that no cluster has now.
+ */
+export const findings = async (product: ProductAddress, options: FindingsOptions = {}): Answer<FindingsReport> => {
+  const first = await findingsAtCut(product, options)
+  if (E.isLeft(first) || options.at !== undefined) return first
+  const doubtful = first.right.findings.filter((each) => mayBeInFlight(each, first.right.atMicros))
+  if (doubtful.length === 0) return first
+  await setTimeout(USER_COMMAND_MILLIS)
+  const second = await findingsAtCut(product, options)
+  if (E.isLeft(second)) return second
+  // A command that has ended meanwhile has left other evidence.
+  const isConfirmed = (each: Finding): boolean =>
+    !doubtful.includes(each) || second.right.findings.some(({ evidence }) => isDeepStrictEqual(evidence, each.evidence))
+  return E.right({ ...first.right, findings: first.right.findings.filter(isConfirmed) })
+}
 
 /** All keys of a data folder, now or `at` a place in its history. It fails as `factsIn` does. */
 export const inventory = async (product: ProductAddress, options: FactsOptions = {}): Answer<Inventory> =>

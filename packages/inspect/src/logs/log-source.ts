@@ -8,12 +8,12 @@ export type VisitPayload = (position: number, payload: Uint8Array) => boolean
 export type LiveState = Readonly<{ length: number; bytes: Uint8Array }>
 
 /**
- * The log of the controller or of one HSM. `read` streams the payloads of the first `length` records, or of all. Each
- * record is checked before it is passed on: its hash chain, and its MAC where the key can be read.
+ * One event log. `read` streams the payloads of the first `length` records. Without a length it reads up to the cut, so every reading gives
+ * the same records while the log grows; `Infinity` reads beyond the cut. Each record's hash chain and MAC are checked before it is passed on.
  */
 export type LogSource = Readonly<{
   log: LogName
-  /** How many records it has, where that is known without reading them. */
+  /** How many records it has at the cut, where that is known without reading them. */
   length?: number
   read: (length: number | undefined, visit: VisitPayload) => Answer<void>
   /** Set where its service is out of reach. `read` fails with it. */
@@ -22,7 +22,7 @@ export type LogSource = Readonly<{
   live: (() => Answer<LiveState>) | undefined
 }>
 
-/** All logs of a product. `readFromFolder`: the services that do not answer, and whose logs the data folder has. */
+/** All logs of an instance, at one consistent cut. `readFromFolder`: the services that do not answer, and whose logs the data folder has. */
 export type Logs = Readonly<{
   isRunning: boolean
   sources: ReadonlyArray<LogSource>

@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
+import { HsmIdCodec } from '@hsmlab/domain'
 import { emptyLog, type HasSha256, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import type { LogName, LogOffer } from '@hsmlab/protocol/local'
-import type { Answer, Problem } from '../problem.ts'
+import { type Answer, isAway, isDamage, type Problem } from '../problem.ts'
 import { identityOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, serviceAway } from './out-of-reach.ts'
@@ -14,30 +15,38 @@ const damaged = (log: LogName, position: number, what: string): E.Either<Problem
   E.left({ code: 'LogDamaged', message: `The log of ${log} is damaged at record ${position} (${what}).` })
 
 const readFrom =
-  (control: Control, env: HasSha256, { log, is }: LogOffer): LogSource['read'] =>
-  async (length, visit) => {
+  (control: Control, env: HasSha256, { log, length: cut, is }: LogOffer): LogSource['read'] =>
+  async (length = is === undefined ? cut : Infinity, visit) => {
     const key = await control.call('logKey', { log })
     if (E.isLeft(key)) return key
     const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), emptyLog(env, identityOf(log)))
-    const to = length ?? Number.MAX_SAFE_INTEGER
+    const to = Math.min(length, Number.MAX_SAFE_INTEGER)
     let flaw: E.Either<Problem, never> | undefined
     let wanted = true
-    const take = ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {
-      for (const text of records) {
-        const position = verifier.revision()
-        if (!wanted || flaw !== undefined || position >= to) return
-        const record = fromBase64(text)
-        const what = verifier.check(record)
-        if (what === undefined) wanted = visit(position, payloadOf(record))
-        else flaw = damaged(log, position, what)
+    /** Takes the events of one stream, which begins with the first record. Records that an earlier stream brought are skipped. */
+    const receiver = () => {
+      let next = 0
+      return ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {
+        for (const text of records) {
+          const position = next++
+          if (!wanted || flaw !== undefined || position >= to) return
+          if (position < verifier.revision()) continue
+          const record = fromBase64(text)
+          const what = verifier.check(record)
+          if (what === undefined) wanted = visit(position, payloadOf(record))
+          else flaw = damaged(log, position, what)
+        }
       }
     }
-    const answer = await (is === 'stored'
-      ? control.call('storedLog', { log }, take)
-      : control.call('streamLog', { log, from: 0, to }, take))
+    const streamed = is === 'stored' ? undefined : await control.call('streamLog', { log, from: 0, to }, receiver())
+    // An HSM may have stopped since the cut. Its node still has the log.
+    const isOff =
+      streamed === undefined ||
+      (HsmIdCodec.is(log) && E.isLeft(streamed) && !isDamage(streamed.left) && !isAway(streamed.left))
+    const answer: E.Either<Problem, unknown> = isOff ? await control.call('storedLog', { log }, receiver()) : streamed
     if (flaw !== undefined) return flaw
     if (E.isLeft(answer)) return answer
-    const missing = is === undefined && wanted && length !== undefined && verifier.revision() < length
+    const missing = is === undefined && wanted && verifier.revision() < (length === Infinity ? cut : length)
     return missing ? damaged(log, verifier.revision(), 'gap') : E.right(undefined)
   }
 
@@ -57,9 +66,9 @@ const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource 
   return is === 'stored' ? { log, read, live: undefined } : { log, length, read, live: liveOf(control, log) }
 }
 
-/** The logs that the services of the running product stream, those with a live state first. */
+/** The logs that the services of a running instance stream, cut at this moment. Those with a live state come first. */
 export const runningLogs = async (control: Control, env: HasSha256): Answer<Logs> => {
-  const answer = await control.call('logs', { all: true })
+  const answer = await control.call('logs', { all: true, cut: true })
   if (E.isLeft(answer)) return answer
   const offers = answer.right.logs.toSorted((a, b) => Number(a.is !== undefined) - Number(b.is !== undefined))
   return E.right({ isRunning: true, sources: offers.map((offer) => sourceOf(control, env, offer)) })

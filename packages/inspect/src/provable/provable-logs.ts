@@ -33,12 +33,12 @@ const soundRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) =
 }
 
 /** The audit logs of all HSMs, judged as `hsmlab audit verify` does. */
-export const hsmLogs = ({ records, heads }: KeptAudit): ReadonlyArray<ProvableLog> =>
-  judgeAudit(records, heads).map(({ hsmId, findings }) => ({
+export const hsmLogs = (kept: KeptAudit): ReadonlyArray<ProvableLog> =>
+  judgeAudit(kept).map(({ hsmId, findings }) => ({
     name: hsmId,
     findings,
     read: async (visit) => {
-      const own = records.filter(({ record }) => record.hsmId === hsmId)
+      const own = kept.records.filter(({ record }) => record.hsmId === hsmId)
       const end = findings.reduce((least, finding) => Math.min(least, firstOf(finding)), Infinity)
       for (const record of soundRecords(own, end)) visit(utf8Bytes(canonicalJson(record)), record.sequence)
       return E.right(undefined)

@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -83,13 +83,40 @@ const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Eit
   return isSame ? E.right(checkpoint.size) : E.left('its records are not those of its last checkpoint')
 }
 
-/** `checkpoint` is the last one that was exported with its tiles. `checkpoint.N` may be newer. */
-const earlierCheckpoints = async (folder: string) => {
-  await mkdir(folder, { recursive: true })
+/** `exported`: the last checkpoint that was exported with its tiles. `signed`: the newest one. */
+type Earlier = Readonly<{ exported?: string | undefined; signed?: string | undefined }>
+
+/** The earlier checkpoints by the name of their log. Left: why they cannot be read. */
+export type EarlierCheckpoints = ReadonlyMap<string, E.Either<string, Earlier>>
+
+const unwritten = (message: string): Problem => ({ code: 'CheckpointUnwritten', message })
+
+const unwritable = (folder: string): string => `The log in ${folder} cannot be written`
+
+const checkpointsIn = async (folder: string): Promise<Earlier> => {
   const sizes = (await readdir(folder)).flatMap((name) => /^checkpoint\.(\d{1,11})$/.exec(name)?.[1] ?? [])
   const newest = sizes.reduce((most, size) => Math.max(most, Number(size)), 0)
   const read = (name: string): Promise<string | undefined> => readFileIfAny(join(folder, name))
   return { exported: await read('checkpoint'), signed: await read(`checkpoint.${newest}`) }
+}
+
+/** Call this before the logs are cut. Otherwise a concurrent command could sign more records than the cut has, which looks like a loss. */
+export const earlierCheckpoints = async (dataDirectory: string): Answer<EarlierCheckpoints> => {
+  const root = provableFolder(dataDirectory)
+  const names = await tryFile(unwritable(root), async () => (existsSync(root) ? readdir(root) : []))
+  if (E.isLeft(names)) return E.left(unwritten(names.left))
+  const earlier = new Map<string, E.Either<string, Earlier>>()
+  for (const name of names.right.filter(isProvableLog)) {
+    const folder = join(root, name)
+    earlier.set(name, await tryFile(unwritable(folder), () => checkpointsIn(folder)))
+  }
+  return E.right(earlier)
+}
+
+/** Whether a concurrent command has exported a checkpoint of more than `size` records. */
+const isOvertaken = async (folder: string, size: number): Promise<boolean> => {
+  const exported = parseCheckpoint((await readFileIfAny(join(folder, 'checkpoint'))) ?? '')
+  return E.isRight(exported) && exported.right.checkpoint.size > size
 }
 
 const writeTiles = async (folder: string, log: ProvableLog, tree: MerkleTree, before: number): Promise<void> => {
@@ -108,24 +135,24 @@ const writeTiles = async (folder: string, log: ProvableLog, tree: MerkleTree, be
   for (const tile of hashTilesSince(tree, before)) writeTile(folder, tile)
 }
 
-const unwritten = (message: string): Problem => ({ code: 'CheckpointUnwritten', message })
-
 /** `wanted`: the entries to keep. `exportsAll`: writes the entries of any log as tiles; otherwise only those of an HSM. */
-export type PublishOptions = Readonly<{ wanted?: ReadonlySet<number> | undefined; exportsAll?: boolean }>
+export type PublishOptions = Readonly<{
+  checkpoints: EarlierCheckpoints
+  wanted?: ReadonlySet<number> | undefined
+  exportsAll?: boolean
+}>
 
 /** Signs a checkpoint of the log, unless it would contradict the last one. Memory: 64 bytes for each record. */
 export const publish = async (
   dataDirectory: string,
   { sign, publicKey }: LogKey,
   log: ProvableLog,
-  { wanted, exportsAll = false }: PublishOptions = {},
+  { checkpoints, wanted, exportsAll = false }: PublishOptions,
 ): Answer<PublishedLog> => {
   const { name, findings } = log
   const folder = join(provableFolder(dataDirectory), name)
-  const attempt = <A>(work: () => Promise<A>) => tryFile(`The log in ${folder} cannot be written`, work)
   const key = { name: originOf(name), publicKey }
-  // Read before the log, so that another command cannot sign more records than this one sees.
-  const earlier = await attempt(() => earlierCheckpoints(folder))
+  const earlier = checkpoints.get(name) ?? E.right<string, Earlier>({})
   if (E.isLeft(earlier)) return E.left(unwritten(earlier.left))
   const { exported, signed } = earlier.right
 
@@ -144,10 +171,12 @@ export const publish = async (
 
   const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) })
   const checkpoint = noteText(signNote(sha256, text, key, sign))
-  const written = await attempt(async () => {
+  const written = await tryFile(unwritable(folder), async () => {
+    await mkdir(folder, { recursive: true })
     if (checkpoint !== signed) await writeWholeFile(join(folder, `checkpoint.${tree.size}`), checkpoint, FILE_MODE)
     if (checkpoint === exported || !(exportsAll || HsmIdCodec.is(name))) return
     await writeTiles(folder, log, tree, before.right)
+    if (await isOvertaken(folder, tree.size)) return
     // A concurrent reader of the folder finds every entry that the checkpoint covers.
     await writeWholeFile(join(folder, 'checkpoint'), checkpoint, FILE_MODE)
   })
@@ -172,7 +201,7 @@ export const publishKeys = async (
 ): Answer<void> => {
   const folder = provableFolder(dataDirectory)
   const path = join(folder, 'keys')
-  const written = await tryFile(`The log in ${folder} cannot be written`, async () => {
+  const written = await tryFile(unwritable(folder), async () => {
     const present = (await readFileIfAny(path)) ?? ''
     const known = present.split('\n').flatMap((line) => logOfOrigin(line.split('+')[0] ?? '') ?? [])
     const lines = [...new Set([...known, ...names])].map((name) =>

@@ -7,7 +7,7 @@ import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer, Problem } from '../problem.ts'
 import { logKey } from './log-key.ts'
 import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
-import { publish, type PublishedLog, publishKeys } from './publish.ts'
+import { type EarlierCheckpoints, earlierCheckpoints, publish, type PublishedLog, publishKeys } from './publish.ts'
 
 /** The new checkpoint of a log, or why there is none. */
 export type Signed = Pick<ProvableLog, 'name' | 'findings'> & Readonly<{ published: E.Either<Problem, PublishedLog> }>
@@ -23,7 +23,8 @@ export type SignOptions = Readonly<{
 const signEach = async (
   dataDirectory: string,
   logs: ReadonlyArray<ProvableLog>,
-  { only, exportsAll = false }: SignOptions = {},
+  checkpoints: EarlierCheckpoints,
+  { only, exportsAll = false }: SignOptions,
 ): Answer<ReadonlyArray<Signed>> => {
   const key = await logKey(dataDirectory)
   if (E.isLeft(key)) return key
@@ -33,7 +34,7 @@ const signEach = async (
     signed.push({
       name,
       findings,
-      published: await publish(dataDirectory, key.right, log, { wanted: only?.get(name), exportsAll }),
+      published: await publish(dataDirectory, key.right, log, { checkpoints, wanted: only?.get(name), exportsAll }),
     })
   }
   const written = await publishKeys(dataDirectory, key.right, [...logs.map(({ name }) => name), ...OTHER_PROVABLE_LOGS])
@@ -42,12 +43,14 @@ const signEach = async (
 
 /** The same for the logs of a data folder, running or stopped. A log that it lacks is not among the results. */
 export const signLogs = async (dataDirectory: string, options: SignOptions = {}): Answer<ReadonlyArray<Signed>> => {
+  const earlier = await earlierCheckpoints(dataDirectory)
+  if (E.isLeft(earlier)) return earlier
   const names = options.only && [...options.only.keys()]
   const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory) : undefined
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
-  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, options)
+  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier.right, options)
   return withAllLogs(dataDirectory, (logs) =>
-    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], options),
+    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], earlier.right, options),
   )
 }

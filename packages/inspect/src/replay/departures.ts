@@ -9,11 +9,11 @@ export type Departure = Readonly<{ atMicros: number; replacedBy?: string }>
 /** A log that cannot be replayed, and why. `departure` is set when its HSM has left the cluster. */
 export type BrokenLog = Problem & Readonly<{ log: LogSource['log']; departure?: Departure }>
 
-/** Reads from the controller's log which HSMs have left. A damaged log is read up to the damage. */
-export const departuresIn = async ({ sources }: Logs): Promise<ReadonlyMap<string, Departure>> => {
+/** Reads from the controller's log which HSMs have left. A damaged log is read up to the damage. `length`: see `LogSource`. */
+export const departuresIn = async ({ sources }: Logs, length?: number): Promise<ReadonlyMap<string, Departure>> => {
   const departures = new Map<string, Departure>()
   const controller = sources.find(({ log }) => log === 'controller')
-  await controller?.read(undefined, (_position, payload) => {
+  await controller?.read(length, (_position, payload) => {
     const fact = decodeControlFact(payload)
     if (E.isLeft(fact)) return false
     const { at: atMicros, event } = fact.right
@@ -26,13 +26,13 @@ export const departuresIn = async ({ sources }: Logs): Promise<ReadonlyMap<strin
   return departures
 }
 
-/** Adds the departures. Call it after all logs were read: an HSM may be replaced in the meantime. */
+/** Adds the departures. Call it after all logs were read: it reads beyond the cut, because an HSM may be replaced in the meantime. */
 export const withDepartures = async (
   logs: Logs,
   broken: ReadonlyArray<BrokenLog>,
 ): Promise<ReadonlyArray<BrokenLog>> => {
   if (broken.length === 0) return broken
-  const departures = await departuresIn(logs)
+  const departures = await departuresIn(logs, Infinity)
   return broken.map((each) => {
     const departure = departures.get(each.log)
     return departure === undefined ? each : { ...each, departure }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import { type Answer, hasStopped } from '../problem.ts'
 import { type BrokenLog, isCurrent, withDepartures } from './departures.ts'
 import { foldLog, kindOf } from './fold.ts'
 
@@ -40,7 +40,8 @@ const firstDifference = (a: Uint8Array, b: Uint8Array): number | undefined => {
 /** Asks for the live state first. The log only grows, so it holds all records of that state. */
 const judge = async (source: LogSource): Promise<ReplayVerdict> => {
   const { log } = source
-  const live = await source.live?.()
+  const asked = await source.live?.()
+  const live = asked !== undefined && E.isLeft(asked) && hasStopped(asked.left) ? undefined : asked
   if (live !== undefined && E.isLeft(live)) return { state: 'broken', log, ...live.left }
   const kind = kindOf(log)
   const folded = await foldLog(kind, source, live === undefined ? {} : { length: live.right.length })

@@ -280,8 +280,11 @@ export const CONTROL_METHODS = {
     result: t.intersection([t.strict({ isComplete: t.boolean }), RegionTime]),
   },
 
-  /** The logs that have a live state; with `all`, the others too. */
-  logs: { params: optional({ all: t.boolean }), result: t.strict({ logs: t.readonlyArray(LogOffer) }) },
+  /**
+   * The logs that have a live state; with `all`, the others too. With `cut`, buffered records are written first, and the lengths are a
+   * consistent cut: they include everything that was acknowledged before the call.
+   */
+  logs: { params: optional({ all: t.boolean, cut: t.boolean }), result: t.strict({ logs: t.readonlyArray(LogOffer) }) },
   /** The records `from` (inclusive) to `to` (exclusive), as they lie on the log, with hash chain and MAC. */
   streamLog: {
     params: t.strict({ log: LogName, from: t.number, to: t.number }),
@@ -301,8 +304,14 @@ export const CONTROL_METHODS = {
     event: t.strict({ records: t.readonlyArray(ChainedAuditRecord) }),
     result: Nothing,
   },
-  /** The longest heads that HSMs signed and others keep: what `audit verify` holds the records against. */
-  auditHeads: { params: Nothing, result: t.strict({ heads: t.readonlyArray(SignedAuditHead) }) },
+  /**
+   * The longest heads that HSMs signed. A later call of `audit` has all records that they cover. With `fresh`, the audit sink first asks
+   * each HSM for its newest records. `forked`: HSMs whose log does not continue the history that they signed before.
+   */
+  auditHeads: {
+    params: optional({ fresh: t.boolean }),
+    result: struct({ heads: t.readonlyArray(SignedAuditHead) }, { forked: t.readonlyArray(HsmIdCodec) }),
+  },
   /** The number of times that the audit log was damaged, and the lost records. */
   auditRepairs: {
     params: Nothing,

@@ -15,7 +15,7 @@ const verdictText = (verdict: AuditVerdict): string => {
 const logText = (log: string, { records, damage, unread, losses = [] }: LogVerdict): string => {
   const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
   if (findings.length > 0) return [`${log}  NOT SOUND`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
-  return unread === undefined ? `${log}  ${records} records: complete and unaltered` : `${log}  not checked: ${unread}`
+  return unread === undefined ? `${log}  ${records} records: complete and unaltered` : `${log}  NOT CHECKED: ${unread}`
 }
 
 /** `--json` has all of them. */

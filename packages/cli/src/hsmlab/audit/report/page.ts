@@ -139,7 +139,7 @@ export const auditPage = (period: AuditPeriod, facts: PageFacts): string => {
     </p>
     ${figures(period, summary)}
     <h2>Is the log complete?</h2>
-    ${table(['HSM', 'Records in this period', 'Whole log', 'Checkpointed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
+    ${table(['HSM', 'Records in this period', 'Whole log', 'Signed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
     ${notes([countedText(uses), ...lackTexts(uses)])}
     <h2>Who did what to which key</h2>
     ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody made, changed, replicated or deleted a key.')}

@@ -1,0 +1,60 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import type { ControlClient } from '@hsmlab/adapter-node/local'
+import { toBase64 } from '@hsmlab/event-sourcing'
+import { openEventStore } from '@hsmlab/event-store'
+import { memoryDisk } from '@hsmlab/ports/memory'
+import { HASHES } from '../src/hashes.ts'
+import { runningLogs } from '../src/logs/running-logs.ts'
+import { FIRST } from './support/memory-logs.ts'
+
+const macKey = new Uint8Array(32).fill(7)
+
+const right = <A>(either: E.Either<unknown, A>): A => {
+  if (E.isLeft(either)) throw new Error(JSON.stringify(either.left))
+  return either.right
+}
+
+const recordsOf = async (count: number): Promise<ReadonlyArray<string>> => {
+  const store = right(
+    await openEventStore({ disk: memoryDisk(), ...HASHES }, { create: true, macKey, identity: FIRST })(),
+  )
+  const payloads = Array.from({ length: count }, (_, i) => Uint8Array.of(i))
+  right(await right(store.append(0, payloads)).durable())
+  const records: string[] = []
+  right(await store.read(0, count, (_, record) => void records.push(toBase64(record)))())
+  return records
+}
+
+/** Reads an HSM's log that had 3 records at the cut and has `now`. The HSM stops after it has streamed `stopsAfter` records. */
+const read = async ({ now = 5, stopsAfter = Infinity, length = undefined as number | undefined }) => {
+  const records = await recordsOf(now)
+  const call = async (method: string, { to }: { to?: number }, receive: (event: object) => void) => {
+    if (method === 'logs') return E.right({ logs: [{ log: FIRST, length: 3 }] })
+    if (method === 'logKey') return E.right({ macKey: toBase64(macKey) })
+    const isStored = method === 'storedLog'
+    receive({ records: isStored ? records : records.slice(0, Math.min(to ?? 0, stopsAfter)) })
+    return isStored || stopsAfter === Infinity ? E.right({}) : E.left({ code: 'SwitchedOff', message: 'stopped' })
+  }
+  const [source] = right(await runningLogs({ call } as unknown as ControlClient, HASHES)).sources
+  const payloads: number[] = []
+  const answer = await source?.read(length, (_, [first = -1]) => payloads.push(first) > 0)
+  return answer !== undefined && E.isLeft(answer) ? answer.left.code : payloads
+}
+
+test('a reading ends at the cut although the log has grown', async (t) => {
+  t.deepEqual(await read({}), [0, 1, 2])
+})
+
+test('a reading with a length goes beyond the cut', async (t) => {
+  t.deepEqual(await read({ length: 4 }), [0, 1, 2, 3])
+  t.deepEqual(await read({ length: Infinity }), [0, 1, 2, 3, 4])
+})
+
+test('a log that is shorter than at the cut is damaged', async (t) => {
+  t.is(await read({ now: 2 }), 'LogDamaged')
+})
+
+test('the log of an HSM that stops during the reading is continued from its disk', async (t) => {
+  t.deepEqual(await read({ stopsAfter: 2 }), [0, 1, 2])
+})

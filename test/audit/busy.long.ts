@@ -1,0 +1,154 @@
+import { statSync } from 'node:fs'
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as s3 from '@aws-sdk/client-s3'
+import test, { type ExecutionContext } from 'ava'
+import type { AuditReport, FindingsReport } from '@hsmlab/inspect'
+import { TAMPERINGS } from '../support/audit/tamperings.ts'
+import { startWriteLoad } from '../support/audit/write-load.ts'
+import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
+import { overNats, startNats } from '../support/nats.ts'
+import { ADMIN, type Home, makeHome, type Product, startProduct, up, USER1, type Words } from '../support/product.ts'
+import { rewriteAudit } from '../support/rewrite-audit.ts'
+import { until } from '../support/until.ts'
+import { hasLoadTools, readEverything } from './busy-setup.ts'
+
+const ROUNDS = 10
+
+/** The options of `hsmlab up` for a new instance. `undefined`: a tool is missing. */
+const MODES: Readonly<Record<string, (t: ExecutionContext) => Promise<Words | undefined>>> = {
+  embedded: async (t) => (hasLoadTools(t) ? [] : undefined),
+  'over NATS': async (t) => {
+    const server = hasLoadTools(t) ? await startNats(t) : undefined
+    return server && overNats(server)
+  },
+}
+
+const copyOf = async (t: ExecutionContext, { data }: Home): Promise<Home> => {
+  const home = await makeHome(t)
+  await cp(data, home.data, { recursive: true })
+  return home
+}
+
+const restart = async (t: ExecutionContext, home: Home, options: Words): Promise<Product> => ({
+  ...home,
+  ...(await up(t, home, ...options)),
+})
+
+/** The HSMs that `audit verify` accuses. */
+const accusedBy = async (home: Home): Promise<ReadonlyArray<string>> =>
+  (await home.asked<AuditReport>('audit', 'verify')).hsms.flatMap(({ hsmId, findings }) =>
+    findings.length > 0 ? hsmId : [],
+  )
+
+for (const [mode, optionsOf] of Object.entries(MODES)) {
+  test.serial(`${mode}: readers raise no alarm in ${ROUNDS} rounds under load, nor after a kill`, async (t) => {
+    const options = await optionsOf(t)
+    if (options === undefined) return
+    const product = await startProduct(t, ...options)
+    const load = await startWriteLoad(t, product)
+    for (let round = 0; round < ROUNDS; round += 1) await readEverything(t, product, load)
+    await load.stop()
+    await startWriteLoad(t, product)
+    await product.kill()
+    // Services in processes of their own hold their logs until they have noticed the kill.
+    const { status, text } = await until(
+      () => product.hsmlab('audit', 'verify'),
+      (ran) => !/NOT CHECKED|in use/.test(ran.text),
+    )
+    t.is(status, 0, text)
+  })
+
+  test.serial(`${mode}: readers raise no alarm while HSMs are replaced and users are created`, async (t) => {
+    const options = await optionsOf(t)
+    if (options === undefined) return
+    const product = await startProduct(t, ...options)
+    const load = await startWriteLoad(t, product)
+    const work = { isDone: false }
+    const changes = async (): Promise<void> => {
+      for (let round = 0; round < 3; round += 1) await replaceHsm(t, product, (await hsmsOf(product))[0])
+      for (let round = 0; round < 10; round += 1) {
+        const user = ['--username', `user${round + 10}`, '--role', 'crypto-user', '--password', 'password1']
+        t.is((await product.cloudhsmCli(ADMIN, 'user', 'create', ...user)).status, 0)
+      }
+    }
+    const repeat = async (read: () => Promise<void>): Promise<void> => {
+      while (!work.isDone) await read()
+    }
+    await Promise.all([
+      changes().finally(() => (work.isDone = true)),
+      repeat(() => succeeds(t, product, 'replay', '--verify')),
+      repeat(() => succeeds(t, product, 'audit', 'verify')),
+      repeat(async () => {
+        const { findings, broken } = await product.asked<FindingsReport>('audit', 'findings')
+        t.deepEqual([findings.filter(({ rule }) => rule === 'users-out-of-step'), broken], [[], []])
+      }),
+    ])
+    t.true(load.acknowledged().encryptions > 0)
+  })
+
+  test.serial(`${mode}: audit records that an insider has rewritten are found under load`, async (t) => {
+    if ((await optionsOf(t)) === undefined) return
+    const original = await startProduct(t)
+    for (const label of ['first', 'second']) await makeKey(t, original, label)
+    const { hsms } = await original.asked<AuditReport>('audit', 'verify')
+    const [{ hsmId } = { hsmId: undefined }] = hsms.toSorted((a, b) => b.records - a.records)
+    if (hsmId === undefined) return t.fail('no HSM has records')
+    await original.stop()
+    for (const [what, change] of TAMPERINGS) {
+      const home = await copyOf(t, original)
+      await rewriteAudit(home.data, hsmId, (records) => change(records, hsmId))
+      const product = await restart(t, home, (await optionsOf(t)) ?? [])
+      const load = await startWriteLoad(t, product)
+      for (let round = 0; round < 3; round += 1) t.deepEqual(await accusedBy(product), [hsmId], what)
+      t.is((await product.hsmlab('audit', 'report', '--out', product.file('report.html'))).status, 4, what)
+      await load.stop()
+      await product.stop()
+    }
+  })
+
+  test.serial(`${mode}: an HSM whose whole folder was rolled back is found under load`, async (t) => {
+    const options = await optionsOf(t)
+    if (options === undefined) return
+    const first = await startProduct(t, ...options)
+    const [{ hsmId = '', availabilityZone = '' } = {}] = await hsmsOf(first)
+    await first.stop()
+    const older = await copyOf(t, first)
+    const second = await restart(t, first, options)
+    t.is((await second.cloudhsmCli(USER1, 'key', 'list')).status, 0)
+    t.deepEqual(await accusedBy(second), [])
+    await second.stop()
+    const folderIn = ({ data }: Home): string => join(data, 'hsm', availabilityZone, hsmId)
+    await rm(folderIn(first), { recursive: true })
+    await cp(folderIn(older), folderIn(first), { recursive: true })
+    const product = await restart(t, first, options)
+    await startWriteLoad(t, product)
+    t.deepEqual(await accusedBy(product), [hsmId])
+    t.regex((await product.hsmlab('audit', 'verify')).text, /storage was rolled back or replaced/)
+  })
+
+  test.serial(`${mode}: an object's file that is changed under load is found, and no other`, async (t) => {
+    const options = await optionsOf(t)
+    if (options === undefined) return
+    const product = await startProduct(t, ...options)
+    const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
+    const { endpoint } = product.ready
+    const client = new s3.S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
+    await client.send(new s3.CreateBucketCommand({ Bucket: 'evidence' }))
+    await client.send(new s3.PutObjectCommand({ Bucket: 'evidence', Key: 'changed', Body: Buffer.alloc(100_000) }))
+    const folder = join(product.data, 's3', 'objects')
+    const paths = (await readdir(folder, { recursive: true })).map((name) => join(folder, name))
+    const file = paths.find((path) => statSync(path).size > 100_000) ?? ''
+    const load = await startWriteLoad(t, product)
+    const bytes = await readFile(file)
+    bytes.writeUInt8(bytes.readUInt8(50_000) ^ 1, 50_000)
+    await writeFile(file, bytes)
+    for (let round = 0; round < 3; round += 1) {
+      const { sound, objects } = await product.asked<AuditReport>('audit', 'verify')
+      t.false(sound)
+      t.like(objects?.flaws, [{ bucket: 'evidence', key: 'changed', is: 'damaged' }])
+      t.is(objects?.flaws.length, 1)
+    }
+    await load.stop()
+  })
+}
