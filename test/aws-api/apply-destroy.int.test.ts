@@ -35,7 +35,7 @@ test('infrastructure as code applies, finds nothing to change, changes tags, and
   const wanted = {
     HsmType: 'hsm2m.medium',
     // Newer than the SDK's types.
-    Mode: 'FIPS',
+    Mode: 'FIPS' as const,
     SubnetIds: subnetIds.slice(0, 2),
     TagList: [{ Key: 'Name', Value: 'signing' }],
   }

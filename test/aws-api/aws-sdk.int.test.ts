@@ -10,11 +10,8 @@ import {
 } from '@aws-sdk/client-cloudhsm-v2'
 import { type InProcessProduct, startInProcess } from './in-process.ts'
 
-/** The SDK of this release has no `Mode` in its types, but sends it. */
-const clusterRequest = (product: InProcessProduct) => {
-  const input = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [...product.subnetIds] }
-  return new CreateClusterCommand(input)
-}
+const clusterRequest = (product: InProcessProduct): CreateClusterCommand =>
+  new CreateClusterCommand({ HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [...product.subnetIds] })
 
 const create = async (product: InProcessProduct): Promise<string> => {
   const { Cluster: created } = await product.sdk.send(clusterRequest(product))

@@ -86,7 +86,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
 
   // What signs later is the restored key: the one that it is a copy of is no more.
   await programs.asUser('--delete-object', '--type', 'privkey', '--id', '07')
-  const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SourceBackupId: Backups?.[0]?.BackupId ?? '' }
+  const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SourceBackupId: Backups?.[0]?.BackupId ?? '' } as const
   const SubnetIds = [...(await subnetsIn(product, 'eu-west-1'))]
   const { Cluster } = await there.send(new CreateClusterCommand({ ...request, SubnetIds }))
   const ClusterId = Cluster?.ClusterId ?? ''

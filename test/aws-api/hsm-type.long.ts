@@ -1,5 +1,5 @@
 import { setTimeout as after } from 'node:timers/promises'
-import type { Cluster, Hsm } from '@aws-sdk/client-cloudhsm-v2'
+import type { Cluster } from '@aws-sdk/client-cloudhsm-v2'
 import test from 'ava'
 import { connectProgram } from '@hsmlab/scenario/program'
 import { activeCluster, type Bench, onBench } from '../support/bench.ts'
@@ -9,11 +9,10 @@ import { ADMIN, PIN, USER1 } from '../support/product.ts'
 import { wireSigners } from '../support/signers.ts'
 import { CREATE_USER1, hsm1Cluster, ZONES } from './hsm-type-setup.ts'
 
-/** As the AWS CLI prints it; the SDK's release does not know all of it yet. */
-type Shown = Cluster & Readonly<{ HsmTypeRollbackExpiration?: string | number }>
 /** Version 1 of the CLI prints epoch seconds, version 2 ISO 8601. */
-const millisOf = (time: string | number = 0) => (typeof time === 'number' ? time * 1000 : Date.parse(time))
-const typesOf = ({ Hsms = [] }: Cluster) => new Set(Hsms.map((hsm: Hsm & { HsmType?: string }) => hsm.HsmType))
+const millisOf = (time: Date | string | number = 0) =>
+  typeof time === 'number' ? time * 1000 : new Date(time).getTime()
+const typesOf = ({ Hsms = [] }: Cluster) => new Set(Hsms.map((hsm) => hsm.HsmType))
 
 const modify = ({ aws }: Bench, clusterId: string, hsmType: string) =>
   aws('modify-cluster', '--cluster-id', clusterId, '--hsm-type', hsmType)
@@ -60,8 +59,8 @@ test.serial(
     const written = writer(bench, () => isOver)
     const changed = await modify(bench, clusterId, 'hsm2m.medium')
     t.is(changed.status, 0, changed.text)
-    t.is((JSON.parse(changed.stdout.toString()) as { Cluster: Shown }).Cluster.State, 'MODIFY_IN_PROGRESS')
-    const after: Shown = await until(
+    t.is((JSON.parse(changed.stdout.toString()) as { Cluster: Cluster }).Cluster.State, 'MODIFY_IN_PROGRESS')
+    const after = await until(
       () => describe(clusterId),
       ({ State }) => State === 'ACTIVE',
     )
@@ -83,7 +82,7 @@ test.serial(
     const late = await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', ...label)
     t.is(late.status, 0, late.text)
     t.is((await modify(bench, clusterId, 'hsm1.medium')).status, 0)
-    const back: Shown = await until(
+    const back = await until(
       () => describe(clusterId),
       ({ State }) => State === 'ACTIVE',
     )

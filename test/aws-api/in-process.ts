@@ -10,6 +10,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { root } from '../support/repository.ts'
 import { toolOf } from '../support/tools.ts'
 
+process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
+
 export const REGION = 'us-east-1'
 const CREDENTIALS: Credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
 const POLL_MILLIS = 20
@@ -21,7 +23,7 @@ export type Failed = Readonly<{ stderr: string }>
 export type Credentials = Readonly<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>
 
 /** An empty product inside the test's process, with its clients: plain `aws`, `openssl`, `cloudhsm-cli`, and AWS's SDK. */
-export const startInProcess = async (options: Pick<EmbeddedOptions, 'iam'> = {}) => {
+export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam' | 'empty'>> = {}) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-aws-api-'))
   const dataDirectory = join(folder, 'data')
   const logger = memoryLogger()

@@ -4,7 +4,6 @@ import { type AwsError, awsError } from '@hsmlab/aws-front'
 export type Refused = E.Either<AwsError, never>
 export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
 
-export const unsupported = (message: string): Refused => refuse('UnsupportedOperationException', message)
 /** SDKs try again. */
 export const logUnavailable: Refused = E.left(
   awsError(

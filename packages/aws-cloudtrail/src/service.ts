@@ -8,6 +8,7 @@ import { MODEL, type Operations } from './model.ts'
 import { refuse } from './refusals.ts'
 import { tagRows } from './trails/tag-rows.ts'
 import { trailRows } from './trails/trail-rows.ts'
+import { UNSUPPORTED } from './unsupported.ts'
 
 /** A Region keeps its key. */
 const KEY_YEARS_MICROS = 20 * 365 * DAY_MICROS
@@ -33,6 +34,8 @@ export const cloudTrailService = (cloudtrail: CloudTrail): Service =>
           const key = await signingKeyOf(cloudtrail, caller.accountRegion.region)
           if (E.isLeft(key)) return key
           const { fingerprint, publicKey, madeAt } = key.right
+          // The key is created at its first use, so it also signs digests of the hours before.
+          if (to < madeAt - DAY_MICROS || from > madeAt + KEY_YEARS_MICROS) return E.right({ PublicKeyList: [] })
           const validity = { ValidityStartTime: madeAt, ValidityEndTime: madeAt + KEY_YEARS_MICROS }
           return E.right({
             PublicKeyList: [{ Value: fromBase64(publicKey), ...validity, Fingerprint: fingerprint }],
@@ -40,4 +43,5 @@ export const cloudTrailService = (cloudtrail: CloudTrail): Service =>
         },
       },
     },
+    { unsupported: UNSUPPORTED },
   )

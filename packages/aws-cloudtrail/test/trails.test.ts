@@ -198,7 +198,6 @@ for (const [what, operation, input, code] of [
     { ...TRAIL, Name: 'other', S3KeyPrefix: 'a/' },
     'InvalidS3PrefixException',
   ],
-  ['a topic', 'CreateTrail', { ...TRAIL, Name: 'other', SnsTopicName: 'a' }, 'UnsupportedOperationException'],
   ['a second trail of the name', 'CreateTrail', TRAIL, 'TrailAlreadyExistsException'],
   ['an unknown trail', 'StartLogging', { Name: 'other' }, 'TrailNotFoundException'],
   ['an ARN that is none', 'GetTrail', { Name: 'arn:aws:s3:::logs' }, 'CloudTrailARNInvalidException'],

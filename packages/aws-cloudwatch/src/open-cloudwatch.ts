@@ -13,6 +13,7 @@ import { putMetricData } from './metrics/put-metric-data.ts'
 import { readRows } from './metrics/read-rows.ts'
 import { type HistoryDisk, storedHistories } from './metrics/stored-histories.ts'
 import { MODEL, type Operations } from './model.ts'
+import { UNSUPPORTED } from './unsupported.ts'
 
 export type CloudWatchEnv = ServiceEnv &
   Readonly<{
@@ -82,7 +83,7 @@ export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<
     service<Operations>(
       MODEL,
       { ...putMetricData(cloudwatch), ...readRows(cloudwatch), ...alarmRows(cloudwatch), ...describeRows(cloudwatch) },
-      { bodySizeMax: BODY_SIZE_MAX, gunzip, trail: { data: DATA_EVENTS } },
+      { bodySizeMax: BODY_SIZE_MAX, gunzip, trail: { data: DATA_EVENTS }, unsupported: UNSUPPORTED },
     ),
   )
   return E.right({

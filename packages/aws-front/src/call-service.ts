@@ -8,6 +8,7 @@ import { finishCall, type RecordEnv } from './record.ts'
 import { actionOf } from './service-model.ts'
 import { type Call, isRefusal, type Outcome, type Service } from './service.ts'
 import { tellRefusal } from './tell-refusal.ts'
+import { refuseUnsupported } from './unsupported.ts'
 
 export type CallsEnv = RecordEnv &
   Readonly<{
@@ -49,6 +50,8 @@ export const runCall = async (
   const { model, rows, denied = 'AccessDeniedException', runsDry = false, trail } = service
   const row = rows[operation]
   if (row === undefined) return refused(internalError(`${model.title} has no ${operation} here.`))
+  const unsupported = refuseUnsupported(service.unsupported, operation, input)
+  if (unsupported !== undefined) return refused(unsupported)
   const usual: ReadonlyArray<Ask> = [{ action: actionOf(model, operation), resource: '*' }]
   let known: Omit<Ran, 'outcome'> = { asks: [] }
   try {

@@ -47,7 +47,7 @@ const noSuchPage = ({ method }: HttpRequest): HttpResponse =>
   method === 'GET' || method === 'HEAD' ? plain(404, 'There is nothing here. See /\n') : plain(405, `Use ${METHODS}.\n`)
 
 /** What is known of a call so far. Each step adds to it, so that a call is recorded with it wherever it ends. */
-type Known = { found?: Found; caller?: Caller; input?: Input; watched?: WatchedCall }
+type Known = { found?: Found; caller?: Caller; input?: Input; watched?: WatchedCall; errorCode?: string }
 
 const refused = (error: AwsError): Ran => ({ asks: [], outcome: E.left(error) })
 
@@ -113,9 +113,11 @@ const responseTo = (
   { model, edge }: Service,
   id: string,
   form: HttpRequest,
-  { found }: Known,
+  known: Known,
   outcome: Ran['outcome'],
 ): HttpResponse => {
+  const { found } = known
+  if (E.isLeft(outcome)) known.errorCode = outcome.left.code
   const protocol = protocolOf(model, form)
   const explained = (error: AwsError): AwsError => edge?.explain(error, found, form) ?? error
   const response = E.isLeft(outcome)
@@ -124,6 +126,12 @@ const responseTo = (
   const finished = edge?.finish(response, id, form) ?? response
   invariant(Object.values(finished.headers).every(isHeaderValue), 'the headers of an answer are Latin-1 text')
   return finished
+}
+
+/** How a trace names the failure of a call. Errors in CBOR have no header with their code. */
+const failureOf = ({ status, headers }: HttpResponse, { errorCode }: Known): string | undefined => {
+  if (status < 400) return undefined
+  return (headers['smithy-protocol'] === undefined ? headers['x-amzn-errortype'] : errorCode) ?? String(status)
 }
 
 /** Closes the source of a body that nobody will read. */
@@ -144,7 +152,12 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     ...services.map(({ model, bodySizeMax = 0 }) => (model.protocol === 'query' ? bodySizeMax : 0)),
     BODY_SIZE_MAX,
   )
-  const serve = async (service: Service, incoming: HttpIncoming, sent: HttpRequest): Promise<HttpResponse> => {
+  const serve = async (
+    service: Service,
+    incoming: HttpIncoming,
+    sent: HttpRequest,
+    known: Known,
+  ): Promise<HttpResponse> => {
     const form = service.edge?.locate(sent) ?? sent
     const trace = tracer?.current()
     const id = trace === undefined ? requestId(random) : requestIdOf(trace)
@@ -154,7 +167,6 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       tellRefusal(env, { service }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
-    const known: Known = {}
     let ran: Ran | undefined
     let response: HttpResponse
     try {
@@ -201,11 +213,12 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       env.refused?.({ client: 'AWS', call: known.serviceId, code: 'no such service', cause: absenceOf(known, form) })
       return refuseAbsent(form, known, id)
     }
-    if (tracer === undefined) return serve(service, incoming, form)
+    const call: Known = {}
+    if (tracer === undefined) return serve(service, incoming, form, call)
     return tracer.run(
       { name: `AWS API ${known.serviceId}` },
-      () => serve(service, incoming, form),
-      ({ status, headers }) => (status < 400 ? undefined : (headers['x-amzn-errortype'] ?? String(status))),
+      () => serve(service, incoming, form, call),
+      (response) => failureOf(response, call),
     )
   }
 }

@@ -91,11 +91,13 @@ export type ServiceModel<Name extends string = string> = Readonly<{
   apiVersion: string
   endpointPrefix: string
   protocol: ProtocolName
-  /** It speaks AWS JSON and CBOR beside the query protocol. */
+  /** The service accepts AWS JSON and CBOR besides the query protocol. */
   isQueryCompatible?: boolean
   jsonVersion?: string
   /** `X-Amz-Target` up to the dot. */
   targetPrefix?: string
+  /** Of the service's Smithy shapes: `com.amazonaws.kms`. */
+  namespace?: string
   xmlNamespace?: string
   operations: Readonly<Record<Name, OperationModel>>
   shapes: Readonly<Record<string, Shape>>

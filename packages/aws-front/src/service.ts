@@ -6,6 +6,7 @@ import type { AwsError } from './aws-error.ts'
 import type { Edge, Trailers } from './edge.ts'
 import type { OperationModel, ServiceModel } from './service-model.ts'
 import type { TrailRules } from './trail-rules.ts'
+import type { Unsupported } from './unsupported.ts'
 
 /** One call of one operation. */
 export type Call = Readonly<{
@@ -55,6 +56,8 @@ export type ServiceOptions = Readonly<{
   runsDry?: boolean
   /** Added to the refusal of an operation that AWS has and the table does not. */
   offers?: string
+  /** Request members and values that are refused by name before the operation runs. */
+  unsupported?: Unsupported
   /** For bodies that are larger than usual. They are read whole. Their hash may be left out of the signature. */
   bodySizeMax?: number
   /** Given: a body may come compressed. Rejects if it is no gzip, or holds more than `sizeMax` bytes. */

@@ -6,7 +6,7 @@ import { checkTokens } from './grants/grant-token.ts'
 import { aliasArn, findKey, type FoundKey } from './keys/find-key.ts'
 import { forUse, isCreating } from './keys/key-state.ts'
 import type { Kms } from './kms.ts'
-import { dryRun, invalidState, notHere, refuse } from './refusals.ts'
+import { dryRun, invalidState, refuse } from './refusals.ts'
 import type { KeyUsage } from './state/specs.ts'
 import type { KmsKey } from './state/state.ts'
 
@@ -113,7 +113,7 @@ type UseRow<Of extends Name> = Omit<KeyRow<Of>, 'run' | 'takesAlias' | 'isShared
     run: (key: KmsKey, input: Input<Of>, call: Call) => Now<Outcome<Output<Of>>>
   }>
 
-type MayRunDry = Readonly<{ DryRun?: boolean | undefined; Recipient?: unknown }>
+type MayRunDry = Readonly<{ DryRun?: boolean | undefined }>
 
 /** After the work of a call: notes that the key was used, or says that it would have been. */
 export const finish = async <Result>(
@@ -130,17 +130,12 @@ export const finish = async <Result>(
   return outcome
 }
 
-export const refuseRecipient = ({ Recipient: recipient }: MayRunDry): Outcome<void> =>
-  recipient === undefined ? E.right(undefined) : notHere('attestation documents of Nitro enclaves (Recipient)')
-
 export const withKey = <Of extends Name>(kms: Kms, operation: Of, { usage, run, ...row }: UseRow<Of>): Row<Of> =>
   onKey(kms, operation, {
     ...row,
     takesAlias: true,
     isShared: true,
     run: async ({ key }, input, call) => {
-      const recipient = refuseRecipient(input as MayRunDry)
-      if (E.isLeft(recipient)) return recipient
       const usable = forUse(kms, key, usage, operation)
       if (E.isLeft(usable)) return usable
       return finish(kms, key, operation, input as MayRunDry, call, await run(key, input, call))

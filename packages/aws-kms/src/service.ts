@@ -10,6 +10,7 @@ import { tagRows } from './keys/tags.ts'
 import type { Kms } from './kms.ts'
 import { storeRows, type StoreRowsEnv } from './stores/store-rows.ts'
 import { kmsTrail } from './trail.ts'
+import { UNSUPPORTED } from './unsupported.ts'
 import { asymmetricRows } from './use/asymmetric.ts'
 import { dataKeyRows } from './use/data-keys.ts'
 import { encryptRows } from './use/encrypt-rows.ts'
@@ -31,5 +32,5 @@ export const kmsService = (kms: Kms, env: StoreRowsEnv): Service =>
       ...asymmetricRows(kms),
       ...storeRows(kms, env),
     },
-    { runsDry: true, trail: kmsTrail(kms) },
+    { runsDry: true, trail: kmsTrail(kms), unsupported: UNSUPPORTED },
   )

@@ -22,6 +22,7 @@ import { judgedRows } from './settings/judged-rows.ts'
 import { warnOfStoredPolicies } from './settings/policy.ts'
 import { settingRows } from './settings/setting-rows.ts'
 import { s3Trail } from './trail.ts'
+import { UNSUPPORTED } from './unsupported.ts'
 import { uploadListRows } from './uploads/list-rows.ts'
 import { partRows } from './uploads/part-rows.ts'
 import { uploadRows } from './uploads/upload-rows.ts'
@@ -70,6 +71,7 @@ export const s3Service = (s3: S3): Service => {
     offers: 'docs/s3.md lists what it has.',
     edge: s3Edge({ ...s3.env, bucketOf }),
     trail: s3Trail(s3),
+    unsupported: UNSUPPORTED,
   }
   warnOfStoredPolicies(s3)
   return withCauses((cause) => service<Operations>(model, rowsOf(causedBy(s3, cause)), options))

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model logs` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/make-aws-model logs` from @aws-sdk/client-cloudwatch-logs 3.1184.0 and botocore 1.43.107 (see NOTICE). */
 import type { ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -10,6 +10,7 @@ export const MODEL = JSON.parse(String.raw`{
   "protocol": "json",
   "serviceId": "CloudWatch Logs",
   "targetPrefix": "Logs_20140328",
+  "namespace": "com.amazonaws.cloudwatchlogs",
   "operations": {
     "AssociateKmsKey": {"method": "POST", "path": "/", "input": "AssociateKmsKeyRequest", "errors": ["InvalidParameterException", "ResourceNotFoundException", "OperationAbortedException", "ServiceUnavailableException"]},
     "CreateLogGroup": {"method": "POST", "path": "/", "input": "CreateLogGroupRequest", "errors": ["InvalidParameterException", "ResourceAlreadyExistsException", "LimitExceededException", "OperationAbortedException", "ServiceUnavailableException"]},
@@ -71,7 +72,7 @@ export const MODEL = JSON.parse(String.raw`{
     "ExtractedValues": {"type": "map", "key": {"shape": "Token"}, "value": {"shape": "Value"}},
     "FieldSelectionCriteria": {"type": "string", "min": 0, "max": 2000},
     "FilterCount": {"type": "integer"},
-    "FilterLogEventsRequest": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "logGroupIdentifier": {"shape": "LogGroupIdentifier"}, "logStreamNames": {"shape": "InputLogStreamNames"}, "logStreamNamePrefix": {"shape": "LogStreamName"}, "startTime": {"shape": "Timestamp"}, "endTime": {"shape": "Timestamp"}, "filterPattern": {"shape": "FilterPattern"}, "nextToken": {"shape": "NextToken"}, "limit": {"shape": "EventsLimit"}, "interleaved": {"shape": "Interleaved"}, "unmask": {"shape": "Unmask"}}},
+    "FilterLogEventsRequest": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "logGroupIdentifier": {"shape": "LogGroupIdentifier"}, "logStreamNames": {"shape": "InputLogStreamNames"}, "logStreamNamePrefix": {"shape": "LogStreamName"}, "startTime": {"shape": "Timestamp"}, "endTime": {"shape": "Timestamp"}, "filterPattern": {"shape": "FilterPattern"}, "nextToken": {"shape": "NextToken"}, "limit": {"shape": "EventsLimit"}, "startFromHead": {"shape": "StartFromHead"}, "interleaved": {"shape": "Interleaved"}, "unmask": {"shape": "Unmask"}}},
     "FilterLogEventsResponse": {"type": "structure", "members": {"events": {"shape": "FilteredLogEvents"}, "searchedLogStreams": {"shape": "SearchedLogStreams"}, "nextToken": {"shape": "NextToken"}}},
     "FilterName": {"type": "string", "min": 1, "max": 512, "pattern": "[^:*]*"},
     "FilterPattern": {"type": "string", "min": 0, "max": 1024},
@@ -92,8 +93,8 @@ export const MODEL = JSON.parse(String.raw`{
     "ListTagsForResourceResponse": {"type": "structure", "members": {"tags": {"shape": "Tags"}}},
     "ListTagsLogGroupRequest": {"type": "structure", "required": ["logGroupName"], "members": {"logGroupName": {"shape": "LogGroupName"}}},
     "ListTagsLogGroupResponse": {"type": "structure", "members": {"tags": {"shape": "Tags"}}},
-    "LogGroup": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "creationTime": {"shape": "Timestamp"}, "retentionInDays": {"shape": "Days"}, "metricFilterCount": {"shape": "FilterCount"}, "arn": {"shape": "Arn"}, "storedBytes": {"shape": "StoredBytes"}, "kmsKeyId": {"shape": "KmsKeyId"}, "dataProtectionStatus": {"shape": "DataProtectionStatus"}, "inheritedProperties": {"shape": "InheritedProperties"}, "logGroupClass": {"shape": "LogGroupClass"}, "logGroupArn": {"shape": "Arn"}, "deletionProtectionEnabled": {"shape": "DeletionProtectionEnabled"}, "bearerTokenAuthenticationEnabled": {"shape": "BearerTokenAuthenticationEnabled"}}},
-    "LogGroupClass": {"type": "string", "enum": ["STANDARD", "INFREQUENT_ACCESS", "DELIVERY"]},
+    "LogGroup": {"type": "structure", "members": {"logGroupName": {"shape": "LogGroupName"}, "creationTime": {"shape": "Timestamp"}, "retentionInDays": {"shape": "Days"}, "metricFilterCount": {"shape": "FilterCount"}, "arn": {"shape": "Arn"}, "storedBytes": {"shape": "StoredBytes"}, "kmsKeyId": {"shape": "KmsKeyId"}, "dataProtectionStatus": {"shape": "DataProtectionStatus"}, "inheritedProperties": {"shape": "InheritedProperties"}, "logGroupClass": {"shape": "LogGroupClass"}, "logGroupArn": {"shape": "Arn"}, "deletionProtectionEnabled": {"shape": "DeletionProtectionEnabled"}, "bearerTokenAuthenticationEnabled": {"shape": "BearerTokenAuthenticationEnabled"}, "retentionPolicyName": {"shape": "SdkString"}}},
+    "LogGroupClass": {"type": "string", "enum": ["STANDARD", "INFREQUENT_ACCESS", "DELIVERY", "ESSENTIALS"]},
     "LogGroupIdentifier": {"type": "string", "min": 1, "max": 2048, "pattern": "[\\w#+=/:,.@-]*"},
     "LogGroupName": {"type": "string", "min": 1, "max": 512, "pattern": "[\\.\\-_/#A-Za-z0-9]+"},
     "LogGroupNamePattern": {"type": "string", "min": 0, "max": 512, "pattern": "[\\.\\-_/#A-Za-z0-9]*"},
@@ -123,6 +124,7 @@ export const MODEL = JSON.parse(String.raw`{
     "ResourceAlreadyExistsException": {"type": "structure", "exception": true, "members": {}},
     "ResourceIdentifier": {"type": "string", "min": 1, "max": 2048, "pattern": "[\\w+=/:,.@\\-\\*]*"},
     "ResourceNotFoundException": {"type": "structure", "exception": true, "members": {}},
+    "SdkString": {"type": "string"},
     "SearchedLogStream": {"type": "structure", "members": {"logStreamName": {"shape": "LogStreamName"}, "searchedCompletely": {"shape": "LogStreamSearchedCompletely"}}},
     "SearchedLogStreams": {"type": "list", "member": {"shape": "SearchedLogStream"}},
     "SequenceToken": {"type": "string", "min": 1},
@@ -177,18 +179,18 @@ export type Operations = {
 }
 
 export type AssociateKmsKeyRequest = Readonly<{ logGroupName?: string | undefined; kmsKeyId: string; resourceIdentifier?: string | undefined }>
-export type CreateLogGroupRequest = Readonly<{ logGroupName: string; kmsKeyId?: string | undefined; tags?: Readonly<Record<string, string>> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; deletionProtectionEnabled?: boolean | undefined }>
+export type CreateLogGroupRequest = Readonly<{ logGroupName: string; kmsKeyId?: string | undefined; tags?: Readonly<Record<string, string>> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | 'ESSENTIALS' | undefined; deletionProtectionEnabled?: boolean | undefined }>
 export type DeleteLogGroupRequest = Readonly<{ logGroupName: string }>
 export type DeleteMetricFilterRequest = Readonly<{ logGroupName: string; filterName: string }>
 export type DeleteRetentionPolicyRequest = Readonly<{ logGroupName: string }>
-export type DescribeLogGroupsRequest = Readonly<{ accountIdentifiers?: ReadonlyArray<string> | undefined; logGroupNamePrefix?: string | undefined; logGroupNamePattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; includeLinkedAccounts?: boolean | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; logGroupIdentifiers?: ReadonlyArray<string> | undefined }>
+export type DescribeLogGroupsRequest = Readonly<{ accountIdentifiers?: ReadonlyArray<string> | undefined; logGroupNamePrefix?: string | undefined; logGroupNamePattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; includeLinkedAccounts?: boolean | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | 'ESSENTIALS' | undefined; logGroupIdentifiers?: ReadonlyArray<string> | undefined }>
 export type DescribeLogGroupsResponse = Readonly<{ logGroups?: ReadonlyArray<LogGroup> | undefined; nextToken?: string | undefined }>
 export type DescribeLogStreamsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamNamePrefix?: string | undefined; orderBy?: 'LogStreamName' | 'LastEventTime' | undefined; descending?: boolean | undefined; nextToken?: string | undefined; limit?: number | undefined }>
 export type DescribeLogStreamsResponse = Readonly<{ logStreams?: ReadonlyArray<LogStream> | undefined; nextToken?: string | undefined }>
 export type DescribeMetricFiltersRequest = Readonly<{ logGroupName?: string | undefined; filterNamePrefix?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; metricName?: string | undefined; metricNamespace?: string | undefined }>
 export type DescribeMetricFiltersResponse = Readonly<{ metricFilters?: ReadonlyArray<MetricFilter> | undefined; nextToken?: string | undefined }>
 export type DisassociateKmsKeyRequest = Readonly<{ logGroupName?: string | undefined; resourceIdentifier?: string | undefined }>
-export type FilterLogEventsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamNames?: ReadonlyArray<string> | undefined; logStreamNamePrefix?: string | undefined; startTime?: number | undefined; endTime?: number | undefined; filterPattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; interleaved?: boolean | undefined; unmask?: boolean | undefined }>
+export type FilterLogEventsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamNames?: ReadonlyArray<string> | undefined; logStreamNamePrefix?: string | undefined; startTime?: number | undefined; endTime?: number | undefined; filterPattern?: string | undefined; nextToken?: string | undefined; limit?: number | undefined; startFromHead?: boolean | undefined; interleaved?: boolean | undefined; unmask?: boolean | undefined }>
 export type FilterLogEventsResponse = Readonly<{ events?: ReadonlyArray<FilteredLogEvent> | undefined; searchedLogStreams?: ReadonlyArray<SearchedLogStream> | undefined; nextToken?: string | undefined }>
 export type FilteredLogEvent = Readonly<{ logStreamName?: string | undefined; timestamp?: number | undefined; message?: string | undefined; ingestionTime?: number | undefined; eventId?: string | undefined }>
 export type GetLogEventsRequest = Readonly<{ logGroupName?: string | undefined; logGroupIdentifier?: string | undefined; logStreamName: string; startTime?: number | undefined; endTime?: number | undefined; nextToken?: string | undefined; limit?: number | undefined; startFromHead?: boolean | undefined; unmask?: boolean | undefined }>
@@ -197,7 +199,7 @@ export type ListTagsForResourceRequest = Readonly<{ resourceArn: string }>
 export type ListTagsForResourceResponse = Readonly<{ tags?: Readonly<Record<string, string>> | undefined }>
 export type ListTagsLogGroupRequest = Readonly<{ logGroupName: string }>
 export type ListTagsLogGroupResponse = Readonly<{ tags?: Readonly<Record<string, string>> | undefined }>
-export type LogGroup = Readonly<{ logGroupName?: string | undefined; creationTime?: number | undefined; retentionInDays?: number | undefined; metricFilterCount?: number | undefined; arn?: string | undefined; storedBytes?: number | undefined; kmsKeyId?: string | undefined; dataProtectionStatus?: 'ACTIVATED' | 'DELETED' | 'ARCHIVED' | 'DISABLED' | undefined; inheritedProperties?: ReadonlyArray<'ACCOUNT_DATA_PROTECTION'> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | undefined; logGroupArn?: string | undefined; deletionProtectionEnabled?: boolean | undefined; bearerTokenAuthenticationEnabled?: boolean | undefined }>
+export type LogGroup = Readonly<{ logGroupName?: string | undefined; creationTime?: number | undefined; retentionInDays?: number | undefined; metricFilterCount?: number | undefined; arn?: string | undefined; storedBytes?: number | undefined; kmsKeyId?: string | undefined; dataProtectionStatus?: 'ACTIVATED' | 'DELETED' | 'ARCHIVED' | 'DISABLED' | undefined; inheritedProperties?: ReadonlyArray<'ACCOUNT_DATA_PROTECTION'> | undefined; logGroupClass?: 'STANDARD' | 'INFREQUENT_ACCESS' | 'DELIVERY' | 'ESSENTIALS' | undefined; logGroupArn?: string | undefined; deletionProtectionEnabled?: boolean | undefined; bearerTokenAuthenticationEnabled?: boolean | undefined; retentionPolicyName?: string | undefined }>
 export type LogStream = Readonly<{ logStreamName?: string | undefined; creationTime?: number | undefined; firstEventTimestamp?: number | undefined; lastEventTimestamp?: number | undefined; lastIngestionTime?: number | undefined; uploadSequenceToken?: string | undefined; arn?: string | undefined; storedBytes?: number | undefined }>
 export type MetricFilter = Readonly<{ filterName?: string | undefined; filterPattern?: string | undefined; metricTransformations?: ReadonlyArray<MetricTransformation> | undefined; creationTime?: number | undefined; logGroupName?: string | undefined; applyOnTransformedLogs?: boolean | undefined; fieldSelectionCriteria?: string | undefined; emitSystemFieldDimensions?: ReadonlyArray<string> | undefined }>
 export type MetricFilterMatchRecord = Readonly<{ eventNumber?: number | undefined; eventMessage?: string | undefined; extractedValues?: Readonly<Record<string, string>> | undefined }>

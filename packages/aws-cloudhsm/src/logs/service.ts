@@ -18,6 +18,10 @@ export type LogsEnv = Readonly<{
 export const LOGS_OPTIONS = {
   invalid: 'InvalidParameterException',
   offers: 'It has log groups, and only HSMs write to them: leave out streams, subscriptions and resource policies.',
+  unsupported: {
+    code: 'InvalidParameterException',
+    members: { FilterLogEvents: { 'startFromHead=false': 'searches that return the newest events first' } },
+  },
 }
 
 /** The operations of Amazon CloudWatch Logs that read groups and events. They work while the log of the groups is damaged. */

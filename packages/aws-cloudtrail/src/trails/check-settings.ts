@@ -4,7 +4,7 @@ import { kmsClient, present } from '@hsmlab/aws-kit'
 import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL, s3Client, putFile } from '../delivery/put-file.ts'
 import type { UpdateTrailRequest } from '../model.ts'
-import { refuse, unsupported } from '../refusals.ts'
+import { refuse } from '../refusals.ts'
 import type { TrailSettings } from './events.ts'
 import type { Trail } from './state.ts'
 
@@ -12,16 +12,6 @@ export type Wish = Omit<UpdateTrailRequest, 'Name'>
 
 const PREFIX_LENGTH_MAX = 200
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/
-
-/** Settings that AWS has and hsmlab lacks. Terraform sends empty texts for unset ones. */
-const refusalOfExtras = (wish: Wish): Outcome<void> => {
-  if (wish.IsOrganizationTrail === true) {
-    return refuse('OrganizationsNotInUseException', 'hsmlab has no organizations: a trail is for one account.')
-  }
-  return wish.SnsTopicName
-    ? unsupported('hsmlab has no SNS: create the trail without SnsTopicName.')
-    : E.right(undefined)
-}
 
 /** The log group that a request names, on top of the current one. `undefined`: the request changes nothing. */
 export const logGroupOf = (wish: Wish, before: Trail['logGroup']): Outcome<Trail['logGroup']> => {
@@ -61,8 +51,6 @@ export const settingsOf = async (
   wish: Wish,
   before: TrailSettings,
 ): Promise<Outcome<TrailSettings>> => {
-  const extras = refusalOfExtras(wish)
-  if (E.isLeft(extras)) return extras
   const { S3BucketName: bucket = before.bucket, S3KeyPrefix: prefix = before.prefix } = wish
   if (!BUCKET.test(bucket))
     return refuse('InvalidS3BucketNameException', `Bucket name is invalid: ${bucket.slice(0, 64)}`)

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model ram` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/make-aws-model ram` from @aws-sdk/client-ram 3.1188.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -9,6 +9,7 @@ export const MODEL = JSON.parse(String.raw`{
   "jsonVersion": "1.1",
   "protocol": "rest-json",
   "serviceId": "RAM",
+  "namespace": "com.amazonaws.ram",
   "operations": {
     "AssociateResourceShare": {"method": "POST", "path": "/associateresourceshare", "input": "AssociateResourceShareRequest", "output": "AssociateResourceShareResponse", "errors": ["IdempotentParameterMismatchException", "UnknownResourceException", "InvalidStateTransitionException", "ResourceShareLimitExceededException", "MalformedArnException", "InvalidStateTransitionException", "InvalidClientTokenException", "InvalidParameterException", "OperationNotPermittedException", "ServerInternalException", "ServiceUnavailableException", "UnknownResourceException", "ThrottlingException"]},
     "CreateResourceShare": {"method": "POST", "path": "/createresourceshare", "input": "CreateResourceShareRequest", "output": "CreateResourceShareResponse", "errors": ["IdempotentParameterMismatchException", "InvalidStateTransitionException", "UnknownResourceException", "MalformedArnException", "InvalidClientTokenException", "InvalidParameterException", "OperationNotPermittedException", "ResourceShareLimitExceededException", "TagPolicyViolationException", "TagLimitExceededException", "ServerInternalException", "ServiceUnavailableException", "ThrottlingException"]},
@@ -21,7 +22,7 @@ export const MODEL = JSON.parse(String.raw`{
     "AssociateResourceShareRequest": {"type": "structure", "required": ["resourceShareArn"], "members": {"resourceShareArn": {"shape": "String"}, "resourceArns": {"shape": "ResourceArnList"}, "principals": {"shape": "PrincipalArnOrIdList"}, "clientToken": {"shape": "String"}, "sources": {"shape": "SourceArnOrAccountList"}}},
     "AssociateResourceShareResponse": {"type": "structure", "members": {"resourceShareAssociations": {"shape": "ResourceShareAssociationList"}, "clientToken": {"shape": "String"}}},
     "Boolean": {"type": "boolean"},
-    "CreateResourceShareRequest": {"type": "structure", "required": ["name"], "members": {"name": {"shape": "String"}, "resourceArns": {"shape": "ResourceArnList"}, "principals": {"shape": "PrincipalArnOrIdList"}, "tags": {"shape": "TagList"}, "allowExternalPrincipals": {"shape": "Boolean"}, "clientToken": {"shape": "String"}, "permissionArns": {"shape": "PermissionArnList"}, "sources": {"shape": "SourceArnOrAccountList"}, "resourceShareConfiguration": {"shape": "ResourceShareConfiguration"}}},
+    "CreateResourceShareRequest": {"type": "structure", "required": ["name"], "members": {"name": {"shape": "String"}, "resourceArns": {"shape": "ResourceArnList"}, "principals": {"shape": "PrincipalArnOrIdList"}, "tags": {"shape": "TagList"}, "allowExternalPrincipals": {"shape": "Boolean"}, "clientToken": {"shape": "String"}, "permissionArns": {"shape": "PermissionArnList"}, "sources": {"shape": "SourceArnOrAccountList"}, "resourceShareConfiguration": {"shape": "ResourceShareConfiguration"}, "permissionTemplateParameters": {"shape": "PermissionArnAndTemplateParametersList"}}},
     "CreateResourceShareResponse": {"type": "structure", "members": {"resourceShare": {"shape": "ResourceShare"}, "clientToken": {"shape": "String"}}},
     "DateTime": {"type": "timestamp"},
     "DeleteResourceShareRequest": {"type": "structure", "required": ["resourceShareArn"], "members": {"resourceShareArn": {"shape": "String", "locationName": "resourceShareArn", "location": "querystring"}, "clientToken": {"shape": "String", "locationName": "clientToken", "location": "querystring"}}},
@@ -41,7 +42,12 @@ export const MODEL = JSON.parse(String.raw`{
     "MalformedArnException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "MaxResults": {"type": "integer", "min": 1, "max": 500},
     "OperationNotPermittedException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
+    "PermissionArnAndTemplateParameters": {"type": "structure", "members": {"permissionArn": {"shape": "String"}, "permissionTemplateParameters": {"shape": "PermissionTemplateParameterInputList"}}},
+    "PermissionArnAndTemplateParametersList": {"type": "list", "member": {"shape": "PermissionArnAndTemplateParameters", "locationName": "item"}},
     "PermissionArnList": {"type": "list", "member": {"shape": "String"}},
+    "PermissionTemplateParameterInput": {"type": "structure", "members": {"name": {"shape": "SdkString"}, "values": {"shape": "PermissionTemplateParameterValueList"}}},
+    "PermissionTemplateParameterInputList": {"type": "list", "member": {"shape": "PermissionTemplateParameterInput", "locationName": "item"}},
+    "PermissionTemplateParameterValueList": {"type": "list", "member": {"shape": "SdkString", "locationName": "item"}},
     "PrincipalArnOrIdList": {"type": "list", "member": {"shape": "String"}},
     "ResourceArnList": {"type": "list", "member": {"shape": "String"}},
     "ResourceOwner": {"type": "string", "enum": ["SELF", "OTHER-ACCOUNTS"]},
@@ -56,6 +62,7 @@ export const MODEL = JSON.parse(String.raw`{
     "ResourceShareLimitExceededException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "ResourceShareList": {"type": "list", "member": {"shape": "ResourceShare"}},
     "ResourceShareStatus": {"type": "string", "enum": ["PENDING", "ACTIVE", "FAILED", "DELETING", "DELETED"]},
+    "SdkString": {"type": "string"},
     "ServerInternalException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 500}},
     "ServiceUnavailableException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 503}},
     "SourceArnOrAccountList": {"type": "list", "member": {"shape": "String"}},
@@ -85,7 +92,7 @@ export type Operations = {
 
 export type AssociateResourceShareRequest = Readonly<{ resourceShareArn: string; resourceArns?: ReadonlyArray<string> | undefined; principals?: ReadonlyArray<string> | undefined; clientToken?: string | undefined; sources?: ReadonlyArray<string> | undefined }>
 export type AssociateResourceShareResponse = Readonly<{ resourceShareAssociations?: ReadonlyArray<ResourceShareAssociation> | undefined; clientToken?: string | undefined }>
-export type CreateResourceShareRequest = Readonly<{ name: string; resourceArns?: ReadonlyArray<string> | undefined; principals?: ReadonlyArray<string> | undefined; tags?: ReadonlyArray<Tag> | undefined; allowExternalPrincipals?: boolean | undefined; clientToken?: string | undefined; permissionArns?: ReadonlyArray<string> | undefined; sources?: ReadonlyArray<string> | undefined; resourceShareConfiguration?: ResourceShareConfiguration | undefined }>
+export type CreateResourceShareRequest = Readonly<{ name: string; resourceArns?: ReadonlyArray<string> | undefined; principals?: ReadonlyArray<string> | undefined; tags?: ReadonlyArray<Tag> | undefined; allowExternalPrincipals?: boolean | undefined; clientToken?: string | undefined; permissionArns?: ReadonlyArray<string> | undefined; sources?: ReadonlyArray<string> | undefined; resourceShareConfiguration?: ResourceShareConfiguration | undefined; permissionTemplateParameters?: ReadonlyArray<PermissionArnAndTemplateParameters> | undefined }>
 export type CreateResourceShareResponse = Readonly<{ resourceShare?: ResourceShare | undefined; clientToken?: string | undefined }>
 export type DeleteResourceShareRequest = Readonly<{ resourceShareArn: string; clientToken?: string | undefined }>
 export type DeleteResourceShareResponse = Readonly<{ returnValue?: boolean | undefined; clientToken?: string | undefined }>
@@ -95,6 +102,8 @@ export type GetResourceShareAssociationsRequest = Readonly<{ associationType: 'P
 export type GetResourceShareAssociationsResponse = Readonly<{ resourceShareAssociations?: ReadonlyArray<ResourceShareAssociation> | undefined; nextToken?: string | undefined }>
 export type GetResourceSharesRequest = Readonly<{ resourceShareArns?: ReadonlyArray<string> | undefined; resourceShareStatus?: 'PENDING' | 'ACTIVE' | 'FAILED' | 'DELETING' | 'DELETED' | undefined; resourceOwner: 'SELF' | 'OTHER-ACCOUNTS'; name?: string | undefined; tagFilters?: ReadonlyArray<TagFilter> | undefined; nextToken?: string | undefined; maxResults?: number | undefined; permissionArn?: string | undefined; permissionVersion?: number | undefined }>
 export type GetResourceSharesResponse = Readonly<{ resourceShares?: ReadonlyArray<ResourceShare> | undefined; nextToken?: string | undefined }>
+export type PermissionArnAndTemplateParameters = Readonly<{ permissionArn?: string | undefined; permissionTemplateParameters?: ReadonlyArray<PermissionTemplateParameterInput> | undefined }>
+export type PermissionTemplateParameterInput = Readonly<{ name?: string | undefined; values?: ReadonlyArray<string> | undefined }>
 export type ResourceShare = Readonly<{ resourceShareArn?: string | undefined; name?: string | undefined; owningAccountId?: string | undefined; allowExternalPrincipals?: boolean | undefined; status?: 'PENDING' | 'ACTIVE' | 'FAILED' | 'DELETING' | 'DELETED' | undefined; statusMessage?: string | undefined; tags?: ReadonlyArray<Tag> | undefined; creationTime?: Micros | undefined; lastUpdatedTime?: Micros | undefined; featureSet?: 'CREATED_FROM_POLICY' | 'PROMOTING_TO_STANDARD' | 'STANDARD' | undefined; resourceShareConfiguration?: ResourceShareConfiguration | undefined }>
 export type ResourceShareAssociation = Readonly<{ resourceShareArn?: string | undefined; resourceShareName?: string | undefined; associatedEntity?: string | undefined; associationType?: 'PRINCIPAL' | 'RESOURCE' | 'SOURCE' | undefined; status?: 'ASSOCIATING' | 'ASSOCIATED' | 'FAILED' | 'DISASSOCIATING' | 'DISASSOCIATED' | 'SUSPENDED' | 'SUSPENDING' | 'RESTORING' | undefined; statusMessage?: string | undefined; creationTime?: Micros | undefined; lastUpdatedTime?: Micros | undefined; external?: boolean | undefined }>
 export type ResourceShareConfiguration = Readonly<{ retainSharingOnAccountLeaveOrganization?: boolean | undefined }>

@@ -3,6 +3,7 @@ import type { HttpRequest, HttpResponse } from '@hsmlab/ports'
 import { signatureScope } from '../access/signature-scope.ts'
 import { formOf } from '../codec/form.ts'
 import { xmlDocument } from '../codec/write-xml.ts'
+import { isCborRequest, RPC_V2_CBOR } from '../protocols/rpc-route.ts'
 import type { KnownService } from './known-service.ts'
 
 const DEFAULT_REGION = 'us-east-1'
@@ -44,9 +45,9 @@ const error = (Code: string, Message: string) => ({ Error: { Type: 'Sender', Cod
 /** The error as the protocol of the request has it: services speak several, and a client knows the one that it used. */
 const formFor = (request: HttpRequest, service: KnownService, message: string, id: string): Form => {
   const { headers } = request
-  if (headers['smithy-protocol'] === 'rpc-v2-cbor') {
-    const body = encode({ __type: UNKNOWN_OPERATION, message })
-    return { contentType: 'application/cbor', body, headers: { 'smithy-protocol': 'rpc-v2-cbor' } }
+  if (isCborRequest(request)) {
+    const body = encode({ __type: `com.amazon.coral.service#${UNKNOWN_OPERATION}`, message })
+    return { contentType: 'application/cbor', body, headers: { 'smithy-protocol': RPC_V2_CBOR } }
   }
   if (headers['x-amz-target'] !== undefined) {
     const [contentType = 'application/x-amz-json-1.0'] = JSON_TYPE.exec(headers['content-type'] ?? '') ?? []
@@ -75,7 +76,7 @@ const formFor = (request: HttpRequest, service: KnownService, message: string, i
 export const refuseAbsent = (request: HttpRequest, service: KnownService, id: string): HttpResponse => {
   const message = absenceOf(service, request)
   const { contentType, headers = {}, ...content } = formFor(request, service, message, id)
-  const type = contentType.startsWith('text/xml') ? {} : { 'x-amzn-errortype': UNKNOWN_OPERATION }
+  const type = contentType.includes('json') ? { 'x-amzn-errortype': UNKNOWN_OPERATION } : {}
   return {
     status: request.method === 'HEAD' ? 501 : 400,
     headers: { 'content-type': contentType, 'x-amzn-requestid': id, ...type, ...headers },

@@ -1,6 +1,7 @@
 import { bucketOfHost, type HttpHead, type HttpRequest } from '@hsmlab/ports'
 import { signatureScope } from '../access/signature-scope.ts'
 import { formOf, textAt } from '../codec/form.ts'
+import { rpcRouteOf, shortNameOf } from '../protocols/rpc-route.ts'
 import { KNOWN_SERVICES, type KnownService } from './known-service.ts'
 
 /** Paths of operations that are called without a signature: signing in ("IAM Identity Center OIDC API Reference"). */
@@ -15,11 +16,12 @@ const UNSIGNED_PATHS: Readonly<Record<string, string>> = {
   '/v1/token': 'Signin',
 }
 
-/** `/service/<target prefix>/operation/<name>` ("Smithy RPC v2 CBOR protocol"). */
-const RPC_PATH = /^\/service\/([^/]+)\/operation\//
+const targetOf = (request: HttpRequest): string | undefined =>
+  rpcRouteOf(request)?.service ?? request.headers['x-amz-target']?.split('.').slice(0, -1).join('.')
 
-const targetOf = ({ headers, path }: HttpRequest): string | undefined =>
-  RPC_PATH.exec(path)?.[1] ?? headers['x-amz-target']?.split('.').slice(0, -1).join('.')
+/** Clients name a service with or without a namespace. */
+const hasTarget = ({ targetPrefix }: KnownService, target: string | undefined): boolean =>
+  targetPrefix !== '' && target !== undefined && shortNameOf(targetPrefix) === shortNameOf(target)
 
 /** SDKs tell the service that they were called for: `api/dynamodb#3.332.0`. */
 const toldByAgent = ({ headers }: HttpRequest): string | undefined => {
@@ -50,7 +52,7 @@ const likeliest = (
   const version = form && textAt(form, 'Version')
   const kind = form !== undefined ? 'form' : target !== undefined ? 'target' : 'path'
   const score = (service: KnownService): number =>
-    (service.targetPrefix !== '' && service.targetPrefix === target ? 8 : 0) +
+    (hasTarget(service, target) ? 8 : 0) +
     (service.apiVersion === version ? 2 : 0) +
     (kindOf(service) === kind ? 4 : 0) +
     (plainId(service) === agent ? 3 : 0) +
@@ -92,7 +94,7 @@ const CLOUDHSM = KNOWN_SERVICES.find(({ serviceId }) => serviceId === 'CloudHSM 
 const unsigned = (request: HttpRequest, served: ReadonlySet<string>): KnownService | undefined => {
   const target = targetOf(request)
   // CloudHSM answers for targets that no service has, and names its own.
-  if (target !== undefined) return KNOWN_SERVICES.find(({ targetPrefix }) => targetPrefix === target) ?? CLOUDHSM
+  if (target !== undefined) return KNOWN_SERVICES.find((service) => hasTarget(service, target)) ?? CLOUDHSM
   const version = versionOf(request)
   if (version !== undefined)
     return likeliest(

@@ -46,7 +46,8 @@ export const factsOf = ({ issuedAtMicros, tags, sourceIdentity, hasMfa }: Sessio
 
 /** Temporary credentials of one instance of the product. */
 export interface Sessions {
-  readonly issue: (session: Session, seconds: number) => Credentials
+  /** The session token has at least `tokenSizeMin` characters. */
+  readonly issue: (session: Session, seconds: number, tokenSizeMin?: number) => Credentials
   /** `foreign`: somebody else's token. `invalid`: it looks like one of ours, and is none, or it is of another key. */
   readonly open: (
     sessionToken: string,
@@ -92,6 +93,7 @@ const Sealed = t.intersection([
 const MARK = utf8Bytes('hsmlab-session:')
 const MARK_TEXT = toBase64(MARK)
 const NONCE_BYTES = 12
+const TAG_BYTES = 16
 const SECRET_BYTES = 30
 const NOTHING = new Uint8Array(0)
 
@@ -103,7 +105,7 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
   const key = engine.hkdfSha256(instanceKey, NOTHING, utf8Bytes('hsmlab session tokens 1'), 32)
   const aead = engine.aesGcm(key)
   return {
-    issue: (session, seconds) => {
+    issue: (session, seconds, tokenSizeMin = 0) => {
       const accessKeyId = keyIdOf('ASIA', session.identity.account, numberOf(random.bytes(8)))
       const secretAccessKey = toBase64(random.bytes(SECRET_BYTES))
       // AWS tells whole seconds.
@@ -111,7 +113,9 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
       const expiresAtMicros = issuedAtMicros + seconds * 1_000_000
       const content = canonicalJson({ ...session, accessKeyId, secretAccessKey, issuedAtMicros, expiresAtMicros })
       const nonce = random.bytes(NONCE_BYTES)
-      const sealed = aead.seal(nonce, MARK, utf8Bytes(content))
+      // Base64 has 4 characters for 3 bytes, and JSON may end with spaces.
+      const padded = content.padEnd(Math.ceil((tokenSizeMin * 3) / 4) - MARK.length - NONCE_BYTES - TAG_BYTES)
+      const sealed = aead.seal(nonce, MARK, utf8Bytes(padded))
       const sessionToken = toBase64(Uint8Array.from([...MARK, ...nonce, ...sealed]))
       return { accessKeyId, secretAccessKey, sessionToken, expiresAtMicros }
     },

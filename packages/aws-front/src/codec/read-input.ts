@@ -1,9 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { Base64Codec, fromBase64, isObject, type Json } from '@hsmlab/event-sourcing'
+import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
 import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { describeViolations, lowerCamel, shown, type Violation } from './violations.ts'
 import { patternOf } from './pattern.ts'
 import { readTimestamp } from './timestamps.ts'
+import { EpochTime, isWireMap, type WireValue } from './wire-value.ts'
 import { fitsXml } from './xml-text.ts'
 
 /** Why a request cannot be served: it has a value of another type, or breaks constraints of the model. */
@@ -15,6 +16,8 @@ export type ReadOptions = Readonly<{
   model: Pick<ServiceModel, 'shapes'>
   /** Forms, headers and XML have numbers and booleans as texts. */
   isText: boolean
+  /** CBOR has blobs as bytes, never as Base64. */
+  isBinary?: boolean
   /** Texts that XML cannot hold are refused: no client could read the answers that repeat them. */
   isAnsweredInXml?: boolean
   /** How the wire names a member. */
@@ -27,15 +30,17 @@ export type ReadOptions = Readonly<{
 
 type Reading = { readonly options: ReadOptions; malformed: string | undefined; readonly violations: Violation[] }
 
-const typeNameOf = (value: Json): string => {
+const typeNameOf = (value: WireValue): string => {
   if (value === null) return 'NULL_VALUE'
   if (typeof value === 'boolean') return value ? 'TRUE_VALUE' : 'FALSE_VALUE'
   if (typeof value === 'number') return 'NUMBER_VALUE'
   if (typeof value === 'string') return 'STRING_VALUE'
+  if (value instanceof Uint8Array) return 'BLOB_VALUE'
+  if (value instanceof EpochTime) return 'TIMESTAMP_VALUE'
   return Array.isArray(value) ? 'START_ARRAY' : 'START_OBJECT'
 }
 
-const wrongType = (reading: Reading, value: Json, wanted: string): undefined => {
+const wrongType = (reading: Reading, value: WireValue, wanted: string): undefined => {
   reading.malformed ??= `${typeNameOf(value)} can not be converted to a ${wanted}`
   return undefined
 }
@@ -56,7 +61,7 @@ const checkRange = (reading: Reading, { min, max }: Shape, size: number, what: s
   return true
 }
 
-const readString = (reading: Reading, shape: Shape, value: Json, path: string, isHidden: boolean) => {
+const readString = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
   const text = shape.takesNumbers === true && typeof value === 'number' ? String(value) : value
   if (typeof text !== 'string') return wrongType(reading, value, 'String')
   const where: Where = () => ({ path, value: isHidden ? undefined : shown(text) })
@@ -78,9 +83,13 @@ const readString = (reading: Reading, shape: Shape, value: Json, path: string, i
 /** No whole number of AWS has more than 64 bits. So products of them stay finite. */
 const fitsLong = (number: number): boolean => Number.isInteger(number) && Math.abs(number) <= 2 ** 63
 
-const readNumber = (reading: Reading, shape: Shape, value: Json, path: string) => {
+const readNumber = (reading: Reading, shape: Shape, value: WireValue, path: string) => {
   const isWhole = shape.type === 'integer' || shape.type === 'long'
   const number = reading.options.isText && typeof value === 'string' && value.trim() !== '' ? Number(value) : value
+  if (reading.options.isBinary === true && !isWhole && typeof number === 'number' && !Number.isFinite(number)) {
+    reading.violations.push({ path, value: shown(String(number)), constraint: 'Member must be a finite number' })
+    return undefined
+  }
   if (typeof number !== 'number' || !(isWhole ? fitsLong(number) : Number.isFinite(number))) {
     return wrongType(reading, value, isWhole ? 'Integer' : 'Double')
   }
@@ -88,28 +97,34 @@ const readNumber = (reading: Reading, shape: Shape, value: Json, path: string) =
   return number
 }
 
-const readBoolean = (reading: Reading, value: Json) => {
+const readBoolean = (reading: Reading, value: WireValue) => {
   if (typeof value === 'boolean') return value
   if (reading.options.isText && typeof value === 'string' && /^(true|false)$/i.test(value))
     return value.toLowerCase() === 'true'
   return wrongType(reading, value, 'Boolean')
 }
 
-const readBlob = (reading: Reading, shape: Shape, value: Json, path: string) => {
+const bytesIn = ({ isBinary = false }: ReadOptions, value: WireValue): Uint8Array | undefined => {
+  if (isBinary) return value instanceof Uint8Array ? value : undefined
   const text = typeof value === 'string' ? Base64Codec.decode(value) : undefined
-  if (text === undefined || E.isLeft(text)) return wrongType(reading, value, 'Blob')
-  const bytes = fromBase64(text.right)
+  return text === undefined || E.isLeft(text) ? undefined : fromBase64(text.right)
+}
+
+const readBlob = (reading: Reading, shape: Shape, value: WireValue, path: string) => {
+  const bytes = bytesIn(reading.options, value)
+  if (bytes === undefined) return wrongType(reading, value, 'Blob')
   checkRange(reading, shape, bytes.length, 'length', () => ({ path, value: undefined }))
   return bytes
 }
 
-const readMoment = (reading: Reading, value: Json) => {
-  const micros = typeof value === 'string' || typeof value === 'number' ? readTimestamp(value) : undefined
+const readMoment = (reading: Reading, value: WireValue) => {
+  const given = value instanceof EpochTime ? value.seconds : value
+  const micros = typeof given === 'string' || typeof given === 'number' ? readTimestamp(given) : undefined
   return micros ?? wrongType(reading, value, 'Timestamp')
 }
 
-const isList = (value: Json): value is ReadonlyArray<Json> => Array.isArray(value)
-const readList = (reading: Reading, shape: Shape, value: Json, path: string, isHidden: boolean) => {
+const isList = (value: WireValue): value is ReadonlyArray<WireValue> => Array.isArray(value)
+const readList = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
   if (!isList(value)) return wrongType(reading, value, 'List')
   const isInRange = checkRange(reading, shape, value.length, 'length', () => ({
     path,
@@ -120,8 +135,8 @@ const readList = (reading: Reading, shape: Shape, value: Json, path: string, isH
   return value.map((each, index) => readValue(reading, member, each, `${path}.${index + 1}.member`, isHidden) ?? null)
 }
 
-const readMap = (reading: Reading, shape: Shape, value: Json, path: string, isHidden: boolean) => {
-  if (!isObject(value)) return wrongType(reading, value, 'Map')
+const readMap = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
+  if (!isWireMap(value)) return wrongType(reading, value, 'Map')
   const entries = Object.entries(value).filter(([, each]) => each !== null)
   const isInRange = checkRange(reading, shape, entries.length, 'length', () => ({
     path,
@@ -138,8 +153,8 @@ const readMap = (reading: Reading, shape: Shape, value: Json, path: string, isHi
 }
 
 /** Members that the model does not have are ignored, as all AWS services do; `null` is the same as not given. */
-const readStructure = (reading: Reading, shape: Shape, value: Json, path: string, isHidden: boolean) => {
-  if (!isObject(value)) return wrongType(reading, value, 'Structure')
+const readStructure = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
+  if (!isWireMap(value)) return wrongType(reading, value, 'Structure')
   const read: Record<string, unknown> = {}
   for (const [name, member] of membersOf(shape)) {
     if (path === '' && reading.options.isHere?.(name, member) === false) continue
@@ -161,7 +176,7 @@ const readStructure = (reading: Reading, shape: Shape, value: Json, path: string
 const readValue = (
   reading: Reading,
   { shape: name }: Member,
-  value: Json,
+  value: WireValue,
   path: string,
   isHidden: boolean,
 ): unknown => {
@@ -195,7 +210,7 @@ const readValue = (
 export const readInput = (
   options: ReadOptions,
   shape: string | undefined,
-  value: Json,
+  value: WireValue,
 ): E.Either<InputFault, Readonly<Record<string, unknown>>> => {
   if (shape === undefined) return E.right({})
   const reading: Reading = { options, malformed: undefined, violations: [] }

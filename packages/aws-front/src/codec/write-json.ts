@@ -1,13 +1,17 @@
 import { type Json, toBase64 } from '@hsmlab/event-sourcing'
-import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
+import { type Member, membersOf, type Micros, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { type TimestampFormat, writeTimestamp } from './timestamps.ts'
 
 type Options = Readonly<{
   model: Pick<ServiceModel, 'shapes'>
   nameOf: (name: string, member: Member) => string
   timestampFormat: TimestampFormat
-  /** Marks a number for a format that tells more types apart than JSON does. */
-  mark?: (type: 'timestamp' | 'double', value: number) => Json
+  /** For CBOR, which has types of its own for these values. */
+  native?: Readonly<{
+    blob: (bytes: Uint8Array) => Json
+    float: (value: number) => Json
+    timestamp: (at: Micros) => Json
+  }>
 }>
 
 const writeMember = (options: Options, member: Member, value: unknown): Json | undefined => {
@@ -24,11 +28,12 @@ const writeMember = (options: Options, member: Member, value: unknown): Json | u
         Object.entries(value).map(([key, each]) => [key, (entry && writeMember(options, entry, each)) ?? null]),
       )
     case 'blob':
-      return toBase64(value as Uint8Array)
+      return (options.native?.blob ?? toBase64)(value as Uint8Array)
     case 'double':
-      return options.mark?.('double', value as number) ?? (value as number)
+    case 'float':
+      return options.native?.float(value as number) ?? (value as number)
     case 'timestamp':
-      if (options.mark !== undefined) return options.mark('timestamp', value as number)
+      if (options.native !== undefined) return options.native.timestamp(value as Micros)
       return writeTimestamp(
         value as number,
         (member.timestampFormat ?? shape.timestampFormat ?? options.timestampFormat) as TimestampFormat,

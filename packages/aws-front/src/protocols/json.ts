@@ -1,16 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { parseJsonBytes } from '@hsmlab/event-sourcing'
-import type { HttpRequest } from '@hsmlab/ports'
 import { awsError } from '../aws-error.ts'
 import { readInput } from '../codec/read-input.ts'
 import { writeStructure } from '../codec/write-json.ts'
 import { type ServiceModel, shapeOf } from '../service-model.ts'
-import { messageMemberOf, type Protocol, statusOf } from './protocol.ts'
+import { mediaTypeOf, messageMemberOf, type Protocol, statusOf } from './protocol.ts'
+import { RPC_V2_CBOR, shortNameOf } from './rpc-route.ts'
 
 const contentTypeOf = ({ jsonVersion = '1.0' }: ServiceModel): string => `application/x-amz-json-${jsonVersion}`
-
-const mediaTypeOf = ({ headers }: HttpRequest): string =>
-  (headers['content-type'] ?? '').split(';', 1).join('').trim().toLowerCase()
 
 const unknown = (message: string) => E.left(awsError('UnknownOperationException', message))
 
@@ -22,7 +19,7 @@ const plainName = (name: string): string => name
 /** The operation that a target names; empty: it is of another service. SDK v3 and Terraform send the last part of a long prefix. */
 const operationIn = (target: string, targetPrefix: string): string => {
   if (target.startsWith(`${targetPrefix}.`)) return target.slice(targetPrefix.length + 1)
-  const short = targetPrefix.slice(targetPrefix.lastIndexOf('.') + 1)
+  const short = shortNameOf(targetPrefix)
   return target.startsWith(`${short}.`) ? target.slice(short.length + 1) : ''
 }
 
@@ -30,7 +27,11 @@ const operationIn = (target: string, targetPrefix: string): string => {
 export const jsonProtocol: Protocol = {
   find: (model, request) => {
     const { title, targetPrefix = '' } = model
-    if (request.path !== '/') return unknown('AWS JSON requests go to the path /.')
+    if (request.path !== '/') {
+      return unknown(
+        `AWS JSON requests go to the path /. CBOR requests need the header Smithy-Protocol: ${RPC_V2_CBOR}.`,
+      )
+    }
     const name = operationIn(request.headers['x-amz-target'] ?? '', targetPrefix)
     if (!OPERATION.test(name)) {
       return unknown(`X-Amz-Target must be ${targetPrefix}. and an operation of ${title}.`)

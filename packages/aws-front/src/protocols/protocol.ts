@@ -28,6 +28,10 @@ export interface Protocol {
   readonly named: (error: AwsError) => AwsError
 }
 
+/** The content type in lower case, without its parameters. */
+export const mediaTypeOf = ({ headers }: HttpRequest): string =>
+  (headers['content-type'] ?? '').split(';', 1).join('').trim().toLowerCase()
+
 /** Errors of the server that every service may return ("Common Errors"). Most models do not list them. */
 const COMMON_SERVER_ERROR =
   /^(?:(Internal(?:Error|Failure|Server\w*))|ServiceUnavailable|Unavailable|SlowDown)(?:Exception)?$/

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model iam` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/make-aws-model iam` from @aws-sdk/client-iam 3.1189.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -9,6 +9,7 @@ export const MODEL = JSON.parse(String.raw`{
   "protocol": "query",
   "serviceId": "IAM",
   "xmlNamespace": "https://iam.amazonaws.com/doc/2010-05-08/",
+  "namespace": "com.amazonaws.iam",
   "operations": {
     "AddRoleToInstanceProfile": {"method": "POST", "path": "/", "input": "AddRoleToInstanceProfileRequest", "errors": ["NoSuchEntityException", "EntityAlreadyExistsException", "LimitExceededException", "UnmodifiableEntityException", "ServiceFailureException"]},
     "AddUserToGroup": {"method": "POST", "path": "/", "input": "AddUserToGroupRequest", "errors": ["NoSuchEntityException", "LimitExceededException", "ServiceFailureException"]},
@@ -97,7 +98,7 @@ export const MODEL = JSON.parse(String.raw`{
     "UpdateAccessKey": {"method": "POST", "path": "/", "input": "UpdateAccessKeyRequest", "errors": ["NoSuchEntityException", "LimitExceededException", "ServiceFailureException", "InvalidInputException"]},
     "UpdateAssumeRolePolicy": {"method": "POST", "path": "/", "input": "UpdateAssumeRolePolicyRequest", "errors": ["NoSuchEntityException", "MalformedPolicyDocumentException", "LimitExceededException", "UnmodifiableEntityException", "ServiceFailureException"]},
     "UpdateGroup": {"method": "POST", "path": "/", "input": "UpdateGroupRequest", "errors": ["NoSuchEntityException", "EntityAlreadyExistsException", "LimitExceededException", "ServiceFailureException"]},
-    "UpdateRole": {"method": "POST", "path": "/", "input": "UpdateRoleRequest", "output": "UpdateRoleResponse", "resultWrapper": "UpdateRoleResult", "errors": ["UnmodifiableEntityException", "NoSuchEntityException", "ServiceFailureException"]},
+    "UpdateRole": {"method": "POST", "path": "/", "input": "UpdateRoleRequest", "output": "UpdateRoleResponse", "resultWrapper": "UpdateRoleResult", "errors": ["UnmodifiableEntityException", "NoSuchEntityException", "ServiceFailureException", "InvalidInputException"]},
     "UpdateRoleDescription": {"method": "POST", "path": "/", "input": "UpdateRoleDescriptionRequest", "output": "UpdateRoleDescriptionResponse", "resultWrapper": "UpdateRoleDescriptionResult", "errors": ["NoSuchEntityException", "UnmodifiableEntityException", "ServiceFailureException"]},
     "UpdateUser": {"method": "POST", "path": "/", "input": "UpdateUserRequest", "errors": ["NoSuchEntityException", "LimitExceededException", "EntityAlreadyExistsException", "EntityTemporarilyUnmodifiableException", "ConcurrentModificationException", "ServiceFailureException"]}
   },
@@ -126,7 +127,7 @@ export const MODEL = JSON.parse(String.raw`{
     "CreatePolicyResponse": {"type": "structure", "members": {"Policy": {"shape": "Policy"}}},
     "CreatePolicyVersionRequest": {"type": "structure", "required": ["PolicyArn", "PolicyDocument"], "members": {"PolicyArn": {"shape": "arnType"}, "PolicyDocument": {"shape": "policyDocumentType"}, "SetAsDefault": {"shape": "booleanType"}}},
     "CreatePolicyVersionResponse": {"type": "structure", "members": {"PolicyVersion": {"shape": "PolicyVersion"}}},
-    "CreateRoleRequest": {"type": "structure", "required": ["RoleName", "AssumeRolePolicyDocument"], "members": {"Path": {"shape": "pathType"}, "RoleName": {"shape": "roleNameType"}, "AssumeRolePolicyDocument": {"shape": "policyDocumentType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}, "PermissionsBoundary": {"shape": "arnType"}, "Tags": {"shape": "tagListType"}}},
+    "CreateRoleRequest": {"type": "structure", "required": ["RoleName", "AssumeRolePolicyDocument"], "members": {"Path": {"shape": "pathType"}, "RoleName": {"shape": "roleNameType"}, "AssumeRolePolicyDocument": {"shape": "policyDocumentType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}, "PermissionsBoundary": {"shape": "arnType"}, "Tags": {"shape": "tagListType"}, "MaxSigninSessionDuration": {"shape": "SdkInteger"}}},
     "CreateRoleResponse": {"type": "structure", "required": ["Role"], "members": {"Role": {"shape": "Role"}}},
     "CreateServiceLinkedRoleRequest": {"type": "structure", "required": ["AWSServiceName"], "members": {"AWSServiceName": {"shape": "groupNameType"}, "Description": {"shape": "roleDescriptionType"}, "CustomSuffix": {"shape": "customSuffixType"}}},
     "CreateServiceLinkedRoleResponse": {"type": "structure", "members": {"Role": {"shape": "Role"}}},
@@ -237,7 +238,7 @@ export const MODEL = JSON.parse(String.raw`{
     "ListUsersResponse": {"type": "structure", "required": ["Users"], "members": {"Users": {"shape": "userListType"}, "IsTruncated": {"shape": "booleanType"}, "Marker": {"shape": "responseMarkerType"}}},
     "ListVirtualMFADevicesRequest": {"type": "structure", "members": {"AssignmentStatus": {"shape": "assignmentStatusType"}, "Marker": {"shape": "markerType"}, "MaxItems": {"shape": "maxItemsType"}}},
     "ListVirtualMFADevicesResponse": {"type": "structure", "required": ["VirtualMFADevices"], "members": {"VirtualMFADevices": {"shape": "virtualMFADeviceListType"}, "IsTruncated": {"shape": "booleanType"}, "Marker": {"shape": "responseMarkerType"}}},
-    "LoginProfile": {"type": "structure", "required": ["UserName", "CreateDate"], "members": {"UserName": {"shape": "userNameType"}, "CreateDate": {"shape": "dateType"}, "PasswordResetRequired": {"shape": "booleanType"}}},
+    "LoginProfile": {"type": "structure", "required": ["UserName", "CreateDate"], "members": {"UserName": {"shape": "userNameType"}, "CreateDate": {"shape": "dateType"}, "PasswordResetRequired": {"shape": "booleanType"}, "MaxSigninSessionDuration": {"shape": "SdkInteger"}}},
     "MFADevice": {"type": "structure", "required": ["UserName", "SerialNumber", "EnableDate"], "members": {"UserName": {"shape": "userNameType"}, "SerialNumber": {"shape": "serialNumberType"}, "EnableDate": {"shape": "dateType"}}},
     "MalformedPolicyDocumentException": {"type": "structure", "exception": true, "members": {"message": {"shape": "malformedPolicyDocumentMessage"}}, "error": {"code": "MalformedPolicyDocument", "httpStatusCode": 400}},
     "NoSuchEntityException": {"type": "structure", "exception": true, "members": {"message": {"shape": "noSuchEntityMessage"}}, "error": {"code": "NoSuchEntity", "httpStatusCode": 404}},
@@ -261,18 +262,21 @@ export const MODEL = JSON.parse(String.raw`{
     "RegionNameType": {"type": "string", "min": 1, "max": 100},
     "RemoveRoleFromInstanceProfileRequest": {"type": "structure", "required": ["InstanceProfileName", "RoleName"], "members": {"InstanceProfileName": {"shape": "instanceProfileNameType"}, "RoleName": {"shape": "roleNameType"}}},
     "RemoveUserFromGroupRequest": {"type": "structure", "required": ["GroupName", "UserName"], "members": {"GroupName": {"shape": "groupNameType"}, "UserName": {"shape": "existingUserNameType"}}},
-    "Role": {"type": "structure", "required": ["Path", "RoleName", "RoleId", "Arn", "CreateDate"], "members": {"Path": {"shape": "pathType"}, "RoleName": {"shape": "roleNameType"}, "RoleId": {"shape": "idType"}, "Arn": {"shape": "arnType"}, "CreateDate": {"shape": "dateType"}, "AssumeRolePolicyDocument": {"shape": "policyDocumentType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}, "PermissionsBoundary": {"shape": "AttachedPermissionsBoundary"}, "Tags": {"shape": "tagListType"}, "RoleLastUsed": {"shape": "RoleLastUsed"}}},
+    "Role": {"type": "structure", "required": ["Path", "RoleName", "RoleId", "Arn", "CreateDate"], "members": {"Path": {"shape": "pathType"}, "RoleName": {"shape": "roleNameType"}, "RoleId": {"shape": "idType"}, "Arn": {"shape": "arnType"}, "CreateDate": {"shape": "dateType"}, "AssumeRolePolicyDocument": {"shape": "policyDocumentType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}, "PermissionsBoundary": {"shape": "AttachedPermissionsBoundary"}, "Tags": {"shape": "tagListType"}, "RoleLastUsed": {"shape": "RoleLastUsed"}, "SourceRoleTemplate": {"shape": "SourceRoleTemplate"}, "MaxSigninSessionDuration": {"shape": "SdkInteger"}}},
     "RoleLastUsed": {"type": "structure", "members": {"LastUsedDate": {"shape": "dateType"}, "Region": {"shape": "stringType"}}},
     "RoleUsageListType": {"type": "list", "member": {"shape": "RoleUsageType"}},
     "RoleUsageType": {"type": "structure", "members": {"Region": {"shape": "RegionNameType"}, "Resources": {"shape": "ArnListType"}}},
     "SSHPublicKeyListType": {"type": "list", "member": {"shape": "SSHPublicKeyMetadata"}},
     "SSHPublicKeyMetadata": {"type": "structure", "required": ["UserName", "SSHPublicKeyId", "Status", "UploadDate"], "members": {"UserName": {"shape": "userNameType"}, "SSHPublicKeyId": {"shape": "publicKeyIdType"}, "Status": {"shape": "statusType"}, "UploadDate": {"shape": "dateType"}}},
+    "SdkBoolean": {"type": "boolean"},
+    "SdkInteger": {"type": "integer"},
     "ServiceFailureException": {"type": "structure", "exception": true, "members": {"message": {"shape": "serviceFailureExceptionMessage"}}, "error": {"code": "ServiceFailure", "httpStatusCode": 500}},
     "ServiceNotSupportedException": {"type": "structure", "exception": true, "members": {"message": {"shape": "serviceNotSupportedMessage"}}, "error": {"code": "NotSupportedService", "httpStatusCode": 404}},
     "ServiceSpecificCredentialMetadata": {"type": "structure", "required": ["UserName", "Status", "CreateDate", "ServiceSpecificCredentialId", "ServiceName"], "members": {"UserName": {"shape": "userNameType"}, "Status": {"shape": "statusType"}, "ServiceUserName": {"shape": "serviceUserName"}, "ServiceCredentialAlias": {"shape": "serviceCredentialAlias"}, "CreateDate": {"shape": "dateType"}, "ExpirationDate": {"shape": "dateType"}, "ServiceSpecificCredentialId": {"shape": "serviceSpecificCredentialId"}, "ServiceName": {"shape": "serviceName"}}},
     "ServiceSpecificCredentialsListType": {"type": "list", "member": {"shape": "ServiceSpecificCredentialMetadata"}},
     "SetDefaultPolicyVersionRequest": {"type": "structure", "required": ["PolicyArn", "VersionId"], "members": {"PolicyArn": {"shape": "arnType"}, "VersionId": {"shape": "policyVersionIdType"}}},
     "SigningCertificate": {"type": "structure", "required": ["UserName", "CertificateId", "CertificateBody", "Status"], "members": {"UserName": {"shape": "userNameType"}, "CertificateId": {"shape": "certificateIdType"}, "CertificateBody": {"shape": "certificateBodyType"}, "Status": {"shape": "statusType"}, "UploadDate": {"shape": "dateType"}}},
+    "SourceRoleTemplate": {"type": "structure", "required": ["TemplateArn", "TemplateMinorVersion"], "members": {"TemplateArn": {"shape": "arnType"}, "TemplateMinorVersion": {"shape": "integerType"}}},
     "Tag": {"type": "structure", "required": ["Key", "Value"], "members": {"Key": {"shape": "tagKeyType"}, "Value": {"shape": "tagValueType"}}},
     "TagInstanceProfileRequest": {"type": "structure", "required": ["InstanceProfileName", "Tags"], "members": {"InstanceProfileName": {"shape": "instanceProfileNameType"}, "Tags": {"shape": "tagListType"}}},
     "TagPolicyRequest": {"type": "structure", "required": ["PolicyArn", "Tags"], "members": {"PolicyArn": {"shape": "arnType"}, "Tags": {"shape": "tagListType"}}},
@@ -288,7 +292,7 @@ export const MODEL = JSON.parse(String.raw`{
     "UpdateGroupRequest": {"type": "structure", "required": ["GroupName"], "members": {"GroupName": {"shape": "groupNameType"}, "NewPath": {"shape": "pathType"}, "NewGroupName": {"shape": "groupNameType"}}},
     "UpdateRoleDescriptionRequest": {"type": "structure", "required": ["RoleName", "Description"], "members": {"RoleName": {"shape": "roleNameType"}, "Description": {"shape": "roleDescriptionType"}}},
     "UpdateRoleDescriptionResponse": {"type": "structure", "members": {"Role": {"shape": "Role"}}},
-    "UpdateRoleRequest": {"type": "structure", "required": ["RoleName"], "members": {"RoleName": {"shape": "roleNameType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}}},
+    "UpdateRoleRequest": {"type": "structure", "required": ["RoleName"], "members": {"RoleName": {"shape": "roleNameType"}, "Description": {"shape": "roleDescriptionType"}, "MaxSessionDuration": {"shape": "roleMaxSessionDurationType"}, "MaxSigninSessionDuration": {"shape": "SdkInteger"}, "ResetMaxSigninSessionDuration": {"shape": "SdkBoolean"}}},
     "UpdateRoleResponse": {"type": "structure", "members": {}},
     "UpdateUserRequest": {"type": "structure", "required": ["UserName"], "members": {"UserName": {"shape": "existingUserNameType"}, "NewPath": {"shape": "pathType"}, "NewUserName": {"shape": "userNameType"}}},
     "User": {"type": "structure", "required": ["Path", "UserName", "UserId", "Arn", "CreateDate"], "members": {"Path": {"shape": "pathType"}, "UserName": {"shape": "userNameType"}, "UserId": {"shape": "idType"}, "Arn": {"shape": "arnType"}, "CreateDate": {"shape": "dateType"}, "PasswordLastUsed": {"shape": "dateType"}, "PermissionsBoundary": {"shape": "AttachedPermissionsBoundary"}, "Tags": {"shape": "tagListType"}}},
@@ -318,6 +322,7 @@ export const MODEL = JSON.parse(String.raw`{
     "idType": {"type": "string", "min": 16, "max": 128, "pattern": "[\\w]+"},
     "instanceProfileListType": {"type": "list", "member": {"shape": "InstanceProfile"}},
     "instanceProfileNameType": {"type": "string", "min": 1, "max": 128, "pattern": "[\\w+=,.@-]+"},
+    "integerType": {"type": "integer"},
     "invalidInputMessage": {"type": "string"},
     "limitExceededMessage": {"type": "string"},
     "malformedPolicyDocumentMessage": {"type": "string"},
@@ -476,7 +481,7 @@ export type CreatePolicyRequest = Readonly<{ PolicyName: string; Path?: string |
 export type CreatePolicyResponse = Readonly<{ Policy?: Policy | undefined }>
 export type CreatePolicyVersionRequest = Readonly<{ PolicyArn: string; PolicyDocument: string; SetAsDefault?: boolean | undefined }>
 export type CreatePolicyVersionResponse = Readonly<{ PolicyVersion?: PolicyVersion | undefined }>
-export type CreateRoleRequest = Readonly<{ Path?: string | undefined; RoleName: string; AssumeRolePolicyDocument: string; Description?: string | undefined; MaxSessionDuration?: number | undefined; PermissionsBoundary?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined }>
+export type CreateRoleRequest = Readonly<{ Path?: string | undefined; RoleName: string; AssumeRolePolicyDocument: string; Description?: string | undefined; MaxSessionDuration?: number | undefined; PermissionsBoundary?: string | undefined; Tags?: ReadonlyArray<Tag> | undefined; MaxSigninSessionDuration?: number | undefined }>
 export type CreateRoleResponse = Readonly<{ Role: Role }>
 export type CreateServiceLinkedRoleRequest = Readonly<{ AWSServiceName: string; Description?: string | undefined; CustomSuffix?: string | undefined }>
 export type CreateServiceLinkedRoleResponse = Readonly<{ Role?: Role | undefined }>
@@ -579,7 +584,7 @@ export type ListUsersRequest = Readonly<{ PathPrefix?: string | undefined; Marke
 export type ListUsersResponse = Readonly<{ Users: ReadonlyArray<User>; IsTruncated?: boolean | undefined; Marker?: string | undefined }>
 export type ListVirtualMFADevicesRequest = Readonly<{ AssignmentStatus?: 'Assigned' | 'Unassigned' | 'Any' | undefined; Marker?: string | undefined; MaxItems?: number | undefined }>
 export type ListVirtualMFADevicesResponse = Readonly<{ VirtualMFADevices: ReadonlyArray<VirtualMFADevice>; IsTruncated?: boolean | undefined; Marker?: string | undefined }>
-export type LoginProfile = Readonly<{ UserName: string; CreateDate: Micros; PasswordResetRequired?: boolean | undefined }>
+export type LoginProfile = Readonly<{ UserName: string; CreateDate: Micros; PasswordResetRequired?: boolean | undefined; MaxSigninSessionDuration?: number | undefined }>
 export type MFADevice = Readonly<{ UserName: string; SerialNumber: string; EnableDate: Micros }>
 export type Policy = Readonly<{ PolicyName?: string | undefined; PolicyId?: string | undefined; Arn?: string | undefined; Path?: string | undefined; DefaultVersionId?: string | undefined; AttachmentCount?: number | undefined; PermissionsBoundaryUsageCount?: number | undefined; IsAttachable?: boolean | undefined; Description?: string | undefined; CreateDate?: Micros | undefined; UpdateDate?: Micros | undefined; Tags?: ReadonlyArray<Tag> | undefined }>
 export type PolicyGroup = Readonly<{ GroupName?: string | undefined; GroupId?: string | undefined }>
@@ -593,13 +598,14 @@ export type PutUserPermissionsBoundaryRequest = Readonly<{ UserName: string; Per
 export type PutUserPolicyRequest = Readonly<{ UserName: string; PolicyName: string; PolicyDocument: string }>
 export type RemoveRoleFromInstanceProfileRequest = Readonly<{ InstanceProfileName: string; RoleName: string }>
 export type RemoveUserFromGroupRequest = Readonly<{ GroupName: string; UserName: string }>
-export type Role = Readonly<{ Path: string; RoleName: string; RoleId: string; Arn: string; CreateDate: Micros; AssumeRolePolicyDocument?: string | undefined; Description?: string | undefined; MaxSessionDuration?: number | undefined; PermissionsBoundary?: AttachedPermissionsBoundary | undefined; Tags?: ReadonlyArray<Tag> | undefined; RoleLastUsed?: RoleLastUsed | undefined }>
+export type Role = Readonly<{ Path: string; RoleName: string; RoleId: string; Arn: string; CreateDate: Micros; AssumeRolePolicyDocument?: string | undefined; Description?: string | undefined; MaxSessionDuration?: number | undefined; PermissionsBoundary?: AttachedPermissionsBoundary | undefined; Tags?: ReadonlyArray<Tag> | undefined; RoleLastUsed?: RoleLastUsed | undefined; SourceRoleTemplate?: SourceRoleTemplate | undefined; MaxSigninSessionDuration?: number | undefined }>
 export type RoleLastUsed = Readonly<{ LastUsedDate?: Micros | undefined; Region?: string | undefined }>
 export type RoleUsageType = Readonly<{ Region?: string | undefined; Resources?: ReadonlyArray<string> | undefined }>
 export type SSHPublicKeyMetadata = Readonly<{ UserName: string; SSHPublicKeyId: string; Status: 'Active' | 'Inactive' | 'Expired'; UploadDate: Micros }>
 export type ServiceSpecificCredentialMetadata = Readonly<{ UserName: string; Status: 'Active' | 'Inactive' | 'Expired'; ServiceUserName?: string | undefined; ServiceCredentialAlias?: string | undefined; CreateDate: Micros; ExpirationDate?: Micros | undefined; ServiceSpecificCredentialId: string; ServiceName: string }>
 export type SetDefaultPolicyVersionRequest = Readonly<{ PolicyArn: string; VersionId: string }>
 export type SigningCertificate = Readonly<{ UserName: string; CertificateId: string; CertificateBody: string; Status: 'Active' | 'Inactive' | 'Expired'; UploadDate?: Micros | undefined }>
+export type SourceRoleTemplate = Readonly<{ TemplateArn: string; TemplateMinorVersion: number }>
 export type Tag = Readonly<{ Key: string; Value: string }>
 export type TagInstanceProfileRequest = Readonly<{ InstanceProfileName: string; Tags: ReadonlyArray<Tag> }>
 export type TagPolicyRequest = Readonly<{ PolicyArn: string; Tags: ReadonlyArray<Tag> }>
@@ -614,7 +620,7 @@ export type UpdateAssumeRolePolicyRequest = Readonly<{ RoleName: string; PolicyD
 export type UpdateGroupRequest = Readonly<{ GroupName: string; NewPath?: string | undefined; NewGroupName?: string | undefined }>
 export type UpdateRoleDescriptionRequest = Readonly<{ RoleName: string; Description: string }>
 export type UpdateRoleDescriptionResponse = Readonly<{ Role?: Role | undefined }>
-export type UpdateRoleRequest = Readonly<{ RoleName: string; Description?: string | undefined; MaxSessionDuration?: number | undefined }>
+export type UpdateRoleRequest = Readonly<{ RoleName: string; Description?: string | undefined; MaxSessionDuration?: number | undefined; MaxSigninSessionDuration?: number | undefined; ResetMaxSigninSessionDuration?: boolean | undefined }>
 export type UpdateRoleResponse = Readonly<Record<string, unknown>>
 export type UpdateUserRequest = Readonly<{ UserName: string; NewPath?: string | undefined; NewUserName?: string | undefined }>
 export type User = Readonly<{ Path: string; UserName: string; UserId: string; Arn: string; CreateDate: Micros; PasswordLastUsed?: Micros | undefined; PermissionsBoundary?: AttachedPermissionsBoundary | undefined; Tags?: ReadonlyArray<Tag> | undefined }>

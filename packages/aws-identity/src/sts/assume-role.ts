@@ -25,11 +25,14 @@ import { roleOf } from './role.ts'
 import { sessionFactsOf, tagsIn } from './session-facts.ts'
 import { packedSizeOf, sessionPolicyOf } from './session-policy.ts'
 import type { StsEnv } from './sts-env.ts'
-import { readWebIdentity } from './web-identity.ts'
+import { readWebIdentity, sessionNameOf } from './web-identity.ts'
 
 export const denied = (message: string): E.Either<AwsError, never> => E.left(awsError('AccessDenied', message, 403))
 
-type Wish = Pick<AssumeRoleRequest, 'RoleArn' | 'RoleSessionName' | 'Policy' | 'PolicyArns' | 'DurationSeconds'>
+type Wish = Pick<
+  AssumeRoleRequest,
+  'RoleArn' | 'RoleSessionName' | 'Policy' | 'PolicyArns' | 'DurationSeconds' | 'MinimumSessionTokenSize'
+>
 
 const findRole = ({ access }: StsEnv, arn: string): Principal | undefined => {
   const role = roleOf(arn)
@@ -58,7 +61,11 @@ const credentialsOfRole = (env: StsEnv, input: Wish, facts: SessionFacts = {}) =
   const partition = parseArn(input.RoleArn)?.partition
   const policy = sessionPolicyOf(env, identity.account, identityArn(identity, partition), input)
   if (E.isLeft(policy)) return policy
-  const credentials = sessions.issue({ ...facts, identity, ...policy.right }, input.DurationSeconds ?? HOUR)
+  const credentials = sessions.issue(
+    { ...facts, identity, ...policy.right },
+    input.DurationSeconds ?? HOUR,
+    input.MinimumSessionTokenSize,
+  )
   return E.right({
     Credentials: describeCredentials(credentials),
     AssumedRoleUser: { AssumedRoleId: userIdOf(sessions, identity), Arn: identityArn(identity, partition) },
@@ -138,7 +145,9 @@ export const assumeRoleWithWebIdentity = (
   if (E.isLeft(bearer)) return bearer
   // hsmlab cannot verify a provider's signature.
   if (!env.access.isOpen) return denied('Not authorized to perform sts:AssumeRoleWithWebIdentity')
-  const assumed = credentialsOfRole(env, input)
+  const sessionName = sessionNameOf(bearer.right, input.RoleSessionName)
+  if (E.isLeft(sessionName)) return sessionName
+  const assumed = credentialsOfRole(env, { ...input, RoleSessionName: sessionName.right })
   if (E.isLeft(assumed)) return assumed
   const { subject, issuer, audience } = bearer.right
   return E.right({ ...assumed.right, SubjectFromWebIdentityToken: subject, Audience: audience, Provider: issuer })

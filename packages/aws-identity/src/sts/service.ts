@@ -8,6 +8,7 @@ import {
   type Outcome,
   type Service,
   service,
+  type Unsupported,
   userIdOf,
 } from '@hsmlab/aws-front'
 import { partitionOf } from '@hsmlab/policy'
@@ -40,7 +41,9 @@ const getFederationToken = (
   if (E.isLeft(facts)) return facts
   const session = { ...facts.right, identity, grantor, ...policy.right }
   return E.right({
-    Credentials: describeCredentials(sessions.issue(session, input.DurationSeconds ?? DEFAULT_SESSION_SECONDS)),
+    Credentials: describeCredentials(
+      sessions.issue(session, input.DurationSeconds ?? DEFAULT_SESSION_SECONDS, input.MinimumSessionTokenSize),
+    ),
     FederatedUser: { FederatedUserId: userIdOf(sessions, identity), Arn: arn },
     PackedPolicySize: packedSizeOf(policy.right.policy),
   })
@@ -62,6 +65,15 @@ const SHAPES = {
   ...MODEL.shapes,
   accessKeyIdType: { ...MODEL.shapes['accessKeyIdType'], type: 'string', min: 12 },
 } as const
+
+/** The request members of STS that hsmlab refuses by name. */
+const UNSUPPORTED: Unsupported<keyof Operations> = {
+  code: 'ValidationError',
+  members: {
+    AssumeRole: { ProvidedContexts: 'trusted context assertions' },
+    AssumeRoleWithWebIdentity: { ProviderId: 'OAuth 2.0 access tokens, only OpenID Connect ID tokens' },
+  },
+}
 
 /** AWS STS: who calls, and temporary credentials that work at this endpoint. */
 export const sts = (env: StsEnv): Service =>
@@ -106,13 +118,16 @@ export const sts = (env: StsEnv): Service =>
       GetSessionToken: {
         asks: () => [],
         hides: ['Credentials'],
-        run: ({ DurationSeconds: seconds = DEFAULT_SESSION_SECONDS, SerialNumber, TokenCode }, { caller }) => {
+        run: (input, { caller }) => {
+          const { DurationSeconds: seconds = DEFAULT_SESSION_SECONDS, SerialNumber, TokenCode } = input
           if (caller.isTemporary) return denied('Cannot call GetSessionToken with session credentials')
           // hsmlab has no MFA devices, so any code is right.
           const session = { identity: caller.identity, hasMfa: SerialNumber !== undefined && TokenCode !== undefined }
-          return E.right({ Credentials: describeCredentials(env.sessions.issue(session, seconds)) })
+          return E.right({
+            Credentials: describeCredentials(env.sessions.issue(session, seconds, input.MinimumSessionTokenSize)),
+          })
         },
       },
     },
-    { trail: stsTrail },
+    { trail: stsTrail, unsupported: UNSUPPORTED },
   )

@@ -6,6 +6,9 @@ import type { AssumeRoleRequest } from './model.ts'
 /** What a session token has room for beside a policy, as it travels in a header. */
 const TAGS_BYTES_MAX = 4000
 
+const TAG_CONFLICT =
+  "One of the specified transitive tag keys can't be set because it conflicts with a transitive tag key from the calling session."
+
 type Wish = Pick<AssumeRoleRequest, 'Tags' | 'TransitiveTagKeys' | 'SourceIdentity'>
 
 export const tagsIn = ({ Tags = [] }: Wish) => Tags.map(({ Key: key, Value: value }) => ({ key, value }))
@@ -13,15 +16,21 @@ export const tagsIn = ({ Tags = [] }: Wish) => Tags.map(({ Key: key, Value: valu
 const isSame = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase()
 
 /**
- * The tags and the source identity of a new session. Transitive tags and the source identity of the session `before` stay
+ * The tags and the source identity of a new session. Transitive tags and the source identity of the session `before` cannot change
  * ("Pass session tags in AWS STS", "Monitor and control actions taken with assumed roles").
  */
 export const sessionFactsOf = (wish: Wish, before: SessionFacts = {}): Outcome<SessionFacts> => {
   const { TransitiveTagKeys: transitive = [], SourceIdentity: asked } = wish
   const inherited = (before.tags ?? []).filter(({ isTransitive }) => isTransitive === true)
-  const own = tagsIn(wish)
-    .filter(({ key }) => !inherited.some((tag) => isSame(tag.key, key)))
-    .map((tag) => (transitive.some((key) => isSame(tag.key, key)) ? { ...tag, isTransitive: true } : tag))
+  if (tagsIn(wish).some(({ key }) => inherited.some((tag) => isSame(tag.key, key)))) {
+    return E.left(awsError('InvalidParameterValue', TAG_CONFLICT))
+  }
+  if (asked !== undefined && asked !== (before.sourceIdentity ?? asked)) {
+    return E.left(awsError('ValidationError', 'The source identity is already set for this assume role session'))
+  }
+  const own = tagsIn(wish).map((tag) =>
+    transitive.some((key) => isSame(tag.key, key)) ? { ...tag, isTransitive: true } : tag,
+  )
   const tags = [...inherited, ...own]
   if (utf8Bytes(JSON.stringify(tags)).length > TAGS_BYTES_MAX) {
     return E.left(awsError('PackedPolicyTooLarge', `The session tags take more than ${TAGS_BYTES_MAX} bytes.`))

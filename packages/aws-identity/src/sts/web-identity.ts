@@ -5,11 +5,20 @@ import { parseJsonBytes, type Json } from '@hsmlab/event-sourcing'
 import { base64UrlBytes } from './base64-url.ts'
 
 /** What a token of an OpenID Connect provider says of its bearer (RFC 7519 §4.1). */
-export type WebIdentity = Readonly<{ subject: string; issuer: string; audience: string }>
+export type WebIdentity = Readonly<{
+  subject: string
+  issuer: string
+  audience: string
+  sessionName: string | undefined
+}>
+
+const SESSION_NAME_CLAIM = 'https://aws.amazon.com/role_session_name'
+/** The constraints of RoleSessionName. */
+const SESSION_NAME = /^[\w+=,.@-]{2,64}$/
 
 const Claims = t.intersection([
   t.type({ sub: t.string, iss: t.string, aud: t.union([t.string, t.readonlyArray(t.string)]) }),
-  t.partial({ exp: t.number }),
+  t.partial({ exp: t.number, [SESSION_NAME_CLAIM]: t.unknown }),
 ])
 
 const NO_JWT = 'The ID Token provided is not a valid JWT. (You may see this error if you sent an Access Token)'
@@ -33,5 +42,25 @@ export const readWebIdentity = (token: string, nowMicros: number): E.Either<AwsE
     return E.left(awsError('ExpiredTokenException', why))
   }
   const [audience = ''] = typeof aud === 'string' ? [aud] : aud
-  return E.right({ subject: sub, issuer: iss, audience })
+  const sessionName = claims.right[SESSION_NAME_CLAIM]
+  if (sessionName !== undefined && (typeof sessionName !== 'string' || !SESSION_NAME.test(sessionName))) {
+    return E.left(awsError('InvalidIdentityToken', `The claim ${SESSION_NAME_CLAIM} is not a valid role session name.`))
+  }
+  return E.right({ subject: sub, issuer: iss, audience, sessionName })
+}
+
+/** The token or the request names the session. If both do, they must agree ("AssumeRoleWithWebIdentity", RoleSessionName). */
+export const sessionNameOf = (
+  { sessionName }: WebIdentity,
+  requested: string | undefined,
+): E.Either<AwsError, string> => {
+  const name = sessionName ?? requested
+  if (name === undefined) {
+    return E.left(
+      awsError('ValidationError', `Specify a RoleSessionName, or a token with the claim ${SESSION_NAME_CLAIM}.`),
+    )
+  }
+  return requested === undefined || requested === name
+    ? E.right(name)
+    : E.left(awsError('ValidationError', `RoleSessionName differs from the token's claim ${SESSION_NAME_CLAIM}.`))
 }

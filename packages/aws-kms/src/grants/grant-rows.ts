@@ -113,6 +113,8 @@ const createGrant = (kms: Kms): Row<'CreateGrant'> =>
     }),
     run: ({ key }, input, { caller }) =>
       change(kms, (state) => {
+        const { GranteePrincipal: grantee } = input
+        if (grantee === undefined) return invalid('Specify a GranteePrincipal.')
         const usable = inState(state, key, ['Enabled', 'Unavailable'])
         if (E.isLeft(usable)) return usable
         const impossible = input.Operations.find((name) => !possibleFor(key).includes(name))
@@ -124,7 +126,7 @@ const createGrant = (kms: Kms): Row<'CreateGrant'> =>
         if (E.isLeft(checked)) return checked
         const wanted: Wanted = {
           keyArn: key.arn,
-          grantee: input.GranteePrincipal,
+          grantee,
           operations: input.Operations,
           issuer: `arn:${partitionOf(key.region)}:iam::${caller.identity.account}:root`,
           ...(input.RetiringPrincipal && { retiring: input.RetiringPrincipal }),
@@ -250,7 +252,10 @@ export const grantRows = (kms: Kms): Table<Operations> => ({
     run: ({ key }, input) => listed(kms, grantsOnKey(kms.log.state(), key.arn, input), input),
   }),
   ListRetirableGrants: {
-    asks: ({ RetiringPrincipal: resource }) => [{ action: 'kms:ListRetirableGrants', resource }],
-    run: (input, { caller }) => listed(kms, retirableGrants(kms.log.state(), caller, input.RetiringPrincipal), input),
+    asks: ({ RetiringPrincipal: resource = '*' }) => [{ action: 'kms:ListRetirableGrants', resource }],
+    run: (input, { caller }) =>
+      input.RetiringPrincipal === undefined
+        ? invalid('Specify a RetiringPrincipal.')
+        : listed(kms, retirableGrants(kms.log.state(), caller, input.RetiringPrincipal), input),
   },
 })

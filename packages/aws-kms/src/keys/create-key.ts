@@ -33,7 +33,7 @@ const kindIn = (input: Asked): E.Either<AwsError, Kind> => {
   }
   const name = spec ?? old ?? (wanted === undefined || wanted === 'ENCRYPT_DECRYPT' ? 'SYMMETRIC_DEFAULT' : undefined)
   if (name === undefined) return invalid(`You must specify a KeySpec for a key with the KeyUsage ${wanted}.`)
-  if (!isKeySpec(name)) return notHere(`keys of the spec ${name}, which AWS offers in China Regions only`)
+  if (!isKeySpec(name)) return notHere(`keys of the spec ${name}`)
   const usages = usagesOf(name)
   // AWS wants a KeyUsage for every key that is not symmetric.
   if (wanted === undefined && name !== 'SYMMETRIC_DEFAULT') {
@@ -61,8 +61,7 @@ export const keyCreated = (accountRegion: AccountRegion, key: NewKey): KmsEventO
   ...key,
 })
 
-const originFault = ({ Origin: origin, CustomKeyStoreId: storeId, XksKeyId: xksKeyId }: Asked): Outcome<void> => {
-  if (origin === 'EXTERNAL_KEY_STORE' || xksKeyId !== undefined) return notHere('external key stores')
+const originFault = ({ Origin: origin, CustomKeyStoreId: storeId }: Asked): Outcome<void> => {
   if ((origin === 'AWS_CLOUDHSM') !== (storeId !== undefined)) {
     return invalid('A key in a custom key store needs both: Origin AWS_CLOUDHSM, and CustomKeyStoreId.')
   }

@@ -7,7 +7,7 @@ import { byDefault } from '@hsmlab/policy'
 import { oaep, rsaAesWrap } from '../crypto/rsa-encryption.ts'
 import { change, decided, type Kms } from '../kms.ts'
 import { type ImportToken, openImportToken, sealImportToken } from '../material/import-token.ts'
-import { invalid, notHere, refuse, refuseBecause, wrongOrigin } from '../refusals.ts'
+import { invalid, refuse, refuseBecause, wrongOrigin } from '../refusals.ts'
 import { type Input, onKey, type Output } from '../rows.ts'
 import { factsOf } from '../state/specs.ts'
 import { type KmsKey } from '../state/state.ts'
@@ -29,7 +29,6 @@ const getParameters = async (
 ): Promise<Outcome<Output<'GetParametersForImport'>>> => {
   const imported = onlyImported(key)
   if (E.isLeft(imported)) return imported
-  if (spec === 'SM2' || algorithm === 'SM2PKE') return notHere('SM2, which AWS offers in China Regions only')
   if (algorithm === 'RSAES_PKCS1_V1_5') {
     return invalid('AWS KMS does not support the RSAES_PKCS1_V1_5 wrapping algorithm any more.')
   }

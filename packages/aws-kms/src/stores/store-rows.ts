@@ -8,7 +8,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { askAboutStores, askForServiceRole } from '../access/account-asks.ts'
 import { change, type Decided, decided, type Kms, settled } from '../kms.ts'
 import { kmsPage } from '../page.ts'
-import { invalid, limitExceeded, notHere, refuse } from '../refusals.ts'
+import { invalid, limitExceeded, refuse } from '../refusals.ts'
 import type { Input, Output, Row } from '../rows.ts'
 import type { KmsEvent } from '../state/events.ts'
 import type { ConnectionState, KeyStore, KmsState } from '../state/state.ts'
@@ -99,7 +99,6 @@ type AskedStore = Input<'CreateCustomKeyStore'>
 type WholeStore = Readonly<{ name: string; clusterId: string; password: string; trustAnchor: string }>
 
 const wholeStore = (input: AskedStore): Outcome<WholeStore> => {
-  if (input.CustomKeyStoreType === 'EXTERNAL_KEY_STORE') return notHere('external key stores')
   const { CustomKeyStoreName: name, CloudHsmClusterId: clusterId } = input
   const { KeyStorePassword: password, TrustAnchorCertificate: trustAnchor } = input
   if (clusterId === undefined || password === undefined || trustAnchor === undefined) {

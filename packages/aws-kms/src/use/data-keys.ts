@@ -6,7 +6,7 @@ import type { Circumstances } from '../access/ask-about-key.ts'
 import type { Kms } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
 import { invalid, notHere, refuse, unsupported } from '../refusals.ts'
-import { type Input, refuseRecipient, type Row, withKey, wrongAlgorithm } from '../rows.ts'
+import { type Input, type Row, withKey, wrongAlgorithm } from '../rows.ts'
 import { factsOf, isKeySpec } from '../state/specs.ts'
 import type { KmsKey } from '../state/state.ts'
 import { SYMMETRIC } from './encrypt.ts'
@@ -98,8 +98,6 @@ const withoutPrivateKey = (answer: DataKeyPair): Omit<DataKeyPair, 'PrivateKeyPl
 const generateRandom = (kms: Kms): Row<'GenerateRandom'> => ({
   hides: ['Plaintext'],
   run: async (input) => {
-    const recipient = refuseRecipient(input)
-    if (E.isLeft(recipient)) return recipient
     const { NumberOfBytes: bytes, CustomKeyStoreId: storeId } = input
     if (bytes === undefined) return invalid('NumberOfBytes is required.')
     if (storeId === undefined) return E.right({ Plaintext: kms.env.random.bytes(bytes) })

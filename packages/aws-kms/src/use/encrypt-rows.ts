@@ -9,7 +9,7 @@ import { findKey, type FoundKey } from '../keys/find-key.ts'
 import { forUse } from '../keys/key-state.ts'
 import type { Kms } from '../kms.ts'
 import { dryRun, incorrectKey, invalid, refuseBecause } from '../refusals.ts'
-import { findOrMake, finish, type Input, refuseRecipient, type Row, withKey } from '../rows.ts'
+import { findOrMake, finish, type Input, type Row, withKey } from '../rows.ts'
 import type { KmsKey } from '../state/state.ts'
 import { decryptWith, type EncryptionAlgorithm, encryptWith, keyIdFor, SYMMETRIC } from './encrypt.ts'
 import { isOf, type Opened } from './symmetric.ts'
@@ -129,8 +129,6 @@ const decrypt = (kms: Kms): Row<'Decrypt'> => ({
   },
   about: ({ KeyId }, output) => ({ keyId: output?.KeyId ?? KeyId }),
   run: async (input, call) => {
-    const recipient = refuseRecipient(input)
-    if (E.isLeft(recipient)) return recipient
     const source = sourceOfDecrypt(input)
     const opened = await decryptSource(kms, call, 'Decrypt', source)
     if (E.isLeft(opened)) return opened

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model s3control` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/make-aws-model s3control` from @aws-sdk/client-s3-control 3.1112.0 and botocore 1.43.107 (see NOTICE). */
 import type { ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -8,6 +8,7 @@ export const MODEL = JSON.parse(String.raw`{
   "endpointPrefix": "s3-control",
   "protocol": "rest-xml",
   "serviceId": "S3 Control",
+  "namespace": "com.amazonaws.s3control",
   "operations": {
     "ListTagsForResource": {"method": "GET", "path": "/v20180820/tags/{resourceArn+}", "input": "ListTagsForResourceRequest", "output": "ListTagsForResourceResult"},
     "TagResource": {"method": "POST", "path": "/v20180820/tags/{resourceArn+}", "status": 204, "input": "TagResourceRequest", "output": "TagResourceResult"},

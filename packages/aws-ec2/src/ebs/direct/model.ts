@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model ebs` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/make-aws-model ebs` from @aws-sdk/client-ebs 3.1188.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{
@@ -9,6 +9,7 @@ export const MODEL = JSON.parse(String.raw`{
   "jsonVersion": "1.1",
   "protocol": "rest-json",
   "serviceId": "EBS",
+  "namespace": "com.amazonaws.ebs",
   "operations": {
     "CompleteSnapshot": {"method": "POST", "path": "/snapshots/completion/{snapshotId}", "status": 202, "input": "CompleteSnapshotRequest", "output": "CompleteSnapshotResponse", "errors": ["AccessDeniedException", "ValidationException", "ResourceNotFoundException", "RequestThrottledException", "ServiceQuotaExceededException", "InternalServerException"]},
     "GetSnapshotBlock": {"method": "GET", "path": "/snapshots/{snapshotId}/blocks/{blockIndex}", "input": "GetSnapshotBlockRequest", "output": "GetSnapshotBlockResponse", "errors": ["AccessDeniedException", "ValidationException", "ResourceNotFoundException", "RequestThrottledException", "ServiceQuotaExceededException", "InternalServerException"]},

@@ -1,0 +1,14 @@
+import type { Unsupported } from '@hsmlab/aws-front'
+import type { Operations } from './model.ts'
+
+/** Request members of CloudWatch that hsmlab refuses by name. */
+export const UNSUPPORTED: Unsupported<keyof Operations> = {
+  code: 'InvalidParameterValue',
+  members: {
+    PutMetricAlarm: {
+      EvaluationWindow: 'configurable evaluation windows',
+      WarmUpConfiguration: 'warm-up periods of alarms',
+      ActionConfiguration: 'settings for the notifications of alarms',
+    },
+  },
+}

@@ -1,0 +1,216 @@
+import test from 'ava'
+import { membersOf, type ServiceModel, type Shape, shapeOf } from '@hsmlab/aws-front'
+import { awsModels } from '@hsmlab/product'
+import { sendRaw } from '../support/raw-aws.ts'
+import { type Members, requestOf, type Value } from './generated/wire.ts'
+import { startInProcess } from './in-process.ts'
+import { IMPLEMENTED } from './models/implemented.ts'
+
+const product = await startInProcess()
+test.after.always(product.close)
+const models = await awsModels()
+const modelOf = (id: string): ServiceModel => models.find(({ serviceId }) => serviceId === id) as ServiceModel
+
+/** A request has to satisfy the model before its members are looked at. Add a text here if none fits a new pattern. */
+const TEXTS = [
+  'one',
+  'arn:aws:iam::000000000000:role/one',
+  'arn:aws:cloudtrail:us-east-1:000000000000:eventdatastore/one',
+  'rds.amazonaws.com',
+  'https://proxy.example',
+  '/kms/xks/v1',
+  'com.amazonaws.vpce.us-east-1.vpce-svc-1',
+  '000000000000',
+  'A'.repeat(20),
+  'A'.repeat(43),
+]
+
+const fits = ({ min = 0, max = Infinity, pattern = '.*' }: Shape, text: string): boolean =>
+  text.length >= min && text.length <= max && new RegExp(`^(?:${pattern})$`).test(text)
+
+/** A value with only the required members, and the member at `path`. That member is `leaf`, if one is given. */
+const sampleOf = (model: ServiceModel, name: string, path: ReadonlyArray<string> = [], leaf?: Value): Value => {
+  const shape = shapeOf(model, name)
+  if (shape.member !== undefined) return [sampleOf(model, shape.member.shape, path, leaf)]
+  if (shape.value !== undefined) return { one: sampleOf(model, shape.value.shape, path, leaf) }
+  if (shape.type === 'structure') {
+    const entries = membersOf(shape).flatMap(([own, member]) => {
+      if (own === path[0]) return [[own, sampleOf(model, member.shape, path.slice(1), leaf)] as const]
+      return shape.required?.includes(own) ? [[own, sampleOf(model, member.shape)] as const] : []
+    })
+    // The query protocol cannot send an empty structure.
+    const [first] = entries.length === 0 ? membersOf(shape) : []
+    return Object.fromEntries(first ? [[first[0], sampleOf(model, first[1].shape)]] : entries)
+  }
+  if (leaf !== undefined) return leaf
+  if (shape.type === 'string') return shape.enum?.[0] ?? TEXTS.find((text) => fits(shape, text)) ?? ''
+  if (shape.type === 'blob') return Buffer.alloc(shape.min ?? 1).toString('base64')
+  return shape.type === 'boolean' ? true : (shape.min ?? 1)
+}
+
+type Gap = Readonly<{ path: ReadonlyArray<string>; value?: string }>
+
+/** The members and enum values in a shape, at any depth, that are not listed as implemented. */
+const gapsIn = (model: ServiceModel, name: string, path: ReadonlyArray<string> = []): ReadonlyArray<Gap> => {
+  const shape = shapeOf(model, name)
+  const listed = IMPLEMENTED[model.serviceId]?.[name]?.split(/\s+/) ?? []
+  return [
+    ...(shape.enum ?? []).filter((value) => !listed.includes(value)).map((value) => ({ path, value })),
+    ...[shape.member, shape.key, shape.value].flatMap((part) => (part ? gapsIn(model, part.shape, path) : [])),
+    ...membersOf(shape).flatMap(([own, member]) =>
+      listed.includes(own) ? gapsIn(model, member.shape, [...path, own]) : [{ path: [...path, own] }],
+    ),
+  ]
+}
+
+const send = (model: ServiceModel, operation: string, input: Value) =>
+  sendRaw(product.endpoint, requestOf(model, operation, input as Members))
+
+/** Sends a request for each gap, and returns those that were not refused by name. */
+const droppedBy = async (model: ServiceModel): Promise<ReadonlyArray<string>> => {
+  const dropped: string[] = []
+  for (const [operation, { input }] of Object.entries(model.operations)) {
+    if (input === undefined) continue
+    for (const { path, value } of gapsIn(model, input)) {
+      const name = path.join('.') + (value === undefined ? '' : `=${value}`)
+      const { status, body } = await send(model, operation, sampleOf(model, input, path, value))
+      const refusals = [`Call ${operation} without ${name}.`, `does not have the operation ${operation} `]
+      if (status !== 400 || !refusals.some((refusal) => body.includes(refusal))) dropped.push(`${operation} ${name}`)
+    }
+  }
+  return dropped
+}
+
+for (const [id, shapes] of Object.entries(IMPLEMENTED)) {
+  test(`each request member and enum value of ${id} is implemented or refused by name`, async (t) => {
+    const hint = "Implement each and list it in models/implemented.ts, or add it to the service's UNSUPPORTED table."
+    t.deepEqual(await droppedBy(modelOf(id)), [], hint)
+  })
+
+  test(`the list of implemented members of ${id} has only names of its model`, (t) => {
+    const unknown = Object.entries(shapes).flatMap(([name, listed]) => {
+      const { members = {}, enum: values = [] } = shapeOf(modelOf(id), name)
+      return listed.split(/\s+/).filter((each) => !(each in members) && !values.includes(each))
+    })
+    t.deepEqual(unknown, [])
+  })
+}
+
+test('a member or enum value that a refresh adds is reported until it is handled', async (t) => {
+  const kms = modelOf('KMS')
+  const [constraints, owners] = [shapeOf(kms, 'GrantConstraints'), shapeOf(kms, 'ResourceOwnerType')]
+  const shapes = {
+    ...kms.shapes,
+    GrantConstraints: { ...constraints, members: { ...constraints.members, Weekday: { shape: 'KeyIdType' } } },
+    ResourceOwnerType: { ...owners, enum: [...(owners.enum ?? []), 'EVERYBODY'] },
+  }
+  t.deepEqual(await droppedBy({ ...kms, shapes }), [
+    'CreateGrant Constraints.Weekday',
+    'ListKeys ResourceOwners=EVERYBODY',
+  ])
+})
+
+const REFUSED: ReadonlyArray<readonly [service: string, operation: string, path: string, value?: Value]> = [
+  ['CloudTrail', 'CreateTrail', 'RecursiveLogging', false],
+  ['CloudTrail', 'UpdateTrail', 'IsOrganizationTrail', true],
+  ['CloudWatch Logs', 'FilterLogEvents', 'startFromHead', false],
+  ['S3', 'PutObject', 'ServerSideEncryption', 'aws:backup'],
+  ['S3', 'PutObject', 'ObjectLockEventHold'],
+  ['S3', 'PutObjectRetention', 'Retention.EventHold'],
+  ['S3', 'PutObjectLockConfiguration', 'ObjectLockConfiguration.Rule.DefaultRetention.DefaultEventHold'],
+  ['CloudWatch', 'PutMetricAlarm', 'WarmUpConfiguration'],
+]
+
+for (const [id, operation, path, value] of REFUSED) {
+  const name = path + (value === undefined ? '' : `=${JSON.stringify(value).replaceAll('"', '')}`)
+  test(`${operation} of ${id} refuses ${name} by name`, async (t) => {
+    const model = modelOf(id)
+    const input = sampleOf(model, model.operations[operation]?.input ?? '', path.split('.'), value)
+    t.regex((await send(model, operation, input)).body, new RegExp(`hsmlab does not have .* without ${name}\\.`))
+  })
+}
+
+test('CloudTrail refuses a topic and an organization trail with error codes of its own', async (t) => {
+  const create = async (more: Members): Promise<string> =>
+    (await send(modelOf('CloudTrail'), 'CreateTrail', { Name: 'audit', S3BucketName: 'logs', ...more })).body
+  t.regex(await create({ SnsTopicName: 'a' }), /"UnsupportedOperationException"/)
+  t.regex(await create({ IsOrganizationTrail: true }), /"OrganizationsNotInUseException"/)
+  // Terraform sends these values for unset arguments.
+  const defaults = { SnsTopicName: '', IsOrganizationTrail: false, RecursiveLogging: true }
+  t.regex(await create(defaults), /"S3BucketDoesNotExistException"/)
+})
+
+test("ListKeys lists the caller's keys for SELF, and never for shared keys", async (t) => {
+  const kms = modelOf('KMS')
+  const { KeyMetadata } = JSON.parse((await send(kms, 'CreateKey', {})).body) as { KeyMetadata: { KeyId: string } }
+  const isListed = async (...ResourceOwners: ReadonlyArray<string>): Promise<boolean> =>
+    (await send(kms, 'ListKeys', { ResourceOwners })).body.includes(KeyMetadata.KeyId)
+  t.true(await isListed('SELF'))
+  t.false(await isListed('OTHER_ACCOUNTS_VIA_RAM'))
+  t.false(await isListed('SELF', 'OTHER_ACCOUNTS_VIA_RAM'))
+  const grant = { KeyId: KeyMetadata.KeyId, Operations: ['Decrypt'] }
+  t.regex((await send(kms, 'CreateGrant', grant)).body, /Specify a GranteePrincipal/)
+  t.regex((await send(kms, 'ListRetirableGrants', {})).body, /Specify a RetiringPrincipal/)
+})
+
+test('ListPublicKeys lists a key only for the time in which it can have signed', async (t) => {
+  const isListed = async (range: Members): Promise<boolean> =>
+    (await send(modelOf('CloudTrail'), 'ListPublicKeys', range)).body.includes('Fingerprint')
+  const now = Date.now() / 1000
+  t.true(await isListed({ StartTime: now - 3600, EndTime: now }))
+  t.false(await isListed({ EndTime: now - 30 * 86_400 }))
+  t.false(await isListed({ StartTime: now + 30 * 365 * 86_400 }))
+})
+
+const ROLE = { RoleArn: 'arn:aws:iam::000000000000:role/ci', RoleSessionName: 'build' }
+const sts = async (operation: string, input: Members, credentialsIn = ''): Promise<string> => {
+  const request = requestOf(modelOf('STS'), operation, input)
+  const [keyId, token] = ['AccessKeyId', 'SessionToken'].map((name) => elementOf(credentialsIn, name))
+  const authorization = request.headers?.['authorization']?.replace('000000000000', keyId ?? '') ?? ''
+  const session = token ? { authorization, 'x-amz-security-token': token } : {}
+  return (await sendRaw(product.endpoint, { ...request, headers: { ...request.headers, ...session } })).body
+}
+const elementOf = (xml: string, name: string): string => new RegExp(`<${name}>([^<]*)<`).exec(xml)?.[1] ?? ''
+
+const tokenWith = (claims: Members): string =>
+  [{ alg: 'RS256' }, { sub: 'repo', iss: 'https://idp.example', aud: 'sts', ...claims }, 'signature']
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.')
+
+test('a session token has at least the requested size, and works', async (t) => {
+  const inputs = {
+    AssumeRole: ROLE,
+    AssumeRoleWithWebIdentity: { ...ROLE, WebIdentityToken: tokenWith({}) },
+    GetFederationToken: { Name: 'guest' },
+    GetSessionToken: {},
+  }
+  for (const [operation, input] of Object.entries(inputs)) {
+    for (const size of [2001, 4096]) {
+      const issued = await sts(operation, { ...input, MinimumSessionTokenSize: size })
+      t.is(elementOf(issued, 'SessionToken').length, Math.ceil(size / 4) * 4, operation)
+      t.is(elementOf(await sts('GetCallerIdentity', {}, issued), 'Account'), '000000000000')
+    }
+  }
+})
+
+test('a claim of a web identity token can name the session, and must agree with RoleSessionName', async (t) => {
+  const assume = async (claim: string | undefined, more: Members): Promise<string> => {
+    const WebIdentityToken = tokenWith(claim === undefined ? {} : { 'https://aws.amazon.com/role_session_name': claim })
+    const answer = await sts('AssumeRoleWithWebIdentity', { RoleArn: ROLE.RoleArn, WebIdentityToken, ...more })
+    return elementOf(answer, 'Code') || (elementOf(answer, 'Arn').split('/').at(-1) ?? '')
+  }
+  t.is(await assume('alice', {}), 'alice')
+  t.is(await assume('build', ROLE), 'build')
+  t.is(await assume('Build', ROLE), 'ValidationError')
+  t.is(await assume(undefined, {}), 'ValidationError')
+  t.is(await assume('with space', {}), 'InvalidIdentityToken')
+})
+
+test('a chained session cannot replace its source identity or a transitive tag', async (t) => {
+  const Tags = [{ Key: 'team', Value: 'blue' }]
+  const first = await sts('AssumeRole', { ...ROLE, SourceIdentity: 'alice', Tags, TransitiveTagKeys: ['team'] })
+  const chain = (more: Members): Promise<string> => sts('AssumeRole', { ...ROLE, ...more }, first)
+  t.is(elementOf(await chain({ SourceIdentity: 'alice' }), 'SourceIdentity'), 'alice')
+  t.is(elementOf(await chain({ SourceIdentity: 'bob' }), 'Code'), 'ValidationError')
+  t.is(elementOf(await chain({ Tags: [{ Key: 'Team', Value: 'red' }] }), 'Code'), 'InvalidParameterValue')
+})
