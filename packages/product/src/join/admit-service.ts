@@ -81,7 +81,10 @@ export const admitService = async (house: HostsPart, caller: Caller): Answer<voi
   const alone = E.isLeft(fit) ? fit : await caller.alone()
   if (E.isLeft(alone) || !house.roster().joined.some((each) => each.title === title)) return alone
   const current = folder && (await house.ledger.admit({ title, address }, folder, useOf(caller)))
-  if (current !== undefined && E.isLeft(current)) return current
+  if (current !== undefined && E.isLeft(current)) {
+    house.logger.log('warn', 'an outdated copy of a service was refused', { service: title, address })
+    return current
+  }
   if (purpose === 'report') return E.right(undefined)
   const credentials = credentialsFor(house, part, title, secret)
   if (purpose === 'start') return E.map(() => undefined)(await client.call('takeCredentials', credentials))
