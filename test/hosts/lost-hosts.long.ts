@@ -2,13 +2,12 @@ import { existsSync, readFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import {
   CloudHSMV2Client,
-  CreateClusterCommand,
-  CreateHsmCommand,
   DescribeClustersCommand,
   ListTagsCommand,
   TagResourceCommand,
 } from '@aws-sdk/client-cloudhsm-v2'
 import test, { type ExecutionContext } from 'ava'
+import type { HsmStatus } from '@hsmlab/protocol/local'
 import { agreement, hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { auditIsComplete, labelsOf } from '../support/nats-services.ts'
@@ -184,22 +183,27 @@ test.serial('the controller comes back from a backup, and starts empty without o
   await join(t, backup, '--restore')
   t.false((await aws.send(new ListTagsCommand({ ResourceId }))).TagList?.some(({ Key }) => Key === 'later'))
   await lossIsNamed(t, product, /controller was restored/)
-  await agreement(product, 3)
+  // The backup still lists the HSM that was deleted, and not its successor.
+  const isDegraded = ({ state }: HsmStatus): boolean => state === 'DEGRADED'
+  const hsms = await until(
+    () => hsmsOf(product),
+    (all) => all.some(isDegraded),
+  )
+  await replaceHsm(t, product, hsms.find(isDegraded))
   await makeKey(t, product, 'restored')
   await agreement(product, 3)
   t.deepEqual((await labelsOf(product)).toSorted(), ['key', 'restored'])
 
-  const [{ SubnetMapping = {} } = {}] = (await aws.send(new DescribeClustersCommand({}))).Clusters ?? []
   await lose(t, backup)
   await succeeds(t, product, 'forget', 'controller', '--discard-data')
   t.deepEqual((await aws.send(new DescribeClustersCommand({}))).Clusters, [])
   t.deepEqual(await hasKmsKeys(product, kmsKey), [true])
   await lossIsNamed(t, product, /host of controller was given up/)
-  const asked = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: Object.values(SubnetMapping) } as const
-  const ClusterId = (await aws.send(new CreateClusterCommand(asked))).Cluster?.ClusterId
-  await until(product.status, ({ clusters }) => clusters[0]?.state === 'UNINITIALIZED')
-  await aws.send(new CreateHsmCommand({ ClusterId, AvailabilityZone: 'us-east-1a' }))
-  await until(product.status, ({ clusters }) => clusters[0]?.hsms[0]?.state === 'ACTIVE')
+  await product.stop()
+  await up(t, product, ...overNats(product.server))
+  await makeKey(t, product, 'new')
+  await agreement(product, 3)
+  t.deepEqual(await labelsOf(product), ['new'])
 })
 
 test.serial(

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, type Cluster, type ClusterReport, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
-import type { AvailabilityZone } from '@hsmlab/domain'
+import type { AvailabilityZone, ClusterId } from '@hsmlab/domain'
 import type { HsmCondition, HsmDescription } from '@hsmlab/protocol'
 import type { ControllerEnv, ControllerSettings } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
@@ -68,11 +68,22 @@ export const watchHsmNodes = (
   const underWay = new Set<AvailabilityZone>()
   const again = new Set<AvailabilityZone>()
   const timers = new Map<AvailabilityZone, () => void>()
+  const overtaken = new Set<ClusterId>()
   let isStopped = false
+
+  /** Once for each cluster and start, so that two copies of the controller do not overtake each other for ever. */
+  const overtake = async (clusterId: ClusterId, version: number): Promise<void> => {
+    const submitted = await log.submit({ type: 'ReportNewerMembership', at: log.now(), clusterId, version })()
+    if (E.isRight(submitted)) overtaken.add(clusterId)
+  }
 
   const report = async (zone: AvailabilityZone): Promise<void> => {
     for (const cluster of allClusters(log.durable().plane)) {
       for (const hsm of hsmsOf(cluster).filter(({ place }) => place.availabilityZone === zone)) {
+        const { membershipVersion = 0 } = sightings.of(hsm.hsmId)
+        const own = log.speculative().clusters[cluster.clusterId]?.membership.version ?? Infinity
+        if (membershipVersion > own && !overtaken.has(cluster.clusterId))
+          await overtake(cluster.clusterId, membershipVersion)
         const reports = reportsOn(cluster, hsm, sightings.of(hsm.hsmId), settings, log.now())
         for (const each of reports) await log.submit(each)()
       }

@@ -261,3 +261,19 @@ testProp(
   },
   { numRuns: 5 },
 )
+
+test('a controller whose log lacks the newest membership issues a newer one, once for each start', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId } = await activeCluster(lab)
+  const { version, members } = lab.cluster(clusterId).membership
+  const [hsm] = lab.hsmNode(zoneA).hsms.values()
+  if (hsm === undefined) return t.fail('the cluster has no HSM')
+  hsm.membershipVersion = version + 2
+  await lab.until(() => hsm.membershipVersion > version + 2)
+  const issued = lab.cluster(clusterId).membership
+  t.deepEqual(issued, { version: hsm.membershipVersion, members })
+  hsm.membershipVersion += 1
+  await lab.clock.advance(30_000)
+  t.deepEqual(lab.cluster(clusterId).membership, issued)
+  await lab.close()
+})

@@ -39,6 +39,7 @@ const decide =
       case 'CompleteHsmTypeChange':
       case 'FailHsmTypeChange':
       case 'CompleteClusterRestore':
+      case 'ReportNewerMembership':
         return decideReport(command, plane)
       case 'CompleteBackupCopy':
       case 'FailBackupCopy':

@@ -11,6 +11,9 @@ type ReportOf<Type extends M.ClusterReport['type']> = Extract<M.ClusterReport, {
 type HsmReport = Extract<M.ClusterReport, { hsmId: HsmId }>
 type ClusterWideReport = Exclude<M.ClusterReport, HsmReport>
 
+/** HSMs and clients ignore older memberships, and some may have a still newer one than the HSM that was asked. */
+const VERSION_LEAD = 1000
+
 const membershipWith = ({ clusterId, membership }: Cluster, hsmId: HsmId): M.ClusterEvent => ({
   type: 'MembershipChanged',
   clusterId,
@@ -147,6 +150,11 @@ const decideOnCluster = (report: ClusterWideReport, cluster: Cluster): Decision 
     case 'CompleteClusterRestore':
       if (phase !== 'INITIALIZE_IN_PROGRESS' || source === undefined) return nothingNew
       return facts(at, { type: 'ClusterRestored', clusterId })
+    case 'ReportNewerMembership': {
+      const { version, members } = cluster.membership
+      if (report.version <= version) return nothingNew
+      return facts(at, { type: 'MembershipChanged', clusterId, version: report.version + VERSION_LEAD, members })
+    }
     case 'FailInitialization': {
       const { reason } = report
       if (phase !== 'INITIALIZE_IN_PROGRESS' || source !== undefined) return nothingNew

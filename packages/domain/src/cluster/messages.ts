@@ -133,6 +133,8 @@ export type ClusterReport =
   | Message<'FailHsmTypeChange', Moment & OfCluster & { reason: string }>
   /** A cluster from a backup needs neither certificate nor activation: it has those of the backup. */
   | Message<'CompleteClusterRestore', Moment & OfCluster>
+  /** An HSM has a membership that this log lacks: the log was restored from a backup, or repaired. */
+  | Message<'ReportNewerMembership', Moment & OfCluster & { version: number }>
 
 export type ClusterCommand = ClusterRequest | ClusterReport | BackupRequest | BackupReport
 

@@ -1,3 +1,5 @@
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemReason } from '@hsmlab/adapter-node/local'
@@ -40,6 +42,8 @@ const prepare = async ({ instance: { paths }, links, ledger }: HostsPart, { part
       ...(seen && { lastSeenMicros: seen.atMicros }),
     })
     await removeFiles(paths.root, part)
+    // The next `hsmlab up` then creates a ready-made cluster again.
+    if (title === 'controller') await rm(join(paths.root, 'ready-made'), { force: true })
     // The audit sink takes a missing log for a damaged one, and rebuilds it.
     await writeLogsToMake(paths.root, part, title in ONLY_COPY ? (part.logFolders ?? []) : [])
     return E.right(undefined)
