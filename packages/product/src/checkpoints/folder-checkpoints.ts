@@ -51,7 +51,7 @@ const reportOf = (stored: Stored | undefined, heads: ReadonlyArray<LogHead>): Fo
   const [last, state] = [report.runs.at(-1), stateOf(heads)]
   return last === undefined || hasOlderLog(heads, last, repairs)
     ? { ...report, runs: [{ run: state.digest, step: 0, atMicros: 0, ...state }] }
-    : { ...report, runs: report.runs.with(-1, { ...last, ...state }) }
+    : { ...report, runs: [...report.runs.slice(0, -1), { ...last, ...state }] }
 }
 
 /** Describes a data folder whose services are stopped, and changes nothing. Rejects with the system's error. */
@@ -80,7 +80,7 @@ export const beginRun = async (root: string, parts: ReadonlyArray<Part>): Promis
   const update = async (copies: Copies | undefined): Promise<void> => {
     const heads = await logHeads(root, parts)
     const current = stateOf(heads).digest === last.digest ? last : after(last, heads)
-    const report = { ...stored.report, ...copies, runs: stored.report.runs.with(-1, current) }
+    const report = { ...stored.report, ...copies, runs: [...stored.report.runs.slice(0, -1), current] }
     const next = { report, repairs: repairsOf(heads) }
     if (isDeepStrictEqual(next, stored)) return
     // A process that is slow to exit must not remove the run of its successor.
