@@ -7,8 +7,9 @@ import type { AuditReport, FindingsReport } from '@hsmlab/inspect'
 import { TAMPERINGS } from '../support/audit/tamperings.ts'
 import { startWriteLoad } from '../support/audit/write-load.ts'
 import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
+import { labelsOf } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
-import { ADMIN, type Home, makeHome, type Product, startProduct, up, USER1, type Words } from '../support/product.ts'
+import { ADMIN, type Home, makeHome, type Product, startProduct, up, type Words } from '../support/product.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 import { until } from '../support/until.ts'
 import { hasLoadTools, readEverything } from './busy-setup.ts'
@@ -115,7 +116,8 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     await first.stop()
     const older = await copyOf(t, first)
     const second = await restart(t, first, options)
-    t.is((await second.cloudhsmCli(USER1, 'key', 'list')).status, 0)
+    const labels = ['one', 'two', 'three']
+    for (const label of labels) await makeKey(t, second, label)
     t.deepEqual(await accusedBy(second), [])
     await second.stop()
     const folderIn = ({ data }: Home): string => join(data, 'hsm', availabilityZone, hsmId)
@@ -125,6 +127,12 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     await startWriteLoad(t, product)
     t.deepEqual(await accusedBy(product), [hsmId])
     t.regex((await product.hsmlab('audit', 'verify')).text, /storage was rolled back or replaced/)
+    const kept = await labelsOf(product)
+    t.deepEqual(
+      labels.filter((label) => !kept.includes(label)),
+      [],
+      'new keys take the handles of no older ones',
+    )
   })
 
   test.serial(`${mode}: an object's file that is changed under load is found, and no other`, async (t) => {

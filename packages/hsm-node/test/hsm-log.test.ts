@@ -7,6 +7,8 @@ import type { Disk } from '@hsmlab/ports'
 import { memoryDisk, virtualClock } from '@hsmlab/ports/memory'
 import { openEventStore } from '@hsmlab/event-store'
 import { gate, interfering } from '@hsmlab/event-store/testing'
+import type { KeyHandle } from '@hsmlab/domain'
+import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { handleAllocator } from '../src/keys/handle-allocator.ts'
 import { hsmFold, hsmLog } from '../src/log/hsm-log.ts'
 
@@ -88,6 +90,17 @@ test('a change that is too large for the log is refused, and nothing else with i
   t.like(await log.commit(decision), { left: { _tag: 'CKR_FUNCTION_FAILED' } })
   t.is(log.state.membership, undefined)
   t.is(log.revision(), 0)
+  await close()
+})
+
+test('a restored HSM skips the handles of its own keys that peers gave back', async (t) => {
+  const { log, close } = await openLog(memoryDisk())
+  const handleAt = (counter: number) => (3 * 0x1_00_0000 + counter) as KeyHandle
+  const used = Array.from({ length: 600 }, (_, i) => i + 1).filter((counter) => counter !== 300)
+  for (const counter of used) log.state.keys.set(handleAt(counter), plainRecord(handleAt(counter), ''))
+  const handles = handleAllocator(log)
+  t.deepEqual([handles.take(2), handles.take(1)], [E.right(handleAt(601)), E.right(handleAt(603))])
+  t.true(log.state.reservedUpTo > 603)
   await close()
 })
 

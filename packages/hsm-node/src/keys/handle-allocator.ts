@@ -28,12 +28,17 @@ const NOT_NOW = busy('The HSM can reserve no key handles now.')
 export const handleAllocator = (log: HsmLog): HandleAllocator => {
   const state: HsmState = log.state
   let next = state.reservedUpTo
+  // An HSM that was restored from an older copy has forgotten reservations. It gets the keys of those handles back from its peers.
+  const isKnown = (handle: number): boolean =>
+    [state.keys, state.certificates, state.tombstones].some((known) => known.has(handle as KeyHandle))
   return {
     take: (count) => {
       const lane = state.identity?.lane
-      if (lane === undefined || next + count > LANE_SIZE) return LANE_SPENT
+      if (lane === undefined) return LANE_SPENT
+      while (isKnown(lane * LANE_SIZE + next) || isKnown(lane * LANE_SIZE + next + count - 1)) next += 1
+      if (next + count > LANE_SIZE) return LANE_SPENT
       if (next + count > state.reservedUpTo) {
-        const upTo = Math.min(state.reservedUpTo + BLOCK, LANE_SIZE)
+        const upTo = Math.min(Math.max(state.reservedUpTo, next) + BLOCK, LANE_SIZE)
         // An unreserved handle would be given a second time after the next start.
         if (log.append([{ type: 'HandlesReserved', upTo }])._tag !== 'Taken') return NOT_NOW
       }
