@@ -33,7 +33,11 @@ type Database = ClassicLevel<Buffer, Buffer>
 const withDatabase = async <A>(location: string, use: (database: Database) => Promise<A>): Promise<A> => {
   const database: Database = new ClassicLevel(location, { keyEncoding: 'buffer', valueEncoding: 'buffer' })
   await database.open({ createIfMissing: false, compression: false })
-  return use(database).finally(() => database.close())
+  try {
+    return await use(database)
+  } finally {
+    await database.close()
+  }
 }
 
 const rangeOf = (prefix: string) => ({ gte: Buffer.from(prefix), lt: Buffer.of(prefix.charCodeAt(0) + 1) })

@@ -73,6 +73,7 @@ test.serial('a flipped bit stops S3 alone, and repair keeps its sound records', 
   const verified = await home.hsmlab('audit', 'verify')
   t.is(verified.status, 4)
   t.regex(verified.text, /The log of s3 was repaired at/)
+  t.regex(verified.text, /^s3 {2}3 records: unaltered since its repair$/m)
 })
 
 test.serial(

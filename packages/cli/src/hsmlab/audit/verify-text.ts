@@ -1,6 +1,6 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { type AuditReport, type AuditVerdict, type FilesVerdict, isSound, type LogVerdict } from '@hsmlab/inspect'
-import type { FileFlaw } from '@hsmlab/protocol/local'
+import type { FileFlaw, LogRepair } from '@hsmlab/protocol/local'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
 
@@ -12,10 +12,18 @@ const verdictText = (verdict: AuditVerdict): string => {
   return [`${hsmId}  ${records} records, ${signedUpTo} of them under its signature: ${state}`, ...lines].join('\n')
 }
 
-const logText = (log: string, { records, damage, unread, losses = [] }: LogVerdict): string => {
+const logText = (
+  log: string,
+  { records, damage, unread, losses = [] }: LogVerdict,
+  repairs: ReadonlyArray<LogRepair>,
+): string => {
   const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
   if (findings.length > 0) return [`${log}  NOT SOUND`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
-  return unread === undefined ? `${log}  ${records} records: complete and unaltered` : `${log}  NOT CHECKED: ${unread}`
+  const mayLackRecords = repairs.some(
+    (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
+  )
+  const state = mayLackRecords ? 'unaltered since its repair' : 'complete and unaltered'
+  return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
 }
 
 /** `--json` has all of them. */
@@ -60,7 +68,7 @@ export const auditReportText = (report: AuditReport): string => {
     ...verdicts
   } = report
   const found = hsms.length === 0 ? ['There are no audit records yet.'] : hsms.map(verdictText)
-  const logs = Object.entries(verdicts).map(([log, verdict]) => logText(log, verdict))
+  const logs = Object.entries(verdicts).map(([log, verdict]) => logText(log, verdict, logRepairs))
   const files = [...filesText('s3/objects', objects), ...filesText('ebs/blocks', blocks)]
   return [
     ...found,
