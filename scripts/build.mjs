@@ -73,7 +73,8 @@ const compiling = step(
       return run(COMPILER, '-b', '--noCheck', ...PROJECTS)
     }
     say('compiling what has changed; the first time takes about 20 seconds')
-    return run(COMPILER, '-b')
+    // The compiler does not notice that an installation has changed the dependencies, and would repeat its earlier errors.
+    return run(COMPILER, '-b', ...(isPreparing ? ['--force'] : []))
   },
 )
 
