@@ -123,7 +123,9 @@ test.serial('the audit sink is rebuilt from the HSMs without a backup, and catch
   await auditIsComplete(t, product)
   t.true((await records()) > before)
   for (const words of [['status'], ['audit', 'verify']]) {
-    t.regex((await product.hsmlab(...words)).text, /The host of audit-sink was given up/)
+    const { text } = await product.hsmlab(...words)
+    t.regex(text, /The host of audit-sink was given up/)
+    t.notRegex(text, /is kept in/)
   }
 
   const sink = await move(t, product, 'audit')

@@ -149,7 +149,10 @@ export const repairAuditLog = async (
   if (E.isLeft(salvaged)) return salvaged
   const begun = await replacement.begin()()
   if (E.isLeft(begun)) return begun
-  const { disk, keptIn } = begun.right
+  const { disk } = begun.right
+  const remains = salvaged.right.records.length === 0 ? await replacement.salvage()() : undefined
+  const hadNoFiles = remains !== undefined && E.isRight(remains) && remains.right.files.length === 0
+  const keptIn = hadNoFiles ? '' : begun.right.keptIn
   const { sort, rest, findings } = sorting()
   const events = [...salvaged.right.records.flatMap(sort), ...rest()]
   const repaired: EventOf<'LogRepaired'> = {

@@ -126,6 +126,6 @@ export const describeAuditFinding = (finding: AuditFinding): string => {
     case 'LogRewritten':
       return `${range(finding.from, finding.to)} rewritten: not the log that the HSM signed`
     case 'HistoryForked':
-      return `the HSM's storage was rolled back or replaced: its log contradicts the ${finding.from} records that it signed before`
+      return `the HSM's storage was rolled back or replaced: its log contradicts the ${finding.from} records that it signed before. Its later records are not collected, so replace it`
   }
 }

@@ -30,7 +30,7 @@ export const repairText = (repair: AuditRepair): string =>
   [
     `The audit log was damaged and rebuilt at ${timeOf(repair.atMicros)}. ${repair.why}`,
     `  Damaged: ${auditDamageText(repair)}. The HSMs were asked again.`,
-    `  The damaged log is kept in ${repair.keptIn}`,
+    ...(repair.keptIn === '' ? [] : [`  The damaged log is kept in ${repair.keptIn}`]),
   ].join('\n')
 
 export const auditLostTexts = (lost: ReadonlyArray<AuditGap>): ReadonlyArray<string> =>
