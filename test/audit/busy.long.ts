@@ -112,7 +112,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     const options = await optionsOf(t)
     if (options === undefined) return
     const first = await startProduct(t, ...options)
-    const [{ hsmId = '', availabilityZone = '' } = {}] = await hsmsOf(first)
+    const [{ hsmId, availabilityZone } = { hsmId: '', availabilityZone: '' }] = await hsmsOf(first)
     await first.stop()
     const older = await copyOf(t, first)
     const second = await restart(t, first, options)

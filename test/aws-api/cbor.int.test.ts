@@ -242,7 +242,7 @@ test('with IAM, the signature of a CBOR request covers its operation and its bod
   t.deepEqual((await clientOf(ADMIN).describeClusters({ MaxResults: 1 })).Clusters, [])
   for (const client of [
     clientOf({ ...ADMIN, secretAccessKey: 'wrong' }),
-    altering((request) => void (request.body = request.body.with(-1, 2))),
+    altering((request) => void (request.body = request.body.with(request.body.length - 1, 2))),
     altering((request) => void (request.path = request.path.replace('Clusters', 'Backups'))),
   ]) {
     await t.throwsAsync(client.describeClusters({ MaxResults: 1 }), { name: 'InvalidSignatureException' })

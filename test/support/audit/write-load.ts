@@ -52,7 +52,7 @@ export const startWriteLoad = async (t: ExecutionContext, { env, ready }: Produc
   const AliasName = 'alias/busy'
   const { Aliases = [] } = await keys.send(new kms.ListAliasesCommand({}))
   const Point = Aliases.some((each) => each.AliasName === AliasName) ? kms.UpdateAliasCommand : kms.CreateAliasCommand
-  await keys.send(new Point({ AliasName, TargetKeyId: KeyId }) as kms.CreateAliasCommand)
+  await keys.send(new Point({ AliasName, TargetKeyId: KeyId }))
   add(async () => {
     await keys.send(new kms.EncryptCommand({ KeyId, Plaintext: Buffer.from('x') }))
     counts.encryptions += 1
