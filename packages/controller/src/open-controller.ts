@@ -12,6 +12,7 @@ import type { ControllerEnv, ControllerPart } from './controller-env.ts'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 import { type ControllerLog, type ControllerOpenFailure, openControllerLog } from './controller-log.ts'
 import { controllerDueWork } from './due-work.ts'
+import { fallbackProblems } from './fallbacks.ts'
 import { logGapProblems, lostBackupProblems, readyBackups, withLogGaps } from './log-gaps.ts'
 import { controllerNetworks } from './networks.ts'
 import { plan } from './plan.ts'
@@ -120,6 +121,7 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
       return [
         ...(trouble === undefined ? [] : [logProblem(trouble, CONTROLLER_LOG.name, CONTROLLER_LOG.title)]),
         ...logGapProblems(log.durable().plane, seen.descriptions()),
+        ...fallbackProblems(log.durable().plane),
         ...lostBackupProblems(log.durable().plane, vault.damaged),
       ]
     },

@@ -90,6 +90,22 @@ test('a zeroized HSM is replaced: a new identity at its address, restored from a
   t.deepEqual(replacement?.place, place)
   t.not(replacement?.lane, lane)
   t.false(lab.hsmNode(zoneB).hsms.has(second))
+  t.deepEqual(lab.controller().problems(), [])
+  await lab.close()
+})
+
+test('a cluster that loses its only HSM falls back to its newest backup, and reports the loss', async (t) => {
+  const lab = await virtualLab()
+  const { clusterId, first } = await activeCluster(lab)
+  const backupId = lab.cluster(clusterId).backups[0]?.backupId ?? 'none'
+  const hsm = lab.hsmNode(zoneA).hsms.get(first)
+  if (hsm !== undefined) hsm.condition = 'zeroized'
+  lab.hsmNode(zoneA).notify({ hsmId: first, what: 'failed' })
+  await lab.until(() =>
+    hsmsOf(lab.cluster(clusterId)).some(({ hsmId, state }) => hsmId !== first && state === 'ACTIVE'),
+  )
+  const [problem] = lab.controller().problems()
+  t.regex(problem?.message ?? '', new RegExp(`restored from ${backupId}\\. Keys and users .* are lost`))
   await lab.close()
 })
 

@@ -54,6 +54,7 @@ test('the HSMs are replaced one after the other by HSMs of the new type at the s
     t.true(done.indexOf('handOverHsm') < done.indexOf('takeBackup'), zone)
     t.true(done.indexOf('takeBackup') < done.indexOf('provisionHsm'), zone)
   }
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -68,6 +69,7 @@ test('memberships forbid writing during the change, and allow it afterwards', as
   await lab.until(isCleared(lab, clusterId))
   await lab.until(() => limited().every((each) => each === undefined))
   t.deepEqual(limited(), [undefined, undefined, undefined])
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -75,11 +77,13 @@ test('a restarted controller continues the change', async (t) => {
   const { lab, clusterId } = await oldCluster()
   await modify(lab, clusterId, 'hsm2m.medium')
   await lab.until(() => typesIn(lab).includes('hsm2m.medium'))
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
   await lab.open()
   t.is(stateOf(lab.cluster(clusterId)), 'MODIFY_IN_PROGRESS')
   await lab.until(isActive(lab, clusterId))
   t.is(lab.cluster(clusterId).hsmType, 'hsm2m.medium')
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -95,6 +99,7 @@ test('a change that takes too long is rolled back, and the cluster says why', as
   t.is(lab.cluster(clusterId).hsmType, 'hsm1.medium')
   t.deepEqual(typesIn(lab), ['hsm1.medium', 'hsm1.medium', 'hsm1.medium'])
   t.true(inHsmNodes(lab).every(({ condition }) => condition === 'serving'))
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -108,6 +113,7 @@ test('a rollback replaces an HSM that was already draining', async (t) => {
   await lab.until(isActive(lab, clusterId))
   await lab.until(isCleared(lab, clusterId))
   t.true(inHsmNodes(lab).every(({ condition }) => condition === 'serving'))
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -126,6 +132,7 @@ test('a rollback restores the keys from before the change, and no later ones', a
   t.false(inHsmNodes(lab).some(({ content }) => content.includes('what came later')))
   t.is(asked(), before, 'nobody takes in what the others held')
   t.is(lab.cluster(clusterId).typeChange, undefined)
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -145,6 +152,7 @@ test('a rollback without its backup is refused before an HSM is replaced', async
   await lab.clock.advance(60_000)
   t.deepEqual(hsmsOf(lab.cluster(clusterId)), before)
   t.is(stateOf(lab.cluster(clusterId)), 'ACTIVE')
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -165,6 +173,7 @@ test('a cluster whose rollback is blocked can be deleted', async (t) => {
   right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
   await lab.until(() => stateOf(lab.cluster(clusterId)) === 'DELETED')
   t.pass()
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })
 
@@ -186,5 +195,6 @@ test('in real time the change of an HSM takes half an hour and shows its state',
   }
   await lab.until(isActive(lab, clusterId))
   t.true(lab.clock.monotonicMillis() - started > 90 * 60_000)
+  t.deepEqual(lab.controller().problems(), [])
   await lab.close()
 })

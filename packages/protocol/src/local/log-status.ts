@@ -21,7 +21,7 @@ export type CallLoss = t.TypeOf<typeof CallLoss>
  * - `damaged`: its service is stopped until `hsmlab repair`.
  * - `disk-full`, `not-writable`: its service refuses changes, and answers reads.
  * - `history-damaged`: its service runs from a snapshot, and an older record is damaged. Or uses of keys were lost. Or the
- *   controller's log lacks a record that a cluster needs.
+ *   controller's log lacks a record that a cluster needs. Or a cluster has lost all its HSMs, and runs on an older backup.
  */
 export const LogProblem = t.strict({
   log: t.string,
