@@ -37,7 +37,8 @@ const resultOf = (call: Promise<object>): Promise<object> =>
     (output) => ({ ...output, $metadata: undefined }),
     (error: Error & { $metadata: { httpStatusCode: number } }) => ({
       error: error.name,
-      type: error.constructor.name,
+      // The bundler of the tests renames classes.
+      type: error.constructor.name.replace(/^_?(.*?)\d*$/, '$1'),
       message: error.message,
       status: error.$metadata.httpStatusCode,
     }),
