@@ -1,7 +1,9 @@
+import type { Base64 } from '@hsmlab/event-sourcing'
+
 export { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 export type { ChaosResult, DueWork, FaultRequest, Login, StartOptions, TestCluster } from './test-cluster.ts'
 export { type HsmClient, HsmError } from './hsm-client.ts'
 export { startCluster } from './start-cluster.ts'
 
 /** `CKA_EC_PARAMS` of P-256: the name of the curve in DER, base64. */
-export const P256 = 'BggqhkjOPQMBBw=='
+export const P256 = 'BggqhkjOPQMBBw==' as Base64

@@ -1,3 +1,4 @@
+export { DURATION_PATTERN, readDuration } from './duration.ts'
 export { oddCharacterIn, withPlainYamlSpaces } from './odd-characters.ts'
 export { pemBlocks, pemKind, pemText } from './pem.ts'
 export { type FileProblem, problemText } from './problem.ts'

@@ -66,14 +66,16 @@ export const oddCharacterIn = (line: string): Readonly<{ name: string; before: s
 /** The same text with plain spaces in a run of blanks; what has no width leaves none. */
 const plain = (run: string): string => run.replaceAll(UNSEEN_ONLY, '').replaceAll(/[^\t]/gu, ' ')
 
-const RUN = new RegExp(`[ \\t${Object.keys({ ...BLANKS, ...UNSEEN }).join('')}]+`, 'gu')
+const BLANK = `[ \\t${Object.keys({ ...BLANKS, ...UNSEEN }).join('')}]`
+/** A run of blanks, with the quoted value that follows it, if any. */
+const RUN = new RegExp(`(${BLANK}+)("(?:[^"\\\\\\n]|\\\\.)*"|'[^'\\n]*')?`, 'gu')
 
-/** Plain spaces where blanks part the signs of YAML. Those between words stay: there they are somebody's text. */
+/** Replaces odd blanks beside the signs of YAML with plain spaces. Blanks between words or in quotes are the user's text, and stay. */
 export const withPlainYamlSpaces = (text: string): string =>
-  text.replaceAll(RUN, (run: string, at: number) => {
-    if (!ODD_BLANK.test(run)) return run
+  text.replaceAll(RUN, (whole: string, run: string, quoted: string | undefined, at: number) => {
+    if (!ODD_BLANK.test(run)) return whole
     const [before = '\n', after = '\n'] = [text[at - 1], text[at + run.length]]
-    return '\n:-,?{['.includes(before) || '\n}],#'.includes(after) ? plain(run) : run
+    return '\n:-,?{['.includes(before) || '\n}],#'.includes(after) ? plain(run) + (quoted ?? '') : whole
   })
 
 /** Plain spaces outside of JSON's strings. Every character keeps its place. */

@@ -36,13 +36,14 @@ const decoded = (bytes: Uint8Array): E.Either<FileProblem, string> => {
 
 /**
  * The text of a file that somebody brought, as editors, Windows and web pages leave it, in UTF-8 or UTF-16: without byte
- * order mark and code fences, its lines ended by `\n`. Left: why it is no text that can be understood.
+ * order mark and code fences, its lines ended by `\n`. Left: why it is no text that can be understood. An empty file is refused
+ * unless `mayBeEmpty`.
  */
-export const readText = (bytes: Uint8Array): E.Either<FileProblem, string> => {
+export const readText = (bytes: Uint8Array, { mayBeEmpty = false } = {}): E.Either<FileProblem, string> => {
   const whole = decoded(bytes)
   if (E.isLeft(whole)) return whole
   const text = whole.right.replace(/^\u{feff}+/u, '').replaceAll(/\r\n?/g, '\n')
-  if (text.trim() === '') return problem(1, 'is empty')
+  if (text.trim() === '') return mayBeEmpty ? E.right('') : problem(1, 'is empty')
   const zero = text.indexOf('\0')
   if (zero >= 0) return problem(lineOf(text, zero), 'this line has a NUL byte: this is not a text file')
   return withoutFence(text)

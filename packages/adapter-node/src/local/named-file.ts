@@ -10,8 +10,8 @@ import { writeWholeFile } from './whole-file.ts'
 /** Of text that people write by hand, and of certificates; megabytes are another file that was taken for it. */
 const TEXT_BYTES_MAX = 4 * 1024 * 1024
 
-/** Shells leave `~` as it is in `--data=~/lab` and in quotes; prompts, containers and CI know no shell at all. */
-export const withHome = (path: string): string => path.replace(/^~(?=[\\/]|$)/, () => homedir())
+/** Expands a leading `~`, `$HOME` or `${HOME}`. Shells leave them as they are in quotes, and files, prompts and containers have no shell. */
+export const withHome = (path: string): string => path.replace(/^(?:~|\$HOME|\$\{HOME\})(?=[\\/]|$)/, () => homedir())
 
 /** The absolute path that a person means: `~` is the home folder, and a relative path starts at `folder`. */
 export const namedPath = (path: string, folder = '.'): string => resolve(folder, withHome(path))
@@ -39,11 +39,15 @@ export const readNamedBytes = async (
  * The text of a file that a person named, however it was saved: lines end with `\n`, and there is no byte order mark.
  * Left: why there is none, with the path, and the line where it has one.
  */
-export const readNamedFile = async (path: string, bytesMax = TEXT_BYTES_MAX): Promise<E.Either<string, string>> => {
+export const readNamedFile = async (
+  path: string,
+  bytesMax = TEXT_BYTES_MAX,
+  options: Parameters<typeof readText>[1] = {},
+): Promise<E.Either<string, string>> => {
   const bytes = await readNamedBytes(path, bytesMax)
   return E.isLeft(bytes)
     ? bytes
-    : E.mapLeft((problem: FileProblem) => problemText(path, [problem]))(readText(bytes.right))
+    : E.mapLeft((problem: FileProblem) => problemText(path, [problem]))(readText(bytes.right, options))
 }
 
 /** The same for a file that need not be there: `undefined` when it is not. */

@@ -1,9 +1,11 @@
 import { dirname } from 'node:path'
 import { InvalidArgumentError, type Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { isMap, isScalar, isSeq, LineCounter, type Pair, parseDocument } from 'yaml'
-import { namedPath } from '@hsmlab/adapter-node/local'
+import { isMap, isScalar, isSeq, type Pair } from 'yaml'
+import { namedPath, withHome } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/event-sourcing'
+import { type FileProblem, problemText, withPlainYamlSpaces } from '@hsmlab/user-files'
+import { decodeYaml, type ReadYaml, yamlBoolean } from '@hsmlab/user-files/yaml'
 import { takesPath } from './path-options.ts'
 
 /** A setting of the file: the option with its value, and the same as command-line words. */
@@ -30,6 +32,17 @@ const pathOf = (node: unknown, folder: string): string | undefined => {
   return text === undefined ? undefined : namedPath(text, folder)
 }
 
+const VARIABLE = /(?:^|[\\/])(\$\{?[A-Za-z_]\w*\}?|%[A-Za-z_]\w*%)/
+
+/** Why a value would not mean what its author expects, although it is valid YAML. */
+const pitfallIn = (isPath: boolean, node: unknown): string | undefined => {
+  const text = textOf(node) ?? ''
+  if (/^[“”„‘’‚«»]/.test(text) && isScalar(node) && node.type === 'PLAIN')
+    return 'Use straight quotation marks, or none.'
+  const variable = isPath ? VARIABLE.exec(withHome(text))?.[1] : undefined
+  return variable && `hsmlab does not expand ${variable}. Write the path in full; it may begin with ~ or $HOME.`
+}
+
 const parsed = (option: Option, text: string, before: unknown): E.Either<string, unknown> => {
   try {
     return E.right(option.parseArg === undefined ? text : option.parseArg(text, before))
@@ -45,8 +58,9 @@ const flagSetting = (
   node: unknown,
   options: ReadonlyArray<Option>,
 ): E.Either<string, Setting | undefined> => {
-  if (!isScalar(node) || typeof node.value !== 'boolean') return E.left('True or false.')
-  const meant = node.value ? option : oppositeOf(option, options)
+  const isOn = isScalar(node) ? yamlBoolean(node.value) : undefined
+  if (isOn === undefined) return E.left('True or false.')
+  const meant = isOn ? option : oppositeOf(option, options)
   return E.right(meant && { option: meant, value: !meant.negate, words: [`--${nameOf(meant)}`] })
 }
 
@@ -56,6 +70,8 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
   let value: unknown = option.defaultValue
   const words: string[] = []
   for (const each of nodes) {
+    const pitfall = pitfallIn(takesPath(option), each)
+    if (pitfall !== undefined) return E.left(pitfall)
     const text = takesPath(option) ? pathOf(each, folder) : textOf(each)
     if (text === undefined) return E.left(collects(option) ? 'A value, or a list of values.' : 'One value.')
     const next = parsed(option, text, value)
@@ -75,25 +91,16 @@ const nearest = (name: string, names: ReadonlyArray<string>): string | undefined
   return names.includes(plain) ? plain : closest(name, names)
 }
 
-/**
- * Reads settings, which have the long names of the command's options. Left: all mistakes, each with its line.
- */
-export const readSettings = (
-  file: string,
-  source: string,
+const settingsIn = (
+  { contents, lineOfOffset }: ReadYaml,
+  folder: string,
   options: ReadonlyArray<Option>,
-): E.Either<string, ReadonlyArray<Setting>> => {
-  const lines = new LineCounter()
-  const problems: string[] = []
+): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Setting>> => {
+  if (contents === null) return E.right([])
+  if (!isMap(contents)) return E.left([{ line: 1, message: 'lines such as "port: 4581" are expected' }])
+  const problems: FileProblem[] = []
   const complain = (position: number, message: string): void =>
-    void problems.push(`${file}:${lines.linePos(position).line}: ${message}`)
-  const document = parseDocument(source, { lineCounter: lines, prettyErrors: false })
-  for (const { pos, message } of document.errors) complain(pos[0], message)
-  const { contents } = document
-  if (problems.length === 0 && contents !== null && !isMap(contents))
-    complain(0, 'lines such as "port: 4581" are expected')
-  if (problems.length > 0) return E.left(problems.join('\n'))
-
+    void problems.push({ line: lineOfOffset(position), message })
   const settings: Setting[] = []
   const read = ({ key, value }: Pair): void => {
     const position = isScalar(key) ? (key.range?.[0] ?? 0) : 0
@@ -104,16 +111,31 @@ export const readSettings = (
       return complain(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
     }
     const isFlag = option.isBoolean() || option.negate
-    const setting = isFlag ? flagSetting(option, value, options) : valueSetting(option, value, dirname(file))
+    const setting = isFlag ? flagSetting(option, value, options) : valueSetting(option, value, folder)
     if (E.isLeft(setting)) complain(position, `${name}: ${setting.left}`)
     else if (setting.right !== undefined) settings.push(setting.right)
   }
-  if (isMap(contents)) contents.items.forEach(read)
-  return problems.length > 0 ? E.left(problems.join('\n')) : E.right(settings)
+  contents.items.forEach(read)
+  return problems.length > 0 ? E.left(problems) : E.right(settings)
+}
+
+/** No setting is a password, so an odd space beside a value is always a space, also where the text is valid with it. */
+const decodeSettings: typeof decodeYaml = (source, decode) => decodeYaml(withPlainYamlSpaces(source), decode)
+
+/** Reads settings, which have the long names of the command's options. Left: all errors, each with its line. */
+export const readSettings = (
+  file: string,
+  source: string,
+  options: ReadonlyArray<Option>,
+): E.Either<string, ReadonlyArray<Setting>> => {
+  const read = decodeSettings(source, (yaml) => settingsIn(yaml, dirname(file), options))
+  return E.isLeft(read) ? E.left(problemText(file, read.left)) : read
 }
 
 /** The data folder in a settings file. `undefined`: the file names none, or is invalid. */
 export const dataFolderIn = (file: string, source: string): string | undefined => {
-  const { contents, errors } = parseDocument(source)
-  return errors.length === 0 && isMap(contents) ? pathOf(contents.get('data', true), dirname(file)) : undefined
+  const read = decodeSettings(source, ({ contents }) =>
+    E.right(isMap(contents) ? contents.get('data', true) : undefined),
+  )
+  return E.isRight(read) && pitfallIn(true, read.right) === undefined ? pathOf(read.right, dirname(file)) : undefined
 }

@@ -1,31 +1,19 @@
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { When } from '@hsmlab/inspect'
+import { readDuration } from '@hsmlab/user-files'
 
 export const TIME_EXPECTED =
   'a time in UTC: 2026-05-17, 2026-05-17T09:00, 09:00, today, yesterday, tuesday, now, or 2h for two hours ago'
 
 const SECOND = 1_000_000
-const UNITS: ReadonlyArray<readonly [RegExp, number]> = [
-  [/^ms$/, 1000],
-  [/^(s|secs?|seconds?)$/, SECOND],
-  [/^(m|mins?|minutes?)$/, 60 * SECOND],
-  [/^(h|hrs?|hours?)$/, 3600 * SECOND],
-  [/^(d|days?)$/, DAY_MICROS],
-  [/^(w|weeks?)$/, 7 * DAY_MICROS],
-]
 const WEEKDAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday']
 
 type FromNow = (nowMicros: number) => number
 
 /** `2h`, `1h30m`, `1.5 days ago`. */
 const agoMicros = (text: string): number | undefined => {
-  const amounts = text.replace(/^-| ago$/, '')
-  if (!/^(\d{1,9}(\.\d{1,6})? ?[a-z]{1,7} ?){1,6}$/.test(amounts)) return undefined
-  let sum = 0
-  for (const [, amount, unit = ''] of amounts.matchAll(/([\d.]+) ?([a-z]+)/g)) {
-    sum += Number(amount) * (UNITS.find(([name]) => name.test(unit))?.[1] ?? Number.NaN)
-  }
-  return Number.isNaN(sum) ? undefined : Math.round(sum)
+  const millis = readDuration(text.replace(/^-| ago$/, ''))
+  return millis === undefined ? undefined : Math.round(millis * 1000)
 }
 
 const daysAgo =

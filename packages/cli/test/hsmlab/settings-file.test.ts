@@ -78,9 +78,25 @@ hsmlab.yaml:4: there is no setting 'shoes'`,
   t.regex(problems('port: 1\nport: 2'), /^hsmlab\.yaml:2: Map keys must be unique/)
 })
 
-test('a leading ~ is the home folder in every path', (t) => {
+test('no-break spaces, yes and quoted numbers are accepted', (t) => {
+  t.like(read('port:\u{a0}"4590"\nempty: yes\niam: iam.json\u{a0}\ncopy-object: off'), {
+    right: [{ value: 4590 }, { value: true }, { value: '/home/you/iam.json' }, { value: false }],
+  })
+})
+
+test('typographic quotes and variables are refused, and never become the name of a folder', (t) => {
+  t.regex(problems('iam: “iam.json”'), /^hsmlab\.yaml:1: iam: Use straight quotation marks/)
+  for (const path of ['$LAB/iam.json', 'a/${LAB}/b', '$HOME/$LAB', 'a/%LAB%', '$HOMES']) {
+    t.regex(problems(`iam: ${path}`), /^hsmlab\.yaml:1: iam: hsmlab does not expand/, path)
+    t.is(dataFolderIn('/home/you/hsmlab.yaml', `data: ${path}`), undefined)
+  }
+})
+
+test('a leading ~ or $HOME is the home folder in every path', (t) => {
   const paths = {
     '~/lab': join(homedir(), 'lab'),
+    '$HOME/lab': join(homedir(), 'lab'),
+    '${HOME}/lab': join(homedir(), 'lab'),
     '~': homedir(),
     '"~"': homedir(),
     '~lab': '/home/you/~lab',

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Fault, faultKind, faultWords, isFaultName, readFault, valueFromWord } from '@hsmlab/protocol/local'
+import { readDuration } from '@hsmlab/user-files'
 
 /** An action on the simulated cluster. `atMillis`: a whole number, in simulated time since the cluster was ready. */
 export type Action = Readonly<{ atMillis: number }> &
@@ -14,10 +15,9 @@ export const ACTIONS_MAX = 50
 const SEED = /^[\w-]{1,40}$/
 const EVERYTHING = 'all'
 
-const SECONDS = /^(\d{1,9}(?:\.\d{1,3})?)s$/
 const readMillis = (word = ''): number | undefined => {
-  const seconds = SECONDS.exec(word)?.[1]
-  return seconds === undefined ? undefined : Math.round(Number(seconds) * 1000)
+  const millis = readDuration(word)
+  return millis === undefined ? undefined : Math.round(millis)
 }
 const secondsOf = (millis: number): string => `${millis / 1000}s`
 

@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { AvailabilityZoneCodec, type AvailabilityZone, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { matches } from '@hsmlab/policy'
+import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
 import { isServiceName, orList, type ServiceName, serviceNames } from './service-names.ts'
 
 /** The form of a value on a command line: `list` has commas, `flag` is the name alone. */
@@ -86,14 +87,10 @@ export const rateParam = {
   pattern: PERCENTAGE,
 } as const
 
-const TIME = /^(\d{1,5}(?:\.\d{1,3})?)(ms|s)$/
 const LATENCY_MILLIS_MAX = 60_000
 
-/** A time as milliseconds: `1.5s` is 1500. */
-export const millisOf = (text: string): number => {
-  const [, amount, unit] = TIME.exec(text) ?? []
-  return Math.round(Number(amount) * (unit === 's' ? 1000 : 1))
-}
+/** A duration as whole milliseconds: `1.5s` is 1500. NaN: the text is no duration. */
+export const millisOf = (text: string): number => Math.round(readDuration(text) ?? Number.NaN)
 
 /** How long a call waits. */
 export const latencyParam = {
@@ -104,7 +101,7 @@ export const latencyParam = {
   }),
   placeholder: 'TIME',
   summary: 'the delay of each affected call, such as 200ms',
-  pattern: TIME,
+  pattern: DURATION_PATTERN,
 } as const
 
 export const zoneParam = words('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is)

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { isObject } from '@hsmlab/event-sourcing'
+import { yamlNumber } from '@hsmlab/user-files/yaml'
 import {
   at,
   count,
@@ -29,7 +30,7 @@ const onHsms = field(
     (value, context) =>
       value === 'all' || value === 'none'
         ? t.success(value)
-        : Number.isSafeInteger(value) && Number(value) > 0
+        : Number.isSafeInteger(yamlNumber(value)) && Number(value) > 0
           ? t.success(Number(value))
           : t.failure(value, context, `must be ${ON_HSMS}`),
     (value) => value,

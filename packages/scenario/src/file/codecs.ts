@@ -1,6 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { closest, isObject } from '@hsmlab/event-sourcing'
+import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
+import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 
 /** A piece of a JSON schema (draft-07). */
 export type JsonSchema = Readonly<Record<string, unknown>>
@@ -40,17 +42,17 @@ export const written = <A>(name: string, schema: JsonSchema, read: (value: unkno
 /** Text that matches the pattern. */
 export const form = (pattern: RegExp): JsonSchema => ({ type: 'string', pattern: pattern.source })
 
-const UNIT_MILLIS = { ms: 1, s: 1000, m: 60_000 } as const
 const DURATION_MILLIS_MAX = 3_600_000
 
-const DURATION = /^(\d{1,7}(?:\.\d{1,3})?)(ms|s|m)$/
-
-/** `1500ms`, `1.5s`, `2m`; in milliseconds. An hour at most. */
-export const duration = written('a time of at most an hour, such as 500ms, 5s or 2m', form(DURATION), (value) => {
-  const found = typeof value === 'string' ? DURATION.exec(value) : null
-  const millis = Number(found?.[1]) * UNIT_MILLIS[(found?.[2] ?? 'ms') as keyof typeof UNIT_MILLIS]
-  return millis <= DURATION_MILLIS_MAX ? Math.round(millis) : undefined
-})
+/** `1500ms`, `1.5s`, `1m30s`; in whole milliseconds. An hour at most. */
+export const duration = written(
+  'a time of at most an hour, such as 500ms, 5s or 2m',
+  form(DURATION_PATTERN),
+  (value) => {
+    const millis = typeof value === 'string' ? readDuration(value) : undefined
+    return millis !== undefined && millis <= DURATION_MILLIS_MAX ? Math.round(millis) : undefined
+  },
+)
 
 const RATE_MAX = 10_000
 const RATE = /^(?:closed|(\d{1,5}(?:\.\d{1,3})?)\/s)$/
@@ -71,13 +73,12 @@ export const share = written('a share from 0% to 100%, such as 99.5%', form(SHAR
 })
 
 export const count = (least: number, most: number) =>
-  written(`a whole number from ${least} to ${most}`, { type: 'integer', minimum: least, maximum: most }, (value) =>
-    Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= most ? Number(value) : undefined,
-  )
+  written(`a whole number from ${least} to ${most}`, { type: 'integer', minimum: least, maximum: most }, (value) => {
+    const number = yamlNumber(value) ?? Number.NaN
+    return Number.isSafeInteger(number) && number >= least && number <= most ? number : undefined
+  })
 
-export const flag = written('true or false', { type: 'boolean' }, (value) =>
-  typeof value === 'boolean' ? value : undefined,
-)
+export const flag = written('true or false', { type: 'boolean' }, yamlBoolean)
 
 export const text = written('text', form(/\S/), (value) =>
   typeof value === 'string' && value.trim() !== '' ? value : undefined,

@@ -3,6 +3,7 @@ import * as t from 'io-ts'
 import { closest, isObject } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import { faultKind, faultNames, isFaultName, paramSchema, readFault } from '@hsmlab/protocol/local'
+import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 import { at, duration, type Field, field, flag, type JsonSchema, name, object, text, username, word } from './codecs.ts'
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
@@ -88,6 +89,19 @@ const unknownWord = (what: string, own: unknown, words: ReadonlyArray<string>): 
   return `unknown ${what} '${String(own)}'${hint}`
 }
 
+/** Converts the values of a fault that YAML has left as text: `millis: '20'`, or `yes` for a flag. */
+const withTypedValues = (fault: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> => {
+  if (!isFaultName(fault['fault'])) return fault
+  const { required, optional } = faultKind(fault['fault'])
+  const params = { ...required, ...optional }
+  const typed = (key: string, value: unknown): unknown => {
+    const kind = params[key]?.kind
+    if (kind === 'number') return yamlNumber(value) ?? value
+    return kind === 'flag' ? (yamlBoolean(value) ?? value) : value
+  }
+  return Object.fromEntries(Object.entries(fault).map(([key, value]) => [key, typed(key, value)]))
+}
+
 const readFaultStep = (rest: Readonly<Record<string, unknown>>, context: t.Context): Read<Step['_tag']> => {
   const own = rest['fault']
   if (!isFaultName(own)) return wrong(own, at(context, 'fault', own), unknownWord('fault', own, faultNames))
@@ -117,9 +131,10 @@ const readStep = (value: unknown, context: t.Context): Read<Step> => {
   if (E.isLeft(time)) return time
   const { for: forMillis, ...when } = time.right
   if (kinds[0] === 'fault') {
-    const read = readFaultStep(rest, context)
+    const fault = withTypedValues(rest)
+    const read = readFaultStep(fault, context)
     if (E.isLeft(read)) return read
-    return E.right({ _tag: 'fault', ...when, fault: rest, ...(forMillis === undefined ? {} : { for: forMillis }) })
+    return E.right({ _tag: 'fault', ...when, fault, ...(forMillis === undefined ? {} : { for: forMillis }) })
   }
   if (forMillis !== undefined) return wrong(forText, at(context, 'for', forText), 'only a fault lasts for a time')
   if (kinds[0] === 'heal') {

@@ -135,6 +135,14 @@ test('no-break spaces where YAML wants a space are spaces, and those in a text a
   t.is(E.isRight(read) && read.right.description, 'all\u{a0}there is')
 })
 
+test('durations of several parts and quoted numbers are accepted', (t) => {
+  const step = "{ at: 1.5 s, fault: latency, places: zone-1, millis: '20' }"
+  const load = "{ name: signers, kind: find, sessions: '2' }"
+  t.like(readScenario(`name: a\nduration: 1m30s\nload: [${load}]\ntimeline: [${step}]`), {
+    right: { duration: 90_000, load: [{ sessions: 2 }], timeline: [{ at: 1500, fault: { millis: 20 } }] },
+  })
+})
+
 test('a character that looks like another one is named where something is wrong', (t) => {
   t.is(
     problems(WHOLE.replace('name: whole', 'name: “whole”')),

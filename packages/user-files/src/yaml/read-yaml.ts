@@ -2,8 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Document, isNode, LineCounter, parseDocument } from 'yaml'
 import type { FileProblem } from '../problem.ts'
 
-/** The value of a YAML text. `lineAt`: the line of what stands at a path, or of its nearest parent; the first is 1. */
-export type ReadYaml = Readonly<{ value: unknown; lineAt: (path: ReadonlyArray<string>) => number }>
+/** A parsed YAML text. Lines count from 1. */
+export type ReadYaml = Readonly<{
+  value: unknown
+  /** The syntax tree, for readers that need a value as it was written. */
+  contents: unknown
+  /** The line of the value at a path, or of its nearest parent. */
+  lineAt: (path: ReadonlyArray<string>) => number
+  lineOfOffset: (offset: number) => number
+}>
 
 const lineIn = (document: Document, lines: LineCounter, path: ReadonlyArray<string>): number => {
   for (let length = path.length; length >= 0; length -= 1) {
@@ -23,7 +30,12 @@ export const readYaml = (source: string): E.Either<FileProblem, ReadYaml> => {
     return E.left({ line: lines.linePos(first.pos[0]).line, message: first.message.split('\n')[0] ?? '' })
   }
   try {
-    return E.right({ value: document.toJS(), lineAt: (path) => lineIn(document, lines, path) })
+    return E.right({
+      value: document.toJS(),
+      contents: document.contents,
+      lineAt: (path) => lineIn(document, lines, path),
+      lineOfOffset: (offset) => lines.linePos(offset).line,
+    })
   } catch {
     // A few lines of YAML aliases can expand to gigabytes.
     return E.left({ line: 1, message: 'there are too many aliases (*name), or one that leads nowhere' })

@@ -8,7 +8,7 @@ const anyTime = durationArgument(FORWARD_MILLIS_MAX, EXPECTED)
 
 /** Unlike other times it needs a unit: `8` could mean days as well as seconds. */
 const forwardArgument = (text: string): number => {
-  if (/^\d+$/.test(text)) throw new InvalidArgumentError(EXPECTED)
+  if (/^[\d.]+$/.test(text)) throw new InvalidArgumentError(EXPECTED)
   return anyTime(text)
 }
 

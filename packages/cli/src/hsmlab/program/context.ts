@@ -6,6 +6,7 @@ import { NOT_RUNNING, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { When } from '@hsmlab/inspect'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
+import { readDuration } from '@hsmlab/user-files'
 import { type Colour, colourFor } from '../../shared/colour.ts'
 import { dataDirectory, type Environment } from '../../shared/data-directory.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem } from '../outcome.ts'
@@ -130,21 +131,11 @@ export const hsmIdArgument = (text: string): HsmId => {
   throw new InvalidArgumentError('An HSM id, such as hsm-abcdefghijk.')
 }
 
-const UNITS: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-  w: 604_800_000,
-}
-
-/** Reads `500ms`, `30s`, `5m`, `1h`, `8d` or `2w` as milliseconds. A number without a unit is in seconds. */
+/** Reads a duration as whole milliseconds. A number without a unit is in seconds. */
 export const durationArgument =
   (millisMax: number, expected = 'A time from 1ms to 24h, such as 30s.') =>
   (text: string): number => {
-    const [, amount = '', unit = 's'] = /^(\d{1,9})(ms|s|m|h|d|w)?$/.exec(text) ?? []
-    const millis = Number(amount) * (UNITS[unit] ?? 0)
+    const millis = Math.round(readDuration(/^\d+(?:\.\d+)?$/.test(text) ? `${text}s` : text) ?? 0)
     if (millis >= 1 && millis <= millisMax) return millis
     throw new InvalidArgumentError(expected)
   }

@@ -38,7 +38,7 @@ export const withSettings = async (
 ): Promise<E.Either<Problem, Settled>> => {
   const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
   if (file === undefined) return E.right({ file, words: [] })
-  const text = await readNamedFile(file)
+  const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
   if (E.isLeft(text)) return E.left({ code: 'SettingsUnreadable', message: text.left })
   const { readSettings } = await import('../settings-file.ts')
   const options = known.options.filter((option) => option.attributeName() !== 'config')

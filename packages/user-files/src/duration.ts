@@ -1,0 +1,26 @@
+/** By the first letter of the unit, except for `ms`. */
+const UNIT_MILLIS: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+  w: 604_800_000,
+}
+
+/** Durations in lower case, for the schemas of editors and of the HTTP API. */
+export const DURATION_PATTERN =
+  /^(?:\d{1,9}(?:\.\d{1,6})? ?(?:ms|[smhdw]|(?:sec|second|min|minute|hr|hour|day|week)s?) ?){1,6}$/
+
+/**
+ * Reads a duration such as `500ms`, `1.5s`, `1h30m` or `2 days`, in any case. Returns milliseconds, which may have a fraction.
+ * `undefined`: the text is no duration. A number without a unit is none.
+ */
+export const readDuration = (typed: string): number | undefined => {
+  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')
+  if (!DURATION_PATTERN.test(text)) return undefined
+  let millis = 0
+  for (const [, amount, unit = ''] of text.matchAll(/([\d.]+) ?(ms|[a-z])/g))
+    millis += Number(amount) * (UNIT_MILLIS[unit] ?? 0)
+  return millis
+}
