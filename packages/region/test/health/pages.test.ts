@@ -44,7 +44,7 @@ const inUse = async (api: Awaited<ReturnType<typeof apiLab>>, states: ReadonlyAr
   const cluster = plane.clusters[clusterId as never]
   const [hsm] = Object.values(cluster?.hsms ?? {})
   const hsms = Object.fromEntries(states.map((state, i) => [`hsm-${i}`, { ...hsm, hsmId: `hsm-${i}`, state }]))
-  const clusters = { [clusterId]: { ...cluster, phase: 'ACTIVE', hsms } }
+  const clusters = { [clusterId]: { ...cluster, phase: 'ACTIVE', trustAnchor: 'a certificate', hsms } }
   return {
     ...controller,
     state: () => ({ plane: { ...plane, clusters }, position }) as never,
