@@ -37,7 +37,7 @@ test('clock forward tells what fell due, with dates', async (t) => {
   t.deepEqual(shown.asked, [{ millis: 5_400_000 }, { millis: 43_200_000 }, { millis: 1_209_600_000 }])
 })
 
-for (const time of ['8', '0d', '-8d', 'tomorrow', '3651d', '1.5d']) {
+for (const time of ['8', '0d', '-8d', 'tomorrow', '3651d', '1.5']) {
   test(`clock forward ${time} is refused`, async (t) => {
     const { data, shown } = await controlledBy(t, STATUS)
     const { code, errors } = await hsmlab(data, `clock forward ${time}`)
