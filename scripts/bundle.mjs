@@ -24,12 +24,14 @@ const CLIENT_COMMANDS = [
   'configure-openssl-provider',
 ]
 
-const COMMANDS = ['hsmlab', ...CLIENT_COMMANDS]
 const services = readdirSync(native.join(root, 'services'))
 
 /** Names in the shared folder, and their compiled sources. */
 const entryPoints = {
-  ...Object.fromEntries(COMMANDS.map((command) => [command, `packages/cli/dist/src/${command}.js`])),
+  hsmlab: 'packages/cli/dist/src/hsmlab.js',
+  ...Object.fromEntries(
+    CLIENT_COMMANDS.map((command) => [command, `packages/cloudhsm-cli/dist/src/bin/${command}.js`]),
+  ),
   ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
   cluster: 'packages/testing/dist/src/cluster-process.js',
   'simulation-worker': 'packages/cli/dist/src/hsmlab/simulation-worker.js',

@@ -1,6 +1,2 @@
-export { LOG_GROUPS, type LogGroupsDefinition } from './logs/definition.ts'
-export { filterCounts } from './logs/filter-counts.ts'
-export { type ClusterGroups, clusterGroupsOf } from './logs/log-group.ts'
-export { logs, type LogsEnv } from './logs/service.ts'
 export { MODEL as CLOUDHSM_MODEL } from './model.ts'
 export { cloudhsm } from './service.ts'

@@ -1,6 +1,5 @@
-import { endOnBrokenPipe } from './shared/broken-pipe.ts'
+import { endOnBrokenPipe, openTerminal } from '@hsmlab/adapter-node/local'
 import { runHsmlab } from './hsmlab/program/run.ts'
-import { openTerminal } from './shared/terminal.ts'
 
 const ask = async (question: string): Promise<string | undefined> => {
   const terminal = openTerminal({ input: process.stdin, output: process.stderr })

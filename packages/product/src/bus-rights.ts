@@ -1,6 +1,6 @@
 import type { BusRights } from '@hsmlab/adapter-nats'
-import { busNameOf, type Part } from './part/part.ts'
-import { partsIn } from './parts/index.ts'
+import { busNameOf, type Part } from './services/service.ts'
+import { partsIn } from './services/index.ts'
 import { zonesWith } from './zones.ts'
 
 export const rightsOf = (part: Part): BusRights => ({ ...part.rights, name: busNameOf(part) })

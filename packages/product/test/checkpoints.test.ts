@@ -12,8 +12,8 @@ import { memoryLogger } from '@hsmlab/ports/memory'
 import { findGap, RUNS_MAX } from '../src/checkpoints/find-gap.ts'
 import { beginRun, readFolderReport } from '../src/checkpoints/folder-checkpoints.ts'
 import { type Ledger, openLedger } from '../src/checkpoints/ledger.ts'
-import { auditSink } from '../src/parts/audit-sink.ts'
-import { controller } from '../src/parts/controller.ts'
+import { auditSink } from '../src/services/audit-sink.ts'
+import { controller } from '../src/services/controller.ts'
 
 const SERVICE = { title: 'controller', address: '192.0.2.2' }
 const primitives = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() }

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { parse } from 'yaml'
-import { titleOf } from '../src/part/part.ts'
-import { partsIn } from '../src/parts/index.ts'
+import { titleOf } from '../src/services/service.ts'
+import { partsIn } from '../src/services/index.ts'
 import { DEFAULT_ZONES } from '../src/zones.ts'
 
 type Service = Readonly<{

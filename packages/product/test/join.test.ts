@@ -11,7 +11,7 @@ import { readToken, tokenText } from '../src/join/token.ts'
 import { readAddress } from '../src/link/address.ts'
 import { issuedAt, joinedSecret, type Roster } from '../src/link/roster.ts'
 import { boundUrl, movedEndpoint, publishedAt } from '../src/processes/endpoint-address.ts'
-import { controller } from '../src/parts/controller.ts'
+import { controller } from '../src/services/controller.ts'
 
 const tokenAt = (host: string) => ({
   operator: { host, port: 4582, fingerprint: 'f'.repeat(22) },

@@ -10,7 +10,7 @@ import { greetOperator, STREAMS } from '../src/link/greet-operator.ts'
 import { openHub } from '../src/link/hub.ts'
 import { keepLinked } from '../src/link/keep-linked.ts'
 import { linkClient } from '../src/link/link-client.ts'
-import { serverOf } from '../src/part/open-part.ts'
+import { serverOf } from '../src/services/open-service.ts'
 
 const NONE = E.right({ streams: [] })
 const AWAY = { left: { code: 'ServiceAway' } }

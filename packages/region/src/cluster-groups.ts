@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ClusterGroups, clusterGroupsOf } from '@hsmlab/aws-cloudhsm'
+import { type ClusterGroups, clusterGroupsOf } from '@hsmlab/aws-cloudwatch'
 import { isOf } from '@hsmlab/domain/cluster'
 import type { AuditReader } from '@hsmlab/operator'
 import type { ControllerSide } from './controller-side.ts'

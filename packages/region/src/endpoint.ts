@@ -1,3 +1,4 @@
+import { logs, type LogsEnv } from '@hsmlab/aws-cloudwatch'
 import {
   type Access,
   awsFront,
@@ -7,7 +8,6 @@ import {
   type Service,
   type Sessions,
 } from '@hsmlab/aws-front'
-import { logs, type LogsEnv } from '@hsmlab/aws-cloudhsm'
 import { sts } from '@hsmlab/aws-identity'
 import { type AuditReader, metricsRoute } from '@hsmlab/operator'
 import type { HasClock, HasLogger, HasRandom, HttpHandler, HttpIncoming, MayTrace, MetricSource } from '@hsmlab/ports'

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { filterCounts, LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
+import { CLOUDWATCH, filterCounts, LOG_GROUPS, samplesOf } from '@hsmlab/aws-cloudwatch'
 import { type Disk, EBS, type InstanceProfile } from '@hsmlab/aws-ec2'
-import { CLOUDWATCH, samplesOf } from '@hsmlab/aws-cloudwatch'
 import {
   type BegunCall,
   type CallRecord,
@@ -37,7 +36,7 @@ import {
   type MayTrace,
   type MetricSource,
 } from '@hsmlab/ports'
-import { type LatestRefusals, latestRefusals } from '@hsmlab/protocol/local'
+import { latestRefusals, type LatestRefusals } from '@hsmlab/protocol/local'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'

@@ -1,6 +1,5 @@
-import { LOG_GROUPS } from '@hsmlab/aws-cloudhsm'
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
-import { CLOUDWATCH } from '@hsmlab/aws-cloudwatch'
+import { CLOUDWATCH, LOG_GROUPS } from '@hsmlab/aws-cloudwatch'
 import { DATABASES } from '@hsmlab/aws-databases'
 import { EBS } from '@hsmlab/aws-ec2'
 import { IAM } from '@hsmlab/aws-identity'

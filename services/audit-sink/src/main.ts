@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { auditSink } from '@hsmlab/product/parts/audit-sink'
-import { startPart } from '@hsmlab/product/start-part'
+import { auditSink } from '@hsmlab/product/services/audit-sink'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 process.exitCode = await runService('audit-sink', () => startPart(auditSink, process.env))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { auditSink } from '@hsmlab/product/parts/audit-sink'
-import { startPart } from '@hsmlab/product/start-part'
+import { auditSink } from '@hsmlab/product/services/audit-sink'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
   t.deepEqual(await startPart(auditSink, {}), E.left('HSMLAB_DATA is not set'))

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { clientProxy } from '@hsmlab/product/parts/client-proxy'
-import { startPart } from '@hsmlab/product/start-part'
+import { clientProxy } from '@hsmlab/product/services/client-proxy'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 process.exitCode = await runService('client-proxy', () => startPart(clientProxy, process.env))

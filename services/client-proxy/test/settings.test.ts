@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { clientProxy } from '@hsmlab/product/parts/client-proxy'
-import { startPart } from '@hsmlab/product/start-part'
+import { clientProxy } from '@hsmlab/product/services/client-proxy'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
   t.deepEqual(await startPart(clientProxy, {}), E.left('HSMLAB_DATA is not set'))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { controller } from '@hsmlab/product/parts/controller'
-import { startPart } from '@hsmlab/product/start-part'
+import { controller } from '@hsmlab/product/services/controller'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
   t.deepEqual(await startPart(controller, {}), E.left('HSMLAB_DATA is not set'))

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { hsmNode } from '@hsmlab/product/parts/hsm-node'
-import { startPart } from '@hsmlab/product/start-part'
+import { hsmNode } from '@hsmlab/product/services/hsm-node'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 process.exitCode = await runService('hsm-node', () => startPart(hsmNode, process.env))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { hsmNode } from '@hsmlab/product/parts/hsm-node'
-import { startPart } from '@hsmlab/product/start-part'
+import { hsmNode } from '@hsmlab/product/services/hsm-node'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
   t.deepEqual(await startPart(hsmNode, {}), E.left('HSMLAB_DATA is not set'))

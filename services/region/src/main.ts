@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
-import { region } from '@hsmlab/product/parts/region'
-import { startPart } from '@hsmlab/product/start-part'
+import { region } from '@hsmlab/product/services/region'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 process.exitCode = await runService('region', () => startPart(region, process.env))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { region } from '@hsmlab/product/parts/region'
-import { startPart } from '@hsmlab/product/start-part'
+import { region } from '@hsmlab/product/services/region'
+import { startPart } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
   t.deepEqual(await startPart(region, {}), E.left('HSMLAB_DATA is not set'))

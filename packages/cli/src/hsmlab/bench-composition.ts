@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { withStandInFolder } from '@hsmlab/adapter-node/local'
+import { type Environment, withStandInFolder } from '@hsmlab/adapter-node/local'
 import { benchRunning } from '@hsmlab/bench'
 import { READY_MADE } from '@hsmlab/product/facts'
-import type { Environment } from '../shared/data-directory.ts'
 import { isOfContainers } from './data-contents.ts'
 import { meantComposition, operatorOf } from './scenario/composition.ts'
 

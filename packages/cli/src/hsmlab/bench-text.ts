@@ -1,4 +1,4 @@
-import { textTable } from '../shared/table.ts'
+import { textTable } from './table.ts'
 import {
   type Distributed,
   type DistributedFigures,

@@ -9,7 +9,7 @@ import {
   type ResultOf,
   CONTROL_METHODS,
 } from '@hsmlab/protocol/local'
-import { textTable } from '../shared/table.ts'
+import { textTable } from './table.ts'
 import { type Outcome, told } from './outcome.ts'
 
 /** Injects a fault. It lasts `forMillis`, or until it is healed. */

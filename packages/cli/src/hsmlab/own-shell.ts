@@ -1,6 +1,5 @@
-import { system } from '@hsmlab/adapter-node/local'
+import { type Environment, system } from '@hsmlab/adapter-node/local'
 import { shellWord } from '@hsmlab/user-files'
-import type { Environment } from '../shared/data-directory.ts'
 
 /** How to write commands that the user pastes into a shell. */
 export type Shell = Readonly<{

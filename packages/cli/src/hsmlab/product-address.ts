@@ -1,6 +1,4 @@
-import { addressText, type RemoteProduct } from '@hsmlab/adapter-node/local'
-import type { Environment } from '../shared/data-directory.ts'
-import { packageVersion } from '../shared/version.ts'
+import { addressText, type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
 import type { Problem } from './outcome.ts'
 
 /** The product that `HSMLAB_URL` names, if it is set. It overrides `HSMLAB_DATA`, which images and `hsmlab env` set unasked. */

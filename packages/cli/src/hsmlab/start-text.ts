@@ -1,12 +1,11 @@
-import { system } from '@hsmlab/adapter-node/local'
+import { type Environment, system } from '@hsmlab/adapter-node/local'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, ProductStatus } from '@hsmlab/protocol/local'
-import type { Environment } from '../shared/data-directory.ts'
-import { textTable } from '../shared/table.ts'
 import { isControllerStopped, lossTexts } from './audit/loss-text.ts'
 import { loginRows } from './start/logins.ts'
 import { mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'
+import { textTable } from './table.ts'
 
 /** Facts about a started product. */
 export type Started = Readonly<{

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { addressText, type ControlClient, isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, ProductStatus } from '@hsmlab/protocol/local'
-import type { Colour } from '../shared/colour.ts'
-import { textTable } from '../shared/table.ts'
+import type { Colour } from './colour.ts'
+import { textTable } from './table.ts'
 import { isControllerStopped, lossTexts } from './audit/loss-text.ts'
 import type { Watching } from './calls/calls.ts'
 import { activeFaultsText } from './chaos.ts'
@@ -114,7 +114,7 @@ const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =
 /** The client proxies know them. A data folder with settings of its own needs no proxy that answers. */
 const settingsProblems = async (product: ProductAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
   if (!isRemote(product) && existsSync(join(product, 'etc'))) {
-    return (await import('../shared/settings-problems.ts')).settingsProblems(product)
+    return (await import('./settings-problems.ts')).settingsProblems(product)
   }
   const answer = await control.call('clientSettings', {})
   return E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)

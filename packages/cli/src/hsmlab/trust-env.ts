@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
-import type { Environment } from '../shared/data-directory.ts'
+import type { Environment } from '@hsmlab/adapter-node/local'
 import type { Variable } from './env-format.ts'
 
 /** Where Debian, Red Hat and Alpine keep the system's CAs. Windows has no such file: there Node's own stand in. */

@@ -1,15 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { limitedFile, pinoLogger } from '@hsmlab/adapter-node'
-import { readNamedFile } from '@hsmlab/adapter-node/local'
+import { type Environment, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
+import type { Iam } from '@hsmlab/aws-front'
 import {
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,
   withAllowances,
   withBackupDay,
 } from '@hsmlab/controller'
-import type { Iam } from '@hsmlab/aws-front'
 import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
+import type { LogLevel } from '@hsmlab/ports'
 import {
   busRights,
   type ConsolePort,
@@ -17,8 +18,8 @@ import {
   type Embedded,
   type Fixtures,
   readFixtures,
-  type StartFailure,
   type startEmbedded,
+  type StartFailure,
   startProcesses,
 } from '@hsmlab/product'
 import {
@@ -32,10 +33,7 @@ import {
   readMode,
   readOrigins,
 } from '@hsmlab/product/facts'
-import type { LogLevel } from '@hsmlab/ports'
 import type { NatsAccess } from '@hsmlab/protocol/local'
-import type { Environment } from '../shared/data-directory.ts'
-import { packageVersion } from '../shared/version.ts'
 import { dataFolderProblem } from './data-folder.ts'
 import { logPath } from './log-path.ts'
 import { type NatsOptions, natsWords } from './nats/nats-options.ts'

@@ -1,9 +1,9 @@
 import { cp, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { chainOf, first, second, status } from '../support/audit-chain.ts'
 import { controlledBy } from '../support/control-server.ts'
-import { temporaryFolder } from '../support/instance.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 /** A product with 300 records, and its checkpoint. */

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { leaveOut, optionalProgram, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
-import { temporaryFolder } from '../support/instance.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 /** The typed text before Tab, and the expected words. */

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { isRunning } from '@hsmlab/adapter-node/local'
-import { temporaryFolder } from '../support/instance.ts'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 type StartedJson = Readonly<{ pid: number; endpoint: string }>

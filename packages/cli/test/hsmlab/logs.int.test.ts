@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, renameSync, truncateSync, writeFileSync } fr
 import { join } from 'node:path'
 import test from 'ava'
 import { pinoLogger } from '@hsmlab/adapter-node'
-import { temporaryFolder } from '../support/instance.ts'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 const line = (second: number, message: string, fields: object = {}): string =>

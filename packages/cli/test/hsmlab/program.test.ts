@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import { faultNames, type ProductStatus } from '@hsmlab/protocol/local'
 import { controlledBy, KILLED } from '../support/control-server.ts'
-import { temporaryFolder } from '../support/instance.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 const hsm = (letter: string, zone: string) => ({

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { temporaryFolder } from '../support/instance.ts'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 test('reset leaves nothing of the product, and everything of others', async (t) => {

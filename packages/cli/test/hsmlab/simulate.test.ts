@@ -1,5 +1,5 @@
 import test from 'ava'
-import { temporaryFolder } from '../support/instance.ts'
+import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 test('simulate runs as many histories as it is asked to, and says how they went', async (t) => {

@@ -2,9 +2,8 @@ import { cpSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { runCli, temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { startHere } from '../../src/hsmlab/up.ts'
-import { temporaryFolder } from '../support/instance.ts'
-import { runCli } from '../support/run-cli.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 type KeyPair = Readonly<{ private_key: Readonly<Record<'key-reference', string>> }>

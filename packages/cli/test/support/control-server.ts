@@ -2,9 +2,10 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { announce, listenFor, temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import {
   type ActiveFault,
   type ClusterLogins,
@@ -17,7 +18,6 @@ import {
   serveLocal,
   type SignedAuditHead,
 } from '@hsmlab/protocol/local'
-import { announce, listenFor, temporaryFolder } from './instance.ts'
 
 /** The answers of a fake product, and the requests that it got. */
 export type Shown = {

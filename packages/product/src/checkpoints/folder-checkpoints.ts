@@ -8,7 +8,7 @@ import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import { type Checkpoint, FolderReport } from '@hsmlab/protocol/local'
 import { hashOf } from '../link/roster.ts'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 import { RUNS_MAX } from './find-gap.ts'
 import { type LogHead, logHeads } from './log-heads.ts'
 

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises'
 import { join, posix, sep } from 'node:path'
 import { intactHeadCell } from '@hsmlab/adapter-leveldb'
 import { claimedHead } from '@hsmlab/event-store'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 
 /** The end of a log, by its head file. `repair`: the newest folder that a repair has left beside it, or an empty text. */
 export type LogHead = Readonly<{ log: string; records: number; hash: string; repair: string }>

@@ -7,7 +7,7 @@ import type { FolderReport, LinkMethods, LocalHandlers, ServiceCredentials } fro
 import { writeCredentials } from '../link/credentials.ts'
 import { greetOperator } from '../link/greet-operator.ts'
 import { isRefusal, storeRefusal } from '../link/refusal.ts'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 import { beginRun, type FolderRun } from './folder-checkpoints.ts'
 
 export type Reporting = Readonly<{

@@ -10,7 +10,7 @@ import { clearUnfinished, type Instance, lendKeys, openInstance } from '../insta
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
 import { writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
-import { type Part, titleOf } from '../part/part.ts'
+import { type Part, titleOf } from '../services/service.ts'
 import type { Variables } from '../processes/service-variables.ts'
 import { customerCa } from '../ready-made/make-ready-made.ts'
 import type { StartFailure } from '../start-failure.ts'

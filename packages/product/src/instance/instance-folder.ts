@@ -19,9 +19,9 @@ import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { parseJson, type Tagged } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { LogsKept } from '@hsmlab/protocol/local'
-import { partsIn } from '../parts/index.ts'
-import { type Drawing, isOlderThanLogs, type Secrets, SecretsIn } from '../part/keys.ts'
-import { type Part, titleOf } from '../part/part.ts'
+import { partsIn } from '../services/index.ts'
+import { type Drawing, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
+import { type Part, titleOf } from '../services/service.ts'
 import { makeInstanceKeys, type PartKeys } from './make-instance-keys.ts'
 
 export type InstanceFailure =

@@ -1,5 +1,5 @@
-import { drawSecrets, type Drawing, lacksSecrets, othersOf, type Secrets } from '../part/keys.ts'
-import type { Part } from '../part/part.ts'
+import { drawSecrets, type Drawing, lacksSecrets, othersOf, type Secrets } from '../services/keys.ts'
+import type { Part } from '../services/service.ts'
 
 /** The content of a part's key file. */
 export type PartKeys = Readonly<Record<string, unknown>>

@@ -8,7 +8,7 @@ import type { Instance } from '../instance/instance-folder.ts'
 import { credentialsOf, type Surroundings } from '../link/credentials.ts'
 import type { Links } from '../link/hub.ts'
 import { hashOf, type Roster } from '../link/roster.ts'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 import { refuse } from './refusals.ts'
 
 /** What the operator needs to manage services on other hosts. */

@@ -1,7 +1,7 @@
 import { AvailabilityZoneCodec } from '@hsmlab/domain'
-import { type Part, titleOf } from '../part/part.ts'
+import { type Part, titleOf } from '../services/service.ts'
 import type { Roster } from '../link/roster.ts'
-import { partsIn } from '../parts/index.ts'
+import { partsIn } from '../services/index.ts'
 
 /** One process of the product. Further client proxies share a part, and have titles of their own. */
 export type Member = Readonly<{ part: Part; title: string; isElsewhere: boolean }>

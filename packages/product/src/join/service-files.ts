@@ -12,7 +12,7 @@ import {
   type ParamsOf,
 } from '@hsmlab/protocol/local'
 import { servicePaths } from '../link/credentials.ts'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 import { refuse } from './refusals.ts'
 
 type Piece = ParamsOf<LinkMethods['takeFile']>

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readServiceKeys, systemReason, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Instance } from '../instance/instance-folder.ts'
-import { type Part, titleOf } from '../part/part.ts'
+import { type Part, titleOf } from '../services/service.ts'
 
 /** What a service has in its own data folder `root`, beside its logs. */
 export const servicePaths = (root: string, part: Pick<Part, 'name' | 'zone'>) => {

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
-import type { Part } from '../part/part.ts'
+import type { Part } from '../services/service.ts'
 import { servicePaths } from './credentials.ts'
 
 /** Tells the service with the data folder `root` which logs its next start may make, by their folders. */

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemRandom } from '@hsmlab/adapter-node'
 import { readFileIfAny, type TlsIdentity, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { isToken, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
-import { type Ca, identityUnder, isHostName, keptCa } from '../part/kept-ca.ts'
+import { type Ca, identityUnder, isHostName, keptCa } from '../services/kept-ca.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 

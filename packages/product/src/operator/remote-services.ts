@@ -5,8 +5,8 @@ import { FAULT_METHODS, HEALTH_METHODS } from '@hsmlab/protocol/local'
 import type { Member } from '../join/members.ts'
 import { linkClient, type LinkClientOptions } from '../link/link-client.ts'
 import type { OpenLinks } from '../link/open-links.ts'
-import type { Part, RemoteService } from '../part/part.ts'
-import { allShown, type Shown } from '../part/shown.ts'
+import type { Part, RemoteService } from '../services/service.ts'
+import { allShown, type Shown } from '../services/views.ts'
 
 /** Ends and starts the process of a part on the operator's host. */
 export type PartPower = ServicePower & Pick<LinkClientOptions, 'isPaused' | 'isStarting'>

@@ -1,5 +1,5 @@
 import { countText, type Evidence, type Finding, type FindingsReport, secondText, SEVERITIES } from '@hsmlab/inspect'
-import type { Colour } from '../../shared/colour.ts'
+import type { Colour } from '../colour.ts'
 import { brokenText } from '../replay/broken-text.ts'
 import { visible } from './report/words.ts'
 

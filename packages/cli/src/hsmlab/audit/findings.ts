@@ -1,7 +1,7 @@
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, readNamedBytes } from '@hsmlab/adapter-node/local'
+import { packageVersion, type ProductAddress, readNamedBytes } from '@hsmlab/adapter-node/local'
 import {
   type Acceptance,
   findings,
@@ -13,7 +13,6 @@ import {
   type Severity,
 } from '@hsmlab/inspect'
 import { problemText } from '@hsmlab/user-files'
-import { packageVersion } from '../../shared/version.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, toldOnDemand } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import { packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
 import {
   countText,
   inventory,
@@ -10,12 +10,11 @@ import {
   isCurrent,
   secondText,
 } from '@hsmlab/inspect'
-import { textTable } from '../../shared/table.ts'
-import { packageVersion } from '../../shared/version.ts'
 import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { brokenText } from '../replay/broken-text.ts'
 import { placeOf } from '../replay/place.ts'
+import { textTable } from '../table.ts'
 import { whileReading } from './reading.ts'
 import { visible } from './report/words.ts'
 import { type DocumentFlag, withDocument } from './with-document.ts'

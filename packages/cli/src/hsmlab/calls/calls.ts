@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, RecordedCall } from '@hsmlab/protocol/local'
-import type { Colour } from '../../shared/colour.ts'
+import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import { callText } from './text.ts'
 

@@ -1,6 +1,6 @@
 import type { CallStep, RecordedCall } from '@hsmlab/protocol/local'
-import type { Colour } from '../../shared/colour.ts'
-import { printable, textTable } from '../../shared/table.ts'
+import type { Colour } from '../colour.ts'
+import { printable, textTable } from '../table.ts'
 import { timeOfDay } from '../time-of-day.ts'
 
 const BAR = 30

@@ -1,7 +1,7 @@
 import { chmod, mkdir, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
-import { settingsHomeOf } from '../../shared/client-home.ts'
+import { settingsHomeOf } from '@hsmlab/cloudhsm-cli'
 import { LOG_FOLDER } from './tree-files.ts'
 
 const isFolder = async (path: string): Promise<boolean> => {

@@ -1,13 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import { dirname, isAbsolute, join, relative, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { findAbove, system } from '@hsmlab/adapter-node/local'
+import { findAbove, packageVersion, system } from '@hsmlab/adapter-node/local'
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
-import type { ClientTool } from '@hsmlab/ports'
+import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
 import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
 import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@hsmlab/pkcs11-module'
-import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '../../shared/client-home.ts'
-import { packageVersion } from '../../shared/version.ts'
+import type { ClientTool } from '@hsmlab/ports'
 import type { Problem } from '../outcome.ts'
 
 /** A file of the tree that `hsmlab install-client` makes. */

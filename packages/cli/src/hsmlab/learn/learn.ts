@@ -14,7 +14,7 @@ import {
 } from '@hsmlab/learn'
 import { historyIn, keptLogs } from '@hsmlab/inspect/replay'
 import { LOCAL_ERROR, type LocalError, type ProductStatus } from '@hsmlab/protocol/local'
-import type { Colour } from '../../shared/colour.ts'
+import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import { doneText, introText, listText, nextText, progressJson, responsibilitiesText } from './text.ts'
 

@@ -8,8 +8,8 @@ import {
   SERVICES,
 } from '@hsmlab/learn'
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import type { Colour } from '../../shared/colour.ts'
-import { printable, textTable } from '../../shared/table.ts'
+import type { Colour } from '../colour.ts'
+import { printable, textTable } from '../table.ts'
 import { timeOfDay } from '../time-of-day.ts'
 
 const indented = (text: string, indent: string): string => text.replaceAll(/^/gm, indent)

@@ -1,6 +1,6 @@
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
-import type { Colour } from '../../shared/colour.ts'
-import { printable } from '../../shared/table.ts'
+import type { Colour } from '../colour.ts'
+import { printable } from '../table.ts'
 
 /** A line of a log: JSON, or plain text that a process printed when it crashed. */
 const membersOf = (line: string): Readonly<Record<string, unknown>> | undefined => {

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
+import type { Environment } from '@hsmlab/adapter-node/local'
 import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
-import type { Environment } from '../../shared/data-directory.ts'
 
 /** Of a server, or of its monitoring page. */
 export type Scheme = 'nats' | 'http'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type BusRights, checkNats, describeStartFailure } from '@hsmlab/adapter-nats'
+import type { Environment } from '@hsmlab/adapter-node/local'
 import type { NatsAccess } from '@hsmlab/protocol/local'
-import type { Environment } from '../../shared/data-directory.ts'
 import type { Problem } from '../outcome.ts'
 import { type Address, ADDRESS_EXPECTED, type Scheme, splitAddress, withHiddenLogin } from './nats-address.ts'
 import { type NatsOptions, natsWords } from './nats-options.ts'

@@ -1,11 +1,10 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { readCreds, readNkeySeed } from '@hsmlab/adapter-nats'
-import { readNamedFile, readPemFile } from '@hsmlab/adapter-node/local'
+import { type Environment, readNamedFile, readPemFile } from '@hsmlab/adapter-node/local'
 import { unlessThrown } from '@hsmlab/event-sourcing'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 import { pemBlocks, pemText } from '@hsmlab/user-files'
-import type { Environment } from '../../shared/data-directory.ts'
 import type { Problem } from '../outcome.ts'
 import type { NatsCredentialOptions } from './nats-options.ts'
 

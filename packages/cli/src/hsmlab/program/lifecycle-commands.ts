@@ -1,6 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { isRemote } from '@hsmlab/adapter-node/local'
+import { type Environment, isRemote } from '@hsmlab/adapter-node/local'
+import { type ClientPlace, CLUSTER_GROUP, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
+import type { LogLevel } from '@hsmlab/ports'
 import {
   type ClientSwitches,
   DEFAULT_PORT,
@@ -11,16 +13,13 @@ import {
   readOrigin,
   READY_MADE,
 } from '@hsmlab/product/facts'
-import type { LogLevel } from '@hsmlab/ports'
-import type { Environment } from '../../shared/data-directory.ts'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
 import { env, type EnvOptions } from '../env.ts'
-import { hideLogins } from '../nats/nats-address.ts'
-import { type NatsOptions, natsOptions, natsOptionsIn } from '../nats/nats-options.ts'
-import { openConsole } from '../open-console.ts'
 import { ENV_FORMATS } from '../env-format.ts'
-import { CLUSTER_GROUP, type ClientPlace, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
+import { hideLogins } from '../nats/nats-address.ts'
+import { natsOptions, type NatsOptions, natsOptionsIn } from '../nats/nats-options.ts'
+import { openConsole } from '../open-console.ts'
 import type { Problem } from '../outcome.ts'
 import { ownShell } from '../own-shell.ts'
 import { type Started, startedJson, startText } from '../start-text.ts'
@@ -28,8 +27,6 @@ import { startedOn } from '../started-on.ts'
 import { status, watchStatus } from '../status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import type { UpOptions } from '../up.ts'
-import { switchesOf, switchOptions } from './switch-options.ts'
-import { type Settled, withSettings } from './with-settings.ts'
 import {
   addressArgument,
   commandUnder,
@@ -42,6 +39,8 @@ import {
   textArgument,
   wholeNumber,
 } from './context.ts'
+import { switchesOf, switchOptions } from './switch-options.ts'
+import { type Settled, withSettings } from './with-settings.ts'
 
 const DAY_MILLIS = 86_400_000
 const ASSUMED_SYNCED =

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Environment } from '../../shared/data-directory.ts'
+import type { Environment } from '@hsmlab/adapter-node/local'
 import { natsOptions } from '../nats/nats-options.ts'
 import type { Problem } from '../outcome.ts'
 import type { PrivateOptions } from '../private/messages.ts'

@@ -1,6 +1,5 @@
 import { Command, CommanderError } from 'commander'
-import { isSystemError, systemComplaint } from '@hsmlab/adapter-node/local'
-import { packageVersion } from '../../shared/version.ts'
+import { isSystemError, packageVersion, systemComplaint } from '@hsmlab/adapter-node/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { FolderNeeded } from '../product-address.ts'

@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { readNamedFile } from '@hsmlab/adapter-node/local'
-import type { Environment } from '../../shared/data-directory.ts'
+import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
 import type { Problem } from '../outcome.ts'
 
 /** The data folder is set by the environment, which all tools read. */

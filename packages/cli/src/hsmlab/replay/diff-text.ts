@@ -1,5 +1,5 @@
 import type { Change, Diff, FieldChange, StatementChange } from '@hsmlab/inspect'
-import { printable } from '../../shared/table.ts'
+import { printable } from '../table.ts'
 import { brokenText, timeText } from './broken-text.ts'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }

@@ -1,7 +1,6 @@
+import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
 import type { History, Replayed, ReplayedCluster, ReplayedHsm } from '@hsmlab/inspect'
-import { CLASS_NAMES, KEY_TYPE_NAMES } from '../../cloudhsm/key/names.ts'
-import { keyReference } from '../../cloudhsm/key/view.ts'
-import { printable, textTable } from '../../shared/table.ts'
+import { printable, textTable } from '../table.ts'
 import { brokenText } from './broken-text.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */

@@ -1,8 +1,8 @@
+import { keyReference } from '@hsmlab/cloudhsm-cli'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyOrigin } from '@hsmlab/domain/hsm'
 import type { KeyChangeMade, KeyEvent, KeyLife } from '@hsmlab/inspect'
-import { keyReference } from '../../cloudhsm/key/view.ts'
-import { textTable } from '../../shared/table.ts'
+import { textTable } from '../table.ts'
 import { brokenText, timeText } from './broken-text.ts'
 
 const CREATED: Readonly<Record<KeyOrigin['by'], string>> = {

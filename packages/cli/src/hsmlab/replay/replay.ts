@@ -14,7 +14,7 @@ import {
   verifyReplay,
 } from '@hsmlab/inspect'
 import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
-import { printable, textTable } from '../../shared/table.ts'
+import { printable, textTable } from '../table.ts'
 import { timeText } from './broken-text.ts'
 import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { RemoteProduct } from '@hsmlab/adapter-node/local'
+import { type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import {
   type Answer,
@@ -11,8 +11,6 @@ import {
   type Product,
   withDocker,
 } from '@hsmlab/scenario'
-import type { Environment } from '../../shared/data-directory.ts'
-import { packageVersion } from '../../shared/version.ts'
 import { isOfContainers } from '../data-contents.ts'
 import { remoteProductOf } from '../product-address.ts'
 import type { HsmlabIo } from '../program/context.ts'

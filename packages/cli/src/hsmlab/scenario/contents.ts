@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
+import { keyReference } from '@hsmlab/cloudhsm-cli'
 import { historyAt, type ReplayedHsm } from '@hsmlab/inspect'
 import type { Answer, HsmContent } from '@hsmlab/scenario'
-import { keyReference } from '../../cloudhsm/key/view.ts'
 
 const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({
   hsmId,

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
 import { doubtsAbout, needsFresh, readScenario, type Scenario } from '@hsmlab/scenario'
 import { problemText } from '@hsmlab/user-files'
-import { textTable } from '../../shared/table.ts'
+import { textTable } from '../table.ts'
 import { EXIT, type Outcome, type Problem, told } from '../outcome.ts'
 
 const SHIPPED = join(findAbove(import.meta.url, 'chaos/az-outage.yaml'), '..')

@@ -2,8 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { cpus, release, type } from 'node:os'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { canStart, system } from '@hsmlab/adapter-node/local'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import { canStart, packageVersion, type ProductAddress, system } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/product/facts'
 import {
   assertsAlarms,
@@ -20,7 +19,6 @@ import {
   testsOwnProgram,
   withCommand,
 } from '@hsmlab/scenario'
-import { packageVersion } from '../../shared/version.ts'
 import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { type MeantFolder, withComposition } from './composition.ts'

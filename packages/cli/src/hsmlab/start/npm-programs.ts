@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import type { Environment } from '../../shared/data-directory.ts'
+import type { Environment } from '@hsmlab/adapter-node/local'
 
 /**
  * The folder with hsmlab's programs, if npm started this one. npm adds that folder to the PATH of its own child only, so the

@@ -10,13 +10,13 @@ import {
   connectControl,
   instancePaths,
   isSystemError,
+  packageVersion,
   system,
   systemComplaint,
   systemReason,
 } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { servicesElsewhere } from '@hsmlab/inspect'
-import { packageVersion } from '../../shared/version.ts'
 import { isState } from '../data-contents.ts'
 import { type Outcome, told } from '../outcome.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'

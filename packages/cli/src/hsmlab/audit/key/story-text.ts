@@ -1,5 +1,5 @@
 import type { KeyStory } from '@hsmlab/inspect'
-import { textTable } from '../../../shared/table.ts'
+import { textTable } from '../../table.ts'
 import { csvHead, csvLine, csvTime } from '../csv.ts'
 import { visible } from '../report/words.ts'
 import {

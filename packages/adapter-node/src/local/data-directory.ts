@@ -1,0 +1,16 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { nearestDataDirectory } from './instance.ts'
+import { namedPath } from './named-file.ts'
+
+export type Environment = Readonly<Record<string, string | undefined>>
+
+/** The data folder: `given` (`--data`), else `HSMLAB_DATA`, else `.hsmlab` in the current folder or a parent. */
+export const dataDirectory = (given: string | undefined, environment: Environment): string => {
+  const named = given ?? environment['HSMLAB_DATA']
+  return named === undefined || named === '' ? nearestDataDirectory(process.cwd()) : namedPath(named)
+}
+
+/** The folder has, or had, a product. The addresses in its settings are those of its HSMs, where nothing listens. */
+export const isOfProduct = (folder: string): boolean =>
+  ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))

@@ -1,0 +1,38 @@
+import type { Either } from 'fp-ts/lib/Either.js'
+import type { ClusterId } from '@hsmlab/domain'
+import type { Json } from '@hsmlab/event-sourcing'
+import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { CliArguments, CommandSyntax } from '../syntax/syntax.ts'
+
+/** The member `data` of the output: the result, or the reason of the failure. */
+export type CommandResult = Either<string, Json>
+
+export type CliRole = 'admin' | 'crypto-user' | 'unactivated-admin'
+export type CliLogin = Readonly<{ username: string; role: CliRole }>
+
+/** Everything that a command can use. */
+export interface CommandContext {
+  readonly client: LocalClient<ClientMethods>
+  readonly clusterId: ClusterId | undefined
+  /** The context for another configured cluster, with its own login. */
+  readonly on: (clusterId: ClusterId) => CommandContext
+  /** The user who logged in through this process. */
+  readonly login: () => CliLogin | undefined
+  readonly noteLogin: (login: CliLogin | undefined) => void
+  /** Asks a question and hides the answer. `undefined`: there was no answer. */
+  readonly readSecret: (prompt: string) => Promise<string | undefined>
+  /** Asks a question and shows the answer. */
+  readonly readText: (prompt: string) => Promise<string | undefined>
+  /** The login ends after this command, because the tool is not in interactive mode. */
+  readonly isSingle: boolean
+}
+
+export type CliCommand = CommandSyntax &
+  Readonly<{
+    /** In single-command mode, first log in with CLOUDHSM_ROLE and CLOUDHSM_PIN. */
+    needsLogin: boolean
+    run: (context: CommandContext, given: CliArguments) => Promise<CommandResult>
+  }>
+
+/** A group of commands, such as `user` or `key generate-symmetric`. */
+export type CliGroup = Readonly<{ path: ReadonlyArray<string>; summary: string }>

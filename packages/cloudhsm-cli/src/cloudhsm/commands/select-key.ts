@@ -1,0 +1,39 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { KeyFilter } from '@hsmlab/protocol'
+import type { CommandContext } from '../command.ts'
+import type { CliArguments } from '../../syntax/syntax.ts'
+import { textsOf } from '../../syntax/given.ts'
+import { filterOf } from '../key/filter.ts'
+import type { LocalKeyView } from '../key/view.ts'
+import { ask } from './ask.ts'
+
+type Found = Readonly<{ keys: ReadonlyArray<LocalKeyView>; total: number }>
+
+/** The matching keys from `skip` to `skip + limit`, and the number of all matches. */
+export const findKeys = async (
+  context: CommandContext,
+  filter: KeyFilter,
+  skip: number,
+  limit: number,
+): Promise<E.Either<string, Found>> => {
+  const keys: LocalKeyView[] = []
+  const answer = await ask(context, 'findKeys', { filter, skip, limit }, (event) => keys.push(...event.keys))
+  return E.isLeft(answer) ? answer : E.right({ keys, total: answer.right.total })
+}
+
+/** The one key that the filter of this option selects. */
+export const selectKey = async (
+  context: CommandContext,
+  given: CliArguments,
+  option = 'filter',
+): Promise<E.Either<string, LocalKeyView>> => {
+  const filter = filterOf(textsOf(given, option))
+  if (E.isLeft(filter)) return filter
+  const found = await findKeys(context, filter.right, 0, 1)
+  if (E.isLeft(found)) return found
+  const { keys, total } = found.right
+  const [key] = keys
+  if (key === undefined) return E.left('Key selection criteria matched no key.')
+  if (total === 1) return E.right(key)
+  return E.left(`Key selection criteria matched ${total} keys. Refine selection criteria to select a single key.`)
+}

@@ -1,0 +1,133 @@
+import { existsSync } from 'node:fs'
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  connectToInstance,
+  connectToNetwork,
+  dataDirectory,
+  type Environment,
+  keyOfCertificate,
+  namedPath,
+  readPemFile,
+  type TlsTrust,
+} from '@hsmlab/adapter-node/local'
+import { ClientConfiguration, type ConfiguredCluster, HOSTNAME_PLACEHOLDER } from '@hsmlab/client'
+import {
+  CLIENT_METHODS,
+  type ClientMethods,
+  LOCAL_ERROR,
+  localClient,
+  type LocalClient,
+  type LocalError,
+} from '@hsmlab/protocol/local'
+import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
+
+type Connected = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
+
+const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
+
+const enabledServers = ({ cluster }: ConfiguredCluster) => cluster.servers.filter(({ enable }) => enable)
+
+const trustOf = async (
+  { folder }: OwnSettings,
+  { cluster }: ConfiguredCluster,
+): Promise<E.Either<string, TlsTrust>> => {
+  const customerCa = await readPemFile(namedPath(cluster.hsm_ca_file, folder), 'certificate')
+  if (E.isLeft(customerCa)) return customerCa
+  const { client_cert_path: certificatePath, client_key_path: keyPath, cluster_id: clusterId } = cluster
+  const trust = { customerCa: customerCa.right, ...(clusterId === undefined ? {} : { clusterId }) }
+  if (certificatePath === undefined || keyPath === undefined) return E.right(trust)
+  const certificates = await readPemFile(namedPath(certificatePath, folder), 'certificate')
+  if (E.isLeft(certificates)) return certificates
+  const key = await readPemFile(namedPath(keyPath, folder), 'privateKey')
+  if (E.isLeft(key)) return key
+  if (keyOfCertificate(certificates.right, key.right) === undefined) {
+    return E.left(`The key ${keyPath} is not that of the certificate ${certificatePath}`)
+  }
+  return E.right({ ...trust, certificates: certificates.right, key: key.right })
+}
+
+/** Tries the servers in turn, as the PKCS#11 module does. */
+const overNetwork = async (
+  own: OwnSettings,
+  configured: ConfiguredCluster,
+  warn: (text: string) => void,
+): Connected => {
+  const problems: string[] = []
+  for (const { hostname: host, port } of enabledServers(configured)) {
+    if (host === HOSTNAME_PLACEHOLDER) {
+      // The words of AWS's tools.
+      problems.push(`Config key hostname has invalid value ${host}. Set it with: configure-cli -a ADDRESS`)
+      continue
+    }
+    const trust = await trustOf(own, configured)
+    if (E.isLeft(trust)) return refuse(trust.left)
+    const connected = await connectToNetwork({ host, port }, trust.right, (connection) =>
+      localClient(CLIENT_METHODS, connection, warn),
+    )
+    if (E.isRight(connected)) return connected
+    problems.push(connected.left)
+  }
+  return refuse(problems.join('; '))
+}
+
+/** Hands over the settings. A product that is older than this tool does not know the method. */
+const configured = async (client: LocalClient<ClientMethods>, settings: string): Connected => {
+  const answer = await client.call('configure', { settings })
+  return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
+}
+
+const addressesOf = (cluster: ConfiguredCluster): string =>
+  enabledServers(cluster)
+    .map(({ hostname, port }) => `${hostname} ${port}`)
+    .join()
+
+/**
+ * Of clusters at several addresses, the settings with those at the address of the named one. Others are unknown there.
+ * `undefined`: no cluster has an address.
+ */
+const settingsFor = (
+  { text, configuration }: OwnSettings,
+  clusterId: string | undefined,
+): E.Either<string, Readonly<{ remote: ConfiguredCluster; text: string }> | undefined> => {
+  const remotes = configuration.clusters.filter((one) => enabledServers(one).length > 0)
+  const [first] = remotes
+  if (first === undefined) return E.right(undefined)
+  if (remotes.every((one) => addressesOf(one) === addressesOf(first))) {
+    return E.right({ remote: remotes.find(({ cluster }) => cluster.cluster_id === clusterId) ?? first, text })
+  }
+  const ids = remotes.flatMap(({ cluster }) => cluster.cluster_id ?? []).join(', ')
+  if (clusterId === undefined) {
+    return E.left(`Several clusters are configured; choose one with --cluster-id: ${ids}`)
+  }
+  const remote = remotes.find(({ cluster }) => cluster.cluster_id === clusterId)
+  if (remote === undefined) return E.left(`Cluster ${clusterId} is not configured; these are: ${ids}`)
+  const clusters = remotes.filter((one) => addressesOf(one) === addressesOf(remote))
+  return E.right({ remote, text: JSON.stringify(ClientConfiguration.encode({ ...configuration, clusters })) })
+}
+
+/**
+ * Connects to the product: to that of the data folder that `HSMLAB_DATA` names, else to the address in the tool's own
+ * settings, else to the product of the nearest data folder. `clusterId`: which of several clusters is meant.
+ */
+export const connectToProduct = async (
+  environment: Environment,
+  warn: (text: string) => void,
+  clusterId?: string,
+): Connected => {
+  const file = findSettings(environment)
+  const read = await readOwnSettings(file)
+  if (E.isLeft(read)) return refuse(read.left)
+  const own = read.right
+  const data = dataDirectory(undefined, environment)
+  const local = isDataChosen(environment) ? data : file?.product
+  const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
+  if (E.isLeft(chosen)) return refuse(chosen.left)
+  if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
+    return refuse(`${own.path} names no server. Set one with: configure-cli -a ADDRESS`)
+  }
+  const client =
+    own === undefined || chosen.right === undefined
+      ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
+      : await overNetwork(own, chosen.right.remote, warn)
+  return E.isLeft(client) || own === undefined ? client : configured(client.right, chosen.right?.text ?? own.text)
+}

@@ -1,0 +1,56 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Answer, Terminal } from '@hsmlab/adapter-node/local'
+import type { ClusterId } from '@hsmlab/domain'
+import { envelope } from './envelope.ts'
+import { parseWords } from './parse/parse-words.ts'
+import { splitLine } from './parse/split-line.ts'
+import type { CliSession } from './session.ts'
+
+const PROMPT = 'aws-cloudhsm > '
+
+/** With several clusters the prompt shows the user on each ("Interactive mode", CloudHSM CLI). */
+const promptOf = ({ logins }: CliSession, clusterIds: ReadonlyArray<ClusterId>): string => {
+  const [newest] = [...logins].toReversed()
+  if (newest === undefined || clusterIds.length < 2) return PROMPT
+  const [clusterId, { username }] = newest
+  return `${username}@${clusterId ?? ''} > `
+}
+
+/** A line that ends with a backslash continues on the next line, as in AWS's examples. */
+const GOES_ON = /(?<!\\)(?:\\\\)*\\$/
+
+const readCommand = async (terminal: Terminal, prompt: string): Promise<Answer> => {
+  let text = ''
+  for (;;) {
+    const answer = await terminal.readLine(text === '' ? prompt : '> ')
+    if (answer._tag !== 'line') return answer
+    const line = answer.text.trimEnd()
+    if (!GOES_ON.test(line)) return { _tag: 'line', text: text + answer.text }
+    text += `${line.slice(0, -1)} `
+  }
+}
+
+const answerOf = async (session: CliSession, words: ReadonlyArray<string>): Promise<string> => {
+  const parsed = parseWords('', words)
+  return parsed._tag === 'run' ? `${envelope(await session.run(parsed.command, parsed.given))}\n` : parsed.text
+}
+
+/** Reads commands until `quit` or the end of the input, and prints the result of each. */
+export const runInteractive = async (
+  session: CliSession,
+  terminal: Terminal,
+  print: (text: string) => void,
+): Promise<void> => {
+  const clusters = await session.client.call('clusters', {})
+  const clusterIds = E.isRight(clusters) ? clusters.right.clusterIds : []
+  for (;;) {
+    const answer = await readCommand(terminal, promptOf(session, clusterIds))
+    if (answer._tag === 'ended') break
+    if (answer._tag === 'interrupted') continue
+    const words = splitLine(answer.text)
+    if (E.isLeft(words)) print(`error: ${words.left}\n`)
+    else if (words.right[0] === 'quit' || words.right[0] === 'exit') return
+    else if (words.right.length > 0) print(await answerOf(session, words.right))
+  }
+  if (terminal.isInteractive) print('\n')
+}

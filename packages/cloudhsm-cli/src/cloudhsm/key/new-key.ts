@@ -1,0 +1,49 @@
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { type KeyQuorum, type KeyTemplate, QUORUM_VALUE_MAX } from '@hsmlab/domain/hsm'
+import { type Username, UsernameCodec } from '@hsmlab/domain'
+import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import type { CliArguments } from '../../syntax/syntax.ts'
+import { countOf, textOf, textsOf } from '../../syntax/given.ts'
+import { attributesOf } from './attributes.ts'
+
+/** The default attributes of CloudHSM CLI ("Key attributes for CloudHSM CLI"). */
+export const SECRET: KeyTemplate = { CKA_SENSITIVE: true, CKA_EXTRACTABLE: true }
+export const SIGNING_SECRET: KeyTemplate = { ...SECRET, CKA_SIGN: true, CKA_VERIFY: true }
+
+/**
+ * The template of a new key: label, token or session key, defaults of its type, and the given attributes. The
+ * parameters are names of options.
+ */
+export const templateOf = (
+  given: CliArguments,
+  { label = 'label', attributes = 'attributes' }: Readonly<{ label?: string; attributes?: string }>,
+  kind: KeyTemplate,
+): E.Either<string, KeyTemplate> => {
+  const chosen = attributesOf(textsOf(given, attributes))
+  if (E.isLeft(chosen)) return chosen
+  return E.right({
+    CKA_LABEL: toBase64(utf8Bytes(textOf(given, label) ?? '')),
+    CKA_TOKEN: given['session'] !== true,
+    CKA_PRIVATE: true,
+    ...kind,
+    ...chosen.right,
+  })
+}
+
+/** The shares and quorum values of a new key. `whose` is the prefix that `quorumValues` got. */
+export const usersOf = (
+  given: CliArguments,
+  whose: 'key' | 'private-key' = 'key',
+): E.Either<string, Readonly<{ sharedWith: ReadonlyArray<Username>; quorum?: KeyQuorum }>> => {
+  const users = t.readonlyArray(UsernameCodec).decode(textsOf(given, 'share-crypto-users'))
+  if (E.isLeft(users)) return E.left('Invalid value for --share-crypto-users: user names')
+  const manage = countOf(given, `manage-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
+  if (E.isLeft(manage)) return manage
+  const use = countOf(given, `use-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
+  if (E.isLeft(use)) return use
+  const sharedWith = users.right
+  if (manage.right === undefined && use.right === undefined) return E.right({ sharedWith })
+  // The HSM refuses one without the other.
+  return E.right({ sharedWith, quorum: { manage: manage.right ?? 0, use: use.right ?? 0 } })
+}

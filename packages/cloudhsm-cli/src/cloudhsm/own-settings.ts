@@ -1,0 +1,75 @@
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  clientConfigurationPath,
+  dataDirectory,
+  type Environment,
+  isOfProduct,
+  namedPath,
+  readNamedFile,
+} from '@hsmlab/adapter-node/local'
+import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/client'
+import { problemText } from '@hsmlab/user-files'
+import { certificateIn, clientHome, UNCONFIGURED_PATH } from '../client-home.ts'
+
+/** The settings file of `cloudhsm-cli`. One that is named need not exist. */
+export type SettingsFile = Readonly<{
+  path: string
+  /** Relative paths in the file count from here: the folder above `etc`. */
+  folder: string
+  /** The data folder in which the file lies. Links lead there too. */
+  product: string | undefined
+}>
+
+/** Settings that the product does not read by itself. */
+export type OwnSettings = SettingsFile & Readonly<{ text: string; configuration: ClientConfiguration }>
+
+const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
+
+/** Whether `HSMLAB_DATA` decides where the product is. A folder with settings alone is that of a client on another host. */
+export const isDataChosen = (environment: Environment): boolean => {
+  const data = dataDirectory(undefined, environment)
+  return isDataNamed(environment) && (isOfProduct(data) || !existsSync(clientConfigurationPath(data, 'cli')))
+}
+
+const isUnconfigured = (path: string, home: string): boolean => {
+  try {
+    return readFileSync(path).equals(readFileSync(join(home, UNCONFIGURED_PATH)))
+  } catch {
+    return false
+  }
+}
+
+const settingsPath = (environment: Environment): string | undefined => {
+  const { CLOUDHSM_CONFIG_FILENAME: named = '' } = environment
+  if (named !== '') return namedPath(named)
+  const inData = [clientConfigurationPath(dataDirectory(undefined, environment), 'cli')].find(existsSync)
+  const home = clientHome(environment)
+  const installed = home.configurationFile('cli')
+  if (!home.isInstalled || !existsSync(installed)) return inData
+  return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
+}
+
+/** Finds the file by the rule of all clients (docs/client.md). */
+export const findSettings = (environment: Environment): SettingsFile | undefined => {
+  const path = settingsPath(environment)
+  if (path === undefined) return undefined
+  if (!existsSync(path)) return { path, folder: dirname(dirname(path)), product: undefined }
+  const product = [dirname(dirname(realpathSync(path)))].find(isOfProduct)
+  return { path, folder: dirname(realpathSync(dirname(path))), product }
+}
+
+/** `undefined`: there are none, or the product reads them. Left: why the file cannot be used. */
+export const readOwnSettings = async (
+  file: SettingsFile | undefined,
+): Promise<E.Either<string, OwnSettings | undefined>> => {
+  if (file === undefined) return E.right(undefined)
+  const { path, folder, product } = file
+  if (product !== undefined && realpathSync(path) === clientConfigurationPath(product, 'cli')) return E.right(undefined)
+  const text = await readNamedFile(path)
+  if (E.isLeft(text)) return text
+  const read = readClientConfiguration(text.right, certificateIn(folder))
+  if (E.isLeft(read)) return E.left(problemText(path, [read.left]))
+  return E.right({ ...file, text: text.right, configuration: read.right.configuration })
+}

@@ -1,0 +1,63 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
+import type { ClientMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { CliCommand, CliLogin, CommandContext, CommandResult } from './command.ts'
+import type { CliArguments } from '../syntax/syntax.ts'
+import { decodedOf, textOf } from '../syntax/given.ts'
+
+/** The state that the commands of one process share. */
+export interface CliSession {
+  readonly client: LocalClient<ClientMethods>
+  /** Runs one command. Resolves also when the command fails. */
+  readonly run: (command: CliCommand, given: CliArguments) => Promise<CommandResult>
+  readonly context: (clusterId: ClusterId | undefined) => CommandContext
+  readonly logins: ReadonlyMap<ClusterId | undefined, CliLogin>
+  /** Call it when the connection was lost: it also ends the login. */
+  readonly forgetLogins: () => void
+  /** The cure for the failure of a command, if the cluster gave one. It is told once. */
+  readonly takeCure: (result: CommandResult) => string | undefined
+}
+
+export const cliSession = (
+  connection: LocalClient<ClientMethods>,
+  defaultClusterId: ClusterId | undefined,
+  io: Pick<CommandContext, 'readSecret' | 'readText' | 'isSingle'>,
+): CliSession => {
+  let cure: string | undefined
+  const client: LocalClient<ClientMethods> = {
+    ...connection,
+    call: async (method, params, receive) => {
+      const answer = await connection.call(method, params, receive)
+      cure = E.isLeft(answer) ? answer.left.cure : undefined
+      return answer
+    },
+  }
+  const logins = new Map<ClusterId | undefined, CliLogin>()
+  const context = (clusterId: ClusterId | undefined): CommandContext => ({
+    client,
+    clusterId,
+    on: context,
+    login: () => logins.get(clusterId),
+    noteLogin: (login) => {
+      if (login === undefined) logins.delete(clusterId)
+      else logins.set(clusterId, login)
+    },
+    ...io,
+  })
+  return {
+    client,
+    context,
+    logins,
+    forgetLogins: () => logins.clear(),
+    takeCure: (result) => {
+      const taken = cure
+      cure = undefined
+      return E.isLeft(result) ? taken : undefined
+    },
+    run: async (command, given) => {
+      if (textOf(given, 'cluster-id') === undefined) return command.run(context(defaultClusterId), given)
+      const clusterId = decodedOf(given, 'cluster-id', ClusterIdCodec, 'cluster- and 11 to 16 letters and digits')
+      return E.isLeft(clusterId) ? clusterId : command.run(context(clusterId.right), given)
+    },
+  }
+}

@@ -1,0 +1,11 @@
+export {
+  certificateIn,
+  RECORD_NAME,
+  settingsHomeOf,
+  settingsIn,
+  UNCONFIGURED_PATH,
+  whyNoOpenssl,
+} from './client-home.ts'
+export { CLASS_NAMES, KEY_TYPE_NAMES } from './cloudhsm/key/names.ts'
+export { keyReference } from './cloudhsm/key/view.ts'
+export { runConfigure } from './configure/main.ts'

@@ -1,0 +1,169 @@
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { packageVersion } from '@hsmlab/adapter-node/local'
+import { NODE, type Program, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
+import { readyMadeCluster, runningOn } from '../support/instance.ts'
+
+const BIN = new URL('../../../bin/cloudhsm-cli.mjs', import.meta.url).pathname
+
+/** Runs the real program in a pseudo terminal (`script` of util-linux). */
+const onTerminal = (t: ExecutionContext, script: Program, data: string, words: ReadonlyArray<string>) => {
+  const command = [process.execPath, BIN, ...words].join(' ')
+  const child = spawn(script, ['-qefc', command, '/dev/null'], {
+    env: { ...process.env, HSMLAB_DATA: data, TERM: 'xterm' },
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
+  t.teardown(() => child.kill('SIGKILL'))
+  let screen = ''
+  let seen = 0
+  let look = (): void => {}
+  child.stdout?.on('data', (chunk: Buffer) => {
+    screen += chunk.toString('utf8')
+    look()
+  })
+  const ended = new Promise<number | null>((resolve) => child.on('exit', resolve))
+  return {
+    type: (text: string) => child.stdin?.write(text),
+    /** Resolves when `text` appears in the new output. */
+    sees: (text: string) =>
+      new Promise<void>((resolve) => {
+        look = () => {
+          const at = screen.indexOf(text, seen)
+          if (at < 0) return
+          seen = at + text.length
+          look = () => {}
+          resolve()
+        }
+        look()
+      }),
+    screen: () => screen,
+    ended,
+  }
+}
+
+/** A test in a pseudo terminal. */
+const terminalTest = (title: string, run: (t: ExecutionContext, script: Program) => Promise<void>): void =>
+  test(title, async (t) => {
+    const script = requireProgram(t, 'script')
+    if (script !== undefined) await run(t, script)
+  })
+
+terminalTest('a person logs in with a password that is not shown, and quits', async (t, script) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  const person = onTerminal(t, script, data, ['interactive'])
+  await person.sees('aws-cloudhsm > ')
+  person.type('login --username user1 --role crypto-user\r')
+  await person.sees('Enter password: ')
+  person.type('password1\r')
+  await person.sees('"error_code": 0')
+  await person.sees('aws-cloudhsm > ')
+  person.type('quit\r')
+  t.is(await person.ended, 0)
+  t.notRegex(person.screen(), /password1/)
+})
+
+terminalTest('with several clusters the prompt says who is logged in where', async (t, script) => {
+  const { data } = await runningOn(t, [readyMadeCluster(), readyMadeCluster('cluster-bbbbbbbbbbb')])
+  const person = onTerminal(t, script, data, ['interactive'])
+  await person.sees('aws-cloudhsm > ')
+  person.type('login --username user1 --role crypto-user --password password1 --cluster-id cluster-bbbbbbbbbbb\r')
+  await person.sees('user1@cluster-bbbbbbbbbbb > ')
+  person.type('\x04')
+  t.is(await person.ended, 0)
+})
+
+terminalTest('a wrong confirmation creates nobody', async (t, script) => {
+  const cluster = readyMadeCluster()
+  const { data } = await runningOn(t, [cluster])
+  const person = onTerminal(t, script, data, ['interactive'])
+  await person.sees('aws-cloudhsm > ')
+  person.type('login --username admin --role admin --password password1\r')
+  await person.sees('"error_code": 0')
+  await person.sees('aws-cloudhsm > ')
+  person.type('user create --username bob --role crypto-user\r')
+  await person.sees('Enter password: ')
+  person.type('password2\r')
+  await person.sees('Confirm password: ')
+  person.type('password3\r')
+  await person.sees('The passwords do not match')
+  await person.sees('aws-cloudhsm > ')
+  person.type('\x04')
+  t.is(await person.ended, 0)
+  t.is(cluster.accounts.length, 2)
+})
+
+terminalTest(
+  'the tabulator completes, the arrow brings the last line back, passwords are not kept',
+  async (t, script) => {
+    const { data } = await runningOn(t, [readyMadeCluster()])
+    const person = onTerminal(t, script, data, ['interactive'])
+    await person.sees('aws-cloudhsm > ')
+    person.type('clus')
+    await person.sees('clus')
+    person.type('\t')
+    await person.sees('ter ')
+    person.type('hsm')
+    await person.sees('hsm')
+    person.type('\t')
+    await person.sees('-info ')
+    person.type('\r')
+    await person.sees('"vendor"')
+    await person.sees('aws-cloudhsm > ')
+    person.type('login --username user1 --role crypto-user --password password1\r')
+    await person.sees('"error_code": 0')
+    await person.sees('aws-cloudhsm > ')
+    person.type('\x1b[A\r')
+    await person.sees('"vendor"')
+    await person.sees('aws-cloudhsm > ')
+    person.type('\x04')
+    t.is(await person.ended, 0)
+    const history = join(data, 'cloudhsm-cli.history')
+    t.is(statSync(history).mode & 0o777, 0o600)
+    t.is(readFileSync(history, 'utf8'), 'cluster hsm-info \n')
+  },
+)
+
+terminalTest('Ctrl-C drops a half-typed line and a question, not the session', async (t, script) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  const person = onTerminal(t, script, data, ['interactive'])
+  await person.sees('aws-cloudhsm > ')
+  person.type('user delete')
+  await person.sees('user delete')
+  person.type('\x03')
+  await person.sees('aws-cloudhsm > ')
+  person.type('login --username user1 --role crypto-user\r')
+  await person.sees('Enter password: ')
+  person.type('passw\x03')
+  await person.sees('No password was given')
+  await person.sees('aws-cloudhsm > ')
+  person.type('cluster hsm-info\r')
+  await person.sees('"vendor"')
+  await person.sees('aws-cloudhsm > ')
+  person.type('\x04')
+  t.is(await person.ended, 0)
+  t.notRegex(person.screen(), /passw\b/)
+})
+
+terminalTest('a single command asks for its password unseen', async (t, script) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  const person = onTerminal(t, script, data, ['login', '--username', 'user1', '--role', 'crypto-user'])
+  await person.sees('Enter password: ')
+  person.type('password1\r')
+  await person.sees('"error_code": 0')
+  t.is(await person.ended, 0)
+  t.notRegex(person.screen(), /password1/)
+})
+
+test('wrong words end with code 2 on standard error, failures with code 1 on standard output', async (t) => {
+  const { data, stop } = await runningOn(t, [readyMadeCluster()])
+  await stop()
+  const run = (words: ReadonlyArray<string>) =>
+    spawnSync(NODE, [BIN, ...words], { env: { ...process.env, HSMLAB_DATA: data } })
+  t.like(run(['usr']), { status: 2, stdout: '' })
+  t.like(run(['--version']), { status: 0, stdout: `cloudhsm-cli ${packageVersion()}\n`, stderr: '' })
+  const absent = run(['user', 'list'])
+  t.is(absent.status, 1)
+  t.is(absent.stderr, '')
+  t.regex(absent.stdout, /"error_code": 1/)
+})

@@ -1,0 +1,81 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { levelDisk, levelReplacement } from '@hsmlab/adapter-leveldb'
+import { openAuditSink } from '@hsmlab/audit-sink'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { faultyService } from '@hsmlab/faults'
+import {
+  auditHandlers,
+  auditMetrics,
+  auditSinkHandlers,
+  healthHandlers,
+  localAudit,
+  remoteAudit,
+} from '@hsmlab/operator'
+import { subjects } from '@hsmlab/protocol'
+import { AUDIT_METHODS, AUDIT_READER_METHODS, AUDIT_SINK_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
+import { anyHsm } from './any-subject.ts'
+import { type Part, RESTART_MILLIS } from './service.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
+import { answeringRegion } from './service-calls.ts'
+import type { StartFailure } from '../start-failure.ts'
+
+const PERIOD_MILLIS = 500
+
+const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
+  const keys = readPartKeys(host, AuditSinkKeys)
+  if (E.isLeft(keys)) return keys
+  const answering = answeringRegion(host, 'audit-sink')
+  if (E.isLeft(answering)) return answering
+  const { env, paths, isLogToMake } = host
+  const faulty = faultyService('audit', env)
+  faulty.set(host.faults)
+  const sink = await openAuditSink(
+    { ...env, ...faulty.ports, disk: faulty.disk(levelDisk(paths.audit)) },
+    {
+      logMacKey: fromBase64(keys.right.logMacKey),
+      controllerKey: fromBase64(keys.right.controllerSigningKey),
+      create: isLogToMake('audit'),
+      periodMillis: PERIOD_MILLIS,
+      replacement: levelReplacement(paths.audit),
+    },
+  )
+  if (E.isLeft(sink)) return sink
+  const audit = localAudit(sink.right)
+  return E.right({
+    shows: { audit },
+    setFaults: faulty.set,
+    metrics: () => auditMetrics(sink.right),
+    forOperator: (isConnected) => {
+      const handlers = {
+        ...auditSinkHandlers({ ...audit, setFaults: async (state) => faulty.set(state) }),
+        ...healthHandlers(isConnected, () => auditMetrics(sink.right)),
+      }
+      return serverOf(AUDIT_SINK_METHODS, handlers)
+    },
+    answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, auditHandlers(audit))),
+    close: sink.right.close,
+  })
+}
+
+/** Takes in every published event, and keeps the audit records of all HSMs. */
+export const auditSink: Part = {
+  name: 'audit-sink',
+  place: 'audit',
+  keyFile: 'audit-sink',
+  secrets: ['logMacKey', 'callKey'],
+  knows: ({ signingKeyOf, callKeyOf }) => ({
+    controllerSigningKey: signingKeyOf('controller'),
+    regionCallKey: callKeyOf('region'),
+  }),
+  logFolders: ['audit'],
+  rights: {
+    receives: [subjects.calls('audit-sink')],
+    sends: [subjects.memberships, subjects.logRecords(anyHsm), subjects.auditHead(anyHsm)],
+    follows: true,
+  },
+  open,
+  remoteView: ({ client }) => {
+    const audit = () => client(AUDIT_METHODS, RESTART_MILLIS)
+    return { audit: remoteAudit(audit(), async () => audit()) }
+  },
+}

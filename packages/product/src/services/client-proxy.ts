@@ -1,0 +1,178 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { levelLogStorage } from '@hsmlab/adapter-leveldb'
+import { clientFiles, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
+import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
+import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
+import type { ClientPlace } from '@hsmlab/domain/cluster'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
+import { clientSettingsIn } from '@hsmlab/inspect'
+import {
+  healthHandlers,
+  localRefusals,
+  logHandlers,
+  proxyHandlers,
+  proxyMetrics,
+  remoteLogs,
+  remoteProxy,
+  remoteRecorder,
+  remoteRefusals,
+  type SettingsReader,
+} from '@hsmlab/operator'
+import type { ByteServer, ProgramLoss } from '@hsmlab/ports'
+import {
+  CLIENT_SETTINGS_METHODS,
+  ClientProxyKeys,
+  type FaultState,
+  type LocalClient,
+  LOG_METHODS,
+  PROXY_METHODS,
+  RECORDING_METHODS,
+  REFUSAL_METHODS,
+} from '@hsmlab/protocol/local'
+import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
+import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from './listen-address.ts'
+import type { Part } from './service.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
+import { shownUses, usesUnder } from './key-use-view.ts'
+import { openTlsListener } from './tls-listener.ts'
+
+const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
+  const keys = readPartKeys(host, ClientProxyKeys)
+  if (E.isLeft(keys)) return keys
+  const { env, paths, options, socketAt } = host
+  const controllerKey = fromBase64(keys.right.controllerSigningKey)
+  const placed = placedBus(env, {
+    places: options.clientPlace === undefined ? [] : [options.clientPlace],
+    controllerKey,
+  })
+  const faulty = faultyService('proxy', { ...env, bus: placed.bus })
+  const { watch, recorder, set: setCallFaults } = watchCalls('pkcs11', env)
+  const setFaults = (state: FaultState): void => {
+    faulty.set(state)
+    setCallFaults(state)
+  }
+  setFaults(host.faults)
+  const storage = levelLogStorage(paths.keyUses)
+  // Uses are counted by the machine's clock, whatever faults the proxy's has.
+  const uses = await openKeyUses(
+    {
+      ...env,
+      ...storage,
+      primitives: env.engine,
+      disk: faulty.disk(storage.disk),
+      create: host.isLogToMake(KEY_USES_LOG),
+    },
+    usesMacKey(env.engine, keys.right),
+  )
+  const logs = shownUses(uses)
+  const proxy = startClientProxy(
+    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
+    { controllerKey, strict: options.strict, watch, uses: uses.counter },
+  )
+  const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
+  const refusals = localRefusals('client-proxy', proxy.notebook.latest)
+  const clientSettings = async () => E.right(await clientSettingsIn(paths.root))
+  const shown = {
+    traffic: async () => proxy.traffic(),
+    logProblems: async () => uses.problems(),
+    calls: async () => E.right({ calls: proxy.calls() }),
+    lose: async (what: ProgramLoss) => E.right({ programs: await proxy.lose(what) }),
+  }
+
+  /** `cloudhsm-cli` at one socket, PKCS#11 programs at the other. */
+  const serve: OpenPart['serve'] = async () => {
+    const [cli, pkcs11] = [socketAt('HSMLAB_SOCKET'), socketAt('HSMLAB_PKCS11_SOCKET')]
+    const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server)
+    const programs = gated(pkcs11Server(proxy, env.logger, env.tracer))
+    const bytes = await serveUnixSocket(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
+    if (E.isLeft(bytes)) return E.left({ _tag: 'SocketFailed', path: pkcs11, cause: bytes.left })
+    const closers: Closers = [bytes.right.close]
+    const lines = await listenOnUnixSocket(cli, gatedLines(faulty.gate, proxy.serveCli))()
+    if (E.isLeft(lines)) return abandon(closers, { _tag: 'SocketFailed', path: cli, cause: lines.left })
+    closers.push(lines.right.close)
+    if (options.listen !== undefined) {
+      const network = await openTlsListener(host, options.listen, { proxy, listenerKey: keys.right.doorKey, gated })
+      if (E.isLeft(network)) return abandon(closers, network.left)
+      closers.push(network.right.close)
+    }
+    return E.right({ close: () => closeAll(closers) })
+  }
+
+  return E.right({
+    shows: {
+      proxy: shown,
+      logOwners: [logs],
+      clientSettings: [clientSettings],
+      recorders: [recorder],
+      refusals: [refusals],
+    },
+    setFaults,
+    metrics,
+    forOperator: (isConnected) => {
+      const handlers = {
+        ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
+        ...logHandlers(logs, env.engine),
+        ...recorder,
+        clientSettings,
+        refusals: refusals.refusals,
+        ...healthHandlers(isConnected, metrics),
+      }
+      return serverOf(PROXY_METHODS, handlers)
+    },
+    serve,
+    clients: proxy.warmUp,
+    close: async () => {
+      await proxy.close()
+      placed.close()
+      await uses.close()
+    },
+  })
+}
+
+const settingsAt =
+  ({ call }: LocalClient<typeof CLIENT_SETTINGS_METHODS>): SettingsReader =>
+  () =>
+    call('clientSettings', {})
+
+/**
+ * What CloudHSM's client SDK does: programs that use keys talk to it. It needs no JetStream, and goes on over any NATS
+ * server that answers.
+ */
+export const clientProxy: Part = {
+  name: 'client-proxy',
+  place: 'proxy',
+  keyFile: 'client-proxy',
+  secrets: ['doorKey'],
+  knows: ({ signingKeyOf }) => ({ controllerSigningKey: signingKeyOf('controller') }),
+  logFolders: [KEY_USES_LOG],
+  beganWithoutLog: true,
+  sockets: { HSMLAB_SOCKET: 'client.sock', HSMLAB_PKCS11_SOCKET: 'pkcs11.sock' },
+  isClient: true,
+  isZoned: true,
+  rights: HSM_CLIENT_RIGHTS,
+  read: (environment) => {
+    const { HSMLAB_LISTEN: address = '', HSMLAB_PKCS11_USERS: users, HSMLAB_STRICT: strict } = environment
+    const listen = address === '' ? undefined : readListenAddress(address)
+    if (address !== '' && listen === undefined) return E.left(`HSMLAB_LISTEN: ${address}. ${LISTEN_ADDRESS_EXPECTED}`)
+    return E.map((clientPlace: ClientPlace | undefined) => ({
+      clientPlace,
+      isShared: users === 'everybody',
+      listen,
+      strict: strict === 'true',
+    }))(readPlaceVariables(environment))
+  },
+  open,
+  remoteView: ({ client, title }) => ({
+    proxy: remoteProxy(client(PROXY_METHODS)),
+    logOwners: [
+      usesUnder(title.replace('client-proxy', KEY_USES_LOG), remoteLogs(client(LOG_METHODS), [KEY_USES_LOG])),
+    ],
+    clientSettings: [settingsAt(client(CLIENT_SETTINGS_METHODS))],
+    recorders: [remoteRecorder(client(RECORDING_METHODS))],
+    refusals: [remoteRefusals(title, client(REFUSAL_METHODS))],
+  }),
+}

@@ -1,0 +1,168 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { levelDisk, levelReplacement, recordCopy } from '@hsmlab/adapter-leveldb'
+import { keepCustomerCas } from '@hsmlab/adapter-node/local'
+import {
+  CONTROLLER_LOG,
+  DEFAULT_CONTROLLER_SETTINGS,
+  openController,
+  REAL_TIME_CONTROLLER_SETTINGS,
+  VAULT_DAMAGED,
+  withAllowances,
+  withBackupDay,
+} from '@hsmlab/controller'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { isDamage, logProblem } from '@hsmlab/event-store'
+import { type FaultyService, faultyService } from '@hsmlab/faults'
+import {
+  type ControllerHandle,
+  controllerHandlers,
+  type DueWorkHandle,
+  dueWorkHandlers,
+  healthHandlers,
+  localController,
+  localDueWork,
+  remoteController,
+  remoteDueWork,
+  stoppedController,
+} from '@hsmlab/operator'
+import { subjects } from '@hsmlab/protocol'
+import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys, DUE_WORK_METHODS } from '@hsmlab/protocol/local'
+import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
+import { keepRecordCopy } from '../repair/keep-record-copy.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { ANY } from './any-subject.ts'
+import { rawPair } from './keys.ts'
+import { answeringRegion } from './service-calls.ts'
+import { type Part, RESTART_MILLIS } from './service.ts'
+import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from './open-service.ts'
+
+/** While the controller is paused, its calls wait. */
+const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): ControllerSide => {
+  const gated =
+    <Words extends ReadonlyArray<unknown>, A>(ask: (...words: Words) => A | Promise<A>) =>
+    async (...words: Words): Promise<A> => {
+      if (gate.isClosed()) await gate.passed()
+      return ask(...words)
+    }
+  return {
+    ...side,
+    view: gated(side.view),
+    services: side.services.map((service) => ({
+      ...service,
+      rows: Object.fromEntries(
+        Object.entries(service.rows).map(([name, row]) => [name, { ...row, run: gated(row.run) }]),
+      ),
+    })),
+  }
+}
+
+const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
+  const keys = readPartKeys(host, ControllerKeys)
+  if (E.isLeft(keys)) return keys
+  const answering = answeringRegion(host, 'controller')
+  if (E.isLeft(answering)) return answering
+  const { env, paths, isLogToMake, options } = host
+  const { signingKey, channelKey, racks } = keys.right
+  const logMacKey = fromBase64(keys.right.logMacKey)
+  const faulty = faultyService('controller', env)
+  faulty.set(host.faults)
+  const opened = await openController(
+    {
+      ...env,
+      ...faulty.ports,
+      disk: faulty.disk(levelDisk(paths.controller)),
+      replacement: levelReplacement(paths.controller),
+      vault: faulty.disk(levelDisk(paths.vault)),
+    },
+    {
+      signingKey: rawPair(signingKey),
+      controllerKey: rawPair(channelKey),
+      hsmNodes: new Map(racks.map(({ availabilityZone, publicKey }) => [availabilityZone, fromBase64(publicKey)])),
+      startHsmNode: host.startHsmNode,
+      logMacKey,
+      create: isLogToMake('controller'),
+      settings: options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS,
+    },
+  )()
+  const partOf = (controller: ControllerHandle, side: ControllerSide, dueWork: DueWorkHandle) => ({
+    shows: { controller, dueWork: [dueWork] },
+    setFaults: faulty.set,
+    metrics: side.metrics,
+    forOperator: (isConnected: () => boolean) => {
+      const handlers = {
+        ...controllerHandlers({ ...controller, setFaults: async (state) => faulty.set(state) }, env.engine),
+        ...dueWorkHandlers(dueWork),
+        ...healthHandlers(isConnected, side.metrics),
+      }
+      return serverOf(CONTROLLER_METHODS, handlers)
+    },
+    answerRegion: answering.right(() => serverOf(AWS_METHODS, controllerSideHandlers(env, side))),
+    controllerSide: side,
+  })
+  if (E.isLeft(opened)) {
+    const { left } = opened
+    const cause = left._tag === 'VaultUnavailable' ? left.cause : left
+    if (!isDamage(cause)) return E.left({ _tag: 'ControllerFailed', cause: left })
+    env.logger.log('error', 'log: damaged, its service is stopped', { log: CONTROLLER_LOG.name, why: left._tag })
+    const why = cause === left ? undefined : VAULT_DAMAGED
+    const problem = logProblem({ kind: 'damaged', cause }, CONTROLLER_LOG.name, CONTROLLER_LOG.title, why)
+    const refuse = async () => E.left({ code: 'LogDamaged', message: problem.message })
+    const dueWork = { owner: 'controller', time: refuse, forwardTo: refuse }
+    const part = partOf(stoppedController(problem), stoppedControllerSide(env, problem), dueWork)
+    return E.right({ ...part, close: async () => undefined })
+  }
+  const controller = opened.right
+  keepCustomerCas(controller, paths.root)
+  // One lost record can make a whole cluster unusable, and the log is small.
+  const updateCopy = keepRecordCopy(controller.store, recordCopy(paths.controller))
+  controller.onChange(() => void updateCopy())
+  void updateCopy()
+  const side = gatedSide(faulty.gate, controllerSide({ controller, random: env.random }))
+  return E.right({
+    ...partOf(localController(controller, host.loseFeed), side, localDueWork('controller', controller.dueWork)),
+    onChange: controller.onChange,
+    close: async () => {
+      await updateCopy()
+      await controller.close()
+    },
+  })
+}
+
+type Environment = Readonly<Record<string, string | undefined>>
+
+const read = (environment: Environment): E.Either<string, PartOptions> => {
+  const { HSMLAB_HSM_QUOTA: quota = '', HSMLAB_BACKUP_DAY: backupDay = '' } = environment
+  if (!/^\d{0,4}$/.test(quota)) return E.left('HSMLAB_HSM_QUOTA is no number of HSMs')
+  if (!/^\d{0,9}$/.test(backupDay)) return E.left('HSMLAB_BACKUP_DAY is no number of milliseconds')
+  const pace = environment['HSMLAB_TIME_SCALE'] === 'real' ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
+  const allowed = withAllowances(pace, {
+    hsmQuota: quota === '' ? undefined : Number(quota),
+    allowHsm1: environment['HSMLAB_ALLOW_HSM1'] === 'true',
+  })
+  return E.right({
+    controllerSettings: withBackupDay(allowed, backupDay === '' ? undefined : Number(backupDay)),
+  })
+}
+
+/** The control plane. */
+export const controller: Part = {
+  name: 'controller',
+  place: 'controller',
+  keyFile: 'controller',
+  secrets: ['signingKey', 'channelKey', 'logMacKey', 'callKey'],
+  // Key files keep the name `racks`, an older word for hsm-nodes.
+  knows: ({ hsmNodes, callKeyOf }) => ({ racks: hsmNodes, regionCallKey: callKeyOf('region') }),
+  logFolders: ['controller'],
+  hasMetricsAtEndpoint: true,
+  rights: {
+    receives: [subjects.memberships, subjects.reach, subjects.calls('controller'), subjects.controllerFrames(ANY, ANY)],
+    sends: [subjects.controlHandshake(ANY), subjects.controlFrames(ANY)],
+    manages: true,
+  },
+  read,
+  open,
+  remoteView: ({ client }) => ({
+    controller: remoteController(client(CONTROLLER_METHODS, RESTART_MILLIS)),
+    dueWork: [remoteDueWork('controller', client(DUE_WORK_METHODS, RESTART_MILLIS))],
+  }),
+}

@@ -1,0 +1,30 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { listenOnUnixSocket } from '@hsmlab/adapter-node/local'
+import { healthHandlers } from '@hsmlab/operator'
+import { HEALTH_METHODS } from '@hsmlab/protocol/local'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import { describeStartFailure } from '../start-failure.ts'
+import { type Served, serverOf } from './open-service.ts'
+
+/** The first is for the health check in the container. By the second, commands on the host see that their folder is in use. */
+const VARIABLES = ['HSMLAB_HEALTH_SOCKET', 'HSMLAB_HOST_SOCKET']
+
+/** Answers `health` at the sockets that the environment names, if any. Left: why it cannot. */
+export const serveHealth = async (
+  environment: Readonly<Record<string, string | undefined>>,
+  isConnected: () => boolean,
+): Promise<E.Either<string, Served>> => {
+  const closers: Closers = []
+  const serve = serverOf(
+    HEALTH_METHODS,
+    healthHandlers(isConnected, () => []),
+  )
+  for (const path of VARIABLES.flatMap((name) => environment[name] || [])) {
+    const server = await listenOnUnixSocket(path, serve)()
+    if (E.isLeft(server)) {
+      return abandon(closers, describeStartFailure({ _tag: 'SocketFailed', path, cause: server.left }, ''))
+    }
+    closers.push(server.right.close)
+  }
+  return E.right({ close: () => closeAll(closers) })
+}

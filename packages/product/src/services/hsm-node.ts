@@ -1,0 +1,125 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { harmLevelLog, levelStorage } from '@hsmlab/adapter-leveldb'
+import { createCustomerCa, hardwareIssuer } from '@hsmlab/adapter-node'
+import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
+import { defaultVpc } from '@hsmlab/domain/cluster'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { faultyHsmNode } from '@hsmlab/faults'
+import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv } from '@hsmlab/hsm-node'
+import { healthHandlers, localHsmNode, hsmNodeHandlers, hsmNodeMetrics, remoteHsmNode } from '@hsmlab/operator'
+import { subjects } from '@hsmlab/protocol'
+import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
+import { READY_MADE } from '../ready-made/facts.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { ANY, anyHsm } from './any-subject.ts'
+import { rawPair } from './keys.ts'
+import type { Part } from './service.ts'
+import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
+
+const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
+  const keys = readPartKeys(host, HsmNodeKeys)
+  if (E.isLeft(keys)) return keys
+  const { env, paths, options, hardware } = host
+  const { clock, engine } = env
+  if (hardware === undefined) return E.left({ _tag: 'InstanceKeysDamaged', path: host.keys.path })
+  const { availabilityZone, channelKey, controllerPublicKey, manufacturerKey, awsKey, doorPublicKey } = keys.right
+  const foreignCertificate = (): string => createCustomerCa(clock.wallMicros()).certificate
+  const faulty = faultyHsmNode(availabilityZone, env, foreignCertificate)
+  faulty.set(host.faults)
+  const hsmEnv: HsmEnv = {
+    ...env,
+    ...faulty.ports,
+    hardware: hardwareIssuer(hardware),
+    settings: {
+      ...DEFAULT_HSM_SETTINGS,
+      capacity: CAPACITIES[options.capacity ?? ''],
+      mlDsaInFips: options.mlDsaInFips,
+    },
+    backupAuthorities: { manufacturerKey: fromBase64(manufacturerKey), awsKey: fromBase64(awsKey) },
+    listenerKey: fromBase64(doorPublicKey),
+  }
+  const hsms = paths.hsmsIn(availabilityZone)
+  const hsmNode = await localHsmNode(
+    hsmEnv,
+    {
+      availabilityZone,
+      hsmNodeKey: rawPair(channelKey),
+      controllerKey: fromBase64(controllerPublicKey),
+      storage: faulty.storage(levelStorage(hsms)),
+      envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...faulty.device(hsmId, engine) }),
+    },
+    { set: faulty.set, storage: levelStorage(hsms), harmFiles: (hsmId, harm) => harmLevelLog(join(hsms, hsmId), harm) },
+  )
+  const metrics = async () => hsmNodeMetrics(availabilityZone, await hsmNode.describe())
+  return E.right({
+    shows: { hsmNodes: [hsmNode] },
+    setFaults: faulty.set,
+    metrics,
+    forOperator: (isConnected) => {
+      const handlers = { ...hsmNodeHandlers(hsmNode, engine), ...healthHandlers(isConnected, metrics) }
+      return serverOf(HSM_NODE_METHODS, handlers)
+    },
+    close: hsmNode.stop,
+  })
+}
+
+/** Addresses of a zone's HSMs: those of its subnet. */
+const addressesIn = (zone: AvailabilityZone): ReadonlyArray<string> =>
+  defaultVpc({ account: READY_MADE.account, region: zone.slice(0, -1) }, [zone]).subnets.map(
+    ({ networkPrefix }) => `${networkPrefix}${ANY}`,
+  )
+
+/** The HSMs of one zone. */
+export const hsmNode = (zone: AvailabilityZone): Part => {
+  const ownHsm = { hsmId: ANY, availabilityZone: zone }
+  return {
+    name: 'hsm-node',
+    zone,
+    keyFile: `rack-${zone}`,
+    secrets: ['channelKey', 'manufacturerKey', 'awsKey'],
+    knows: ({ channelKeyOf, listenerKeyOf }) => ({
+      availabilityZone: zone,
+      controllerPublicKey: channelKeyOf('controller'),
+      doorPublicKey: listenerKeyOf('client-proxy'),
+    }),
+    logFolders: [join('hsm', zone)],
+    isZoned: true,
+    rights: {
+      receives: [
+        subjects.hello(ownHsm),
+        ...addressesIn(zone).map(subjects.helloAt),
+        subjects.handshake(ownHsm),
+        subjects.hsmFrames(ownHsm),
+        subjects.peer(ownHsm),
+        subjects.handOver(ownHsm),
+        subjects.logRecords(ownHsm),
+        subjects.auditHead(ownHsm),
+        subjects.controlHandshake(zone),
+        subjects.controlFrames(zone),
+      ],
+      sends: [
+        subjects.proxyFrames(ANY, zone),
+        subjects.controllerFrames(ANY, zone),
+        subjects.peer(anyHsm),
+        subjects.handOver(anyHsm),
+        subjects.logRecords(anyHsm),
+      ],
+      publishes: [subjects.log(ANY, ownHsm)],
+    },
+    read: ({ HSMLAB_CAPACITY: capacity = '', HSMLAB_ML_DSA_IN_FIPS: mlDsaInFips }) =>
+      capacity !== '' && CAPACITIES[capacity] === undefined
+        ? E.left(`HSMLAB_CAPACITY: of ${capacity} no rates are known`)
+        : E.right({ capacity, mlDsaInFips: mlDsaInFips === 'true' }),
+    open,
+    remoteView: ({ client, power }) => {
+      const own = power && {
+        crash: power.kill,
+        restart: power.start,
+        ...(power.pause && { pause: power.pause }),
+        resume: power.resume,
+      }
+      return { hsmNodes: [remoteHsmNode(zone, client(HSM_NODE_METHODS), own)] }
+    },
+  }
+}

@@ -1,0 +1,55 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { connectCluster } from '@hsmlab/client'
+import type { FaultyService } from '@hsmlab/faults'
+import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
+import { placedBus } from '@hsmlab/reachability'
+import type { ControllerSide } from '@hsmlab/region'
+import { READY_MADE } from '../ready-made/facts.ts'
+import type { PartHost } from './open-service.ts'
+
+/** KMS reaches clusters as any client does: over the bus, from the places of its network interfaces. */
+const clientOpener =
+  (env: PartHost['env'], ports: FaultyService['ports'], controllerKey: Uint8Array): OpenClient =>
+  ({ clusterId, trustAnchor }, places) => {
+    const placed = placedBus({ ...env, ...ports }, { places, controllerKey })
+    const settings = {
+      servers: [],
+      hsmCaCertificate: trustAnchor,
+      retryMode: 'standard',
+      controllerKey,
+      clusterId,
+    } as const
+    const client = connectCluster({ ...env, ...ports, bus: placed.bus }, settings)
+    return {
+      ...client,
+      close: async () => {
+        await client.close()
+        placed.close()
+      },
+    }
+  }
+
+/** What KMS needs to reach the clusters of its key stores. */
+export const keyStorePorts = (
+  { env, options }: PartHost,
+  faulty: FaultyService,
+  controller: ControllerSide,
+  controllerKey: Uint8Array,
+): Pick<KmsEnv, 'openClient' | 'isIssuedBy' | 'readyMade'> => {
+  const { account, region, admin } = READY_MADE
+  const accountRegion = { account, region }
+  return {
+    openClient: clientOpener(env, faulty.ports, controllerKey),
+    isIssuedBy: (clusterCertificate, trustAnchor) =>
+      E.isRight(env.certificates.verifyChain(clusterCertificate, trustAnchor, env.clock.wallMicros())),
+    readyMade: async () => {
+      if (options.empty === true) return undefined
+      const seen = await controller.view()
+      const found = (E.isRight(seen) ? seen.right.clusters : []).find(
+        (cluster) => cluster.account === account && cluster.region === region && cluster.hsms > 0,
+      )
+      const trustAnchor = found?.trustAnchor
+      return found && trustAnchor ? { accountRegion, clusterId: found.clusterId, trustAnchor, admin } : undefined
+    },
+  }
+}

@@ -1,0 +1,124 @@
+import * as t from 'io-ts'
+import { listenerPublicKey } from '@hsmlab/adapter-node'
+import type { Primitives } from '@hsmlab/crypto'
+import type { AvailabilityZone } from '@hsmlab/domain'
+import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import type { Random } from '@hsmlab/ports'
+import { KeyPair } from '@hsmlab/protocol/local'
+import type { Part } from './service.ts'
+
+const SECRET_BYTES = 32
+
+/** What a part can have for itself. */
+const secretCodecs = {
+  /** Ed25519: signs what others verify. */
+  signingKey: KeyPair,
+  /** X25519: proves on the control channel who it is. */
+  channelKey: KeyPair,
+  /** X25519: proves who it is in the calls of the region to other services. */
+  callKey: KeyPair,
+  /** Authenticates the records of its log. */
+  logMacKey: Base64Codec,
+  /** Backups are encrypted under these two. All hsm-nodes have the same. */
+  manufacturerKey: Base64Codec,
+  awsKey: Base64Codec,
+  /** Ed25519: the key of the client proxy's TLS listener follows from it. */
+  doorKey: KeyPair,
+  /** Of the Region: seals the secrets of KMS. */
+  rootKey: Base64Codec,
+}
+export type SecretName = keyof typeof secretCodecs
+const SHARED: ReadonlyArray<SecretName> = ['manufacturerKey', 'awsKey']
+/** Key files of earlier versions lack these. They are drawn when such a file is opened. */
+const ADDED: ReadonlyArray<SecretName> = ['rootKey', 'doorKey', 'callKey']
+
+const Secrets = t.exact(t.partial(secretCodecs))
+export type Secrets = t.TypeOf<typeof Secrets>
+
+/** A key file, read for the secrets in it. */
+export const SecretsIn = (names: ReadonlyArray<SecretName>): t.Type<Secrets, unknown> =>
+  new t.Type<Secrets, unknown>(
+    'Secrets',
+    Secrets.is,
+    (value, context) => {
+      const read = Secrets.validate(value, context)
+      const isWhole = (secrets: Secrets): boolean =>
+        names.every((name) => secrets[name] !== undefined || ADDED.includes(name))
+      if (read._tag === 'Left' || isWhole(read.right)) return read
+      return t.failure(value, context)
+    },
+    Secrets.encode,
+  )
+
+/** Draws secrets. Its keys are for one instance. */
+export type Drawing = Readonly<{ primitives: Pick<Primitives, 'ed25519' | 'x25519'>; random: Random }>
+
+type RawKeyPair = Readonly<{ privateKey: Uint8Array; publicKey: Uint8Array }>
+const textOf = ({ privateKey, publicKey }: RawKeyPair): KeyPair => ({
+  privateKey: toBase64(privateKey),
+  publicKey: toBase64(publicKey),
+})
+
+export const rawPair = ({ privateKey, publicKey }: KeyPair): RawKeyPair => ({
+  privateKey: fromBase64(privateKey),
+  publicKey: fromBase64(publicKey),
+})
+
+const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
+  switch (name) {
+    case 'signingKey':
+      return { signingKey: textOf(primitives.ed25519.generate()) }
+    case 'doorKey':
+      return { doorKey: textOf(primitives.ed25519.generate()) }
+    case 'channelKey':
+    case 'callKey':
+      return { [name]: textOf(primitives.x25519.generate()) }
+    default:
+      return { [name]: toBase64(random.bytes(SECRET_BYTES)) }
+  }
+}
+
+/** The secrets of a part that has none yet. `sibling`: those of the same service in another zone. */
+export const drawSecrets = (drawing: Drawing, { secrets }: Part, sibling: Secrets | undefined): Secrets => {
+  const drawn = secrets.map((name) =>
+    sibling !== undefined && SHARED.includes(name) ? { [name]: sibling[name] } : draw(drawing, name),
+  )
+  return Object.assign({}, ...drawn) as Secrets
+}
+
+/** Whether an earlier version made these secrets. */
+export const lacksSecrets = ({ secrets }: Part, kept: Secrets): boolean =>
+  secrets.some((name) => kept[name] === undefined)
+
+/** Whether these secrets are older than the part's first log. Calls over the bus came later than all logs. */
+export const isOlderThanLogs = ({ secrets }: Part, kept: Secrets): boolean =>
+  secrets.some((name) => name !== 'callKey' && kept[name] === undefined)
+
+/** The public keys of an instance, as its parts tell them to each other. */
+export type Others = Readonly<{
+  signingKeyOf: (part: string) => Base64
+  channelKeyOf: (part: string) => Base64
+  callKeyOf: (part: string) => Base64
+  listenerKeyOf: (part: string) => Base64
+  /** One for each zone. */
+  hsmNodes: ReadonlyArray<Readonly<{ availabilityZone: AvailabilityZone; publicKey: Base64 }>>
+}>
+
+export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
+  const pairOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey', part: string): KeyPair => {
+    const found = [...secrets].find(([{ name }]) => name === part)?.[1][key]
+    if (found === undefined) throw new Error(`${part} has no ${key}: its entry in the list of parts names none`)
+    return found
+  }
+  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey') => (part: string) => pairOf(key, part).publicKey
+  const hsmNodes = [...secrets].flatMap(([{ zone }, { channelKey }]) =>
+    zone === undefined || channelKey === undefined ? [] : [{ availabilityZone: zone, publicKey: channelKey.publicKey }],
+  )
+  return {
+    signingKeyOf: keyOf('signingKey'),
+    channelKeyOf: keyOf('channelKey'),
+    callKeyOf: keyOf('callKey'),
+    listenerKeyOf: (part) => toBase64(listenerPublicKey(fromBase64(pairOf('doorKey', part).privateKey))),
+    hsmNodes,
+  }
+}

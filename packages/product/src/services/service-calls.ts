@@ -1,0 +1,59 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ServiceKeysFailure } from '@hsmlab/adapter-node/local'
+import { callClient, serveCalls } from '@hsmlab/control-channel'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { remoteAuditReader } from '@hsmlab/operator'
+import { AUDIT_READER_METHODS, AWS_METHODS, CalledKeys, CallerKeys } from '@hsmlab/protocol/local'
+import { remoteControllerSide } from '@hsmlab/region'
+import { rawPair } from './keys.ts'
+import { type Neighbours, type OpenPart, type PartHost, readPartKeys, type Server } from './open-service.ts'
+import { RESTART_MILLIS } from './service.ts'
+
+/**
+ * Calls of the region to controller and audit sink, over the bus. They pass by the faults of `hsmlab chaos` on links, as calls
+ * within one process do.
+ */
+
+type Called = 'controller' | 'audit-sink'
+
+/** Lets a service answer the region with `serve`. */
+export const answeringRegion = (
+  host: PartHost,
+  service: Called,
+): E.Either<ServiceKeysFailure, (serve: () => Server) => NonNullable<OpenPart['answerRegion']>> => {
+  const keys = readPartKeys(host, CalledKeys)
+  if (E.isLeft(keys)) return keys
+  const [ownKey, callerKey] = [rawPair(keys.right.callKey), fromBase64(keys.right.regionCallKey)]
+  return E.right((serve) => () => serveCalls(host.env, { service, ownKey, callerKey, serve: serve() }))
+}
+
+/** Controller and audit sink for a region in a process of its own. */
+export const remoteNeighbours = (host: PartHost): E.Either<ServiceKeysFailure, Neighbours> => {
+  const keys = readPartKeys(host, CallerKeys)
+  if (E.isLeft(keys)) return keys
+  const { env } = host
+  const common = { ownKey: rawPair(keys.right.callKey), restartMillis: RESTART_MILLIS }
+  const controller = callClient(env, {
+    ...common,
+    service: 'controller' satisfies Called,
+    serviceKey: fromBase64(keys.right.controllerCallKey),
+    methods: AWS_METHODS,
+    once: ['awsRun'],
+  })
+  const audit = callClient(env, {
+    ...common,
+    service: 'audit-sink' satisfies Called,
+    serviceKey: fromBase64(keys.right.auditCallKey),
+    methods: AUDIT_READER_METHODS,
+  })
+  const side = remoteControllerSide(env, controller)
+  return E.right({
+    controllerSide: () => side,
+    audit: () => remoteAuditReader(audit),
+    metrics: [side.metrics],
+    close: () => {
+      controller.close()
+      audit.close()
+    },
+  })
+}

@@ -1,0 +1,205 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
+import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
+import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
+import { instancePaths } from '@hsmlab/adapter-node/local'
+import {
+  initialFaults,
+  openServiceLog,
+  readServiceSettings,
+  required,
+  type RunningService,
+  serveMetrics,
+} from '@hsmlab/adapter-node/service'
+import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
+import { metricsRoute } from '@hsmlab/operator'
+import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
+import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
+import { reportCheckpoints } from '../checkpoints/report-checkpoints.ts'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import { readCredentials, servicePaths } from '../link/credentials.ts'
+import { type Greeting, STREAMS } from '../link/greet-operator.ts'
+import { keepLinked } from '../link/keep-linked.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import { storeRefusal } from '../link/refusal.ts'
+import { boundUrl } from '../processes/endpoint-address.ts'
+import { describeStartFailure } from '../start-failure.ts'
+import { serveHealth } from './health-sockets.ts'
+import type { PartHost } from './open-service.ts'
+import { busNameOf, type Part } from './service.ts'
+
+type Environment = Readonly<Record<string, string | undefined>>
+
+/** A part that follows or publishes no logs needs no JetStream. `zones`: of each server, in their order. */
+export const openBus = (
+  part: Part,
+  nats: NatsAccess,
+  zones: ReadonlyArray<string>,
+  logger: Logger,
+): ReturnType<ReturnType<typeof natsBus>> => {
+  const { publishes = [], follows = false, manages = false } = part.rights
+  const options = { ...nats, name: busNameOf(part), logger, feed: publishes.length > 0 || follows || manages }
+  return part.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
+}
+
+/** Failures that a slow NATS server can cause. */
+const MAY_PASS: ReadonlySet<string> = new Set([
+  'NatsUnreachable',
+  'JetStreamUnproven',
+  'FeedNotMade',
+  'NatsClusterIncomplete',
+])
+const RETRY_MILLIS = 1000
+
+/** Docker calls a container unhealthy when it exits, and that fails `docker compose up`. So a container waits for NATS instead. */
+const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Logger): ReturnType<typeof openBus> => {
+  for (;;) {
+    const opened = await open()
+    if (E.isRight(opened) || !MAY_PASS.has(opened.left._tag)) return opened
+    logger.log('warn', 'waiting for NATS', { error: describeBusFailure(opened.left) })
+    await sleep(systemClock, RETRY_MILLIS)
+  }
+}
+
+/** The sockets of a part, by the variables that say where they are. */
+const readSockets = (part: Part, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
+  const sockets = new Map<string, string>()
+  for (const variable of Object.keys(part.sockets ?? {})) {
+    const socket = required(environment, variable)
+    if (E.isLeft(socket)) return E.left(`${variable} is not set`)
+    sockets.set(variable, socket.right)
+  }
+  return E.right(sockets)
+}
+
+/** One that stands in each zone is started for the zone that `HSMLAB_ZONE` names. */
+const partFor = (part: Part | ((zone: AvailabilityZone) => Part), environment: Environment): E.Either<string, Part> => {
+  if (typeof part !== 'function') return E.right(part)
+  const zone = required(environment, 'HSMLAB_ZONE')
+  if (E.isLeft(zone)) return E.left(`${zone.left.name} is not set`)
+  return AvailabilityZoneCodec.is(zone.right)
+    ? E.right(part(zone.right))
+    : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
+}
+
+const runPart = async (
+  part: Part,
+  root: string,
+  credentials: ServiceCredentials,
+  environment: Environment,
+): Promise<E.Either<string, RunningService>> => {
+  const settings = readServiceSettings(environment)
+  const sockets = readSockets(part, environment)
+  if (E.isLeft(sockets)) return sockets
+  const options = (await part.read?.(environment)) ?? E.right({})
+  if (E.isLeft(options)) return options
+  const logsToMake = await readLogsToMake(root, part)
+
+  const closers: Closers = []
+  const fields = part.zone === undefined ? {} : { zone: part.zone }
+  const { logger, tracer } = await openServiceLog(settings, environment, part.name, fields)
+  closers.push(async () => tracer?.close())
+  const engine = opensslEngine()
+  closers.push(engine.close)
+  const open = (): ReturnType<typeof openBus> => openBus(part, credentials.nats, settings.zones, logger)
+  const connected = await (environment['HSMLAB_HEALTH_SOCKET'] ? untilBusOpens(open, logger) : open())
+  if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
+  const bus = connected.right
+  closers.push(bus.close)
+  // Only the credentials of a joined service have a digest.
+  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, part, credentials)
+  if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
+  const reporting = announced?.right
+  if (reporting !== undefined) closers.push(reporting.close)
+
+  const socketAt = (variable: string): string => sockets.right.get(variable) ?? ''
+  const sources: MetricSource[] = [processMetrics()]
+  const host: PartHost = {
+    env: {
+      bus,
+      clock: systemClock,
+      random: systemRandom,
+      logger,
+      tracer,
+      engine,
+      certificates: nodeCertificateVerifier,
+    },
+    paths: instancePaths(root),
+    keys: { path: servicePaths(root, part).credentials, content: credentials.keys },
+    hardware: credentials.hardware,
+    isLogToMake: (folder) => logsToMake.includes(folder),
+    options: { host: settings.host, ...options.right },
+    faults: initialFaults(environment),
+    socketAt,
+    loseFeed: bus.loseFeed,
+    metrics: () => sources,
+  }
+  const opened = await part.open(host)
+  if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, root))
+  const running = opened.right
+  closers.push(running.close)
+  sources.push(running.metrics)
+  if (logsToMake.length > 0) await writeLogsToMake(root, part, [])
+
+  const served = await running.serve?.()
+  if (served !== undefined && E.isLeft(served)) return abandon(closers, describeStartFailure(served.left, root))
+  if (served !== undefined) closers.push(served.right.close)
+  if (part.hasMetricsAtEndpoint !== true) {
+    const metrics = await serveMetrics(settings, metricsRoute(sources), logger)
+    if (E.isLeft(metrics)) return abandon(closers, metrics.left)
+    closers.push(metrics.right.close)
+  }
+  const stopAnswering = running.answerRegion?.()
+  closers.push(async () => stopAnswering?.())
+  await running.clients?.()
+  const health = await serveHealth(environment, bus.isConnected)
+  if (E.isLeft(health)) return abandon(closers, health.left)
+  closers.push(health.right.close)
+
+  const { title, secret, operator, digest } = credentials
+  const endpoint = served?.right.endpoint
+  const hello = {
+    purpose: 'serve',
+    title,
+    secret,
+    ...(digest && { digest }),
+    ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
+  } as const
+  const servers = {
+    [STREAMS.methods]: servingLines(running.forOperator(bus.isConnected)),
+    ...Object.fromEntries(Object.entries(part.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))])),
+  }
+  const greeting = (): Greeting =>
+    reporting === undefined
+      ? { operator, hello, servers }
+      : {
+          operator,
+          hello: { ...hello, folder: reporting.report() },
+          servers,
+          takes: { checkpoint: reporting.checkpoint },
+        }
+  const linked = await keepLinked(greeting, logger)
+  closers.push(linked.close)
+  const refused = linked.refused.then(async (refusal) => {
+    if (reporting !== undefined) await storeRefusal(root, refusal)
+    return refusal.message
+  })
+  return E.right({ endpoint, refused, stop: () => closeAll(closers) })
+}
+
+/**
+ * Starts one part of the product over NATS, with the credentials in its own data folder. Left: why it did not start, in a
+ * sentence.
+ */
+export const startPart = async (
+  named: Part | ((zone: AvailabilityZone) => Part),
+  environment: Environment,
+): Promise<E.Either<string, RunningService>> => {
+  const root = required(environment, 'HSMLAB_DATA')
+  if (E.isLeft(root)) return E.left(`${root.left.name} is not set`)
+  const part = partFor(named, environment)
+  if (E.isLeft(part)) return part
+  const credentials = await readCredentials(root.right, part.right)
+  if (E.isLeft(credentials)) return credentials
+  return runPart(part.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
+}
