@@ -1,8 +1,10 @@
 export type { AuditAct } from './audit/acts.ts'
+export { isControllerStopped, lossTexts, repairLossText } from './audit/loss-text.ts'
 export { type AuditPeriod, auditPeriod } from './audit/period.ts'
 export { auditRecords, followAudit } from './audit/records.ts'
 export type { AuditSelection } from './audit/kept-audit.ts'
 export { type AuditVerdict, isSound } from './audit/judge.ts'
+export { auditReportText } from './audit/verify-text.ts'
 export { type AuditReport, verifyAudit } from './audit/verify.ts'
 export type { FilesVerdict } from './audit/verify-files.ts'
 export type { LogVerdict } from './audit/verify-region.ts'
@@ -13,7 +15,7 @@ export { HASHES } from './hashes.ts'
 export { type KeyUse, readUses, type UseLoss, type UsesRead } from './keys/uses.ts'
 export type { LogSource, Logs } from './logs/log-source.ts'
 export { withAllLogs, withLogs } from './logs/with-logs.ts'
-export type { Answer, Problem } from './problem.ts'
+export type { Answer } from './problem.ts'
 export { checkProofs } from './provable/check.ts'
 export type { Checked } from './provable/checked.ts'
 export {
@@ -27,14 +29,32 @@ export {
 } from './provable/signer.ts'
 export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
+export { brokenText, isoTimeText } from './replay/broken-text.ts'
 export { type BrokenLog, type Departure, isCurrent } from './replay/departures.ts'
 export type { History, Replayed, ReplayedCluster, ReplayedHsm } from './replay/history.ts'
 export type { KeyChangeMade, KeyEvent } from './replay/key-event.ts'
 export type { KeyLife, KeyStep } from './replay/key-life.ts'
 export type { Place } from './replay/place.ts'
 export { historyAt, keyLife, keyNamed, kmsKeyLife, verifyReplay } from './replay/replay.ts'
+export { replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
 export type { Period, When } from './replay/when.ts'
+export { auditCsv } from './report/audit-csv.ts'
+export { csvHead, csvLine, csvTime } from './report/csv.ts'
+export { timeText, visible } from './report/format.ts'
+export {
+  changesOf,
+  dependantTable,
+  keyWords,
+  lackTexts,
+  lineTable,
+  notesOf,
+  periodText,
+  type Table,
+  totalTable,
+} from './report/key-history-tables.ts'
+export { keyPage } from './report/key-page.ts'
+export { auditPage } from './report/page.ts'
 export type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from './story/story.ts'
 export type { Progress } from './logs/progress.ts'
 export { keyStory } from './story/key-story.ts'

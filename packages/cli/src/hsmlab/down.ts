@@ -1,29 +1,7 @@
-import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { isRunning, withControl } from '@hsmlab/adapter-node/local'
+import { stopInstance } from '@hsmlab/product'
 import { type Outcome, told } from './outcome.ts'
 
-const POLL_MILLIS = 20
-/** Closing the logs takes a moment, and longer on a loaded machine. */
-const STOP_MILLIS_MAX = 30_000
-
-/** Resolves to true when the process has ended in time. */
-const gone = async (pid: number): Promise<boolean> => {
-  const deadline = Date.now() + STOP_MILLIS_MAX
-  while (isRunning(pid)) {
-    if (Date.now() > deadline) return false
-    await after(POLL_MILLIS)
-  }
-  return true
-}
-
-/** Stops the product that runs on `dataDirectory`, and waits until its process has ended. */
-export const down = (dataDirectory: string): Promise<Outcome> =>
-  withControl(dataDirectory, async (control): Promise<Outcome> => {
-    const answer = await control.call('down', {})
-    if (E.isLeft(answer)) return answer
-    control.close()
-    const { pid } = answer.right
-    if (!(await gone(pid))) return E.left({ code: 'StillRunning', message: `Process ${pid} does not end.` })
-    return E.right(told({ pid, stopped: true }, `Stopped (pid ${pid}).`))
-  })
+/** `hsmlab down`. */
+export const down = async (dataDirectory: string): Promise<Outcome> =>
+  E.map((pid: number) => told({ pid, stopped: true }, `Stopped (pid ${pid}).`))(await stopInstance(dataDirectory))

@@ -1,7 +1,5 @@
+import type { Variable } from '@hsmlab/product'
 import { shellWord } from '@hsmlab/user-files'
-
-/** An environment variable for programs that use the product. */
-export type Variable = Readonly<{ name: string; value: string }>
 
 const shell = ({ name, value }: Variable): string => `export ${name}=${shellWord(value)}`
 

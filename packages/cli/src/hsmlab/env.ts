@@ -2,65 +2,13 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote, type ProductAddress, systemReason, withControl } from '@hsmlab/adapter-node/local'
-import { MODULE_CURE, moduleForPrograms } from '@hsmlab/pkcs11-module'
-import { type EnvFormat, envText, type Variable } from './env-format.ts'
-import { type Outcome, type Problem, told } from './outcome.ts'
-import { remoteVariables, variablesForOtherHosts, type Warn } from './remote-env.ts'
-import { resolvesAccounts, s3ControlUrl } from './s3-control-env.ts'
+import { type Variable, variablesForOtherHosts, variablesOf, type Warn } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+import { type EnvFormat, envText } from './env-format.ts'
+import { type Outcome, told } from './outcome.ts'
 import { trustVariables } from './trust-env.ts'
 
-/** Adds the path of the PKCS#11 module beside this command, unless the product has named a shared one. */
-const moduleVariables = (others: ReadonlyArray<Variable>): ReadonlyArray<Variable> => {
-  if (others.some(({ name }) => name === 'HSMLAB_PKCS11_MODULE')) return []
-  const value = moduleForPrograms()
-  if (value !== undefined) return [{ name: 'HSMLAB_PKCS11_MODULE', value }]
-  // Standard output is evaluated by a shell.
-  process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_CURE}\n`)
-  return []
-}
-
-/** `HSMLAB_ENDPOINT` replaces the address of the AWS endpoint, for ports that are published under another address. */
-const asPublished = (
-  variables: ReadonlyArray<Variable>,
-  { HSMLAB_ENDPOINT: published = '' }: Environment,
-): ReadonlyArray<Variable> =>
-  published === ''
-    ? variables
-    : variables.map((each) => (each.name === 'AWS_ENDPOINT_URL' ? { ...each, value: published } : each))
-
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
-
-const productVariables = (product: ProductAddress, environment: Environment, warn: Warn): Variables => {
-  if (isRemote(product)) return remoteVariables(product, environment['HSMLAB_ENDPOINT'] || undefined, warn)
-  return withControl(product, async (control) => {
-    const answer = await control.call('env', {})
-    if (E.isLeft(answer)) return answer
-    if (answer.right.warning !== undefined && !environment['HSMLAB_ENDPOINT']) warn(answer.right.warning)
-    const own = asPublished(answer.right.variables, environment)
-    // It would override HSMLAB_DATA in later commands.
-    const noUrl = (environment['HSMLAB_URL'] ?? '') === '' ? [] : [{ name: 'HSMLAB_URL', value: '' }]
-    return E.right([...own, ...moduleVariables(own), ...noUrl])
-  })
-}
-
-/** The variables for programs on this host that use the product. `isHttps`: they reach the AWS endpoint so. */
-export const variablesOf = async (
-  product: ProductAddress,
-  environment: Environment = {},
-  warn: Warn = () => undefined,
-  isHttps = false,
-): Variables => {
-  const told = await productVariables(product, environment, warn)
-  if (E.isLeft(told)) return told
-  const secured = ({ name, value }: Variable): Variable => ({
-    name,
-    value: isHttps && name === 'AWS_ENDPOINT_URL' ? value.replace(/^http:/, 'https:') : value,
-  })
-  const variables = told.right.map(secured)
-  const endpoint = variables.find(({ name }) => name === 'AWS_ENDPOINT_URL')?.value ?? ''
-  const value = s3ControlUrl(endpoint, await resolvesAccounts())
-  return E.right(value === undefined ? variables : [...variables, { name: 'AWS_ENDPOINT_URL_S3_CONTROL', value }])
-}
 
 /** The CA of a product on the network is kept in the user's cache. */
 const trustOf = async (product: ProductAddress, environment: Environment, isForAll: boolean): Variables => {

@@ -1,14 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { pinoLogger } from '@hsmlab/adapter-node'
 import { type Environment, packageVersion } from '@hsmlab/adapter-node/local'
+import {
+  dataFolderProblem,
+  logPath,
+  type NatsCredentialOptions,
+  prepareSharedFolder,
+  readNatsCredentials,
+} from '@hsmlab/product'
 import { readListenAddress } from '@hsmlab/product/facts'
 import { type Joined, type JoinOptions, startJoined } from '@hsmlab/product/join'
-import { dataFolderProblem } from './data-folder.ts'
-import { logPath } from './log-path.ts'
-import type { NatsCredentialOptions } from './nats/nats-options.ts'
-import { readNatsCredentials } from './nats/read-nats-credentials.ts'
-import type { Problem } from './outcome.ts'
-import { prepareSharedFolder } from './shared-folder.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 
 type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'> &
   NatsCredentialOptions &

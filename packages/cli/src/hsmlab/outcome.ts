@@ -1,4 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
+import type { Problem } from '@hsmlab/protocol/local'
 
 /** The exit codes of `hsmlab`. Its help lists them. */
 export const EXIT = {
@@ -15,9 +16,6 @@ export const EXIT = {
 } as const
 /** One of `EXIT`, or the exit code of a command that hsmlab ran. */
 export type ExitCode = number
-
-/** Why a command failed. */
-export type Problem = Readonly<{ code: string; message: string }>
 
 /** The result of a command, as JSON and as text. */
 export type Told = Readonly<{ json: unknown; text: string; exit?: ExitCode }>

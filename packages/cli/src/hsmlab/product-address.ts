@@ -1,13 +1,5 @@
-import { addressText, type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
-import type { Problem } from './outcome.ts'
-
-/** The product that `HSMLAB_URL` names, if it is set. It overrides `HSMLAB_DATA`, which images and `hsmlab env` set unasked. */
-export const remoteProductOf = (environment: Environment): RemoteProduct | undefined => {
-  const [url, token, ca] = ['HSMLAB_URL', 'HSMLAB_API_TOKEN', 'HSMLAB_CA'].map(
-    (name) => environment[name]?.trim() || undefined,
-  )
-  return url === undefined ? undefined : { url, token, ca, version: packageVersion() }
-}
+import { addressText, type RemoteProduct } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/protocol/local'
 
 /** Ends a command that needs a data folder while the user means a product on the network. */
 export class FolderNeeded extends Error implements Problem {

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemComplaint } from '@hsmlab/adapter-node/local'
-import { type Repaired, repairLogs, type RepairReport } from '@hsmlab/product'
-import { repairLossText } from './audit/loss-text.ts'
-import { startCommand } from './data-contents.ts'
+import { repairLossText } from '@hsmlab/inspect'
+import { type Repaired, repairLogs, type RepairReport, startCommand } from '@hsmlab/product'
 import { type Outcome, told } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 

@@ -1,7 +1,7 @@
 import { type Environment, system } from '@hsmlab/adapter-node/local'
+import { isControllerStopped, lossTexts } from '@hsmlab/inspect'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, ProductStatus } from '@hsmlab/protocol/local'
-import { isControllerStopped, lossTexts } from './audit/loss-text.ts'
 import { loginRows } from './start/logins.ts'
 import { mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'

@@ -4,7 +4,7 @@ import { clientFiles, readFileIfAny, readInstanceFile, withControl } from '@hsml
 import { configurationOf } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
 import { CLIENT_SWITCHES } from '@hsmlab/product/facts'
-import type { Problem } from './outcome.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 import { switchFlag } from './program/switch-options.ts'
 import type { Started } from './start-text.ts'
 

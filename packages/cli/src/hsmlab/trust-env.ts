@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { Variable } from './env-format.ts'
+import type { Variable } from '@hsmlab/product'
 
 /** Where Debian, Red Hat and Alpine keep the system's CAs. Windows has no such file: there Node's own stand in. */
 const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']

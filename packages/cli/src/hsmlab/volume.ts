@@ -3,7 +3,8 @@ import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { Base64 } from '@hsmlab/event-sourcing'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
+import type { Problem } from '@hsmlab/protocol/local'
+import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
 
 /** A call is about one block. */
 const BLOCK_BYTES = 524_288

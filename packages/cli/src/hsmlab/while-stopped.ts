@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, connectToUnixSocket, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
-import { CONTROL_METHODS, localClient } from '@hsmlab/protocol/local'
-import { isDataFolder, isOfContainers, PID_FILE } from './data-contents.ts'
+import { isDataFolder, isOfContainers, PID_FILE } from '@hsmlab/product'
+import { CONTROL_METHODS, localClient, type Problem } from '@hsmlab/protocol/local'
 import { down } from './down.ts'
-import type { Outcome, Problem } from './outcome.ts'
+import type { Outcome } from './outcome.ts'
 
 /** The options of a command that changes the data folder. */
 export type ChangeOptions = Readonly<{

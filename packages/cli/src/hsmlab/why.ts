@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
-import { LOCAL_ERROR, type Refusal } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import type { Colour } from './colour.ts'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
 import { timeOfDay } from './time-of-day.ts'
 
 const NONE = 'Nothing was refused since hsmlab started.'

@@ -1,7 +1,8 @@
 import { parseEnv } from 'node:util'
 import test from 'ava'
 import { SH, spawnSync } from '@hsmlab/ports/programs'
-import { type EnvFormat, envText, type Variable } from '../../src/hsmlab/env-format.ts'
+import type { Variable } from '@hsmlab/product'
+import { type EnvFormat, envText } from '../../src/hsmlab/env-format.ts'
 
 const VARIABLES: ReadonlyArray<Variable> = [
   { name: 'A', value: 'http://127.0.0.1:4580' },

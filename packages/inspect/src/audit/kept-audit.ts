@@ -2,9 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import type { Problem } from '@hsmlab/protocol/local'
 import { serviceAway } from '../logs/out-of-reach.ts'
 import { withProduct } from '../logs/with-logs.ts'
-import { type Answer, isAway, type Problem } from '../problem.ts'
+import { type Answer, isAway } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 
 /** Selects the records of one HSM or of all, from a sequence number on. */

@@ -3,14 +3,20 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelLogStorage } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
-import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
-import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
+import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { auditDamageText, type AuditRepair, AuditSinkKeys, type SignedAuditHead } from '@hsmlab/protocol/local'
+import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
+import {
+  auditDamageText,
+  type AuditRepair,
+  AuditSinkKeys,
+  type Problem,
+  type SignedAuditHead,
+} from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
-import type { Answer, Problem } from '../problem.ts'
+import type { Answer } from '../problem.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
 export type KeptAudit = Readonly<{

@@ -8,12 +8,12 @@ import {
   type TrailState,
 } from '@hsmlab/aws-cloudtrail'
 import { type KEY_USES_LOG, usesLossText } from '@hsmlab/client-proxy/key-uses'
-import type { CallLoss, LogRepair } from '@hsmlab/protocol/local'
+import type { CallLoss, LogRepair, Problem } from '@hsmlab/protocol/local'
 import { type ListedService, REGION_LOGS } from '@hsmlab/region/services'
 import { readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { isDamage, type Problem } from '../problem.ts'
+import { isDamage } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 
 /**

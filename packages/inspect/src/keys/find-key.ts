@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { closest } from '@hsmlab/event-sourcing'
-import type { Problem } from '../problem.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 import { handleText, hexOf, type HsmKey, labelOf, labelText } from './hsm-key.ts'
 import type { KeyIndex } from './key-index.ts'
 import type { KmsKeyHistory } from './kms-keys.ts'

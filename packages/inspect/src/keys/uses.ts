@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Count, KEY_USES_LOG, type NoticedLoss, useFacts } from '@hsmlab/client-proxy/key-uses'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName, Problem } from '@hsmlab/protocol/local'
 import { isUsesLog, serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type Answer, isDamage, type Problem } from '../problem.ts'
+import { type Answer, isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { LogName } from '@hsmlab/protocol/local'
-import type { Answer, Problem } from '../problem.ts'
+import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { Answer } from '../problem.ts'
 
 /** Receives the payload of one record. The records arrive in order; returning false ends the reading. */
 export type VisitPayload = (position: number, payload: Uint8Array) => boolean

@@ -6,8 +6,9 @@ import {
   NOT_RUNNING,
   type ProductAddress,
 } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
-import { type Answer, isAway, type Problem } from '../problem.ts'
+import { type Answer, isAway } from '../problem.ts'
 import { foldsToState } from './folds-to-state.ts'
 import { serviceOf } from './log-names.ts'
 import type { Logs } from './log-source.ts'

@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { AuditRecord } from '@hsmlab/domain/hsm'
 import { type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
+import type { Problem } from '@hsmlab/protocol/local'
 import {
   type Checkpoint,
   isConsistent,
@@ -18,12 +19,12 @@ import {
   parseProof,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { Answer, Problem } from '../problem.ts'
+import type { Answer } from '../problem.ts'
 import { checkFolder } from './check-folder.ts'
 import type { Checked } from './checked.ts'
 import { verifyEd25519 } from './log-key.ts'
 import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './story-bundle.ts'
-import { trustedKeys, type TrustedKeys } from './trusted-keys.ts'
+import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
 

@@ -6,14 +6,15 @@ import { instancePaths, readFileIfAny, tryFile, writeWholeFile } from '@hsmlab/a
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { AuditFinding } from '@hsmlab/domain/hsm'
 import { toBase64 } from '@hsmlab/event-sourcing'
+import type { Problem } from '@hsmlab/protocol/local'
 import {
   checkpointText,
   entryBundler,
   hashTilesSince,
   isSignedBy,
   type LogFile,
-  type MerkleTree,
   merkleTree,
+  type MerkleTree,
   type NoteKey,
   noteText,
   parseCheckpoint,
@@ -22,7 +23,7 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import { isProvableLog } from '../keys/reference.ts'
-import type { Answer, Problem } from '../problem.ts'
+import type { Answer } from '../problem.ts'
 import { type LogKey, verifyEd25519 } from './log-key.ts'
 import type { ProvableLog } from './provable-logs.ts'
 

@@ -1,13 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
+import type { Problem } from '@hsmlab/protocol/local'
 import { keptAudit } from '../audit/kept-audit.ts'
 import { OTHER_PROVABLE_LOGS } from '../keys/reference.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer, Problem } from '../problem.ts'
+import type { Answer } from '../problem.ts'
 import { logKey } from './log-key.ts'
 import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
-import { type EarlierCheckpoints, earlierCheckpoints, publish, type PublishedLog, publishKeys } from './publish.ts'
+import { earlierCheckpoints, type EarlierCheckpoints, publish, type PublishedLog, publishKeys } from './publish.ts'
 
 /** The new checkpoint of a log, or why there is none. */
 export type Signed = Pick<ProvableLog, 'name' | 'findings'> & Readonly<{ published: E.Either<Problem, PublishedLog> }>

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
+import type { Problem } from '@hsmlab/protocol/local'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { Problem } from '../problem.ts'
 
 /** When an HSM left its cluster, in microseconds of Unix time. `replacedBy` is missing when it was deleted. */
 export type Departure = Readonly<{ atMicros: number; replacedBy?: string }>

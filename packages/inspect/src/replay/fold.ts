@@ -11,9 +11,10 @@ import {
   type HsmState,
 } from '@hsmlab/domain/hsm'
 import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
+import type { Problem } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
-import type { Answer, Problem } from '../problem.ts'
+import type { Answer } from '../problem.ts'
 
 export const hsmFold: StateFold<HsmState, HsmEvent> = {
   empty: blankHsm,

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '../problem.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 import { momentAtMachineTime, type TimeMove } from './moment.ts'
 
 /** Microseconds since 1970 on the Region's clock, or how to find them from its present time, as for `2h` or `yesterday`. */

@@ -4,9 +4,8 @@ import { plainRecord } from '@hsmlab/domain/arbitrary'
 import { type ControlEvent, encodeControlFact } from '@hsmlab/domain/cluster'
 import { encodeHsmFact, type HsmEvent, type KeySource } from '@hsmlab/domain/hsm'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { LogName, Problem } from '@hsmlab/protocol/local'
 import type { LiveState, Logs, LogSource } from '../../src/logs/log-source.ts'
-import type { Problem } from '../../src/problem.ts'
 
 export const FIRST = 'hsm-aaaaaaaaaaa' as HsmId
 export const SECOND = 'hsm-bbbbbbbbbbb' as HsmId

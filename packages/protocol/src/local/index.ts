@@ -78,7 +78,7 @@ export { CallKind, type CallMethods, CallPlace, CallStep, RecordedCall } from '.
 
 export { type LocalClient, localClient } from './local-client.ts'
 export { serveLocal } from './local-server.ts'
-export { LOCAL_ERROR, LocalError } from './messages.ts'
+export { LOCAL_ERROR, LocalError, type Problem } from './messages.ts'
 export { mergedMetrics } from './merged-metrics.ts'
 export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'

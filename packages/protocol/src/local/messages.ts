@@ -15,6 +15,9 @@ export type LocalRequest = t.TypeOf<typeof LocalRequest>
 export const LocalError = struct({ code: t.string, message: t.string }, { hsmReturn: t.number, cure: t.string })
 export type LocalError = t.TypeOf<typeof LocalError>
 
+/** Why a command failed: a stable code for programs, and a message for people. */
+export type Problem = Readonly<{ code: string; message: string }>
+
 /**
  * Exactly one of the three: any number of events, then a result or an error. Id 0: about no request in particular.
  * `warnings` are for people: the request was answered, and there is something that they should know.

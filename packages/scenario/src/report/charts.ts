@@ -1,5 +1,5 @@
+import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { seconds } from '../judge/words.ts'
-import { html, type Markup, NOTHING } from './markup.ts'
 import { chart, type Frame, line, linear, logarithmic, rows, stacks } from './plot.ts'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 

@@ -1,4 +1,4 @@
-import { html as xml, type Markup, NOTHING } from './markup.ts'
+import { type Markup, NOTHING, html as xml } from '@hsmlab/inspect/html'
 import type { Report } from './report.ts'
 import { failureLines, storyLines } from './text.ts'
 

@@ -1,5 +1,5 @@
+import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { many, seconds } from '../judge/words.ts'
-import { html, type Markup, NOTHING } from './markup.ts'
 import type { Report } from './report.ts'
 import { type Moment, storyOf } from './story.ts'
 import { whenText } from './text.ts'

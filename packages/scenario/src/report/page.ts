@@ -1,3 +1,4 @@
+import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
 import { many, missedText, percent, seconds } from '../judge/words.ts'
 import {
   alarmChart,
@@ -9,11 +10,9 @@ import {
   servedChart,
   stateChart,
 } from './charts.ts'
-import { html, type Markup, NOTHING } from './markup.ts'
 import { brokenTable, callTable, failureTable, storyTable } from './page-findings.ts'
 import type { Frame } from './plot.ts'
 import type { ClientReport, HsmReport, Report, Tally, Whereabouts } from './report.ts'
-import { STYLE } from './style.ts'
 import { succeeded } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>

@@ -1,6 +1,6 @@
+import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { seconds } from '../judge/words.ts'
 import type { FaultSpan } from '../run/events.ts'
-import { html, type Markup, NOTHING } from './markup.ts'
 
 /** The time axis that all charts of a page share. */
 export type Frame = Readonly<{ toMillis: number; faults: ReadonlyArray<FaultSpan> }>

@@ -1,9 +1,8 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Fault, ProductStatus, Recording, ShownAlarm } from '@hsmlab/protocol/local'
+import type { Fault, Problem, ProductStatus, Recording, ShownAlarm } from '@hsmlab/protocol/local'
 import type { Inventory } from '../file/resources.ts'
 
 /** Why a call to the product failed. */
-export type Problem = Readonly<{ code: string; message: string }>
 export type Answer<A> = Promise<Either<Problem, A>>
 
 /** The keys and users of one HSM. They are read from its log, so it may be stopped. */

@@ -1,9 +1,9 @@
 import test from 'ava'
+import { escaped, html } from '@hsmlab/inspect/html'
+import type { Evidence } from '../../src/judge/evidence.ts'
 import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'
-import { escaped, html } from '../../src/report/markup.ts'
 import { reportPage } from '../../src/report/page.ts'
 import { reportText } from '../../src/report/text.ts'
-import type { Evidence } from '../../src/judge/evidence.ts'
 import { calls, content, evidence, injected, SCENARIO, sight } from '../support/evidence.ts'
 
 const EVIL = `<script src="https://example.com/x.js">alert('&')</script>`

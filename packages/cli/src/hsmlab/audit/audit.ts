@@ -1,11 +1,18 @@
 import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { auditRecords, type AuditSelection, followAudit, type Period, verifyAudit } from '@hsmlab/inspect'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
+import {
+  auditRecords,
+  auditReportText,
+  type AuditSelection,
+  followAudit,
+  type Period,
+  verifyAudit,
+} from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
+import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { auditPrinter } from './print.ts'
-import { auditReportText } from './verify-text.ts'
 
 export type AuditOutput = Readonly<{ print: (text: string) => void; json: boolean }>
 

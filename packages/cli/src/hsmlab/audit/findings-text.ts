@@ -1,7 +1,14 @@
-import { countText, type Evidence, type Finding, type FindingsReport, secondText, SEVERITIES } from '@hsmlab/inspect'
+import {
+  brokenText,
+  countText,
+  type Evidence,
+  type Finding,
+  type FindingsReport,
+  secondText,
+  SEVERITIES,
+  visible,
+} from '@hsmlab/inspect'
 import type { Colour } from '../colour.ts'
-import { brokenText } from '../replay/broken-text.ts'
-import { visible } from './report/words.ts'
 
 const evidenceText = ({ text, atMicros, reference }: Evidence): string =>
   [atMicros === undefined ? [] : secondText(atMicros), reference ?? [], text].flat().join('  ')

@@ -12,8 +12,9 @@ import {
   SEVERITIES,
   type Severity,
 } from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
-import { EXIT, type ExitCode, type Outcome, type Problem, toldOnDemand } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, toldOnDemand } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'
 import { findingsText } from './findings-text.ts'

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
 import {
+  brokenText,
   countText,
   inventory,
   type Inventory,
@@ -9,14 +10,13 @@ import {
   type InventoryKey,
   isCurrent,
   secondText,
+  visible,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
-import { brokenText } from '../replay/broken-text.ts'
 import { placeOf } from '../replay/place.ts'
 import { textTable } from '../table.ts'
 import { whileReading } from './reading.ts'
-import { visible } from './report/words.ts'
 import { type DocumentFlag, withDocument } from './with-document.ts'
 
 export type InventoryFlags = Readonly<{ at?: string; cyclonedx?: DocumentFlag }>

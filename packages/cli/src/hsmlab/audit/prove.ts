@@ -14,9 +14,9 @@ import {
   type Proof,
   proveGrowth,
   proveRecord,
+  visible,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, told } from '../outcome.ts'
-import { visible } from './report/words.ts'
 
 /** The path as somebody in this folder would type it. */
 const shown = (path: string): string => {

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
-import { LOCAL_ERROR, RecordedCall } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type Problem, RecordedCall } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
 import { callText } from './text.ts'
 
 const NONE = `No program has used a key since hsmlab started. Try: cloudhsm-cli, or pkcs11-tool (see hsmlab env).`

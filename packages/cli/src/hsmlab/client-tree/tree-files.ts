@@ -7,7 +7,7 @@ import { settingsHomeOf, settingsIn, UNCONFIGURED_PATH, whyNoOpenssl } from '@hs
 import { JCE_VERSION, jceProvider } from '@hsmlab/jce-provider'
 import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@hsmlab/pkcs11-module'
 import type { ClientTool } from '@hsmlab/ports'
-import type { Problem } from '../outcome.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 
 /** A file of the tree that `hsmlab install-client` makes. */
 export type TreeFile = Readonly<{

@@ -1,5 +1,5 @@
 import { isSystemError, system, systemComplaint } from '@hsmlab/adapter-node/local'
-import type { Problem } from '../outcome.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 
 const OTHER_FOLDER = 'Choose another folder with --prefix.'
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import { HASHES } from '@hsmlab/inspect'
-import { EXERCISES } from '@hsmlab/learn/exercises'
+import { historyIn, keptLogs } from '@hsmlab/inspect/replay'
 import {
   type Action,
   actionReader,
@@ -12,10 +12,10 @@ import {
   progressOf,
   responsibilities,
 } from '@hsmlab/learn'
-import { historyIn, keptLogs } from '@hsmlab/inspect/replay'
-import { LOCAL_ERROR, type LocalError, type ProductStatus } from '@hsmlab/protocol/local'
+import { EXERCISES } from '@hsmlab/learn/exercises'
+import { LOCAL_ERROR, type LocalError, type Problem, type ProductStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
 import { doneText, introText, listText, nextText, progressJson, responsibilitiesText } from './text.ts'
 
 type Seen = Readonly<{ status: ProductStatus; actions: ReadonlyArray<Action> }>

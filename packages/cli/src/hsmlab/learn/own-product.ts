@@ -2,8 +2,8 @@ import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, withControl } from '@hsmlab/adapter-node/local'
 import { type Exercise, isOwnProduct } from '@hsmlab/learn'
+import type { Problem } from '@hsmlab/protocol/local'
 import { startDetached } from '../detach.ts'
-import type { Problem } from '../outcome.ts'
 
 /** The data folder in which an exercise is done. `usual`: the one that other commands would use. */
 export const folderOf = (exercise: Exercise, usual: string): string =>

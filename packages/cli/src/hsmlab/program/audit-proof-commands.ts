@@ -3,7 +3,7 @@ import type { HsmId } from '@hsmlab/domain'
 import type { Progress } from '@hsmlab/inspect'
 import type { KeyOptions } from '../audit/key/audit-key.ts'
 import type { ProveOptions } from '../audit/prove.ts'
-import type { ReportOptions } from '../audit/report/report.ts'
+import type { ReportOptions } from '../audit/report.ts'
 import type { Outcome } from '../outcome.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
 
@@ -76,7 +76,7 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
     .option('--key <NAME>', "only this key's story")
     .option('--out <FILE>', 'the page [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
-      const { auditReport } = await import('../audit/report/report.ts')
+      const { auditReport } = await import('../audit/report.ts')
       tell(await reading((progress) => auditReport(product(options), options, progress)), options)
     })
 }

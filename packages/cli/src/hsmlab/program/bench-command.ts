@@ -1,10 +1,11 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { needsLinux } from '@hsmlab/adapter-node/local'
-import { hideLogins } from '../nats/nats-address.ts'
-import { type NatsOptions, natsOptions, natsWords } from '../nats/nats-options.ts'
-import { type Problem, told } from '../outcome.ts'
+import { hideLogins, type NatsOptions } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+import { told } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
+import { natsOptions, natsWords } from './nats-options.ts'
 
 type Bench = Common &
   NatsOptions &
@@ -45,7 +46,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),
       import('../bench-text.ts'),
-      import('../nats/read-nats-access.ts'),
+      import('@hsmlab/product/nats-access'),
     ])
     const { quick = false, running = false, docker = false } = options
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options

@@ -9,7 +9,7 @@ import {
   readFault,
   valueFromWord,
 } from '@hsmlab/protocol/local'
-import { chaosAvailable, chaosList, heal, inject } from '../chaos.ts'
+import { chaosAvailable, chaosList, heal, inject } from '../chaos/faults.ts'
 import { addExploreCommand } from './explore-command.ts'
 import { addScenarioCommands } from './scenario-commands.ts'
 import { commandUnder, type Common, type Context, durationArgument } from './context.ts'

@@ -34,7 +34,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .argument('<FILE>', 'the file to write or replace; it holds private keys')
     .action(async (file: string, options: Common) => {
       io.onStopSignal(() => process.exit(EXIT.interrupted))
-      const [{ save }, { progressBar }] = await Promise.all([import('../state/save.ts'), import('../progress-bar.ts')])
+      const [{ save }, { progressBar }] = await Promise.all([import('../save.ts'), import('../progress-bar.ts')])
       const bar = progressBar(io.errors, 'Saving')
       tell(await save({ dataDirectory: data(options), file, onProgress: bar.show }).finally(bar.stop), options)
     })

@@ -52,9 +52,8 @@ const runExplore = async (command: Command, typed: ReadonlyArray<string>, { io }
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
   // Loaded only here.
-  const [{ explore }, { reportText }, { progressBar }] = await Promise.all([
-    import('../explore/explore.ts'),
-    import('../explore/text.ts'),
+  const [{ explore, reportText }, { progressBar }] = await Promise.all([
+    import('@hsmlab/scenario/explore'),
     import('../progress-bar.ts'),
   ])
   const bar = progressBar(io.errors, 'Exploring')

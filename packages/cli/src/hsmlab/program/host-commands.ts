@@ -1,12 +1,13 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
+import type { NatsCredentialOptions } from '@hsmlab/product'
 import { type ClientSwitches, DEFAULT_PORT } from '@hsmlab/product/facts'
 import { runDetached } from '../detach.ts'
 import { forget, invite, joinedOn } from '../hosts.ts'
-import { type NatsCredentialOptions, natsCredentialOptions } from '../nats/nats-options.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { addressArgument, commandUnder, type Common, type Context, durationArgument, wholeNumber } from './context.ts'
 import { listenAddressArgument } from './lifecycle-commands.ts'
+import { natsCredentialOptions } from './nats-options.ts'
 import { switchesOf, switchOptions } from './switch-options.ts'
 
 type Join = Common &
@@ -43,7 +44,10 @@ Every service but a proxy then starts on the operator's host:
 
 const joinHere = async (context: Context, token: string | undefined, options: Join): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
-  const [{ startJoinedHere }, { runUntilStopped }] = await Promise.all([import('../join.ts'), import('../up.ts')])
+  const [{ startJoinedHere }, { runUntilStopped }] = await Promise.all([
+    import('../join.ts'),
+    import('../run-until-stopped.ts'),
+  ])
   const { environment, errors } = context.io
   const say = (text: string): void => void errors.write(text)
   const dataDirectory = context.dataHere(options)

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote } from '@hsmlab/adapter-node/local'
 import { type ClientPlace, CLUSTER_GROUP, type ClusterMode, PLACE_PATTERNS } from '@hsmlab/domain/cluster'
 import type { LogLevel } from '@hsmlab/ports'
+import { hideLogins, type NatsOptions, type UpOptions } from '@hsmlab/product'
 import {
   type ClientSwitches,
   DEFAULT_PORT,
@@ -13,20 +14,18 @@ import {
   readOrigin,
   READY_MADE,
 } from '@hsmlab/product/facts'
+import type { Problem } from '@hsmlab/protocol/local'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
 import { env, type EnvOptions } from '../env.ts'
 import { ENV_FORMATS } from '../env-format.ts'
-import { hideLogins } from '../nats/nats-address.ts'
-import { natsOptions, type NatsOptions, natsOptionsIn } from '../nats/nats-options.ts'
 import { openConsole } from '../open-console.ts'
-import type { Problem } from '../outcome.ts'
 import { ownShell } from '../own-shell.ts'
+import { runUntilStopped } from '../run-until-stopped.ts'
 import { type Started, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
 import { status, watchStatus } from '../status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
-import type { UpOptions } from '../up.ts'
 import {
   addressArgument,
   commandUnder,
@@ -39,6 +38,7 @@ import {
   textArgument,
   wholeNumber,
 } from './context.ts'
+import { natsOptions, natsOptionsIn } from './nats-options.ts'
 import { switchesOf, switchOptions } from './switch-options.ts'
 import { type Settled, withSettings } from './with-settings.ts'
 
@@ -169,7 +169,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
 const upHere = async (context: Context, options: Up, settled: Settled): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
   // Loaded only here: loading the whole product takes longer than the other commands take to run.
-  const { runUntilStopped, startHere } = await import('../up.ts')
+  const { startHere } = await import('@hsmlab/product/start')
   const dataDirectory = context.dataHere(options)
   const { environment, errors } = context.io
   const embedded = await startHere({ ...upOptionsOf(options, environment), dataDirectory })

@@ -1,11 +1,11 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { natsOptions } from '../nats/nats-options.ts'
-import type { Problem } from '../outcome.ts'
-import type { PrivateOptions } from '../private/messages.ts'
+import type { PrivateOptions } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
 import { wholeNumber } from './context.ts'
 import { type Up, upOptionsOf } from './lifecycle-commands.ts'
+import { natsOptions } from './nats-options.ts'
 import { withSettings } from './with-settings.ts'
 
 /** Options of `up` that a private product does not have, or has in another form. */

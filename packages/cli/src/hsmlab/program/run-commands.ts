@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { HOST_COMMAND } from '../private/messages.ts'
-import { RUN_EXIT, runCommand, type RunEnd } from '../private/run-command.ts'
+import { HOST_COMMAND } from '@hsmlab/product'
+import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 
@@ -40,7 +40,7 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .action(async (folder: string, _options: unknown, command: Command) => {
       if (process.send === undefined) command.error('error: only hsmlab itself starts this command')
       // Loaded only here: it is the whole product.
-      const { hostPrivateProducts } = await import('../private/host-process.ts')
+      const { hostPrivateProducts } = await import('@hsmlab/product/private-host')
       hostPrivateProducts(folder)
     })
 }

@@ -37,19 +37,19 @@ Exit codes: 0 passed, 1 an assertion or a promise is broken, 2 a scenario could 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
 export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, io, words }: Context): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
-    const { shippedScenarios } = await import('../scenario/files.ts')
+    const { shippedScenarios } = await import('../chaos/scenario-files.ts')
     tell(await shippedScenarios(), options)
   })
   commandUnder(chaos, 'check', 'Check scenario files without running them')
     .argument('<SCENARIO...>', 'scenario files, or names from: hsmlab chaos scenarios')
     .addHelpText('after', '\nExit codes: 0 all are valid, 2 at least one is not')
     .action(async (files: ReadonlyArray<string>, options: Common) => {
-      const { checkScenarios } = await import('../scenario/files.ts')
+      const { checkScenarios } = await import('../chaos/scenario-files.ts')
       tell(await checkScenarios(files), options)
     })
   commandUnder(chaos, 'schema', 'Print the JSON schema of scenario files, for editors').action(
     async (options: Common) => {
-      const { scenarioSchema } = await import('@hsmlab/scenario')
+      const { scenarioSchema } = await import('@hsmlab/scenario/schema')
       tell(E.right(told(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
     },
   )
@@ -85,7 +85,7 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
     .addOption(new Option('--from-console').hideHelp())
     .addHelpText('after', RUN_HELP)
     .action(async (all: ReadonlyArray<string>, options: Run) => {
-      const { runScenarios } = await import('../scenario/run.ts')
+      const { runScenarios } = await import('../chaos/run-scenarios.ts')
       const behind = words.includes('--') ? words.slice(words.indexOf('--') + 1) : []
       // With nothing before it, -- only ends the options.
       const [program, ...rest] = behind.length < all.length ? behind : []

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
-import type { Problem } from '../outcome.ts'
+import type { Problem } from '@hsmlab/protocol/local'
 
 /** The data folder is set by the environment, which all tools read. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''

@@ -1,6 +1,12 @@
-import type { Change, Diff, FieldChange, StatementChange } from '@hsmlab/inspect'
+import {
+  brokenText,
+  type Change,
+  type Diff,
+  type FieldChange,
+  isoTimeText,
+  type StatementChange,
+} from '@hsmlab/inspect'
 import { printable } from '../table.ts'
-import { brokenText, timeText } from './broken-text.ts'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }
 
@@ -68,7 +74,7 @@ export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): strin
   const counts = Object.keys(SIGNS).map((kind) => `${changes.filter(({ change }) => change === kind).length} ${kind}`)
   const nothing = broken.length === 0 ? 'Nothing is different.' : 'Nothing is different in the logs that can be read.'
   return [
-    `From ${fromMicros === 0 ? 'the beginning' : timeText(fromMicros)} to ${timeText(toMicros)}`,
+    `From ${fromMicros === 0 ? 'the beginning' : isoTimeText(fromMicros)} to ${isoTimeText(toMicros)}`,
     ...lines.map(printable),
     '',
     changes.length === 0 ? nothing : `${counts.join(', ')}.`,

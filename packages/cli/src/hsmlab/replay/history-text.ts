@@ -1,7 +1,6 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
-import type { History, Replayed, ReplayedCluster, ReplayedHsm } from '@hsmlab/inspect'
+import { brokenText, type History, type Replayed, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/inspect'
 import { printable, textTable } from '../table.ts'
-import { brokenText } from './broken-text.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
 export const historyJson = ({ clusters, hsms, broken, ...services }: History) => ({

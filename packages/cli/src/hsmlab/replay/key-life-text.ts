@@ -1,9 +1,8 @@
 import { keyReference } from '@hsmlab/cloudhsm-cli'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyOrigin } from '@hsmlab/domain/hsm'
-import type { KeyChangeMade, KeyEvent, KeyLife } from '@hsmlab/inspect'
+import { brokenText, isoTimeText, type KeyChangeMade, type KeyEvent, type KeyLife } from '@hsmlab/inspect'
 import { textTable } from '../table.ts'
-import { brokenText, timeText } from './broken-text.ts'
 
 const CREATED: Readonly<Record<KeyOrigin['by'], string>> = {
   unwrap: 'unwrapped',
@@ -75,7 +74,7 @@ export const keyLifeText = (handle: KeyHandle, { steps, broken }: KeyLife): stri
   const rows = steps.map(({ atMicros, hsmId, position, event, reference }) => {
     const { what, detail } = wordsOf(event)
     return [
-      timeText(atMicros),
+      isoTimeText(atMicros),
       hsmId,
       `event ${position}`,
       what,

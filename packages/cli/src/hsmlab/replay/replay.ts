@@ -5,23 +5,23 @@ import {
   type BrokenLog,
   historyAt,
   isCurrent,
+  isoTimeText,
   keyLife,
   keyNamed,
   kmsKeyLife,
   type Place,
-  type Problem,
   replayDiff,
+  replayReportText,
   verifyReplay,
 } from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
 import { printable, textTable } from '../table.ts'
-import { timeText } from './broken-text.ts'
 import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
 import { handleOf } from './key-handle.ts'
 import { keyLifeJson, keyLifeText, keyUnknownText } from './key-life-text.ts'
 import { placeOf } from './place.ts'
-import { replayReportText } from './verify-text.ts'
 
 export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: string; diff?: ReadonlyArray<string> }>
 
@@ -67,7 +67,7 @@ const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcom
   const { arn, steps } = found.right
   if (arn === undefined) return showNamed(product, name, `KMS never had a key ${name}.`)
   const rows = steps.map(({ atMicros, reference, what, detail }) => [
-    timeText(atMicros),
+    isoTimeText(atMicros),
     reference,
     what,
     printable(detail),

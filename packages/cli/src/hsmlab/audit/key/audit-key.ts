@@ -1,12 +1,12 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
-import { bundleKeyStory, isCurrent, type KeyStory, keyStory, type Period } from '@hsmlab/inspect'
-import { EXIT, type ExitCode, type Outcome, type Problem, told } from '../../outcome.ts'
+import { bundleKeyStory, isCurrent, keyStory, type KeyStory, lackTexts, type Period } from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
+import { EXIT, type ExitCode, type Outcome, told } from '../../outcome.ts'
 import type { HsmlabIo } from '../../program/context.ts'
 import { whileReading } from '../reading.ts'
 import { inChunks, storyCsv, storyJson, storyText } from './story-text.ts'
-import { lackTexts } from './story-words.ts'
 
 export type KeyOptions = Period & Readonly<{ all?: true; csv?: true; json?: true }>
 

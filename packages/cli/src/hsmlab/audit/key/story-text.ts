@@ -1,17 +1,19 @@
-import type { KeyStory } from '@hsmlab/inspect'
-import { textTable } from '../../table.ts'
-import { csvHead, csvLine, csvTime } from '../csv.ts'
-import { visible } from '../report/words.ts'
 import {
   changesOf,
+  csvHead,
+  csvLine,
+  csvTime,
   dependantTable,
+  type KeyStory,
   keyWords,
   lineTable,
   notesOf,
   periodText,
   type Table,
   totalTable,
-} from './story-words.ts'
+  visible,
+} from '@hsmlab/inspect'
+import { textTable } from '../../table.ts'
 
 /** Rows of a table, without `--all`. */
 const ROWS_MAX = 40

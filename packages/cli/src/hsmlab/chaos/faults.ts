@@ -1,0 +1,77 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import {
+  ActiveFault,
+  type Fault,
+  faultKind,
+  faultNames,
+  type FaultName,
+  type ResultOf,
+  CONTROL_METHODS,
+} from '@hsmlab/protocol/local'
+import { textTable } from '../table.ts'
+import { type Outcome, told } from '../outcome.ts'
+
+/** Injects a fault. It lasts `forMillis`, or until it is healed. */
+export const inject = (product: ProductAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
+    const limit = forMillis === undefined ? {} : { forMillis }
+    const answer = await control.call('chaosInject', { fault, ...limit })
+    if (E.isLeft(answer)) return answer
+    const lasts = faultKind(fault.fault).atOnce ? {} : { id: answer.right.id }
+    const { hsmIds, text } = answer.right
+    return E.right(told({ ...lasts, hsmIds }, text))
+  })
+
+type Healed = ResultOf<(typeof CONTROL_METHODS)['chaosHeal']>
+
+const TAKEN_AWAY: ReadonlyArray<FaultName> = ['kill-az', 'kill-hsm']
+
+const healedText = ({ healed, hsmIds }: Healed): string => {
+  const others = healed.filter(({ fault }) => !TAKEN_AWAY.includes(fault.fault))
+  const lines = others.map(({ text }) => `Healed: ${text}`)
+  if (others.length > 0 && others.length === healed.length) return lines.join('\n')
+  return [...lines, hsmIds.length === 0 ? 'No HSM had to be started.' : `Back: ${hsmIds.join(', ')}.`].join('\n')
+}
+
+/** Heals the faults that `what` names by id, place or kind. `undefined`: all faults. */
+export const heal = (product: ProductAddress, what: string | undefined): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
+    const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
+    if (E.isLeft(answer)) return answer
+    const { healed, hsmIds } = answer.right
+    return E.right(told({ healed: healed.map(ActiveFault.encode), hsmIds }, healedText(answer.right)))
+  })
+
+const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1_000_000))} s`
+
+/** A table of faults with their start and the time that is left. */
+export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: number): string =>
+  textTable(
+    active.map(({ id, text, sinceMicros, untilMicros }) => [
+      id,
+      text,
+      `since ${seconds(nowMicros - sinceMicros)}`,
+      untilMicros === undefined ? '' : `for ${seconds(untilMicros - nowMicros)} more`,
+    ]),
+  )
+
+export const chaosList = (product: ProductAddress): Promise<Outcome> =>
+  withControl(product, async (control): Promise<Outcome> => {
+    const answer = await control.call('chaosList', {})
+    if (E.isLeft(answer)) return answer
+    const { active } = answer.right
+    const text = active.length === 0 ? 'There are no active faults.' : activeFaultsText(active, Date.now() * 1000)
+    return E.right(told({ active: active.map(ActiveFault.encode) }, text))
+  })
+
+/** All kinds of faults. Works without a running product. */
+export const chaosAvailable = (): Outcome => {
+  const kinds = faultNames.map((name) => ({ name, ...faultKind(name) }))
+  const rows = kinds.map(({ name, target, required, summary }) => [
+    `${name} ${target === undefined ? '' : (required[target]?.placeholder ?? '')}`.trim(),
+    summary,
+  ])
+  const json = kinds.map(({ name, summary, where, atOnce }) => ({ name, summary, where, atOnce }))
+  return E.right(told({ available: json }, textTable(rows)))
+}

@@ -1,0 +1,90 @@
+import { resolve } from 'node:path'
+import { Command, CommanderError, Option } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Environment } from '@hsmlab/adapter-node/local'
+import { closest } from '@hsmlab/event-sourcing'
+import type { UpOptions } from '@hsmlab/product'
+import { expandPathOptions } from './path-options.ts'
+import { addUpCommand } from './program/lifecycle-commands.ts'
+import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
+import { oppositeOf } from './settings-file.ts'
+
+export { startHere } from '@hsmlab/product'
+
+/** They concern the command, and not the product. */
+const OF_THE_COMMAND: Readonly<Record<string, string>> = {
+  detach: 'the cluster always runs in the background',
+  json: 'the result has the addresses',
+  console: 'the console is always served, on a free port unless consolePort is given',
+}
+
+const SILENT = { writeOut: () => undefined, writeErr: () => undefined }
+
+const commandForCode = (): Command => {
+  const program = new Command().exitOverride().configureOutput(SILENT)
+  addUpCommand(program)
+  return addPrivateOptions(program.command('code'), ['--no-config']).addOption(new Option('--data <DIR>'))
+}
+
+/** The options of `hsmlab up` that code can give, in camel case. */
+export const optionNames = (): ReadonlyArray<string> => [
+  ...new Set(commandForCode().options.map((option) => option.attributeName())),
+]
+
+/** One option as command-line arguments. Left: what is expected instead. */
+const argumentsOf = (
+  option: Option,
+  value: unknown,
+  options: ReadonlyArray<Option>,
+): E.Either<string, ReadonlyArray<string>> => {
+  const { long = '' } = option
+  if (option.isBoolean()) {
+    if (typeof value !== 'boolean') return E.left('true or false')
+    const flag = value ? long : oppositeOf(option, options)?.long
+    return E.right(flag === undefined ? [] : [flag])
+  }
+  const isList = Array.isArray(option.defaultValue)
+  const values: ReadonlyArray<unknown> = isList && Array.isArray(value) ? value : [value]
+  return values.every((each) => typeof each === 'string' || typeof each === 'number')
+    ? E.right(values.map((each) => `${long}=${each}`))
+    : E.left(isList ? 'a string or a list of strings' : 'a string or a number')
+}
+
+const unknownOption = (name: string, names: ReadonlyArray<string>): string => {
+  if (Object.hasOwn(OF_THE_COMMAND, name)) return `the option ${name} does not apply: ${OF_THE_COMMAND[name]}`
+  const near = closest(name, names)
+  return `there is no option ${name}; ${near === undefined ? `there are ${names.join(', ')}` : `did you mean ${near}?`}`
+}
+
+/**
+ * Reads options of `hsmlab up` from an object, such as `{ hsmQuota: 9 }`, with the checks of the command. A settings file
+ * is read only if `config` names it. `folder`: the data folder, unless `data` names one. Left: the mistake.
+ */
+export const readOptions = async (
+  given: Readonly<Record<string, unknown>>,
+  folder: string,
+  environment: Environment,
+): Promise<E.Either<string, UpOptions>> => {
+  const command = commandForCode()
+  const typed: string[] = []
+  for (const [name, value] of Object.entries(given)) {
+    const option = command.options.find((each) => each.attributeName() === name)
+    if (option === undefined) return E.left(unknownOption(name, optionNames()))
+    const more = argumentsOf(option, value, command.options)
+    if (E.isLeft(more)) return E.left(`the option ${name} must be ${more.left}`)
+    typed.push(...more.right)
+  }
+  try {
+    command.setOptionValue('config', false).parseOptions(typed)
+  } catch (error) {
+    if (error instanceof CommanderError) return E.left(error.message.replace(/^error: /, ''))
+    throw error
+  }
+  expandPathOptions(command)
+  const options = await privateOptionsOf(command, environment)
+  if (E.isLeft(options)) return E.left(options.left.message)
+  return E.right({
+    ...options.right,
+    dataDirectory: resolve(command.opts<Readonly<{ data?: string }>>().data ?? folder),
+  })
+}

@@ -1,0 +1,78 @@
+import { constants } from 'node:os'
+import { isatty } from 'node:tty'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Environment, isSystemError, startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
+import { type Host, openHost, type PrivateOptions } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+
+/** The exit codes of `env` and `docker run`, which are apart from those of most commands. */
+export const RUN_EXIT = { notStarted: 125, notExecutable: 126, notFound: 127 } as const
+
+/** How `hsmlab run` ends. `problem`: why the command did not run. */
+export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
+
+const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const
+/** A terminal sends these to the command too. A second one would cut its clean-up short. */
+const OF_THE_KEYBOARD: ReadonlySet<string> = new Set(['SIGINT', 'SIGQUIT', 'SIGBREAK'])
+
+const exitBy = (name: NodeJS.Signals): number => 128 + constants.signals[name]
+
+/** Why `program` could not be started, with the cure. */
+const notRunnable = (program: string, cause: unknown): Required<RunEnd> => {
+  const isMissing = isSystemError(cause) && cause.code === 'ENOENT'
+  const cure = isMissing
+    ? `Check its name and the PATH. For shell syntax, use: ${system.shellLine}`
+    : 'Check that it is executable.'
+  return {
+    exit: isMissing ? RUN_EXIT.notFound : RUN_EXIT.notExecutable,
+    problem: { code: 'CommandNotRunnable', message: `${program} cannot be run: ${systemReason(cause)}. ${cure}` },
+  }
+}
+
+type Command = Readonly<{ pass: (name: NodeJS.Signals) => void; ended: Promise<RunEnd> }>
+
+/** At a terminal the command stays in our process group, to keep the terminal. Elsewhere its own group ends with it. */
+const startCommand = (host: Host, [program = '', ...words]: ReadonlyArray<string>, env: Environment): Command => {
+  const { ownGroup, signal, sweep } = system.processes
+  const isAtTerminal = [0, 1, 2].some((descriptor) => isatty(descriptor))
+  const child = startProgram(program, words, { env, stdio: 'inherit', ...(!isAtTerminal && ownGroup) })
+  const { pid } = child
+  if (pid === undefined) {
+    const ended = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
+    return { pass: () => undefined, ended }
+  }
+  const target = isAtTerminal ? pid : -pid
+  const release = host.guard(target)
+  const hearsKeyboard = isAtTerminal || !ownGroup.detached
+  return {
+    pass: (name) => {
+      if (!hearsKeyboard || !OF_THE_KEYBOARD.has(name)) signal(target, name)
+    },
+    ended: new Promise((done) =>
+      child.once('exit', (code, name) => {
+        if (!isAtTerminal) sweep(pid)
+        release()
+        done({ exit: name === null ? (code ?? 0) : exitBy(name) })
+      }),
+    ),
+  }
+}
+
+/** `hsmlab run`: runs a command beside a private product, and removes the product afterwards. */
+export const runCommand = async (words: ReadonlyArray<string>, options: PrivateOptions): Promise<RunEnd> => {
+  let onSignal: Command['pass'] = () => undefined
+  const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))
+  for (const name of PASSED_ON) process.on(name, () => onSignal(name))
+  const host = openHost()
+  try {
+    const started = await Promise.race([host.start(options), interrupted])
+    if (typeof started === 'string') return { exit: exitBy(started) }
+    if (E.isLeft(started)) return { exit: RUN_EXIT.notStarted, problem: started.left }
+    const command = startCommand(host, words, started.right)
+    onSignal = command.pass
+    return await command.ended
+  } finally {
+    onSignal = () => undefined
+    await host.close()
+  }
+}

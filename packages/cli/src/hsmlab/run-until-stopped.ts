@@ -1,0 +1,17 @@
+import type { Embedded } from '@hsmlab/product'
+import { EXIT, type ExitCode } from './outcome.ts'
+import type { StopSignals } from './stop-signals.ts'
+
+/** Waits for a signal or `hsmlab down`, then stops the product. */
+export const runUntilStopped = async (
+  embedded: Pick<Embedded, 'stop' | 'stopRequested'>,
+  signals: StopSignals,
+  say: (text: string) => void,
+): Promise<ExitCode> => {
+  await Promise.race([signals.first, embedded.stopRequested])
+  signals.stop()
+  say('Stopping …\n')
+  await embedded.stop()
+  say('Stopped.\n')
+  return EXIT.done
+}

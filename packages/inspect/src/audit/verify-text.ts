@@ -1,0 +1,87 @@
+import { describeAuditFinding } from '@hsmlab/domain/hsm'
+import type { FileFlaw, LogRepair } from '@hsmlab/protocol/local'
+import { readFromFolderText } from '../replay/broken-text.ts'
+import { type AuditVerdict, isSound } from './judge.ts'
+import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
+import type { AuditReport } from './verify.ts'
+import type { FilesVerdict } from './verify-files.ts'
+import type { LogVerdict } from './verify-region.ts'
+
+const verdictText = (verdict: AuditVerdict): string => {
+  const { hsmId, records, signedUpTo, forgedHeads, findings } = verdict
+  const lines = findings.map((finding) => `  ${describeAuditFinding(finding)}`)
+  if (forgedHeads > 0) lines.push('  a head is not signed by the HSM')
+  const state = isSound(verdict) ? 'complete and unaltered' : 'NOT SOUND'
+  return [`${hsmId}  ${records} records, ${signedUpTo} of them under its signature: ${state}`, ...lines].join('\n')
+}
+
+const logText = (
+  log: string,
+  { records, damage, unread, losses = [] }: LogVerdict,
+  repairs: ReadonlyArray<LogRepair>,
+): string => {
+  const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
+  if (findings.length > 0) return [`${log}  NOT SOUND`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
+  const mayLackRecords = repairs.some(
+    (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
+  )
+  const state = mayLackRecords ? 'unaltered since its repair' : 'complete and unaltered'
+  return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
+}
+
+/** `--json` has all of them. */
+const FLAWS_SHOWN_MAX = 100
+
+const holderText = (flaw: FileFlaw): string => {
+  if ('snapshotId' in flaw) return `snapshot ${flaw.snapshotId}, block ${flaw.block}`
+  if ('volumeId' in flaw)
+    return `volume ${flaw.volumeId}, ${flaw.block === undefined ? 'its data key' : `block ${flaw.block}`}`
+  const { bucket, key, versionId, uploadId } = flaw
+  const which = uploadId === undefined ? versionId && `version ${versionId}` : `upload ${uploadId}`
+  // Keys may have control characters.
+  return [`bucket ${bucket}`, `key ${JSON.stringify(key)}`, ...(which === undefined ? [] : [which])].join(', ')
+}
+
+const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArray<string> => {
+  if (verdict === undefined || verdict.files === 0) return []
+  const { files, unchecked, flaws } = verdict
+  const old =
+    unchecked === 0
+      ? ''
+      : `; ${unchecked} of them, written by hsmlab 0.2.0 under other keys than S3's, were checked by size only`
+  if (flaws.length === 0) return [`${name}  ${files} ${files === 1 ? 'file' : 'files'}: present and undamaged${old}`]
+  const shown = flaws.slice(0, FLAWS_SHOWN_MAX).map((flaw) => `  ${holderText(flaw)}: its file is ${flaw.is}`)
+  const more = flaws.length - shown.length
+  return [`${name}  NOT SOUND`, ...shown, ...(more === 0 ? [] : [`  … and ${more} more; --json lists them`])]
+}
+
+/** The result for each HSM, for each log of the region and for their files, then past repairs of the audit log. */
+export const auditReportText = (report: AuditReport): string => {
+  const {
+    sound: _,
+    hsms,
+    repairs,
+    auditLost,
+    objects,
+    blocks,
+    logRepairs = [],
+    hostLosses = [],
+    unreached = [],
+    readFromFolder = [],
+    ...verdicts
+  } = report
+  const found = hsms.length === 0 ? ['There are no audit records yet.'] : hsms.map(verdictText)
+  const logs = Object.entries(verdicts).map(([log, verdict]) => logText(log, verdict, logRepairs))
+  const files = [...filesText('s3/objects', objects), ...filesText('ebs/blocks', blocks)]
+  return [
+    ...found,
+    ...logs,
+    ...files,
+    ...unreached.map(({ log, message }) => `${log}  NOT CHECKED: ${message}`),
+    ...readFromFolder.map(readFromFolderText),
+    ...repairs.map(repairText),
+    ...auditLostTexts(auditLost),
+    ...logRepairs.map(logRepairText),
+    ...hostLosses.map(hostLossText),
+  ].join('\n')
+}

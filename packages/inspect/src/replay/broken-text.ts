@@ -1,0 +1,21 @@
+import type { BrokenLog, Departure } from './departures.ts'
+
+/** UTC, to the microsecond. */
+export const isoTimeText = (atMicros: number): string => {
+  const fraction = String(atMicros % 1_000_000).padStart(6, '0')
+  return `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}.${fraction}Z`
+}
+
+const departureText = ({ atMicros, replacedBy }: Departure): string => {
+  const how = replacedBy === undefined ? 'deleted' : `replaced by ${replacedBy}`
+  return `${how} at ${isoTimeText(atMicros)}`
+}
+
+/** Why a log cannot be replayed, and when its HSM left the cluster. */
+export const brokenText = ({ log, message, departure }: BrokenLog): string =>
+  departure === undefined
+    ? `${log}  NOT REPLAYED: ${message}`
+    : `${log}  ${departureText(departure)}, its log cannot be replayed: ${message}`
+
+export const readFromFolderText = (service: string): string =>
+  `The service ${service} does not answer. Its logs were read from the data folder.`

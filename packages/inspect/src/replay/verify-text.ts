@@ -1,0 +1,45 @@
+import { brokenText, readFromFolderText } from './broken-text.ts'
+import type { ReplayedState, ReplayReport, ReplayVerdict } from './verify.ts'
+
+const stateText = ({ log, records, stateBytes, digest }: ReplayedState): string =>
+  `${log}  ${records} records, ${stateBytes} bytes of state, sha256 ${digest.slice(0, 16)}`
+
+const verdictText = (verdict: ReplayVerdict): string => {
+  switch (verdict.state) {
+    case 'same':
+      return `${stateText(verdict)}: byte for byte the live state`
+    case 'different':
+      return `${stateText(verdict)}: DIFFERS from the live state at byte ${verdict.differsAt}`
+    case 'unchecked':
+      return `${stateText(verdict)}: log sound`
+    case 'broken':
+    case 'gone':
+      return brokenText(verdict)
+  }
+}
+
+/** The result of `replay --verify` for all logs together, in one line. */
+export const replaySummary = ({ compared, logs }: ReplayReport): string => {
+  const count = (state: ReplayVerdict['state']): number => logs.filter((verdict) => verdict.state === state).length
+  const [different, broken, gone] = [count('different'), count('broken'), count('gone')]
+  const unchecked = logs.filter(({ state, log }) => state === 'unchecked' && log.startsWith('hsm-')).length
+  if (broken > 0) return `${broken} of ${logs.length} logs cannot be replayed.`
+  const left =
+    ['', ' One damaged log is that of an HSM that is gone.'][gone] ??
+    ` ${gone} damaged logs are those of HSMs that are gone.`
+  if (!compared)
+    return `The product does not run, so there is no live state to compare with; chains, MACs and heads hold.${left}`
+  if (different > 0) return `${different} of ${logs.length} states differ from what replay gives.`
+  const away =
+    ['', ' One HSM does not run; its log is sound.'][unchecked] ??
+    ` ${unchecked} HSMs do not run; their logs are sound.`
+  return `Replay and live state are the same, byte for byte.${away}${left}`
+}
+
+/** One line for each log, then the summary. */
+export const replayReportText = (report: ReplayReport): string =>
+  [
+    ...report.logs.map(verdictText),
+    ...(report.readFromFolder ?? []).map(readFromFolderText),
+    replaySummary(report),
+  ].join('\n')

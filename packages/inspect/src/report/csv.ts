@@ -1,0 +1,20 @@
+import { visible } from './format.ts'
+
+/** With these, spreadsheets take a cell for a formula (OWASP, "CSV Injection"). */
+const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u
+
+const cellText = (cell: string | number): string => {
+  if (typeof cell === 'number') return String(cell)
+  const shown = visible(cell)
+  return `${BEGINS_FORMULA.test(shown) ? "'" : ''}${shown.replaceAll('"', '""')}`
+}
+
+/** One line of RFC 4180, with every cell in quotes. An apostrophe in front keeps a text from being a formula. */
+export const csvLine = (cells: ReadonlyArray<string | number>): string =>
+  `${cells.map((cell) => `"${cellText(cell)}"`).join(',')}\r\n`
+
+/** The first line. Its byte order mark tells Excel that the file is UTF-8. */
+export const csvHead = (columns: ReadonlyArray<string>): string => `\u{feff}${csvLine(columns)}`
+
+/** A time in UTC, to the millisecond. */
+export const csvTime = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()

@@ -1,0 +1,163 @@
+import { isUsesLog } from '../logs/log-names.ts'
+import type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from '../story/story.ts'
+import { timeText } from './format.ts'
+
+/** The parts of a story as words, for the terminal and for the report. */
+
+export type Table = Readonly<{
+  title: string
+  /** What to say if there are no rows. */
+  empty?: string
+  columns: ReadonlyArray<string>
+  rows: ReadonlyArray<ReadonlyArray<string>>
+}>
+
+const NAMESAKES_MAX = 5
+
+const deletedText = (micros: number | undefined): string => (micros === undefined ? '' : `deleted ${timeText(micros)}`)
+
+/** Where records are missing, no rows do not mean that nothing happened. */
+const emptyText = (story: KeyStory): string => {
+  const isUncounted = story.keys[0]?.kind === 'hsm' && (story.usesCountedSinceMicros === null || isSessionKey(story))
+  return isUncounted || lackTexts(story).length > 0 ? 'nothing in the records that there are' : 'nothing'
+}
+
+const isPublic = (key: StoryHsmKey | StoryKmsKey): boolean => key.kind === 'hsm' && key.algorithm.endsWith('public key')
+
+const isSessionKey = ({ keys: [key] }: KeyStory): boolean => key?.kind === 'hsm' && key.algorithm === 'session key'
+
+const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
+
+const hsmKeyWords = (key: StoryHsmKey): readonly [string, string] => {
+  const { name, label, id, clusterId, algorithm, owner, sharedWith, attributes, hsms, deletedAtMicros } = key
+  const nowhere = deletedAtMicros === undefined ? 'on no HSM' : ''
+  return [
+    `HSM key ${name}${label === '' ? '' : ` ${JSON.stringify(label)}`} in ${clusterId}`,
+    listed(
+      algorithm,
+      id === '' ? '' : `id ${id}`,
+      `owner ${owner}`,
+      sharedWith.length === 0 ? '' : `shared with ${sharedWith.join(' and ')}`,
+      attributes['CKA_EXTRACTABLE'] === true && !isPublic(key) ? 'extractable' : '',
+      deletedText(deletedAtMicros),
+      hsms.length === 0 ? nowhere : `on ${hsms.join(' ')}`,
+    ),
+  ]
+}
+
+const kmsKeyWords = ({
+  name,
+  aliases,
+  spec,
+  origin,
+  state,
+  grants,
+  deletedAtMicros,
+}: StoryKmsKey): readonly [string, string] => [
+  `KMS key ${name}`,
+  listed(
+    ...aliases,
+    spec,
+    `origin ${origin}`,
+    deletedText(deletedAtMicros) || state,
+    grants.length === 0 ? '' : `grants: ${grants.length}`,
+  ),
+]
+
+/** The name of a key, and what it is now. */
+export const keyWords = (key: StoryHsmKey | StoryKmsKey): readonly [string, string] =>
+  key.kind === 'hsm' ? hsmKeyWords(key) : kmsKeyWords(key)
+
+/** `arn:aws:sts::111122223333:assumed-role/billing/carol` is `111122223333:assumed-role/billing/carol`. */
+const whoText = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::/, '') || '-'
+
+/** Says which half of a pair a line is about. */
+const whatOf = ({ keys }: KeyStory): ((line: Pick<StoryLine, 'key' | 'what'>) => string) => {
+  const publicKeys = keys.filter(isPublic).map(({ name }) => name)
+  const hasOthers = publicKeys.length < keys.length
+  return ({ key, what }) => (hasOthers && publicKeys.includes(key) ? `${what} (public key)` : what)
+}
+
+export const lineTable = (story: KeyStory, title: string, lines: ReadonlyArray<StoryLine>): Table => {
+  const what = whatOf(story)
+  const rows = lines.map((line) => {
+    const { atMicros, reference, by, through, count, detail } = line
+    return [
+      timeText(atMicros),
+      reference,
+      whoText(by),
+      through,
+      `${what(line)}${count > 1 ? ` ×${count}` : ''}`,
+      detail,
+    ]
+  })
+  return {
+    title,
+    empty: emptyText(story),
+    columns: ['Time (UTC)', 'Reference', 'Who', 'Through', 'What', 'Detail'],
+    rows,
+  }
+}
+
+export const TOTAL_COLUMNS = ['Who', 'Through', 'What', 'Times', 'First', 'Last', 'Last reference'] as const
+
+export const totalCells = (total: StoryTotal, what = total.what): ReadonlyArray<string> => {
+  const { by, through, count, firstMicros, lastMicros, reference, kind, detail } = total
+  const why = kind === 'refusal' ? [detail] : []
+  return [whoText(by), through, what, String(count), timeText(firstMicros), timeText(lastMicros), reference, ...why]
+}
+
+export const totalTable = (story: KeyStory, kind: 'use' | 'refusal'): Table => {
+  const what = whatOf(story)
+  const rows = story.totals.filter((total) => total.kind === kind).map((total) => totalCells(total, what(total)))
+  return kind === 'use'
+    ? { title: 'Used', empty: emptyText(story), columns: TOTAL_COLUMNS, rows }
+    : { title: 'Refused', empty: emptyText(story), columns: [...TOTAL_COLUMNS, 'Why'], rows }
+}
+
+export const changesOf = ({ lines }: KeyStory): ReadonlyArray<StoryLine> =>
+  lines.filter(({ kind }) => kind === 'change' || kind === 'export')
+
+/** A KMS key decides for its key in the HSMs. A public key protects nothing. */
+const isGone = ({ keys }: KeyStory): boolean =>
+  (keys[0]?.kind === 'kms' ? keys.slice(0, 1) : keys).every(
+    (key) => key.deletedAtMicros !== undefined || (keys.length > 1 && isPublic(key)),
+  )
+
+export const dependantTable = (story: KeyStory, dependants: ReadonlyArray<StoryDependant>): Table => ({
+  empty: story.broken.length === 0 ? 'nothing' : emptyText(story),
+  title: isGone(story) ? 'Lost with it' : 'Would be lost with it',
+  columns: ['What', 'Name', 'Reference'],
+  rows: dependants.map(({ kind, name, reference = '' }) => [kind, name, reference]),
+})
+
+export const periodText = ({ fromMicros, toMicros }: Pick<KeyStory, 'fromMicros' | 'toMicros'>): string =>
+  `From ${fromMicros === undefined || fromMicros === 0 ? 'the first record' : timeText(fromMicros)} until ${toMicros === undefined ? 'now' : timeText(toMicros)} (UTC)`
+
+type Limits = Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+
+export const countedText = ({ usesCountedSinceMicros: since, broken }: Limits): string => {
+  if (broken.some(({ log }) => isUsesLog(log))) return 'Uses by PKCS#11 are not all known: their log cannot be read.'
+  return since === null
+    ? 'Uses by PKCS#11 are not on record in this data folder. They are counted from the first start of 0.3.0 or later.'
+    : `Uses by PKCS#11 are counted since ${timeText(since)}, by the minute. This is beyond AWS: CloudHSM logs none.`
+}
+
+/** What the answer lacks. */
+export const lackTexts = ({ gaps, broken }: Limits): ReadonlyArray<string> => [
+  ...gaps.map(({ log, why, ...span }) => `INCOMPLETE: ${log} has lost records. ${periodText(span)}. ${why}`),
+  ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
+]
+
+export const notesOf = (story: KeyStory): ReadonlyArray<string> => {
+  const { keys, namesakes } = story
+  const more = namesakes.length > NAMESAKES_MAX ? ` and ${namesakes.length - NAMESAKES_MAX} more` : ''
+  return [
+    ...(keys.some(({ kind }) => kind === 'hsm') ? [countedText(story)] : []),
+    ...(namesakes.length === 0
+      ? []
+      : [`Other keys have or had this name: ${namesakes.slice(0, NAMESAKES_MAX).join(', ')}${more}`]),
+    ...(isSessionKey(story) ? ['The uses of all session keys are counted together. See: hsmlab audit report'] : []),
+    ...lackTexts(story),
+  ]
+}

@@ -1,0 +1,280 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { limitedFile, pinoLogger } from '@hsmlab/adapter-node'
+import { type Environment, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
+import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
+import type { Iam } from '@hsmlab/aws-front'
+import {
+  DEFAULT_CONTROLLER_SETTINGS,
+  REAL_TIME_CONTROLLER_SETTINGS,
+  withAllowances,
+  withBackupDay,
+} from '@hsmlab/controller'
+import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
+import type { LogLevel } from '@hsmlab/ports'
+import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
+import { busRights } from '../bus-rights.ts'
+import { type Fixtures, readFixtures } from '../fixtures/fixtures-file.ts'
+import { dataFolderProblem } from '../instance/data-folder-problem.ts'
+import { logPath } from '../instance/log-path.ts'
+import { givenNatsFlags, type NatsOptions } from '../nats/nats-options.ts'
+import type { ConsolePort } from '../operator/serve-console.ts'
+import { startProcesses } from '../processes/start-processes.ts'
+import {
+  type ClientSwitches,
+  DEFAULT_CONSOLE_PORT,
+  type JoinAddress,
+  LISTEN_ADDRESS_EXPECTED,
+  MODE_EXPECTED,
+  ORIGIN_EXPECTED,
+  readListenAddress,
+  readMode,
+  readOrigins,
+} from '../ready-made/facts.ts'
+import type { Embedded, startEmbedded } from '../start-embedded.ts'
+import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import { prepareSharedFolder } from './shared-folder.ts'
+
+export type UpOptions = Readonly<{
+  dataDirectory: string
+  /** Address of the AWS endpoint. The default is `HSMLAB_HOST`, else 127.0.0.1. */
+  host?: string | undefined
+  port: number
+  /** Origins whose web pages may call it. The default is `HSMLAB_ALLOW_ORIGIN`, else none. */
+  allowedOrigins?: ReadonlyArray<string>
+  /** TCP port of the console. `false`: none. The default is 4581, or any free port where that is taken. */
+  console?: number | boolean | undefined
+  /** Folder for the PKCS#11 socket and module, for other users. The default is `HSMLAB_SHARE`, else none. */
+  sharedFolder?: string | undefined
+  /** Where PKCS#11 programs on the network connect. The default is `HSMLAB_LISTEN`, else nowhere. */
+  listen?: string | undefined
+  empty: boolean
+  /** Of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS for a new cluster. */
+  mode?: ClusterMode | undefined
+  /** Are written into the settings of the clients. */
+  switches?: ClientSwitches
+  /** Does what AWS does where hsmlab is more lenient. The default is `HSMLAB_STRICT`. */
+  strict?: boolean | undefined
+  /** State changes take as long as on AWS. */
+  realTime: boolean
+  /** With these servers each service runs in its own process, connected over NATS. */
+  nats?: NatsOptions
+  /** Limits each HSM to the rates that AWS publishes for this type. */
+  capacity?: string | undefined
+  /** Allows ML-DSA keys in FIPS mode. */
+  mlDsaInFips?: boolean | undefined
+  /** Most HSMs of one account in a Region. The default is CloudHSM's quota. */
+  hsmQuota?: number | undefined
+  /** Allows new clusters of type hsm1.medium. */
+  allowHsm1?: boolean | undefined
+  /** Length of a day for backup retention, in milliseconds. */
+  backupDay?: number | undefined
+  /** Regions for HSMs, besides us-east-1. */
+  regions?: ReadonlyArray<string>
+  /** Where services on other hosts reach the operator. */
+  joinAt?: JoinAddress | undefined
+  /** First port for the `/metrics` of the service processes. */
+  metricsPort?: number | undefined
+  /** Address of an OTLP collector for traces. It overrides the environment. */
+  otlpUrl?: string | undefined
+  logLevel?: LogLevel | undefined
+  /** File of `hsmlab save` that the data folder is filled from. */
+  stateFile?: string | undefined
+  /** The data is thrown away after the run. */
+  isTemporary?: boolean
+  /** File with IAM users and policies. */
+  iamFile?: string | undefined
+  /** File with users, keys and buckets that are to be there. */
+  fixturesFile?: string | undefined
+  /** Subnet, security groups and account of the programs that use keys. Without it they reach all HSMs. */
+  clientPlace?: ClientPlace | undefined
+  environment: Environment
+}>
+
+type IamFile = Readonly<{ name: string; text: string; iam: Iam }>
+
+const readIam = async (path: string | undefined): Promise<E.Either<Problem, IamFile | undefined>> => {
+  if (path === undefined) return E.right(undefined)
+  const text = await readNamedFile(path)
+  if (E.isLeft(text)) return E.left({ code: 'IamFileUnreadable', message: text.left })
+  const { readIamFile } = await import('@hsmlab/aws-front')
+  const iam = readIamFile(text.right, path)
+  return E.isLeft(iam)
+    ? E.left({ code: 'IamFileMalformed', message: iam.left })
+    : E.right({ name: path, text: text.right, iam: iam.right })
+}
+
+const readFixturesFile = async (
+  path: string | undefined,
+  iam: Iam | undefined,
+): Promise<E.Either<Problem, Fixtures | undefined>> => {
+  if (path === undefined) return E.right(undefined)
+  const text = await readNamedFile(path)
+  if (E.isLeft(text)) return E.left({ code: 'FixturesUnreadable', message: text.left })
+  const accounts = iam && [...new Set(iam.people.map(({ account }) => account))]
+  return E.mapLeft((message: string) => ({ code: 'FixturesMalformed', message }))(
+    readFixtures(text.right, path, accounts),
+  )
+}
+
+const natsAccessOf = async ({
+  nats,
+  environment,
+  regions = [],
+}: UpOptions): Promise<E.Either<Problem, NatsAccess | undefined>> => {
+  if (nats === undefined || givenNatsFlags(nats).length === 0) return E.right(undefined)
+  const { readNatsAccess } = await import('../nats/read-nats-access.ts')
+  return readNatsAccess(nats, environment, busRights(regions))
+}
+
+type StartEmbedded = Parameters<typeof startEmbedded>[0]
+
+/** Starts the whole product in this process, with traces when they are switched on. */
+const startWatched = async (
+  part: StartEmbedded,
+  { environment, otlpUrl, logLevel = 'info' }: UpOptions,
+): ReturnType<typeof startEmbedded> => {
+  const tracer = await openTracer({ service: 'hsmlab', environment, otlpUrl, logger: part.logger, logLevel })
+  // Loaded only here, so that a run with --nats keeps no compiled code in which the embedded start is missing.
+  const embedded = await import('../start-embedded.ts')
+  const started = await embedded.startEmbedded({ ...part, logger: tracedLogger(part.logger, tracer), tracer })
+  if (E.isLeft(started) || tracer === undefined) return started
+  const stop = async (): Promise<void> => {
+    await started.right.stop()
+    await tracer.close()
+  }
+  return E.right({ ...started.right, stop })
+}
+
+const consolePort = ({ console: asked = true, environment }: UpOptions): ConsolePort | undefined => {
+  if (asked === false) return undefined
+  const host = environment['HSMLAB_CONSOLE_HOST'] || undefined
+  return { host, environment, port: asked === true ? DEFAULT_CONSOLE_PORT : asked, isChosen: asked !== true }
+}
+
+/** The cause of a failed start, with what the options add to it. */
+const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateFile }: UpOptions): string => {
+  if (failure._tag === 'OtherMode' && stateFile !== undefined) {
+    return `${stateFile} has a cluster in ${failure.mode} mode, and a cluster cannot change its mode. Leave out the mode, or save a state that was started with --mode ${failure.wanted}.`
+  }
+  const text = describeStartFailure(failure, dataDirectory)
+  // Programs reach no HSM from a wrong subnet or group, and the ready-made cluster cannot be made then.
+  return failure._tag === 'ReadyMadeFailed' && clientPlace !== undefined
+    ? `${text} Its programs are in ${clientPlace.subnetId}: check that this subnet exists and has their address, and that its routes and their security groups lead to the HSMs.`
+    : text
+}
+
+/** Starts the product in this process, or with NATS servers as child processes. */
+export const startHere = async (options: UpOptions): Promise<E.Either<Problem, Embedded>> => {
+  const { dataDirectory, port, empty, realTime, environment } = options
+  const {
+    capacity,
+    mlDsaInFips,
+    hsmQuota,
+    allowHsm1,
+    metricsPort,
+    otlpUrl,
+    logLevel,
+    iamFile,
+    clientPlace,
+    backupDay,
+    regions = [],
+  } = options
+  const folder = await dataFolderProblem(dataDirectory)
+  if (folder !== undefined) return E.left(folder)
+  if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
+    return E.left({
+      code: 'NatsNeeded',
+      message: 'Services on several hosts meet on NATS. Add --nats URL to --join-at.',
+    })
+  }
+  const iam = await readIam(iamFile)
+  if (E.isLeft(iam)) return iam
+  const fixtures = await readFixturesFile(options.fixturesFile, iam.right?.iam)
+  if (E.isLeft(fixtures)) return fixtures
+  const sharedFolder = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
+  if (E.isLeft(sharedFolder)) return sharedFolder
+  const address = options.listen ?? (environment['HSMLAB_LISTEN'] || undefined)
+  const listen = address === undefined ? undefined : readListenAddress(address)
+  if (address !== undefined && listen === undefined) {
+    return E.left({ code: 'ListenAddressInvalid', message: `HSMLAB_LISTEN: ${address}. ${LISTEN_ADDRESS_EXPECTED}` })
+  }
+  const typedOrigins = options.allowedOrigins ?? []
+  const allowedOrigins = typedOrigins.length > 0 ? typedOrigins : readOrigins(environment['HSMLAB_ALLOW_ORIGIN'])
+  if (allowedOrigins === undefined) {
+    return E.left({ code: 'OriginInvalid', message: `HSMLAB_ALLOW_ORIGIN: ${ORIGIN_EXPECTED}` })
+  }
+  const strict = environment['HSMLAB_STRICT'] || 'false'
+  if (strict !== 'true' && strict !== 'false') {
+    return E.left({ code: 'StrictInvalid', message: `HSMLAB_STRICT: ${strict}. Set it to true or false.` })
+  }
+  const { HSMLAB_MODE: namedMode = '' } = environment
+  const mode = options.mode ?? readMode(namedMode)
+  if (namedMode !== '' && mode === undefined) {
+    return E.left({ code: 'ModeInvalid', message: `HSMLAB_MODE: ${namedMode}. ${MODE_EXPECTED}` })
+  }
+  const nats = await natsAccessOf(options)
+  if (E.isLeft(nats)) return nats
+  if (options.stateFile !== undefined) {
+    const { restore } = await import('../saved-state/restore.ts')
+    const problem = await restore({ file: options.stateFile, dataDirectory, isTemporary: options.isTemporary === true })
+    if (problem !== undefined) return E.left(problem)
+  }
+  const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
+  const logFile = limitedFile(logPath(dataDirectory))
+  const common = {
+    dataDirectory,
+    host: options.host ?? (environment['HSMLAB_HOST'] || undefined),
+    port,
+    allowedOrigins,
+    endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
+    console: consolePort(options),
+    empty,
+    mode,
+    switches: options.switches,
+    strict: options.strict ?? strict === 'true',
+    capacity,
+    mlDsaInFips,
+    clientPlace,
+    fixtures: fixtures.right,
+    version: packageVersion(),
+    logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
+    sharedFolder: sharedFolder.right,
+    listen,
+    runtimeDirectory: environment['XDG_RUNTIME_DIR'],
+  }
+  const started =
+    nats.right !== undefined
+      ? await startProcesses({
+          ...common,
+          nats: nats.right,
+          timeScale: realTime ? 'real' : 'fast',
+          hsmQuota,
+          allowHsm1,
+          metricsPort,
+          otlpUrl,
+          logLevel,
+          iamFile: iam.right,
+          joinAt: options.joinAt,
+          regions,
+          backupDay,
+        })
+      : await startWatched(
+          {
+            ...common,
+            iam: iam.right?.iam,
+            regions,
+            isRealTime: realTime,
+            controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
+          },
+          options,
+        )
+  if (E.isLeft(started)) {
+    await logFile.close()
+    return E.left({ code: started.left._tag, message: failureText(started.left, options) })
+  }
+  const stop = async (): Promise<void> => {
+    await started.right.stop()
+    await logFile.close()
+  }
+  return E.right({ ...started.right, stop })
+}

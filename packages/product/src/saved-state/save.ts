@@ -1,0 +1,156 @@
+import { createWriteStream, existsSync, rmSync } from 'node:fs'
+import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, normalize, relative, resolve, sep } from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import { setTimeout as after } from 'node:timers/promises'
+import { createGzip } from 'node:zlib'
+import * as E from 'fp-ts/lib/Either.js'
+import { create } from 'tar/create'
+import {
+  connectControl,
+  instancePaths,
+  isSystemError,
+  packageVersion,
+  system,
+  systemComplaint,
+  systemReason,
+} from '@hsmlab/adapter-node/local'
+import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
+import { servicesElsewhere } from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
+import { isState } from '../instance/data-contents.ts'
+import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
+import { type Mirror, mirrorOf, TICK_MILLIS } from './mirror.ts'
+
+export type SaveOptions = Readonly<{
+  dataDirectory: string
+  file: string
+  /** Told how many of the bytes have been packed. */
+  onProgress?: (done: number, total: number) => void
+}>
+
+/** `file` is an absolute path. */
+export type Saved = Readonly<{ file: string; dataDirectory: string; bytes: number }>
+
+/** These passes copy most bytes while the product works on. */
+const FREE_PASSES = 3
+const SETTLE_MILLIS_MAX = 30_000
+
+/** Has the product stop writing, and resolves to how it goes on. One that is stopped or in containers is not held. */
+const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> => {
+  const control = await connectControl(dataDirectory)
+  if (E.isLeft(control)) return async () => undefined
+  const path = instancePaths(dataDirectory).hold(process.pid)
+  await writeFile(path, '')
+  const held = control.right.call('holdWrites', { pid: process.pid })
+  return async () => {
+    await rm(path, { force: true })
+    await held
+    control.right.close()
+  }
+}
+
+/** The client proxy writes its open counts of key uses when their log is asked for. */
+const writeOpenCounts = async (dataDirectory: string): Promise<void> => {
+  const control = await connectControl(dataDirectory)
+  if (E.isLeft(control)) return
+  await control.right.call('streamLog', { log: KEY_USES_LOG, from: 0, to: 0 })
+  control.right.close()
+}
+
+const passesWhile = async (mirror: Mirror, goesOn: (passes: number) => boolean): Promise<boolean> => {
+  for (let passes = 0; goesOn(passes); passes += 1) {
+    if (await mirror.pass()) return true
+    await after(TICK_MILLIS)
+  }
+  return false
+}
+
+/** Resolves to true when the mirror has the files as a power cut would leave them. Every service recovers from that. */
+const settle = async (mirror: Mirror, dataDirectory: string): Promise<boolean> => {
+  if (await passesWhile(mirror, (passes) => passes < FREE_PASSES)) return true
+  const release = await holdWrites(dataDirectory)
+  const deadline = performance.now() + SETTLE_MILLIS_MAX
+  try {
+    return await passesWhile(mirror, () => performance.now() < deadline)
+  } finally {
+    await release()
+  }
+}
+
+/** Packs the mirror in `draft`, and resolves to the path of the archive. */
+const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }: SaveOptions): Promise<string> => {
+  const manifest: Manifest = { format: FORMAT, version: packageVersion(), dataDirectory }
+  await writeFile(join(draft, MANIFEST_NAME), `${JSON.stringify(manifest)}\n`)
+  const sizes = mirror.entries()
+  const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
+  let done = 0
+  const onWriteEntry = ({ path }: Readonly<{ path: string }>): void =>
+    onProgress?.((done += sizes.get(normalize(path)) ?? 0), total)
+  const archive = join(draft, 'archive')
+  await pipeline(
+    create({ cwd: draft, portable: true, noDirRecurse: true, strict: true, onWriteEntry }, [
+      MANIFEST_NAME,
+      ...sizes.keys(),
+    ]),
+    // Most bytes are encrypted. gzip is there for its checksum, and for pages of zeros.
+    createGzip({ level: 1 }),
+    createWriteStream(archive, { mode: 0o600, flush: true }),
+  )
+  return archive
+}
+
+const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
+
+const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
+  const { dataDirectory, file } = options
+  await writeOpenCounts(dataDirectory)
+  const mirror = mirrorOf(dataDirectory, draft, isState)
+  if (!(await settle(mirror, dataDirectory))) {
+    return refuse(
+      'StillWriting',
+      `The files in ${dataDirectory} keep changing. Stop the programs that use hsmlab, and save again.`,
+    )
+  }
+  await system.files.rename(await pack(draft, mirror, options), file)
+  const { size } = await stat(file)
+  return E.right({ file, dataDirectory, bytes: size })
+}
+
+/** Writes the state of one moment to a file, whole or not at all. The product may run, or be stopped. */
+export const saveState = async (options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
+  const { dataDirectory } = options
+  const file = resolve(options.file)
+  if (!existsSync(instancePaths(dataDirectory).controllerKeys)) {
+    return refuse(
+      'NoDataFolder',
+      `${dataDirectory} has no data of hsmlab that you may read. Choose the data folder with --data.`,
+    )
+  }
+  const elsewhere = await servicesElsewhere(dataDirectory)
+  if (elsewhere.length > 0) {
+    const cure = 'To back it up, stop all services, and copy the data folder or volume of each.'
+    return refuse(
+      'KeptElsewhere',
+      `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${cure}`,
+    )
+  }
+  if (isState(relative(dataDirectory, file).split(sep)[0] ?? '')) {
+    return refuse('NotSaved', `${file} would be among the data that is saved. Choose a file outside ${dataDirectory}.`)
+  }
+  const draft = await mkdtemp(join(dirname(file), '.hsmlab-save-')).then(E.right, E.left)
+  if (E.isLeft(draft))
+    return refuse('NotSaved', `${file} cannot be written: ${systemReason(draft.left)}. Choose another file.`)
+  const clear = (): void => rmSync(draft.right, { recursive: true, force: true, maxRetries: 3 })
+  process.once('exit', clear)
+  try {
+    return await saveBy(draft.right, { ...options, file })
+  } catch (cause) {
+    if (!isSystemError(cause)) throw cause
+    const why = cause.syscall === 'rename' ? systemReason(cause) : systemComplaint(cause)
+    return refuse('NotSaved', `Nothing was saved to ${file}: ${why}.`)
+  } finally {
+    process.off('exit', clear)
+    clear()
+  }
+}

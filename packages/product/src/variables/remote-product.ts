@@ -1,0 +1,9 @@
+import { type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
+
+/** The product that `HSMLAB_URL` names, if it is set. It overrides `HSMLAB_DATA`, which images and `hsmlab env` set unasked. */
+export const remoteProductOf = (environment: Environment): RemoteProduct | undefined => {
+  const [url, token, ca] = ['HSMLAB_URL', 'HSMLAB_API_TOKEN', 'HSMLAB_CA'].map(
+    (name) => environment[name]?.trim() || undefined,
+  )
+  return url === undefined ? undefined : { url, token, ca, version: packageVersion() }
+}

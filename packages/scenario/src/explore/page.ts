@@ -1,0 +1,118 @@
+import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
+import { many } from '../judge/words.ts'
+import { callText } from './plan.ts'
+import type { Report, ReportedFinding, Result } from './report.ts'
+import { coverageText, NOT_REPEATED, repeatCommand, verdictText } from './text.ts'
+import type { Way } from './ways.ts'
+
+const COLUMNS: ReadonlyArray<readonly [Way, string]> = [
+  ['error', 'Error'],
+  ['throttled', 'Throttled'],
+  ['lost-answer', 'Answer lost'],
+  ['stall', 'No answer'],
+  ['sessions', 'Sessions lost'],
+  ['login', 'Login lost'],
+  ['handles', 'Handles stale'],
+]
+
+/** Later calls have a row only if one of their faults was tried. */
+const ROWS_ALWAYS = 100
+
+const resultMarkup = (result: Result | undefined): Markup => {
+  if (result === undefined) return NOTHING
+  const { outcome, finding } = result
+  const text = outcome.replace('-', ' ')
+  if (outcome === 'survived') return html`<span class="held">${text}</span>`
+  if (outcome === 'not-tried' || outcome === 'not-reached') return html`<span class="faint">${text}</span>`
+  if (finding === undefined) return html`<span class="broken">${text}</span>`
+  return html`<a class="broken" href="#finding-${finding}">${text} (${finding})</a>`
+}
+
+const findingCard = (finding: ReportedFinding, index: number): Markup => {
+  const { sentence, cure, said, repeats, output, calls } = finding
+  const rows = calls.map(
+    ({ name, nth, result = 'no answer', struck }) =>
+      html`<tr class="${struck === true ? 'fault' : ''}">
+        <td>${name} #${nth}</td>
+        <td>${result}</td>
+      </tr>`,
+  )
+  return html`<h3 id="finding-${index + 1}">${index + 1}. ${sentence}</h3>
+    <section class="card">
+      ${said === undefined ? NOTHING : html`<p>It said: <code>${said}</code></p>`}
+      <p><b>Fix.</b> ${cure}</p>
+      <p><b>Repeat.</b> <code>${repeatCommand(finding)}</code> ${repeats ? '' : NOT_REPEATED}</p>
+      <details>
+        <summary>Calls and output of this run</summary>
+        <table>
+          ${rows}
+        </table>
+        <pre>${output.join('\n')}</pre>
+      </details>
+    </section>`
+}
+
+const callTable = ({ calls }: Report): Markup => {
+  const columns = COLUMNS.filter(([way]) => calls.some(({ ways }) => way in ways))
+  const shown = calls.filter(
+    ({ ways }, index) => index < ROWS_ALWAYS || Object.values(ways).some(({ outcome }) => outcome !== 'not-tried'),
+  )
+  const rows = shown.map(
+    (call) =>
+      html`<tr>
+        <td><code>${callText(call)}</code></td>
+        ${columns.map(([way]) => html`<td class="cell">${resultMarkup(call.ways[way])}</td>`)}
+      </tr>`,
+  )
+  const hidden = calls.length - shown.length
+  return html`<table>
+      <tr>
+        <th>Call</th>
+        ${columns.map(([, title]) => html`<th class="cell">${title}</th>`)}
+      </tr>
+      ${rows}
+    </table>
+    <p class="faint">
+      An empty cell: the call cannot fail in that way.
+      ${hidden === 0 ? '' : `No fault was tried on ${many(hidden, 'further call')}.`}
+    </p>`
+}
+
+const otherTable = ({ others }: Report): Markup =>
+  html`<table>
+    ${others.map(
+      (each) =>
+        html`<tr>
+          <td>${each.faults}</td>
+          <td class="cell">${resultMarkup(each)}</td>
+        </tr>`,
+    )}
+  </table>`
+
+/** One HTML page that loads nothing: the findings, and the calls by their faults. */
+export const reportPage = (report: Report): string => {
+  const { command, findings, others, seed } = report
+  return html`<!doctype html>
+    <html lang="en">
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width,initial-scale=1" />
+        <title>hsmlab chaos explore: ${verdictText(report)}</title>
+        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}</style>` }}
+      </head>
+      <body>
+        <main>
+          <h1>
+            Faults of your program
+            <span class="badge ${findings.length === 0 ? 'passed' : 'failed'}">${verdictText(report)}</span>
+          </h1>
+          <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
+          ${findings.map(findingCard)}
+          <h2>Calls by faults</h2>
+          <section class="card">${callTable(report)}</section>
+          <h2>Outages, pairs and mixes <span class="faint">seed ${seed}</span></h2>
+          <section class="card">${others.length === 0 ? 'None.' : otherTable(report)}</section>
+        </main>
+      </body>
+    </html>`.markup
+}

@@ -1,0 +1,69 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
+import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { isOfContainers, remoteProductOf } from '@hsmlab/product'
+import { type Composition, findComposition } from '../docker/composition.ts'
+import { byDocker } from '../docker/containers.ts'
+import { dockerClient } from '../docker/docker.ts'
+import { dockerFaults } from '../docker/docker-faults.ts'
+import { withDocker } from '../docker/with-docker.ts'
+import type { Answer, Product } from '../run/product.ts'
+
+/** The data folder of a command, and whether `--data` names it. */
+export type MeantFolder = Readonly<{ path: string; isNamed: boolean }>
+
+/** The composition that `--docker` means: by `--data`, COMPOSE_PROJECT_NAME, the current folder or HSMLAB_DATA. */
+export const meantComposition = async (
+  { path, isNamed }: MeantFolder,
+  environment: Environment,
+): Answer<Composition> => {
+  const folder = process.cwd()
+  const onFolder = (): Answer<Composition> => findComposition(dockerClient, { data: path, folder })
+  if (isNamed) return onFolder()
+  const project = environment['COMPOSE_PROJECT_NAME'] || undefined
+  const found = await findComposition(dockerClient, { project, folder })
+  return E.isLeft(found) && project === undefined && isOfContainers(path) ? onFolder() : found
+}
+
+/** Asks the operator's container for its address and token. HSMLAB_URL replaces the address, for a docker on another host. */
+export const operatorOf = async (
+  { docker, operator }: Composition,
+  environment: Environment,
+): Answer<RemoteProduct> => {
+  const printed = await byDocker(() => docker(['exec', operator, 'hsmlab', 'env', '--json']))
+  if (E.isLeft(printed)) return printed
+  const variables = parseJson(printed.right)
+  const { HSMLAB_API_URL: url, HSMLAB_API_TOKEN: token } = isObject(variables) ? variables : {}
+  if (typeof url !== 'string' || typeof token !== 'string') {
+    return E.left({ code: 'NoConsole', message: 'The service operator has no console. Give it HSMLAB_CONSOLE_URL.' })
+  }
+  return E.right({ url, ca: undefined, version: packageVersion(), ...remoteProductOf(environment), token })
+}
+
+type Use<A> = (operator: RemoteProduct, around: (product: Product) => Product) => Answer<A>
+
+/** Gives `use` a composition whose containers all run and are connected, and leaves it so, whatever happens. */
+export const withComposition = async <A>(
+  data: MeantFolder,
+  { environment, log }: Readonly<{ environment: Environment; log: (text: string) => void }>,
+  use: Use<A>,
+): Answer<A> => {
+  const found = await meantComposition(data, environment)
+  if (E.isLeft(found)) return found
+  const composition = found.right
+  const faults = dockerFaults(composition)
+  const say = (text: string): void => log(`composition ${composition.project}: ${text}`)
+  const left = await faults.healAll()
+  if (E.isLeft(left)) return left
+  if (left.right.length > 0) say(`healed before the run: ${left.right.join(', ')}`)
+  say('waiting until all containers are healthy')
+  const healthy = await faults.untilHealthy()
+  const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, environment)
+  if (E.isLeft(operator)) return operator
+  try {
+    return await use(operator.right, (product) => withDocker(product, composition, faults))
+  } finally {
+    const healed = await faults.healAll()
+    if (E.isLeft(healed)) say(`a fault may be left, which the next run heals. ${healed.left.message}`)
+  }
+}

@@ -1,0 +1,24 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
+import { keyReference } from '@hsmlab/cloudhsm-cli'
+import { historyAt, type ReplayedHsm } from '@hsmlab/inspect'
+import type { Answer, HsmContent } from '../run/product.ts'
+
+const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({
+  hsmId,
+  availabilityZone: availabilityZone ?? '',
+  isMember,
+  keys: keys.map(({ handle, label }) => ({ reference: keyReference(handle), label })),
+  users: users.map(({ username }) => username),
+  made: new Set(keys.filter(({ isMadeHere }) => isMadeHere).map(({ label }) => label)),
+})
+
+/** What each HSM holds, by its log. HSMs that are stopped or have left the cluster are included. */
+export const contents = async (address: ProductAddress, control: ControlClient): Answer<ReadonlyArray<HsmContent>> => {
+  const status = await control.call('status', {})
+  if (E.isLeft(status)) return status
+  const members = new Set<string>(status.right.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
+  const history = await historyAt(address)
+  if (E.isLeft(history)) return history
+  return E.right(history.right.hsms.map((hsm) => contentOf(hsm, members.has(hsm.hsmId))))
+}
