@@ -11,8 +11,8 @@ const withApplication = async (t: ExecutionContext, name: 'rclone' | 'cosign') =
   if (program === undefined) return undefined
   const product = await startProduct(t, '--empty')
   const own = { HOME: product.folder, AWS_CA_BUNDLE: undefined, AWS_EC2_METADATA_DISABLED: 'true' }
-  const does = async (...words: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(program, words, { cwd: product.folder, env: { ...product.env, ...own } })
+  const does = async (...args: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(program, args, { cwd: product.folder, env: { ...product.env, ...own } })
     t.is(status, 0, text)
   }
   return { ...product, does, port: new URL(product.ready.endpoint).port }

@@ -2,7 +2,7 @@ import { leaveOut } from '@hsmlab/ports/programs'
 import type { ExecutionContext } from 'ava'
 import { ownNetwork } from '../support/own-network.ts'
 import { followSection } from '../support/page.ts'
-import { startProductIn, type Words } from '../support/product.ts'
+import { startProductIn, type Arguments } from '../support/product.ts'
 import { read } from '../support/repository.ts'
 import { APPLICATIONS, findTool, hasTools, type ToolName, toolOf } from '../support/tools.ts'
 
@@ -29,7 +29,7 @@ $ echo "tries to reach another host: $(unrouted)"
 tries to reach another host: 0`
 
 /** The options with which a section tells its reader to start hsmlab. */
-const optionsOf = (path: string, heading: string): Words => {
+const optionsOf = (path: string, heading: string): Arguments => {
   const section =
     read(path)
       .split('\n## ')

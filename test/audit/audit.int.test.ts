@@ -4,7 +4,7 @@ import test from 'ava'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, USER1, type Words } from '../support/product.ts'
+import { ADMIN, USER1, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { requireTool } from '../support/tools.ts'
@@ -56,13 +56,13 @@ test.serial("the verifier of Go's module log accepts checkpoints, proofs and til
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
   const product = await shared()
-  const accepts = async (...words: Words): Promise<string> => {
-    const { status, text } = await run(verifier, words)
-    t.is(status, 0, `${words.join(' ')}\n${text}`)
+  const accepts = async (...args: Arguments): Promise<string> => {
+    const { status, text } = await run(verifier, args)
+    t.is(status, 0, `${args.join(' ')}\n${text}`)
     return text
   }
-  const save = async (name: string, ...words: Words): Promise<string> => {
-    const { status, text, stdout } = await product.hsmlab('audit', 'prove', ...words)
+  const save = async (name: string, ...args: Arguments): Promise<string> => {
+    const { status, text, stdout } = await product.hsmlab('audit', 'prove', ...args)
     t.is(status, 0, text)
     await writeFile(product.file(name), stdout)
     return product.file(name)

@@ -1,12 +1,12 @@
 import type { ExecutionContext } from 'ava'
-import type { KeyStory } from '@hsmlab/inspect'
+import type { KeyHistory } from '@hsmlab/inspect'
 import type { WriteLoad } from '../support/audit/write-load.ts'
-import type { Product, Words } from '../support/product.ts'
+import type { Product, Arguments } from '../support/product.ts'
 import { hasTools } from '../support/tools.ts'
 
 export const hasLoadTools = (t: ExecutionContext): boolean => hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')
 
-const countOf = ({ lines }: KeyStory, what: string): number =>
+const countOf = ({ lines }: KeyHistory, what: string): number =>
   lines.reduce((sum, line) => sum + (line.what === what ? line.count : 0), 0)
 
 /**
@@ -14,14 +14,14 @@ const countOf = ({ lines }: KeyStory, what: string): number =>
  * acknowledged before its command began.
  */
 export const readEverything = async (t: ExecutionContext, product: Product, load: WriteLoad): Promise<void> => {
-  const passes = async (...args: Words): Promise<string> => {
+  const passes = async (...args: Arguments): Promise<string> => {
     const { status, text, stdout } = await product.hsmlab(...args)
     t.is(status, 0, `hsmlab ${args.join(' ')}: ${text.slice(-2000)}`)
     return stdout.toString()
   }
   const proveHistory = async (key: string, what: string, count: 'wraps' | 'encryptions'): Promise<void> => {
     const before = load.acknowledged()[count]
-    const history = JSON.parse(await passes('audit', 'key', key, '--json')) as KeyStory
+    const history = JSON.parse(await passes('audit', 'key', key, '--json')) as KeyHistory
     t.true(countOf(history, what) >= before, `${key} has ${countOf(history, what)} of ${before} acknowledged ${count}`)
     t.deepEqual([history.gaps, history.broken], [[], []])
     const newest = history.lines.findLast((line) => line.what === what)

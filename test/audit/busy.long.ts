@@ -9,7 +9,7 @@ import { startWriteLoad } from '../support/audit/write-load.ts'
 import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { labelsOf } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
-import { ADMIN, type Home, makeHome, type Product, startProduct, up, type Words } from '../support/product.ts'
+import { ADMIN, type Home, makeHome, type Product, startProduct, up, type Arguments } from '../support/product.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 import { until } from '../support/until.ts'
 import { hasLoadTools, readEverything } from './busy-setup.ts'
@@ -17,7 +17,7 @@ import { hasLoadTools, readEverything } from './busy-setup.ts'
 const ROUNDS = 10
 
 /** The options of `hsmlab up` for a new instance. `undefined`: a tool is missing. */
-const MODES: Readonly<Record<string, (t: ExecutionContext) => Promise<Words | undefined>>> = {
+const MODES: Readonly<Record<string, (t: ExecutionContext) => Promise<Arguments | undefined>>> = {
   embedded: async (t) => (hasLoadTools(t) ? [] : undefined),
   'over NATS': async (t) => {
     const server = hasLoadTools(t) ? await startNats(t) : undefined
@@ -31,7 +31,7 @@ const copyOf = async (t: ExecutionContext, { data }: Home): Promise<Home> => {
   return home
 }
 
-const restart = async (t: ExecutionContext, home: Home, options: Words): Promise<Product> => ({
+const restart = async (t: ExecutionContext, home: Home, options: Arguments): Promise<Product> => ({
   ...home,
   ...(await up(t, home, ...options)),
 })

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Finding, FindingsReport } from '@hsmlab/inspect'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { type As, type Home, type Product, type Words } from '../support/product.ts'
+import { type As, type Home, type Product, type Arguments } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { findTool, toolOf } from '../support/tools.ts'
@@ -19,13 +19,13 @@ export const cryptoUser = (name: string): As => ({ role: 'crypto-user', pin: `${
 /** Runs `cloudhsm-cli`, which must succeed. */
 export const cliOf =
   (t: ExecutionContext, { cloudhsmCli }: Home) =>
-  async (as: As, line: string, ...more: Words): Promise<void> => {
+  async (as: As, line: string, ...more: Arguments): Promise<void> => {
     const { status, text } = await cloudhsmCli(as, ...line.split(' '), ...more)
     t.is(status, 0, `${line}\n${text}`)
   }
 
-export const reportOf = (home: Home, ...words: Words): Promise<FindingsReport> =>
-  home.asked<FindingsReport>('audit', 'findings', ...words)
+export const reportOf = (home: Home, ...args: Arguments): Promise<FindingsReport> =>
+  home.asked<FindingsReport>('audit', 'findings', ...args)
 
 /** As a line of an accepted file names it. */
 const nameOf = ({ rule, subject }: Finding): string => (subject.kind === 'cluster' ? rule : `${rule}/${subject.name}`)
@@ -61,14 +61,19 @@ export const runSignedMend = async (
   t: ExecutionContext,
   product: Product,
   finding: Finding,
-  { token, sign, before, after }: Readonly<{ token: string; sign: () => Promise<void>; before: Words; after: Words }>,
+  {
+    token,
+    sign,
+    before,
+    after,
+  }: Readonly<{ token: string; sign: () => Promise<void>; before: Arguments; after: Arguments }>,
 ): Promise<void> => {
   const shell = launch(toolOf(t, 'bash'), ...shellOf(product, finding))
   t.teardown(() => void shell.kill())
   let said = ''
   for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))
   const ended = once(shell, 'close')
-  const type = (lines: Words): void => void shell.stdin.write(lines.map((line) => `${line}\n`).join(''))
+  const type = (lines: Arguments): void => void shell.stdin.write(lines.map((line) => `${line}\n`).join(''))
   type(before)
   const isWritten = (): boolean => existsSync(token) && readFileSync(token, 'utf8').trimEnd().endsWith('}')
   await until(async () => isWritten() || shell.exitCode !== null, Boolean)
@@ -102,8 +107,8 @@ export const extractAs = async (
   { env }: Product,
   username: string,
 ): Promise<ReadonlyMap<string, ReadonlyMap<Way, Buffer>>> => {
-  const words = [join(root, 'test/support/audit/extract-keys.py'), `${username}:password1`, KNOWN_KEY.toString('hex')]
-  const { status, stdout, text } = await run(toolOf(t, 'pytest with PyKCS11'), words, { env })
+  const args = [join(root, 'test/support/audit/extract-keys.py'), `${username}:password1`, KNOWN_KEY.toString('hex')]
+  const { status, stdout, text } = await run(toolOf(t, 'pytest with PyKCS11'), args, { env })
   t.is(status, 0, text)
   const results = JSON.parse(stdout.toString()) as Record<string, Record<Way, ReadonlyArray<string>>>
   const valuesOf = (way: Way, outputs: ReadonlyArray<string>): ReadonlyArray<readonly [Way, Buffer]> =>

@@ -143,7 +143,7 @@ test.serial('a released data folder is judged while stopped, and its old keys ar
   t.deepEqual(namesOf(stopped, /key$/), [...extractable, 'unused-key/alias/signer'])
   t.regex(stopped.notes.join(), /were not counted in this history, so 4 keys/)
 
-  const statusOf = async (...words: ReadonlyArray<string>) => (await home.hsmlab('audit', 'findings', ...words)).status
+  const statusOf = async (...args: ReadonlyArray<string>) => (await home.hsmlab('audit', 'findings', ...args)).status
   await writeFile(
     home.file('accepted'),
     Buffer.from('\u{feff}extractable-key/released-* # old\r\nextractable-key/away\r\none-zone\r\n', 'utf16le'),

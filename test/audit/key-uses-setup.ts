@@ -61,9 +61,9 @@ const lengthIn = async ({ data }: Home): Promise<number> => {
 const signatures = async (home: Home): Promise<number | undefined> =>
   sumsOf(await usesIn(home))['user1 pkcs11-tool sign']
 
-/** `words`: options of `hsmlab up`. */
-export const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<void> => {
-  const product = await startProduct(t, ...words)
+/** `args`: options of `hsmlab up`. */
+export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
+  const product = await startProduct(t, ...args)
   const programs = ownModule(t, product)
   if (programs === undefined) return
   const sign = await signer(product, programs)
@@ -82,7 +82,7 @@ export const outlivesFaults = async (t: ExecutionContext, ...words: ReadonlyArra
     1,
   )
 
-  const again = await up(t, product, ...words)
+  const again = await up(t, product, ...args)
   await product.hsmlab('chaos', 'disk-full', 'proxy')
   await sign()
   t.is((await until(product.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')

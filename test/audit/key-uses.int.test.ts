@@ -126,7 +126,7 @@ test.serial('a message that Java encrypts in parts is one use', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
   const product = await shared()
-  const words = [
+  const args = [
     'key',
     'generate-symmetric',
     'aes',
@@ -137,7 +137,7 @@ test.serial('a message that Java encrypts in parts is one use', async (t) => {
     '--attributes',
     'encrypt=true',
   ]
-  await product.cloudhsmCli(USER1, ...words)
+  await product.cloudhsmCli(USER1, ...args)
   const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
   const uses = await usesDuring(product, async () => {
     const { status, text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/audit/Uses.java'), 'java'], {

@@ -5,7 +5,7 @@ import { S3 } from '@aws-sdk/client-s3'
 import type { Change, Diff } from '@hsmlab/inspect'
 import { agreement, hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
-import { ADMIN, type As, type Product, USER1, type Words } from '../support/product.ts'
+import { ADMIN, type As, type Product, USER1, type Arguments } from '../support/product.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { until } from '../support/until.ts'
 
@@ -19,12 +19,12 @@ const settingsOf = ({ ready }: Product) => ({
   credentials: { accessKeyId: '000000000000', secretAccessKey: 'anything' },
 })
 
-const succeeds = async ({ cloudhsmCli }: Product, as: As, ...words: Words): Promise<void> => {
-  const { status, text } = await cloudhsmCli(as, ...words)
+const succeeds = async ({ cloudhsmCli }: Product, as: As, ...args: Arguments): Promise<void> => {
+  const { status, text } = await cloudhsmCli(as, ...args)
   if (status !== 0) throw new Error(text)
 }
 
-const changesOf = async ({ asked }: Product, ...places: Words): Promise<ReadonlyArray<Change>> =>
+const changesOf = async ({ asked }: Product, ...places: Arguments): Promise<ReadonlyArray<Change>> =>
   (await asked<Diff>('replay', '--diff', ...places)).changes
 
 const titlesOf = (changes: ReadonlyArray<Change>): ReadonlyArray<string> =>

@@ -4,7 +4,7 @@ import type { HsmId } from '@hsmlab/domain'
 import { TAMPERINGS } from '../support/audit/tamperings.ts'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { type Home, makeHome, startProduct, USER1, type Words } from '../support/product.ts'
+import { type Home, makeHome, startProduct, USER1, type Arguments } from '../support/product.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 
 type AuditVerdicts = Readonly<{
@@ -56,7 +56,7 @@ test.serial('audit verify detects changes made with the keys of the audit sink',
 
 test.serial('audit tail prints new records until the product stops', async (t) => {
   const product = await startProduct(t)
-  const tail: Words = ['audit', 'tail', '-n', '0', '--json']
+  const tail: Arguments = ['audit', 'tail', '-n', '0', '--json']
   const following = product.hsmlab(...tail)
   await until(
     async () => {

@@ -2,11 +2,11 @@ import { cp, lstat, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as kms from '@aws-sdk/client-kms'
 import test from 'ava'
-import type { KeyStory } from '@hsmlab/inspect'
+import type { KeyHistory } from '@hsmlab/inspect'
 import { checkedClient } from '../kms/clients.ts'
 import { actsIn, storyOf } from '../support/audit/key-story.ts'
 import { followSection } from '../support/page.ts'
-import { ADMIN, dataOf, makeHome, type Product, startProduct, USER1, type Words } from '../support/product.ts'
+import { ADMIN, dataOf, makeHome, type Product, startProduct, USER1, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { findTool, requireTool } from '../support/tools.ts'
@@ -19,7 +19,7 @@ const as = (t: Parameters<typeof checkedClient>[0], { ready }: Product, accessKe
 const entryOf = (proof: string) => Buffer.from(/^extra (.*)$/m.exec(proof)?.[1] ?? '', 'base64').toString()
 const Plaintext = Buffer.from('x')
 
-type Bundle = { key: string; story: KeyStory; proofs: Record<string, string> }
+type Bundle = { key: string; story: KeyHistory; proofs: Record<string, string> }
 
 test.serial('docs/audit.md answers who used a key, and proves it', async (t) => {
   await followSection(t, await startProduct(t), 'docs/audit.md', 'Who used this key?', {
@@ -32,12 +32,12 @@ test.serial(
   'the story of an HSM key has its changes, shares, exports, uses and refusals, under all its names',
   async (t) => {
     const product = await shared()
-    const cli = async (...args: Words) => {
+    const cli = async (...args: Arguments) => {
       const ran = await product.cloudhsmCli(USER1, ...args)
       t.is(ran.status, 0, ran.text)
       return ran
     }
-    const aes = (label: string, ...attributes: Words) =>
+    const aes = (label: string, ...attributes: Arguments) =>
       cli(
         'key',
         'generate-symmetric',
@@ -156,7 +156,7 @@ test.serial('a bundle is checked without the data folder, and any change to it i
     [...new Set(bundle.story.lines.map(({ reference }) => reference))].sort(),
   )
   for (const proof of Object.values(bundle.proofs)) t.notRegex(entryOf(proof), /sealed/)
-  const check = async (content: string, ...args: Words) => {
+  const check = async (content: string, ...args: Arguments) => {
     await writeFile(path, content)
     const { status, text: said } = await elsewhere.hsmlab('audit', 'check', 'story.json', ...args)
     return `${status} ${said}`
@@ -178,12 +178,12 @@ test.serial("the verifier of Go's module log accepts the proofs, growth and tile
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
   const product = await shared()
-  const accepts = async (...args: Words) => {
+  const accepts = async (...args: Arguments) => {
     const { status, text } = await run(verifier, args)
     t.is(status, 0, `${args.join(' ')}\n${text}`)
     return text
   }
-  const save = async (name: string, ...args: Words) => {
+  const save = async (name: string, ...args: Arguments) => {
     await writeFile(product.file(name), (await product.hsmlab('audit', 'prove', ...args)).stdout)
     return product.file(name)
   }

@@ -14,12 +14,12 @@ const productWithAws = async (t: ExecutionContext) => {
   if (command === undefined) return undefined
   const product = await startProduct(t, '--empty')
   return {
-    aws: (attempts: number, ...words: ReadonlyArray<string>) =>
-      run(command, ['--endpoint-url', product.ready.endpoint, ...words], {
+    aws: (attempts: number, ...args: ReadonlyArray<string>) =>
+      run(command, ['--endpoint-url', product.ready.endpoint, ...args], {
         env: { ...product.env, AWS_MAX_ATTEMPTS: String(attempts), AWS_RETRY_MODE: 'standard' },
       }),
-    chaos: async (...words: ReadonlyArray<string>) => {
-      const { status, text } = await product.hsmlab('chaos', ...words)
+    chaos: async (...args: ReadonlyArray<string>) => {
+      const { status, text } = await product.hsmlab('chaos', ...args)
       t.is(status, 0, text)
     },
     logs: async () => (await product.hsmlab('logs', '--json')).text,

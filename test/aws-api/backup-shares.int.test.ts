@@ -13,7 +13,7 @@ test('a backup that AWS RAM shares is listed for the other account, which makes 
   const command = requireTool(t, 'aws')
   if (product === undefined || command === undefined) return
   const { aws, awsAs, refusalFor, env } = product
-  const ram = (...words: ReadonlyArray<string>) => run(command, ['--output', 'json', 'ram', ...words], { env })
+  const ram = (...args: ReadonlyArray<string>) => run(command, ['--output', 'json', 'ram', ...args], { env })
   const [backup] = (await aws<Backups>('describe-backups')).Backups
   const share = ['create-resource-share', '--name', 'backups', '--principals', STRANGER.account, '--resource-arns']
 

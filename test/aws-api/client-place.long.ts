@@ -3,7 +3,7 @@ import test from 'ava'
 import { awsOf, CUT_MILLIS_MAX, type Described, losesAndRegains, SUBNET } from '../support/client-place.ts'
 import { moreSignatures } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
-import { makeHome, up, type Words } from '../support/product.ts'
+import { makeHome, up, type Arguments } from '../support/product.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -38,7 +38,7 @@ test('a program in another VPC signs through a peering connection, as long as it
   const { VpcPeeringConnectionId } = (await aws<Made>('ec2', ...ask)).VpcPeeringConnection
   const peering = ['--vpc-peering-connection-id', VpcPeeringConnectionId]
   await aws('ec2', 'accept-vpc-peering-connection', ...peering)
-  const routeFrom = async (vpcId: string, cidr: string): Promise<Words> => {
+  const routeFrom = async (vpcId: string, cidr: string): Promise<Arguments> => {
     const tables = await aws<Tables>('ec2', 'describe-route-tables', '--filters', `Name=vpc-id,Values=${vpcId}`)
     return ['--route-table-id', tables.RouteTables[0]?.RouteTableId ?? '', '--destination-cidr-block', cidr]
   }

@@ -11,9 +11,9 @@ type Events = Readonly<{ events: ReadonlyArray<Event>; nextForwardToken: string 
 /** What `aws logs …` answers; rejects with what it printed when it failed. */
 const logsOf =
   (command: Program, { env, ready }: Product) =>
-  async <A>(...words: ReadonlyArray<string>): Promise<A> => {
+  async <A>(...args: ReadonlyArray<string>): Promise<A> => {
     const options = ['--endpoint-url', ready.endpoint, '--output', 'json', 'logs']
-    const { status, stdout, text } = await run(command, [...options, ...words], { env })
+    const { status, stdout, text } = await run(command, [...options, ...args], { env })
     if (status !== 0) throw new Error(text)
     return JSON.parse(stdout.toString()) as A
   }

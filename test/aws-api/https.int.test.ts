@@ -7,10 +7,10 @@ import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
 /** The variables of `hsmlab env` in a shell that has only these. */
-const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...words: ReadonlyArray<string>) => {
+const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...args: ReadonlyArray<string>) => {
   const { PATH, HOME } = process.env
   const env = { PATH, HOME, ...before }
-  return { ...env, ...exportsOf((await run(NODE, [bin('hsmlab'), 'env', '--data', data, ...words], { env })).text) }
+  return { ...env, ...exportsOf((await run(NODE, [bin('hsmlab'), 'env', '--data', data, ...args], { env })).text) }
 }
 
 test('the endpoint speaks HTTPS at the same port, and OpenSSL trusts it by hsmlab env, after a restart too', async (t) => {

@@ -48,8 +48,8 @@ test('the AWS CLI creates and deletes a network and a cluster in it', async (t) 
     ['us-east-1a', '10.9.1.0/28'],
     ['us-east-1b', '10.9.2.0/23'],
   ] as const) {
-    const words = ['create-subnet', ...inVpc, '--availability-zone', zone, '--cidr-block', cidr]
-    subnets.push((await asked<{ Subnet: Subnet }>(...words)).Subnet.SubnetId)
+    const args = ['create-subnet', ...inVpc, '--availability-zone', zone, '--cidr-block', cidr]
+    subnets.push((await asked<{ Subnet: Subnet }>(...args)).Subnet.SubnetId)
   }
   t.regex(
     await refusal(ec2, 'create-subnet', ...inVpc, '--cidr-block', '10.9.1.0/24'),

@@ -10,8 +10,8 @@ test('two accounts peer their VPCs with the AWS CLI', async (t) => {
   const product = await startInProcess()
   t.teardown(product.close)
   const [mine, theirs] = [product.aws(command, 'ec2'), product.aws(command, 'ec2', OTHER)]
-  const vpcOf = async (aws: typeof mine, ...words: ReadonlyArray<string>): Promise<string> =>
-    ((await aws('create-vpc', ...words)) as { Vpc: { VpcId: string } }).Vpc.VpcId
+  const vpcOf = async (aws: typeof mine, ...args: ReadonlyArray<string>): Promise<string> =>
+    ((await aws('create-vpc', ...args)) as { Vpc: { VpcId: string } }).Vpc.VpcId
   const [own, other] = [
     await vpcOf(mine, '--cidr-block', '10.1.0.0/16'),
     await vpcOf(theirs, '--cidr-block', '10.2.0.0/16'),

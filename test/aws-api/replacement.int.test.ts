@@ -10,8 +10,8 @@ import { requireTool } from '../support/tools.ts'
 
 /** The ready-made cluster as `aws cloudhsmv2 describe-clusters` prints it. */
 const described = async (aws: Program, { env, ready }: Product): Promise<Cluster> => {
-  const words = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
-  const { status, stdout, text } = await run(aws, words, { env })
+  const args = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
+  const { status, stdout, text } = await run(aws, args, { env })
   if (status !== 0) throw new Error(text)
   return (JSON.parse(stdout.toString()) as Readonly<{ Clusters: ReadonlyArray<Cluster> }>).Clusters[0] ?? {}
 }

@@ -30,8 +30,8 @@ const started = async (t: ExecutionContext, command: Program) => {
     AWS_DEFAULT_REGION: 'us-east-1',
     AWS_MAX_ATTEMPTS: '1',
   }
-  const aws = async (...words: ReadonlyArray<string>): Promise<unknown> => {
-    const options = ['--endpoint-url', server.right.url, '--output', 'json', 's3api', ...words]
+  const aws = async (...args: ReadonlyArray<string>): Promise<unknown> => {
+    const options = ['--endpoint-url', server.right.url, '--output', 'json', 's3api', ...args]
     const { stdout } = await execute(command, options, { cwd: folder, env: { ...process.env, ...keys } })
     return stdout === '' ? undefined : JSON.parse(stdout)
   }

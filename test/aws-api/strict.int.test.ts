@@ -11,10 +11,10 @@ const USERS = {
   grantee: { accessKeys: [keyOf('grantee')], policies: [] },
 }
 
-const startStrict = async (owner: Owner, ...words: ReadonlyArray<string>) => {
+const startStrict = async (owner: Owner, ...args: ReadonlyArray<string>) => {
   const home = await makeHome(owner)
   await writeFile(home.file('iam.json'), JSON.stringify({ accounts: { [ACCOUNT]: { users: USERS } } }))
-  const { ready } = await up(owner, home, '--strict', '--empty', '--iam', 'iam.json', ...words)
+  const { ready } = await up(owner, home, '--strict', '--empty', '--iam', 'iam.json', ...args)
   return { home, as: (name: keyof typeof USERS, region?: string) => clientsOf(ready.endpoint, keyOf(name), region) }
 }
 

@@ -19,8 +19,8 @@ const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: Issued): 
 /** Operations of STS by the AWS CLI. */
 const stsOf =
   (product: InProcessProduct, command: Program) =>
-  <A>(who: Credentials | undefined, ...words: ReadonlyArray<string>): Promise<A> =>
-    product.aws(command, 'sts', who)(...words) as Promise<A>
+  <A>(who: Credentials | undefined, ...args: ReadonlyArray<string>): Promise<A> =>
+    product.aws(command, 'sts', who)(...args) as Promise<A>
 
 const assume = (account: string, role: string, ...more: ReadonlyArray<string>) => [
   'assume-role',
@@ -123,8 +123,8 @@ test('with IAM a role may be assumed by whom a policy allows it, and its own pol
   const sts = stsOf(product, command)
   t.is((await sts<Identity>(ALICE, 'get-caller-identity')).Arn, `arn:aws:iam::${ACCOUNT}:user/alice`)
 
-  const refused = (who: Credentials, ...words: ReadonlyArray<string>) =>
-    refusal(product.aws(command, 'sts', who), ...words)
+  const refused = (who: Credentials, ...args: ReadonlyArray<string>) =>
+    refusal(product.aws(command, 'sts', who), ...args)
   t.regex(await refused(BOB, ...assume(ACCOUNT, 'auditor')), /user\/bob is not authorized to perform: sts:AssumeRole/)
   t.regex(await refused(ALICE, ...assume(ACCOUNT, 'nobody')), /\(AccessDenied\)/)
 

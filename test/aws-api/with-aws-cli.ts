@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { type Product, startProduct, type Words } from '../support/product.ts'
+import { type Product, startProduct, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -11,37 +11,37 @@ export const DEFAULT_ACCOUNT = '000000000000'
 export type ProductWithAwsCli = Product &
   Readonly<{
     /** What `aws cloudhsmv2 …` answers; rejects when the service refuses. */
-    aws: <A>(...words: Words) => Promise<A>
+    aws: <A>(...args: Arguments) => Promise<A>
     /** The same in another Region, or from another account. */
-    awsAs: (who: Account) => <A>(...words: Words) => Promise<A>
+    awsAs: (who: Account) => <A>(...args: Arguments) => Promise<A>
     /** What `aws` prints when the service refuses. */
-    refusal: (...words: Words) => Promise<string>
-    refusalFor: (who: Account) => (...words: Words) => Promise<string>
+    refusal: (...args: Arguments) => Promise<string>
+    refusalFor: (who: Account) => (...args: Arguments) => Promise<string>
   }>
 
 export const startWithAwsCli = async (
   t: ExecutionContext,
-  ...options: Words
+  ...options: Arguments
 ): Promise<ProductWithAwsCli | undefined> => {
   const path = requireTool(t, 'aws')
   if (path === undefined) return undefined
   const product = await startProduct(t, ...options)
-  const call = ({ account = DEFAULT_ACCOUNT, region = 'us-east-1' }: Account, words: Words) =>
-    run(path, ['--output', 'json', '--region', region, 'cloudhsmv2', ...words], {
+  const call = ({ account = DEFAULT_ACCOUNT, region = 'us-east-1' }: Account, args: Arguments) =>
+    run(path, ['--output', 'json', '--region', region, 'cloudhsmv2', ...args], {
       env: { ...product.env, AWS_ACCESS_KEY_ID: account },
       cwd: product.folder,
     })
   const awsAs: ProductWithAwsCli['awsAs'] =
     (who) =>
-    async <A>(...words: Words): Promise<A> => {
-      const { status, stdout, text } = await call(who, words)
-      if (status !== 0) throw new Error(`aws cloudhsmv2 ${words.join(' ')}: ${text}`)
+    async <A>(...args: Arguments): Promise<A> => {
+      const { status, stdout, text } = await call(who, args)
+      if (status !== 0) throw new Error(`aws cloudhsmv2 ${args.join(' ')}: ${text}`)
       return (stdout.length === 0 ? undefined : JSON.parse(stdout.toString())) as A
     }
   const refusalFor: ProductWithAwsCli['refusalFor'] =
     (who) =>
-    async (...words) => {
-      const { status, stderr, text } = await call(who, words)
+    async (...args) => {
+      const { status, stderr, text } = await call(who, args)
       return status === 0 ? `accepted: ${text}` : stderr.trim()
     }
   return { ...product, aws: awsAs({}), awsAs, refusal: refusalFor({}), refusalFor }
@@ -62,8 +62,8 @@ export const untilCluster = (
   holds: (cluster: Described) => boolean,
 ): Promise<Described> =>
   until(async () => {
-    const words = ['describe-clusters', '--filters', `clusterIds=${clusterId}`]
-    const { Clusters } = await aws<Readonly<{ Clusters: ReadonlyArray<Described> }>>(...words)
+    const args = ['describe-clusters', '--filters', `clusterIds=${clusterId}`]
+    const { Clusters } = await aws<Readonly<{ Clusters: ReadonlyArray<Described> }>>(...args)
     const [cluster] = Clusters
     if (cluster === undefined) throw new Error(`${clusterId} is not described`)
     return cluster

@@ -46,7 +46,7 @@ for (const [index, [way, programsOf]] of Object.entries(WAYS).entries()) {
     const { only, record } = await operatorOf(t, home)
     const id = ['--id', `0${index + 1}`]
     const make = ['--keypairgen', '--key-type', 'EC:prime256v1', ...id, '--label', `made-${index}`]
-    const tool = async (...words: ReadonlyArray<string>) => (await programs.tool(...LOGIN, ...words)).text
+    const tool = async (...args: ReadonlyArray<string>) => (await programs.tool(...LOGIN, ...args)).text
     const sign = () => tool('--sign', '-m', 'ECDSA', ...id, '-i', home.file('digest'), '-o', home.file('signature'))
     const pairs = async () => (await tool('--list-objects', '--type', 'privkey')).split(`made-${index}`).length - 1
 
@@ -120,14 +120,14 @@ for (const [kind, name] of Object.entries(LIBRARIES)) {
     await mkdir(home.file(kind))
     await symlink(library, home.file(`${kind}/cloudhsm.so`))
     await writeFile(home.file('provider.cnf'), providerSettings('[openssl_init]\nproviders = provider_sect'))
-    const [words, found] =
+    const [args, found] =
       kind === 'engine'
         ? [['-engine', 'cloudhsm'], { OPENSSL_ENGINES: home.file(kind) }]
         : [[], { OPENSSL_MODULES: home.file(kind), OPENSSL_CONF: home.file('provider.cnf') }]
     const env = { ...process.env, ...found, HSMLAB_DATA: home.data, CLOUDHSM_PIN: PIN }
     const [ca, port] = [home.file('ec.crt'), await freePort()]
-    await opensslIn(t, home, env)('req', '-x509', ...words, '-key', 'ec.key', '-subj', '/CN=localhost', '-out', ca)
-    const serve = ['s_server', ...words, '-www', '-accept', `127.0.0.1:${port}`, '-key', 'ec.key', '-cert', ca]
+    await opensslIn(t, home, env)('req', '-x509', ...args, '-key', 'ec.key', '-subj', '/CN=localhost', '-out', ca)
+    const serve = ['s_server', ...args, '-www', '-accept', `127.0.0.1:${port}`, '-key', 'ec.key', '-cert', ca]
     await startServer(t, port, ca, [toolOf(t, 'openssl'), ...serve], { cwd: home.folder, env })
     const shake = async () => ((await shakeHands(t, port, ca)).status === 0 ? 'ok' : 'lost')
 
@@ -199,7 +199,7 @@ test.serial('the command sets a fault, counts anew when it is repeated, and name
   const programs = systemPrograms(t, home)
   if (programs === undefined) return
   await operatorOf(t, home)
-  const chaos = async (...words: ReadonlyArray<string>) => (await home.hsmlab('chaos', ...words)).text
+  const chaos = async (...args: ReadonlyArray<string>) => (await home.hsmlab('chaos', ...args)).text
   const login = async () => String((await programs.tool(...LOGIN, '--list-slots', '--list-objects')).status)
   for (let round = 0; round < 2; round += 1) {
     t.regex(await chaos('call', 'C_Login', '--error', 'CKR_DEVICE_ERROR', '--nth', '2'), /^On: call C_Login --error/)

@@ -56,7 +56,7 @@ test.serial(
       ['--set-id 05 --id 02 --type privkey', /C_SetAttributeValue: CKR_FUNCTION_NOT_SUPPORTED: .* key set-attribute/],
       ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* CKA_SENSITIVE false/],
     ] as const
-    for (const [words] of cases) await tool('--login', '--pin', PIN, ...words.split(' '), '-o', 'out')
+    for (const [args] of cases) await tool('--login', '--pin', PIN, ...args.split(' '), '-o', 'out')
     const log = await readFile(product.file('log'), 'utf8')
     const why = (await refusals(product))
       .map(({ call, code, cause, cure }) => `${call}: ${code}: ${cause} ${cure}`)

@@ -1,16 +1,16 @@
 import { until } from '../support/until.ts'
-import { type As, dataOf, type Home, type Words } from '../support/product.ts'
+import { type As, dataOf, type Home, type Arguments } from '../support/product.ts'
 
 export type User = Readonly<{ username: string; role: string; locked: string; 'cluster-coverage': string }>
 
-export const words = (line: string): Words => line.split(' ')
+export const args = (line: string): Arguments => line.split(' ')
 
 /** `cloudhsm-cli` for one user, in single-command mode. */
 export const toolFor =
   ({ cloudhsmCli }: Home) =>
   (as?: As) =>
   async (line: string): Promise<Readonly<{ code: number; status: number | null; data: unknown }>> => {
-    const ran = await cloudhsmCli(as, ...words(line))
+    const ran = await cloudhsmCli(as, ...args(line))
     const { error_code: code } = JSON.parse(ran.stdout.toString()) as Readonly<{ error_code: number }>
     return { code, status: ran.status, data: dataOf(ran) }
   }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { ADMIN, dataOf, startProduct, USER1 } from '../support/product.ts'
-import { allHsms, toolFor, type User, words } from './crypto-user-setup.ts'
+import { allHsms, toolFor, type User, args } from './crypto-user-setup.ts'
 
 type Key = Readonly<{
   'key-reference': string
@@ -158,10 +158,7 @@ test.serial('missing logins and misspelled commands are reported, and hsm-info n
   const wrong = await product.cloudhsmCli(USER1, 'key', 'lst')
   t.is(wrong.status, 2)
   t.regex(wrong.stderr, /unrecognized subcommand 'lst'/)
-  const length = await product.cloudhsmCli(
-    USER1,
-    ...words('key generate-symmetric aes --label x --key-length-bytes 17'),
-  )
+  const length = await product.cloudhsmCli(USER1, ...args('key generate-symmetric aes --label x --key-length-bytes 17'))
   t.is(length.status, 2)
   t.regex(length.stderr, /possible values: 16, 24, 32/)
 })

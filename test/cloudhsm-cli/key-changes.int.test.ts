@@ -12,8 +12,8 @@ test.serial('a key that its owner shares and renames is seen so by programs, on 
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
   const { cloudhsmCli } = product
-  const cli = async (as: As, ...words: ReadonlyArray<string>): Promise<string> => {
-    const ran = await cloudhsmCli(as, ...words)
+  const cli = async (as: As, ...args: ReadonlyArray<string>): Promise<string> => {
+    const ran = await cloudhsmCli(as, ...args)
     t.is(ran.status, 0, ran.text)
     return dataOf<Readonly<{ message: string }>>(ran).message
   }

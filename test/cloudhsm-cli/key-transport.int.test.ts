@@ -155,14 +155,14 @@ test.serial('openssl verifies signatures of the HSMs, and the HSMs verify those 
     ['rsa-pkcs', ''],
     ['rsa-pkcs-pss --mgf mgf1-sha512 --salt-length 32', '-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32 '],
   ] as const) {
-    const words = `${method} --hash-function sha512`
-    const { signature = '' } = await cli<Wrapped>(`crypto sign ${words} --key-filter attr.label=signer ${data}`)
+    const args = `${method} --hash-function sha512`
+    const { signature = '' } = await cli<Wrapped>(`crypto sign ${args} --key-filter attr.label=signer ${data}`)
     await writeFile(product.file('signature'), Buffer.from(signature, 'base64'))
     const said = await openssl(`dgst -sha512 ${options}-verify signer.pem -signature signature document`)
     t.is(said.toString(), 'Verified OK\n')
 
     await openssl(`dgst -sha512 ${options}-sign there.pem -out theirs document`)
-    const check = `crypto verify ${words} --key-filter attr.label=there --signature-path ${product.file('theirs')}`
+    const check = `crypto verify ${args} --key-filter attr.label=there --signature-path ${product.file('theirs')}`
     t.deepEqual(await cli(`${check} ${data}`), { message: 'Signature verified successfully' })
     t.is(await refused(`${check} --data AAAA`), 'Signature verification failed')
   }

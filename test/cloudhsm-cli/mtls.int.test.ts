@@ -3,7 +3,7 @@ import test from 'ava'
 import { hsmsOf, replaceHsm } from '../support/cluster.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { PIN, startProduct, type Words } from '../support/product.ts'
+import { PIN, startProduct, type Arguments } from '../support/product.ts'
 import { openPrompt, type Prompt } from '../support/prompt.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -20,8 +20,8 @@ test.serial(
     const prompt = await openPrompt(t, product)
     const programs = systemPrograms(t, product)
     if (opensslPath === undefined || prompt === undefined || programs === undefined) return
-    const openssl = async (...words: Words): Promise<void> => {
-      const { status, text } = await run(opensslPath, words, { cwd: folder })
+    const openssl = async (...args: Arguments): Promise<void> => {
+      const { status, text } = await run(opensslPath, args, { cwd: folder })
       t.is(status, 0, text)
     }
     const pair = ['-newkey', 'rsa:2048', '-nodes']

@@ -106,8 +106,8 @@ test('Terraform makes a trail with its bucket and key, finds no drift, changes i
   await mkdir(cwd)
   await writeFile(join(cwd, 'main.tf'), TRAIL)
   const env = { ...product.env, ...surroundings }
-  const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-    const { text } = await run(terraform, words, { cwd, env })
+  const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { text } = await run(terraform, args, { cwd, env })
     t.regex(text, shows)
   }
   await does(/successfully initialized/, 'init')

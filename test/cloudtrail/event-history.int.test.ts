@@ -19,12 +19,12 @@ const clients = (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return undefined
   const kms = product.aws(command, 'kms')
-  const createKey = async (...words: ReadonlyArray<string>): Promise<string> =>
-    ((await kms('create-key', ...words)) as Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>).KeyMetadata.Arn
+  const createKey = async (...args: ReadonlyArray<string>): Promise<string> =>
+    ((await kms('create-key', ...args)) as Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>).KeyMetadata.Arn
   const lookup =
     (credentials?: Credentials) =>
-    async (...words: ReadonlyArray<string>): Promise<ReadonlyArray<Listed>> =>
-      ((await product.aws(command, 'cloudtrail', credentials)('lookup-events', ...words)) as Found).Events
+    async (...args: ReadonlyArray<string>): Promise<ReadonlyArray<Listed>> =>
+      ((await product.aws(command, 'cloudtrail', credentials)('lookup-events', ...args)) as Found).Events
   const by = (key: string, value: string) => ['--lookup-attributes', `AttributeKey=${key},AttributeValue=${value}`]
   return { command, kms, createKey, lookup, by }
 }
@@ -90,9 +90,9 @@ test('passwords of key stores are not on record; a call of another account stand
   if (made === undefined) return
   const { command, lookup, by } = made
   product.write('ca.crt', '-----BEGIN CERTIFICATE-----')
-  const words = ['--custom-key-store-name', 'orders', '--cloud-hsm-cluster-id', 'cluster-aaaaaaaaaaa']
+  const args = ['--custom-key-store-name', 'orders', '--cloud-hsm-cluster-id', 'cluster-aaaaaaaaaaa']
   const secrets = ['--key-store-password', 'kmsPassword1', '--trust-anchor-certificate', 'file://ca.crt']
-  await refusal(product.aws(command, 'kms', OTHER), 'create-custom-key-store', ...words, ...secrets)
+  await refusal(product.aws(command, 'kms', OTHER), 'create-custom-key-store', ...args, ...secrets)
   const [event] = await lookup(OTHER)(...by('EventName', 'CreateCustomKeyStore'))
   t.like(event && recordOf(event), {
     errorCode: 'CloudHsmClusterNotFoundException',

@@ -122,8 +122,8 @@ test.serial(
   async (t) => {
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
-    const words = ['--trail-arn', arnOf('audit'), '--start-time', START, '--verbose']
-    const validated = (): Promise<Ran> => run(aws, ['cloudtrail', 'validate-logs', ...words], { env: product.env })
+    const args = ['--trail-arn', arnOf('audit'), '--start-time', START, '--verbose']
+    const validated = (): Promise<Ran> => run(aws, ['cloudtrail', 'validate-logs', ...args], { env: product.env })
     await makeTrail('audit')
     await createKey('before the crash')
     await until(

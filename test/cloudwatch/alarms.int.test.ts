@@ -44,9 +44,9 @@ test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are
     ['aws logs tail', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
   ] as const
   for (const [tool, changes] of flawed) {
-    const aws = async (...words: ReadonlyArray<string>): Promise<string> => {
+    const aws = async (...args: ReadonlyArray<string>): Promise<string> => {
       const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'cloudwatch']
-      return (await run(toolOf(t, tool), [...options, ...words], { env: product.env })).text.trim()
+      return (await run(toolOf(t, tool), [...options, ...args], { env: product.env })).text.trim()
     }
     t.is(await aws('list-metrics', '--namespace', 'AWS/CloudHSM', '--query', 'length(Metrics)'), '25')
     t.is(await aws('put-metric-alarm', '--cli-input-json', JSON.stringify({ ...unhealthy(clusterId), ...changes })), '')
@@ -66,9 +66,9 @@ test('a metric filter counts the failed logins after it, once also across a rest
   if (!hasTools(t, 'aws')) return
   const product = await startProduct(t)
   const group = ['--log-group-name', `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}`]
-  const logs = async (...words: ReadonlyArray<string>): Promise<string> => {
+  const logs = async (...args: ReadonlyArray<string>): Promise<string> => {
     const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'logs']
-    return (await run(toolOf(t, 'aws'), [...options, ...words], { env: product.env })).text.trim()
+    return (await run(toolOf(t, 'aws'), [...options, ...args], { env: product.env })).text.trim()
   }
   const pattern = ['--filter-pattern', 'CN_LOGIN "HSM Error"']
   const failures = async () =>

@@ -104,8 +104,8 @@ test.serial('at the URL of a product over NATS a scenario moves the time only wh
   await writeFile(product.file('alarms.yaml'), RIGHT)
   const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = product.env
   const options = { cwd: product.folder, env: { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN } }
-  const chaosRun = (...words: ReadonlyArray<string>) =>
-    run(NODE, [bin('hsmlab'), 'chaos', 'run', 'alarms.yaml', ...words], options)
+  const chaosRun = (...args: ReadonlyArray<string>) =>
+    run(NODE, [bin('hsmlab'), 'chaos', 'run', 'alarms.yaml', ...args], options)
 
   const refused = await chaosRun()
   t.is(refused.status, 2)

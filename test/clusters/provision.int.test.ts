@@ -7,7 +7,7 @@ import {
   createCluster,
   createHsm,
   EC,
-  initializeWords,
+  initializeArguments,
   makeCa,
   onBench,
   RSA,
@@ -69,7 +69,7 @@ test.serial(
 
     await makeCa(bench, 'customerCA', RSA)
     await signCsr(bench, 'cluster.csr', 'customerCA', 'cluster.crt')
-    await answered(...initializeWords(clusterId, 'cluster.crt', 'customerCA.crt'))
+    await answered(...initializeArguments(clusterId, 'cluster.crt', 'customerCA.crt'))
     const initialized = await until(
       () => describe(clusterId),
       ({ State }) => State === 'INITIALIZED',
@@ -192,7 +192,7 @@ test.serial(
       ['cluster.crt', 'root.crt', /was not issued by/],
     ] as const
     for (const [cert, anchor, why] of bad) {
-      const refused = await aws(...initializeWords(clusterId, cert, anchor))
+      const refused = await aws(...initializeArguments(clusterId, cert, anchor))
       t.regex(refused.stderr, /\(CloudHsmInvalidRequestException\) when calling the InitializeCluster operation/)
       t.regex(refused.stderr, why, `${cert} under ${anchor}`)
     }
@@ -201,7 +201,7 @@ test.serial(
     // The chain is the trust anchor, issuer by issuer.
     const chain = await Promise.all(['issuing.crt', 'root.crt'].map((name) => readFile(file(name), 'utf8')))
     await writeFile(file('chain.crt'), chain.join(''))
-    await answered(...initializeWords(clusterId, 'cluster.crt', 'chain.crt'))
+    await answered(...initializeArguments(clusterId, 'cluster.crt', 'chain.crt'))
     await until(
       () => describe(clusterId),
       ({ State }) => State === 'INITIALIZED',

@@ -2,7 +2,7 @@ import type { ExecutionContext } from 'ava'
 import { agreement, hsmsOf, makeKey, moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { type Composition, container } from '../support/compose/composition.ts'
 import { until } from '../support/until.ts'
-import type { Words } from '../support/product.ts'
+import type { Arguments } from '../support/product.ts'
 import type { Signer } from '../support/signers.ts'
 
 type Listed = Readonly<{ active: ReadonlyArray<Readonly<{ text: string }>> }>
@@ -10,14 +10,14 @@ type Listed = Readonly<{ active: ReadonlyArray<Readonly<{ text: string }>> }>
 const listed = async (product: Composition): Promise<ReadonlyArray<string>> =>
   (await product.asked<Listed>('chaos', 'list')).active.map(({ text }) => text)
 
-const refused = async (t: ExecutionContext, { hsmlab }: Composition, words: Words, why: RegExp): Promise<void> => {
-  const ran = await hsmlab('chaos', ...words)
+const refused = async (t: ExecutionContext, { hsmlab }: Composition, args: Arguments, why: RegExp): Promise<void> => {
+  const ran = await hsmlab('chaos', ...args)
   t.is(ran.status, 1, ran.text)
   t.regex(ran.text, why)
 }
 
 /** All at once against one zone: it is of no use, and the two others are enough. */
-const againstAZone = (hsmId: string): ReadonlyArray<Words> => [
+const againstAZone = (hsmId: string): ReadonlyArray<Arguments> => [
   ['latency', 'us-east-1c', '--millis', '40', '--jitter', '10'],
   ['cut', 'us-east-1c', '--from', 'us-east-1a', '--one-way'],
   ['clock-skew', 'us-east-1c', '--millis', '-5000'],
@@ -64,7 +64,7 @@ export const chaosByHand = async (
 ): Promise<void> => {
   const zoneC = (await hsmsOf(product)).find(({ availabilityZone }) => availabilityZone === 'us-east-1c')
   const faults = againstAZone(zoneC?.hsmId ?? '')
-  for (const words of faults) await succeeds(t, product, 'chaos', ...words)
+  for (const args of faults) await succeeds(t, product, 'chaos', ...args)
   t.deepEqual(
     (await listed(product)).map((text) => text.split(' ')[0]),
     faults.map(([name]) => name),
@@ -76,12 +76,12 @@ export const chaosByHand = async (
   await succeeds(t, product, 'chaos', 'heal')
   t.deepEqual(await listed(product), [])
   await agreement(product, 3)
-  for (const words of [
+  for (const args of [
     ['pause-az', 'us-east-1a'],
     ['kill-az', 'us-east-1a'],
     ['cut', 'us-east-1a'],
   ]) {
-    await succeeds(t, product, 'chaos', ...words)
+    await succeeds(t, product, 'chaos', ...args)
     await moreSignatures(signers, 3)
     await succeeds(t, product, 'chaos', 'heal', 'us-east-1a')
     await agreement(product, 3)

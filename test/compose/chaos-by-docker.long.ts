@@ -40,8 +40,8 @@ const harmsOf = async ({ dockerd }: Containers): Promise<ReadonlyArray<string>> 
 const STRUCK = ['exited', 'exited', 'disconnected', 'disconnected', 'paused', 'paused']
 const HEALED = STRUCK.map(() => 'running')
 
-const commandLine = ({ dockerd }: Containers, words: ReadonlyArray<string>) =>
-  dockerd.enter(NODE, [bin('hsmlab'), 'chaos', 'run', '--docker', ...words])
+const commandLine = ({ dockerd }: Containers, args: ReadonlyArray<string>) =>
+  dockerd.enter(NODE, [bin('hsmlab'), 'chaos', 'run', '--docker', ...args])
 
 /** Sends a signal to a run whose faults are all there. Resolves to its exit code. */
 const interrupt = async (
@@ -69,8 +69,8 @@ test('on volumes, docker does the faults of scenarios, and none outlives Ctrl-C 
   const cwd = await temporaryFolder(t)
   await writeFile(join(cwd, 'all-at-once.yaml'), ALL_AT_ONCE)
   await writeFile(join(cwd, 'services.yaml'), SERVICES)
-  const chaos = (...words: ReadonlyArray<string>): Promise<Ran> =>
-    run(...commandLine(containers, words), { cwd, env: containers.env })
+  const chaos = (...args: ReadonlyArray<string>): Promise<Ran> =>
+    run(...commandLine(containers, args), { cwd, env: containers.env })
 
   t.is(await interrupt(t, containers, cwd, 'SIGINT'), 130)
   t.deepEqual(await harmsOf(containers), HEALED)

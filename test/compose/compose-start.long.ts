@@ -12,8 +12,8 @@ import { signsAndVerifies } from './signs-and-verifies.ts'
 const awsSeesTheCluster = async (t: ExecutionContext, { env, folder, ready }: Composition): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const words = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
-  const ran = await run(aws, words, { env, cwd: folder })
+  const args = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
+  const ran = await run(aws, args, { env, cwd: folder })
   t.is(ran.status, 0, ran.text)
   const { Clusters } = JSON.parse(ran.stdout.toString()) as Readonly<{
     Clusters: ReadonlyArray<Readonly<{ ClusterId: string; State: string; Hsms: ReadonlyArray<unknown> }>>

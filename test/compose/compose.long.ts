@@ -21,8 +21,8 @@ type Verified = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray
 const awsReadsTheAuditLog = async (t: ExecutionContext, { env, folder, ready }: Composition): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const words = ['--endpoint-url', ready.endpoint, '--output', 'text', 'logs', 'describe-log-groups']
-  const ran = await run(aws, [...words, '--query', 'logGroups[].logGroupName'], { env, cwd: folder })
+  const args = ['--endpoint-url', ready.endpoint, '--output', 'text', 'logs', 'describe-log-groups']
+  const ran = await run(aws, [...args, '--query', 'logGroups[].logGroupName'], { env, cwd: folder })
   t.is(ran.text.trim(), `/aws/cloudhsm/${ready.clusters[0]?.clusterId}`)
 }
 
@@ -158,9 +158,9 @@ test.serial('bench --docker measures the loss and the return of each zone, and n
   t.timeout(900_000)
   const product = await startComposition(t)
   if (product === undefined) return
-  const words = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', product.data]
+  const args = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', product.data]
   // It may take longer than `run` allows.
-  const { stdout } = await execute(NODE, words, { env: product.dockerd.env, timeout: 600_000 })
+  const { stdout } = await execute(NODE, args, { env: product.dockerd.env, timeout: 600_000 })
   const { zoneLoss, zoneCut } = JSON.parse(stdout) as Readonly<{ zoneLoss: Loss; zoneCut: Loss }>
   for (const [how, { pausesMillis, returnsMillis, failed }] of Object.entries({
     killed: zoneLoss,

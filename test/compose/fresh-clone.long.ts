@@ -15,8 +15,8 @@ const POSTGRES_BASE = 'hsmlab-test/postgres'
 /** The files that git knows, as they are now. */
 const makeClone = async (t: ExecutionContext): Promise<string> => {
   const clone = join(await temporaryFolder(t), 'clone')
-  const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
-  const { stdout } = await run(toolOf(t, 'git'), words, { cwd: root })
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
+  const { stdout } = await run(toolOf(t, 'git'), args, { cwd: root })
   for (const path of stdout.toString().split('\0').filter(Boolean)) await cp(join(root, path), join(clone, path))
   return withStrictModes(clone)
 }

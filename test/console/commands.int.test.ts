@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { BREAKS } from '@hsmlab/console/breaks'
 import * as commands from '@hsmlab/console/commands'
-import type { Finding, FindingsReport, History, KeyStory } from '@hsmlab/inspect/replay'
+import type { Finding, FindingsReport, History, KeyHistory } from '@hsmlab/inspect/replay'
 import { EXERCISES } from '@hsmlab/learn/exercises'
 import { callJson } from '../cloudtrail/calls.ts'
 import { makeKey } from '../support/make-key.ts'
@@ -99,7 +99,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   },
   prove: async (t) => {
     for (const name of [await makeKey(t, product, 'proved'), await createKmsKey()]) {
-      const { lines } = await product.asked<KeyStory>('audit', 'key', name)
+      const { lines } = await product.asked<KeyHistory>('audit', 'key', name)
       await ends(t, commands.prove(lines[0]?.reference ?? ''), /\S/)
     }
   },

@@ -35,8 +35,8 @@ test.serial('a zone is killed by mouse, signing goes on, and the zone comes back
   if (browser === undefined) return
 
   await writeFile(product.file('signing.yaml'), SCENARIO)
-  const words = ['chaos', 'run', product.file('signing.yaml'), '--data', product.data]
-  const signing = launch(NODE, [bin('hsmlab'), ...words], { cwd: product.folder })
+  const args = ['chaos', 'run', product.file('signing.yaml'), '--data', product.data]
+  const signing = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
   t.teardown(() => killGroup(signing))
   const report = wholeText(signing.stdout)
   signing.stderr.resume()

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { Page } from 'playwright-core'
-import type { FindingsReport, KeyStory } from '@hsmlab/inspect'
+import type { FindingsReport, KeyHistory } from '@hsmlab/inspect'
 import { callJson } from '../cloudtrail/calls.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { makeKey } from '../support/make-key.ts'
@@ -66,7 +66,7 @@ test.serial('the page of a KMS key has the story of the command, its key in the 
   await go(page, 'KMS')
   await page.getByRole('link', { name: ALIAS }).click()
   await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
-  const { lines, keys } = await product.asked<KeyStory>('audit', 'key', ALIAS)
+  const { lines, keys } = await product.asked<KeyHistory>('audit', 'key', ALIAS)
   t.deepEqual(
     await region(page, 'Story').getByRole('button').allInnerTexts(),
     lines.map(({ reference }) => reference),

@@ -31,7 +31,7 @@ test('whoever makes, copies or restores a database needs its key; a database tha
   const as = (name: string, region = 'us-east-1') => {
     const { accessKeyId, secretAccessKey } = keyOf(name)
     const env = { ...product.env, AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey }
-    return (...words: ReadonlyArray<string>) => tools.awsAt({ ...product, env })('--region', region, ...words)
+    return (...args: ReadonlyArray<string>) => tools.awsAt({ ...product, env })('--region', region, ...args)
   }
   const [operator, keyless, far] = [as('operator'), as('keyless'), as('operator', 'eu-west-1')]
   const newKey = (region: string) => as('root', region)('kms', 'create-key', '--query', 'KeyMetadata.Arn')

@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
-import type { Product, Words } from '../support/product.ts'
+import type { Product, Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -18,10 +18,10 @@ export const databaseTools = (t: ExecutionContext) => {
     /** Answers what the AWS CLI prints, with text as its format. */
     awsAt:
       ({ ready, env }: Pick<Product, 'env' | 'ready'>) =>
-      async (...words: Words): Promise<string> =>
-        (await run(command, ['--endpoint-url', ready.endpoint, '--output', 'text', ...words], { env })).text.trim(),
+      async (...args: Arguments): Promise<string> =>
+        (await run(command, ['--endpoint-url', ready.endpoint, '--output', 'text', ...args], { env })).text.trim(),
     /** `url`: `USER:PASSWORD@ADDRESS:PORT/DATABASE`. */
-    sql: async (url: string, ...statements: Words): Promise<string> =>
+    sql: async (url: string, ...statements: Arguments): Promise<string> =>
       (await run(psql, [`postgresql://${url}`, '-qAt', ...statements.flatMap((each) => ['-c', each])])).text.trim(),
   }
 }

@@ -26,8 +26,8 @@ test.serial('RDS: psql writes and reads, and the key is taken away and given bac
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1']
   const size = ['--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20']
   const engine = ['--engine', 'postgres', '--port', String(port), '--db-name', 'shop']
-  const words = [...named, ...engine, ...size, ...login, '--storage-encrypted', '--kms-key-id', key]
-  t.is(await aws('rds', 'create-db-instance', ...words, '--query', 'DBInstance.DBInstanceStatus'), 'creating')
+  const args = [...named, ...engine, ...size, ...login, '--storage-encrypted', '--kms-key-id', key]
+  t.is(await aws('rds', 'create-db-instance', ...args, '--query', 'DBInstance.DBInstanceStatus'), 'creating')
   // The waiters of the AWS CLI look every 30 seconds.
   await becomes('available')
   t.is(await aws('rds', 'wait', 'db-instance-available', ...named), '')
@@ -69,12 +69,12 @@ test.serial(
     const described = (query: string) =>
       aws('redshift', 'describe-clusters', ...named, '--query', `Clusters[0].${query}`)
     const becomes = (status: string) => untilSaid(() => described('[ClusterStatus, ModifyStatus]'), status)
-    const statusAfter = (...words: ReadonlyArray<string>) =>
-      aws('redshift', ...words, ...named, '--query', 'Cluster.ClusterStatus')
+    const statusAfter = (...args: ReadonlyArray<string>) =>
+      aws('redshift', ...args, ...named, '--query', 'Cluster.ClusterStatus')
 
     const login = ['--master-username', 'admin', '--master-user-password', 'Pass-word-1']
-    const words = ['--node-type', 'dc2.large', '--port', String(port), ...login, '--kms-key-id', 'alias/hsmlab']
-    t.is(await statusAfter('create-cluster', ...words), 'creating')
+    const args = ['--node-type', 'dc2.large', '--port', String(port), ...login, '--kms-key-id', 'alias/hsmlab']
+    t.is(await statusAfter('create-cluster', ...args), 'creating')
     await becomes('available')
     const url = `admin:Pass-word-1@${await described('Endpoint.Address')}:${port}/dev`
     t.is(await sql(url, ...WRITE), CANARY)

@@ -21,8 +21,8 @@ test('no committed row is lost when hsmlab is killed while programs write', asyn
   const [port] = await freePorts(1)
   const size = ['--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20', '--port', String(port)]
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1', '--storage-encrypted']
-  const words = ['--db-instance-identifier', 'shop', '--engine', 'postgres', ...size, ...login]
-  await awsOf(command, product)('rds', 'create-db-instance', ...words)
+  const args = ['--db-instance-identifier', 'shop', '--engine', 'postgres', ...size, ...login]
+  await awsOf(command, product)('rds', 'create-db-instance', ...args)
 
   const url = `postgresql://owner:pass-word-1@127.0.0.1:${port}/postgres`
   const sql = (...statements: ReadonlyArray<string>) =>

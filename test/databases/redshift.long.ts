@@ -8,8 +8,8 @@ test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the
   if (tools === undefined) return
   const home = await makeHome(t)
   let product = await up(t, home, '--empty')
-  const aws = (...words: ReadonlyArray<string>) => tools.awsAt(product)(...words)
-  const on = (name: string, ...words: ReadonlyArray<string>) => aws('redshift', ...words, '--cluster-identifier', name)
+  const aws = (...args: ReadonlyArray<string>) => tools.awsAt(product)(...args)
+  const on = (name: string, ...args: ReadonlyArray<string>) => aws('redshift', ...args, '--cluster-identifier', name)
   const described = (name: string, query: string) => on(name, 'describe-clusters', '--query', `Clusters[0].${query}`)
   const sql = async (name: string, ...statements: ReadonlyArray<string>): Promise<string> => {
     await untilSaid(() => described(name, '[ClusterStatus, ModifyStatus]'), 'available')
@@ -17,8 +17,8 @@ test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the
     return tools.sql(`admin:Pass-word-1@${endpoint.replace('\t', ':')}/dev`, ...statements)
   }
   /** Kills the product as soon as it has answered. */
-  const cutShort = async (name: string, ...words: ReadonlyArray<string>): Promise<void> => {
-    t.notRegex(await on(name, ...words), /An error occurred/)
+  const cutShort = async (name: string, ...args: ReadonlyArray<string>): Promise<void> => {
+    t.notRegex(await on(name, ...args), /An error occurred/)
     await product.kill()
     product = await up(t, home, '--empty')
   }
@@ -37,8 +37,8 @@ test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the
     [['modify-cluster', '--no-encrypted'], 'None'],
     [['modify-cluster', '--encrypted', '--kms-key-id', second], second],
   ] as const
-  for (const [words, key] of changes) {
-    await cutShort('sales', ...words)
+  for (const [args, key] of changes) {
+    await cutShort('sales', ...args)
     t.is(await read('sales'), `${CANARY}\nlater`)
     t.is(await described('sales', 'KmsKeyId'), key)
     t.is(await isReadable(), key === 'None')

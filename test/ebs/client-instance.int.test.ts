@@ -109,7 +109,7 @@ test('ssh-keygen reads the private keys, fingerprints are those of AWS, and no r
     const { KeyMaterial = '', KeyFingerprint } = await ec2<Item>('createKeyPair', { KeyName: KeyType, KeyType })
     const file = join(folder, KeyType)
     await writeFile(file, KeyMaterial, { mode: 0o600 })
-    const ssh = async (...words: ReadonlyArray<string>) => (await run(keygen, [...words, '-f', file])).text.trim()
+    const ssh = async (...args: ReadonlyArray<string>) => (await run(keygen, [...args, '-f', file])).text.trim()
     const line = await ssh('-y')
     t.like(await list(ec2, 'KeyPairs', { KeyNames: [KeyType], IncludePublicKey: true }), [
       { KeyType, PublicKey: `${line} ${KeyType}\n` },

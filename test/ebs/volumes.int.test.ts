@@ -25,8 +25,8 @@ const open = (t: ExecutionContext) => {
   if (lab === undefined) throw new Error('the product did not start')
   const { home, product } = lab
   const client = sdkFor(t, product.ready.endpoint)
-  const volume = (words: ReadonlyArray<string>, input?: string) =>
-    run(NODE, [bin('hsmlab'), 'volume', ...words, '--data', home.data], { ...(input && { input }) })
+  const volume = (args: ReadonlyArray<string>, input?: string) =>
+    run(NODE, [bin('hsmlab'), 'volume', ...args, '--data', home.data], { ...(input && { input }) })
   return { lab, client, volume }
 }
 

@@ -78,15 +78,15 @@ test.serial(
     t.not(refused.status, 0)
     t.regex(refused.text, /function C_Sign\w* failed/, 'it is found, and its use is refused')
     t.regex(await readFile(`${data}/hsmlab.log`, 'utf8'), UNAVAILABLE)
-    const words = ['key', 'generate-symmetric', 'aes', '--label', 'alone', '--key-length-bytes', '32']
-    const unmade = await product.cloudhsmCli(USER1, ...words)
+    const args = ['key', 'generate-symmetric', 'aes', '--label', 'alone', '--key-length-bytes', '32']
+    const unmade = await product.cloudhsmCli(USER1, ...args)
     t.not(unmade.status, 0)
     t.log(unmade.stdout.toString())
 
     t.is((await product.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
     const signed = await sign()
     t.is(signed.status, 0, signed.text)
-    t.not((await product.cloudhsmCli(USER1, ...words)).status, 0, 'each client has a configuration of its own')
+    t.not((await product.cloudhsmCli(USER1, ...args)).status, 0, 'each client has a configuration of its own')
     t.is((await product.configure('configure-cli', '--disable-key-availability-check')).status, 0)
     await makeKey(t, product, 'by one HSM')
 

@@ -15,8 +15,8 @@ type Stopped = Home & Readonly<{ hsmId: string; hsm: string; log: string; labels
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
 const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {
-  const words = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...words)
+  const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
+  const made = await home.cloudhsmCli(USER1, ...args)
   t.is(made.status, 0, made.text)
   return label
 }

@@ -17,8 +17,8 @@ test.serial(
     await agreement(home, 3)
 
     await disk.fill()
-    const words = ['key', 'generate-symmetric', 'aes', '--label', 'meanwhile', '--key-length-bytes', '32']
-    const refused = await home.cloudhsmCli(USER1, ...words)
+    const args = ['key', 'generate-symmetric', 'aes', '--label', 'meanwhile', '--key-length-bytes', '32']
+    const refused = await home.cloudhsmCli(USER1, ...args)
     t.is(refused.status, 1, refused.text)
     const hsms = await until(
       () => hsmsOf(home),

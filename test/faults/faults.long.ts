@@ -21,19 +21,19 @@ const startSigners = async (t: ExecutionContext, product: Product): Promise<Read
   return signers
 }
 
-/** Does `words`, lets programs sign and a key be made, heals, and waits until all HSMs agree; nobody sees a failure. */
+/** Does `args`, lets programs sign and a key be made, heals, and waits until all HSMs agree; nobody sees a failure. */
 const suffers = async (
   t: ExecutionContext,
   product: Product,
   signers: ReadonlyArray<Signer>,
-  ...words: ReadonlyArray<string>
+  ...args: ReadonlyArray<string>
 ): Promise<void> => {
-  const name = words.join(' ')
-  await succeeds(t, product, 'chaos', ...words)
+  const name = args.join(' ')
+  await succeeds(t, product, 'chaos', ...args)
   await moreSignatures(signers, 2)
   await makeKey(t, product, name)
   noneFailed(t, signers, name)
-  await succeeds(t, product, 'chaos', 'heal', words[0] ?? '')
+  await succeeds(t, product, 'chaos', 'heal', args[0] ?? '')
   await agreement(product, 3)
   noneFailed(t, signers, `after ${name}`)
 }
@@ -48,7 +48,7 @@ test.serial(
     const product = await startProduct(t)
     const signers = await startSigners(t, product)
     const [first, second, third] = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
-    for (const words of [
+    for (const args of [
       ['cut', 'us-east-1a', '--one-way'],
       ['cut', 'us-east-1a', '--from', 'us-east-1b'],
       ['latency', 'proxy', '--from', 'us-east-1b', '--millis', '40', '--jitter', '20'],
@@ -68,7 +68,7 @@ test.serial(
       ['wrong-certificate', String(first)],
       ['self-test-failure', String(second)],
     ]) {
-      await suffers(t, product, signers, ...words)
+      await suffers(t, product, signers, ...args)
     }
     t.deepEqual(await wrongNow(product), [])
     await replayGivesTheLiveState(t, product)
@@ -151,7 +151,7 @@ test.serial(
       (active) => active.map(({ fault }) => fault.fault).join() === 'kill-hsm,cut',
     )
     t.is((await product.status()).faults.length, 2)
-    for (const [words, complaint] of [
+    for (const [args, complaint] of [
       [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
       [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
       [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
@@ -162,8 +162,8 @@ test.serial(
       [['heal', 'us-east-1b'], /No fault affects us-east-1b/],
       [['heal', 'f99'], /No fault affects f99/],
     ] as const) {
-      const { status, text } = await product.hsmlab('chaos', ...words)
-      t.is(status, 1, words.join(' '))
+      const { status, text } = await product.hsmlab('chaos', ...args)
+      t.is(status, 1, args.join(' '))
       t.regex(text, complaint)
     }
     await succeeds(t, product, 'chaos', 'heal', 'proxy')

@@ -9,11 +9,11 @@ export const runScenario = async (
   t: ExecutionContext,
   home: Home,
   source: string,
-  ...words: ReadonlyArray<string>
+  ...args: ReadonlyArray<string>
 ): Promise<Ran & Readonly<{ report: Report; page: string }>> => {
   await writeFile(home.file('scenario.yaml'), source)
   const paths = ['--html', home.file('report.html'), '--json-report', home.file('report.json')]
-  const ran = await home.hsmlab('chaos', 'run', home.file('scenario.yaml'), ...paths, ...words)
+  const ran = await home.hsmlab('chaos', 'run', home.file('scenario.yaml'), ...paths, ...args)
   t.log(ran.text)
   const report = JSON.parse(await readFile(home.file('report.json'), 'utf8')) as Report
   return { ...ran, report, page: await readFile(home.file('report.html'), 'utf8') }

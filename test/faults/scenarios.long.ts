@@ -24,8 +24,8 @@ test.serial('Ctrl-C heals the faults of a scenario in a running product, and kee
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
   await writeFile(product.file('scenario.yaml'), INTERRUPTED)
-  const words = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
-  const running = launch(NODE, [bin('hsmlab'), ...words], { cwd: product.folder })
+  const args = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
+  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
   running.stdout.resume()
   running.stderr.resume()
   const exited = once(running, 'exit')
@@ -42,8 +42,8 @@ test.serial('Ctrl-C heals the faults of a scenario in a running product, and kee
 test.serial('a scenario whose process is killed leaves no fault behind', async (t) => {
   const product = await startProduct(t)
   await writeFile(product.file('scenario.yaml'), INTERRUPTED)
-  const words = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
-  const running = launch(NODE, [bin('hsmlab'), ...words], { cwd: product.folder })
+  const args = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
+  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
   running.stdout.resume()
   running.stderr.resume()
   const faults = async () => (await product.status()).faults.length

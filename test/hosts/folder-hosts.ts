@@ -2,11 +2,11 @@ import { cp, rm } from 'node:fs/promises'
 import { CreateKeyCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
 import type { ExecutionContext } from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { exportsOf, type Home, makeHome, type Words } from '../support/product.ts'
+import { exportsOf, type Home, makeHome, type Arguments } from '../support/product.ts'
 import { until } from '../support/until.ts'
 
-export const tokenFor = async ({ hsmlab }: Home, ...words: Words): Promise<string> =>
-  (await hsmlab('invite', ...words)).stdout.toString().trim()
+export const tokenFor = async ({ hsmlab }: Home, ...args: Arguments): Promise<string> =>
+  (await hsmlab('invite', ...args)).stdout.toString().trim()
 
 /** A folder that stands for another host. What runs on it ends with the test. */
 export const otherHost = async (t: ExecutionContext): Promise<Home> => {
@@ -16,8 +16,8 @@ export const otherHost = async (t: ExecutionContext): Promise<Home> => {
 }
 
 /** Starts the service of a host's data folder in the background. */
-export const join = (t: ExecutionContext, host: Home, ...words: Words): Promise<void> =>
-  succeeds(t, host, 'join', '--detach', '--port', '0', ...words)
+export const join = (t: ExecutionContext, host: Home, ...args: Arguments): Promise<void> =>
+  succeeds(t, host, 'join', '--detach', '--port', '0', ...args)
 
 /** Moves a service to a new host. */
 export const move = async (t: ExecutionContext, operator: Home, service: string): Promise<Home> => {
@@ -47,8 +47,12 @@ export const lose = async (t: ExecutionContext, host: Home): Promise<void> => {
   await rm(host.data, { recursive: true })
 }
 
-export const refused = async (t: ExecutionContext, { asked }: Home, code: string, ...words: Words): Promise<unknown> =>
-  t.like(await asked(...words), { error: { code } })
+export const refused = async (
+  t: ExecutionContext,
+  { asked }: Home,
+  code: string,
+  ...args: Arguments
+): Promise<unknown> => t.like(await asked(...args), { error: { code } })
 
 export const allConnected = (home: Home) =>
   until(home.status, ({ services = [] }) => services.every(({ isConnected }) => isConnected))
@@ -76,7 +80,7 @@ export const createKmsKey = (host: Home): Promise<string> =>
   withKms(host, async (kms) => (await kms.send(new CreateKeyCommand({}))).KeyMetadata?.KeyId ?? '')
 
 /** Which of these keys exist. */
-export const hasKmsKeys = (host: Home, ...ids: Words): Promise<ReadonlyArray<boolean>> =>
+export const hasKmsKeys = (host: Home, ...ids: Arguments): Promise<ReadonlyArray<boolean>> =>
   withKms(host, async (kms) => {
     const { Keys = [] } = await kms.send(new ListKeysCommand({}))
     return ids.map((id) => Keys.some(({ KeyId }) => KeyId === id))

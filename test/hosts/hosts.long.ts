@@ -5,14 +5,14 @@ import { NODE } from '@hsmlab/ports/programs'
 import { moreSignatures } from '../support/cluster.ts'
 import { finding } from '../support/findings.ts'
 import type { Host } from '../support/own-hosts.ts'
-import { bin, dataOf, PIN, type Words } from '../support/product.ts'
+import { bin, dataOf, PIN, type Arguments } from '../support/product.ts'
 import { wireSigners } from '../support/signers.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { install, type Installation, type Machine } from './installation.ts'
 
-const pkcs11Tool = (t: ExecutionContext, host: Host, ...words: Words) =>
-  host.run(toolOf(t, 'pkcs11-tool'), ['--module', toolOf(t, 'libhsmlab_pkcs11.so'), '--login', '--pin', PIN, ...words])
+const pkcs11Tool = (t: ExecutionContext, host: Host, ...args: Arguments) =>
+  host.run(toolOf(t, 'pkcs11-tool'), ['--module', toolOf(t, 'libhsmlab_pkcs11.so'), '--login', '--pin', PIN, ...args])
 
 /** `pkcs11-tool` makes keys beside each proxy, one after another. `made`: the labels of those that it was told of. */
 const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
@@ -45,7 +45,7 @@ const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
 const silentIn = async ({ status }: Installation): Promise<ReadonlyArray<string>> =>
   ((await status()).services ?? []).flatMap(({ title, isConnected }) => (isConnected ? [] : [title]))
 
-const untilSilent = (product: Installation, ...titles: Words) =>
+const untilSilent = (product: Installation, ...titles: Arguments) =>
   until(
     () => silentIn(product),
     (silent) => silent.join() === titles.join(),
@@ -61,8 +61,8 @@ const untilWhole = (product: Installation) =>
     return services.every(({ isConnected }) => isConnected) && hsms.length === 3 && isSame
   })
 
-const aws = (t: ExecutionContext, { auditor, region }: Installation, ...words: Words) =>
-  auditor.run(toolOf(t, 'aws'), ['--endpoint-url', `http://${region.address}:4580`, '--output', 'text', ...words], {
+const aws = (t: ExecutionContext, { auditor, region }: Installation, ...args: Arguments) =>
+  auditor.run(toolOf(t, 'aws'), ['--endpoint-url', `http://${region.address}:4580`, '--output', 'text', ...args], {
     AWS_DEFAULT_REGION: 'us-east-1',
     AWS_ACCESS_KEY_ID: '000000000000',
     AWS_SECRET_ACCESS_KEY: 'hsmlab',

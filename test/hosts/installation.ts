@@ -4,7 +4,7 @@ import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
 import { NODE } from '@hsmlab/ports/programs'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import { type Host, ownHosts } from '../support/own-hosts.ts'
-import { bin, exportsOf, type Words } from '../support/product.ts'
+import { bin, exportsOf, type Arguments } from '../support/product.ts'
 import type { Ran } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -20,7 +20,7 @@ export type Installation = Readonly<Record<(typeof MOVED)[number] | 'operator', 
     proxies: ReadonlyArray<Machine>
     /** Has no data folder: only the variables of `hsmlab env --remote`. */
     auditor: Host
-    hsmlab: (...words: Words) => Promise<Ran>
+    hsmlab: (...args: Arguments) => Promise<Ran>
     status: () => Promise<ProductStatus>
   }>
 
@@ -61,13 +61,13 @@ const natsCluster = async (t: ExecutionContext, hosts: ReadonlyArray<Host>) => {
 }
 
 /** Starts `hsmlab up` or `hsmlab join`, and resolves when it says that it runs. */
-const startHsmlab = (host: Host, words: Words, env?: NodeJS.ProcessEnv): Promise<void> =>
+const startHsmlab = (host: Host, args: Arguments, env?: NodeJS.ProcessEnv): Promise<void> =>
   new Promise((resolve, reject) => {
-    const child = host.start(NODE, [bin('hsmlab'), ...words], env)
+    const child = host.start(NODE, [bin('hsmlab'), ...args], env)
     let errors = ''
     child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()))
     child.stdout.on('data', () => resolve())
-    child.once('close', () => reject(new Error(`hsmlab ${words[0]} on ${host.address}: ${errors}`)))
+    child.once('close', () => reject(new Error(`hsmlab ${args[0]} on ${host.address}: ${errors}`)))
   })
 
 /** Sets up a product as docs/distributed.md says, with each service on a host of its own. */
@@ -77,13 +77,13 @@ export const install = async (t: ExecutionContext): Promise<Installation> => {
   const [first, auditor] = [await newHost(), await newHost()]
   await writeFile(first.file('nats-ca.crt'), nats.ca)
   const servers = nats.machines.flatMap(({ address }) => ['--nats', `tls://${address}:4222`])
-  const words = ['up', ...servers, '--nats-tlsca', 'nats-ca.crt', '--nats-user', 'hsmlab', '--join-at', first.address]
+  const args = ['up', ...servers, '--nats-tlsca', 'nats-ca.crt', '--nats-user', 'hsmlab', '--join-at', first.address]
   const variables = { HSMLAB_NATS_PASSWORD: PASSWORD, HSMLAB_CONSOLE_HOST: '0.0.0.0' }
-  const operator = { ...first, boot: () => startHsmlab(first, words, variables) }
+  const operator = { ...first, boot: () => startHsmlab(first, args, variables) }
   await operator.boot()
 
   const remote = exportsOf((await first.run(NODE, [bin('hsmlab'), 'env', '--remote', first.address])).text)
-  const hsmlab = (...typed: Words) => auditor.run(NODE, [bin('hsmlab'), ...typed], { ...remote, HSMLAB_DATA: '' })
+  const hsmlab = (...typed: Arguments) => auditor.run(NODE, [bin('hsmlab'), ...typed], { ...remote, HSMLAB_DATA: '' })
   const joined = async (service: string): Promise<Machine> => {
     const host = await newHost()
     await startHsmlab(host, ['join', (await hsmlab('invite', service)).stdout.toString()])

@@ -122,8 +122,8 @@ test.serial('the audit sink is rebuilt from the HSMs without a backup, and catch
   await succeeds(t, product, 'forget', 'audit')
   await auditIsComplete(t, product)
   t.true((await records()) > before)
-  for (const words of [['status'], ['audit', 'verify']]) {
-    const { text } = await product.hsmlab(...words)
+  for (const args of [['status'], ['audit', 'verify']]) {
+    const { text } = await product.hsmlab(...args)
     t.regex(text, /The host of audit-sink was given up/)
     t.notRegex(text, /is kept in/)
   }
@@ -272,16 +272,16 @@ test.serial(
       settings.file('iam.json'),
       JSON.stringify({ accounts: { '111122223333': { root: { accessKeys } } } }),
     )
-    const words = ['--empty', '--iam', settings.file('iam.json')]
-    const product = await startOverNats(t, ...words)
+    const args = ['--empty', '--iam', settings.file('iam.json')]
+    const product = await startOverNats(t, ...args)
     if (product === undefined) return
     const hosts: Home[] = []
     for (const service of ['region', 'controller', 'audit', 'us-east-1a', 'proxy'])
       hosts.push(await move(t, product, service))
     const pids = hosts.map(servicePidOf)
     await product.kill()
-    await (await up(t, product, ...overNats(product.server), ...words)).stop()
-    await up(t, product, ...overNats(product.server), ...words)
+    await (await up(t, product, ...overNats(product.server), ...args)).stop()
+    await up(t, product, ...overNats(product.server), ...args)
     await allConnected(product)
     t.deepEqual(hosts.map(servicePidOf), pids)
 

@@ -22,8 +22,8 @@ type Ended = Readonly<{ status: number | null; text: string }>
 
 type Started = Readonly<{ said: () => string; ended: Promise<Ended> }>
 
-const begin = (command: Program, words: ReadonlyArray<string>, env: NodeJS.ProcessEnv = process.env): Started => {
-  const child = launch(command, words, { env })
+const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.ProcessEnv = process.env): Started => {
+  const child = launch(command, args, { env })
   let text = ''
   child.stdout.on('data', (chunk: Buffer) => (text += chunk.toString()))
   child.stderr.on('data', (chunk: Buffer) => (text += chunk.toString()))
@@ -39,8 +39,8 @@ const succeeds = async (t: ExecutionContext, { ended }: Started): Promise<string
   return text
 }
 
-const npmSays = async (...words: ReadonlyArray<string>): Promise<string> =>
-  (await run(NPM, words)).stdout.toString().trim()
+const npmSays = async (...args: ReadonlyArray<string>): Promise<string> =>
+  (await run(NPM, args)).stdout.toString().trim()
 
 /** Copies Node and npm, and what it takes to reach a registry. */
 const installNode = async (debian: string): Promise<void> => {
@@ -64,8 +64,8 @@ test('npm ci, npm start and npm test do on a bare Debian what the README says', 
   const sources = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'].filter((path) => existsSync(path))
   const [, url = 'http://deb.debian.org/debian'] =
     sources.map((path) => mirror.exec(readFileSync(path, 'utf8'))).find((found) => found !== null) ?? []
-  const words = ['--variant=minbase', '--include=git,ca-certificates,libstdc++6', 'bookworm', debian, url]
-  await succeeds(t, begin(toolOf(t, 'debootstrap'), words))
+  const args = ['--variant=minbase', '--include=git,ca-certificates,libstdc++6', 'bookworm', debian, url]
+  await succeeds(t, begin(toolOf(t, 'debootstrap'), args))
   await installNode(debian)
   await succeeds(t, begin(toolOf(t, 'git'), ['clone', '--quiet', repository, checkout]))
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { wiredHosts } from '../support/own-network.ts'
 import { until } from '../support/until.ts'
-import { PIN, startProductIn, USER1, type Words } from '../support/product.ts'
+import { PIN, startProductIn, USER1, type Arguments } from '../support/product.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
@@ -71,14 +71,14 @@ test('in a Debian with the folder, Node and settings for CloudHSM alone, a serve
     CLOUDHSM_PIN: USER1.pin,
     PKCS11_PROVIDER_MODULE: module,
   }
-  const typed = (words: Words) => client.enter(...inTrixie(debian, folder, ['sh', '-c', IN_OPT, 'sh', ...words]))
-  const type = async (...words: Words): Promise<string> => {
-    const { status, text } = await run(...typed(words), { env })
-    t.is(status, 0, `${words.join(' ')}\n${text}`)
+  const typed = (args: Arguments) => client.enter(...inTrixie(debian, folder, ['sh', '-c', IN_OPT, 'sh', ...args]))
+  const type = async (...args: Arguments): Promise<string> => {
+    const { status, text } = await run(...typed(args), { env })
+    t.is(status, 0, `${args.join(' ')}\n${text}`)
     return text
   }
-  const start = (...words: Words) => {
-    const child = launch(...typed(words), { env })
+  const start = (...args: Arguments) => {
+    const child = launch(...typed(args), { env })
     t.teardown(() => killGroup(child))
     return child
   }

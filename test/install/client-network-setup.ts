@@ -2,17 +2,17 @@ import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { ownProgram, type Program } from '@hsmlab/ports/programs'
-import { PIN, type Product, USER1, type Words } from '../support/product.ts'
+import { PIN, type Product, USER1, type Arguments } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 
 type Client = Readonly<{
   prefix: string
-  cli: (...words: Words) => Promise<Ran>
-  configure: (tool: 'cli' | 'pkcs11', ...words: Words) => Promise<Ran>
+  cli: (...args: Arguments) => Promise<Ran>
+  configure: (tool: 'cli' | 'pkcs11', ...args: Arguments) => Promise<Ran>
   /** `pkcs11-tool` with the library of the folder, logged in. */
-  asUser: (...words: Words) => Promise<Ran>
+  asUser: (...args: Arguments) => Promise<Ran>
 }>
 
 export const installed = async (
@@ -25,13 +25,13 @@ export const installed = async (
   t.is(ran.status, 0, ran.text)
   await copyFile(join(product.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
   const env = { PATH: process.env['PATH'], CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin, ...more }
-  const start = (command: Program, words: Words): Promise<Ran> => run(command, words, { cwd: prefix, env })
+  const start = (command: Program, args: Arguments): Promise<Ran> => run(command, args, { cwd: prefix, env })
   const login = ['--module', join(prefix, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN]
   return {
     prefix,
-    cli: (...words) => start(ownProgram(join(prefix, 'bin/cloudhsm-cli')), words),
-    configure: (tool, ...words) => start(ownProgram(join(prefix, `bin/configure-${tool}`)), words),
-    asUser: (...words) => start(toolOf(t, 'pkcs11-tool'), [...login, ...words]),
+    cli: (...args) => start(ownProgram(join(prefix, 'bin/cloudhsm-cli')), args),
+    configure: (tool, ...args) => start(ownProgram(join(prefix, `bin/configure-${tool}`)), args),
+    asUser: (...args) => start(toolOf(t, 'pkcs11-tool'), [...login, ...args]),
   }
 }
 

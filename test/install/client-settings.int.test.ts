@@ -135,8 +135,8 @@ const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Pro
 
 const check = async (t: ExecutionContext, home: Product, way: Way, { tool, signs }: Client, one: Case) => {
   const env = await layOut(home, way, tool, one)
-  const [command, ...words] = await signs(t, home.file)
-  const { status, stderr, text } = await run(command, words, { cwd: home.file('work'), env, input: 'a letter' })
+  const [command, ...args] = await signs(t, home.file)
+  const { status, stderr, text } = await run(command, args, { cwd: home.file('work'), env, input: 'a letter' })
   const outcome = one.outcome[way]
   const told = `${one.title}\n${text}`
   t.is(status === 0, outcome === 'signs', told)

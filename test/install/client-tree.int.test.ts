@@ -4,7 +4,7 @@ import { cp, mkdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/p
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ownProgram } from '@hsmlab/ports/programs'
-import { dataOf, PIN, type Product, USER1, type Words } from '../support/product.ts'
+import { dataOf, PIN, type Product, USER1, type Arguments } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { smallDisk } from '../support/small-disk.ts'
@@ -31,8 +31,8 @@ const filesIn = (folder: string): ReadonlyArray<string> =>
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
     .toSorted()
 
-const install = async (t: ExecutionContext, { hsmlab }: Product, prefix: string, ...words: Words): Promise<Told> => {
-  const ran = await hsmlab('install-client', '--prefix', prefix, '--json', ...words)
+const install = async (t: ExecutionContext, { hsmlab }: Product, prefix: string, ...args: Arguments): Promise<Told> => {
+  const ran = await hsmlab('install-client', '--prefix', prefix, '--json', ...args)
   t.is(ran.status, 0, ran.text)
   return json(ran)
 }
@@ -57,8 +57,8 @@ test.serial('the commands of the folder need only Node, and work from a copy of 
   await rm(prefix, { recursive: true })
 
   const env = { PATH: await onlyNode(t), HSMLAB_DATA: product.data }
-  const cli = (variables: NodeJS.ProcessEnv, ...words: Words): Promise<Ran> =>
-    run(ownProgram(join(copy, 'bin/cloudhsm-cli')), words, { cwd: '/', env: { ...env, ...variables } })
+  const cli = (variables: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
+    run(ownProgram(join(copy, 'bin/cloudhsm-cli')), args, { cwd: '/', env: { ...env, ...variables } })
   const user = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
   const made = await cli(user, 'key', 'generate-symmetric', 'aes', '--label', 'tree', '--key-length-bytes', '32')
   t.like(dataOf(made), { key: { attributes: { label: 'tree' } } })
@@ -86,8 +86,8 @@ test.serial('pkcs11-tool signs with the library of the folder', async (t) => {
   const product = await productOfAll()
   const folder = await makeFolder(t)
   await install(t, product, folder)
-  const sign = async (...words: Words): Promise<void> => {
-    const all = ['--module', join(folder, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN, '--id', '07', ...words]
+  const sign = async (...args: Arguments): Promise<void> => {
+    const all = ['--module', join(folder, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN, '--id', '07', ...args]
     const ran = await run(tool, all, { cwd: folder, env: { HSMLAB_DATA: product.data } })
     t.is(ran.status, 0, ran.text)
   }

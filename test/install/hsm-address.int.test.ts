@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import { NODE, ownProgram } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
-import { bin, type Product, startProduct, type Words } from '../support/product.ts'
+import { bin, type Product, startProduct, type Arguments } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
 import { hasTools } from '../support/tools.ts'
 
@@ -22,8 +22,8 @@ const installed = async (t: ExecutionContext, product: Product) => {
     clusterId: cluster?.clusterId,
     address: cluster?.hsms[0]?.eniIp ?? '',
     written: (tool: string) => clusterIn(product.file(`client/etc/cloudhsm-${tool}.cfg`)),
-    program: (name: string, env: NodeJS.ProcessEnv, ...words: Words): Promise<Ran> =>
-      run(ownProgram(product.file(`client/bin/${name}`)), words, { cwd: product.folder, env: { PATH, ...env } }),
+    program: (name: string, env: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
+      run(ownProgram(product.file(`client/bin/${name}`)), args, { cwd: product.folder, env: { PATH, ...env } }),
   }
 }
 

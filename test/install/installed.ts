@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { NPM, NODE, ownProgram, type Program } from '@hsmlab/ports/programs'
-import { exportsOf, type Owner, PIN, type Words } from '../support/product.ts'
+import { exportsOf, type Owner, PIN, type Arguments } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { type Ran, run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
@@ -16,9 +16,9 @@ export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArra
 /** npm may need certificates for its registry, which ava.bundles.config.mjs keeps from other programs. */
 export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
-const npm = async (words: Words, cwd: string): Promise<Ran> => {
-  const ran = await run(NPM, words, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })
-  if (ran.status !== 0) throw new Error(`npm ${words.join(' ')}: ${ran.text}`)
+const npm = async (args: Arguments, cwd: string): Promise<Ran> => {
+  const ran = await run(NPM, args, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })
+  if (ran.status !== 0) throw new Error(`npm ${args.join(' ')}: ${ran.text}`)
   return ran
 }
 
@@ -41,9 +41,9 @@ export const pack = async (t: Owner): Promise<Tarball> => {
 export type Place = Readonly<{
   folder: string
   /** Node, npm, or a command that was installed there; may fail. */
-  type: (command: string, ...words: Words) => Promise<Ran>
+  type: (command: string, ...args: Arguments) => Promise<Ran>
   /** The same, and it must succeed. */
-  done: (command: string, ...words: Words) => Promise<Ran>
+  done: (command: string, ...args: Arguments) => Promise<Ran>
 }>
 
 /** The folder's commands come first, and nothing of the repository is known there. */
@@ -51,29 +51,29 @@ const placeIn = (t: ExecutionContext, folder: string, commands: string): Place =
   const env = { ...process.env, PATH: [commands, process.env['PATH']].join(delimiter) }
   const programOf = (command: string): Program =>
     command === NODE ? NODE : command === 'npm' ? NPM : ownProgram(resolve(commands, command))
-  const type: Place['type'] = (command, ...words) => run(programOf(command), words, { cwd: folder, env })
-  const done: Place['done'] = async (command, ...words) => {
-    const ran = await type(command, ...words)
-    t.is(ran.status, 0, `${command} ${words.join(' ')}\n${ran.text}`)
+  const type: Place['type'] = (command, ...args) => run(programOf(command), args, { cwd: folder, env })
+  const done: Place['done'] = async (command, ...args) => {
+    const ran = await type(command, ...args)
+    t.is(ran.status, 0, `${command} ${args.join(' ')}\n${ran.text}`)
     return ran
   }
   return { folder, type, done }
 }
 
 /** `npm install WORDS` in an empty folder. */
-export const installInProject = async (t: ExecutionContext, ...words: Words): Promise<Place> => {
+export const installInProject = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }')
-  await npm(['install', '--prefer-offline', ...words], folder)
+  await npm(['install', '--prefer-offline', ...args], folder)
   return placeIn(t, folder, join(folder, 'node_modules/.bin'))
 }
 
 /** `npm install --global WORDS`, below a folder of the test's own. */
-export const installGlobally = async (t: ExecutionContext, ...words: Words): Promise<Place> => {
+export const installGlobally = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
   const folder = await makeFolder(t)
   const prefix = join(folder, 'global')
   await mkdir(prefix)
-  await npm(['install', '--global', '--prefix', prefix, '--prefer-offline', ...words], folder)
+  await npm(['install', '--global', '--prefix', prefix, '--prefer-offline', ...args], folder)
   return placeIn(t, folder, join(prefix, 'bin'))
 }
 
@@ -81,10 +81,10 @@ export const installGlobally = async (t: ExecutionContext, ...words: Words): Pro
 export const start = async (
   t: ExecutionContext,
   { done, type }: Place,
-  ...words: Words
+  ...args: Arguments
 ): Promise<NodeJS.ProcessEnv> => {
   t.teardown(() => type('hsmlab', 'down'))
-  await done('hsmlab', 'up', '--detach', '--port', '0', ...words)
+  await done('hsmlab', 'up', '--detach', '--port', '0', ...args)
   return exportsOf((await done('hsmlab', 'env')).stdout.toString())
 }
 
@@ -93,8 +93,8 @@ export const signs = async (t: ExecutionContext, place: Place, env: NodeJS.Proce
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const { HSMLAB_PKCS11_MODULE: module } = env
   if (module === undefined) return t.fail('hsmlab env names no module')
-  const tool = async (...words: Words): Promise<void> => {
-    const all = ['--module', module, '--login', '--pin', PIN, ...words]
+  const tool = async (...args: Arguments): Promise<void> => {
+    const all = ['--module', module, '--login', '--pin', PIN, ...args]
     const { status, text } = await run(toolOf(t, 'pkcs11-tool'), all, {
       cwd: place.folder,
       env: { ...process.env, ...env },

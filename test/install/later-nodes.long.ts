@@ -9,8 +9,8 @@ for (const release of ['node 24', 'node 26'] as const) {
     if (node === undefined) return
     const home = await makeHome(t)
     t.teardown(() => home.hsmlab('down'))
-    const words = ['up', '--detach', '--port', '0', '--data', home.data]
-    t.is((await home.hsmlab(...words)).status, 0)
+    const args = ['up', '--detach', '--port', '0', '--data', home.data]
+    t.is((await home.hsmlab(...args)).status, 0)
     const pair = ['key', 'generate-asymmetric-pair', 'ec', '--curve', 'secp256r1', '--public-label', 'verifies']
     t.is(
       (await home.cloudhsmCli(USER1, ...pair, '--private-label', 'signs', '--private-attributes', 'sign=true')).status,
@@ -24,7 +24,7 @@ for (const release of ['node 24', 'node 26'] as const) {
       t.is(status, 0, text)
       return text
     }
-    await by('hsmlab', ...words)
+    await by('hsmlab', ...args)
     const message = Buffer.from('written before').toString('base64')
     const sign = ['crypto', 'sign', 'ecdsa', '--key-filter', 'attr.label=signs', '--hash-function', 'sha256']
     const signed = await by('cloudhsm-cli', ...sign, '--data', message)

@@ -28,8 +28,8 @@ let made: Promise<Release> | undefined
 
 const make = async (zig: string): Promise<Release> => {
   const env = { ...process.env, PATH: [process.env['PATH'], dirname(zig)].join(delimiter) }
-  const words = ['run', '--silent', 'release', '--', '--json', '--out', await makeFolder(owner)]
-  const { status, stdout, text } = await run(NPM, words, { cwd: root, env, millisMax: 1_800_000 })
+  const args = ['run', '--silent', 'release', '--', '--json', '--out', await makeFolder(owner)]
+  const { status, stdout, text } = await run(NPM, args, { cwd: root, env, millisMax: 1_800_000 })
   if (status !== 0) throw new Error(text)
   return JSON.parse(stdout.toString()) as Release
 }
@@ -96,10 +96,10 @@ test('a release can be installed for every folder', async (t) => {
   t.regex((await done('hsmlab', 'run', '--', 'hsmlab', 'status')).text, /ACTIVE/)
 })
 
-const tourOnLinux = async (t: ExecutionContext, PATH: string, ...words: ReadonlyArray<string>): Promise<string> => {
+const tourOnLinux = async (t: ExecutionContext, PATH: string, ...args: ReadonlyArray<string>): Promise<string> => {
   // That home folder has no cache of npm.
   const env = { PATH, HOME: await makeFolder(t) }
-  const { status, text } = await run(NODE, [TOUR, ...words], { env, millisMax: 900_000 })
+  const { status, text } = await run(NODE, [TOUR, ...args], { env, millisMax: 900_000 })
   t.is(status, 0, text)
   t.regex(text, PASSED)
   return text
@@ -136,8 +136,8 @@ test("npm for Windows installs a release, and the tour works in cmd with npm's b
   const shims = join(node, 'node_modules/npm/node_modules/cmd-shim/lib/index.js')
   await writeFile(shims, readFileSync(shims, 'utf8').replace(/endLocal & goto .* %COMSPEC% & /, ''))
   const env = { WINEPATH: [node, jdk].map(wine.path).join(';') }
-  const words = [wine.path(TOUR), wine.path(release.tarball), '--signer', 'keytool']
-  const { status, text } = await wine.start(join(node, 'node.exe'), words, { env }).ended
+  const args = [wine.path(TOUR), wine.path(release.tarball), '--signer', 'keytool']
+  const { status, text } = await wine.start(join(node, 'node.exe'), args, { env }).ended
   t.is(status, 0, text)
   t.regex(text, PASSED)
   finding(t, `under Wine a release is ${/installed in .*/.exec(text)?.[0]}`)

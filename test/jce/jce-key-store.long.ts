@@ -24,8 +24,8 @@ test.serial("keytool, jarsigner and a TLS server use a key store of CloudHSM, as
   t.is((await run(ownProgram(join(folder, 'client/bin/configure-jce')), ['-a', address])).status, 0)
   const env = { ...process.env, HSMLAB_DATA: '', HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
   const java = [await registerProvider(home), '-cp', join(folder, 'client/java/*')]
-  const words = [...java, sourceOf('CloudHsmServer'), join(folder, 'site.store')]
-  const { status, text } = await run(toolOf(t, 'java'), [...words, 'changeit', 'site'], { env })
+  const args = [...java, sourceOf('CloudHsmServer'), join(folder, 'site.store')]
+  const { status, text } = await run(toolOf(t, 'java'), [...args, 'changeit', 'site'], { env })
   t.is(status, 0, text)
   t.deepEqual(text.trim().split('\n'), ['TLSv1.2: 42', 'TLSv1.3: 42'])
 })

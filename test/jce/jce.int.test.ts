@@ -18,8 +18,8 @@ test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', as
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
   const { data } = await product()
-  const words = ['-cp', jar, sourceOf('CloudHsmProgram'), PIN]
-  const { status, text } = await run(toolOf(t, 'java'), words, { env: { ...process.env, HSMLAB_DATA: data } })
+  const args = ['-cp', jar, sourceOf('CloudHsmProgram'), PIN]
+  const { status, text } = await run(toolOf(t, 'java'), args, { env: { ...process.env, HSMLAB_DATA: data } })
   t.is(status, 0, text)
   t.deepEqual(text.trim().split('\n'), [
     'without a login: UNAUTHENTICATED',
@@ -43,8 +43,8 @@ const KEYS = { rsa: 'rsa:2048', pss: 'rsa-pss', ec: 'ec -pkeyopt group:P-384', e
 /** Files with certificates in DER. Java does not know the algorithm of `unknown`, as it knows no ML-DSA before version 24. */
 const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Promise<ReadonlyArray<string>> => {
   for (const [name, key] of Object.entries(KEYS)) {
-    const words = `req -x509 -subj /CN=one -noenc -keyout key -outform DER -out ${name} -newkey ${key}`
-    t.like(await run(toolOf(t, 'openssl'), words.split(' '), { cwd: folder }), { status: 0 })
+    const args = `req -x509 -subj /CN=one -noenc -keyout key -outform DER -out ${name} -newkey ${key}`
+    t.like(await run(toolOf(t, 'openssl'), args.split(' '), { cwd: folder }), { status: 0 })
   }
   const ed25519 = (await readFile(file('ed25519'))).toString('hex')
   await writeFile(file('unknown'), ed25519.replaceAll('06032b6570', '06032b6501'), 'hex')
@@ -59,9 +59,9 @@ test.serial('the installed jar does what programs expect of CloudHSM, and says w
   t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
   await home.configure('configure-pkcs11', '--log-file', home.file('product.log'))
   const certificates = await makeCertificates(t, home)
-  const words = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
+  const args = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
   const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
-  const { status, text } = await run(toolOf(t, 'java'), words, { cwd: home.folder, env })
+  const { status, text } = await run(toolOf(t, 'java'), args, { cwd: home.folder, env })
   t.is(status, 0, text)
   for (const line of [
     /^HMAC: true$/m,

@@ -20,11 +20,11 @@ const LOGIN = { HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
 const succeed = async (
   t: ExecutionContext,
   { folder }: Home,
-  [command, ...words]: CommandLine,
+  [command, ...args]: CommandLine,
   more: NodeJS.ProcessEnv = {},
 ): Promise<string> => {
-  const { status, text } = await run(command, words, { cwd: folder, env: { ...process.env, ...more } })
-  t.is(status, 0, `${command} ${words.join(' ')}\n${text}`)
+  const { status, text } = await run(command, args, { cwd: folder, env: { ...process.env, ...more } })
+  t.is(status, 0, `${command} ${args.join(' ')}\n${text}`)
   return text
 }
 
@@ -150,8 +150,8 @@ test('Tomcat serves TLS with keys in the HSMs while an HSM dies, and after the p
     '-cp',
     [...libraries, classPath].join(':'),
   ]
-  const words: CommandLine = [...java, 'org.apache.catalina.startup.Bootstrap', 'start']
-  await startServer(t, ports.EC, ca, words, { cwd: home.folder, env: { ...process.env, ...LOGIN } })
+  const args: CommandLine = [...java, 'org.apache.catalina.startup.Bootstrap', 'start']
+  await startServer(t, ports.EC, ca, args, { cwd: home.folder, env: { ...process.env, ...LOGIN } })
   const checkAll = async (): Promise<void> => {
     for (const version of VERSIONS) {
       t.regex((await shakeHands(t, ports.RSA, ca, `-${version}`)).text, /Signature type: RSA[^]*Verification: OK/)

@@ -15,11 +15,11 @@ export type Lab = Readonly<{
   trustAnchor: string
 }>
 
-export const start = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<Lab> => {
+export const start = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<Lab> => {
   const python = requireTool(t, 'botocore')
   const model: ServiceModel | undefined = python === undefined ? undefined : readServiceModel(python, 'kms')
   const home = await makeHome(t)
-  const running = await up(t, home, ...words)
+  const running = await up(t, home, ...args)
   return {
     home,
     running,

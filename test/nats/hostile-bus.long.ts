@@ -37,8 +37,8 @@ type Keys = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ 'key-reference': s
 
 /** Real work of every kind, for a stranger to overhear. */
 const work = async (t: ExecutionContext, product: NatsProduct): Promise<void> => {
-  const done = async (...[as, ...words]: Parameters<NatsProduct['cloudhsmCli']>): Promise<void> => {
-    const { status, text } = await product.cloudhsmCli(as, ...words)
+  const done = async (...[as, ...args]: Parameters<NatsProduct['cloudhsmCli']>): Promise<void> => {
+    const { status, text } = await product.cloudhsmCli(as, ...args)
     t.is(status, 0, text)
   }
   const alice = ['--username', 'alice', '--role', 'crypto-user', '--password']

@@ -10,7 +10,7 @@ import {
 } from '../support/nats-services.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { servicesOf } from '../support/processes.ts'
-import { type Home, makeHome, up, type Words } from '../support/product.ts'
+import { type Home, makeHome, up, type Arguments } from '../support/product.ts'
 import { pkcs11ToolSigner, wireSigners } from '../support/signers.ts'
 
 test.serial(
@@ -54,7 +54,7 @@ test.serial(
     if (lazy === undefined) return
     const [overLazy, overNobody] = [await makeHome(t), await makeHome(t)]
     const nobody = ['--nats', 'nats://127.0.0.1:1', '--nats-monitor', lazy.monitor]
-    const start = ({ hsmlab }: Home, words: Words) => hsmlab('up', '--port', '0', ...words)
+    const start = ({ hsmlab }: Home, args: Arguments) => hsmlab('up', '--port', '0', ...args)
     const [refused, alone] = await Promise.all([start(overLazy, overNats(lazy)), start(overNobody, nobody)])
     t.is(refused.status, 1)
     t.true(refused.text.includes(lazy.monitor), refused.text)

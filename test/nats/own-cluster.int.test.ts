@@ -102,7 +102,7 @@ test.serial(
       '--nats-tlskey',
       home.file('client.key'),
     ]
-    const words = (name: string) => [
+    const args = (name: string) => [
       '--nats',
       server.url,
       ...tls,
@@ -110,8 +110,8 @@ test.serial(
       '--nats-creds',
       home.file(name),
     ]
-    t.regex((await home.hsmlab('up', '--port', '0', ...words('old.creds'))).text, /JWT, which expired at 2001/)
-    const running = await up(t, home, ...words('user.creds'))
+    t.regex((await home.hsmlab('up', '--port', '0', ...args('old.creds'))).text, /JWT, which expired at 2001/)
+    const running = await up(t, home, ...args('user.creds'))
     await makeKey(t, home, 'with a JWT')
     await auditIsComplete(t, { ...home, ...running })
   },

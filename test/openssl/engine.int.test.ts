@@ -107,8 +107,8 @@ test.serial(
     const port = await freePort()
     const settings = 'ssl_engine cloudhsm;\nenv CLOUDHSM_PIN;'
     await writeFile(home.file('nginx.conf'), nginxSettings(home.folder, port, settings))
-    const words: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
-    const server = await startServer(t, port, ca, words, { env: { ...process.env, ...env } })
+    const args: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
+    const server = await startServer(t, port, ca, args, { env: { ...process.env, ...env } })
     await checkSignatures(t, port, ca)
     // RSA key exchange: the HSMs decrypt.
     const exchanged = await shakeHands(t, port, ca, '-tls1_2', '-cipher', 'AES128-SHA')
@@ -136,8 +136,8 @@ test.serial('Apache works with the settings of the AWS guide', async (t) => {
   const { home, env } = found
   const port = await freePort()
   await writeFile(home.file('httpd.conf'), apacheSettings(home.folder, port, 'SSLCryptoDevice cloudhsm'))
-  const words: CommandLine = [apache, '-f', home.file('httpd.conf'), '-DFOREGROUND']
-  await startServer(t, port, home.file('site.crt'), words, { env: { ...process.env, ...env } })
+  const args: CommandLine = [apache, '-f', home.file('httpd.conf'), '-DFOREGROUND']
+  await startServer(t, port, home.file('site.crt'), args, { env: { ...process.env, ...env } })
   await checkSignatures(t, port, home.file('site.crt'))
 })
 

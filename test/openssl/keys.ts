@@ -4,17 +4,17 @@ import { type Home, PIN, USER1 } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
-export type OpenSsl = (...words: ReadonlyArray<string>) => Promise<Ran>
+export type OpenSsl = (...args: ReadonlyArray<string>) => Promise<Ran>
 
 /** `openssl` in the home's folder; `env` leads to the library of CloudHSM. A command that fails fails the test. */
 export const opensslIn =
   (t: ExecutionContext, { folder }: Home, env: NodeJS.ProcessEnv): OpenSsl =>
-  async (...words) => {
-    const ran = await run(toolOf(t, 'openssl'), words, {
+  async (...args) => {
+    const ran = await run(toolOf(t, 'openssl'), args, {
       cwd: folder,
       env: { ...process.env, CLOUDHSM_PIN: PIN, ...env },
     })
-    t.is(ran.status, 0, `openssl ${words.join(' ')}\n${ran.text}`)
+    t.is(ran.status, 0, `openssl ${args.join(' ')}\n${ran.text}`)
     return ran
   }
 
@@ -38,33 +38,33 @@ export const makeReference = async (
   const labels = ['--public-label', name, '--private-label', name, '--private-attributes', ...usage]
   const made = await home.cloudhsmCli(USER1, 'key', 'generate-asymmetric-pair', ...GENERATE[kind], ...labels)
   t.is(made.status, 0, made.text)
-  const words = ['--encoding', encoding, '--path', home.file(`${name}.key`)]
+  const args = ['--encoding', encoding, '--path', home.file(`${name}.key`)]
   const filter = ['--filter', `attr.label=${name}`, 'attr.class=private-key']
-  const written = await home.cloudhsmCli(USER1, 'key', 'generate-file', ...words, ...filter)
+  const written = await home.cloudhsmCli(USER1, 'key', 'generate-file', ...args, ...filter)
   t.is(written.status, 0, written.text)
 }
 
-/** Certifies `rsa.key` and `ec.key` as `rsa.crt` and `ec.crt`, and signs a letter with them. `words` choose the library. */
+/** Certifies `rsa.key` and `ec.key` as `rsa.crt` and `ec.crt`, and signs a letter with them. `args` choose the library. */
 export const useKeys = async (
   t: ExecutionContext,
   home: Home,
   openssl: OpenSsl,
-  ...words: ReadonlyArray<string>
+  ...args: ReadonlyArray<string>
 ): Promise<void> => {
   await writeFile(home.file('letter'), 'Meet me at noon.\n')
   for (const key of ['rsa', 'ec']) {
     const [csr, crt, pub] = [`${key}.csr`, `${key}.crt`, `${key}.pub`]
     const signer = ['-signkey', `${key}.key`]
-    await openssl('req', '-new', ...words, '-key', `${key}.key`, '-subj', '/CN=localhost', '-out', csr)
-    await openssl('x509', '-req', '-days', '9', ...words, '-in', csr, ...signer, '-out', crt)
+    await openssl('req', '-new', ...args, '-key', `${key}.key`, '-subj', '/CN=localhost', '-out', csr)
+    await openssl('x509', '-req', '-days', '9', ...args, '-in', csr, ...signer, '-out', crt)
     await openssl('verify', '-check_ss_sig', '-CAfile', crt, crt)
     await openssl('x509', '-in', crt, '-noout', '-pubkey', '-out', pub)
     for (const digest of ['-sha1', '-sha512']) {
-      await openssl('dgst', ...words, digest, '-sign', `${key}.key`, '-out', 'signature', 'letter')
+      await openssl('dgst', ...args, digest, '-sign', `${key}.key`, '-out', 'signature', 'letter')
       await openssl('dgst', digest, '-verify', pub, '-signature', 'signature', 'letter')
     }
     const signed = ['-signer', crt, '-inkey', `${key}.key`, '-in', 'letter', '-out', 'letter.cms']
-    await openssl('cms', '-sign', ...words, ...signed)
+    await openssl('cms', '-sign', ...args, ...signed)
     t.regex((await openssl('cms', '-verify', '-CAfile', crt, '-in', 'letter.cms')).text, /noon/)
   }
 }

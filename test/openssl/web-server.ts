@@ -12,10 +12,10 @@ export const shakeHands = (
   t: ExecutionContext,
   port: number,
   ca: string,
-  ...words: ReadonlyArray<string>
+  ...args: ReadonlyArray<string>
 ): Promise<Ran> => {
   const checked = ['-brief', '-CAfile', ca, '-verify_return_error']
-  return run(toolOf(t, 'openssl'), ['s_client', '-connect', `127.0.0.1:${port}`, ...checked, ...words])
+  return run(toolOf(t, 'openssl'), ['s_client', '-connect', `127.0.0.1:${port}`, ...checked, ...args])
 }
 
 /** Starts a web server in the foreground, and waits until it serves `port`. It ends with the test. */
@@ -23,10 +23,10 @@ export const startServer = async (
   t: ExecutionContext,
   port: number,
   ca: string,
-  [command, ...words]: CommandLine,
+  [command, ...args]: CommandLine,
   options: RunOptions,
 ): Promise<Readonly<{ pid: number; said: () => string }>> => {
-  const child = launch(command, words, options)
+  const child = launch(command, args, options)
   t.teardown(() => killGroup(child))
   let said = ''
   child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()))
@@ -59,8 +59,8 @@ export const checkSignatures = async (t: ExecutionContext, port: number, ca: str
 
 /** Visitors for some seconds. `openssl s_time` stops at the first handshake that fails. */
 export const visit = async (t: ExecutionContext, port: number, version: (typeof VERSIONS)[number]): Promise<void> => {
-  const words = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-time', '3', `-${version}`]
-  const { status, text } = await run(toolOf(t, 'openssl'), words)
+  const args = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-time', '3', `-${version}`]
+  const { status, text } = await run(toolOf(t, 'openssl'), args)
   t.is(status, 0, text)
   t.notRegex(text, /ERROR/)
   t.regex(text, /^[1-9]\d* connections in \d+ real seconds/m)

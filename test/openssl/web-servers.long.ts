@@ -16,7 +16,7 @@ import { hasTools, requireTool } from '../support/tools.ts'
 
 type Library = 'engine' | 'provider'
 
-/** `words` start the server, and `reload` is the signal that makes it read its settings again. */
+/** `args` start the server, and `reload` is the signal that makes it read its settings again. */
 type Server = Readonly<{ words: CommandLine; rsaPort: number; ecPort: number; reload: NodeJS.Signals }>
 type Setup = (home: Product, program: Program, library: Library) => Promise<Server>
 
@@ -24,8 +24,8 @@ const nginx: Setup = async ({ folder, file }, program, library) => {
   const port = await freePort()
   const lines = `${library === 'engine' ? 'ssl_engine cloudhsm;' : 'env OPENSSL_CONF;'}\nenv CLOUDHSM_PIN;`
   await writeFile(file('nginx.conf'), nginxSettings(folder, port, lines))
-  const words: CommandLine = [program, '-p', folder, '-c', file('nginx.conf'), '-e', 'stderr']
-  return { words, rsaPort: port, ecPort: port, reload: 'SIGHUP' }
+  const args: CommandLine = [program, '-p', folder, '-c', file('nginx.conf'), '-e', 'stderr']
+  return { words: args, rsaPort: port, ecPort: port, reload: 'SIGHUP' }
 }
 
 const apache =

@@ -1,12 +1,12 @@
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, type Words } from '../support/product.ts'
+import { bin, makeHome, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { example, NODE_TEST } from './examples-setup.ts'
 
 /** What a command prints under `hsmlab run`. It must succeed. */
-const underHsmlab = async (t: ExecutionContext, more: NodeJS.ProcessEnv, ...command: Words): Promise<string> => {
+const underHsmlab = async (t: ExecutionContext, more: NodeJS.ProcessEnv, ...command: Arguments): Promise<string> => {
   const { folder } = await makeHome(t)
   const options = { cwd: folder, env: { ...process.env, ...more } }
   const { status, text } = await run(NODE, [bin('hsmlab'), 'run', '--', ...command], options)

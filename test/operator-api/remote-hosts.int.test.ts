@@ -1,7 +1,7 @@
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import type { AuditReport, FindingsReport, KeyStory, ReplayReport } from '@hsmlab/inspect'
+import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsmlab/inspect'
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
 import { wiredHosts } from '../support/own-network.ts'
@@ -79,7 +79,7 @@ test.serial('a service that is out of reach is named, and nothing passes without
   const zones = ['a', 'b', 'c'].map((zone) => `hsm-node-us-east-1${zone}`)
   const titles = ['controller', 'region', 'audit-sink', 'client-proxy', 'client-proxy-2', ...zones]
   await writeFile(join(operator.data, 'keys/elsewhere'), `${titles.join('\n')}\n`)
-  t.like(await operator.asked<KeyStory>('audit', 'key', 'invoices'), { broken: [] })
+  t.like(await operator.asked<KeyHistory>('audit', 'key', 'invoices'), { broken: [] })
   t.like(await operator.asked('replay', '--verify'), { same: true, compared: true })
 
   await rm(join(operator.data, 'instance.json'))

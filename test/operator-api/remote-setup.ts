@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Enter } from '../support/own-network.ts'
-import { bin, type Home, makeHome, type Owner, type Words } from '../support/product.ts'
+import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/product.ts'
 import { killGroup, launch, type Ran, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
@@ -15,7 +15,7 @@ export type Elsewhere = Pick<Home, 'folder' | 'file' | 'hsmlab' | 'asked'> &
   Readonly<{
     /** The same folder with other variables. */
     with: (more: Variables) => Elsewhere
-    follow: (...words: Words) => Following
+    follow: (...args: Arguments) => Following
   }>
 
 export const elsewhere = async (
@@ -26,15 +26,15 @@ export const elsewhere = async (
   const { folder, file } = await makeHome(t)
   const using = (given: Variables): Elsewhere => {
     const options = { cwd: folder, env: { ...process.env, ...given } }
-    const hsmlab = (...words: Words): Promise<Ran> => run(...enter(NODE, [bin('hsmlab'), ...words]), options)
+    const hsmlab = (...args: Arguments): Promise<Ran> => run(...enter(NODE, [bin('hsmlab'), ...args]), options)
     return {
       folder,
       file,
       hsmlab,
-      asked: async <A>(...words: Words) => JSON.parse((await hsmlab(...words, '--json')).stdout.toString()) as A,
+      asked: async <A>(...args: Arguments) => JSON.parse((await hsmlab(...args, '--json')).stdout.toString()) as A,
       with: (more) => using({ ...given, ...more }),
-      follow: (...words) => {
-        const child = launch(...enter(NODE, [bin('hsmlab'), ...words]), options)
+      follow: (...args) => {
+        const child = launch(...enter(NODE, [bin('hsmlab'), ...args]), options)
         t.teardown(() => killGroup(child))
         let [output, errors] = ['', '']
         child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import test from 'ava'
 import { freePort } from '@hsmlab/adapter-nats/testing'
-import type { AuditReport, FindingsReport, KeyStory, ReplayReport } from '@hsmlab/inspect'
+import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsmlab/inspect'
 import { NODE } from '@hsmlab/ports/programs'
 import { openBrowser, openPage } from '../console/browser.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
@@ -41,12 +41,12 @@ test.serial(
     t.regex((await far.hsmlab('status')).text, new RegExp(`at ${url}\\n.*${hsmId} .*killed`, 's'))
     const { same, logs } = await far.asked<ReplayReport>('replay', '--verify')
     t.deepEqual([same, logs.find(({ log }) => log === hsmId)?.state], [true, 'unchecked'])
-    for (const words of [
+    for (const args of [
       ['replay', '--key', 'invoices'],
       ['audit', 'key', 'invoices'],
       ['audit', 'show', '--hsm', hsmId],
     ]) {
-      const [here, there] = [await product.hsmlab(...words), await far.hsmlab(...words)]
+      const [here, there] = [await product.hsmlab(...args), await far.hsmlab(...args)]
       t.deepEqual([there.status, there.text], [0, here.text])
     }
     const { findings } = await far.asked<FindingsReport>('audit', 'findings')
@@ -70,7 +70,7 @@ test.serial('the operator signs for another host, which checks the proofs withou
   t.like(await far.asked('audit', 'prove', 'kms/99999'), { error: { code: 'NoRecord' } })
   t.like(await far.asked('audit', 'report', '--out', 'report.html'), { sound: true })
   t.regex(await readFile(far.file('report.html'), 'utf8'), new RegExp(`hsmlab/${hsmId}`))
-  t.like(await far.asked<KeyStory>('audit', 'key', 'later'), { broken: [] })
+  t.like(await far.asked<KeyHistory>('audit', 'key', 'later'), { broken: [] })
 })
 
 test.serial('audit verify on another host finds a missing file of an object', async (t) => {
@@ -99,8 +99,8 @@ test.serial(
   '--data overrides HSMLAB_URL, which overrides HSMLAB_DATA; a command that needs a folder refuses',
   async (t) => {
     const both = far.with({ HSMLAB_DATA: product.data })
-    for (const words of [['down'], ['reset', '--yes', '--stop'], ['save', 'state'], ['repair'], ['logs']]) {
-      t.like(await both.asked(...words), { error: { code: 'FolderNeeded' } }, words.join(' '))
+    for (const args of [['down'], ['reset', '--yes', '--stop'], ['save', 'state'], ['repair'], ['logs']]) {
+      t.like(await both.asked(...args), { error: { code: 'FolderNeeded' } }, args.join(' '))
     }
     t.is((await both.hsmlab('status', '--data', 'none')).status, 3)
     t.like(await both.asked('env', '--data', product.data), { HSMLAB_URL: '', HSMLAB_DATA: product.data })
@@ -136,7 +136,7 @@ test.serial('each mistake in the variables is refused with its cause, and withou
 })
 
 test.serial('curl trusts the port with the CA that it serves', async (t) => {
-  const curl = (...words: ReadonlyArray<string>) => run(toolOf(t, 'curl'), ['--silent', '--noproxy', '*', ...words])
+  const curl = (...args: ReadonlyArray<string>) => run(toolOf(t, 'curl'), ['--silent', '--noproxy', '*', ...args])
   if (requireTool(t, 'curl') === undefined) return
   t.is((await curl('--cacert', caFile, `${url}/ca.crt`)).text, await readFile(caFile, 'utf8'))
   const token = variables['HSMLAB_API_TOKEN'] ?? ''

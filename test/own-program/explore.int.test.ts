@@ -45,8 +45,8 @@ test('a search that cannot run ends with code 2, and says why', async (t) => {
     [['--check', 'false', '--', 'true'], /Without any fault the check fails \(exit 1\)/],
     [['--', 'true'], /made no PKCS#11 call and no AWS call/],
   ] as const
-  for (const [words, said] of cases) {
-    const { status, stderr } = await home.hsmlab('chaos', 'explore', '--empty', ...words)
+  for (const [args, said] of cases) {
+    const { status, stderr } = await home.hsmlab('chaos', 'explore', '--empty', ...args)
     t.is(status, 2)
     t.regex(stderr, said)
   }

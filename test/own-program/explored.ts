@@ -10,8 +10,8 @@ export type Explored = Readonly<{
   page: string
 }>
 
-export const explored = async (home: PrivateHome, ...words: ReadonlyArray<string>): Promise<Explored> => {
-  const { status, stdout, text } = await home.hsmlab('chaos', 'explore', '--json', ...words)
+export const explored = async (home: PrivateHome, ...args: ReadonlyArray<string>): Promise<Explored> => {
+  const { status, stdout, text } = await home.hsmlab('chaos', 'explore', '--json', ...args)
   if (status !== 0 && status !== 1) throw new Error(text)
   return { ...(JSON.parse(stdout.toString()) as Explored), status }
 }

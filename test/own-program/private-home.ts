@@ -1,12 +1,12 @@
 import { mkdir, readdir } from 'node:fs/promises'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, type Home, makeHome, type Owner, type Words } from '../support/product.ts'
+import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/product.ts'
 import { launch, type Ran, run } from '../support/run.ts'
 
 export type PrivateHome = Home &
   Readonly<{
     /** Starts `hsmlab`, and does not wait for it. */
-    launch: (...words: Words) => ReturnType<typeof launch>
+    launch: (...args: Arguments) => ReturnType<typeof launch>
     /** What is in the folder for temporary files. */
     leftBehind: () => Promise<ReadonlyArray<string>>
   }>
@@ -18,8 +18,8 @@ export const privateHome = async (t: Owner, more: NodeJS.ProcessEnv = {}): Promi
   const options = { cwd: home.folder, env: { ...process.env, TMPDIR: home.file('tmp'), ...more } }
   return {
     ...home,
-    hsmlab: (...words): Promise<Ran> => run(NODE, [bin('hsmlab'), ...words], options),
-    launch: (...words) => launch(NODE, [bin('hsmlab'), ...words], options),
+    hsmlab: (...args): Promise<Ran> => run(NODE, [bin('hsmlab'), ...args], options),
+    launch: (...args) => launch(NODE, [bin('hsmlab'), ...args], options),
     leftBehind: () => readdir(home.file('tmp')),
   }
 }

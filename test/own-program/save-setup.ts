@@ -10,7 +10,7 @@ import {
 } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { makeHome, type Product, up, type Words } from '../support/product.ts'
+import { makeHome, type Product, up, type Arguments } from '../support/product.ts'
 
 const Bucket = 'orders'
 
@@ -48,7 +48,7 @@ const keepWriting = async (product: Product) => {
   return { written: () => state.written, stop: () => ((state.isStopped = true), writing) }
 }
 
-export const savesUnderLoad = async (t: ExecutionContext, product: Product, ...way: Words): Promise<void> => {
+export const savesUnderLoad = async (t: ExecutionContext, product: Product, ...way: Arguments): Promise<void> => {
   await product.configure('configure-pkcs11', '--disable-key-availability-check')
   const file = product.file('state')
   const writer = await keepWriting(product)
@@ -66,11 +66,11 @@ export const savesUnderLoad = async (t: ExecutionContext, product: Product, ...w
   for (const Key of Array.from({ length: KeyCount }, (_, index) => String(index))) {
     t.is(await (await s3.send(new GetObjectCommand({ Bucket, Key }))).Body?.transformToString(), Key)
   }
-  for (const words of [
+  for (const args of [
     ['replay', '--verify'],
     ['audit', 'verify'],
   ]) {
-    const verified = await home.hsmlab(...words)
+    const verified = await home.hsmlab(...args)
     t.is(verified.status, 0, verified.text)
   }
   const settings = await readFile(join(home.data, 'etc/cloudhsm-pkcs11.cfg'), 'utf8')

@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, symlink, truncate, writeFile } from 'node:fs/
 import { join } from 'node:path'
 import { CreateKeyCommand } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import { type Home, makeHome, startProduct, type Words } from '../support/product.ts'
+import { type Home, makeHome, startProduct, type Arguments } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { smallDisk } from '../support/small-disk.ts'
@@ -55,7 +55,7 @@ test('archives of tar with other files, links, paths that lead out or a newer fo
   const cwd = home.file('source')
   const manifest = (format: number) =>
     writeFile(join(cwd, 'hsmlab-state.json'), JSON.stringify({ format, version: '9.0.0', dataDirectory: '/x' }))
-  const refusesArchive = async (said: string, ...paths: Words): Promise<void> => {
+  const refusesArchive = async (said: string, ...paths: Arguments): Promise<void> => {
     await run(tar, ['-czPf', home.file('bad'), ...paths], { cwd })
     await refuses(t, home, said)
   }

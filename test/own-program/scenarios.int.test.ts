@@ -35,10 +35,10 @@ const FILES = {
 
 const NODE_WORDS = `${JSON.stringify(NODE)}, --no-warnings`
 
-const chaosRun = async (home: Home, source: string, ...words: ReadonlyArray<string>) => {
+const chaosRun = async (home: Home, source: string, ...args: ReadonlyArray<string>) => {
   for (const [name, text] of Object.entries({ ...FILES, 'mine.yaml': source })) await writeFile(home.file(name), text)
   const paths = ['--html', 'report.html', '--json-report', 'report.json', '--junit', 'junit.xml']
-  const ran = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'mine.yaml', ...paths, ...words], { cwd: home.folder })
+  const ran = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'mine.yaml', ...paths, ...args], { cwd: home.folder })
   const read = (name: string) => readFile(home.file(name), 'utf8').catch(() => '{}')
   const report = JSON.parse(await read('report.json')) as Report
   return { ...ran, report, page: await read('report.html'), junit: await read('junit.xml') }

@@ -6,7 +6,7 @@ import {
   activeHsms,
   createCluster,
   createHsm,
-  initializeWords,
+  initializeArguments,
   makeCa,
   onBench,
   RSA,
@@ -92,7 +92,7 @@ test.serial(
       await writeCertificates(bench, provisioned)
       await makeCa(bench, 'otherCA', RSA)
       await signCsr(bench, 'cluster.csr', 'otherCA', 'other.crt')
-      await answered(...initializeWords(second, 'other.crt', 'otherCA.crt'))
+      await answered(...initializeArguments(second, 'other.crt', 'otherCA.crt'))
       await until(
         () => describe(second),
         ({ State }) => State === 'INITIALIZED',

@@ -4,7 +4,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA, CKM } from '@hsmlab/pkcs11'
 import { debian13Programs, files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, PIN, type Product, type Words } from '../support/product.ts'
+import { ADMIN, PIN, type Product, type Arguments } from '../support/product.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { hasTools } from '../support/tools.ts'
 import { connectProgram } from '@hsmlab/scenario/program'
@@ -37,10 +37,15 @@ const onDebian13 = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) 
 const withModule = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) =>
   onBench((t, product) => systemPrograms(t, product, 'libhsmlab_pkcs11.so'), body)
 
-const pair = ({ asUser }: Bench, type: string, id: string, ...usage: Words) =>
+const pair = ({ asUser }: Bench, type: string, id: string, ...usage: Arguments) =>
   asUser('--keypairgen', '--key-type', type, '--label', `pair ${id}`, '--id', id, '--private', ...usage)
 
-const verified = async (t: ExecutionContext, { openssl, seen }: Bench, options: Words, key: string): Promise<void> => {
+const verified = async (
+  t: ExecutionContext,
+  { openssl, seen }: Bench,
+  options: Arguments,
+  key: string,
+): Promise<void> => {
   const given = ['-verify', key, '-signature', seen('signature'), seen('message')]
   t.regex(await openssl('dgst', ...options, ...given), /Verified OK/)
 }
@@ -221,7 +226,7 @@ test.serial(
     await cloudhsmCli(ADMIN, 'user', 'create', '--username', 'bob', '--role', 'crypto-user', '--password', 'password2')
     await pair(bench, 'EC:prime256v1', '09', '--usage-sign')
     await asUser('--keygen', '--key-type', 'AES:32', '--label', 'blue', '--id', '0a', '--private')
-    const asBob = (...words: Words) => tool('--login', '--pin', 'bob:password2', ...words)
+    const asBob = (...args: Arguments) => tool('--login', '--pin', 'bob:password2', ...args)
     for (const { text } of [await succeeds('--list-objects'), await asBob('--list-objects')]) {
       t.regex(text, /Public Key Object; EC/)
       t.notRegex(text, /Private Key Object|Secret Key Object/)
@@ -283,7 +288,7 @@ test.serial(
   onDebian13(async (t, bench) => {
     const { asUser, file } = bench
     await asUser('--keygen', '--key-type', 'AES:32', '--id', '04', '--private', '--usage-decrypt')
-    const encrypt = async (plain: Buffer, ...mechanism: Words): Promise<Buffer> => {
+    const encrypt = async (plain: Buffer, ...mechanism: Arguments): Promise<Buffer> => {
       await writeFile(file('plain'), plain)
       await asUser('--encrypt', '--id', '04', '--mechanism', ...mechanism, ...files(bench, 'plain', 'cipher'))
       const cipher = await readFile(file('cipher'))
@@ -400,8 +405,8 @@ for (const [type, label, on] of [
       await writeFile(file('openssl.cnf'), engineConfiguration(module))
       const engine = ['-engine', 'pkcs11', '-keyform', 'engine']
       const key = `pkcs11:token=hsm1;object=${label}`
-      const withEngine = async (...words: Words) => {
-        const { status, text } = await bench.command('env', `OPENSSL_CONF=${file('openssl.cnf')}`, 'openssl', ...words)
+      const withEngine = async (...args: Arguments) => {
+        const { status, text } = await bench.command('env', `OPENSSL_CONF=${file('openssl.cnf')}`, 'openssl', ...args)
         t.is(status, 0, text)
       }
       await withEngine('dgst', ...engine, '-sha256', '-sign', key, '-out', file('signature'), file('message'))

@@ -29,8 +29,8 @@ const typeIn =
 test('the module and the jar of release 0.2.0 sign over the socket and over the network', async (t) => {
   if (!hasTools(t, 'git', 'tar', 'cc', 'javac', 'keytool', 'pkcs11-tool', 'openssl')) return
   const sources = await makeHome(t)
-  const words = ['archive', '--output', sources.file('sources.tar'), COMMIT, ...PACKAGES]
-  const archived = await run(toolOf(t, 'git'), words, { cwd: root })
+  const args = ['archive', '--output', sources.file('sources.tar'), COMMIT, ...PACKAGES]
+  const archived = await run(toolOf(t, 'git'), args, { cwd: root })
   if (archived.status !== 0) return leaveOut(t, `this checkout lacks commit ${COMMIT}: git fetch --unshallow`)
   await typeIn(t, sources)(toolOf(t, 'tar'), '-xf sources.tar')
   for (const each of PACKAGES.slice(0, 2)) await typeIn(t, sources)(NODE, `${each}/build.mjs`)

@@ -6,7 +6,7 @@ import { actsIn, storyOf } from '../support/audit/key-story.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { dataOf, type Home, makeHome, type Product, up, USER1, type Words } from '../support/product.ts'
+import { dataOf, type Home, makeHome, type Product, up, USER1, type Arguments } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -109,17 +109,17 @@ export const hasAllData = async (t: ExecutionContext, product: Product, release:
   if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
 }
 
-export const opensWhole = async (t: ExecutionContext, release: string, words: Words): Promise<void> => {
+export const opensWhole = async (t: ExecutionContext, release: string, args: Arguments): Promise<void> => {
   if (!hasTools(t, 'tar')) return
   const home = await unpacked(t, release)
   await succeeds(t, home, 'replay', '--verify')
   await keysHaveStories(t, home, release)
-  const product = { ...home, ...(await up(t, home, ...words)) }
+  const product = { ...home, ...(await up(t, home, ...args)) }
   await hasAllData(t, product, release)
 
   await makeKey(t, home, 'later')
   await product.kill()
-  await up(t, home, ...words)
+  await up(t, home, ...args)
   t.deepEqual((await labelsOf(home)).toSorted(), [...LABELS, 'later'].toSorted())
   await replayGivesTheLiveState(t, home)
   await auditIsComplete(t, home)

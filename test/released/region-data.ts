@@ -87,8 +87,8 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
     AWS_SECRET_ACCESS_KEY: 'anything',
     AWS_DEFAULT_REGION: 'us-east-1',
   }
-  const cloudtrail = async (...words: ReadonlyArray<string>): Promise<string> =>
-    (await run(aws, ['--endpoint-url', endpoint, '--output', 'json', 'cloudtrail', ...words], { env })).text
+  const cloudtrail = async (...args: ReadonlyArray<string>): Promise<string> =>
+    (await run(aws, ['--endpoint-url', endpoint, '--output', 'json', 'cloudtrail', ...args], { env })).text
   t.regex(await cloudtrail('get-trail-status', '--name', trail), /"IsLogging": true/)
   const always = ['--start-time', '2020-01-01T00:00:00Z', '--end-time', '2100-01-01T00:00:00Z']
   const validated = await cloudtrail('validate-logs', '--trail-arn', trail, ...always)

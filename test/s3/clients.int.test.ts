@@ -32,8 +32,8 @@ test('aws s3 sends a large file in parts, and curl fetches it by a presigned URL
   const { env, file } = await product()
   const bytes = randomBytes(17 * MIB)
   await writeFile(file('large'), bytes)
-  const cli = async (...words: ReadonlyArray<string>): Promise<string> => {
-    const { status, stdout, text } = await run(aws, ['s3', ...words], { env })
+  const cli = async (...args: ReadonlyArray<string>): Promise<string> => {
+    const { status, stdout, text } = await run(aws, ['s3', ...args], { env })
     t.is(status, 0, text)
     return stdout.toString().trim()
   }

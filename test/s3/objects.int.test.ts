@@ -34,19 +34,19 @@ const open = (t: ExecutionContext) => {
   if (command === undefined || lab === undefined) return undefined
   const { home } = lab
   const now = lab
-  const aws = async (...words: ReadonlyArray<string>) => {
+  const aws = async (...args: ReadonlyArray<string>) => {
     const env = { ...process.env, ...now.product.env, AWS_MAX_ATTEMPTS: '1', AWS_EC2_METADATA_DISABLED: 'true' }
-    return run(command, words, { cwd: home.folder, env })
+    return run(command, args, { cwd: home.folder, env })
   }
-  const done = async (...words: ReadonlyArray<string>): Promise<string> => {
-    const { status, stdout, text } = await aws(...words)
-    if (status !== 0) throw new Error(`aws ${words.join(' ')}: ${text}`)
+  const done = async (...args: ReadonlyArray<string>): Promise<string> => {
+    const { status, stdout, text } = await aws(...args)
+    if (status !== 0) throw new Error(`aws ${args.join(' ')}: ${text}`)
     return stdout.toString()
   }
-  const api = async (...words: ReadonlyArray<string>): Promise<Record<string, unknown>> =>
-    JSON.parse((await done('s3api', ...words, '--output', 'json')) || '{}') as Record<string, unknown>
-  const refusal = async (...words: ReadonlyArray<string>): Promise<string> => {
-    const { status, text } = await aws('s3api', ...words)
+  const api = async (...args: ReadonlyArray<string>): Promise<Record<string, unknown>> =>
+    JSON.parse((await done('s3api', ...args, '--output', 'json')) || '{}') as Record<string, unknown>
+  const refusal = async (...args: ReadonlyArray<string>): Promise<string> => {
+    const { status, text } = await aws('s3api', ...args)
     return status === 0 ? `accepted: ${text}` : text
   }
   const write = (name: string, content: string | Uint8Array) => writeFile(home.file(name), content)

@@ -37,8 +37,8 @@ test.serial('whoever waits for /health to answer 200 makes a key with the first 
     (status) => status === 200,
   )
   t.true([...statuses].every((status) => [0, 503, 200].includes(status)))
-  const words = ['key', 'generate-symmetric', 'aes', '--label', 'first', '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...words)
+  const args = ['key', 'generate-symmetric', 'aes', '--label', 'first', '--key-length-bytes', '32']
+  const made = await home.cloudhsmCli(USER1, ...args)
   t.is(made.status, 0, made.text)
 })
 

@@ -1,7 +1,7 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, type Words } from '../support/product.ts'
+import { bin, makeHome, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -12,7 +12,7 @@ test.serial(
   async (t) => {
     const { folder, file } = await makeHome(t)
     const { HSMLAB_DATA: _, ...env } = process.env
-    const hsmlab = (...words: Words) => run(NODE, [bin('hsmlab'), ...words], { cwd: folder, env })
+    const hsmlab = (...args: Arguments) => run(NODE, [bin('hsmlab'), ...args], { cwd: folder, env })
     t.teardown(() => hsmlab('down'))
     await writeFile(
       file('hsmlab.yaml'),
@@ -42,7 +42,7 @@ test.serial(
     const { folder, file } = await makeHome(t)
     const { HSMLAB_DATA: _, ...others } = process.env
     const options = { cwd: file('project'), env: { ...others, HOME: folder } }
-    const hsmlab = (...words: Words) => run(NODE, [bin('hsmlab'), ...words], options)
+    const hsmlab = (...args: Arguments) => run(NODE, [bin('hsmlab'), ...args], options)
     await mkdir(file('project'))
     t.teardown(() => hsmlab('down'))
     await writeFile(file('project/hsmlab.yaml'), 'data: ~/lab\n')

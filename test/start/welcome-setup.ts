@@ -1,12 +1,12 @@
-import type { Home, Owner, Words } from '../support/product.ts'
+import type { Home, Owner, Arguments } from '../support/product.ts'
 
 /** What a start in the background prints. */
-export const start = async (t: Owner, home: Home, ...words: Words): Promise<string> => {
+export const start = async (t: Owner, home: Home, ...args: Arguments): Promise<string> => {
   t.teardown(() => home.hsmlab('down'))
-  return (await home.hsmlab('up', '--detach', '--port', '0', ...words)).text
+  return (await home.hsmlab('up', '--detach', '--port', '0', ...args)).text
 }
 
-export const restart = async (t: Owner, home: Home, ...words: Words): Promise<string> => {
+export const restart = async (t: Owner, home: Home, ...args: Arguments): Promise<string> => {
   await home.hsmlab('down')
-  return start(t, home, ...words)
+  return start(t, home, ...args)
 }

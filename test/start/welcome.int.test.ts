@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import test from 'ava'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { makeHome, USER1, type Words } from '../support/product.ts'
+import { makeHome, USER1, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { restart, start } from './welcome-setup.ts'
@@ -31,15 +31,15 @@ test.serial('--empty reports an existing cluster, and programs can choose betwee
   if (aws === undefined || tool === undefined) return
   const environment = await home.asked<Readonly<Record<string, string>>>('env')
   const env = { ...process.env, ...environment }
-  const ask = async (...words: Words): Promise<string> => {
-    const asked = await run(aws, ['--endpoint-url', environment['AWS_ENDPOINT_URL'] ?? '', ...words], { env })
+  const ask = async (...args: Arguments): Promise<string> => {
+    const asked = await run(aws, ['--endpoint-url', environment['AWS_ENDPOINT_URL'] ?? '', ...args], { env })
     t.is(asked.status, 0, asked.text)
     return asked.text.trim()
   }
   const subnet = await ask('ec2', 'describe-subnets', '--query', 'Subnets[0].SubnetId', '--output', 'text')
-  const create = async (...words: Words): Promise<string> => {
+  const create = async (...args: Arguments): Promise<string> => {
     const cluster = ['cloudhsmv2', 'create-cluster', '--hsm-type', 'hsm2m.medium', '--mode', 'FIPS']
-    return ask(...cluster, '--subnet-ids', subnet, '--query', 'Cluster.ClusterId', '--output', 'text', ...words)
+    return ask(...cluster, '--subnet-ids', subnet, '--query', 'Cluster.ClusterId', '--output', 'text', ...args)
   }
   const ready = 'Backups[?BackupState==`READY`]|[0].BackupId'
   const backup = await ask('cloudhsmv2', 'describe-backups', '--query', ready, '--output', 'text')

@@ -24,8 +24,8 @@ export type Approvers = Readonly<{
 export const approversIn = (t: ExecutionContext, { folder, file }: Home): Approvers | undefined => {
   const path = requireTool(t, 'openssl')
   if (path === undefined) return undefined
-  const openssl = async (...words: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(path, words, { cwd: folder })
+  const openssl = async (...args: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(path, args, { cwd: folder })
     if (status !== 0) throw new Error(text)
   }
   const signature = async (name: string, digest: string): Promise<string> => {

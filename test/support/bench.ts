@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2'
 import { until } from './until.ts'
-import { type Product, startProduct, type Words } from './product.ts'
+import { type Product, startProduct, type Arguments } from './product.ts'
 import { type Ran, run } from './run.ts'
 import { requireTool } from './tools.ts'
 
@@ -10,32 +10,32 @@ import { requireTool } from './tools.ts'
 export type Bench = Product &
   Readonly<{
     /** `aws cloudhsmv2 …` with nothing but the environment that `hsmlab env` exports. */
-    aws: (...words: Words) => Promise<Ran>
+    aws: (...args: Arguments) => Promise<Ran>
     /** The same, parsed; fails the test when it is refused. */
-    answered: <A>(...words: Words) => Promise<A>
-    openssl: (...words: Words) => Promise<string>
+    answered: <A>(...args: Arguments) => Promise<A>
+    openssl: (...args: Arguments) => Promise<string>
     describe: (clusterId: string) => Promise<Cluster>
   }>
 
-const startBench = async (t: ExecutionContext, options: Words): Promise<Bench | undefined> => {
+const startBench = async (t: ExecutionContext, options: Arguments): Promise<Bench | undefined> => {
   const awsPath = requireTool(t, 'aws')
   const opensslPath = requireTool(t, 'openssl')
   if (awsPath === undefined || opensslPath === undefined) return undefined
   const product = await startProduct(t, '--empty', ...options)
   const { env, folder: cwd } = product
-  const aws: Bench['aws'] = (...words) => run(awsPath, ['--output', 'json', 'cloudhsmv2', ...words], { env, cwd })
-  const answered = async <A>(...words: Words): Promise<A> => {
-    const { status, stdout, text } = await aws(...words)
-    if (status !== 0) throw new Error(`aws cloudhsmv2 ${words.join(' ')}: ${text}`)
+  const aws: Bench['aws'] = (...args) => run(awsPath, ['--output', 'json', 'cloudhsmv2', ...args], { env, cwd })
+  const answered = async <A>(...args: Arguments): Promise<A> => {
+    const { status, stdout, text } = await aws(...args)
+    if (status !== 0) throw new Error(`aws cloudhsmv2 ${args.join(' ')}: ${text}`)
     return (stdout.length === 0 ? undefined : JSON.parse(stdout.toString())) as A
   }
   return {
     ...product,
     aws,
     answered,
-    openssl: async (...words) => {
-      const { status, text } = await run(opensslPath, words, { cwd })
-      if (status !== 0) throw new Error(`openssl ${words.join(' ')}: ${text}`)
+    openssl: async (...args) => {
+      const { status, text } = await run(opensslPath, args, { cwd })
+      if (status !== 0) throw new Error(`openssl ${args.join(' ')}: ${text}`)
       return text
     },
     describe: async (clusterId) => {
@@ -54,7 +54,7 @@ const subnetsOf = async ({ ready }: Bench): Promise<ReadonlyArray<string>> =>
 
 /** Runs the body with a product that is empty, where the tools are there. */
 export const onBench =
-  (body: (t: ExecutionContext, bench: Bench) => Promise<void>, ...options: Words) =>
+  (body: (t: ExecutionContext, bench: Bench) => Promise<void>, ...options: Arguments) =>
   async (t: ExecutionContext): Promise<void> => {
     const bench = await startBench(t, options)
     if (bench !== undefined) await body(t, bench)
@@ -62,8 +62,8 @@ export const onBench =
 
 export const createCluster = async (bench: Bench, hsmType = 'hsm2m.medium'): Promise<string> => {
   const { answered, describe } = bench
-  const words = ['create-cluster', '--hsm-type', hsmType, '--mode', 'FIPS', '--subnet-ids', ...(await subnetsOf(bench))]
-  const { Cluster: created } = await answered<Readonly<{ Cluster: Cluster }>>(...words)
+  const args = ['create-cluster', '--hsm-type', hsmType, '--mode', 'FIPS', '--subnet-ids', ...(await subnetsOf(bench))]
+  const { Cluster: created } = await answered<Readonly<{ Cluster: Cluster }>>(...args)
   const clusterId = created.ClusterId ?? ''
   await until(
     () => describe(clusterId),
@@ -83,7 +83,7 @@ export const createHsm = ({ answered }: Bench, clusterId: string, zone: string) 
     zone,
   )
 
-export const makeCa = async ({ openssl }: Bench, name: string, algorithm: Words): Promise<void> => {
+export const makeCa = async ({ openssl }: Bench, name: string, algorithm: Arguments): Promise<void> => {
   await openssl('genpkey', ...algorithm, '-out', `${name}.key`)
   await openssl(
     'req',
@@ -117,8 +117,8 @@ export const signCsr = ({ openssl }: Bench, csr: string, ca: string, out: string
     out,
   )
 
-export const RSA: Words = ['-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048']
-export const EC: Words = ['-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256']
+export const RSA: Arguments = ['-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048']
+export const EC: Arguments = ['-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256']
 
 /** Writes the certificates of an uninitialized cluster into the folder. */
 export const writeCertificates = async ({ file }: Bench, { Certificates: all }: Cluster): Promise<void> => {
@@ -128,7 +128,7 @@ export const writeCertificates = async ({ file }: Bench, { Certificates: all }: 
   await writeFile(file('manufacturer-hardware.crt'), all?.ManufacturerHardwareCertificate ?? '')
 }
 
-export const initializeWords = (clusterId: string, cert: string, anchor: string): Words => [
+export const initializeArguments = (clusterId: string, cert: string, anchor: string): Arguments => [
   'initialize-cluster',
   '--cluster-id',
   clusterId,
@@ -139,7 +139,7 @@ export const initializeWords = (clusterId: string, cert: string, anchor: string)
 ]
 
 /** An ACTIVE cluster with an HSM in each of these zones, the first of which activates it. Its admin is `admin:password1`. */
-export const activeCluster = async (bench: Bench, hsmType: string, zones: Words): Promise<string> => {
+export const activeCluster = async (bench: Bench, hsmType: string, zones: Arguments): Promise<string> => {
   const { answered, describe } = bench
   const clusterId = await createCluster(bench, hsmType)
   const comes = (holds: (cluster: Cluster) => boolean) => until(() => describe(clusterId), holds)
@@ -148,7 +148,7 @@ export const activeCluster = async (bench: Bench, hsmType: string, zones: Words)
   await writeCertificates(bench, await comes((cluster) => activeHsms(cluster) === 1))
   await makeCa(bench, 'customerCA', RSA)
   await signCsr(bench, 'cluster.csr', 'customerCA', 'cluster.crt')
-  await answered(...initializeWords(clusterId, 'cluster.crt', 'customerCA.crt'))
+  await answered(...initializeArguments(clusterId, 'cluster.crt', 'customerCA.crt'))
   await comes(({ State }) => State === 'INITIALIZED')
   await bench.cloudhsmCli(undefined, 'cluster', 'activate', '--password', 'password1')
   await comes(({ State }) => State === 'ACTIVE')

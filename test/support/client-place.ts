@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
 import { moreSignatures } from './cluster.ts'
-import type { Home, Words } from './product.ts'
+import type { Home, Arguments } from './product.ts'
 import { run } from './run.ts'
 import { wireSigners } from './signers.ts'
 
@@ -16,8 +16,8 @@ type Product = Home & Readonly<{ env: NodeJS.ProcessEnv; ready: Readonly<{ endpo
 /** The AWS CLI at the endpoint of a product. Throws if a command fails. */
 export const awsOf =
   (command: Program, { env, ready }: Pick<Product, 'env' | 'ready'>) =>
-  async <A>(...words: Words): Promise<A> => {
-    const ran = await run(command, ['--endpoint-url', ready.endpoint, '--output', 'json', ...words], { env })
+  async <A>(...args: Arguments): Promise<A> => {
+    const ran = await run(command, ['--endpoint-url', ready.endpoint, '--output', 'json', ...args], { env })
     if (ran.status !== 0) throw new Error(ran.text)
     return JSON.parse(ran.stdout.toString()) as A
   }

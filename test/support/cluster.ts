@@ -2,7 +2,7 @@ import { CloudHSMV2Client, CreateHsmCommand, DeleteHsmCommand } from '@aws-sdk/c
 import type { ExecutionContext } from 'ava'
 import type { HsmStatus } from '@hsmlab/protocol/local'
 import { until } from './until.ts'
-import { type Home, type Running, USER1, type Words } from './product.ts'
+import { type Home, type Running, USER1, type Arguments } from './product.ts'
 import type { Signer } from './signers.ts'
 
 /** The HSMs of the ready-made cluster as `hsmlab status` shows them. */
@@ -35,15 +35,15 @@ export const noneFailed = (t: ExecutionContext, signers: ReadonlyArray<Signer>, 
 }
 
 /** `hsmlab …`, and it must succeed. */
-export const succeeds = async (t: ExecutionContext, { hsmlab }: Home, ...words: Words): Promise<void> => {
-  const { status, text } = await hsmlab(...words)
+export const succeeds = async (t: ExecutionContext, { hsmlab }: Home, ...args: Arguments): Promise<void> => {
+  const { status, text } = await hsmlab(...args)
   t.is(status, 0, text)
 }
 
 /** Makes an AES token key of user1 with `cloudhsm-cli`. */
 export const makeKey = async (t: ExecutionContext, { cloudhsmCli }: Home, label: string): Promise<void> => {
-  const words = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await cloudhsmCli(USER1, ...words)
+  const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
+  const made = await cloudhsmCli(USER1, ...args)
   t.is(made.status, 0, made.text)
 }
 

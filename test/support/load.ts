@@ -22,9 +22,9 @@ export const loadGenerator = async (t: ExecutionContext, product: Product): Prom
   const program = ownProgram(product.file('p11-bench'))
   const compiled = await run(compiler, ['-O2', '-pthread', '-o', program, SOURCE, '-ldl'])
   t.is(compiled.status, 0, compiled.text)
-  const call = async (...words: ReadonlyArray<string>): Promise<string> => {
-    const ran = await run(program, [module, PIN, ...words], { env: product.env })
-    if (ran.status !== 0) throw new Error(`p11-bench ${words.join(' ')}: ${ran.text}`)
+  const call = async (...args: ReadonlyArray<string>): Promise<string> => {
+    const ran = await run(program, [module, PIN, ...args], { env: product.env })
+    if (ran.status !== 0) throw new Error(`p11-bench ${args.join(' ')}: ${ran.text}`)
     return ran.stdout.toString()
   }
   return async (threads, millis) => JSON.parse(await call('ecdsa', 'threads', String(threads), String(millis))) as Load

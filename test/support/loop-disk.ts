@@ -35,9 +35,9 @@ export const loopDisk = async (
     device = stdout.trim()
     await execute(toolOf(t, 'mount'), [device, path])
   }
-  const unmount = async (...words: ReadonlyArray<string>): Promise<void> => {
+  const unmount = async (...args: ReadonlyArray<string>): Promise<void> => {
     if (device === undefined) return
-    await execute(toolOf(t, 'umount'), [...words, path])
+    await execute(toolOf(t, 'umount'), [...args, path])
     // Now, or as soon as nobody has the device any more.
     await execute(toolOf(t, 'losetup'), ['--detach', device])
     device = undefined

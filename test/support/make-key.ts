@@ -3,8 +3,8 @@ import { dataOf, type Home, USER1 } from './product.ts'
 
 /** Has `cloudhsm-cli` make an AES key of user1's; resolves to its reference. */
 export const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {
-  const words = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...words)
+  const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
+  const made = await home.cloudhsmCli(USER1, ...args)
   t.is(made.status, 0, made.text)
   return dataOf<Readonly<{ key: Readonly<{ 'key-reference': string }> }>>(made).key['key-reference']
 }

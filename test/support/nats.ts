@@ -1,6 +1,6 @@
 import { type NatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
-import { startProduct, type Product, type Words } from './product.ts'
+import { startProduct, type Product, type Arguments } from './product.ts'
 import { requireTool } from './tools.ts'
 
 /** A real server for one test; undefined where none is installed. */
@@ -13,12 +13,12 @@ export const startNats = async (t: ExecutionContext, syncInterval = 'always'): P
 }
 
 /** Options of `hsmlab up`, as the README gives them, for a server whose ports are not the usual ones. */
-export const overNats = ({ url, monitor }: NatsServer): Words => ['--nats', url, '--nats-monitor', monitor]
+export const overNats = ({ url, monitor }: NatsServer): Arguments => ['--nats', url, '--nats-monitor', monitor]
 
 export type NatsProduct = Product & Readonly<{ server: NatsServer }>
 
 /** A product of its own over a server of its own. */
-export const startOverNats = async (t: ExecutionContext, ...words: Words): Promise<NatsProduct | undefined> => {
+export const startOverNats = async (t: ExecutionContext, ...args: Arguments): Promise<NatsProduct | undefined> => {
   const server = await startNats(t)
-  return server === undefined ? undefined : { ...(await startProduct(t, ...overNats(server), ...words)), server }
+  return server === undefined ? undefined : { ...(await startProduct(t, ...overNats(server), ...args)), server }
 }

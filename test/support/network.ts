@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { copyFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import { type Programs, systemPrograms } from './pkcs11.ts'
-import { type Home, makeHome, type Words } from './product.ts'
+import { type Home, makeHome, type Arguments } from './product.ts'
 
 /** An address of this host that no other test has: each can use port 2223. */
 export const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`
@@ -16,12 +16,12 @@ export const programsWith = async (
   t: ExecutionContext,
   customerCa: string,
   address: string,
-  ...options: Words
+  ...options: Arguments
 ): Promise<Remote | undefined> => {
   const home = await makeHome(t)
   await copyFile(customerCa, home.file('customerCA.crt'))
-  const words = ['-a', address, '--hsm-ca-cert', home.file('customerCA.crt'), ...options]
-  const configured = await home.configure('configure-pkcs11', ...words)
+  const args = ['-a', address, '--hsm-ca-cert', home.file('customerCA.crt'), ...options]
+  const configured = await home.configure('configure-pkcs11', ...args)
   t.is(configured.status, 0, configured.text)
   const programs = systemPrograms(t, { ...home, env: process.env }, 'libhsmlab_pkcs11.so')
   return programs === undefined ? undefined : { ...programs, home }
@@ -32,5 +32,5 @@ export const remotePrograms = (
   t: ExecutionContext,
   { data }: Home,
   address: string,
-  ...options: Words
+  ...options: Arguments
 ): Promise<Remote | undefined> => programsWith(t, `${data}/customerCA.crt`, address, ...options)

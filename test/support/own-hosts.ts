@@ -17,9 +17,9 @@ export type Host = Readonly<{
   disk: string
   /** A path on its disk, for the test. */
   file: (name: string) => string
-  run: (command: Program, words: Words, env?: NodeJS.ProcessEnv) => Promise<Ran>
+  run: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => Promise<Ran>
   /** Starts a program that runs until `kill`. */
-  start: (command: Program, words: Words, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
+  start: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
   /** kill -9 of everything that `start` has started. */
   kill: () => Promise<void>
   /** Drops all packets from and to other hosts, without a word. */
@@ -35,7 +35,7 @@ const DROP_ALL = ['input', 'output']
   .join('; ')
 
 /** The process that keeps new namespaces until the test ends. */
-const keep = async (t: ExecutionContext, script: string, ...words: Words): Promise<string> => {
+const keep = async (t: ExecutionContext, script: string, ...args: Words): Promise<string> => {
   const ready = `${script} && echo up && exec cat`
   const keeper = launch(toolOf(t, 'unshare'), [
     '--net',
@@ -46,7 +46,7 @@ const keep = async (t: ExecutionContext, script: string, ...words: Words): Promi
     '-c',
     ready,
     'sh',
-    ...words,
+    ...args,
   ])
   t.teardown(() => killGroup(keeper))
   const [said] = (await Promise.race([once(keeper.stdout, 'data'), once(keeper.stderr, 'data')])) as [Buffer]
@@ -75,10 +75,10 @@ export const ownHosts = async (t: ExecutionContext): Promise<() => Promise<Host>
     const keeper = await keep(t, `${plug} && "$1" addr add ${address}/24 dev eth0 && "$1" link set eth0 up`, ip, disk)
     await must(run(nsenter, ['--target', hub, '--net', ip, 'link', 'set', port, 'master', 'switch', 'up']))
 
-    const inside = (command: Program, words: Words, more: NodeJS.ProcessEnv = {}) => {
+    const inside = (command: Program, args: Words, more: NodeJS.ProcessEnv = {}) => {
       const enter = ['--target', keeper, '--net', '--mount', SH, '-c', 'cd "$0" && exec "$@"', disk]
       const env = { ...process.env, HOME: disk, TMPDIR: disk, HSMLAB_DATA: join(disk, 'data'), ...more }
-      return [nsenter, [...enter, command, ...words], { env }] as const
+      return [nsenter, [...enter, command, ...args], { env }] as const
     }
     const started: ChildProcess[] = []
     const kill = async (): Promise<void> => {
@@ -92,9 +92,9 @@ export const ownHosts = async (t: ExecutionContext): Promise<() => Promise<Host>
       address,
       disk,
       file: (name) => join('/proc', keeper, 'root', disk, name),
-      run: (...words) => run(...inside(...words)),
-      start: (...words) => {
-        const child = launch(...inside(...words))
+      run: (...args) => run(...inside(...args)),
+      start: (...args) => {
+        const child = launch(...inside(...args))
         started.push(child)
         return child
       },

@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { type Home, PIN, type Running, type Words } from './product.ts'
+import { type Home, PIN, type Running, type Arguments } from './product.ts'
 import { type Ran, run } from './run.ts'
 import { hasTools, inTrixie, type ModuleName, requireTool, type ToolName, toolOf } from './tools.ts'
 
-type Tool = (...words: Words) => Promise<Ran>
+type Tool = (...words: Arguments) => Promise<Ran>
 
 /** Real PKCS#11 programs before a product. Each call here must succeed, or the test fails. */
 export type Programs = Readonly<{
@@ -15,9 +15,9 @@ export type Programs = Readonly<{
   succeeds: Tool
   /** The same, logged in. */
   asUser: Tool
-  openssl: (...words: Words) => Promise<string>
+  openssl: (...words: Arguments) => Promise<string>
   /** Any other tool that the test has required, with the product's environment; may fail. */
-  command: (name: ToolName, ...words: Words) => Promise<Ran>
+  command: (name: ToolName, ...words: Arguments) => Promise<Ran>
   /** The path of the PKCS#11 module, as the programs see it. */
   module: string
   /** Path of a file in the test's folder, as the programs see it. */
@@ -144,7 +144,7 @@ export const debian13Commands = (
 }
 
 /** Options that read one file of the folder and write another. */
-export const files = ({ seen }: Programs, input: string, output: string): Words => [
+export const files = ({ seen }: Programs, input: string, output: string): Arguments => [
   '--input-file',
   seen(input),
   '--output-file',

@@ -26,8 +26,8 @@ const labelsOf = async (home: Home): Promise<ReadonlySet<string>> => {
 const makeKeys = async (home: Home, name: string, acknowledged: string[], isOver: () => boolean): Promise<void> => {
   for (let i = 0; !isOver(); i += 1) {
     const label = `${name}-${i}`
-    const words = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-    const { status } = await home.cloudhsmCli(USER1, ...words)
+    const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
+    const { status } = await home.cloudhsmCli(USER1, ...args)
     if (status === 0) acknowledged.push(label)
   }
 }

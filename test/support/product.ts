@@ -28,7 +28,7 @@ export type Ready = Readonly<{
   clusters: ReadonlyArray<Readonly<{ clusterId: string; state: string }>>
 }>
 
-export type Words = ReadonlyArray<string>
+export type Arguments = ReadonlyArray<string>
 
 /** Who `cloudhsm-cli` logs in, in single-command mode; `there`: on the cluster that something is copied to. */
 export type As = Readonly<{ role: 'admin' | 'crypto-user'; pin: string; there?: Omit<As, 'there'> }>
@@ -36,7 +36,7 @@ export const ADMIN: As = { role: 'admin', pin: 'admin:password1' }
 export const USER1: As = { role: 'crypto-user', pin: 'user1:password1' }
 export const PIN = USER1.pin
 
-type Tool = (...words: Words) => Promise<Ran>
+type Tool = (...commandArgs: Arguments) => Promise<Ran>
 
 /** The owner of started processes, which ends them: a test, or all tests of a file. */
 export type Owner = Readonly<{ teardown: (end: () => unknown) => void }>
@@ -55,10 +55,10 @@ export type Home = Readonly<{
   file: (name: string) => string
   hsmlab: Tool
   /** `hsmlab … --json`, parsed. */
-  asked: <A>(...words: Words) => Promise<A>
+  asked: <A>(...commandArgs: Arguments) => Promise<A>
   status: () => Promise<ProductStatus>
-  cloudhsmCli: (as: As | undefined, ...words: Words) => Promise<Ran>
-  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...words: Words) => Promise<Ran>
+  cloudhsmCli: (as: As | undefined, ...commandArgs: Arguments) => Promise<Ran>
+  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...commandArgs: Arguments) => Promise<Ran>
 }>
 
 /** A product that runs in a process of its own. */
@@ -80,25 +80,25 @@ export const makeHome = async (t: Owner): Promise<Home> => {
   t.teardown(() => rm(folder, { recursive: true, force: true }))
   const data = join(folder, 'data')
   const env = { ...process.env, HSMLAB_DATA: data }
-  const node = (name: Parameters<typeof bin>[0], words: Words, more: NodeJS.ProcessEnv = {}): Promise<Ran> =>
-    run(NODE, [bin(name), ...words], { cwd: folder, env: { ...env, ...more } })
-  const asked = async <A>(...words: Words): Promise<A> => {
-    const { stdout, text } = await node('hsmlab', [...words, '--json'])
+  const node = (name: Parameters<typeof bin>[0], commandArgs: Arguments, more: NodeJS.ProcessEnv = {}): Promise<Ran> =>
+    run(NODE, [bin(name), ...commandArgs], { cwd: folder, env: { ...env, ...more } })
+  const asked = async <A>(...commandArgs: Arguments): Promise<A> => {
+    const { stdout, text } = await node('hsmlab', [...commandArgs, '--json'])
     try {
       return JSON.parse(stdout.toString()) as A
     } catch {
-      throw new Error(`hsmlab ${words.join(' ')} --json: ${text}`)
+      throw new Error(`hsmlab ${commandArgs.join(' ')} --json: ${text}`)
     }
   }
   return {
     folder,
     data,
     file: (name) => join(folder, name),
-    hsmlab: (...words) => node('hsmlab', words),
+    hsmlab: (...commandArgs) => node('hsmlab', commandArgs),
     asked,
     status: () => asked<ProductStatus>('status'),
-    cloudhsmCli: (as, ...words) => node('cloudhsm-cli', words, credentials(as)),
-    configure: (tool, ...words) => node(tool, words),
+    cloudhsmCli: (as, ...commandArgs) => node('cloudhsm-cli', commandArgs, credentials(as)),
+    configure: (tool, ...commandArgs) => node(tool, commandArgs),
   }
 }
 
@@ -106,7 +106,7 @@ export const makeHome = async (t: Owner): Promise<Home> => {
 export const exportsOf = (text: string): NodeJS.ProcessEnv =>
   Object.fromEntries([...text.matchAll(/^export (\w+)=(\S*)$/gm)].map(([, name = '', value = '']) => [name, value]))
 
-/** What it printed when it is ready; rejects with its last words when it ends first, or says why it does not start. */
+/** What it printed when it is ready; rejects with its output when it ends first, or says why it does not start. */
 const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> =>
   new Promise((resolve, reject) => {
     const give = (why: string): void => reject(new Error(`${why}: ${JSON.stringify(said())}`))
@@ -130,8 +130,8 @@ const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> 
 
 const here: Enter = (command, args) => [command, args]
 
-const upIn = async (enter: Enter, t: Owner, home: Home, words: Words): Promise<Running> => {
-  const typed = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...words]
+const upIn = async (enter: Enter, t: Owner, home: Home, commandArgs: Arguments): Promise<Running> => {
+  const typed = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...commandArgs]
   const [command, args] = enter(NODE, typed)
   const child = launch(command, args, { cwd: home.folder })
   const said = { output: '', errors: '' }
@@ -160,18 +160,20 @@ const upIn = async (enter: Enter, t: Owner, home: Home, words: Words): Promise<R
 }
 
 /** Starts the product on the home's data folder, and waits until it is ready. It ends with the test. */
-export const up = (t: Owner, home: Home, ...words: Words): Promise<Running> => upIn(here, t, home, words)
+export const up = (t: Owner, home: Home, ...commandArgs: Arguments): Promise<Running> =>
+  upIn(here, t, home, commandArgs)
 
 export type Product = Home & Running
 
 /** A product of its own for one test, in a network of the test's own. Commands reach it by its Unix sockets. */
-export const startProductIn = async (enter: Enter, t: Owner, ...words: Words): Promise<Product> => {
+export const startProductIn = async (enter: Enter, t: Owner, ...commandArgs: Arguments): Promise<Product> => {
   const home = await makeHome(t)
-  return { ...home, ...(await upIn(enter, t, home, words)) }
+  return { ...home, ...(await upIn(enter, t, home, commandArgs)) }
 }
 
 /** A product of its own for one test. */
-export const startProduct = (t: Owner, ...words: Words): Promise<Product> => startProductIn(here, t, ...words)
+export const startProduct = (t: Owner, ...commandArgs: Arguments): Promise<Product> =>
+  startProductIn(here, t, ...commandArgs)
 
 /** `data` of an envelope of CloudHSM CLI. */
 export const dataOf = <A>({ stdout, text }: Ran): A => {

@@ -10,12 +10,9 @@ export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
   return { teardown: (end) => void teardowns.push(end) }
 }
 
-/** One product for the tests of a file: the first to ask starts it, and it ends after the last. `words`: options of `hsmlab up`. */
-export const shareProduct = (
-  test: Pick<TestFn, 'after'>,
-  ...words: ReadonlyArray<string>
-): (() => Promise<Product>) => {
+/** One product for the tests of a file: the first to ask starts it, and it ends after the last. `args`: options of `hsmlab up`. */
+export const shareProduct = (test: Pick<TestFn, 'after'>, ...args: ReadonlyArray<string>): (() => Promise<Product>) => {
   const owner = sharedOwner(test)
   let product: Promise<Product> | undefined
-  return () => (product ??= startProduct(owner, ...words))
+  return () => (product ??= startProduct(owner, ...args))
 }

@@ -23,13 +23,13 @@ const PROVIDERS = { 5: "terraform's AWS provider", 6: "terraform's AWS provider 
 export const withProvider = async (
   t: ExecutionContext,
   version: keyof typeof PROVIDERS,
-  ...words: ReadonlyArray<string>
+  ...args: ReadonlyArray<string>
 ) => {
   const [terraform, providers] = [optionalTool(t, 'terraform'), optionalTool(t, PROVIDERS[version])]
   if (terraform === undefined || providers === undefined) return undefined
-  const product = await startProduct(t, ...words)
+  const product = await startProduct(t, ...args)
   return { terraform, product, surroundings: await offline(product, providers) }
 }
 
 /** The same with version 5, which `.ci/run` has. */
-export const withTerraform = (t: ExecutionContext, ...words: ReadonlyArray<string>) => withProvider(t, 5, ...words)
+export const withTerraform = (t: ExecutionContext, ...args: ReadonlyArray<string>) => withProvider(t, 5, ...args)

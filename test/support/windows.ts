@@ -5,7 +5,7 @@ import { requireWine, type Wine, type WineOptions, type WineRan } from '@hsmlab/
 import { root } from './repository.ts'
 import { requireTool } from './tools.ts'
 
-type Command = (words: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
+type Command = (args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
 
 /** The folder of a user of Windows, in which Node for Windows runs the programs of this repository. */
 export type OnWindows = Readonly<{
@@ -20,7 +20,7 @@ export type OnWindows = Readonly<{
   hsmlab: Command
   cloudhsmCli: Command
   /** What `hsmlab` prints as JSON. Rejects if it fails. */
-  json: <A = Record<string, string>>(...words: ReadonlyArray<string>) => Promise<A>
+  json: <A = Record<string, string>>(...args: ReadonlyArray<string>) => Promise<A>
 }>
 
 /** Free ports, for `hsmlab up`. */
@@ -34,8 +34,8 @@ export const onWindows = async (t: ExecutionContext): Promise<OnWindows | undefi
   mkdirSync(join(wine.driveC, 'work'), { recursive: true })
   const folder = mkdtempSync(join(wine.driveC, 'work', 'Zoë 山 '))
   const script = (name: string): string => wine.path(join(root, `packages/cli/bin/${name}.mjs`))
-  const node: Command = (words, options) => wine.run(program, words, { cwd: folder, ...options })
-  const hsmlab: Command = (words, options) => node([script('hsmlab'), ...words], options)
+  const node: Command = (args, options) => wine.run(program, args, { cwd: folder, ...options })
+  const hsmlab: Command = (args, options) => node([script('hsmlab'), ...args], options)
   t.teardown(async () => void (await hsmlab(['down'])))
   return {
     wine,
@@ -44,10 +44,10 @@ export const onWindows = async (t: ExecutionContext): Promise<OnWindows | undefi
     script,
     node,
     hsmlab,
-    cloudhsmCli: (words, options) => node([script('cloudhsm-cli'), ...words], options),
-    json: async <A>(...words: ReadonlyArray<string>) => {
-      const { status, stdout, text } = await hsmlab([...words, '--json'])
-      if (status !== 0) throw new Error(`hsmlab ${words.join(' ')} ended with ${status}: ${text}`)
+    cloudhsmCli: (args, options) => node([script('cloudhsm-cli'), ...args], options),
+    json: async <A>(...args: ReadonlyArray<string>) => {
+      const { status, stdout, text } = await hsmlab([...args, '--json'])
+      if (status !== 0) throw new Error(`hsmlab ${args.join(' ')} ended with ${status}: ${text}`)
       return JSON.parse(stdout) as A
     },
   }

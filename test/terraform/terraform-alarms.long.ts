@@ -30,16 +30,16 @@ for (const version of [5, 6] as const) {
         env: { ...product.env, ...surroundings, PATH, TF_VAR_cluster_id },
         timeout: RUN_MILLIS_MAX,
       }
-      const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> =>
-        void t.regex((await execute(terraform, ['-chdir=lab', ...words], options)).stdout, shows)
+      const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> =>
+        void t.regex((await execute(terraform, ['-chdir=lab', ...args], options)).stdout, shows)
 
       await does(new RegExp(`hashicorp/aws v${version}\\.`), 'init')
       await does(/Apply complete! Resources: 10 added/, 'apply', '-auto-approve')
       await does(/No changes\./, 'plan')
       t.notRegex((await product.hsmlab('audit', 'findings')).text, /alarm/)
 
-      const words = ['chaos', 'run', 'alarms.yaml', '--data', product.data, '--move-time']
-      const ran = await run(NODE, [bin('hsmlab'), ...words], options)
+      const args = ['chaos', 'run', 'alarms.yaml', '--data', product.data, '--move-time']
+      const ran = await run(NODE, [bin('hsmlab'), ...args], options)
       t.log(ran.text)
       t.is(ran.status, 0)
       const { events } = JSON.parse(await readFile(join(cwd, 'hsmlab-reports/alarms.json'), 'utf8')) as Report

@@ -16,8 +16,8 @@ for (const version of [5, 6] as const)
     await mkdir(cwd)
     await copyFile(join(root, 'test/terraform/client-instance.tf'), join(cwd, 'main.tf'))
     const env = { ...product.env, ...surroundings }
-    const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-      const { status, text } = await run(terraform, words, { cwd, env })
+    const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+      const { status, text } = await run(terraform, args, { cwd, env })
       t.is(status, 0, text)
       t.regex(text, shows)
     }

@@ -18,8 +18,8 @@ test('Terraform makes databases of RDS and Redshift with subnet groups and snaps
   const [port] = await freePorts(1)
   const variables = { TF_VAR_endpoint: product.ready.endpoint, TF_VAR_port: String(port) }
   const env = { ...product.env, ...surroundings, ...variables }
-  const does = async (wanted: number, shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(terraform, words, { cwd, env })
+  const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)
     t.regex(text, shows)
   }

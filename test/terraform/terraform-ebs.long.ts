@@ -13,8 +13,8 @@ test('Terraform makes an instance with an encrypted volume and a snapshot, finds
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/volume.tf'), join(cwd, 'main.tf'))
   const env = { ...product.env, ...surroundings }
-  const does = async (wanted: number, shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(terraform, words, { cwd, env })
+  const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)
     t.regex(text, shows)
   }

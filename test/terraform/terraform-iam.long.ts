@@ -16,8 +16,8 @@ for (const version of [5, 6] as const) {
       await mkdir(cwd)
       await copyFile(join(root, 'test/terraform/iam.tf'), join(cwd, 'main.tf'))
       const env = { ...product.env, ...surroundings }
-      const does = async (wanted: number, shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-        const { status, text } = await run(terraform, words, { cwd, env })
+      const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+        const { status, text } = await run(terraform, args, { cwd, env })
         t.is(status, wanted, text)
         t.regex(text, shows)
       }

@@ -69,14 +69,14 @@ test('Terraform makes keys, a key store and a key in it, and finds no drift', as
   await mkdir(cwd)
   await writeFile(join(cwd, 'main.tf'), KMS)
   const variables = { TF_VAR_cluster: ready.clusters[0]?.clusterId ?? '', TF_VAR_anchor: join(data, 'customerCA.crt') }
-  const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-    const { text } = await run(terraform, words, { cwd, env: { ...env, ...surroundings, ...variables } })
+  const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { text } = await run(terraform, args, { cwd, env: { ...env, ...surroundings, ...variables } })
     t.regex(text, shows)
   }
   await does(/successfully initialized/, 'init')
   await does(/Apply complete! Resources: 4 added/, 'apply', '-auto-approve')
   await does(/No changes\./, 'plan')
-  const kms = (...words: ReadonlyArray<string>) => run(aws, ['kms', ...words, '--output', 'text'], { env })
+  const kms = (...args: ReadonlyArray<string>) => run(aws, ['kms', ...args, '--output', 'text'], { env })
   const stores = await kms('describe-custom-key-stores', '--query', 'CustomKeyStores[0].CustomKeyStoreId')
   const store = stores.stdout.toString().trim()
   t.is((await kms('connect-custom-key-store', '--custom-key-store-id', store)).status, 0)

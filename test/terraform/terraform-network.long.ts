@@ -13,8 +13,8 @@ test('Terraform applies an ordinary network, finds no drift, changes tags, destr
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/ordinary-network.tf'), join(cwd, 'main.tf'))
   const env = { ...product.env, ...surroundings }
-  const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<string> => {
-    const { status, text } = await run(terraform, words, { cwd, env })
+  const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<string> => {
+    const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, 0, text)
     t.regex(text, shows)
     return text

@@ -18,9 +18,9 @@ const prepare = async (t: ExecutionContext) => {
   const cwd = product.file('terraform')
   await mkdir(cwd)
   const env = { ...product.env, ...surroundings }
-  const aws = async (...words: ReadonlyArray<string>): Promise<string> => {
+  const aws = async (...args: ReadonlyArray<string>): Promise<string> => {
     const where = ['--endpoint-url', product.ready.endpoint, '--region', 'eu-west-1', '--output', 'text']
-    const { status, text } = await run(toolOf(t, 'aws'), [...where, ...words], { env })
+    const { status, text } = await run(toolOf(t, 'aws'), [...where, ...args], { env })
     t.is(status, 0, text)
     return text.trim()
   }
@@ -48,15 +48,15 @@ test('provider 6 applies a cluster in eu-west-1 with all that stands beside it, 
   if (prepared === undefined) return
   const { terraform, product, cwd, env, aws } = prepared
   await copyFile(join(root, 'test/terraform/beside-a-cluster.tf'), join(cwd, 'main.tf'))
-  const does = async (shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> =>
-    void t.regex((await execute(terraform, words, { cwd, env, timeout: APPLY_MILLIS_MAX })).stdout, shows)
+  const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> =>
+    void t.regex((await execute(terraform, args, { cwd, env, timeout: APPLY_MILLIS_MAX })).stdout, shows)
   await does(/hashicorp\/aws v6\./, 'init')
   await does(/Apply complete! Resources: 25 added/, 'apply', '-auto-approve')
   await does(/No changes\./, 'plan')
   t.like((await product.status()).clusters, [{ hsms: [{ availabilityZone: 'eu-west-1a', state: 'ACTIVE' }] }])
-  for (const words of LISTS) t.not(await aws(...words), '', words.join(' '))
+  for (const args of LISTS) t.not(await aws(...args), '', args.join(' '))
   await does(/Destroy complete! Resources: 25 destroyed/, 'destroy', '-auto-approve')
-  for (const words of LISTS) t.is(await aws(...words), '', words.join(' '))
+  for (const args of LISTS) t.is(await aws(...args), '', args.join(' '))
   t.is((await product.hsmlab('replay', '--verify')).status, 0)
 })
 
@@ -86,8 +86,8 @@ for (const [how, names, shown] of [
     const { terraform, cwd, env, aws } = prepared
     await writeFile(join(cwd, 'main.tf'), BUCKET)
     await writeFile(join(cwd, 'hosts'), `127.0.0.1 localhost ${names}\n`)
-    const words = ['--mount', '--propagation', 'private', SH, '-c', WITH_HOSTS, 'sh', NODE, bin('hsmlab'), terraform]
-    const { text } = await run(toolOf(t, 'unshare'), words, { cwd, env })
+    const args = ['--mount', '--propagation', 'private', SH, '-c', WITH_HOSTS, 'sh', NODE, bin('hsmlab'), terraform]
+    const { text } = await run(toolOf(t, 'unshare'), args, { cwd, env })
     t.regex(text, shown)
     t.regex(text, /1 added[^]*1 changed[^]*No changes\./)
     t.is(await aws('s3api', 'get-bucket-tagging', '--bucket', 'tagged'), 'TAGSET\tb\t3')

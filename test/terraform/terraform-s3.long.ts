@@ -22,8 +22,8 @@ test('Terraform keeps its state in a bucket, sets up another one, finds no drift
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/bucket.tf'), join(cwd, 'main.tf'))
   const env = { ...product.env, ...surroundings }
-  const does = async (wanted: number, shows: RegExp, ...words: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(terraform, words, { cwd, env })
+  const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)
     t.regex(text, shows)
   }
@@ -75,8 +75,8 @@ test('Terraform keeps a state of more than 10 MB, which it uploads in parts', as
   const client = clientOf(t, product.ready.endpoint)
   await client.send(new s3.CreateBucketCommand({ Bucket: 'states' }))
 
-  for (const words of [['init'], ['apply', '-auto-approve'], ['plan', '-detailed-exitcode']]) {
-    const { status, text } = await run(terraform, words, { cwd, env: { ...product.env, ...surroundings } })
+  for (const args of [['init'], ['apply', '-auto-approve'], ['plan', '-detailed-exitcode']]) {
+    const { status, text } = await run(terraform, args, { cwd, env: { ...product.env, ...surroundings } })
     t.is(status, 0, text.slice(-2000))
   }
   const { ContentLength = 0, ETag = '' } = await client.send(

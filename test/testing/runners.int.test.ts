@@ -26,8 +26,8 @@ const projectWith = async (t: ExecutionContext, name: string): Promise<string> =
   return folder
 }
 
-const passes = async (t: ExecutionContext, name: string, runner: string, ...words: ReadonlyArray<string>) => {
-  const { status, text } = await run(NODE, [runner, ...words], { cwd: await projectWith(t, name) })
+const passes = async (t: ExecutionContext, name: string, runner: string, ...args: ReadonlyArray<string>) => {
+  const { status, text } = await run(NODE, [runner, ...args], { cwd: await projectWith(t, name) })
   t.is(status, 0, text)
 }
 
@@ -40,10 +40,10 @@ test('the example for ava passes', async (t) => {
   t.is(status, 0, text)
 })
 
-const withRunner = (name: string, tool: ToolName, ...words: ReadonlyArray<string>) =>
+const withRunner = (name: string, tool: ToolName, ...args: ReadonlyArray<string>) =>
   test(`the example for ${tool} passes`, async (t) => {
     const runner = requireTool(t, tool)
-    if (runner !== undefined) await passes(t, name, runner, ...words)
+    if (runner !== undefined) await passes(t, name, runner, ...args)
   })
 
 /** By default both give a test five seconds, and ava ten: a busy machine needs more. */

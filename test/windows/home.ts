@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { WineRan } from '@hsmlab/ports/wine'
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import type { Home, Ready, Words } from '../support/product.ts'
+import type { Home, Ready, Arguments } from '../support/product.ts'
 import type { Ran } from '../support/run.ts'
 import { ANY_PORTS, type OnWindows, onWindows } from '../support/windows.ts'
 
@@ -12,7 +12,7 @@ export type WindowsHome = Home &
   Readonly<{
     windows: OnWindows
     /** `hsmlab up --detach`. */
-    up: (...words: Words) => Promise<Ready>
+    up: (...args: Arguments) => Promise<Ready>
     /** Ends the product as the Task Manager does. */
     kill: () => Promise<void>
   }>
@@ -24,20 +24,20 @@ export const homeOnWindows = async (t: ExecutionContext): Promise<WindowsHome | 
   if (windows === undefined) return undefined
   const { folder, node, script, json } = windows
   const data = join(folder, '.hsmlab')
-  const asked = async <A>(...words: Words): Promise<A> =>
-    JSON.parse((await windows.hsmlab([...words, '--json'])).stdout) as A
+  const asked = async <A>(...args: Arguments): Promise<A> =>
+    JSON.parse((await windows.hsmlab([...args, '--json'])).stdout) as A
   return {
     windows,
     folder,
     data,
     asked,
     file: (name) => join(folder, name),
-    hsmlab: (...words) => windows.hsmlab(words).then(asRan),
+    hsmlab: (...args) => windows.hsmlab(args).then(asRan),
     status: () => asked<ProductStatus>('status'),
-    cloudhsmCli: (as, ...words) =>
-      windows.cloudhsmCli(words, { env: { CLOUDHSM_ROLE: as?.role, CLOUDHSM_PIN: as?.pin } }).then(asRan),
-    configure: (tool, ...words) => node([script(tool), ...words]).then(asRan),
-    up: (...words) => json<Ready>('up', '--detach', ...ANY_PORTS, ...words),
+    cloudhsmCli: (as, ...args) =>
+      windows.cloudhsmCli(args, { env: { CLOUDHSM_ROLE: as?.role, CLOUDHSM_PIN: as?.pin } }).then(asRan),
+    configure: (tool, ...args) => node([script(tool), ...args]).then(asRan),
+    up: (...args) => json<Ready>('up', '--detach', ...ANY_PORTS, ...args),
     kill: async () => {
       const { pid } = JSON.parse(readFileSync(join(data, 'instance.json'), 'utf8')) as Ready
       const { status, text } = await windows.wine.run('taskkill', ['/f', '/pid', String(pid)])

@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { closeWine, type WineProcess, type WineRan } from '@hsmlab/ports/wine'
 import { ownAddress } from '../support/network.ts'
-import { PIN, USER1, type Words } from '../support/product.ts'
+import { PIN, USER1, type Arguments } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
@@ -42,14 +42,14 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     CLOUDHSM_ROLE: USER1.role,
     CLOUDHSM_PIN: USER1.pin,
   }
-  const start = (tool: string, ...words: Words): WineProcess =>
-    wine.start(join(jdk, `${tool}.exe`), words, { cwd, env })
-  const java = (tool: string, ...words: Words): Promise<WineRan> =>
-    wine.run(join(jdk, `${tool}.exe`), words, { cwd, env })
-  const ofLinux = async (tool: 'jar' | 'javac' | 'keytool' | 'jarsigner', ...words: Words): Promise<string> =>
-    passes(await run(toolOf(t, tool), words, { cwd }))
+  const start = (tool: string, ...args: Arguments): WineProcess =>
+    wine.start(join(jdk, `${tool}.exe`), args, { cwd, env })
+  const java = (tool: string, ...args: Arguments): Promise<WineRan> =>
+    wine.run(join(jdk, `${tool}.exe`), args, { cwd, env })
+  const ofLinux = async (tool: 'jar' | 'javac' | 'keytool' | 'jarsigner', ...args: Arguments): Promise<string> =>
+    passes(await run(toolOf(t, tool), args, { cwd }))
 
-  const storeOf = async (provider: Provider): Promise<Words> => {
+  const storeOf = async (provider: Provider): Promise<Arguments> => {
     if ('jar' in provider) {
       const store = ['-keystore', 'keys.store', '-storetype', 'CLOUDHSM', '-storepass', 'changeit']
       return [...store, '-providerClass', PROVIDER_CLASS, '-J-classpath', `-J${provider.jar}`]
@@ -81,7 +81,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
   }
 
   /** SignAlong.java. */
-  const signAlong = async (...words: Words) => {
+  const signAlong = async (...args: Arguments) => {
     const jar = toolOf(t, 'cloudhsm-jce.jar')
     await ofLinux(
       'javac',
@@ -95,7 +95,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
       '.',
       join(root, 'test/windows/SignAlong.java'),
     )
-    const { printed, ended, kill } = start('java', '-cp', `.;${wine.path(jar)}`, 'SignAlong', ...words)
+    const { printed, ended, kill } = start('java', '-cp', `.;${wine.path(jar)}`, 'SignAlong', ...args)
     t.teardown(() => kill('SIGKILL'))
     return {
       /** Waits for new lines of this kind. */
@@ -196,8 +196,8 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   const { wine, json, hsmlab, folder, env, passes, cmd, signsJar } = windows
   const [programs, shared] = ['C:\\Program Files\\Amazon\\CloudHSM', 'C:\\ProgramData\\Amazon\\CloudHSM']
   const sharedHere = join(wine.driveC, 'ProgramData/Amazon/CloudHSM')
-  const type = async (tool: string, ...words: Words): Promise<string> =>
-    passes(await cmd(`"${programs}\\bin\\${tool}" ${words.join(' ')}`))
+  const type = async (tool: string, ...args: Arguments): Promise<string> =>
+    passes(await cmd(`"${programs}\\bin\\${tool}" ${args.join(' ')}`))
   const providers = [{ library: `${programs}\\lib\\cloudhsm_pkcs11.dll` }, { jar: `${programs}\\java\\*` }] as const
 
   t.regex(passes(await hsmlab(['install-client'])), /OpenSSL engine or provider cloudhsm needs Linux.* WSL 2/)
@@ -241,7 +241,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   await signsJar(providers[1], 'jce-tcp')
   t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 4/)
 
-  const { kept } = await json<Readonly<{ kept: Words }>>('install-client', '--remove')
+  const { kept } = await json<Readonly<{ kept: Arguments }>>('install-client', '--remove')
   t.deepEqual(
     kept.filter((path) => !path.endsWith('.log')),
     ['customerCA.crt', ...['cli', 'jce', 'pkcs11'].map((tool) => `data\\cloudhsm-${tool}.cfg`)].map(

@@ -35,13 +35,13 @@ test('hsmlab run starts a batch file with its arguments as text, and ends with i
   t.deepEqual(temporaryFolders(wine), [])
 })
 
-for (const words of [['run'], ['chaos', 'run', 'az-outage']]) {
-  test(`hsmlab ${words.join(' ')} leaves no product and no folder when it is killed`, async (t) => {
+for (const args of [['run'], ['chaos', 'run', 'az-outage']]) {
+  test(`hsmlab ${args.join(' ')} leaves no product and no folder when it is killed`, async (t) => {
     const home = await homeOnWindows(t)
     if (home === undefined) return
     const { wine, nodePath, script, folder } = home.windows
     const command = [nodePath, '-e', 'fs.writeFileSync("began", String(process.ppid)); setInterval(() => {}, 1000)']
-    wine.start(nodePath, [script('hsmlab'), ...words, '--', ...command], { cwd: folder })
+    wine.start(nodePath, [script('hsmlab'), ...args, '--', ...command], { cwd: folder })
     const pid = await until(
       async () => (existsSync(home.file('began')) ? readFileSync(home.file('began'), 'utf8') : ''),
       Boolean,

@@ -1,7 +1,7 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { systemComplaint } from '@hsmlab/adapter-node/local'
+import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { DatabaseEngine, DatabaseFiles, HasLogger } from '@hsmlab/ports'
 import { adminPassword } from './admin.ts'
@@ -21,7 +21,7 @@ const tried = async <A>(run: () => Answer<A>): Answer<A> => {
   try {
     return await run()
   } catch (cause) {
-    return failed(systemComplaint(cause))
+    return failed(systemErrorMessage(cause))
   }
 }
 

@@ -2,7 +2,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { isRunning, isSystemError, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isRunning, isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { DatabaseServer, RunningDatabase } from '@hsmlab/ports'
 import { adminDatabaseOf } from './admin-database.ts'
 import { asAdmin } from './admin.ts'
@@ -57,7 +57,7 @@ const reasonOf = (cause: unknown): string => {
   if (cause instanceof Error && 'code' in cause && cause.code === LOCKED) {
     return 'An open transaction locks the master user. End it or reboot the database, and try again.'
   }
-  if (isSystemError(cause)) return systemComplaint(cause)
+  if (isSystemError(cause)) return systemErrorMessage(cause)
   return `PostgreSQL refused: ${cause instanceof Error ? cause.message : String(cause)}`
 }
 

@@ -1,5 +1,5 @@
 export type { AlarmState } from './alarms/events.ts'
-export { type ClusterHsms, type Flaw, flawsOf } from './alarms/flaws.ts'
+export { type ClusterHsms, type AlarmDefect, alarmDefectsOf } from './alarms/alarm-defects.ts'
 export { periodOf, queriesOf, ruleText } from './alarms/rule.ts'
 export type { Alarm, AlarmsState } from './alarms/state.ts'
 export { CLOUDWATCH, type CloudWatchDefinition } from './definition.ts'

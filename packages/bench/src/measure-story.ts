@@ -5,7 +5,7 @@ import { opensslEngine } from '@hsmlab/adapter-node'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import { eventFold, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { openEventStore } from '@hsmlab/event-store'
-import { type KeyStory, serviceMacKey } from '@hsmlab/inspect'
+import { type KeyHistory, serviceMacKey } from '@hsmlab/inspect'
 import type { StorySpeed } from './figures.ts'
 import { askKms } from './kms-load.ts'
 import { got } from './replay-speed.ts'
@@ -27,7 +27,7 @@ const eventOfUse = async ({ endpoint, data }: Product, KeyId: string): Promise<s
   await askKms(port, { operation: 'CreateKey', input: {} })
   const audit = (...args: ReadonlyArray<string>) =>
     runTool(process.execPath, [HSMLAB, 'audit', ...args, '--data', data])
-  const { totals } = JSON.parse(await audit('key', KeyId, '--json')) as KeyStory
+  const { totals } = JSON.parse(await audit('key', KeyId, '--json')) as KeyHistory
   const proof = await audit('prove', totals[0]?.reference ?? '')
   return Buffer.from(/^extra (.*)$/m.exec(proof)?.[1] ?? '', 'base64').toString()
 }

@@ -1,8 +1,8 @@
 import test from 'ava'
-import type { KeyStory, StoryLine } from '@hsmlab/inspect'
+import type { KeyHistory, HistoryLine } from '@hsmlab/inspect'
 import { boundedStory } from '../src/hsmlab/audit/bounded.ts'
 
-const line = (atMicros: number, kind: StoryLine['kind'], detail = ''): StoryLine => ({
+const line = (atMicros: number, kind: HistoryLine['kind'], detail = ''): HistoryLine => ({
   atMicros,
   reference: `cloudtrail/${atMicros}`,
   kind,
@@ -14,7 +14,7 @@ const line = (atMicros: number, kind: StoryLine['kind'], detail = ''): StoryLine
   count: 1,
 })
 
-const NONE: KeyStory = {
+const NONE: KeyHistory = {
   keys: [],
   lines: [],
   totals: [],
@@ -39,5 +39,5 @@ test("long texts do not make an answer longer than a line of the operator's sock
   const dependants = lines.map(() => ({ kind: 'object' as const, name: text }))
   const answer = boundedStory({ ...NONE, lines, totals, dependants })
   t.true(Buffer.byteLength(JSON.stringify(answer)) < 2 ** 20)
-  t.is((answer.story as KeyStory).dependants.length + answer.omitted.dependants, 1000)
+  t.is((answer.story as KeyHistory).dependants.length + answer.omitted.dependants, 1000)
 })

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
-  type CallNotebook,
+  type CallTracker,
   type ClientSocket,
   type ClientLog,
   type ClusterClient,
@@ -9,7 +9,7 @@ import {
   type ServedCluster,
   type LibrarySettings,
   openClientLog,
-  openNotebook,
+  openCallTracker,
   type OperationTraffic,
   type RefusedCalls,
   serveApplication,
@@ -93,7 +93,7 @@ export interface ClientProxy {
   readonly watch: CallWatch | undefined
   readonly lose: Cryptoki['lose']
   /** Takes notes on calls. */
-  readonly notebook: CallNotebook
+  readonly callTracker: CallTracker
   /** The last calls of each kind, step by step. */
   readonly calls: () => ReadonlyArray<RecordedCall>
   /** Refused calls since the start. */
@@ -130,11 +130,11 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
   const active = new WeakSet<ClusterClient>()
   const pkcs11 = openCryptoki(env)
   const knownClusters = rememberClusters(env, part.controllerKey)
-  const { notebook, calls, refusals } = openNotebook(env)
+  const { callTracker, calls, refusals } = openCallTracker(env)
 
   const connected = ({ settings, library }: ConfiguredClient): Connected => {
     const key = keyOf(settings)
-    const client = clients.get(key) ?? connectCluster({ ...env, notebook, uses: part.uses }, settings)
+    const client = clients.get(key) ?? connectCluster({ ...env, callTracker, uses: part.uses }, settings)
     clients.set(key, client)
     return { client, library }
   }
@@ -259,7 +259,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     const whyNone = slots.length > 0 ? undefined : await whyNoSlot(configured, inactive, own)
     if (whyNone !== undefined) {
       log?.('warn', `the program finds no slot. ${whyNone}`)
-      notebook.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: whyNone })
+      callTracker.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: whyNone })
     }
     return pkcs11.openConnection({
       clients: slots.map(({ client }) => client),
@@ -315,7 +315,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),
       ),
     serveCli: (connection, guest) =>
-      serveApplication({ clusters: clustersFor(guest), strict }, connection, { tracer: env.tracer, notebook }),
+      serveApplication({ clusters: clustersFor(guest), strict }, connection, { tracer: env.tracer, callTracker }),
     warmUp: async () => {
       const configured = await clientsOf('pkcs11')
       return E.isLeft(configured) ? [] : configured.right.map(({ client }) => client)
@@ -324,7 +324,7 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     operations: () => operationsOf(clients.values()),
     watch: part.watch,
     lose: pkcs11.lose,
-    notebook,
+    callTracker,
     calls,
     refusals,
     close: async () => {

@@ -23,7 +23,7 @@ export const pkcs11Server =
       receiver = servePkcs11(
         () => cryptoki,
         logger,
-        { tracer, notebook: proxy.notebook, watch: proxy.watch },
+        { tracer, callTracker: proxy.callTracker, watch: proxy.watch },
         callLog(log),
         own,
       )(connection)

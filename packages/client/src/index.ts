@@ -14,8 +14,8 @@ export {
   unnamedCluster,
 } from './configuration.ts'
 export { type ReadConfiguration, readClientConfiguration } from './read-configuration.ts'
-export type { CallNotebook, CallNotes, CallWatchers } from './calls/call-notes.ts'
-export { isAskedOnPurpose, openNotebook, type RefusedCalls } from './calls/open-notebook.ts'
+export type { CallTracker, CallNotes, CallWatchers } from './calls/call-notes.ts'
+export { isAskedOnPurpose, openCallTracker, type RefusedCalls } from './calls/open-call-tracker.ts'
 export { type ClientLog, configurationOf, openClientLog } from './client-log.ts'
 export { connectCluster } from './connect-cluster.ts'
 export type { ClientSocket, ServedCluster } from './socket/client-socket.ts'

@@ -16,7 +16,7 @@ import type {
   TraceContext,
 } from '@hsmlab/ports'
 import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
-import type { CallNotebook, CallNotes, HsmVisit } from './calls/call-notes.ts'
+import type { CallTracker, CallNotes, HsmVisit } from './calls/call-notes.ts'
 import type { ClusterSettings } from './face.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 import type { UseCounter } from './use-counter.ts'
@@ -31,7 +31,7 @@ export type ClientEnv = HasClock &
     bus: Requests & Datagrams
     engine: Primitives
     /** Left out: no notes are taken on calls. */
-    notebook?: CallNotebook | undefined
+    callTracker?: CallTracker | undefined
     /** Left out: uses of keys are not counted. */
     uses?: UseCounter | undefined
   }>

@@ -1,6 +1,6 @@
-import type { Mend } from '@hsmlab/inspect/replay'
+import type { Remediation } from '@hsmlab/inspect/replay'
 import { AS_ADMIN, AWS, createCluster, enterProduct, type Exercise, preparation, type Step } from '@hsmlab/learn'
-import { type Fault, FAULTS, faultWords } from '@hsmlab/protocol/local'
+import { type Fault, FAULTS, faultArguments } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'
 import { exactly } from './time-text.ts'
 
@@ -56,7 +56,9 @@ export const makeCluster = (dataDirectory: string): ShownCommand =>
 
 /** `seconds` 0: until it is healed. */
 export const injectFault = (fault: Fault, seconds: number): ShownCommand =>
-  shown(`hsmlab chaos ${faultWords(fault)}${seconds === 0 || FAULTS[fault.fault].atOnce ? '' : ` --for ${seconds}s`}`)
+  shown(
+    `hsmlab chaos ${faultArguments(fault)}${seconds === 0 || FAULTS[fault.fault].atOnce ? '' : ` --for ${seconds}s`}`,
+  )
 
 export const scenarioCommand = (name = 'az-outage', isFresh = false): ShownCommand =>
   shown(`hsmlab chaos run ${name}${isFresh ? ' --fresh' : ''}`)
@@ -80,4 +82,4 @@ export const prove = (reference: string): ShownCommand => shown(`hsmlab audit pr
 export const listFindings = (regionMicros?: number): ShownCommand =>
   shown(`hsmlab audit findings${timeOption('at', regionMicros)}`)
 
-export const mendCommand = ({ commands }: Mend): ShownCommand => shown(commands.join('\n'))
+export const mendCommand = ({ commands }: Remediation): ShownCommand => shown(commands.join('\n'))

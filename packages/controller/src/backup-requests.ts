@@ -17,7 +17,7 @@ import {
 } from '@hsmlab/domain/cluster'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
 import { invariant } from '@hsmlab/event-sourcing'
-import type { ControllerEnv, ControllerPart, SharedThroughRam } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity, SharedThroughRam } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import { drawBackupId } from './draw-ids.ts'
 import type { ControllerRefusal } from './refusal.ts'
@@ -84,7 +84,7 @@ type Unstamped<A = BackupRequest> = A extends unknown ? Omit<A, 'at' | keyof Acc
 
 export const backupRequests = (
   { random }: Pick<ControllerEnv, 'random'>,
-  { settings }: Pick<ControllerPart, 'settings'>,
+  { settings }: Pick<ControllerIdentity, 'settings'>,
   log: ControllerLog,
   sharedThroughRam: SharedThroughRam,
 ): BackupRequests => {

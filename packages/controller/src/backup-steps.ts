@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { BackupId } from '@hsmlab/domain'
 import { type BackupReport, neededBackups } from '@hsmlab/domain/cluster'
 import { copyBackup, describeBackupFailure } from './backups.ts'
-import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'
 import type { ControllerLog } from './controller-log.ts'
 import type { BackupStep } from './plan-backups.ts'
 import type { StepOutcome } from './step-runner.ts'
 import type { Vault } from './vault.ts'
 
-type Tools = Readonly<{ env: ControllerEnv; part: ControllerPart; log: ControllerLog; vault: Vault }>
+type Tools = Readonly<{ env: ControllerEnv; part: ControllerIdentity; log: ControllerLog; vault: Vault }>
 
 /** If the controller dies before this removes the bytes, the next `openVault` removes them. */
 export const forgetUnneeded = async (

@@ -131,7 +131,7 @@ export const withBackupDay = (settings: ControllerSettings, backupDayMillis: num
   backupDayMillis === undefined ? settings : { ...settings, backupDayMillis }
 
 /** The controller's keys, and those of its hsm-nodes. The caller stores them; none enters the log. */
-export type ControllerPart = Readonly<{
+export type ControllerIdentity = Readonly<{
   /** Signs memberships. */
   signingKey: Ed25519KeyPair
   /** Key of the control channels. Hsm-nodes accept no other. */

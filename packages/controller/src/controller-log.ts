@@ -22,7 +22,7 @@ import {
   type RecordUnreadable,
   type StateLog,
 } from '@hsmlab/event-store'
-import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'
 import { CONTROLLER_LOG, controllerFold } from './controller-fold.ts'
 import type { ControllerUnavailable } from './refusal.ts'
 
@@ -65,7 +65,7 @@ export interface ControllerLog {
 const unavailable = E.left<ControllerUnavailable>({ _tag: 'ControllerUnavailable' })
 
 type LogEnv = Pick<ControllerEnv, 'disk' | 'replacement' | 'engine' | 'clock' | 'logger'>
-type LogPart = Pick<ControllerPart, 'create' | 'logMacKey' | 'settings'>
+type LogPart = Pick<ControllerIdentity, 'create' | 'logMacKey' | 'settings'>
 
 const logOver = (
   { clock }: LogEnv,

@@ -3,7 +3,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { ControlNotification, ControlOperationName, ControlReplyOf, ControlRequestOf } from '@hsmlab/protocol'
 import { type ControlClient, controlClient, type ControlFailure } from '@hsmlab/control-channel'
-import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'
 import type { ControllerRefusal } from './refusal.ts'
 
 /** Control channels to the hsm-nodes of all zones. */
@@ -23,7 +23,7 @@ export interface HsmNodes {
 
 export const connectHsmNodes = (
   env: ControllerEnv,
-  { hsmNodes, startHsmNode, controllerKey, settings }: ControllerPart,
+  { hsmNodes, startHsmNode, controllerKey, settings }: ControllerIdentity,
   onNotification: (zone: AvailabilityZone, notification: ControlNotification) => void,
   onStarted: (zone: AvailabilityZone) => void,
 ): HsmNodes => {

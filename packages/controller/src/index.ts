@@ -1,5 +1,5 @@
 export {
-  type ControllerPart,
+  type ControllerIdentity,
   type ControllerSettings,
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,

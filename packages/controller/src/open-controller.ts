@@ -8,7 +8,7 @@ import { ClusterMemberships, subjects } from '@hsmlab/protocol'
 import { serveReachability } from '@hsmlab/reachability'
 import { backupRequests } from './backup-requests.ts'
 import type { Controller } from './controller.ts'
-import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 import { type ControllerLog, type ControllerOpenFailure, openControllerLog } from './controller-log.ts'
 import { controllerDueWork } from './due-work.ts'
@@ -29,7 +29,7 @@ import { watchHsmNodes } from './watch.ts'
 /** Clients can connect to the cluster: its HSMs have a cluster certificate. */
 const isReachable = ({ phase }: Cluster): boolean => phase === 'INITIALIZED' || phase === 'ACTIVE'
 
-const runController = (env: ControllerEnv, part: ControllerPart, log: ControllerLog, vault: Vault): Controller => {
+const runController = (env: ControllerEnv, part: ControllerIdentity, log: ControllerLog, vault: Vault): Controller => {
   const { bus, clock, engine, logger } = env
   const { settings, signingKey } = part
   const seen = sightings(clock, settings.pollMillis)
@@ -152,7 +152,7 @@ const runController = (env: ControllerEnv, part: ControllerPart, log: Controller
  * second controller on the log gets `StoreLocked`. The head file shows when the log is an older copy.
  */
 export const openController =
-  (env: ControllerEnv, part: ControllerPart): TaskEither<ControllerOpenFailure, Controller> =>
+  (env: ControllerEnv, part: ControllerIdentity): TaskEither<ControllerOpenFailure, Controller> =>
   async () => {
     const log = await openControllerLog(env, part)()
     if (E.isLeft(log)) return log

@@ -6,7 +6,7 @@ import {
   type Hsm,
   hsmsOf,
   isMember,
-  mayGiveWay,
+  mayBeRetired,
   newestBackup,
   restorableFrom,
   targetType,
@@ -149,7 +149,7 @@ const leavingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonl
 const mustBeReplaced = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext): boolean => {
   const others = hsmsOf(cluster).filter(({ hsmId }) => hsmId !== hsm.hsmId)
   if (others.some(({ state }) => state === 'CREATE_IN_PROGRESS')) return false
-  if (mayGiveWay(cluster, hsm)) return true
+  if (mayBeRetired(cluster, hsm)) return true
   if (hsm.state !== 'DEGRADED' || hsm.creationFailed) return false
   const { replaceAfterMillis = Infinity } = settings
   const sighting = sight(hsm.hsmId)

@@ -14,7 +14,7 @@ import type { ControlRefusal } from '@hsmlab/protocol'
 import type { ControlFailure } from '@hsmlab/control-channel'
 import { backupStepExecutor, forgetUnneeded } from './backup-steps.ts'
 import { type BackupFailure, describeBackupFailure, restoreBackup, takeBackup } from './backups.ts'
-import type { ControllerEnv, ControllerPart } from './controller-env.ts'
+import type { ControllerEnv, ControllerIdentity } from './controller-env.ts'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 import type { ControllerLog } from './controller-log.ts'
 import { drawBackupId, drawHsmId, drawLane } from './draw-ids.ts'
@@ -38,7 +38,7 @@ type HsmStep = Extract<Step, { hsmId: HsmId }>
 
 export type StepTools = Readonly<{
   env: ControllerEnv
-  part: ControllerPart
+  part: ControllerIdentity
   log: ControllerLog
   hsmNodes: HsmNodes
   vault: Vault

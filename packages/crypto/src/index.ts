@@ -41,7 +41,7 @@ export {
   mechanismInfo,
   type MechanismInfo,
   mechanismTypes,
-  NON_FIPS_CURE,
+  NON_FIPS_HINT,
   prehashed,
   unknownMechanism,
   weakHashUnderCurve,

@@ -52,7 +52,7 @@ export const mechanismInfo = (type: number): MechanismInfo | undefined => {
 }
 
 /** The cure for what a cluster in FIPS mode refuses. */
-export const NON_FIPS_CURE = 'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS, with a new data folder.'
+export const NON_FIPS_HINT = 'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS, with a new data folder.'
 
 const ED25519_CURE = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
 
@@ -108,7 +108,7 @@ const notInFipsMode = (
   rejection(
     fipsRefusal,
     `The cluster is in FIPS mode, and does not ${verbOf(wanted)} with ${name}.`,
-    `${IN_FIPS_MODE[keyType] ?? ''}${NON_FIPS_CURE}`,
+    `${IN_FIPS_MODE[keyType] ?? ''}${NON_FIPS_HINT}`,
   )
 
 /**

@@ -1,5 +1,5 @@
 import { type CallError, type HasClock, type HasRandom, inTime, type ProgramLoss, type Strike } from '@hsmlab/ports'
-import { type Fault, type FaultState, faultWords, millisOf, namesAction, percentOf } from '@hsmlab/protocol/local'
+import { type Fault, type FaultState, faultArguments, millisOf, namesAction, percentOf } from '@hsmlab/protocol/local'
 import { diceOf } from './dice.ts'
 
 export type Api = 'pkcs11' | 'aws'
@@ -109,7 +109,7 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
     set: ({ faults }) => {
       const next = new Map<string, Rule>()
       for (const fault of faults) {
-        const text = faultWords(fault)
+        const text = faultArguments(fault)
         const rule = rules.get(text) ?? ruleIn(api, fault)
         if (rule !== undefined) next.set(text, rule)
       }

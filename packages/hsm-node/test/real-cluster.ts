@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Application, type CallNotebook, connectCluster } from '@hsmlab/client'
+import { type Application, type CallTracker, connectCluster } from '@hsmlab/client'
 import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { AvailabilityZone, BackupId, ClusterId, CommandId, HsmId, Username } from '@hsmlab/domain'
@@ -41,7 +41,7 @@ export const realCluster = async (
   seed = 1,
   diskOf: (zone: number) => Disk = memoryDisk,
   settings: Partial<HsmSettings> = {},
-  notebook?: CallNotebook,
+  callTracker?: CallTracker,
 ) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const bus = memoryBus({ clock })
@@ -155,7 +155,7 @@ export const realCluster = async (
   right(await settled(hsms[0]!.installClusterCertificate(CERTIFICATE, CA)))
   await announce(1)
   const client = connectCluster(
-    { bus, clock, random: seededRandom(`client ${seed}`), logger, engine, certificates, notebook },
+    { bus, clock, random: seededRandom(`client ${seed}`), logger, engine, certificates, callTracker },
     { servers: ['10.0.0.10'], hsmCaCertificate: CA, retryMode: 'standard', controllerKey: controller.publicKey },
   )
   const admin = client.openApplication('admin', { keyAvailabilityCheck: true })

@@ -20,7 +20,7 @@ export { checkProofs } from './provable/check.ts'
 export type { Checked } from './provable/checked.ts'
 export {
   answerSigning,
-  bundleKeyStory,
+  bundleKeyHistory,
   type Checkpointed,
   type CheckpointedLog,
   checkpointLogs,
@@ -45,7 +45,7 @@ export { timeText, visible } from './report/format.ts'
 export {
   changesOf,
   dependantTable,
-  keyWords,
+  keySummary,
   lackTexts,
   lineTable,
   notesOf,
@@ -55,11 +55,18 @@ export {
 } from './report/key-history-tables.ts'
 export { keyPage } from './report/key-page.ts'
 export { auditPage } from './report/page.ts'
-export type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from './story/story.ts'
+export type {
+  KeyHistory,
+  HistoryDependant,
+  HistoryHsmKey,
+  HistoryKmsKey,
+  HistoryLine,
+  HistoryTotal,
+} from './key-history/history.ts'
 export type { Progress } from './logs/progress.ts'
-export { keyStory } from './story/key-story.ts'
+export { keyHistory } from './key-history/key-history.ts'
 export { readAccepted } from './findings/accepted.ts'
-export type { Acceptance, Evidence, Finding, FindingsReport, Mend, Subject } from './findings/finding.ts'
+export type { Acceptance, Evidence, Finding, FindingsReport, Remediation, Subject } from './findings/finding.ts'
 export { findings, type FindingsOptions, inventory } from './findings/findings.ts'
 export { type RuleName, SEVERITIES, type Severity } from './findings/rules.ts'
 export { findingsSarif } from './findings/sarif.ts'

@@ -6,7 +6,7 @@ import { parseReference } from '../src/keys/reference.ts'
 import type { LogSource } from '../src/logs/log-source.ts'
 import { absentLog, serviceAway } from '../src/logs/out-of-reach.ts'
 import { otherLogs } from '../src/provable/provable-logs.ts'
-import { countedLines } from '../src/story/use-lines.ts'
+import { countedLines } from '../src/key-history/use-lines.ts'
 import { CLUSTER, logs, memoryLog } from './support/memory-logs.ts'
 
 const usesLog = (log: string, program: string): LogSource => {

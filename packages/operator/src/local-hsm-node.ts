@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { DeviceStorage } from '@hsmlab/ports'
 import type { FaultState } from '@hsmlab/protocol/local'
-import { type HsmEnv, type HsmNode, type HsmNodePart, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
+import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
 import { rollBackStore } from '@hsmlab/event-store'
 import type { Answer, Harm, HsmNodeHandle } from './parts.ts'
-import { shownHsmNode } from './shown-hsm-node.ts'
+import { hsmNodeView } from './hsm-node-view.ts'
 import { storedHsmLogs } from './stored-hsm-logs.ts'
 
 /** An hsm-node of this process. It can lose its power and get it back. */
@@ -40,9 +40,9 @@ const fileHarm = (harm: Exclude<Harm, Readonly<{ fault: 'tamper' | 'roll-back' }
   }
 }
 
-export const localHsmNode = async (env: HsmEnv, part: HsmNodePart, faults: HsmNodeFaults): Promise<LocalHsmNode> => {
+export const localHsmNode = async (env: HsmEnv, part: HsmNodeOptions, faults: HsmNodeFaults): Promise<LocalHsmNode> => {
   let hsmNode: HsmNode | undefined = await startHsmNode(env, part)
-  const shown = shownHsmNode(() => hsmNode)
+  const shown = hsmNodeView(() => hsmNode)
   /** Whatever opens or closes logs outside a running hsm-node does so one at a time. */
   let turn: Promise<unknown> = Promise.resolve()
   const inTurn = <A>(work: () => Promise<A>): Promise<A> => {

@@ -5,7 +5,7 @@ import type { Answer, LiveState, LogOwner } from './parts.ts'
 import { readStore } from './read-store.ts'
 
 /** The log of a service of the Region. */
-export type StateLogShown = Readonly<{
+export type StateLogSource = Readonly<{
   store: Pick<EventStore, 'durableHead' | 'read'>
   /** `undefined`: the newest records could not be written. */
   live: () => Promise<LiveState | undefined>
@@ -21,8 +21,8 @@ const notWritable = (log: LogName) => ({
 })
 
 /** The logs of the Region's services in this process, by their names. */
-export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogShown>): LogOwner => {
-  const withLog = async <A>(log: LogName, use: (found: StateLogShown) => Answer<A>): Answer<A> => {
+export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogSource>): LogOwner => {
+  const withLog = async <A>(log: LogName, use: (found: StateLogSource) => Answer<A>): Answer<A> => {
     const found = logs.get(log)
     if (found === undefined) return E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` })
     const message = found.damage()

@@ -34,4 +34,4 @@ export const vendorHeader = (): string =>
 export const moduleForPrograms = (): string | undefined => pkcs11Module() ?? p11KitModule()
 
 /** What to do where there is no module. */
-export const MODULE_CURE = `no PKCS#11 module loads here. ${cure}`
+export const MODULE_HINT = `no PKCS#11 module loads here. ${cure}`

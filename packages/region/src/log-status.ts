@@ -1,11 +1,11 @@
 import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { describeOpenFailure, logProblem, type StateLog } from '@hsmlab/event-store'
-import type { StateLogShown } from '@hsmlab/operator'
+import type { StateLogSource } from '@hsmlab/operator'
 import type { LogStatus } from '@hsmlab/protocol/local'
 import type { Services } from './open-services.ts'
 
 type Log = Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>
-type NamedLog = Readonly<{ name: string; title: string; log: Log }> & Pick<StateLogShown, 'live' | 'flush'>
+type NamedLog = Readonly<{ name: string; title: string; log: Log }> & Pick<StateLogSource, 'live' | 'flush'>
 
 const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
   [...all].flatMap(([{ name, title, canonical }, { log, running }]) => [
@@ -30,9 +30,9 @@ const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
   ])
 
 /** The logs of the Region, for `hsmlab replay` and `hsmlab audit`. */
-export const shownLogs = (services: Services): ReadonlyMap<string, StateLogShown> =>
+export const shownLogs = (services: Services): ReadonlyMap<string, StateLogSource> =>
   new Map(
-    logsOf(services).map(({ name, log, live, flush }): readonly [string, StateLogShown] => [
+    logsOf(services).map(({ name, log, live, flush }): readonly [string, StateLogSource] => [
       name,
       {
         store: log.store,

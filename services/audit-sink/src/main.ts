@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
 import { auditSink } from '@hsmlab/product/services/audit-sink'
-import { startPart } from '@hsmlab/product/services/start-service'
+import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('audit-sink', () => startPart(auditSink, process.env))
+process.exitCode = await runService('audit-sink', () => startService(auditSink, process.env))

@@ -1,13 +1,13 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { auditSink } from '@hsmlab/product/services/audit-sink'
-import { startPart } from '@hsmlab/product/services/start-service'
+import { startService } from '@hsmlab/product/services/start-service'
 
 test('without its data folder it does not start, and says so', async (t) => {
-  t.deepEqual(await startPart(auditSink, {}), E.left('HSMLAB_DATA is not set'))
+  t.deepEqual(await startService(auditSink, {}), E.left('HSMLAB_DATA is not set'))
 })
 
 test('without its credentials it does not start, and names the file', async (t) => {
-  const started = await startPart(auditSink, { HSMLAB_DATA: '/nowhere' })
+  const started = await startService(auditSink, { HSMLAB_DATA: '/nowhere' })
   t.deepEqual(started, E.left('/nowhere/services/audit-sink/credentials.json is missing or damaged'))
 })

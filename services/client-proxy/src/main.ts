@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
 import { clientProxy } from '@hsmlab/product/services/client-proxy'
-import { startPart } from '@hsmlab/product/services/start-service'
+import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('client-proxy', () => startPart(clientProxy, process.env))
+process.exitCode = await runService('client-proxy', () => startService(clientProxy, process.env))

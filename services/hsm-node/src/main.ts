@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
 import { hsmNode } from '@hsmlab/product/services/hsm-node'
-import { startPart } from '@hsmlab/product/services/start-service'
+import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('hsm-node', () => startPart(hsmNode, process.env))
+process.exitCode = await runService('hsm-node', () => startService(hsmNode, process.env))

@@ -1,5 +1,5 @@
 import { runService } from '@hsmlab/adapter-node/service'
 import { region } from '@hsmlab/product/services/region'
-import { startPart } from '@hsmlab/product/services/start-service'
+import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('region', () => startPart(region, process.env))
+process.exitCode = await runService('region', () => startService(region, process.env))

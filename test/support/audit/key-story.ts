@@ -1,9 +1,10 @@
-import type { KeyStory } from '@hsmlab/inspect'
-import type { Home, Words } from '../product.ts'
+import type { KeyHistory } from '@hsmlab/inspect'
+import type { Home, Arguments } from '../product.ts'
 
 /** `hsmlab audit key NAME --json`. */
-export const storyOf = (home: Home, ...args: Words): Promise<KeyStory> => home.asked<KeyStory>('audit', 'key', ...args)
+export const storyOf = (home: Home, ...args: Arguments): Promise<KeyHistory> =>
+  home.asked<KeyHistory>('audit', 'key', ...args)
 
 /** Who did what, a text for each line. Descriptions and copies between HSMs are left out. */
-export const actsIn = ({ lines }: KeyStory): ReadonlyArray<string> =>
+export const actsIn = ({ lines }: KeyHistory): ReadonlyArray<string> =>
   lines.filter(({ kind, what }) => kind !== 'read' && what !== 'replicated').map(({ by, what }) => `${by} ${what}`)

@@ -32,8 +32,8 @@ export const preloadedAws = (aws: string): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-aws-cli-'))
   const [command, socket] = [join(folder, 'aws'), join(folder, 'socket')]
   const namespaces = ['net', 'mnt'].map((kind) => readlinkSync(`/proc/self/ns/${kind}`)).join(' ')
-  const words = [python, '-IS', join(FOLDER, 'ask.py'), socket, aws, namespaces].map((word) => `'${word}'`)
-  writeFileSync(command, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o755 })
+  const args = [python, '-IS', join(FOLDER, 'ask.py'), socket, aws, namespaces].map((word) => `'${word}'`)
+  writeFileSync(command, `#!/bin/sh\nexec ${args.join(' ')} "$@"\n`, { mode: 0o755 })
   // It ends, and removes the folder, when this process ends and with it the pipe.
   const server = spawn(python, [join(FOLDER, 'serve.py'), socket], {
     stdio: ['pipe', 'ignore', 'inherit'],

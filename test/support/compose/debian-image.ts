@@ -12,8 +12,8 @@ const BASE = ['dash', 'bash', 'coreutils', 'findutils', 'grep', 'sed', 'libc-bin
 const UNNEEDED = /^\/usr\/share\/(doc|man|locale|info)\//
 const LINKS = { bin: 'usr/bin', sbin: 'usr/sbin', lib: 'usr/lib', lib64: 'usr/lib64', 'usr/bin/cc': 'gcc' }
 
-const dpkgQuery = async (t: ExecutionContext, ...words: ReadonlyArray<string>): Promise<ReadonlyArray<string>> =>
-  (await run(toolOf(t, 'dpkg-query'), words)).stdout.toString().split('\n')
+const dpkgQuery = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<ReadonlyArray<string>> =>
+  (await run(toolOf(t, 'dpkg-query'), args)).stdout.toString().split('\n')
 
 /** Installed packages, with all that they depend on. */
 const withDependencies = async (t: ExecutionContext, wanted: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {

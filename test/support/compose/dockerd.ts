@@ -10,7 +10,7 @@ import { type Ran, run } from '../run.ts'
 import { hasTools, optionalTool, toolOf } from '../tools.ts'
 
 /** A command that must succeed. */
-export type Command = (...words: ReadonlyArray<string>) => Promise<Ran>
+export type Command = (...args: ReadonlyArray<string>) => Promise<Ran>
 
 export type Docker = Readonly<{
   docker: Command
@@ -23,9 +23,9 @@ export type Docker = Readonly<{
 /** Runs `name` with `env`; throws what it said when it fails. */
 export const commandWith =
   (name: Program, env: NodeJS.ProcessEnv, cwd?: string): Command =>
-  async (...words) => {
-    const ran = await run(name, words, { env, ...(cwd === undefined ? {} : { cwd }) })
-    if (ran.status !== 0) throw new Error(`${name} ${words.join(' ')}: ${ran.text}`)
+  async (...args) => {
+    const ran = await run(name, args, { env, ...(cwd === undefined ? {} : { cwd }) })
+    if (ran.status !== 0) throw new Error(`${name} ${args.join(' ')}: ${ran.text}`)
     return ran
   }
 

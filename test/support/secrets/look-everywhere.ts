@@ -6,7 +6,7 @@ import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { Heard } from '../bus/eavesdropper.ts'
 import { agreement, hsmsOf, replaceHsm, succeeds } from '../cluster.ts'
 import { files, type Programs, systemPrograms } from '../pkcs11.ts'
-import { ADMIN, type As, type Product, type Words } from '../product.ts'
+import { ADMIN, type As, type Product, type Arguments } from '../product.ts'
 import type { Ran } from '../run.ts'
 import { useKms } from './kms-secrets.ts'
 import { useS3 } from './s3-secrets.ts'
@@ -36,8 +36,8 @@ const ALICE = alice(PASSWORDS['set by the admin'])
 
 type Bench = Readonly<{ product: Product; programs: Programs; ran: Ran[] }>
 
-const cli = async ({ product, ran }: Bench, as: As | undefined, ...words: Words): Promise<Ran> => {
-  const done = await product.cloudhsmCli(as, ...words)
+const cli = async ({ product, ran }: Bench, as: As | undefined, ...args: Arguments): Promise<Ran> => {
+  const done = await product.cloudhsmCli(as, ...args)
   ran.push(done)
   return done
 }
@@ -50,7 +50,7 @@ const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> =>
   const admin = ['--username', 'admin', '--role', 'admin', '--password', PASSWORDS["the admin's own"]]
   // Users are never repaired: an HSM that does not answer at the moment would go without alice.
   await agreement(bench.product, 3)
-  for (const [as, ...words] of [
+  for (const [as, ...args] of [
     [ADMIN, 'user', 'change-password', ...admin],
     [ADMIN_NOW, 'user', 'create', ...named, PASSWORDS.first],
     [alice(PASSWORDS.first), ...change, PASSWORDS.changed],
@@ -59,15 +59,15 @@ const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> =>
     [ADMIN_NOW, 'user', 'create', '--username', 'bob', ...named.slice(2), PASSWORDS['of a user who was deleted']],
     [ADMIN_NOW, 'user', 'delete', '--username', 'bob', '--role', 'crypto-user'],
   ] as const) {
-    const done = await cli(bench, as, ...words)
-    t.is(done.status, 0, words.slice(0, 2).join(' '))
+    const done = await cli(bench, as, ...args)
+    t.is(done.status, 0, args.slice(0, 2).join(' '))
   }
-  for (const [as, ...words] of [
+  for (const [as, ...args] of [
     [alice(PASSWORDS['wrong at cloudhsm-cli']), 'key', 'list'],
     [{ ...ALICE, pin: `nobody:${PASSWORDS['of nobody']}` }, 'key', 'list'],
     [ADMIN_NOW, ...change, PASSWORDS['too long']],
   ] as const) {
-    t.not((await cli(bench, as, ...words)).status, 0)
+    t.not((await cli(bench, as, ...args)).status, 0)
   }
   for (const pin of [`alice:${PASSWORDS['wrong at pkcs11-tool']}`, PASSWORDS['without a user']]) {
     const refused = await programs.tool('--login', '--pin', pin, '--list-objects')
@@ -225,7 +225,7 @@ export const looksEverywhere = async (
   const used = await useKeys(t, bench)
   const destroyed = await shakeCluster(t, bench)
   const told = [['status'], ['env'], ['replay'], ['replay', '--json'], ['replay', '--verify'], ['audit', 'show']]
-  for (const words of told) bench.ran.push(await product.hsmlab(...words))
+  for (const args of told) bench.ran.push(await product.hsmlab(...args))
   bench.ran.push(await cli(bench, ALICE, 'key', 'list', '--verbose'))
   await product.stop()
 

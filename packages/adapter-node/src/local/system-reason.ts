@@ -49,7 +49,7 @@ export const systemReason = (cause: unknown): string => {
 }
 
 /** The same with the path that the system was asked for, where it names one. */
-export const systemComplaint = (cause: unknown): string => {
+export const systemErrorMessage = (cause: unknown): string => {
   const path = systemErrorIn(cause)?.path
   return path === undefined ? systemReason(cause) : `${path}: ${systemReason(cause)}`
 }

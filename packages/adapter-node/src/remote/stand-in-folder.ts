@@ -44,7 +44,7 @@ export const withStandInFolder = async <A>(
   const trust = await trustOf(access.right.url, remote.ca)
   if (E.isLeft(trust)) return trust
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-remote-'))
-  const will = system.processes.lastWill({ remove: folder })
+  const will = system.processes.cleanupHook({ remove: folder })
   const closing = new AbortController()
   const open = new Set<Socket>()
   const listen = async (name: TunnelName, at: object): Promise<string | AddressInfo | null> => {

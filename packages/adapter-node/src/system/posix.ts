@@ -46,7 +46,7 @@ const files: Files = {
 const EXECUTOR = `pid=; while read -r line; do [ "$line" = revoked ] && exit; pid=$line; done
 [ -z "$pid" ] || kill -KILL "-$pid"; folder=$1; shift; "$@"; [ -z "$folder" ] || rm -rf "$folder"`
 
-const lastWill: Processes['lastWill'] = ({ run = [], remove = '' }) => {
+const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
   const executor = spawn('/bin/sh', ['-c', EXECUTOR, 'sh', remove, ...run], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -69,7 +69,7 @@ const processes = (browser: string, markOf: (pid: number) => Promise<string>): P
     child.kill('SIGTERM')
     child.kill('SIGCONT')
   },
-  lastWill,
+  cleanupHook,
   ownMark: () => markOf(process.pid),
   hasMark: async (pid, mark) => (await markOf(pid)) === mark,
   browser: [browser],

@@ -38,7 +38,7 @@ export type Will = Readonly<{
   remove?: string
 }>
 
-export type LastWill = Readonly<{
+export type CleanupHook = Readonly<{
   /** Also kills the group of this process. A SIGKILL between the start of that process and this call leaves it running. */
   concerns: (pid: number) => void
   revoke: () => void
@@ -59,7 +59,7 @@ export interface Processes {
   /** Has a service that was forked end in good order, also a paused one. */
   readonly askToEnd: (child: ChildProcess) => void
   /** Call it before you make what the will removes: its executor takes milliseconds to start. */
-  readonly lastWill: (will: Will) => LastWill
+  readonly cleanupHook: (will: Will) => CleanupHook
   /** One line that tells this process from a later one of the same number. Empty where there is none. */
   readonly ownMark: () => Promise<string>
   readonly hasMark: (pid: number, mark: string) => Promise<boolean>

@@ -83,7 +83,7 @@ process.stdin.on('data', () => process.exit()).on('close', () => {
   if (folder) require('node:fs').rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
 })`
 
-const lastWill: Processes['lastWill'] = ({ run = [], remove = '' }) => {
+const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
   // Windows ends the children of Node with it, unless they are detached.
   const concerns = (): void => undefined
   if (run.length === 0 && remove === '') return { concerns, revoke: () => undefined }
@@ -136,7 +136,7 @@ const processes: Processes = {
   askToEnd: (child) => {
     if (child.connected) child.disconnect()
   },
-  lastWill,
+  cleanupHook,
   ownMark: () => (ownMark ??= makeMark()),
   hasMark,
   browser: [systemProgram('rundll32.exe'), 'url.dll,FileProtocolHandler'],

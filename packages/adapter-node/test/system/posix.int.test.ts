@@ -34,7 +34,7 @@ test('after kill -9 a last will runs its command, and then removes its folder', 
   t.teardown(() => rmSync(trace, { force: true }))
   const run = [NODE, '-e', 'fs.writeFileSync(process.argv[1], String(fs.existsSync(process.argv[2])))', trace, folder]
   const script = `const { linux } = await import(${JSON.stringify(new URL('../../src/system/posix.js', import.meta.url))})
-linux.processes.lastWill(${JSON.stringify({ run, remove: folder })})
+linux.processes.cleanupHook(${JSON.stringify({ run, remove: folder })})
 process.kill(process.pid, 'SIGKILL')`
   t.timeout(120_000)
   t.deepEqual(await once(spawn(NODE, ['--input-type=module', '-e', script]), 'exit'), [null, 'SIGKILL'])

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
-import { EXIT, type Outcome, told } from './outcome.ts'
+import { EXIT, type Outcome, commandResult } from './outcome.ts'
 
 const isoTime = (micros: number): string => new Date(micros / 1000).toISOString()
 
@@ -50,7 +50,7 @@ const timeJson = ({ nowMicros, aheadMicros, nextDueMicros }: RegionTime) => ({
 export const showClock = (product: ProductAddress): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const time = await control.call('clock', {})
-    return E.isLeft(time) ? time : E.right(told(timeJson(time.right), timeLines(time.right).join('\n')))
+    return E.isLeft(time) ? time : E.right(commandResult(timeJson(time.right), timeLines(time.right).join('\n')))
   })
 
 /** `hsmlab clock forward`: moves the Region's time. `print` is told each piece of work when it is done. */
@@ -77,5 +77,5 @@ export const forwardClock = (
       ...timeLines(moved.right),
       ...(isComplete ? [] : ['There is too much work for one command. Run it again to continue.']),
     ]
-    return E.right(told(json, lines.join('\n'), isComplete ? EXIT.done : EXIT.failed))
+    return E.right(commandResult(json, lines.join('\n'), isComplete ? EXIT.done : EXIT.failed))
   })

@@ -89,7 +89,7 @@ const untilReady = async <A>(
 /** Runs `hsmlab up` or `hsmlab join` in a process of its own, and resolves when it is ready or has failed. */
 export const runDetached = async <A>(
   dataDirectory: string,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   whenReady: WhenReady<A>,
   variables: Readonly<Record<string, string>> = {},
 ): Promise<E.Either<Problem, A>> => {
@@ -98,7 +98,7 @@ export const runDetached = async <A>(
   if (problem !== undefined) return E.left(problem)
   const result = openReserved(resultPath(dataDirectory))
   const errors = openReserved(errorsPath(dataDirectory))
-  const child = spawn(process.execPath, [BIN, ...words, '--json'], {
+  const child = spawn(process.execPath, [BIN, ...args, '--json'], {
     detached: true,
     env: { ...MEMORY_ENVIRONMENT, ...process.env, ...variables },
     stdio: ['ignore', result, errors],
@@ -113,10 +113,10 @@ export const runDetached = async <A>(
   }
 }
 
-/** Starts the product in the background. `words`: the options of `hsmlab up`. */
+/** Starts the product in the background. `args`: the options of `hsmlab up`. */
 export const startDetached = (
   dataDirectory: string,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   variables: Readonly<Record<string, string>> = {},
 ): Promise<E.Either<Problem, Started>> =>
-  runDetached(dataDirectory, ['up', ...words], (millis) => startedOn(dataDirectory, millis), variables)
+  runDetached(dataDirectory, ['up', ...args], (millis) => startedOn(dataDirectory, millis), variables)

@@ -1,7 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { stopInstance } from '@hsmlab/product'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 
 /** `hsmlab down`. */
 export const down = async (dataDirectory: string): Promise<Outcome> =>
-  E.map((pid: number) => told({ pid, stopped: true }, `Stopped (pid ${pid}).`))(await stopInstance(dataDirectory))
+  E.map((pid: number) => commandResult({ pid, stopped: true }, `Stopped (pid ${pid}).`))(
+    await stopInstance(dataDirectory),
+  )

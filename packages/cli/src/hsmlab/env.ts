@@ -5,19 +5,19 @@ import { type Environment, isRemote, type ProductAddress, systemReason, withCont
 import { type Variable, variablesForOtherHosts, variablesOf, type Warn } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type EnvFormat, envText } from './env-format.ts'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 import { trustVariables } from './trust-env.ts'
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
 /** The CA of a product on the network is kept in the user's cache. */
 const trustOf = async (product: ProductAddress, environment: Environment, isForAll: boolean): Variables => {
-  const told = await withControl(product, ({ call }) => call('endpointCa', {}))
-  if (E.isLeft(told)) return told
+  const commandResult = await withControl(product, ({ call }) => call('endpointCa', {}))
+  if (E.isLeft(commandResult)) return commandResult
   const cache = environment['XDG_CACHE_HOME'] || join(homedir(), '.cache')
   const folder = join(isRemote(product) ? join(cache, 'hsmlab') : product, 'endpoint-ca')
   try {
-    return E.right(await trustVariables({ ca: told.right.certificate, folder, environment, isForAll }))
+    return E.right(await trustVariables({ ca: commandResult.right.certificate, folder, environment, isForAll }))
   } catch (cause) {
     return E.left({
       code: 'CaNotWritten',
@@ -60,5 +60,7 @@ export const env = async (
     warn('A path has letters outside ASCII. cmd reads them right only after: chcp 65001')
   }
   const json = Object.fromEntries(variables.right.map(({ name, value }) => [name, value]))
-  return E.right(told(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables.right, format)))
+  return E.right(
+    commandResult(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables.right, format)),
+  )
 }

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 
 const ONLY_HERE =
@@ -20,13 +20,13 @@ export const invite = (
     const until = new Date(untilMicros / 1000).toISOString().replace(/\.\d+/, '')
     say(`A token for ${title}. It works once, until ${until}. Keep it secret. On the other host: hsmlab join TOKEN\n`)
     if (isLocal) say(`${ONLY_HERE}\n`)
-    return E.right(told({ token, service: title, until, isLocal }, token))
+    return E.right(commandResult({ token, service: title, until, isLocal }, token))
   })
 
 export const forget = (product: ProductAddress, service: string, discardData: boolean): Promise<Outcome> =>
   withControl(product, async ({ call }): Promise<Outcome> => {
     const answer = await call('forget', { service, discardData })
-    return E.isLeft(answer) ? answer : E.right(told({ service: answer.right.title }, answer.right.text))
+    return E.isLeft(answer) ? answer : E.right(commandResult({ service: answer.right.title }, answer.right.text))
   })
 
 /** What `hsmlab join` prints when its service runs. */
@@ -50,6 +50,6 @@ export const joinedOn = async (dataDirectory: string): Promise<Outcome> => {
   ]
   const own = isProxy ? { pkcs11Socket, network } : {}
   return E.right(
-    told({ service: title, operator, isConnected, pid, dataDirectory, endpoint, ...own }, lines.join('\n')),
+    commandResult({ service: title, operator, isConnected, pid, dataDirectory, endpoint, ...own }, lines.join('\n')),
   )
 }

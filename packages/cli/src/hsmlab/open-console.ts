@@ -9,11 +9,11 @@ import {
   system,
   withControl,
 } from '@hsmlab/adapter-node/local'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 
 const openInBrowser = async (url: string): Promise<boolean> => {
-  const [program = '', ...words] = system.processes.browser
-  const child = spawn(program, [...words, url], { stdio: 'ignore', detached: true })
+  const [program = '', ...args] = system.processes.browser
+  const child = spawn(program, [...args, url], { stdio: 'ignore', detached: true })
   try {
     await once(child, 'spawn')
     child.unref()
@@ -39,6 +39,6 @@ export const openConsole = (product: ProductAddress, isPrintedOnly: boolean): Pr
       const message = 'The product runs without a console. Start it without --no-console.'
       return E.left({ code: 'NoConsole', message })
     }
-    if (isPrintedOnly || (await openInBrowser(url))) return E.right(told({ url }, url))
-    return E.right(told({ url }, `No browser could be started. Open this address in yours:\n${url}`))
+    if (isPrintedOnly || (await openInBrowser(url))) return E.right(commandResult({ url }, url))
+    return E.right(commandResult({ url }, `No browser could be started. Open this address in yours:\n${url}`))
   })

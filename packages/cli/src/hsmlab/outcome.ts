@@ -18,14 +18,18 @@ export const EXIT = {
 export type ExitCode = number
 
 /** The result of a command, as JSON and as text. */
-export type Told = Readonly<{ json: unknown; text: string; exit?: ExitCode }>
+export type CommandResult = Readonly<{ json: unknown; text: string; exit?: ExitCode }>
 
-export type Outcome = Either<Problem, Told>
+export type Outcome = Either<Problem, CommandResult>
 
-export const told = (json: unknown, text: string, exit: ExitCode = EXIT.done): Told => ({ json, text, exit })
+export const commandResult = (json: unknown, text: string, exit: ExitCode = EXIT.done): CommandResult => ({
+  json,
+  text,
+  exit,
+})
 
 /** For long results: only the form that is printed is made. */
-export const toldOnDemand = (json: () => unknown, text: () => string, exit: ExitCode): Told => ({
+export const lazyResult = (json: () => unknown, text: () => string, exit: ExitCode): CommandResult => ({
   get json() {
     return json()
   },

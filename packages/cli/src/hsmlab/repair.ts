@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { systemComplaint } from '@hsmlab/adapter-node/local'
+import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/inspect'
 import { type Repaired, repairLogs, type RepairReport, startCommand } from '@hsmlab/product'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
 export type RepairOptions = ChangeOptions &
@@ -51,8 +51,8 @@ export const repair = (options: RepairOptions): Promise<Outcome> =>
     }
     try {
       const done = await repairLogs({ ...options, confirm })
-      return E.isLeft(done) ? done : E.right(told(done.right, resultText(options, done.right)))
+      return E.isLeft(done) ? done : E.right(commandResult(done.right, resultText(options, done.right)))
     } catch (cause) {
-      return refuse('NotRepaired', `The repair was not finished: ${systemComplaint(cause)}`)
+      return refuse('NotRepaired', `The repair was not finished: ${systemErrorMessage(cause)}`)
     }
   })

@@ -32,10 +32,10 @@ const notRunnable = (program: string, cause: unknown): Required<RunEnd> => {
 type Command = Readonly<{ pass: (name: NodeJS.Signals) => void; ended: Promise<RunEnd> }>
 
 /** At a terminal the command stays in our process group, to keep the terminal. Elsewhere its own group ends with it. */
-const startCommand = (host: Host, [program = '', ...words]: ReadonlyArray<string>, env: Environment): Command => {
+const startCommand = (host: Host, [program = '', ...args]: ReadonlyArray<string>, env: Environment): Command => {
   const { ownGroup, signal, sweep } = system.processes
   const isAtTerminal = [0, 1, 2].some((descriptor) => isatty(descriptor))
-  const child = startProgram(program, words, { env, stdio: 'inherit', ...(!isAtTerminal && ownGroup) })
+  const child = startProgram(program, args, { env, stdio: 'inherit', ...(!isAtTerminal && ownGroup) })
   const { pid } = child
   if (pid === undefined) {
     const ended = new Promise<RunEnd>((done) => child.once('error', (cause) => done(notRunnable(program, cause))))
@@ -59,7 +59,7 @@ const startCommand = (host: Host, [program = '', ...words]: ReadonlyArray<string
 }
 
 /** `hsmlab run`: runs a command beside a private product, and removes the product afterwards. */
-export const runCommand = async (words: ReadonlyArray<string>, options: PrivateOptions): Promise<RunEnd> => {
+export const runCommand = async (args: ReadonlyArray<string>, options: PrivateOptions): Promise<RunEnd> => {
   let onSignal: Command['pass'] = () => undefined
   const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
@@ -68,7 +68,7 @@ export const runCommand = async (words: ReadonlyArray<string>, options: PrivateO
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }
     if (E.isLeft(started)) return { exit: RUN_EXIT.notStarted, problem: started.left }
-    const command = startCommand(host, words, started.right)
+    const command = startCommand(host, args, started.right)
     onSignal = command.pass
     return await command.ended
   } finally {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type SaveOptions, saveState } from '@hsmlab/product'
-import { type Outcome, told } from './outcome.ts'
+import { type Outcome, commandResult } from './outcome.ts'
 
 /** `hsmlab save`. */
 export const save = async (options: SaveOptions): Promise<Outcome> => {
@@ -9,5 +9,5 @@ export const save = async (options: SaveOptions): Promise<Outcome> => {
   const { file, dataDirectory, bytes } = saved.right
   const text = `Saved ${dataDirectory} to ${file} (${Math.ceil(bytes / 1024).toLocaleString('en')} KiB). The file holds private keys.
 Start on it with: hsmlab up --from FILE --data DIR`
-  return E.right(told(saved.right, text))
+  return E.right(commandResult(saved.right, text))
 }

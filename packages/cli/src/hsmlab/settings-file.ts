@@ -68,7 +68,7 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
   const flag = `--${nameOf(option)}`
   const nodes = isSeq(node) && collects(option) ? node.items : [node]
   let value: unknown = option.defaultValue
-  const words: string[] = []
+  const args: string[] = []
   for (const each of nodes) {
     const pitfall = pitfallIn(takesPath(option), each)
     if (pitfall !== undefined) return E.left(pitfall)
@@ -77,9 +77,9 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
     const next = parsed(option, text, value)
     if (E.isLeft(next)) return next
     value = next.right
-    words.push(`${flag}=${text}`)
+    args.push(`${flag}=${text}`)
   }
-  return E.right({ option, value, words })
+  return E.right({ option, value, words: args })
 }
 
 /** The configure tools spell a switch with `enable-` or `disable-`, and their files with underscores. */

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { simulate, type SimulationFailure, type SimulationProgress, type SimulationReport } from '@hsmlab/simulation'
 import { simulationPool } from './simulation-pool.ts'
 import type { HsmlabIo } from './program/context.ts'
-import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
 export type SimulateOptions = Readonly<{
   seed: number
@@ -83,5 +83,5 @@ export const runSimulation = async (
     bar.stop()
   }
   const text = [...report.failures.map(failureText), summary(report, options)].join('\n')
-  return E.right(told(report, text, exitOf(report)))
+  return E.right(commandResult(report, text, exitOf(report)))
 }

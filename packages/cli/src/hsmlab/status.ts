@@ -7,7 +7,7 @@ import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, ProductS
 import type { Watching } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import type { Colour } from './colour.ts'
-import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { textTable } from './table.ts'
 
 const DIGEST_SHOWN = 12
@@ -126,7 +126,10 @@ export const status = (product: ProductAddress, colour: Colour): Promise<Outcome
     if (E.isLeft(answer)) return answer
     const text = `${statusText(product, answer.right, Date.now(), colour)}${settingsText(problems, colour)}`
     return E.right(
-      told({ ...ProductStatus.encode(answer.right), ...(problems.length > 0 && { settingsProblems: problems }) }, text),
+      commandResult(
+        { ...ProductStatus.encode(answer.right), ...(problems.length > 0 && { settingsProblems: problems }) },
+        text,
+      ),
     )
   })
 

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
 /** A call is about one block. */
 const BLOCK_BYTES = 524_288
@@ -78,7 +78,7 @@ export const readVolumeJson = (
     const parts: Uint8Array[] = []
     const read = await readRange(control, place, length, async (bytes) => parts.push(bytes))
     if (E.isLeft(read)) return read
-    return E.right(told({ ...place, length: read.right, bytes: encoded(Buffer.concat(parts)) }, ''))
+    return E.right(commandResult({ ...place, length: read.right, bytes: encoded(Buffer.concat(parts)) }, ''))
   })
 
 /** Cuts what comes into pieces that end where a block does. */
@@ -122,5 +122,5 @@ export const writeVolume = (product: ProductAddress, place: VolumePlace, input: 
       }
       written += bytes.length
     }
-    return E.right(told({ ...place, written }, `Wrote ${written} bytes to ${volumeId}.`))
+    return E.right(commandResult({ ...place, written }, `Wrote ${written} bytes to ${volumeId}.`))
   })

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import type { Colour } from './colour.ts'
-import { EXIT, type ExitCode, type Outcome, told } from './outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { timeOfDay } from './time-of-day.ts'
 
 const NONE = 'Nothing was refused since hsmlab started.'
@@ -48,7 +48,7 @@ export const showRefusals = ({ product, last, colour }: WhyOptions): Promise<Out
       ...refusals.map((refusal) => refusalText(refusal, colour)),
       ...silent.map(silentText),
     ]
-    return E.right(told({ refusals, silent }, parts.length === 0 ? NONE : parts.join('\n\n')))
+    return E.right(commandResult({ refusals, silent }, parts.length === 0 ? NONE : parts.join('\n\n')))
   })
 
 export type Following = Readonly<{

@@ -40,8 +40,8 @@ test('bash completes commands, options, their values and files, without calling 
   })
   await new Promise((resolve) => shell.once('exit', resolve))
   t.deepEqual(
-    [...shown.matchAll(/^called: (.*?)\r?$/gm)].map(([, words]) => words),
-    TYPED.map(([, words]) => words),
+    [...shown.matchAll(/^called: (.*?)\r?$/gm)].map(([, args]) => args),
+    TYPED.map(([, args]) => args),
   )
 })
 

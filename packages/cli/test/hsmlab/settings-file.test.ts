@@ -38,7 +38,7 @@ log-level: debug
     [4581, true, '/home/you/policies/iam.json', '012345678901', ['nats://a', 'nats://b'], 'debug'],
   )
   t.deepEqual(
-    settings.right.flatMap(({ words }) => words),
+    settings.right.flatMap(({ words: args }) => args),
     [
       '--port=4581',
       '--empty',

@@ -25,8 +25,8 @@ test('a signal ends the simulation after the history that runs, and the exit cod
 })
 
 test('simulate wants whole numbers', async (t) => {
-  for (const words of ['--seed x', '--runs 0', '--runs -1', '--seed 1.5']) {
-    const { code, errors } = await hsmlab(temporaryFolder(t), `simulate ${words}`)
+  for (const args of ['--seed x', '--runs 0', '--runs -1', '--seed 1.5']) {
+    const { code, errors } = await hsmlab(temporaryFolder(t), `simulate ${args}`)
     t.is(code, 2)
     t.regex(errors, /A whole number from/)
   }

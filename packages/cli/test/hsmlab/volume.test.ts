@@ -30,9 +30,9 @@ test('volume read stops at the end of the volume, and says where that is', async
   t.like((await hsmlab(data, `volume read ${ID} --length 17M --json`)).json, { error: { code: 'TooLong' } })
 })
 
-for (const words of ['read i-0123456789abcdef0', `read ${ID} --offset 1.5`, `read ${ID} --length 4T`, 'write']) {
-  test(`volume ${words} is refused`, async (t) => {
+for (const args of ['read i-0123456789abcdef0', `read ${ID} --offset 1.5`, `read ${ID} --length 4T`, 'write']) {
+  test(`volume ${args} is refused`, async (t) => {
     const { data } = await controlledBy(t, STATUS)
-    t.is((await hsmlab(data, `volume ${words}`)).code, 2)
+    t.is((await hsmlab(data, `volume ${args}`)).code, 2)
   })
 }

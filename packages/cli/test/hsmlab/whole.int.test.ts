@@ -25,8 +25,8 @@ test('a whole product: a key is made, a zone is lost and healed, the history is 
   t.true(E.isLeft(second) && second.left.message.includes(`held by process ${process.pid}`))
 
   const user1 = { as: ['crypto-user', 'user1:password1'] } as const
-  const words = 'key generate-asymmetric-pair ec --curve prime256v1 --public-label pub --private-label prv'
-  const made = await runCli(data, words.split(' '), user1)
+  const args = 'key generate-asymmetric-pair ec --curve prime256v1 --public-label pub --private-label prv'
+  const made = await runCli(data, args.split(' '), user1)
   t.is(made.code, 0)
   const reference = (made.data as KeyPair).private_key['key-reference']
 

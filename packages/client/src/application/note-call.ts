@@ -19,18 +19,18 @@ const subjectOf = ({ application, operation, handle, body }: Call): CallSubject 
 
 /** The notes of the call that asks now. A few calls a second are sampled. */
 export const notesOf = ({ cluster }: ApplicationState, operation: number): CallNotes | undefined => {
-  const { notebook } = cluster.env
-  if (notebook === undefined || !isNoted(operation)) return undefined
-  const { current } = notebook
-  if (!notebook.isDue(cluster.now)) return current
-  const notes = current ?? { name: undefined, startedAt: notebook.now(), isSampled: true }
+  const { callTracker } = cluster.env
+  if (callTracker === undefined || !isNoted(operation)) return undefined
+  const { current } = callTracker
+  if (!callTracker.isDue(cluster.now)) return current
+  const notes = current ?? { name: undefined, startedAt: callTracker.now(), isSampled: true }
   notes.isSampled = true
   return notes
 }
 
 /** Notes what went wrong in a call that was not sampled. From then on every step is noted. */
 const noteLate = (request: Call): CallNotes | undefined => {
-  if (request.application.cluster.env.notebook === undefined || !isNoted(request.operation)) return undefined
+  if (request.application.cluster.env.callTracker === undefined || !isNoted(request.operation)) return undefined
   request.notes ??= { name: undefined, startedAt: request.postedAt, isSampled: true }
   request.notes.isSampled = true
   request.notes.subject ??= subjectOf(request)
@@ -68,5 +68,5 @@ export const noteFailure = (request: Call, why: string): void => {
 /** Ends the notes that began here. The socket that serves the program ends the other notes, and reports refusals. */
 export const noteResult = ({ notes, application }: Call, result: E.Either<Rejection, unknown>): void => {
   if (notes === undefined || notes.name !== undefined || E.isLeft(result)) return
-  application.cluster.env.notebook?.end(notes, undefined)
+  application.cluster.env.callTracker?.end(notes, undefined)
 }

@@ -55,11 +55,11 @@ export type CallNotes = {
 export type CallWatchers = Readonly<{
   /** Each call begins a trace. */
   tracer?: Tracer | undefined
-  notebook?: CallNotebook | undefined
+  callTracker?: CallTracker | undefined
 }>
 
 /** Takes notes on calls, for people who want to see where the time goes. Few calls are sampled, so that all stay fast. */
-export interface CallNotebook {
+export interface CallTracker {
   /** The call that starts right now. It is set while its handler runs, until the first pause. */
   current: CallNotes | undefined
   /** Monotonic milliseconds. */

@@ -10,7 +10,7 @@ const PAUSE_MILLIS = 200
  */
 export const lookForFullDisks = (cluster: Cluster): void => {
   const { env, now, fullDisks, links } = cluster
-  if (env.notebook === undefined || now < fullDisks.askAt) return
+  if (env.callTracker === undefined || now < fullDisks.askAt) return
   if (links.every(({ alive }) => alive)) fullDisks.hsmIds = []
   else void ask(cluster)
 }

@@ -10,7 +10,7 @@ import {
   type LocalPeer,
   serveLocal,
 } from '@hsmlab/protocol/local'
-import type { CallNotebook, CallWatchers } from '../calls/call-notes.ts'
+import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
 import type { ClientResult } from '../face.ts'
 import { type Applications, applicationsOf, asking, type ClientSocket, nothing } from './client-socket.ts'
@@ -87,20 +87,20 @@ type AnyHandler = (params: never, events: never) => Promise<AnyAnswer>
 const isCkr = (code: string): code is CkrName => code in CKR
 
 /** Notes the request if it is refused. */
-const noted = async (notebook: CallNotebook, method: string, run: () => Promise<AnyAnswer>): Promise<AnyAnswer> => {
-  const notes = { name: CLI_CALL + method, startedAt: notebook.now(), isSampled: false, hasWaited: true }
+const noted = async (callTracker: CallTracker, method: string, run: () => Promise<AnyAnswer>): Promise<AnyAnswer> => {
+  const notes = { name: CLI_CALL + method, startedAt: callTracker.now(), isSampled: false, hasWaited: true }
   const answer = await run()
   if (E.isRight(answer)) return answer
   const { code, message, cure, hsmReturn = 0 } = answer.left
-  if (isCkr(code)) notebook.end(notes, { ...rejection(code, message, cure), hsmReturn })
-  else notebook.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure })
+  if (isCkr(code)) callTracker.end(notes, { ...rejection(code, message, cure), hsmReturn })
+  else callTracker.latest.add({ client: 'cloudhsm-cli', call: method, code, cause: message, cure })
   return answer
 }
 
 /** Shows each request of the tool to the watchers. */
 const watched = (
   handlers: LocalHandlers<ClientMethods>,
-  { tracer, notebook }: CallWatchers,
+  { tracer, callTracker }: CallWatchers,
 ): LocalHandlers<ClientMethods> => {
   const all = Object.entries<AnyHandler>(handlers).map(([method, handler]): [string, AnyHandler] => [
     method,
@@ -109,7 +109,7 @@ const watched = (
       const run = (): Promise<AnyAnswer> => handler(params, events)
       const traced = (): Promise<AnyAnswer> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
-      return notebook === undefined ? traced() : noted(notebook, method, traced)
+      return callTracker === undefined ? traced() : noted(callTracker, method, traced)
     },
   ])
   return Object.fromEntries(all) as unknown as LocalHandlers<ClientMethods>

@@ -1,6 +1,6 @@
 import type { HsmId } from '@hsmlab/domain'
 import type { AuditRecord, ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { judgeAuditPart } from '@hsmlab/inspect/replay'
+import { verifyAuditBatch } from '@hsmlab/inspect/replay'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 
 /** What a list tells of a record. There may be a million, so each takes some 30 bytes. */
@@ -55,7 +55,7 @@ export const auditStream = (hsmId: HsmId, begin: number, words: Words): AuditStr
   let tail: ReadonlyArray<ChainedAuditRecord> = []
 
   const judge = (part: ReadonlyArray<ChainedAuditRecord>, heads: ReadonlyArray<SignedAuditHead>): void => {
-    const { findings, forgedHeads } = judgeAuditPart(hsmId, part, heads)
+    const { findings, forgedHeads } = verifyAuditBatch(hsmId, part, heads)
     for (const finding of findings) flaws.add(JSON.stringify(finding))
     if (forgedHeads > 0) flaws.add('forged heads')
   }

@@ -1,5 +1,5 @@
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { Answer, KeyStep, KeyStory, LineEvent } from '@hsmlab/inspect/replay'
+import type { Answer, KeyStep, KeyHistory, LineEvent } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { Encrypted } from './encrypted.ts'
@@ -47,7 +47,7 @@ export type Answers = Readonly<{
   /** `undefined`: as above. */
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
-  keyStory: Awaited<Answer<KeyStory>>
+  keyStory: Awaited<Answer<KeyHistory>>
   /** Without keys that have none. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading

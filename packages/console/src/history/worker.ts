@@ -2,7 +2,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { actionReader, responsibilities } from '@hsmlab/learn'
-import { eventsUpTo, hsmKeyStoryIn, keptHistory, keptLogs, type LineEvent, replayedHsm } from '@hsmlab/inspect/replay'
+import { eventsUpTo, hsmKeyHistoryIn, keptHistory, keptLogs, type LineEvent, replayedHsm } from '@hsmlab/inspect/replay'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { type Call, httpCalls } from '../operator/http-calls.ts'
 import { portCalls } from '../playground/port-calls.ts'
@@ -38,7 +38,7 @@ const storyOf = async (
 ): Promise<Answers['keyStory']> => {
   const kept = keptLogs({ primitives: { sha256 } }, call)
   await kept.update(() => undefined)
-  const told = await hsmKeyStoryIn(kept.logs(), name)
+  const told = await hsmKeyHistoryIn(kept.logs(), name)
   if (E.isLeft(told)) return told
   const lines = told.right.lines.filter(({ atMicros }) => fromMicros <= atMicros && atMicros < toMicros)
   return E.right({ ...told.right, lines })

@@ -1,5 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Fault, faultKind, faultWords, isFaultName, readFault, valueFromWord } from '@hsmlab/protocol/local'
+import {
+  type Fault,
+  faultKind,
+  faultArguments,
+  isFaultName,
+  readFault,
+  valueFromArgument,
+} from '@hsmlab/protocol/local'
 import { readDuration } from '@hsmlab/user-files'
 
 /** An action on the simulated cluster. `atMillis`: a whole number, in simulated time since the cluster was ready. */
@@ -34,7 +41,7 @@ const readWords = ([name = '', ...words]: ReadonlyArray<string>): E.Either<strin
     const param = key === undefined ? undefined : params[key]
     if (key === undefined || param === undefined) return E.left(`${name} does not take ${word}.`)
     if (flag && param.kind !== 'flag') i += 1
-    given[key] = param.kind === 'flag' ? true : valueFromWord(param, words[i] ?? '')
+    given[key] = param.kind === 'flag' ? true : valueFromArgument(param, words[i] ?? '')
   }
   return readFault(given)
 }
@@ -56,7 +63,7 @@ export const writeAction = (action: Action): string => {
   const at = secondsOf(action.atMillis)
   if ('heal' in action) return `${at} heal ${action.heal}`
   const lasts = action.forMillis === undefined ? '' : ` --for ${secondsOf(action.forMillis)}`
-  return `${at} ${faultWords(action.fault)}${lasts}`
+  return `${at} ${faultArguments(action.fault)}${lasts}`
 }
 
 /** The part of a fault to heal, as the operator's methods take it. */

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { recordKey } from '@hsmlab/event-store'
-import { type AuditHandle, type HsmNodeHandle, localAudit, type LogOwner, shownHsmNode } from '@hsmlab/operator'
+import { type AuditHandle, type HsmNodeHandle, localAudit, type LogOwner, hsmNodeView } from '@hsmlab/operator'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { compareBytes } from '@hsmlab/ports/memory'
 import { type FaultState, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
@@ -41,7 +41,7 @@ export const machineHandle = (
   clock: Clock,
   setFaults: (state: FaultState) => void,
 ): HsmNodeHandle => {
-  const shown = shownHsmNode(machine.hsmNode)
+  const shown = hsmNodeView(machine.hsmNode)
   return {
     ...shown,
     availabilityZone: machine.zone,

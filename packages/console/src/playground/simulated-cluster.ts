@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { holdFigures, memoryHistory, readCharts } from '@hsmlab/aws-cloudwatch'
-import { type Application, openNotebook, trafficOfClients } from '@hsmlab/client'
+import { type Application, openCallTracker, trafficOfClients } from '@hsmlab/client'
 import { invariant } from '@hsmlab/event-sourcing'
 import {
   type Chaos,
@@ -82,10 +82,10 @@ export const startSimulatedCluster = async ({
     ...faults.between,
     proxy: (ports) => {
       const own = faults.between.proxy(ports)
-      const opened = openNotebook(own)
+      const opened = openCallTracker(own)
       calls = opened.calls
-      refusals = opened.notebook.latest.all
-      return { ...own, notebook: opened.notebook }
+      refusals = opened.callTracker.latest.all
+      return { ...own, callTracker: opened.callTracker }
     },
   }
   const cluster = await drive(world, resumeCluster(world, image, { ...OPTIONS, between }))

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { ShownAlarm } from '@hsmlab/protocol/local'
+import type { AlarmView } from '@hsmlab/protocol/local'
 import { listAlarms } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Chart } from '../parts/chart.tsx'
@@ -17,21 +17,21 @@ const CHANGES_SHOWN = 10
 const HEADS = [{ text: 'Name' }, { text: 'State' }, { text: 'Flaws' }, { text: 'Rule', isOptional: true }]
 
 /** The alarm with the state that it had at a moment of the Region. `undefined`: now. */
-const alarmAt = (alarm: ShownAlarm, atMicros: number | undefined): ShownAlarm => {
+const alarmAt = (alarm: AlarmView, atMicros: number | undefined): AlarmView => {
   const next = alarm.changes.find((change) => change.atMicros > (atMicros ?? Infinity))
   if (next === undefined) return alarm
   const changes = alarm.changes.slice(0, alarm.changes.indexOf(next))
   return { ...alarm, changes, state: next.from, reason: changes.at(-1)?.reason ?? '' }
 }
 
-const State = ({ state }: Pick<ShownAlarm, 'state'>): JSX.Element => (
+const State = ({ state }: Pick<AlarmView, 'state'>): JSX.Element => (
   <span class={`dot ${ALARM_COLOURS[state]}`}>{state}</span>
 )
 
 const Watched = ({
   alarm: { arn, threshold, changes },
   call,
-}: Readonly<{ alarm: ShownAlarm; call: Call }>): JSX.Element => {
+}: Readonly<{ alarm: AlarmView; call: Call }>): JSX.Element => {
   const at = Math.floor(shownRegionMicros.value / 1e6)
   const { answer, problem } = useAnswer(
     `${arn} ${pastRegionMicros.value}`,
@@ -55,7 +55,7 @@ const Watched = ({
   )
 }
 
-const Pane = ({ alarm, call }: Readonly<{ alarm: ShownAlarm; call: Call }>): JSX.Element => (
+const Pane = ({ alarm, call }: Readonly<{ alarm: AlarmView; call: Call }>): JSX.Element => (
   <section class="card pane" aria-label="Alarm">
     <div class="row wraps">
       <h2>{alarm.name}</h2>

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Finding, FindingsReport, Mend } from '@hsmlab/inspect/replay'
+import type { Finding, FindingsReport, Remediation } from '@hsmlab/inspect/replay'
 import { listFindings, mendCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Command } from '../parts/command.tsx'
@@ -22,7 +22,7 @@ const rowOf = (finding: Finding): Finding & Found => {
 const About = ({ subject: { key, name } }: Pick<Finding, 'subject'>): JSX.Element =>
   key === undefined ? <>{name}</> : <KeyLink name={key}>{name}</KeyLink>
 
-const Mending = ({ mend }: Readonly<{ mend: Mend }>): JSX.Element => {
+const Mending = ({ mend }: Readonly<{ mend: Remediation }>): JSX.Element => {
   const command = mendCommand(mend)
   const variables = new Set(command.match(/\b(NEW_)?PASSWORD(?=:\?)/g))
   return (

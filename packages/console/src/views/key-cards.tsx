@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { KeyStory, StoryHsmKey, StoryKmsKey } from '@hsmlab/inspect/replay'
+import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/inspect/replay'
 import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
 import { Why } from '../parts/why.tsx'
 import { timeOf } from '../region-time.ts'
@@ -21,7 +21,10 @@ const Deleted = ({ atMicros }: Readonly<{ atMicros: number | undefined }>): JSX.
 /** KMS has checked that a policy is JSON. */
 const indented = (policy: string): string => JSON.stringify(JSON.parse(policy), undefined, 2)
 
-const KmsCard = ({ it, material }: Readonly<{ it: StoryKmsKey; material: StoryHsmKey | undefined }>): JSX.Element => (
+const KmsCard = ({
+  it,
+  material,
+}: Readonly<{ it: HistoryKmsKey; material: HistoryHsmKey | undefined }>): JSX.Element => (
   <section class="card pane" aria-label="Key in KMS">
     <h2>Key in KMS</h2>
     <p class="m">{it.name}</p>
@@ -62,7 +65,7 @@ const KmsCard = ({ it, material }: Readonly<{ it: StoryKmsKey; material: StoryHs
 /** `wrap-with-trusted` of CKA_WRAP_WITH_TRUSTED. */
 const wordOf = (attribute: string): string => attribute.replace('CKA_', '').toLowerCase().replaceAll('_', '-')
 
-const HsmCard = ({ it, kmsKey }: Readonly<{ it: StoryHsmKey; kmsKey: StoryKmsKey | undefined }>): JSX.Element => {
+const HsmCard = ({ it, kmsKey }: Readonly<{ it: HistoryHsmKey; kmsKey: HistoryKmsKey | undefined }>): JSX.Element => {
   const attributes = Object.entries(it.attributes)
   const those = attributes.flatMap(([name, value]) => (value === true ? wordOf(name) : []))
   return (
@@ -93,7 +96,7 @@ const HsmCard = ({ it, kmsKey }: Readonly<{ it: StoryHsmKey; kmsKey: StoryKmsKey
   )
 }
 
-const Dependants = ({ story, omitted }: Readonly<{ story: KeyStory; omitted: number }>): JSX.Element => (
+const Dependants = ({ story, omitted }: Readonly<{ story: KeyHistory; omitted: number }>): JSX.Element => (
   <section class="card pane" aria-label="Dependants">
     <h2>What would be lost with it</h2>
     {story.dependants.length === 0 ? (
@@ -115,7 +118,7 @@ const Dependants = ({ story, omitted }: Readonly<{ story: KeyStory; omitted: num
 export const KeyCards = ({
   story,
   omittedDependants,
-}: Readonly<{ story: KeyStory; omittedDependants: number }>): JSX.Element => {
+}: Readonly<{ story: KeyHistory; omittedDependants: number }>): JSX.Element => {
   const kmsKeys = story.keys.filter((key) => key.kind === 'kms')
   const hsmKeys = story.keys.filter((key) => key.kind === 'hsm')
   return (

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import type { KeyStory, StoryLine, StoryTotal } from '@hsmlab/inspect/replay'
+import type { KeyHistory, HistoryLine, HistoryTotal } from '@hsmlab/inspect/replay'
 import { prove } from '../commands.ts'
 import { Choice } from '../parts/choice.tsx'
 import { Command } from '../parts/command.tsx'
@@ -30,7 +30,7 @@ const Table = ({
 )
 
 /** Who did what, and through what. */
-const Deed = ({ kind, by, through, what, detail }: StoryLine | StoryTotal): JSX.Element => (
+const Deed = ({ kind, by, through, what, detail }: HistoryLine | HistoryTotal): JSX.Element => (
   <>
     <td class="who">{by}</td>
     <td class="f">{through}</td>
@@ -50,7 +50,7 @@ const countedText = (sinceMicros: number | null): string =>
     ? 'Uses by PKCS#11 programs are not on record here.'
     : `Uses by PKCS#11 programs are counted since ${timeOf(sinceMicros)}. CloudHSM does not record them.`
 
-type Part = Readonly<{ story: KeyStory; omitted: number }>
+type Part = Readonly<{ story: KeyHistory; omitted: number }>
 
 export const Uses = ({ story: { totals, usesCountedSinceMicros }, omitted }: Part): JSX.Element => (
   <section>
@@ -87,7 +87,7 @@ const KINDS = [
 export const Lines = ({ story: { lines, keys }, omitted }: Part): JSX.Element => {
   const kind = useSignal<(typeof KINDS)[number]['value']>('all')
   const chosen = useSignal(-1)
-  const ofKind = (wanted: string): ReadonlyArray<StoryLine> =>
+  const ofKind = (wanted: string): ReadonlyArray<HistoryLine> =>
     lines.filter((line) => wanted === 'all' || line.kind === wanted)
   const shown = ofKind(kind.value)
   const hasHalves = new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.name : []))).size > 1

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import type { KeyStory } from '@hsmlab/inspect/replay'
+import type { KeyHistory } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
 import { tellStory } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
@@ -16,20 +16,20 @@ import { KeyCards } from './key-cards.tsx'
 import { Lines, Uses } from './key-story.tsx'
 
 type Asked = ParamsOf<HistoryMethods['keyStory']>
-type Told = Readonly<{ story: KeyStory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
+type Told = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
 
 const NOTHING_OMITTED: Told['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
 
 /** The playground has no server: its page reads the logs of the HSMs itself. */
 const storyOf = async (call: Call, ask: Ask, asked: Asked, until: AbortSignal): Promise<E.Either<LocalError, Told>> => {
   const told = await call('keyStory', asked, undefined, until)
-  if (E.isRight(told)) return E.right({ ...told.right, story: told.right.story as KeyStory })
+  if (E.isRight(told)) return E.right({ ...told.right, story: told.right.story as KeyHistory })
   if (told.left.code !== 'NoServer') return told
   const own = await ask({ kind: 'keyStory', ...asked })
   return E.isLeft(own) ? own : E.right({ story: own.right, omitted: NOTHING_OMITTED })
 }
 
-const titleOf = ({ keys: [key] }: KeyStory): string | undefined =>
+const titleOf = ({ keys: [key] }: KeyHistory): string | undefined =>
   key?.kind === 'kms' ? (key.aliases[0] ?? key.name.replace(/^.*\//, '')) : key?.label || key?.name
 
 const summaryOf = ({ story: { keys, lines, dependants }, omitted }: Told): string => {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
-import type { ChartMethods, ResultOf, ShownAlarm } from '@hsmlab/protocol/local'
+import type { ChartMethods, ResultOf, AlarmView } from '@hsmlab/protocol/local'
 import { periodsBetween } from '../chart-periods.ts'
 import { METRICS } from '../commands.ts'
 import { holders } from '../holding-hsms.ts'
@@ -62,7 +62,7 @@ const linesOf = ({ name, statistics }: Shown, results: Results): ReadonlyArray<L
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-const marksOf = (alarms: ReadonlyArray<ShownAlarm>): ReadonlyArray<Mark> => [
+const marksOf = (alarms: ReadonlyArray<AlarmView>): ReadonlyArray<Mark> => [
   ...faults.value.map(({ sinceMicros, endedMicros = now.value, text }) => ({
     from: sinceMicros / 1e6,
     to: endedMicros / 1e6,

@@ -5,7 +5,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier, Disk, HasBus, HasClock, HasCryptoEngine, HasLogger, HasRandom } from '@hsmlab/ports'
 import type { IdentityCertificates } from '@hsmlab/protocol'
 import type { Controller } from '../controller.ts'
-import { type ControllerPart, type ControllerSettings, DEFAULT_CONTROLLER_SETTINGS } from '../controller-env.ts'
+import { type ControllerIdentity, type ControllerSettings, DEFAULT_CONTROLLER_SETTINGS } from '../controller-env.ts'
 import { openController } from '../open-controller.ts'
 import { type ScriptedHsmNode, scriptedHsmNode } from './scripted-hsm-node.ts'
 
@@ -43,7 +43,7 @@ export type LabOptions = Readonly<{
 export interface ControllerLab {
   readonly hsmNodes: ReadonlyMap<AvailabilityZone, ScriptedHsmNode>
   readonly hsmNode: (zone: AvailabilityZone) => ScriptedHsmNode
-  readonly part: ControllerPart
+  readonly part: ControllerIdentity
   readonly controller: () => Controller
   readonly open: () => Promise<Controller>
   readonly close: () => Promise<void>
@@ -70,7 +70,7 @@ export const controllerLab = async (base: LabEnv, options: LabOptions = {}): Pro
       }),
     ]),
   )
-  const part: ControllerPart = {
+  const part: ControllerIdentity = {
     signingKey: engine.ed25519.generate(),
     controllerKey,
     hsmNodes: new Map([...hsmNodeKeys].map(([zone, { publicKey }]) => [zone, publicKey] as const)),

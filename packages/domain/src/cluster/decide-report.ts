@@ -5,7 +5,7 @@ import { isIdTaken } from './decide-create-hsm.ts'
 import { decideTypeChangeReport } from './decide-type-change.ts'
 import { type Decision, facts, nothingNew } from './decision.ts'
 import type * as M from './messages.ts'
-import { mayGiveWay, targetType } from './type-change.ts'
+import { mayBeRetired, targetType } from './type-change.ts'
 
 type ReportOf<Type extends M.ClusterReport['type']> = Extract<M.ClusterReport, { type: Type }>
 type HsmReport = Extract<M.ClusterReport, { hsmId: HsmId }>
@@ -71,7 +71,7 @@ const replaced = (report: ReportOf<'ReplaceHsm'>, plane: ControlPlane, cluster: 
   const { at, clusterId, hsmId, replacementId, lane } = report
   // What breaks on its way takes nothing with it that others do not have.
   const isComing = hsm.state === 'CREATE_IN_PROGRESS'
-  const mayGo = isUnwell(hsm) || isComing || mayGiveWay(cluster, hsm)
+  const mayGo = isUnwell(hsm) || isComing || mayBeRetired(cluster, hsm)
   if (!mayGo || isIdTaken(plane, replacementId) || isLaneTaken(plane, cluster, lane)) return nothingNew
   const others = hsmsOf(cluster).filter((other) => other.hsmId !== hsmId)
   if (!isComing && others.some(({ state }) => state === 'CREATE_IN_PROGRESS')) return nothingNew

@@ -32,7 +32,7 @@ export { DEFAULT_LIMITS, type Limits } from './decision.ts'
 
 export {
   isChangingForward,
-  mayGiveWay,
+  mayBeRetired,
   mustChange,
   rollbackBackup,
   rollbackExpiration,

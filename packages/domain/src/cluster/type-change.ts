@@ -51,7 +51,7 @@ export const mustChange = (cluster: Cluster, hsm: Hsm): boolean => {
  * Its clients are gone, and a backup of it is there; of the new type it needs none, for nothing is taken back from it. One
  * that was on its way when the cluster turned back never had clients.
  */
-export const mayGiveWay = (cluster: Cluster, hsm: Hsm): boolean => {
+export const mayBeRetired = (cluster: Cluster, hsm: Hsm): boolean => {
   if (!mustChange(cluster, hsm) || hsm.state === 'DELETE_IN_PROGRESS') return false
   if (hsm.state === 'CREATE_IN_PROGRESS') return true
   return hsm.handedOver && (hsm.backedUp || typeOfHsm(cluster, hsm) !== cluster.typeChange?.from)

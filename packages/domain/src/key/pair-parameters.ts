@@ -8,7 +8,7 @@ import {
   isEd25519Params,
   ML_DSA_PARAMETER_SETS,
   type MlDsaParameterSet,
-  NON_FIPS_CURE,
+  NON_FIPS_HINT,
   type RuleMode,
 } from '@hsmlab/crypto'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
@@ -64,7 +64,7 @@ const ecParameters = ({ CKA_EC_PARAMS }: KeyTemplate, mode: RuleMode): E.Either<
   if (isEd25519Params(named)) {
     return mode === 'NON_FIPS'
       ? E.right({ parameters: { _tag: 'ed25519' }, value: { CKA_EC_PARAMS } })
-      : refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'Ed25519 is not for clusters in FIPS mode', NON_FIPS_CURE)
+      : refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'Ed25519 is not for clusters in FIPS mode', NON_FIPS_HINT)
   }
   const curve = curveOfEcParams(named)
   if (curve === undefined)

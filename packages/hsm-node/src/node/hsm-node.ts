@@ -10,7 +10,7 @@ import { type Hsm, type HsmAnswer, refusal } from '../device/hsm.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import { hsmSlots, type Slots } from './slots.ts'
 
-export type HsmNodePart = Readonly<{
+export type HsmNodeOptions = Readonly<{
   availabilityZone: AvailabilityZone
   hsmNodeKey: X25519KeyPair
   /** Raw X25519 public key of the controller. */
@@ -42,7 +42,7 @@ const nothing = <A>(answer: E.Either<ControlRefusal, A>): E.Either<ControlRefusa
   E.isLeft(answer) ? answer : E.right({})
 
 /** Opens every HSM in the storage and serves the controller. */
-export const startHsmNode = async (env: HsmEnv, part: HsmNodePart): Promise<HsmNode> => {
+export const startHsmNode = async (env: HsmEnv, part: HsmNodeOptions): Promise<HsmNode> => {
   const { engine } = env
   const slots = hsmSlots(env, part, (notification) => control.notify(notification))
   const transfers = backupTransfers()

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallNotebook, CallNotes } from '@hsmlab/client'
+import type { CallTracker, CallNotes } from '@hsmlab/client'
 import { ecParams } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
@@ -12,9 +12,9 @@ const CURVE = toBase64(ecParams('secp256r1'))
 const mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
 
 /** Samples every call while `isDue`. */
-const openNotebook = () => {
+const openCallTracker = () => {
   const state = { isDue: false, ended: new Array<CallNotes>() }
-  const notebook: CallNotebook = {
+  const callTracker: CallTracker = {
     current: undefined,
     now: () => performance.now(),
     isWatched: () => true,
@@ -22,12 +22,12 @@ const openNotebook = () => {
     latest: latestRefusals(() => 0),
     end: (notes) => void state.ended.push(notes),
   }
-  return { state, notebook }
+  return { state, callTracker }
 }
 
 test('a sampled call learns when its HSM did what, and a lost one names both HSMs', async (t) => {
-  const { state, notebook } = openNotebook()
-  const cluster = await realCluster(1, memoryDisk, {}, notebook)
+  const { state, callTracker } = openCallTracker()
+  const cluster = await realCluster(1, memoryDisk, {}, callTracker)
   const { clock, cut, settled, loggedIn, hsmIds } = cluster
   const application = await loggedIn()
   const pair = await settled(

@@ -34,7 +34,7 @@ const isSigned = ({ head, identityKey, signature }: SignedAuditHead): boolean =>
  * Checks a part of one HSM's records, in the order of their numbers, against each other and the heads that reach into it. Use it for logs too
  * long to have in memory: give the last record of one part again with the next.
  */
-export const judgeAuditPart = (
+export const verifyAuditBatch = (
   hsmId: HsmId,
   part: ReadonlyArray<ChainedAuditRecord>,
   heads: ReadonlyArray<SignedAuditHead>,

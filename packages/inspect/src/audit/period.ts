@@ -8,7 +8,7 @@ import type { Answer } from '../problem.ts'
 import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { isWithin, type Period, spanOf } from '../replay/when.ts'
-import { type AllUses, allUsesIn } from '../story/all-uses.ts'
+import { type AllUses, allUsesIn } from '../key-history/all-uses.ts'
 import { type AuditAct, auditActs } from './acts.ts'
 import { keptAudit } from './kept-audit.ts'
 

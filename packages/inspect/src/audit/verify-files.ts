@@ -5,7 +5,7 @@ import { type ControlClient, instancePaths, readServiceKeys } from '@hsmlab/adap
 import { type BlockHolder, blockFilesIn, EBS } from '@hsmlab/aws-ec2'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { checkFiles, type FilesChecked, type NamedFile } from '@hsmlab/event-store'
-import { type FileFlaw, RegionKeys } from '@hsmlab/protocol/local'
+import { type FileDefect, RegionKeys } from '@hsmlab/protocol/local'
 import { type ObjectHolder, objectFilesIn, S3 } from '@hsmlab/aws-s3'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
@@ -57,7 +57,7 @@ export const verifyServedFiles = async (
   log: string,
   tell: TellProgress,
 ): Answer<FilesVerdict | undefined> => {
-  const flaws: FileFlaw[] = []
+  const flaws: FileDefect[] = []
   const answer = await control.call('verifyFiles', { log }, ({ done, total, flaws: more }) => {
     if (more.length === 0) tell(log, done, total)
     flaws.push(...more)

@@ -1,5 +1,5 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
-import type { FileFlaw, LogRepair } from '@hsmlab/protocol/local'
+import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { type AuditVerdict, isSound } from './judge.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
@@ -32,7 +32,7 @@ const logText = (
 /** `--json` has all of them. */
 const FLAWS_SHOWN_MAX = 100
 
-const holderText = (flaw: FileFlaw): string => {
+const holderText = (flaw: FileDefect): string => {
   if ('snapshotId' in flaw) return `snapshot ${flaw.snapshotId}, block ${flaw.block}`
   if ('volumeId' in flaw)
     return `volume ${flaw.volumeId}, ${flaw.block === undefined ? 'its data key' : `block ${flaw.block}`}`

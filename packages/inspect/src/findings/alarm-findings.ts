@@ -1,15 +1,15 @@
-import { type Alarm, type Flaw, ruleText } from '@hsmlab/aws-cloudwatch'
+import { type Alarm, type AlarmDefect, ruleText } from '@hsmlab/aws-cloudwatch'
 import { type Finding, finding } from './finding.ts'
 import type { RuleName } from './rules.ts'
 
-const RULE_OF: Readonly<Record<Flaw['kind'], RuleName>> = {
+const RULE_OF: Readonly<Record<AlarmDefect['kind'], RuleName>> = {
   'no-metric': 'alarm-without-metric',
   'wrong-rule': 'alarm-with-wrong-rule',
   'no-data': 'alarm-without-data',
 }
 
 /** One finding for each kind of flaw that an alarm has. */
-export const alarmFindings = (alarm: Alarm, flaws: ReadonlyArray<Flaw>): ReadonlyArray<Finding> => {
+export const alarmFindings = (alarm: Alarm, flaws: ReadonlyArray<AlarmDefect>): ReadonlyArray<Finding> => {
   const { arn, settings, putAt } = alarm
   return [...new Set(flaws.map(({ kind }) => kind))].map((kind) => {
     const own = flaws.filter((flaw) => flaw.kind === kind)

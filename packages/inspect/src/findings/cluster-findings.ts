@@ -1,5 +1,5 @@
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
-import { type Evidence, type Finding, finding, type Mend, type Subject } from './finding.ts'
+import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
 import { anyAdmin, approvedMend, awsCommand, cloudhsmMend, type Login, loginOf, NEW_PASSWORD } from './mends.ts'
 import { countText, evidenceOf, listText } from './words.ts'
 
@@ -29,7 +29,7 @@ const approvalsOf = ({ hsms }: ClusterFacts, service: 'user' | 'quorum') => ({
   approvals: Math.max(...hsms.map(({ quorum }) => quorum[service])),
 })
 
-const usersMend = (cluster: ClusterFacts, text: string, lines: ReadonlyArray<string>): Mend =>
+const usersMend = (cluster: ClusterFacts, text: string, lines: ReadonlyArray<string>): Remediation =>
   approvedMend(cluster, anyAdmin(cluster), text, lines, approvalsOf(cluster, 'user'))
 
 const userLine = (verb: 'create' | 'change-password' | 'delete', username: string, role: string): string =>
@@ -78,7 +78,7 @@ const withoutMfa = (cluster: ClusterFacts, username: string): ReadonlyArray<Find
   ]
 }
 
-const quorumMend = (cluster: ClusterFacts): Mend => {
+const quorumMend = (cluster: ClusterFacts): Remediation => {
   const signers = cluster.admins.filter((name) => accountsOf(cluster, name).every(({ signingKey }) => signingKey))
   const [user, quorum] = [approvalsOf(cluster, 'user'), approvalsOf(cluster, 'quorum')]
   const value = Math.max(2, user.approvals)
@@ -137,7 +137,7 @@ const DIFFERENCES: ReadonlyArray<readonly [string, (user: UserFacts) => unknown]
 ]
 
 /** "Keep HSM users in sync": a command that missed an HSM is repeated. */
-const inStepMend = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Mend => {
+const inStepMend = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Remediation => {
   const roles = [...new Set(accounts.toSorted((a, b) => b.changedAt - a.changedAt).map(({ role }) => role))]
   const [role = 'crypto-user'] = roles
   const deletedAt = Math.max(...cluster.hsms.map(({ deletedUsers }) => deletedUsers.get(username) ?? 0))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { CLOUDWATCH, flawsOf } from '@hsmlab/aws-cloudwatch'
+import { CLOUDWATCH, alarmDefectsOf } from '@hsmlab/aws-cloudwatch'
 import { controllerFold } from '@hsmlab/controller'
 import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import { keyIndexIn } from '../keys/key-index.ts'
@@ -35,7 +35,7 @@ const alarmsIn = async (
   if (E.isLeft(folded)) return { alarms: [], broken: [{ log: source.log, ...folded.left }] }
   const known = clusters.map((cluster) => ({ ...cluster, hsmIds: hsmsOf(cluster).map(({ hsmId }) => hsmId) }))
   return {
-    alarms: folded.right.state.alarms.valuesArray().map((alarm) => ({ alarm, flaws: flawsOf(alarm, known) })),
+    alarms: folded.right.state.alarms.valuesArray().map((alarm) => ({ alarm, flaws: alarmDefectsOf(alarm, known) })),
     broken: [],
   }
 }

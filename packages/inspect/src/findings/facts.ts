@@ -1,4 +1,4 @@
-import type { Alarm, Flaw } from '@hsmlab/aws-cloudwatch'
+import type { Alarm, AlarmDefect } from '@hsmlab/aws-cloudwatch'
 import type { KmsKey, KeyState, KeyStore } from '@hsmlab/aws-kms'
 import type { FixedAttributes, KeyOrigin, MutableAttributes, QuorumPolicy, Shares } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
@@ -111,6 +111,6 @@ export type Facts = Readonly<{
   clusters: ReadonlyArray<ClusterFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>
   stores: ReadonlyArray<StoreFacts>
-  alarms: ReadonlyArray<Readonly<{ alarm: Alarm; flaws: ReadonlyArray<Flaw> }>>
+  alarms: ReadonlyArray<Readonly<{ alarm: Alarm; flaws: ReadonlyArray<AlarmDefect> }>>
   broken: ReadonlyArray<BrokenLog>
 }>

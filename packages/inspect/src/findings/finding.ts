@@ -9,7 +9,7 @@ export type Evidence = Readonly<{
   reference?: string | undefined
 }>
 
-export type Mend = Readonly<{
+export type Remediation = Readonly<{
   text: string
   /** Lines for a POSIX shell. They take passwords from the variables `PASSWORD` and `NEW_PASSWORD`. */
   commands: ReadonlyArray<string>
@@ -41,7 +41,7 @@ export type Finding = Readonly<{
   /** Who could make use of it, or whom it would hit. */
   who: string
   evidence: ReadonlyArray<Evidence>
-  mend: Mend
+  mend: Remediation
 }>
 
 /** A line of the file of accepted findings. The first `line` is 1. */

@@ -1,7 +1,7 @@
 import { type MutableAttributes, rulesOfType } from '@hsmlab/domain/hsm'
 import { handleText } from '../keys/hsm-key.ts'
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
-import type { Evidence, Mend } from './finding.ts'
+import type { Evidence, Remediation } from './finding.ts'
 import { approvedMend, loginOf, newKeyMend } from './mends.ts'
 import { evidenceOf } from './words.ts'
 
@@ -40,14 +40,19 @@ export const setAttribute = (key: HsmKeyFacts, name: string, value: boolean): st
   `key set-attribute ${filterOf(key)} --name ${name} --value ${value}`
 
 /** Commands of the key's owner that change it. */
-export const ownerMend = (cluster: ClusterFacts, key: HsmKeyFacts, text: string, lines: ReadonlyArray<string>): Mend =>
+export const ownerMend = (
+  cluster: ClusterFacts,
+  key: HsmKeyFacts,
+  text: string,
+  lines: ReadonlyArray<string>,
+): Remediation =>
   approvedMend(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines, {
     service: 'key-management',
     approvals: key.fixed.quorum?.manage ?? 0,
   })
 
 /** Makes the key unextractable. `undefined`: HSMs of the cluster's type cannot. */
-export const sealingMend = (cluster: ClusterFacts, key: HsmKeyFacts, text: string): Mend | undefined => {
+export const sealingMend = (cluster: ClusterFacts, key: HsmKeyFacts, text: string): Remediation | undefined => {
   if (!key.mutable.CKA_MODIFIABLE) return newKeyMend('The key has modifiable false.')
   if (rulesOfType(cluster.hsmType).settled.includes('CKA_EXTRACTABLE')) return undefined
   return ownerMend(cluster, key, text, [setAttribute(key, 'extractable', false)])

@@ -4,7 +4,7 @@ import type { KeyStore } from '@hsmlab/aws-kms'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
 import type { Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
-import { type Finding, finding, type Mend } from './finding.ts'
+import { type Finding, finding, type Remediation } from './finding.ts'
 import { awsCommand } from './mends.ts'
 import { countText, evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './words.ts'
 
@@ -73,7 +73,7 @@ const rotationOff = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   ]
 }
 
-const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Mend => {
+const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Remediation => {
   const { backing } = facts.key
   const canEnable = !lacksMaterial(facts.key) && !stores.some(({ store }) => store.storeId === backing?.storeId)
   return {
@@ -119,7 +119,7 @@ const unused = (facts: KmsKeyFacts): ReadonlyArray<Finding> =>
         }),
       ]
 
-const connectMend = ({ region, storeId, connection, errorCode }: KeyStore): Mend => {
+const connectMend = ({ region, storeId, connection, errorCode }: KeyStore): Remediation => {
   const command = (verb: string) =>
     awsCommand(region, 'kms', `${verb}-custom-key-store`, '--custom-key-store-id', storeId)
   return connection === 'FAILED'

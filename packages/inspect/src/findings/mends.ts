@@ -1,6 +1,6 @@
 import { shellWord } from '@hsmlab/user-files'
 import type { ClusterFacts } from './facts.ts'
-import type { Mend } from './finding.ts'
+import type { Remediation } from './finding.ts'
 
 /** A word that the shell replaces. With `:?` it stops where the variable is missing, so no wrong password is tried. */
 const variable = (name: string): string => `"\${${name}:?}"`
@@ -31,7 +31,7 @@ export const cloudhsmMend = (
   { username, role, hasMfa }: Login,
   advice: string,
   lines: ReadonlyArray<string>,
-): Mend => {
+): Remediation => {
   const isAlone = hsms.length < 2 && lines.some((line) => line.startsWith('key '))
   const text = isAlone ? `${advice} First add an HSM: the key availability check asks for two.` : advice
   const cluster = isOnlyOne ? '' : ` --cluster-id ${clusterId}`
@@ -52,7 +52,7 @@ export const approvedMend = (
   text: string,
   lines: ReadonlyArray<string>,
   { service, approvals }: Readonly<{ service: string; approvals: number }>,
-): Mend =>
+): Remediation =>
   approvals < 2
     ? cloudhsmMend(cluster, login, text, lines)
     : cloudhsmMend(
@@ -66,7 +66,7 @@ export const approvedMend = (
 export const awsCommand = (region: string, ...words: ReadonlyArray<string>): string =>
   ['aws', ...[...words, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
 
-export const newKeyMend = (why: string): Mend => ({
+export const newKeyMend = (why: string): Remediation => ({
   text: `${why} Only replacing the key helps: make a new one with extractable false, move its data and users to it, and delete this one.`,
   commands: [],
   needsNewKey: true,

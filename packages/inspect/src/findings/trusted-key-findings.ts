@@ -1,6 +1,6 @@
 import { fromTemplateText, type MutableAttributes, sharedWith } from '@hsmlab/domain/hsm'
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
-import { type Evidence, type Finding, finding, type Mend } from './finding.ts'
+import { type Evidence, type Finding, finding, type Remediation } from './finding.ts'
 import { firstWith, isPublic, originText, setAttribute } from './key-exposure.ts'
 import { anyAdmin, cloudhsmMend, newKeyMend } from './mends.ts'
 import type { RuleName } from './rules.ts'
@@ -112,7 +112,7 @@ export const openingOf = (judging: Judging, key: HsmKeyFacts): Opening | undefin
 }
 
 /** An admin takes the trust back. */
-export const distrustMend = (cluster: ClusterFacts, key: HsmKeyFacts): Mend => {
+export const distrustMend = (cluster: ClusterFacts, key: HsmKeyFacts): Remediation => {
   const name = hsmKeyName(key)
   if (!key.mutable.CKA_MODIFIABLE) return newKeyMend(`${name} has modifiable false, so it stays trusted.`)
   const text = `Take the trust from ${name}. Let a key manager generate another key, which is unextractable and may only wrap and unwrap.`

@@ -9,8 +9,8 @@ import { withLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type Period, spanOf } from '../replay/when.ts'
-import { keyStory } from '../story/key-story.ts'
-import type { KeyStory } from '../story/story.ts'
+import { keyHistory } from '../key-history/key-history.ts'
+import type { KeyHistory } from '../key-history/history.ts'
 import { type Proof, proveGrowthIn, proveRecordIn, readCheckpointFile } from './prove.ts'
 import { provableFolder, type PublishedLog } from './publish.ts'
 import { type Signed, signLogs } from './sign-logs.ts'
@@ -26,7 +26,7 @@ export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.E
 export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
 
 /** A signed story, and what it lacks. */
-export type BundledStory = StoryBundle & Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+export type BundledStory = StoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 const File = t.strict({ path: t.string, text: t.string })
 
@@ -63,7 +63,7 @@ const storyIn = async (
   period: Period,
   progress?: Progress,
 ): Answer<BundledStory> => {
-  const story = await keyStory(dataDirectory, name, period, progress)
+  const story = await keyHistory(dataDirectory, name, period, progress)
   if (E.isLeft(story)) return story
   const { usesCountedSinceMicros, gaps, broken } = story.right
   const bundle = await bundleStory(dataDirectory, story.right, progress)
@@ -129,8 +129,8 @@ export const proveGrowth = async (product: ProductAddress, since: string, until?
   return sign(product, { type: 'growth', since: older.right, ...(newer !== undefined && { until: newer.right }) })
 }
 
-/** One key's story, signed, with a proof for each of its records. Fails as `keyStory` does, and above 50,000 records. */
-export const bundleKeyStory = async (
+/** One key's story, signed, with a proof for each of its records. Fails as `keyHistory` does, and above 50,000 records. */
+export const bundleKeyHistory = async (
   product: ProductAddress,
   name: string,
   period: Period,

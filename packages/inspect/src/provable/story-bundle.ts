@@ -17,7 +17,7 @@ import { HASHES } from '../hashes.ts'
 import { parseReference, type Reference } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
 import type { Answer } from '../problem.ts'
-import type { KeyStory } from '../story/story.ts'
+import type { KeyHistory } from '../key-history/history.ts'
 import type { Checked } from './checked.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'
 import { proveRecords } from './prove.ts'
@@ -53,7 +53,11 @@ const statementOf = (story: unknown): string =>
 export type StoryBundle = Readonly<{ text: string; key: string; proofs: number; unproved: ReadonlyArray<string> }>
 
 /** A story, signed, with a proof for each of its records. Left: also where it has more than 50,000. */
-export const bundleStory = async (dataDirectory: string, story: KeyStory, progress?: Progress): Answer<StoryBundle> => {
+export const bundleStory = async (
+  dataDirectory: string,
+  story: KeyHistory,
+  progress?: Progress,
+): Answer<StoryBundle> => {
   const references = referencesOf(story)
   const tooLarge = (size: string) =>
     E.left({ code: 'StoryTooLong', message: `The story has ${size}. Choose a shorter period with --from and --to.` })

@@ -1,5 +1,5 @@
 /** Replays and checks what the caller brings: without a data folder, and in a browser too. */
-export { judgeAuditPart } from '../audit/judge.ts'
+export { verifyAuditBatch } from '../audit/judge.ts'
 export { keptLogs } from '../logs/kept-logs.ts'
 export { hsmAlgorithm } from '../inventory/algorithms.ts'
 export { isUsesLog } from '../logs/log-names.ts'
@@ -14,7 +14,14 @@ export { momentAtMachineTime, momentAtRegionTime, type TimeMove, timeMovesIn } f
 export { hasRegionTime } from './place.ts'
 export { eventsUpTo, type LineEvent } from '../timeline/event-line.ts'
 export { keptHistory, type KeptMoment } from '../timeline/kept-history.ts'
-export type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from '../story/story.ts'
-export { hsmKeyStoryIn } from '../story/tell-story.ts'
-export type { Finding, FindingsReport, Mend } from '../findings/finding.ts'
+export type {
+  KeyHistory,
+  HistoryDependant,
+  HistoryHsmKey,
+  HistoryKmsKey,
+  HistoryLine,
+  HistoryTotal,
+} from '../key-history/history.ts'
+export { hsmKeyHistoryIn } from '../key-history/build-key-history.ts'
+export type { Finding, FindingsReport, Remediation } from '../findings/finding.ts'
 export { dependantsOf } from '../keys/dependants.ts'

@@ -1,5 +1,12 @@
 import { isUsesLog } from '../logs/log-names.ts'
-import type { KeyStory, StoryDependant, StoryHsmKey, StoryKmsKey, StoryLine, StoryTotal } from '../story/story.ts'
+import type {
+  KeyHistory,
+  HistoryDependant,
+  HistoryHsmKey,
+  HistoryKmsKey,
+  HistoryLine,
+  HistoryTotal,
+} from '../key-history/history.ts'
 import { timeText } from './format.ts'
 
 /** The parts of a story as words, for the terminal and for the report. */
@@ -17,18 +24,19 @@ const NAMESAKES_MAX = 5
 const deletedText = (micros: number | undefined): string => (micros === undefined ? '' : `deleted ${timeText(micros)}`)
 
 /** Where records are missing, no rows do not mean that nothing happened. */
-const emptyText = (story: KeyStory): string => {
+const emptyText = (story: KeyHistory): string => {
   const isUncounted = story.keys[0]?.kind === 'hsm' && (story.usesCountedSinceMicros === null || isSessionKey(story))
   return isUncounted || lackTexts(story).length > 0 ? 'nothing in the records that there are' : 'nothing'
 }
 
-const isPublic = (key: StoryHsmKey | StoryKmsKey): boolean => key.kind === 'hsm' && key.algorithm.endsWith('public key')
+const isPublic = (key: HistoryHsmKey | HistoryKmsKey): boolean =>
+  key.kind === 'hsm' && key.algorithm.endsWith('public key')
 
-const isSessionKey = ({ keys: [key] }: KeyStory): boolean => key?.kind === 'hsm' && key.algorithm === 'session key'
+const isSessionKey = ({ keys: [key] }: KeyHistory): boolean => key?.kind === 'hsm' && key.algorithm === 'session key'
 
 const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
 
-const hsmKeyWords = (key: StoryHsmKey): readonly [string, string] => {
+const hsmKeyWords = (key: HistoryHsmKey): readonly [string, string] => {
   const { name, label, id, clusterId, algorithm, owner, sharedWith, attributes, hsms, deletedAtMicros } = key
   const nowhere = deletedAtMicros === undefined ? 'on no HSM' : ''
   return [
@@ -53,7 +61,7 @@ const kmsKeyWords = ({
   state,
   grants,
   deletedAtMicros,
-}: StoryKmsKey): readonly [string, string] => [
+}: HistoryKmsKey): readonly [string, string] => [
   `KMS key ${name}`,
   listed(
     ...aliases,
@@ -65,20 +73,20 @@ const kmsKeyWords = ({
 ]
 
 /** The name of a key, and what it is now. */
-export const keyWords = (key: StoryHsmKey | StoryKmsKey): readonly [string, string] =>
+export const keySummary = (key: HistoryHsmKey | HistoryKmsKey): readonly [string, string] =>
   key.kind === 'hsm' ? hsmKeyWords(key) : kmsKeyWords(key)
 
 /** `arn:aws:sts::111122223333:assumed-role/billing/carol` is `111122223333:assumed-role/billing/carol`. */
 const whoText = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::/, '') || '-'
 
 /** Says which half of a pair a line is about. */
-const whatOf = ({ keys }: KeyStory): ((line: Pick<StoryLine, 'key' | 'what'>) => string) => {
+const whatOf = ({ keys }: KeyHistory): ((line: Pick<HistoryLine, 'key' | 'what'>) => string) => {
   const publicKeys = keys.filter(isPublic).map(({ name }) => name)
   const hasOthers = publicKeys.length < keys.length
   return ({ key, what }) => (hasOthers && publicKeys.includes(key) ? `${what} (public key)` : what)
 }
 
-export const lineTable = (story: KeyStory, title: string, lines: ReadonlyArray<StoryLine>): Table => {
+export const lineTable = (story: KeyHistory, title: string, lines: ReadonlyArray<HistoryLine>): Table => {
   const what = whatOf(story)
   const rows = lines.map((line) => {
     const { atMicros, reference, by, through, count, detail } = line
@@ -101,13 +109,13 @@ export const lineTable = (story: KeyStory, title: string, lines: ReadonlyArray<S
 
 export const TOTAL_COLUMNS = ['Who', 'Through', 'What', 'Times', 'First', 'Last', 'Last reference'] as const
 
-export const totalCells = (total: StoryTotal, what = total.what): ReadonlyArray<string> => {
+export const totalCells = (total: HistoryTotal, what = total.what): ReadonlyArray<string> => {
   const { by, through, count, firstMicros, lastMicros, reference, kind, detail } = total
   const why = kind === 'refusal' ? [detail] : []
   return [whoText(by), through, what, String(count), timeText(firstMicros), timeText(lastMicros), reference, ...why]
 }
 
-export const totalTable = (story: KeyStory, kind: 'use' | 'refusal'): Table => {
+export const totalTable = (story: KeyHistory, kind: 'use' | 'refusal'): Table => {
   const what = whatOf(story)
   const rows = story.totals.filter((total) => total.kind === kind).map((total) => totalCells(total, what(total)))
   return kind === 'use'
@@ -115,26 +123,26 @@ export const totalTable = (story: KeyStory, kind: 'use' | 'refusal'): Table => {
     : { title: 'Refused', empty: emptyText(story), columns: [...TOTAL_COLUMNS, 'Why'], rows }
 }
 
-export const changesOf = ({ lines }: KeyStory): ReadonlyArray<StoryLine> =>
+export const changesOf = ({ lines }: KeyHistory): ReadonlyArray<HistoryLine> =>
   lines.filter(({ kind }) => kind === 'change' || kind === 'export')
 
 /** A KMS key decides for its key in the HSMs. A public key protects nothing. */
-const isGone = ({ keys }: KeyStory): boolean =>
+const isGone = ({ keys }: KeyHistory): boolean =>
   (keys[0]?.kind === 'kms' ? keys.slice(0, 1) : keys).every(
     (key) => key.deletedAtMicros !== undefined || (keys.length > 1 && isPublic(key)),
   )
 
-export const dependantTable = (story: KeyStory, dependants: ReadonlyArray<StoryDependant>): Table => ({
+export const dependantTable = (story: KeyHistory, dependants: ReadonlyArray<HistoryDependant>): Table => ({
   empty: story.broken.length === 0 ? 'nothing' : emptyText(story),
   title: isGone(story) ? 'Lost with it' : 'Would be lost with it',
   columns: ['What', 'Name', 'Reference'],
   rows: dependants.map(({ kind, name, reference = '' }) => [kind, name, reference]),
 })
 
-export const periodText = ({ fromMicros, toMicros }: Pick<KeyStory, 'fromMicros' | 'toMicros'>): string =>
+export const periodText = ({ fromMicros, toMicros }: Pick<KeyHistory, 'fromMicros' | 'toMicros'>): string =>
   `From ${fromMicros === undefined || fromMicros === 0 ? 'the first record' : timeText(fromMicros)} until ${toMicros === undefined ? 'now' : timeText(toMicros)} (UTC)`
 
-type Limits = Pick<KeyStory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+type Limits = Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 export const countedText = ({ usesCountedSinceMicros: since, broken }: Limits): string => {
   if (broken.some(({ log }) => isUsesLog(log))) return 'Uses by PKCS#11 are not all known: their log cannot be read.'
@@ -149,7 +157,7 @@ export const lackTexts = ({ gaps, broken }: Limits): ReadonlyArray<string> => [
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
 ]
 
-export const notesOf = (story: KeyStory): ReadonlyArray<string> => {
+export const notesOf = (story: KeyHistory): ReadonlyArray<string> => {
   const { keys, namesakes } = story
   const more = namesakes.length > NAMESAKES_MAX ? ` and ${namesakes.length - NAMESAKES_MAX} more` : ''
   return [

@@ -1,10 +1,10 @@
 import { html } from '../html/markup.ts'
-import type { KeyStory } from '../story/story.ts'
+import type { KeyHistory } from '../key-history/history.ts'
 import { timeText, visible } from './format.ts'
 import {
   changesOf,
   dependantTable,
-  keyWords,
+  keySummary,
   lineTable,
   notesOf,
   periodText,
@@ -13,9 +13,9 @@ import {
 import { notes, pageOf, person, wordsTable } from './markup.ts'
 
 /** The report on one key. `name`: as it was asked for. `madeAt`: microseconds since 1970. */
-export const keyPage = (story: KeyStory, name: string, madeAt: number, csvName: string): string => {
+export const keyPage = (story: KeyHistory, name: string, madeAt: number, csvName: string): string => {
   const keys = story.keys
-    .map(keyWords)
+    .map(keySummary)
     .map(([title, facts]) => html`<p><b>${person(title)}</b><br />${person(facts)}</p>`)
   const body = html`<h1>The story of the key ${person(name)}</h1>
     <p class="lead">

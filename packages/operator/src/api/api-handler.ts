@@ -10,7 +10,7 @@ import {
   type LocalHandlers,
   OPENAPI_PATH,
   openApiDescription,
-  valueFromWord,
+  valueFromArgument,
 } from '@hsmlab/protocol/local'
 import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
 import { apiOperations, type Given, invalid } from './operations.ts'
@@ -84,7 +84,7 @@ const readGiven = async (
     const word = unescaped(rest.join('='))
     if (word === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
     const param = Object.hasOwn(query, key) ? query[key] : undefined
-    values.push([key, param === undefined ? word : valueFromWord(param, word)])
+    values.push([key, param === undefined ? word : valueFromArgument(param, word)])
   }
   return E.right(Object.fromEntries(values))
 }

@@ -8,10 +8,10 @@ import {
   type Fault,
   faultKind,
   type FaultState,
-  faultWords,
+  faultArguments,
   placesNamedBy,
   unknownAction,
-  type WayToRun,
+  type RunMode,
 } from '@hsmlab/protocol/local'
 import type { Answer, ControllerHandle, HsmNodeHandle, ProxyHandle, ServiceHandle } from '../parts.ts'
 import type { Killed } from '../status.ts'
@@ -21,7 +21,7 @@ import { powerOf } from './power.ts'
 
 export type ChaosParts = Readonly<{
   clock: Clock
-  way: WayToRun
+  way: RunMode
   hsmNodes: ReadonlyArray<HsmNodeHandle>
   controller: ControllerHandle
   proxy: Pick<ProxyHandle, 'lose'>
@@ -137,7 +137,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
     if (!where.includes(way)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${way}.`)
     const unknown = fault.fault === 'aws' ? unknownAction(fault.action, awsActions) : undefined
     if (unknown !== undefined) return refusal('ActionUnknown', unknown)
-    const text = faultWords(fault)
+    const text = faultArguments(fault)
     const before = [...active.values()].find((each) => each.text === text)
     const id = before?.id ?? `f${lastId + 1}`
     const injector = by === undefined || (before !== undefined && before.by === undefined) ? {} : { by }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { ProgramLoss } from '@hsmlab/ports'
-import { type Fault, type FaultName, faultWords, isLasting, type WayToRun } from '@hsmlab/protocol/local'
+import { type Fault, type FaultName, faultArguments, isLasting, type RunMode } from '@hsmlab/protocol/local'
 import type { Answer, ControllerHandle, Harm, ProxyHandle, ServiceHandle } from '../parts.ts'
 import { type Places, refusal } from './places.ts'
 import type { Power } from './power.ts'
@@ -11,7 +11,7 @@ export type Injected = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: string }>
 
 const named = (hsmIds: ReadonlyArray<HsmId>): string => (hsmIds.length === 0 ? 'no HSM' : hsmIds.join(', '))
 
-const WHY_NOT: Readonly<Record<WayToRun, string>> = {
+const WHY_NOT: Readonly<Record<RunMode, string>> = {
   embedded: 'all services share one process here; start the product with --nats',
   processes: 'hsmlab did not start it; stop it yourself',
   compose: 'use docker compose',
@@ -62,7 +62,7 @@ export type InjectionParts = Readonly<{
   controller: Pick<ControllerHandle, 'loseFeed'>
   proxy: Pick<ProxyHandle, 'lose'>
   services: ReadonlyArray<ServiceHandle>
-  way: WayToRun
+  way: RunMode
 }>
 
 export const injection = ({ places, power, controller, proxy, services, way }: InjectionParts): Injection => {
@@ -122,7 +122,7 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
     const hsmNode = await places.hsmNodeOf(fault.hsm)
     const harmed = await hsmNode?.harmHsm(fault)
     if (harmed !== undefined && E.isLeft(harmed)) return harmed
-    return E.right({ hsmIds: [fault.hsm], text: `${faultWords(fault)}: done. hsmlab status shows the effect.` })
+    return E.right({ hsmIds: [fault.hsm], text: `${faultArguments(fault)}: done. hsmlab status shows the effect.` })
   }
 
   return {
@@ -144,7 +144,8 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
     inject: async (fault, id) => {
       const reached = await places.reachedBy(fault)
       if (E.isLeft(reached)) return reached
-      if (isPortFault(fault)) return told(fault, () => `On: ${faultWords(fault)}. End it with: hsmlab chaos heal ${id}`)
+      if (isPortFault(fault))
+        return told(fault, () => `On: ${faultArguments(fault)}. End it with: hsmlab chaos heal ${id}`)
       switch (fault.fault) {
         case 'kill-az':
           return mapped(

@@ -4,7 +4,7 @@ import {
   allowed,
   mechanismFacts,
   type MechanismFacts,
-  NON_FIPS_CURE,
+  NON_FIPS_HINT,
   type RuleMode,
   unknownMechanism,
   weakHashUnderCurve,
@@ -112,7 +112,7 @@ const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
     refuse(
       'CKR_ENCRYPTED_DATA_INVALID',
       'A FIPS cluster does not decrypt with PKCS#1 v1.5.',
-      `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_CURE}`,
+      `Use CKM_RSA_PKCS_OAEP. ${NON_FIPS_HINT}`,
     ),
 }
 

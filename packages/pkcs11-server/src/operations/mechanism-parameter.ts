@@ -6,7 +6,7 @@ import {
   hashOfMechanism,
   hashOfMgf,
   type MechanismFacts,
-  NON_FIPS_CURE,
+  NON_FIPS_HINT,
   type RuleMode,
   takesParameter,
 } from '@hsmlab/crypto'
@@ -111,7 +111,7 @@ type Given = Readonly<{
 /** CKD_NULL makes the shared secret itself the key. */
 const ECDH_WITHOUT_KDF = badParameter(
   'The cluster is in FIPS mode, and does not derive by ECDH without a KDF (CKD_NULL).',
-  `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or --enable-ecdh-without-kdf of configure-pkcs11 or configure-jce. ${NON_FIPS_CURE}`,
+  `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or --enable-ecdh-without-kdf of configure-pkcs11 or configure-jce. ${NON_FIPS_HINT}`,
 )
 
 /** The HSM alone checks the parameters of derivations and key wraps, because these are single calls. */

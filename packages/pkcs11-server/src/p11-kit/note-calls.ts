@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallNotebook, CallNotes } from '@hsmlab/client'
+import type { CallTracker, CallNotes } from '@hsmlab/client'
 import type { Answer } from '../answer.ts'
 
 /** Takes notes on the calls of one program. */
@@ -13,13 +13,13 @@ export interface ProgramNotes {
   readonly end: (notes: CallNotes, answer: Answer<unknown>) => void
 }
 
-export const programNotes = (notebook: CallNotebook): ProgramNotes => {
+export const programNotes = (callTracker: CallTracker): ProgramNotes => {
   let arrivedAt = 0
   let answeredAt = -Infinity
   let last: CallNotes | undefined
   return {
     arrived: () => {
-      arrivedAt = notebook.now()
+      arrivedAt = callTracker.now()
     },
     begin: (name) => {
       if (last !== undefined) last.nextAt = arrivedAt
@@ -27,18 +27,18 @@ export const programNotes = (notebook: CallNotebook): ProgramNotes => {
       return { name, startedAt: arrivedAt, freeAt: answeredAt, isSampled: false }
     },
     run: (notes, handler) => {
-      notebook.current = notes
+      callTracker.current = notes
       try {
         return handler()
       } finally {
-        notebook.current = undefined
+        callTracker.current = undefined
       }
     },
     end: (notes, answer) => {
       // A look at the clock costs more than all the rest here.
-      answeredAt = notebook.isWatched(arrivedAt) ? notebook.now() : -Infinity
+      answeredAt = callTracker.isWatched(arrivedAt) ? callTracker.now() : -Infinity
       if (notes.isSampled) last = notes
-      notebook.end(notes, E.isLeft(answer) ? answer.left : undefined)
+      callTracker.end(notes, E.isLeft(answer) ? answer.left : undefined)
     },
   }
 }

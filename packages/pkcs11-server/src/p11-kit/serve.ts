@@ -65,11 +65,11 @@ const serveClient = (
   peer: ByteConnection,
   opened: CryptokiConnection,
   logger: Logger,
-  { tracer, notebook, watch }: Watchers,
+  { tracer, callTracker, watch }: Watchers,
   listener: CallListener | undefined,
   own: OwnSettings | undefined,
 ): ByteReceiver => {
-  const program = notebook && programNotes(notebook)
+  const program = callTracker && programNotes(callTracker)
   let cryptoki = opened
   let watched: CryptokiConnection | undefined
   let knowsWatched = false

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { systemComplaint } from '@hsmlab/adapter-node/local'
+import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Answer, HistoryReader } from '@hsmlab/operator'
 import {
@@ -89,7 +89,7 @@ export const historyReader = (
     waiting += 1
     const answered = last
       .then(() => (isGone ? notRead('is not needed any more') : watch(start(words), output)))
-      .catch((cause: unknown) => notRead(`cannot start: ${systemComplaint(cause)}`))
+      .catch((cause: unknown) => notRead(`cannot start: ${systemErrorMessage(cause)}`))
     last = answered
     return answered.finally(() => (waiting -= 1))
   }

@@ -14,7 +14,7 @@ import {
   startChaos,
 } from '@hsmlab/operator'
 import type { Logger, MetricSource } from '@hsmlab/ports'
-import { CONTROL_METHODS, type InstanceFile, serveLocal, type WayToRun } from '@hsmlab/protocol/local'
+import { CONTROL_METHODS, type InstanceFile, serveLocal, type RunMode } from '@hsmlab/protocol/local'
 import { awsModels } from '@hsmlab/region'
 import { instanceVariables } from '../instance/instance-variables.ts'
 import type { Shown } from '../services/views.ts'
@@ -29,7 +29,7 @@ import { tunnelTargets } from './tunnel-targets.ts'
 export type OperatorServerPart = Readonly<{
   engine: Pick<Primitives, 'sha256'>
   logger: Logger
-  way: WayToRun
+  way: RunMode
   shown: Shown
   /** Those of `hsmlab chaos` beside the hsm-nodes. */
   services: ReadonlyArray<ServiceHandle>

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { isSystemError, system, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isSystemError, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { startHere } from '../launch/start-here.ts'
 import type { Embedded } from '../start-embedded.ts'
 import { dataIn, removeHostFolder, removeTree } from './folder.ts'
@@ -42,7 +42,7 @@ export const hostPrivateProducts = (folder: string): void => {
   const answer = async (options: PrivateOptions): Promise<void> => {
     const started = await start(options).catch((cause: unknown): Started => {
       if (!isSystemError(cause)) throw cause
-      return { type: 'failed', problem: { code: cause.code, message: systemComplaint(cause) } }
+      return { type: 'failed', problem: { code: cause.code, message: systemErrorMessage(cause) } }
     })
     // A parent that has ended is noticed by `disconnect`.
     process.send?.(started, () => undefined)

@@ -12,7 +12,7 @@ import {
   isSystemError,
   packageVersion,
   system,
-  systemComplaint,
+  systemErrorMessage,
   systemReason,
 } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
@@ -147,7 +147,7 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
     return await saveBy(draft.right, { ...options, file })
   } catch (cause) {
     if (!isSystemError(cause)) throw cause
-    const why = cause.syscall === 'rename' ? systemReason(cause) : systemComplaint(cause)
+    const why = cause.syscall === 'rename' ? systemReason(cause) : systemErrorMessage(cause)
     return refuse('NotSaved', `Nothing was saved to ${file}: ${why}.`)
   } finally {
     process.off('exit', clear)

@@ -74,7 +74,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     { controllerKey, strict: options.strict, watch, uses: uses.counter },
   )
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
-  const refusals = localRefusals('client-proxy', proxy.notebook.latest)
+  const refusals = localRefusals('client-proxy', proxy.callTracker.latest)
   const clientSettings = async () => E.right(await clientSettingsIn(paths.root))
   const shown = {
     traffic: async () => proxy.traffic(),

@@ -4,7 +4,7 @@ import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
 import type { InstancePaths, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
-import type { Controller, ControllerPart, ControllerSettings } from '@hsmlab/controller'
+import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { HsmEnv } from '@hsmlab/hsm-node'
 import type { AuditReader } from '@hsmlab/operator'
@@ -86,7 +86,7 @@ export type PartHost = Readonly<{
   /** Given: controller and audit sink run in this process. */
   neighbours?: Neighbours
   /** Given: the HSM nodes of further zones can start in this process. */
-  startHsmNode?: ControllerPart['startHsmNode']
+  startHsmNode?: ControllerIdentity['startHsmNode']
   /** Everything that is measured in this process. */
   metrics: () => ReadonlyArray<MetricSource>
   /** The product is not ready yet. */

@@ -191,7 +191,7 @@ const runPart = async (
  * Starts one part of the product over NATS, with the credentials in its own data folder. Left: why it did not start, in a
  * sentence.
  */
-export const startPart = async (
+export const startService = async (
   named: Part | ((zone: AvailabilityZone) => Part),
   environment: Environment,
 ): Promise<E.Either<string, RunningService>> => {

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
-import { MODULE_CURE, moduleForPrograms } from '@hsmlab/pkcs11-module'
+import { MODULE_HINT, moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
 import { resolvesAccounts, s3ControlUrl } from './s3-control-url.ts'
@@ -11,7 +11,7 @@ const moduleVariables = (others: ReadonlyArray<Variable>): ReadonlyArray<Variabl
   const value = moduleForPrograms()
   if (value !== undefined) return [{ name: 'HSMLAB_PKCS11_MODULE', value }]
   // Standard output is evaluated by a shell.
-  process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_CURE}\n`)
+  process.stderr.write(`hsmlab: HSMLAB_PKCS11_MODULE is not set: ${MODULE_HINT}\n`)
   return []
 }
 

@@ -4,7 +4,7 @@ import { oneOf } from '@hsmlab/event-sourcing'
 const AlarmState = oneOf('OK', 'ALARM', 'INSUFFICIENT_DATA')
 
 /** An alarm of CloudWatch. Moments are microseconds of the Region's time. */
-export const ShownAlarm = t.strict({
+export const AlarmView = t.strict({
   arn: t.string,
   account: t.string,
   region: t.string,
@@ -26,10 +26,10 @@ export const ShownAlarm = t.strict({
   /** The last 100 changes of its state, the oldest first. */
   changes: t.readonlyArray(t.strict({ atMicros: t.number, from: AlarmState, to: AlarmState, reason: t.string })),
 })
-export type ShownAlarm = t.TypeOf<typeof ShownAlarm>
+export type AlarmView = t.TypeOf<typeof AlarmView>
 
 export const ALARM_METHODS = {
   /** The alarms of all accounts and Regions, and the Region's time. */
-  alarms: { params: t.strict({}), result: t.strict({ nowMicros: t.number, alarms: t.readonlyArray(ShownAlarm) }) },
+  alarms: { params: t.strict({}), result: t.strict({ nowMicros: t.number, alarms: t.readonlyArray(AlarmView) }) },
 } as const
 export type AlarmMethods = typeof ALARM_METHODS

@@ -161,5 +161,5 @@ export const flagParam = (summary: string) =>
   }) as const
 
 /** Converts a value from text. An invalid number stays text, which the codec then refuses. */
-export const valueFromWord = ({ kind }: FaultParam, word: string): unknown =>
+export const valueFromArgument = ({ kind }: FaultParam, word: string): unknown =>
   kind === 'number' && /^-?\d{1,16}$/.test(word) ? Number(word) : word

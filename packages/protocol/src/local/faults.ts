@@ -22,9 +22,9 @@ import {
 import { orList } from './service-names.ts'
 
 /** A way in which the product runs: one process, processes of one machine over NATS, or containers. */
-export type WayToRun = 'embedded' | 'processes' | 'compose'
+export type RunMode = 'embedded' | 'processes' | 'compose'
 
-const ALL: ReadonlyArray<WayToRun> = ['embedded', 'processes', 'compose']
+const ALL: ReadonlyArray<RunMode> = ['embedded', 'processes', 'compose']
 
 /** For how long a fault may be told to last, in milliseconds: a day. */
 export const FAULT_MILLIS_MAX = 86_400_000
@@ -35,7 +35,7 @@ type FaultPart<Required extends FaultParams, Optional extends FaultParams> = Rea
   summary: string
   required: Required
   optional: Optional
-  where: ReadonlyArray<WayToRun>
+  where: ReadonlyArray<RunMode>
   /** It has happened when the command returns: there is nothing to heal. */
   atOnce: boolean
   /** At least one of these optional values must be there. */
@@ -227,7 +227,7 @@ export type FaultKind = Readonly<{
   summary: string
   required: FaultParams
   optional: FaultParams
-  where: ReadonlyArray<WayToRun>
+  where: ReadonlyArray<RunMode>
   atOnce: boolean
   anyOf: ReadonlyArray<string>
 }>
@@ -305,7 +305,7 @@ const said = (key: string, value: unknown): string => {
 }
 
 /** A fault as the words after `hsmlab chaos`. */
-export const faultWords = (fault: Fault): string => {
+export const faultArguments = (fault: Fault): string => {
   const { target } = faultKind(fault.fault)
   const values = Object.entries(fault).filter(([key, value]) => key !== 'fault' && value !== false)
   const [own, others] = [values.filter(([key]) => key === target), values.filter(([key]) => key !== target)]

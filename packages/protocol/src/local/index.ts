@@ -1,4 +1,4 @@
-export { ALARM_METHODS, type AlarmMethods, type ShownAlarm } from './alarm-methods.ts'
+export { ALARM_METHODS, type AlarmMethods, type AlarmView } from './alarm-methods.ts'
 export { AWS_CALL_METHODS, type AwsCallMethods, OWN_USER_AGENT } from './aws-call-methods.ts'
 export { PKCS11_FUNCTIONS, type Pkcs11Function } from './call-fault-params.ts'
 export {
@@ -44,7 +44,7 @@ export {
   percentOf,
   type Place,
   type ServicePlace,
-  valueFromWord,
+  valueFromArgument,
 } from './fault-params.ts'
 export {
   Fault,
@@ -53,12 +53,12 @@ export {
   type FaultName,
   faultNames,
   FAULTS,
-  faultWords,
+  faultArguments,
   placesNamedBy,
   isFaultName,
   isLasting,
   readFault,
-  type WayToRun,
+  type RunMode,
 } from './faults.ts'
 export {
   ProgramCall,
@@ -159,7 +159,7 @@ export {
   VERSION_HEADER,
 } from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
-export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileFlaw } from './stored-methods.ts'
+export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileDefect } from './stored-methods.ts'
 export {
   Checkpoint,
   FolderReport,

@@ -18,11 +18,11 @@ const Holder = t.union([
 ])
 
 /** A file of an object or a block that is not sound. */
-export const FileFlaw = t.intersection([
+export const FileDefect = t.intersection([
   Holder,
   t.strict({ file: t.string, is: t.keyof({ missing: null, damaged: null, unreadable: null }) }),
 ])
-export type FileFlaw = t.TypeOf<typeof FileFlaw>
+export type FileDefect = t.TypeOf<typeof FileDefect>
 
 export const FILE_METHODS = {
   /**
@@ -31,7 +31,7 @@ export const FILE_METHODS = {
    */
   verifyFiles: {
     params: OneLog,
-    event: t.strict({ done: t.number, total: t.number, flaws: t.readonlyArray(FileFlaw) }),
+    event: t.strict({ done: t.number, total: t.number, flaws: t.readonlyArray(FileDefect) }),
     result: t.strict({ files: t.number, unchecked: t.number }),
   },
 } as const

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { Fault, faultKind, faultNames, faultWords, readFault } from '../../src/local/index.ts'
+import { Fault, faultKind, faultNames, faultArguments, readFault } from '../../src/local/index.ts'
 
 test('a fault is read with the values that its name asks for, and those that it may have', (t) => {
   const killed = { fault: 'kill-az', zone: 'us-east-1a' }
@@ -56,11 +56,11 @@ test('a fault that crosses the control socket is the same on the other side', (t
 })
 
 test('a fault is shown as the words that do it', (t) => {
-  t.is(faultWords({ fault: 'feed-down' }), 'feed-down')
+  t.is(faultArguments({ fault: 'feed-down' }), 'feed-down')
   const read = readFault({ fault: 'cut', places: 'proxy,us-east-1a', from: 'audit', oneWay: true })
-  t.is(E.isRight(read) ? faultWords(read.right) : '', 'cut proxy,us-east-1a --from audit --one-way')
+  t.is(E.isRight(read) ? faultArguments(read.right) : '', 'cut proxy,us-east-1a --from audit --one-way')
   const aws = { fault: 'aws', action: 'kms:*', error: 'ThrottlingException', rate: '12.5%', latency: '1.5s' } as const
-  t.is(faultWords(aws), 'aws kms:* --error ThrottlingException --rate 12.5% --latency 1.5s')
+  t.is(faultArguments(aws), 'aws kms:* --error ThrottlingException --rate 12.5% --latency 1.5s')
 })
 
 test('every fault has a summary, and its target is one of its values', (t) => {

@@ -1,6 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type AlarmsState, type ClusterHsms, flawsOf, periodOf, queriesOf, ruleText } from '@hsmlab/aws-cloudwatch'
-import type { ShownAlarm } from '@hsmlab/protocol/local'
+import {
+  type AlarmsState,
+  type ClusterHsms,
+  alarmDefectsOf,
+  periodOf,
+  queriesOf,
+  ruleText,
+} from '@hsmlab/aws-cloudwatch'
+import type { AlarmView } from '@hsmlab/protocol/local'
 import type { ControllerSide } from '../controller-side.ts'
 
 const CHANGES_MAX = 100
@@ -16,8 +23,8 @@ export const clusterHsms = async ({ view }: ControllerSide): Promise<ReadonlyArr
 export const shownAlarms = (
   { alarms, changes }: AlarmsState,
   clusters?: ReadonlyArray<ClusterHsms>,
-): ReadonlyArray<ShownAlarm> => {
-  const changesOf = new Map<string, Array<ShownAlarm['changes'][number]>>()
+): ReadonlyArray<AlarmView> => {
+  const changesOf = new Map<string, Array<AlarmView['changes'][number]>>()
   for (const change of changes.values()) {
     const known = change.kind === 'Create' ? [] : (changesOf.get(change.arn) ?? [])
     if (change.kind === 'State')
@@ -46,7 +53,7 @@ export const shownAlarms = (
       state,
       reason,
       sinceMicros: stateAt,
-      flaws: flawsOf(alarm, clusters),
+      flaws: alarmDefectsOf(alarm, clusters),
       changes: (changesOf.get(arn) ?? []).slice(-CHANGES_MAX),
     }
   })

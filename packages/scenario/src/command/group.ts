@@ -21,8 +21,8 @@ const atMost = (millis: number, done: Promise<unknown>): Promise<unknown> =>
 
 /** Starts a command without input in a process group of its own. What it has started ends with it. */
 export const startInGroup = (command: Command, env: NodeJS.ProcessEnv): Group => {
-  const { lastWill, ownGroup, signal, sweep } = system.processes
-  const will = lastWill({})
+  const { cleanupHook, ownGroup, signal, sweep } = system.processes
+  const will = cleanupHook({})
   const shell = typeof command === 'string'
   const [program, ...words] = shell ? [command] : command
   const child = startProgram(program, words, {

@@ -1,5 +1,5 @@
 import { mutex } from '@hsmlab/event-sourcing'
-import { type Fault, faultWords, isLasting, type ServiceName } from '@hsmlab/protocol/local'
+import { type Fault, faultArguments, isLasting, type ServiceName } from '@hsmlab/protocol/local'
 import { poll } from '../run/clock.ts'
 import type { Answer, Product } from '../run/product.ts'
 import type { Composition } from './composition.ts'
@@ -126,7 +126,7 @@ export const dockerFaults = (composition: Composition): DockerFaults => {
     inject: (fault) =>
       byDocker(async () => {
         const strike = strikeOf(fault, all)
-        if (strike === undefined) throw new DockerFailure(`docker cannot do ${faultWords(fault)}`)
+        if (strike === undefined) throw new DockerFailure(`docker cannot do ${faultArguments(fault)}`)
         const id = `docker-${(count += 1)}`
         active.set(id, strike)
         await apply(strike.services).catch(async (cause: unknown) => {
@@ -134,7 +134,7 @@ export const dockerFaults = (composition: Composition): DockerFaults => {
           throw cause
         })
         if (!isLasting(fault)) await heal(id)
-        return { id: isLasting(fault) ? id : undefined, text: faultWords(fault) }
+        return { id: isLasting(fault) ? id : undefined, text: faultArguments(fault) }
       }),
     heal: (id) => byDocker(() => heal(id)),
     healAll: () =>

@@ -1,5 +1,5 @@
 import { closest } from '@hsmlab/event-sourcing'
-import type { ShownAlarm } from '@hsmlab/protocol/local'
+import type { AlarmView } from '@hsmlab/protocol/local'
 import { causeOf, cureOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
@@ -8,7 +8,7 @@ import { many, minutes } from './words.ts'
 
 /** What a run has seen of the alarms. Moments are microseconds of the Region's time. */
 export type AlarmFacts = Readonly<{
-  alarms: ReadonlyArray<ShownAlarm>
+  alarms: ReadonlyArray<AlarmView>
   /** When the alarms had had their periods of healthy data. */
   fromMicros: number
   begun: ReadonlyMap<Step, number>
@@ -18,20 +18,20 @@ export type AlarmFacts = Readonly<{
 
 export const NO_ALARM_FACTS: AlarmFacts = { alarms: [], fromMicros: 0, begun: new Map(), ended: new Map() }
 
-type Change = ShownAlarm['changes'][number]
+type Change = AlarmView['changes'][number]
 
 /** The alarms with this name or ARN; all without one. */
-export const alarmsNamed = ({ alarms }: AlarmFacts, wanted: string | undefined): ReadonlyArray<ShownAlarm> =>
+export const alarmsNamed = ({ alarms }: AlarmFacts, wanted: string | undefined): ReadonlyArray<AlarmView> =>
   alarms.filter(({ name, arn }) => wanted === undefined || wanted === name || wanted === arn)
 
-const stateAt = ({ changes, state }: ShownAlarm, micros: number): ShownAlarm['state'] =>
+const stateAt = ({ changes, state }: AlarmView, micros: number): AlarmView['state'] =>
   changes.find(({ atMicros }) => atMicros > micros)?.from ?? state
 
-const firingsAfter = ({ changes }: ShownAlarm, micros: number): ReadonlyArray<Change> =>
+const firingsAfter = ({ changes }: AlarmView, micros: number): ReadonlyArray<Change> =>
   changes.filter(({ atMicros, to }) => atMicros > micros && to === 'ALARM')
 
 /** The change that ends the ALARM of `fired`, or a later ALARM that is on at the healing. */
-const clearingOf = (alarm: ShownAlarm, fired: Change, healed: number): Change | undefined => {
+const clearingOf = (alarm: AlarmView, fired: Change, healed: number): Change | undefined => {
   const ends = alarm.changes.filter(({ atMicros, from }) => atMicros > fired.atMicros && from === 'ALARM')
   const isOn = fired.atMicros > healed || stateAt(alarm, healed) === 'ALARM'
   return isOn ? ends.find(({ atMicros }) => atMicros > healed) : ends.findLast(({ atMicros }) => atMicros <= healed)
@@ -64,10 +64,10 @@ const missingText = (wanted: string | undefined, { alarms }: AlarmFacts): string
   return `there is no alarm ${wanted}. ${hint}`
 }
 
-const flawsText = ({ flaws }: ShownAlarm): string => flaws.map(({ message, cure }) => ` ${message} ${cure}`).join('')
+const flawsText = ({ flaws }: AlarmView): string => flaws.map(({ message, cure }) => ` ${message} ${cure}`).join('')
 
 /** What happened, then the flaws, the rule and the reason for the state at that moment. */
-const explained = (what: string, alarm: ShownAlarm, micros: number): string => {
+const explained = (what: string, alarm: AlarmView, micros: number): string => {
   const { reason } = alarm.changes.findLast(({ atMicros }) => atMicros <= micros) ?? alarm.changes[0] ?? alarm
   return `${what}.${flawsText(alarm)} Its rule: ${alarm.rule}. Its last reason: ${reason}`
 }
@@ -109,7 +109,7 @@ export const judgeFires = (scenario: Scenario, fires: Fires, facts: AlarmFacts):
 }
 
 /** Why an alarm was not quiet. A firing that `alarmFires` asks for does not count. */
-const noiseOf = (scenario: Scenario, alarm: ShownAlarm, facts: AlarmFacts): ReadonlyArray<string> => {
+const noiseOf = (scenario: Scenario, alarm: AlarmView, facts: AlarmFacts): ReadonlyArray<string> => {
   const { fromMicros, begun } = facts
   if (stateAt(alarm, fromMicros) === 'ALARM')
     return [explained(`${alarm.name} was in ALARM before any fault`, alarm, fromMicros)]

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { mutex } from '@hsmlab/event-sourcing'
-import type { ShownAlarm } from '@hsmlab/protocol/local'
+import type { AlarmView } from '@hsmlab/protocol/local'
 import { assertsAlarms, firesOf, isWatched, quietOf } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
@@ -42,18 +42,18 @@ const MOVES_MAX = 20
 const nextMinute = (micros: number): number => (Math.floor(micros / MINUTE_MICROS) + 1) * MINUTE_MICROS
 
 /** The longest time that one of the alarms looks back, in microseconds. */
-const windowOf = (alarms: ReadonlyArray<ShownAlarm>): number =>
+const windowOf = (alarms: ReadonlyArray<AlarmView>): number =>
   Math.max(0, ...alarms.map(({ periodSeconds, evaluationPeriods }) => periodSeconds * evaluationPeriods * 1e6))
 
 /** The Region's time and its alarms, as last read. An alarm that a step deletes is remembered. */
 const regionOf = ({ product, now, tell, signal }: AlarmWatchParts) => {
-  const alarms = new Map<string, ShownAlarm>()
+  const alarms = new Map<string, AlarmView>()
   let nowMicros = 0
   const failed = (message: string): false => {
     tell({ at: now(), kind: 'problem', text: `the alarms cannot be tested: ${message}`, isUnexpected: true })
     return false
   }
-  const tellChanges = ({ arn, name, changes, state }: ShownAlarm): void => {
+  const tellChanges = ({ arn, name, changes, state }: AlarmView): void => {
     const known = alarms.get(arn)
     const since = known?.changes.at(-1)?.atMicros ?? 0
     const states =

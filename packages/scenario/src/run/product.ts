@@ -1,5 +1,5 @@
 import type { Either } from 'fp-ts/lib/Either.js'
-import type { Fault, Problem, ProductStatus, Recording, ShownAlarm } from '@hsmlab/protocol/local'
+import type { Fault, Problem, ProductStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
 import type { Inventory } from '../file/resources.ts'
 
 /** Why a call to the product failed. */
@@ -46,7 +46,7 @@ export interface Product {
   /** Ends the fault with this id. */
   readonly heal: (id: string) => Answer<unknown>
   /** The alarms of CloudWatch, and the Region's time. */
-  readonly alarms: () => Answer<Readonly<{ nowMicros: number; alarms: ReadonlyArray<ShownAlarm> }>>
+  readonly alarms: () => Answer<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>
   /** Moves the Region's time forward, for good. */
   readonly forward: (millis: number) => Answer<unknown>
   /** Starts to record the calls of programs. Resolves to the function that stops it, and gives them. */

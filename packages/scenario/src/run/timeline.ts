@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { faultWords } from '@hsmlab/protocol/local'
+import { faultArguments } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, Expected, Step } from '../file/steps.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
@@ -103,7 +103,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
   const inject = async (step: Step & Readonly<{ _tag: 'fault' }>): Promise<boolean | undefined> => {
     const fault = await places.fault(step.fault)
     if (E.isLeft(fault)) return problem(fault.left.message)
-    const text = faultWords(fault.right)
+    const text = faultArguments(fault.right)
     const span: InjectedFault = { fault: fault.right, text, zones: places.zonesOf(fault.right), from: now() }
     const injected = await product.inject(fault.right)
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
-import { type Fault, faultKind, faultWords } from '@hsmlab/protocol/local'
+import { type Fault, faultKind, faultArguments } from '@hsmlab/protocol/local'
 import type { Answer, Product } from '../run/product.ts'
 
 type Injected = Readonly<{ id: string | undefined; text: string }>
@@ -14,7 +14,7 @@ export const faultCalls = (control: ControlClient): Pick<Product, 'inject' | 'he
     const injected = await control.call('chaosInject', { fault, whileConnected: true, by: 'scenario' })
     if (E.isLeft(injected)) return injected
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id
-    return E.right({ id, text: faultWords(fault) })
+    return E.right({ id, text: faultArguments(fault) })
   },
   heal: (id) => control.call('chaosHeal', { id }),
 })

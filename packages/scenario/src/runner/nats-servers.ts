@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
 import { DEFAULT_ZONES } from '@hsmlab/product'
-import { type Fault, faultWords, type Problem } from '@hsmlab/protocol/local'
+import { type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
 import type { Answer, Product } from '../run/product.ts'
 
 /**
@@ -47,7 +47,7 @@ const around =
       inject: async (fault): Answer<Readonly<{ id: string | undefined; text: string }>> => {
         if (!isNatsFault(fault)) return product.inject(fault)
         const reached = named(servers, fault.service)
-        const text = faultWords(fault)
+        const text = faultArguments(fault)
         if (reached.length === 0) return E.left({ code: 'ServiceUnknown', message: `There is no ${fault.service}` })
         await strike(fault.fault, reached)
         if (fault.fault === 'restart-service') return E.right({ id: undefined, text })

@@ -38,7 +38,7 @@ export const openScenario = async (word: string): Promise<E.Either<Problem, Scen
 }
 
 /** The mistakes with which a scenario would run and not test what was meant, line by line. `undefined`: it has none. */
-export const doubtsText = async ({ file, source, scenario }: ScenarioFile): Promise<string | undefined> => {
+export const warningsText = async ({ file, source, scenario }: ScenarioFile): Promise<string | undefined> => {
   const { surroundings } = await import('./surroundings.ts')
   const doubts = doubtsAbout(source, scenario, await surroundings())
   return doubts.length === 0 ? undefined : problemText(file, doubts)

@@ -17,7 +17,7 @@ import type { RunEvent } from '../run/events.ts'
 import type { Product } from '../run/product.ts'
 import { runScenario } from '../run/run-scenario.ts'
 import { type MeantFolder, withComposition } from './composition.ts'
-import { doubtsText, openScenario, type ScenarioFile } from './open-scenario.ts'
+import { warningsText, openScenario, type ScenarioFile } from './open-scenario.ts'
 import { runningProduct } from './product.ts'
 import { type Reached, withReached } from './reach.ts'
 
@@ -145,7 +145,7 @@ const runOne = async (word: string, asked: ScenarioOptions, io: RunIo, signal: A
     const message = `A scenario that runs commands or asks URLs does not start from the console. Use: hsmlab chaos run ${word}`
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
   }
-  const doubts = await doubtsText(opened.right)
+  const doubts = await warningsText(opened.right)
   if (doubts !== undefined) io.log(doubts.replaceAll(/^/gm, 'warning: '))
   const { docker, product } = asked
   const { service } = one.scenario.program ?? {}

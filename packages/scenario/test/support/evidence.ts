@@ -1,4 +1,4 @@
-import { type Fault, faultWords } from '@hsmlab/protocol/local'
+import { type Fault, faultArguments } from '@hsmlab/protocol/local'
 import type { Scenario } from '../../src/file/scenario.ts'
 import { NO_ALARM_FACTS } from '../../src/judge/alarms.ts'
 import type { Evidence } from '../../src/judge/evidence.ts'
@@ -37,7 +37,7 @@ export const sight = (at: number, silent: ReadonlyArray<number> = []): Sight => 
 
 export const injected = (fault: Fault, zones: ReadonlyArray<string>, from: number, to?: number): InjectedFault => ({
   fault,
-  text: faultWords(fault),
+  text: faultArguments(fault),
   zones,
   from,
   ...(to === undefined ? {} : { to }),

@@ -1,5 +1,5 @@
 import type { ClientEnv } from '@hsmlab/client'
-import type { HsmEnv, HsmNodePart } from '@hsmlab/hsm-node'
+import type { HsmEnv, HsmNodeOptions } from '@hsmlab/hsm-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { DeviceStorage, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
 
@@ -10,9 +10,9 @@ export type Between = Readonly<{
     zone: AvailabilityZone,
     env: HsmEnv,
     storage: DeviceStorage,
-  ) => Readonly<{ env: HsmEnv; part: Pick<HsmNodePart, 'storage' | 'envOf'> }>
+  ) => Readonly<{ env: HsmEnv; part: Pick<HsmNodeOptions, 'storage' | 'envOf'> }>
   /** Called for each start of a client proxy. */
-  proxy: (ports: HasBus & HasClock & HasRandom) => HasBus & HasClock & Pick<ClientEnv, 'notebook'>
+  proxy: (ports: HasBus & HasClock & HasRandom) => HasBus & HasClock & Pick<ClientEnv, 'callTracker'>
 }>
 
 export const nothingBetween: Between = {

@@ -1,14 +1,14 @@
 import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { parseJson } from '@hsmlab/event-sourcing'
-import { answerSigning, findings, keyStory } from '@hsmlab/inspect'
+import { answerSigning, findings, keyHistory } from '@hsmlab/inspect'
 import { HISTORY_METHODS } from '@hsmlab/protocol/local'
-import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
+import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import { boundedFindings, boundedStory } from './bounded.ts'
 
 const told = (json: object): Outcome =>
   E.right(
-    toldOnDemand(
+    lazyResult(
       () => json,
       () => JSON.stringify(json),
       EXIT.done,
@@ -33,7 +33,7 @@ export const auditAnswer = async (dataDirectory: string, method: string, params:
     return E.isLeft(signed) ? signed : told(signed.right)
   }
   if (method === 'keyStory' && HISTORY_METHODS.keyStory.params.is(given)) {
-    const story = await keyStory(dataDirectory, given.name, { from: given.fromMicros, to: given.toMicros })
+    const story = await keyHistory(dataDirectory, given.name, { from: given.fromMicros, to: given.toMicros })
     return E.isLeft(story) ? story : told(boundedStory(story.right))
   }
   if (method === 'findings' && HISTORY_METHODS.findings.params.is(given)) {

@@ -10,7 +10,7 @@ import {
   verifyAudit,
 } from '@hsmlab/inspect'
 import type { Problem } from '@hsmlab/protocol/local'
-import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { auditPrinter } from './print.ts'
 
@@ -56,5 +56,5 @@ export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['err
   if (E.isLeft(report)) return report
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }
-  return E.right(told(json, auditReportText(report.right), verdicts.sound ? EXIT.done : EXIT.differs))
+  return E.right(commandResult(json, auditReportText(report.right), verdicts.sound ? EXIT.done : EXIT.differs))
 }

@@ -1,4 +1,4 @@
-import type { FindingsReport, KeyStory, StoryLine } from '@hsmlab/inspect'
+import type { FindingsReport, KeyHistory, HistoryLine } from '@hsmlab/inspect'
 import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
 
 /** Of one list. A story has at most five, and stays below the longest line of the operator's socket. */
@@ -16,10 +16,10 @@ const fitting = <A>(items: ReadonlyArray<A>, itemsMax = ITEMS_MAX, bytesMax = LI
   return first.filter((item) => (bytes += Buffer.byteLength(JSON.stringify(item))) <= bytesMax)
 }
 
-const isRare = ({ kind }: StoryLine): boolean => kind === 'change' || kind === 'export'
+const isRare = ({ kind }: HistoryLine): boolean => kind === 'change' || kind === 'export'
 
 /** The newest lines. Uses do not push out the changes, however many they are. */
-const newestLines = (lines: ReadonlyArray<StoryLine>): ReadonlyArray<StoryLine> => {
+const newestLines = (lines: ReadonlyArray<HistoryLine>): ReadonlyArray<HistoryLine> => {
   const newestFirst = lines.toReversed()
   const kept = new Set([
     ...fitting(newestFirst.filter(isRare)),
@@ -28,13 +28,13 @@ const newestLines = (lines: ReadonlyArray<StoryLine>): ReadonlyArray<StoryLine> 
   return lines.filter((line) => kept.has(line))
 }
 
-const grantsIn = (keys: KeyStory['keys']): number =>
+const grantsIn = (keys: KeyHistory['keys']): number =>
   keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)
 
 /** A story of any length, cut to less than a megabyte. */
-export const boundedStory = (whole: KeyStory): ResultOf<HistoryMethods['keyStory']> => {
+export const boundedStory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
   const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
-  const story: KeyStory = {
+  const story: KeyHistory = {
     ...whole,
     keys: fitting(
       whole.keys.map((key) => (key.kind === 'kms' ? { ...key, grants: key.grants.slice(0, GRANTS_MAX) } : key)),

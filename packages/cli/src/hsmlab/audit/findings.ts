@@ -14,7 +14,7 @@ import {
 } from '@hsmlab/inspect'
 import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
-import { EXIT, type ExitCode, type Outcome, toldOnDemand } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'
 import { findingsText } from './findings-text.ts'
@@ -79,7 +79,7 @@ export const auditFindings = async (
   const text = (): string => findingsText(report, flags, colour)
   const uri = uriOf(flags.sarifLocation ?? flags.accepted ?? 'hsmlab.yaml')
   return withDocument(
-    toldOnDemand(() => report, text, exitOf(report, flags.failOn)),
+    lazyResult(() => report, text, exitOf(report, flags.failOn)),
     flags.sarif,
     () => findingsSarif(report, { version: packageVersion(), uri }),
   )

@@ -12,7 +12,7 @@ import {
   secondText,
   visible,
 } from '@hsmlab/inspect'
-import { EXIT, type Outcome, toldOnDemand } from '../outcome.ts'
+import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'
 import { textTable } from '../table.ts'
@@ -59,7 +59,7 @@ export const auditInventory = async (
   const listed = found.right
   const exit = listed.broken.some(isCurrent) ? EXIT.failed : EXIT.done
   return withDocument(
-    toldOnDemand(
+    lazyResult(
       () => listed,
       () => inventoryText(listed),
       exit,

@@ -16,7 +16,7 @@ import {
   proveRecord,
   visible,
 } from '@hsmlab/inspect'
-import { EXIT, type Outcome, told } from '../outcome.ts'
+import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 
 /** The path as somebody in this folder would type it. */
 const shown = (path: string): string => {
@@ -74,7 +74,7 @@ export const auditCheckpoint = async (
   ].join('\n')
   const isSound = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
   const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
-  return E.right(told(json, text, isSound ? EXIT.done : EXIT.differs))
+  return E.right(commandResult(json, text, isSound ? EXIT.done : EXIT.differs))
 }
 
 export type ProveOptions = Readonly<{
@@ -114,7 +114,7 @@ export const auditProve = async (
   progress?: Progress,
 ): Promise<Outcome> => {
   const proof = await asked(product, options, progress)
-  return E.map((found: Proof) => told(found, found.proof.trimEnd()))(proof)
+  return E.map((found: Proof) => commandResult(found, found.proof.trimEnd()))(proof)
 }
 
 const checkedText = ({ path, sound, message, record, entry, ownKey }: Checked): string =>
@@ -137,5 +137,5 @@ export const auditCheck = async (paths: ReadonlyArray<string>, key: string | und
       ? []
       : [`The keys are those of ${shown(keysFrom)}. Compare them with the ones that you were given, or use --key.`]
   const text = [...checked.map(checkedText), ...origin].join('\n')
-  return E.right(told(report.right, text, sound ? EXIT.done : EXIT.differs))
+  return E.right(commandResult(report.right, text, sound ? EXIT.done : EXIT.differs))
 }

@@ -7,13 +7,13 @@ import {
   auditPage,
   auditPeriod,
   keyPage,
-  keyStory,
+  keyHistory,
   lackTexts,
   type Period,
   type Progress,
   timeText,
 } from '@hsmlab/inspect'
-import { EXIT, type Outcome, told } from '../outcome.ts'
+import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { exitOfStory } from './key/audit-key.ts'
 import { inChunks, storyCsv } from './key/story-text.ts'
 
@@ -37,7 +37,7 @@ const keyReport = async (
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const found = await keyStory(product, name, options, progress)
+  const found = await keyHistory(product, name, options, progress)
   if (E.isLeft(found)) return found
   const story = found.right
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
@@ -51,7 +51,7 @@ const keyReport = async (
   const refusals = story.lines.filter(({ kind }) => kind === 'refusal').length
   const text = [`Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`, ...lackTexts(story)].join('\n')
   const exit = exitOfStory(story)
-  return E.right(told({ page, csv, records, refusals, sound: exit === EXIT.done }, text, exit))
+  return E.right(commandResult({ page, csv, records, refusals, sound: exit === EXIT.done }, text, exit))
 }
 
 /** `hsmlab audit report`: writes a page, and CSV files beside it. */
@@ -96,5 +96,5 @@ export const auditReport = async (
     uses: uses.lines.length,
     sound: exit === EXIT.done,
   }
-  return E.right(told(json, text, exit))
+  return E.right(commandResult(json, text, exit))
 }

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, type Problem, RecordedCall } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
-import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import { callText } from './text.ts'
 
 const NONE = `No program has used a key since hsmlab started. Try: cloudhsm-cli, or pkcs11-tool (see hsmlab env).`
@@ -15,7 +15,7 @@ export const showCalls = (product: ProductAddress, colour: Colour): Promise<Outc
     if (E.isLeft(answer)) return answer
     const { calls } = answer.right
     const text = calls.map((call) => callText(call, colour)).join('\n')
-    return E.right(told({ calls: calls.map(RecordedCall.encode) }, text === '' ? NONE : text.trimEnd()))
+    return E.right(commandResult({ calls: calls.map(RecordedCall.encode) }, text === '' ? NONE : text.trimEnd()))
   })
 
 export type Watching = Readonly<{

@@ -10,7 +10,7 @@ import {
   CONTROL_METHODS,
 } from '@hsmlab/protocol/local'
 import { textTable } from '../table.ts'
-import { type Outcome, told } from '../outcome.ts'
+import { type Outcome, commandResult } from '../outcome.ts'
 
 /** Injects a fault. It lasts `forMillis`, or until it is healed. */
 export const inject = (product: ProductAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
@@ -20,7 +20,7 @@ export const inject = (product: ProductAddress, fault: Fault, forMillis: number 
     if (E.isLeft(answer)) return answer
     const lasts = faultKind(fault.fault).atOnce ? {} : { id: answer.right.id }
     const { hsmIds, text } = answer.right
-    return E.right(told({ ...lasts, hsmIds }, text))
+    return E.right(commandResult({ ...lasts, hsmIds }, text))
   })
 
 type Healed = ResultOf<(typeof CONTROL_METHODS)['chaosHeal']>
@@ -40,7 +40,7 @@ export const heal = (product: ProductAddress, what: string | undefined): Promise
     const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
     if (E.isLeft(answer)) return answer
     const { healed, hsmIds } = answer.right
-    return E.right(told({ healed: healed.map(ActiveFault.encode), hsmIds }, healedText(answer.right)))
+    return E.right(commandResult({ healed: healed.map(ActiveFault.encode), hsmIds }, healedText(answer.right)))
   })
 
 const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1_000_000))} s`
@@ -62,7 +62,7 @@ export const chaosList = (product: ProductAddress): Promise<Outcome> =>
     if (E.isLeft(answer)) return answer
     const { active } = answer.right
     const text = active.length === 0 ? 'There are no active faults.' : activeFaultsText(active, Date.now() * 1000)
-    return E.right(told({ active: active.map(ActiveFault.encode) }, text))
+    return E.right(commandResult({ active: active.map(ActiveFault.encode) }, text))
   })
 
 /** All kinds of faults. Works without a running product. */
@@ -73,5 +73,5 @@ export const chaosAvailable = (): Outcome => {
     summary,
   ])
   const json = kinds.map(({ name, summary, where, atOnce }) => ({ name, summary, where, atOnce }))
-  return E.right(told({ available: json }, textTable(rows)))
+  return E.right(commandResult({ available: json }, textTable(rows)))
 }

@@ -17,18 +17,18 @@ const onProduct = async <A>(
   use: Use<A>,
 ): Promise<E.Either<Problem, A>> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-chaos-'))
-  const words = [
+  const args = [
     ...(scenario.setup?.options ?? []),
     ...(scenario.setup?.product === 'empty' ? ['--empty'] : []),
     ...(wantsStrict(scenario) ? ['--strict'] : []),
     ...(nats?.words ?? []),
   ]
   const bin = findAbove(import.meta.url, 'bin/hsmlab.mjs')
-  const will = system.processes.lastWill({ run: [process.execPath, bin, 'down', '--data', folder], remove: folder })
+  const will = system.processes.cleanupHook({ run: [process.execPath, bin, 'down', '--data', folder], remove: folder })
   try {
     const started = await startDetached(
       folder,
-      [...words, '--data', folder, '--port', '0'],
+      [...args, '--data', folder, '--port', '0'],
       nats && withoutNatsCredentials(),
     )
     return E.isLeft(started) ? started : await use(folder, nats?.around ?? ((product) => product))

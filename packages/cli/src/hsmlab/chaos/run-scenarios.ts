@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
 import { type Ran, reportText, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
-import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { withFreshProduct } from './fresh.ts'
 import { progressOn } from './progress.ts'
@@ -32,12 +32,12 @@ export const runScenarios = async (
   const { files, html, jsonReport } = options
   if (files.length > 1 && (html !== undefined || jsonReport !== undefined)) {
     const message = '--html and --json-report work with one scenario only. For several, use --report DIR'
-    return E.right(told({ runs: [] }, message, EXIT.usage))
+    return E.right(commandResult({ runs: [] }, message, EXIT.usage))
   }
   const [program] = typeof options.command === 'object' ? options.command : []
   if (program !== undefined && !canStart(program)) {
     const message = `There is no program ${program} here. Check its name and the PATH. For shell syntax, use: -- ${system.shellLine}`
-    return E.right(told({ runs: [], error: { code: 'CommandNotRunnable', message } }, message, EXIT.usage))
+    return E.right(commandResult({ runs: [], error: { code: 'CommandNotRunnable', message } }, message, EXIT.usage))
   }
   const stopping = new AbortController()
   io.onStopSignal(() => {
@@ -55,5 +55,5 @@ export const runScenarios = async (
     stopping.signal,
   )
   const text = [...all.map(textOf), ...summary(all)].join('\n\n')
-  return E.right(told({ runs: all }, text, exitOf(all)))
+  return E.right(commandResult({ runs: all }, text, exitOf(all)))
 }

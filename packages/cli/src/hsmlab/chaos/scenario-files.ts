@@ -1,22 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
-import { doubtsText, listShippedScenarios, openScenario, TOPICS } from '@hsmlab/scenario'
-import { EXIT, type Outcome, told } from '../outcome.ts'
+import { warningsText, listShippedScenarios, openScenario, TOPICS } from '@hsmlab/scenario'
+import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { textTable } from '../table.ts'
 
 const checkScenario = async (word: string): Promise<Readonly<{ file: string; problem: Problem | undefined }>> => {
   const opened = await openScenario(word)
   if (E.isLeft(opened)) return { file: word, problem: opened.left }
-  const message = await doubtsText(opened.right)
+  const message = await warningsText(opened.right)
   return { file: opened.right.file, problem: message === undefined ? undefined : { code: 'ScenarioInvalid', message } }
 }
 
 /** `chaos check`: validates scenario files. */
-export const checkScenarios = async (words: ReadonlyArray<string>): Promise<Outcome> => {
-  const checked = await Promise.all(words.map(checkScenario))
+export const checkScenarios = async (args: ReadonlyArray<string>): Promise<Outcome> => {
+  const checked = await Promise.all(args.map(checkScenario))
   const text = checked.map(({ file, problem }) => problem?.message ?? `${file}: can be run`).join('\n')
   const isWrong = checked.some(({ problem }) => problem !== undefined)
-  return E.right(told({ scenarios: checked }, text, isWrong ? EXIT.usage : EXIT.done))
+  return E.right(commandResult({ scenarios: checked }, text, isWrong ? EXIT.usage : EXIT.done))
 }
 
 /** `chaos scenarios`: the scenarios that come with hsmlab. Its text has them by topic. */
@@ -32,5 +32,5 @@ export const shippedScenarios = async (): Promise<Outcome> => {
   const lines = textTable(rows, '  ').split('\n')
   const topics = scenarios.map(({ topic }) => topic)
   const groups = TOPICS.map((topic) => [topic, ...lines.filter((_, i) => topics[i] === topic)].join('\n'))
-  return E.right(told({ scenarios }, `${groups.join('\n\n')}\n\nRun one with: hsmlab chaos run NAME --fresh`))
+  return E.right(commandResult({ scenarios }, `${groups.join('\n\n')}\n\nRun one with: hsmlab chaos run NAME --fresh`))
 }

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { packageVersion, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { certificateIn, settingsHomeOf, whyNoOpenssl } from '@hsmlab/cloudhsm-cli'
-import { type Outcome, told } from '../outcome.ts'
+import { type Outcome, commandResult } from '../outcome.ts'
 import { makeFolders } from './make-folders.ts'
 import { linkOpenssl } from './openssl-links.ts'
 import { digestOf, digestOfFile, readRecord, RECORD_PATH, type TreeRecord, writeRecord } from './record.ts'
@@ -90,7 +90,7 @@ Configure it with: ${join(prefix, 'bin/configure-pkcs11')} -a ADDRESS, and the s
 The certificate of the cluster's CA belongs in ${certificateIn(settingsHomeOf(prefix))}
 PKCS#11 programs load ${module}
 ${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`
-  return E.right(told({ prefix, module, version: packageVersion(), written, kept, linked, skipped }, text))
+  return E.right(commandResult({ prefix, module, version: packageVersion(), written, kept, linked, skipped }, text))
 }
 
 /** `hsmlab install-client`: lays out the client below `prefix`, as AWS's packages do below theirs. */

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 import { certificateIn, settingsHomeOf, settingsIn } from '@hsmlab/cloudhsm-cli'
-import { type Outcome, told } from '../outcome.ts'
+import { type Outcome, commandResult } from '../outcome.ts'
 import { unlinkOpenssl } from './openssl-links.ts'
 import { digestOfFile, readRecord, RECORD_PATH, type TreeRecord } from './record.ts'
 import { LOG_FOLDER, nameIn } from './tree-files.ts'
@@ -74,7 +74,7 @@ export const removeClient = async (prefix: string): Promise<Outcome> => {
     await unlinkOpenssl(prefix)
     const kept = await removeRecorded(prefix, record)
     const others = kept.length === 0 ? '' : ` These files are yours, and stay: ${kept.join(', ')}`
-    return E.right(told({ prefix, kept }, `Removed the client from ${prefix}.${others}`))
+    return E.right(commandResult({ prefix, kept }, `Removed the client from ${prefix}.${others}`))
   } catch (cause) {
     return E.left(treeProblem(prefix, 'removed from', cause))
   }

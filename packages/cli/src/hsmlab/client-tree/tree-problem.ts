@@ -1,4 +1,4 @@
-import { isSystemError, system, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isSystemError, system, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 
 const OTHER_FOLDER = 'Choose another folder with --prefix.'
@@ -16,6 +16,6 @@ const CURES: Readonly<Record<string, string>> = {
 /** Why the tree could not be changed, and the cure. Any error but a system error is a defect, and is thrown again. */
 export const treeProblem = (prefix: string, what: string, cause: unknown): Problem => {
   if (!isSystemError(cause)) throw cause
-  const message = `The client could not be ${what} ${prefix}: ${systemComplaint(cause)}. ${CURES[cause.code] ?? OTHER_FOLDER}`
+  const message = `The client could not be ${what} ${prefix}: ${systemErrorMessage(cause)}. ${CURES[cause.code] ?? OTHER_FOLDER}`
   return { code: 'TreeUnusable', message }
 }

@@ -1,7 +1,7 @@
 import { shellWord } from '@hsmlab/user-files'
 import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './words.ts'
 
-const words = (list: ReadonlyArray<string>): string => shellWord(list.join(' '))
+const args = (list: ReadonlyArray<string>): string => shellWord(list.join(' '))
 
 const ofValues = (commands: ReadonlyArray<CompletedCommand>): ReadonlyArray<string> =>
   valuePlaces(commands).map(({ places, value }) => {
@@ -9,7 +9,7 @@ const ofValues = (commands: ReadonlyArray<CompletedCommand>): ReadonlyArray<stri
     if (value === 'file') return `    ${pattern}) return ;;`
     // These values are never file names.
     if (value === 'any') return `    ${pattern}) compopt +o default; return ;;`
-    return `    ${pattern}) words=${words(value)} ;;`
+    return `    ${pattern}) words=${args(value)} ;;`
   })
 
 const ofCommand = (command: CompletedCommand): string => {
@@ -18,7 +18,7 @@ const ofCommand = (command: CompletedCommand): string => {
   const names = commands.map(({ name }) => name)
   const own = [...names, ...(Array.isArray(argument) ? argument : []), ...flags]
   const files = argument === 'file' ? `[[ $word == -* ]] || return; ` : ''
-  return `        ${shellWord(placeOf(command.path))}) ${files}words=${words(own)} ;;`
+  return `        ${shellWord(placeOf(command.path))}) ${files}words=${args(own)} ;;`
 }
 
 /** Needs only bash 4. It works without the package bash-completion, and does not start hsmlab. */

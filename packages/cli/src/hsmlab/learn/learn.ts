@@ -15,7 +15,7 @@ import {
 import { EXERCISES } from '@hsmlab/learn/exercises'
 import { LOCAL_ERROR, type LocalError, type Problem, type ProductStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
-import { EXIT, type ExitCode, type Outcome, told } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import { doneText, introText, listText, nextText, progressJson, responsibilitiesText } from './text.ts'
 
 type Seen = Readonly<{ status: ProductStatus; actions: ReadonlyArray<Action> }>
@@ -43,14 +43,14 @@ export const listExercises = (dataDirectory: string, colour: Colour): Promise<Ou
     const seen = await looker(control)()
     if (E.isLeft(seen)) return seen
     const all = EXERCISES.map((exercise) => progressOf(exercise, seen.right.actions))
-    return E.right(told({ exercises: all.map(progressJson) }, listText(all, colour)))
+    return E.right(commandResult({ exercises: all.map(progressJson) }, listText(all, colour)))
   })
 
 /** `hsmlab learn EXERCISE --json`. */
 export const showExercise = (dataDirectory: string, exercise: Exercise): Promise<Outcome> =>
   withControl(dataDirectory, async (control): Promise<Outcome> => {
     const seen = await looker(control)()
-    return E.isLeft(seen) ? seen : E.right(told(progressJson(progressOf(exercise, seen.right.actions)), ''))
+    return E.isLeft(seen) ? seen : E.right(commandResult(progressJson(progressOf(exercise, seen.right.actions)), ''))
   })
 
 export type Following = Readonly<{
@@ -104,5 +104,5 @@ export const showResponsibilities = (dataDirectory: string, colour: Colour): Pro
       backups: actions.filter(({ what }) => what._tag === 'BackupTaken').length,
       auditRecords: audit.right.heads.reduce((sum, { head }) => sum + head.length, 0),
     })
-    return E.right(told({ responsibilities: rows }, responsibilitiesText(rows, colour)))
+    return E.right(commandResult({ responsibilities: rows }, responsibilitiesText(rows, colour)))
   })

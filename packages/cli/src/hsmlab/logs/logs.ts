@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { systemComplaint } from '@hsmlab/adapter-node/local'
+import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { isOfContainers } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
@@ -87,6 +87,6 @@ export const logs = async (options: LogsOptions): Promise<E.Either<Problem, Exit
     if (follow) await followAll(options, new Map(files.map((path, i) => [path, tails[i]?.end ?? 0])), say)
     return E.right(EXIT.done)
   } catch (cause) {
-    return E.left({ code: 'LogsUnreadable', message: systemComplaint(cause) })
+    return E.left({ code: 'LogsUnreadable', message: systemErrorMessage(cause) })
   }
 }

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { needsLinux } from '@hsmlab/adapter-node/local'
 import { hideLogins, type NatsOptions } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
-import { told } from '../outcome.ts'
+import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 import { natsOptions, natsWords } from './nats-options.ts'
 
@@ -52,7 +52,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
     const say = (text: string): void => void io.errors.write(text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
-      tell(E.isLeft(figures) ? figures : E.right(told(figures.right, text(figures.right))), options)
+      tell(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
     if (docker) {
       const { benchComposition } = await import('../bench-composition.ts')
       const chosen = { data: dataHere(options), isDataNamed: options.data !== undefined, environment: io.environment }

@@ -7,7 +7,7 @@ import {
   faultNames,
   type FaultParam,
   readFault,
-  valueFromWord,
+  valueFromArgument,
 } from '@hsmlab/protocol/local'
 import { chaosAvailable, chaosList, heal, inject } from '../chaos/faults.ts'
 import { addExploreCommand } from './explore-command.ts'
@@ -49,7 +49,7 @@ const addFault = (chaos: Command, name: FaultName, { tell, product }: Context): 
 
   const valueOf = (key: string, word: unknown): unknown => {
     const param = params[key]
-    return param === undefined || typeof word !== 'string' ? word : valueFromWord(param, word)
+    return param === undefined || typeof word !== 'string' ? word : valueFromArgument(param, word)
   }
   const act = async (word: string | undefined, options: Given): Promise<void> => {
     const values = Object.keys(params).map((key) => [key, valueOf(key, key === target ? word : options[key])] as const)

@@ -52,7 +52,7 @@ export interface Context {
 }
 
 /** `settled`: the environment with the data folder that a settings file names. */
-export const contextOf = (io: HsmlabIo, settled = io.environment, words: ReadonlyArray<string> = []): Context => {
+export const contextOf = (io: HsmlabIo, settled = io.environment, args: ReadonlyArray<string> = []): Context => {
   const { environment, output, errors } = io
   let exit: ExitCode = EXIT.done
   const print = (text: string): void => void output.write(text)
@@ -66,7 +66,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, words: Readonl
     ((options.data ?? '') === '' ? remoteProductOf(environment) : undefined) ?? dataHere(options)
   return {
     io,
-    words,
+    words: args,
     colour: colourFor(output.isTTY === true, environment),
     print,
     fail,

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { EXIT, type Outcome, told } from '../outcome.ts'
+import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { type Common, type Context, durationArgument, textArgument, wholeNumber } from './context.ts'
 import { addPrivateOptions, EXCLUSIVE, privateOptionsOf, typedWords } from './private-options.ts'
@@ -77,7 +77,11 @@ const runExplore = async (command: Command, typed: ReadonlyArray<string>, { io }
     return stop.signal.aborted ? E.left({ code: 'Interrupted', message: 'The search was interrupted.' }) : found
   const withoutFindings = found.right.isInterrupted ? EXIT.interrupted : EXIT.done
   return E.right(
-    told(found.right, reportText(found.right), found.right.findings.length > 0 ? EXIT.failed : withoutFindings),
+    commandResult(
+      found.right,
+      reportText(found.right),
+      found.right.findings.length > 0 ? EXIT.failed : withoutFindings,
+    ),
   )
 }
 

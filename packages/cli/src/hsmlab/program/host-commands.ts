@@ -79,8 +79,8 @@ const addJoinCommand = (program: Command, context: Context): void => {
     const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
     if (options.detach !== true) return joinHere(context, token, options)
     const folder = context.dataHere(options)
-    const words = program.args.filter((word) => word !== '--detach' && word !== '--json')
-    context.tell(await runDetached(folder, [...words, '--data', folder], () => joinedOn(folder)), options)
+    const args = program.args.filter((word) => word !== '--detach' && word !== '--json')
+    context.tell(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
   })
 }
 

@@ -114,11 +114,11 @@ const upInBackground = async (
 ): Promise<void> => {
   const folder = context.dataHere(options)
   const others = [...typed, ...settled.words].filter((word) => word !== '--detach' && word !== '--json')
-  const { words, variables } = hideLogins(
+  const { words: args, variables } = hideLogins(
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],
   )
-  announce(context, await startDetached(folder, words, variables), options, settled)
+  announce(context, await startDetached(folder, args, variables), options, settled)
 }
 
 /** What the typed options ask of the product. */

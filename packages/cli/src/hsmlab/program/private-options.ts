@@ -52,12 +52,12 @@ export const privateOptionsOf = async (
 
 /** A list that is filled with these options of a command as they were typed, while its command line is parsed. */
 export const typedWords = (command: Command, options: ReadonlyArray<Option>): ReadonlyArray<string> => {
-  const words: string[] = []
+  const args: string[] = []
   for (const option of options) {
     const flag = option.long ?? ''
     command.on(`option:${option.name()}`, (value?: string) =>
-      words.push(value === undefined ? flag : `${flag}=${value}`),
+      args.push(value === undefined ? flag : `${flag}=${value}`),
     )
   }
-  return words
+  return args
 }

@@ -26,11 +26,11 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .option('--json', "print hsmlab's own errors as JSON")
   addPrivateOptions(run)
     .addHelpText('after', RUN_HELP)
-    .action(async (words: ReadonlyArray<string>, typed: Common) => {
+    .action(async (args: ReadonlyArray<string>, typed: Common) => {
       const options = await privateOptionsOf(run, context.io.environment)
       const { exit, problem }: RunEnd = E.isLeft(options)
         ? { exit: RUN_EXIT.notStarted, problem: options.left }
-        : await runCommand(words, options.right)
+        : await runCommand(args, options.right)
       if (problem !== undefined) context.fail(problem, typed)
       context.end(E.right(exit), typed)
     })

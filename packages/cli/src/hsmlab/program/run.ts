@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander'
-import { isSystemError, packageVersion, systemComplaint } from '@hsmlab/adapter-node/local'
+import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { FolderNeeded } from '../product-address.ts'
@@ -58,18 +58,18 @@ const programOf = (context: Context): Command => {
   return program
 }
 
-/** Runs `hsmlab` with `words`, and resolves to its exit code. */
-export const runHsmlab = async (words: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
-  const context = contextOf(io, await withDataOfSettings(io.environment), words)
+/** Runs `hsmlab` with `args`, and resolves to its exit code. */
+export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Promise<ExitCode> => {
+  const context = contextOf(io, await withDataOfSettings(io.environment), args)
   try {
-    await programOf(context).parseAsync([...words], { from: 'user' })
+    await programOf(context).parseAsync([...args], { from: 'user' })
     return context.exit()
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage
-    const options = words.includes('--json') ? ({ json: true } as const) : {}
+    const options = args.includes('--json') ? ({ json: true } as const) : {}
     if (error instanceof FolderNeeded) context.fail(error, options)
     // A system error that the command did not handle, such as an unreadable file.
-    else if (isSystemError(error)) context.fail({ code: error.code, message: systemComplaint(error) }, options)
+    else if (isSystemError(error)) context.fail({ code: error.code, message: systemErrorMessage(error) }, options)
     else throw error
     return context.exit()
   }

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote } from '@hsmlab/adapter-node/local'
-import { told } from '../outcome.ts'
+import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, durationArgument, modeOption, wholeNumber } from './context.ts'
 
 type Run = Common &
@@ -35,7 +35,7 @@ With --docker, the scenario's program may be your container: program: { service:
 Exit codes: 0 passed, 1 an assertion or a promise is broken, 2 a scenario could not run`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, io, words }: Context): void => {
+export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, io, words: args }: Context): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../chaos/scenario-files.ts')
     tell(await shippedScenarios(), options)
@@ -50,7 +50,7 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
   commandUnder(chaos, 'schema', 'Print the JSON schema of scenario files, for editors').action(
     async (options: Common) => {
       const { scenarioSchema } = await import('@hsmlab/scenario/schema')
-      tell(E.right(told(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
+      tell(E.right(commandResult(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
     },
   )
   commandUnder(chaos, 'run', 'Run scenarios, and write a report of each')
@@ -86,7 +86,7 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
     .addHelpText('after', RUN_HELP)
     .action(async (all: ReadonlyArray<string>, options: Run) => {
       const { runScenarios } = await import('../chaos/run-scenarios.ts')
-      const behind = words.includes('--') ? words.slice(words.indexOf('--') + 1) : []
+      const behind = args.includes('--') ? args.slice(args.indexOf('--') + 1) : []
       // With nothing before it, -- only ends the options.
       const [program, ...rest] = behind.length < all.length ? behind : []
       const command = program === undefined ? undefined : ([program, ...rest] as const)

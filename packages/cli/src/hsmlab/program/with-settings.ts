@@ -49,7 +49,7 @@ export const withSettings = async (
     ({ option }) => !isTyped(option.attributeName()) && !known.ignored.includes(option.long ?? ''),
   )
   for (const { option, value } of untyped) command.setOptionValueWithSource(option.attributeName(), value, 'config')
-  return E.right({ file, words: untyped.flatMap(({ words }) => words) })
+  return E.right({ file, words: untyped.flatMap(({ words: args }) => args) })
 }
 
 /**

@@ -15,7 +15,7 @@ import {
   verifyReplay,
 } from '@hsmlab/inspect'
 import type { Problem } from '@hsmlab/protocol/local'
-import { EXIT, type ExitCode, type Outcome, told, toldOnDemand } from '../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
 import { printable, textTable } from '../table.ts'
 import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
@@ -31,7 +31,7 @@ const showHistory = async (product: ProductAddress, place?: Place): Promise<Outc
   const history = await historyAt(product, place)
   if (E.isLeft(history)) return history
   const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
-  return E.right(toldOnDemand(json, text, exitOf(history.right.broken)))
+  return E.right(lazyResult(json, text, exitOf(history.right.broken)))
 }
 
 /** `now` is the end of every log, also of an HSM whose clock is ahead. */
@@ -50,7 +50,7 @@ const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>):
   const diff = await replayDiff(product, from.right, to.right)
   if (E.isLeft(diff)) return diff
   return E.right(
-    toldOnDemand(
+    lazyResult(
       () => diff.right,
       () => diffText(diff.right),
       exitOf(diff.right.broken),
@@ -72,7 +72,7 @@ const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcom
     what,
     printable(detail),
   ])
-  return E.right(told({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
+  return E.right(commandResult({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
 }
 
 const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outcome> => {
@@ -83,7 +83,7 @@ const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outc
   if (life.steps.length === 0 && exit === EXIT.done) {
     return E.left({ code: 'KeyUnknown', message: keyUnknownText(handle, life) })
   }
-  return E.right(told(keyLifeJson(handle, life), keyLifeText(handle, life), exit))
+  return E.right(commandResult(keyLifeJson(handle, life), keyLifeText(handle, life), exit))
 }
 
 /** Finds labels, and the former names of keys. `unknown`: what to say if there is no such key. */
@@ -105,7 +105,7 @@ const showVerified = async (product: ProductAddress): Promise<Outcome> => {
   if (E.isLeft(report)) return report
   const { same, logs } = report.right
   const failure = logs.some(({ state }) => state === 'broken') ? EXIT.failed : EXIT.differs
-  return E.right(told(report.right, replayReportText(report.right), same ? EXIT.done : failure))
+  return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
 /** `hsmlab replay`: the history now or at a place, what changed between two places, the life of one key, or a comparison with the live state. */

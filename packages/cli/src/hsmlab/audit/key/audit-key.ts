@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
-import { bundleKeyStory, isCurrent, keyStory, type KeyStory, lackTexts, type Period } from '@hsmlab/inspect'
+import { bundleKeyHistory, isCurrent, keyHistory, type KeyHistory, lackTexts, type Period } from '@hsmlab/inspect'
 import type { Problem } from '@hsmlab/protocol/local'
-import { EXIT, type ExitCode, type Outcome, told } from '../../outcome.ts'
+import { EXIT, type ExitCode, type Outcome, commandResult } from '../../outcome.ts'
 import type { HsmlabIo } from '../../program/context.ts'
 import { whileReading } from '../reading.ts'
 import { inChunks, storyCsv, storyJson, storyText } from './story-text.ts'
@@ -11,10 +11,10 @@ import { inChunks, storyCsv, storyJson, storyText } from './story-text.ts'
 export type KeyOptions = Period & Readonly<{ all?: true; csv?: true; json?: true }>
 
 /** The damaged log of an HSM that has left its cluster is told, but it is no failure. */
-export const exitOfStory = ({ broken }: Pick<KeyStory, 'broken'>): ExitCode =>
+export const exitOfStory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
   broken.some(isCurrent) ? EXIT.differs : EXIT.done
 
-const textsOf = (story: KeyStory, { all, csv, json }: KeyOptions): Iterable<string> => {
+const textsOf = (story: KeyHistory, { all, csv, json }: KeyOptions): Iterable<string> => {
   if (json === true) return storyJson(story)
   return csv === true ? storyCsv(story) : [`${storyText(story, all === true)}\n`]
 }
@@ -26,7 +26,7 @@ export const auditKey = async (
   options: KeyOptions,
   { output, errors }: HsmlabIo,
 ): Promise<E.Either<Problem, ExitCode>> => {
-  const story = await whileReading(errors, (progress) => keyStory(product, name, options, progress))
+  const story = await whileReading(errors, (progress) => keyHistory(product, name, options, progress))
   if (E.isLeft(story)) return story
   for (const chunk of inChunks(textsOf(story.right, options))) if (!output.write(chunk)) await once(output, 'drain')
   if (options.csv === true) for (const lack of lackTexts(story.right)) errors.write(`${lack}\n`)
@@ -42,7 +42,7 @@ export const auditKeyBundle = (
   { errors }: HsmlabIo,
 ): Promise<Outcome> =>
   whileReading(errors, async (progress) => {
-    const bundle = await bundleKeyStory(product, name, period, progress)
+    const bundle = await bundleKeyHistory(product, name, period, progress)
     if (E.isLeft(bundle)) return bundle
     const { text, key, proofs, unproved } = bundle.right
     const written = await writeNamedFile(file, text)
@@ -54,5 +54,5 @@ export const auditKeyBundle = (
       ...unproved.map((why) => `NOT PROVED: ${why}`),
     ]
     const exit = unproved.length > 0 ? EXIT.differs : exitOfStory(bundle.right)
-    return E.right(told({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
+    return E.right(commandResult({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
   })

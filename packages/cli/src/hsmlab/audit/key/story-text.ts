@@ -4,8 +4,8 @@ import {
   csvLine,
   csvTime,
   dependantTable,
-  type KeyStory,
-  keyWords,
+  type KeyHistory,
+  keySummary,
   lineTable,
   notesOf,
   periodText,
@@ -25,18 +25,18 @@ const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut =
 }
 
 /** The first change, and the newest ones. */
-const changesText = (story: KeyStory): string => {
+const changesText = (story: KeyHistory): string => {
   const changes = changesOf(story)
   const shown = changes.length <= ROWS_MAX ? changes : [...changes.slice(0, 1), ...changes.slice(1 - ROWS_MAX)]
   return tableText(lineTable(story, 'Changes', shown), changes.length - shown.length, ' after the first')
 }
 
 /** `isWhole`: every record in one table, in place of the changes and the totals. */
-export const storyText = (story: KeyStory, isWhole: boolean): string => {
+export const storyText = (story: KeyHistory, isWhole: boolean): string => {
   const { keys, lines, dependants, fromMicros, toMicros } = story
   const shown = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return [
-    keys.map((key) => keyWords(key).map(visible).join('\n  ')).join('\n'),
+    keys.map((key) => keySummary(key).map(visible).join('\n  ')).join('\n'),
     fromMicros === undefined && toMicros === undefined ? '' : periodText(story),
     notesOf(story).map(visible).join('\n'),
     ...(isWhole
@@ -49,7 +49,10 @@ export const storyText = (story: KeyStory, isWhole: boolean): string => {
 }
 
 /** A row for each line, then one for each dependant. */
-export function* storyCsv({ lines, dependants = [] }: Pick<KeyStory, 'lines'> & Partial<KeyStory>): Generator<string> {
+export function* storyCsv({
+  lines,
+  dependants = [],
+}: Pick<KeyHistory, 'lines'> & Partial<KeyHistory>): Generator<string> {
   yield csvHead(['time (UTC)', 'reference', 'kind', 'key', 'who', 'through', 'what', 'count', 'detail'])
   for (const { atMicros, reference, kind, key, by, through, what, count, detail } of lines) {
     yield csvLine([csvTime(atMicros), reference, kind, key, by, through, what, count, detail])
@@ -59,7 +62,7 @@ export function* storyCsv({ lines, dependants = [] }: Pick<KeyStory, 'lines'> & 
 }
 
 /** JSON with a line of text for each record: a long story is more than one string can hold. */
-export function* storyJson({ lines, ...rest }: KeyStory): Generator<string> {
+export function* storyJson({ lines, ...rest }: KeyHistory): Generator<string> {
   yield `${JSON.stringify(rest, undefined, 2).slice(0, -2)},\n  "lines": [`
   for (const [at, line] of lines.entries()) yield `${at === 0 ? '' : ','}\n    ${JSON.stringify(line)}`
   yield '\n  ]\n}\n'

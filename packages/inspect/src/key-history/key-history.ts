@@ -11,8 +11,8 @@ import { withAllLogs } from '../logs/with-logs.ts'
 import type { Answer } from '../problem.ts'
 import { isWithin, type Period, type Span, spanOf } from '../replay/when.ts'
 import { type ChangeCall, kmsLines } from './kms-lines.ts'
-import type { KeyStory, StoryLine } from './story.ts'
-import { type Beyond, tellStory } from './tell-story.ts'
+import type { KeyHistory, HistoryLine } from './history.ts'
+import { type Beyond, buildKeyHistory } from './build-key-history.ts'
 import { calledLines, countedLines } from './use-lines.ts'
 
 type OfKms = Omit<Beyond, 'usesCountedSinceMicros'>
@@ -21,7 +21,7 @@ const NOT_IN_KMS: OfKms = { lines: [], dependants: [], gaps: [], broken: [] }
 
 const ofKms = async (logs: Logs, history: KmsKeyHistory, span: Span): Promise<OfKms> => {
   const { arn, keyId } = history.key
-  const calls: StoryLine[] = []
+  const calls: HistoryLine[] = []
   const changes: ChangeCall[] = []
   const { gaps, broken } = await calledLines(logs, keyId, span, (line, eventId) => {
     if (line.key !== arn) return
@@ -39,7 +39,7 @@ const ofKms = async (logs: Logs, history: KmsKeyHistory, span: Span): Promise<Of
   }
 }
 
-const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyStory> => {
+const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyHistory> => {
   const index = await keyIndexIn(logs)
   const span = spanOf(period, index.moves)
   if (E.isLeft(span)) return span
@@ -56,7 +56,7 @@ const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyS
   const called = kms === undefined ? NOT_IN_KMS : await ofKms(logs, kms, span.right)
   const ofHsmKey = <A>(list: ReadonlyArray<A>): ReadonlyArray<A> => (hsm.length === 0 ? [] : list)
   return E.right(
-    tellStory(index, found.right, span.right, {
+    buildKeyHistory(index, found.right, span.right, {
       lines: called.lines.concat(counted.lines),
       dependants: called.dependants,
       usesCountedSinceMicros: counted.usesCountedSinceMicros,
@@ -70,9 +70,9 @@ const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyS
  * One key's story, from the logs of a data folder. The product may be running or stopped. `name`: see `findKey`. Logs are
  * streamed: memory holds the keys and the story. Left: there is no such key or several, or the period is empty.
  */
-export const keyStory = (
+export const keyHistory = (
   product: ProductAddress,
   name: string,
   period: Period = {},
   progress?: Progress,
-): Answer<KeyStory> => withAllLogs(product, (logs) => keyStoryIn(withProgress(logs, progress), name, period))
+): Answer<KeyHistory> => withAllLogs(product, (logs) => keyStoryIn(withProgress(logs, progress), name, period))

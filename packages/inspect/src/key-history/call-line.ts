@@ -1,7 +1,7 @@
 import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
 import { partitionOf } from '@hsmlab/policy'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
-import type { StoryLine } from './story.ts'
+import type { HistoryLine } from './history.ts'
 
 const USE = /^(Decapsulate|Decrypt|DeriveSharedSecret|Encapsulate|Encrypt|Generate|ReEncrypt|Sign|Verify)/
 
@@ -11,12 +11,12 @@ const textIn = (members: TrailRecord['userIdentity'] | null, name: string): stri
 }
 
 /** Who called, and the service that called KMS for them. */
-export const callerOf = ({ userIdentity }: Pick<TrailRecord, 'userIdentity'>): Pick<StoryLine, 'by' | 'through'> => {
+export const callerOf = ({ userIdentity }: Pick<TrailRecord, 'userIdentity'>): Pick<HistoryLine, 'by' | 'through'> => {
   const [arn, service] = [textIn(userIdentity, 'arn'), textIn(userIdentity, 'invokedBy')]
   return { by: arn ?? service ?? '', through: service === undefined || service === 'AWS Internal' ? 'KMS' : service }
 }
 
-const kindOf = ({ errorCode, eventName, readOnly }: TrailRecord): StoryLine['kind'] => {
+const kindOf = ({ errorCode, eventName, readOnly }: TrailRecord): HistoryLine['kind'] => {
   if (errorCode !== undefined) return 'refusal'
   if (eventName === 'GetPublicKey') return 'export'
   if (USE.test(eventName)) return 'use'
@@ -38,7 +38,7 @@ export const keyArnsOf = (record: TrailRecord): ReadonlyArray<string> => {
 }
 
 /** A call of KMS as a line about the key `key`. */
-export const callLine = ({ record, reference, atMicros }: TrailEventAt, key: string): StoryLine => {
+export const callLine = ({ record, reference, atMicros }: TrailEventAt, key: string): HistoryLine => {
   const { eventName: what, errorCode, errorMessage } = record
   const { by, through } = callerOf(record)
   const detail = errorCode === undefined ? '' : `${errorCode}${errorMessage === undefined ? '' : `: ${errorMessage}`}`

@@ -3,14 +3,14 @@ import { sharedWith } from '@hsmlab/domain/hsm'
 import { hsmAlgorithm } from '../inventory/algorithms.ts'
 import { handleText, hexOf, type HsmKey, labelOf } from '../keys/hsm-key.ts'
 import type { KmsKeyHistory } from '../keys/kms-keys.ts'
-import type { StoryHsmKey, StoryKmsKey } from './story.ts'
+import type { HistoryHsmKey, HistoryKmsKey } from './history.ts'
 
 const HALF = { CKO_SECRET_KEY: '', CKO_PRIVATE_KEY: ' private key', CKO_PUBLIC_KEY: ' public key' } as const
 
 const isPlain = (entry: readonly [string, unknown]): entry is [string, boolean | number] =>
   typeof entry[1] === 'boolean' || typeof entry[1] === 'number'
 
-export const describedHsmKey = (key: HsmKey): StoryHsmKey => {
+export const describedHsmKey = (key: HsmKey): HistoryHsmKey => {
   const { clusterId, handle, record, made, holders, deletedAtMicros } = key
   return {
     kind: 'hsm',
@@ -28,7 +28,7 @@ export const describedHsmKey = (key: HsmKey): StoryHsmKey => {
   }
 }
 
-export const describedKmsKey = (state: KmsState, { key, aliases, deletedAtMicros }: KmsKeyHistory): StoryKmsKey => ({
+export const describedKmsKey = (state: KmsState, { key, aliases, deletedAtMicros }: KmsKeyHistory): HistoryKmsKey => ({
   kind: 'kms',
   name: key.arn,
   aliases,

@@ -12,7 +12,7 @@ import type { Alarm } from './state.ts'
  * - `no-data`: AWS may publish it, but nothing here does.
  * - `wrong-rule`: it fires while all is well, or never.
  */
-export type Flaw = Readonly<{ kind: 'no-metric' | 'no-data' | 'wrong-rule'; message: string; cure: string }>
+export type AlarmDefect = Readonly<{ kind: 'no-metric' | 'no-data' | 'wrong-rule'; message: string; cure: string }>
 
 /** The clusters that exist, with the HSMs that they have now. */
 export type ClusterHsms = Readonly<{
@@ -43,7 +43,7 @@ const MEANT: ReadonlyArray<readonly [RegExp, name: string, note?: string]> = [
   [/request|usage|call/i, 'SuccessfulRequest'],
 ]
 
-const nameFlaw = (namespace: string, name: string, metrics: ReadonlyMap<string, AwsMetric>): Flaw => {
+const nameFlaw = (namespace: string, name: string, metrics: ReadonlyMap<string, AwsMetric>): AlarmDefect => {
   const names = [...metrics].flatMap(([each, { absent }]) => (absent === undefined ? [each] : []))
   const [, guess, note = ''] = MEANT.find(([pattern, meant]) => names.includes(meant) && pattern.test(name)) ?? []
   const meant = guess ?? near(name, [...metrics.keys()])
@@ -53,7 +53,11 @@ const nameFlaw = (namespace: string, name: string, metrics: ReadonlyMap<string, 
 
 const setText = (names: ReadonlyArray<string>): string => (names.length === 0 ? 'no dimensions' : names.join(' and '))
 
-const dimensionsFlaw = (name: string, given: ReadonlyArray<string>, { dimensions }: AwsMetric): Flaw | undefined => {
+const dimensionsFlaw = (
+  name: string,
+  given: ReadonlyArray<string>,
+  { dimensions }: AwsMetric,
+): AlarmDefect | undefined => {
   if (dimensions.some((set) => set.length === given.length && set.every((each) => given.includes(each))))
     return undefined
   const known = [...new Set(dimensions.flat())]
@@ -73,7 +77,7 @@ const placeFlaw = (
   alarm: Alarm,
   dimensions: ReadonlyArray<Dimension>,
   all: ReadonlyArray<ClusterHsms>,
-): Flaw | undefined => {
+): AlarmDefect | undefined => {
   const [clusterId, hsmId] = ['ClusterId', 'HsmId'].map((name) => dimensions.find(({ Name }) => Name === name)?.Value)
   if (clusterId === undefined) return undefined
   const own = all.filter(({ account, region }) => account === alarm.account && region === alarm.region)
@@ -92,7 +96,7 @@ const metricFlaw = (
   alarm: Alarm,
   { Metric, Period }: MetricStat,
   clusters?: ReadonlyArray<ClusterHsms>,
-): Flaw | undefined => {
+): AlarmDefect | undefined => {
   const { Namespace: namespace = '', MetricName: name = '', Dimensions: dimensions = [] } = Metric
   const metrics = AWS_METRICS.get(namespace)
   if (metrics === undefined) {
@@ -119,7 +123,7 @@ const metricFlaw = (
   return { kind: 'no-data', message, cure: 'Use a period of 60 s.' }
 }
 
-const ruleFlaw = ({ settings }: Alarm): Flaw | undefined => {
+const ruleFlaw = ({ settings }: Alarm): AlarmDefect | undefined => {
   const { Metric, Stat = '' } = watchedOf(settings)?.MetricStat ?? {}
   if (Metric?.Namespace !== CLOUDHSM_NAMESPACE || Stat === 'SampleCount') return undefined
   const { sign, holds } = COMPARISONS[settings.ComparisonOperator]
@@ -140,7 +144,7 @@ const ruleFlaw = ({ settings }: Alarm): Flaw | undefined => {
 }
 
 /** What is wrong with an alarm on the metrics of CloudHSM or KMS. Without `clusters`, the ids in its dimensions are not judged. */
-export const flawsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<Flaw> => {
+export const alarmDefectsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<AlarmDefect> => {
   const flaws = queriesOf(alarm.settings).map(({ MetricStat }) => MetricStat && metricFlaw(alarm, MetricStat, clusters))
   const all = [...flaws, ruleFlaw(alarm)].filter((flaw) => flaw !== undefined)
   return [...new Map(all.map((flaw) => [flaw.message, flaw])).values()]

@@ -2,7 +2,7 @@ import test from 'ava'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { virtualClock } from '@hsmlab/ports/memory'
 import type { CallNotes, HsmVisit } from '../../src/calls/call-notes.ts'
-import { openNotebook } from '../../src/calls/open-notebook.ts'
+import { openCallTracker } from '../../src/calls/open-call-tracker.ts'
 
 const place = { hsmId: 'hsm-aaaaaaaaaaa', availabilityZone: 'us-east-1a' }
 const other = { hsmId: 'hsm-bbbbbbbbbbb', availabilityZone: 'us-east-1b' }
@@ -37,16 +37,16 @@ const visitAt = (at: number, workMillis: number, ahead = 0): HsmVisit => {
 
 const house = () => {
   const clock = virtualClock()
-  const { notebook, calls } = openNotebook({ clock })
+  const { callTracker, calls } = openCallTracker({ clock })
   /** A call that has just ended. */
   const ended = async (millis: number, notes: Partial<CallNotes>, refusal?: Rejection): Promise<void> => {
     const startedAt = clock.monotonicMillis()
     await clock.advance(millis)
-    notebook.end({ name: 'C_Sign', startedAt, isSampled: true, ...notes }, refusal)
+    callTracker.end({ name: 'C_Sign', startedAt, isSampled: true, ...notes }, refusal)
   }
   const signed = (millis: number): Promise<void> =>
     ended(millis, { subject, visits: [visitAt(clock.monotonicMillis(), millis - 0.4)] })
-  return { clock, notebook, calls, ended, signed }
+  return { clock, callTracker, calls, ended, signed }
 }
 
 test('the usual call is the one in the middle, and stays while it is usual', async (t) => {
@@ -118,7 +118,7 @@ test('the last refusal of each kind is kept with its reason; answers that progra
 })
 
 test('few calls are sampled, however many there are', (t) => {
-  const { notebook } = house()
-  const due = Array.from({ length: 10_000 }, (_, i) => i / 10).filter((now) => notebook.isDue(now))
+  const { callTracker } = house()
+  const due = Array.from({ length: 10_000 }, (_, i) => i / 10).filter((now) => callTracker.isDue(now))
   t.true(due.length > 1 && due.length <= 5, `${due.length} in a second`)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { AlarmSettings } from '../src/alarms/events.ts'
-import { type Alarm, flawsOf } from '../src/index.ts'
+import { type Alarm, alarmDefectsOf } from '../src/index.ts'
 import { OWNER } from './world.ts'
 
 const CLUSTERS = [{ ...OWNER, clusterId: 'cluster-a', hsmIds: ['hsm-a'] }]
@@ -18,7 +18,7 @@ const SOUND = {
 }
 
 const told = (changes: Partial<AlarmSettings>): string =>
-  flawsOf({ ...OWNER, settings: { ...SOUND, ...changes } } as Alarm, CLUSTERS)
+  alarmDefectsOf({ ...OWNER, settings: { ...SOUND, ...changes } } as Alarm, CLUSTERS)
     .map(({ kind, message, cure }) => `${kind}: ${message} ${cure}`)
     .join('\n')
 

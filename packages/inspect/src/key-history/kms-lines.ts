@@ -1,6 +1,6 @@
 import type { KmsKeyHistory, KmsKeyStep } from '../keys/kms-keys.ts'
 import { callerOf } from './call-line.ts'
-import type { StoryLine } from './story.ts'
+import type { HistoryLine } from './history.ts'
 
 /** `calls`: the operations that have this effect. */
 type Words = Readonly<{ what: string; calls: ReadonlyArray<string>; detail?: string }>
@@ -68,7 +68,7 @@ const wordsOf = (event: KmsKeyStep['event']): Words | undefined => {
 }
 
 /** A call that changed the key, with its id in CloudTrail. */
-export type ChangeCall = Readonly<{ line: StoryLine; eventId: string }>
+export type ChangeCall = Readonly<{ line: HistoryLine; eventId: string }>
 
 /** An event names the second in which its call ended, a moment after the change. */
 const CALL_BEFORE_MICROS = 1_000_000
@@ -86,7 +86,7 @@ const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
     }
     return undefined
   }
-  const take = ({ atMicros, call }: KmsKeyStep, operations: Words['calls']): StoryLine | undefined => {
+  const take = ({ atMicros, call }: KmsKeyStep, operations: Words['calls']): HistoryLine | undefined => {
     const found = call === undefined ? near(atMicros, operations) : left.get(call.eventID)
     if (found !== undefined) left.delete(found.eventId)
     return found?.line
@@ -98,9 +98,12 @@ const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
  * The changes of a KMS key. One that a call made has the time and the reference of that call's event. Others have the record in KMS's log:
  * those of fixtures, and what KMS does by itself. `calls`: oldest first.
  */
-export const kmsLines = ({ key, steps }: KmsKeyHistory, calls: ReadonlyArray<ChangeCall>): ReadonlyArray<StoryLine> => {
+export const kmsLines = (
+  { key, steps }: KmsKeyHistory,
+  calls: ReadonlyArray<ChangeCall>,
+): ReadonlyArray<HistoryLine> => {
   const finder = callFinder(calls)
-  const changes = steps.flatMap((step): ReadonlyArray<StoryLine> => {
+  const changes = steps.flatMap((step): ReadonlyArray<HistoryLine> => {
     const words = wordsOf(step.event)
     if (words === undefined) return []
     const call = finder.take(step, words.calls)

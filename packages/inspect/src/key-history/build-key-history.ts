@@ -7,14 +7,14 @@ import type { Answer } from '../problem.ts'
 import { isWithin, type Span } from '../replay/when.ts'
 import { describedHsmKey, describedKmsKey } from './described.ts'
 import { hsmLines, keyText } from './hsm-lines.ts'
-import type { KeyStory, StoryDependant, StoryLine } from './story.ts'
+import type { KeyHistory, HistoryDependant, HistoryLine } from './history.ts'
 import { totalsOf } from './totals.ts'
 
 /** What the logs beyond the index add to a story. */
-export type Beyond = Pick<KeyStory, 'lines' | 'dependants' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+export type Beyond = Pick<KeyHistory, 'lines' | 'dependants' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
-const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<StoryDependant> => {
-  const wrapped = new Map<string, StoryDependant>()
+const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<HistoryDependant> => {
+  const wrapped = new Map<string, HistoryDependant>()
   for (const { clusterId, steps } of hsm) {
     for (const { event, reference } of steps) {
       if (event._tag !== 'WrappedOther') continue
@@ -27,14 +27,14 @@ const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<StoryDep
 
 const numberIn = (reference: Reference): number => Number(reference.slice(reference.indexOf('/') + 1))
 
-const isEvent = ({ reference }: StoryLine): boolean => reference.startsWith('cloudtrail/')
+const isEvent = ({ reference }: HistoryLine): boolean => reference.startsWith('cloudtrail/')
 
 /** Events of CloudTrail that were written together have one time: their numbers tell their order. */
-export const byTime = (a: StoryLine, b: StoryLine): number =>
+export const byTime = (a: HistoryLine, b: HistoryLine): number =>
   a.atMicros - b.atMicros || (isEvent(a) && isEvent(b) ? numberIn(a.reference) - numberIn(b.reference) : 0)
 
 /** Puts a story together. The lines of `beyond` are those of the span already. */
-export const tellStory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Beyond): KeyStory => {
+export const buildKeyHistory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Beyond): KeyHistory => {
   const ofHsms = hsmLines(index, key.hsm).filter(({ atMicros }) => isWithin(span, atMicros))
   const lines = ofHsms.concat(beyond.lines).sort(byTime)
   return {
@@ -53,7 +53,7 @@ export const tellStory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Be
 const NOTHING: Beyond = { lines: [], dependants: [], usesCountedSinceMicros: null, gaps: [], broken: [] }
 
 /** The story of a key from the logs of the HSMs alone, without its uses. It runs in a browser too. */
-export const hsmKeyStoryIn = async (logs: Logs, name: string): Answer<KeyStory> => {
+export const hsmKeyHistoryIn = async (logs: Logs, name: string): Answer<KeyHistory> => {
   const index = await keyIndexIn(logs)
-  return E.map((key: FoundKey) => tellStory(index, key, {}, NOTHING))(findKey(index, name))
+  return E.map((key: FoundKey) => buildKeyHistory(index, key, {}, NOTHING))(findKey(index, name))
 }

@@ -5,7 +5,7 @@ import type { BrokenLog } from '../replay/departures.ts'
 /** All times are microseconds since 1970, on the Region's clock. */
 
 /** One record about a key. */
-export type StoryLine = Readonly<{
+export type HistoryLine = Readonly<{
   atMicros: number
   reference: Reference
   /** An `export` takes a key out: this one, its public half, or another one under it. A `read` shows only its description. */
@@ -23,9 +23,9 @@ export type StoryLine = Readonly<{
 }>
 
 /** All uses, or all refusals, that are alike. `reference` names the last of them. */
-export type StoryTotal = Omit<StoryLine, 'atMicros'> & Readonly<{ firstMicros: number; lastMicros: number }>
+export type HistoryTotal = Omit<HistoryLine, 'atMicros'> & Readonly<{ firstMicros: number; lastMicros: number }>
 
-export type StoryHsmKey = Readonly<{
+export type HistoryHsmKey = Readonly<{
   kind: 'hsm'
   /** Its handle, as CloudHSM CLI prints it. */
   name: string
@@ -44,7 +44,7 @@ export type StoryHsmKey = Readonly<{
   deletedAtMicros?: number
 }>
 
-export type StoryKmsKey = Readonly<{
+export type HistoryKmsKey = Readonly<{
   kind: 'kms'
   /** Its ARN. */
   name: string
@@ -61,27 +61,31 @@ export type StoryKmsKey = Readonly<{
 }>
 
 /** Something that would be lost with the key. A wrapped key has the record of its last wrapping. */
-export type StoryDependant = Readonly<{ kind: Dependant['kind'] | 'wrapped key'; name: string; reference?: Reference }>
+export type HistoryDependant = Readonly<{
+  kind: Dependant['kind'] | 'wrapped key'
+  name: string
+  reference?: Reference
+}>
 
 /** `fromMicros` 0: from the beginning. */
-export type StoryGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number }>
+export type HistoryGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number }>
 
 /** One key's story. A KMS key and its key in the HSMs, the halves of a pair, and copies in other clusters are one story. */
-export type KeyStory = Readonly<{
-  keys: ReadonlyArray<StoryKmsKey | StoryHsmKey>
+export type KeyHistory = Readonly<{
+  keys: ReadonlyArray<HistoryKmsKey | HistoryHsmKey>
   /** The period of `lines` and `totals`; its end is excluded. Keys and dependants are as they are now. */
   fromMicros?: number
   toMicros?: number
   /** Oldest first. */
-  lines: ReadonlyArray<StoryLine>
-  totals: ReadonlyArray<StoryTotal>
-  dependants: ReadonlyArray<StoryDependant>
+  lines: ReadonlyArray<HistoryLine>
+  totals: ReadonlyArray<HistoryTotal>
+  dependants: ReadonlyArray<HistoryDependant>
   /** Since when uses by programs are on record; `null`: this data folder has no such record. */
   usesCountedSinceMicros: number | null
   /** Names of other keys that have or had the name that was asked for. */
   namesakes: ReadonlyArray<string>
   /** Times of which a repaired log has lost records. */
-  gaps: ReadonlyArray<StoryGap>
+  gaps: ReadonlyArray<HistoryGap>
   /** Logs that could not be read whole. The story lacks what they have lost. */
   broken: ReadonlyArray<BrokenLog>
 }>

@@ -8,16 +8,16 @@ import { foldLog } from '../replay/fold.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { isWithin, type Span } from '../replay/when.ts'
 import { callLine, keyArnsOf } from './call-line.ts'
-import type { KeyStory, StoryGap, StoryLine } from './story.ts'
+import type { KeyHistory, HistoryGap, HistoryLine } from './history.ts'
 
 const MINUTE_MICROS = 60_000_000
 
 /** `key`: how lines name it. No line begins before `sinceMicros`, when the key was made. */
 export type CountedKey = Readonly<{ key: string; sinceMicros: number }>
 
-export type Counted = Pick<KeyStory, 'lines' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+export type Counted = Pick<KeyHistory, 'lines' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
-const overlapping = (span: Span, gaps: ReadonlyArray<StoryGap>): ReadonlyArray<StoryGap> =>
+const overlapping = (span: Span, gaps: ReadonlyArray<HistoryGap>): ReadonlyArray<HistoryGap> =>
   gaps.filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1))
 
 /** The uses by programs in a span, of the keys for which `keyOf` has an answer. */
@@ -28,7 +28,7 @@ export const countedLines = async (
   keyOf: (use: KeyUse) => CountedKey | undefined,
 ): Promise<Counted> => {
   const inRegion = (machineMicros: number): number => momentAtMachineTime(moves, machineMicros).regionMicros
-  const lines: StoryLine[] = []
+  const lines: HistoryLine[] = []
   const {
     countedSinceMicros: since,
     losses,
@@ -59,7 +59,7 @@ export const countedLines = async (
   }
 }
 
-const trailGaps = async ({ sources }: Logs): Promise<ReadonlyArray<StoryGap>> => {
+const trailGaps = async ({ sources }: Logs): Promise<ReadonlyArray<HistoryGap>> => {
   const source = sources.find(({ log }) => log === CLOUDTRAIL.name)
   const folded = source === undefined ? undefined : await foldLog(CLOUDTRAIL, source)
   const losses = folded === undefined || E.isLeft(folded) ? [] : folded.right.state.losses
@@ -71,8 +71,8 @@ export const calledLines = async (
   logs: Logs,
   mark: string,
   span: Span,
-  visit: (line: StoryLine, eventId: string) => void,
-): Promise<Pick<KeyStory, 'gaps' | 'broken'>> => {
+  visit: (line: HistoryLine, eventId: string) => void,
+): Promise<Pick<KeyHistory, 'gaps' | 'broken'>> => {
   // A million lines have few different texts.
   const texts = new Map<string, string>()
   const shared = (text: string): string => texts.get(text) ?? (texts.set(text, text), text)

@@ -1,8 +1,8 @@
-import type { StoryLine, StoryTotal } from './story.ts'
+import type { HistoryLine, HistoryTotal } from './history.ts'
 
 /** Adds up the uses, and the refusals, that are alike. `lines`: oldest first. */
-export const totalsOf = (lines: ReadonlyArray<StoryLine>): ReadonlyArray<StoryTotal> => {
-  const totals = new Map<string, { readonly firstMicros: number; last: StoryLine; count: number }>()
+export const totalsOf = (lines: ReadonlyArray<HistoryLine>): ReadonlyArray<HistoryTotal> => {
+  const totals = new Map<string, { readonly firstMicros: number; last: HistoryLine; count: number }>()
   for (const line of lines) {
     const { kind, key, by, through, what, detail } = line
     if (kind !== 'use' && kind !== 'refusal') continue

@@ -1,7 +1,7 @@
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { HasClock, MayTrace } from '@hsmlab/ports'
 import { latestRefusals, type RecordedCall } from '@hsmlab/protocol/local'
-import type { CallNotebook, CallNotes } from './call-notes.ts'
+import type { CallTracker, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
 import { recordOf, refusalOf } from './record-of.ts'
 
@@ -49,13 +49,13 @@ const keep = <A>(map: Map<string, A>, key: string, value: A, max: number): void 
 export type RefusedCalls = { readonly call: string; readonly code: string; count: number }
 
 /** The notebook of a client proxy, and the calls in it that are worth a look. */
-export type OpenNotebook = Readonly<{
-  notebook: CallNotebook
+export type OpenCallTracker = Readonly<{
+  callTracker: CallTracker
   calls: () => ReadonlyArray<RecordedCall>
   refusals: () => ReadonlyArray<RefusedCalls>
 }>
 
-export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebook => {
+export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCallTracker => {
   const samples = new Map<string, Samples>()
   const refused = new Map<string, EndedCall>()
   const refusals = new Map<string, RefusedCalls>()
@@ -96,7 +96,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
 
   const wasAskedAgain = ({ visits = [] }: CallNotes): boolean => visits.some(({ failure }) => failure !== undefined)
 
-  const end: CallNotebook['end'] = (notes, refusal) => {
+  const end: CallTracker['end'] = (notes, refusal) => {
     if (refusal === undefined ? !notes.isSampled : isAskedOnPurpose(notes.name, refusal)) return
     const endedAt = clock.monotonicMillis()
     const atMicros = clock.wallMicros() - (endedAt - notes.startedAt) * 1000
@@ -112,7 +112,7 @@ export const openNotebook = ({ clock, tracer }: HasClock & MayTrace): OpenNotebo
   }
 
   return {
-    notebook: {
+    callTracker: {
       current: undefined,
       now: clock.monotonicMillis,
       isWatched: (now) => now < watchedUntil,

@@ -8,7 +8,7 @@ import { readStore } from './read-store.ts'
 const switchedOff = (log: LogName) => E.left({ code: 'SwitchedOff', message: `${log} is not running here.` })
 
 /** What an hsm-node of this process tells of its HSMs, and their power. `running` is undefined while it has no power itself. */
-export const shownHsmNode = (
+export const hsmNodeView = (
   running: () => HsmNode | undefined,
 ): Omit<HsmNodeHandle, 'availabilityZone' | 'stored' | 'setFaults' | 'harmHsm' | 'crash' | 'restart'> => {
   const hsmOf = (log: LogName): Hsm | undefined => (HsmIdCodec.is(log) ? running()?.hsm(log) : undefined)

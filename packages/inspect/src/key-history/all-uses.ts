@@ -3,18 +3,18 @@ import { handleText, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { isWithin, type Span } from '../replay/when.ts'
-import type { KeyStory, StoryLine } from './story.ts'
-import { byTime } from './tell-story.ts'
+import type { KeyHistory, HistoryLine } from './history.ts'
+import { byTime } from './build-key-history.ts'
 import { totalsOf } from './totals.ts'
 import { calledLines, countedLines } from './use-lines.ts'
 
 /** What programs and callers of KMS did with all keys. `names`: the labels and aliases of keys, by the `key` of their lines. */
-export type AllUses = Pick<KeyStory, 'lines' | 'totals' | 'usesCountedSinceMicros' | 'gaps' | 'broken'> &
+export type AllUses = Pick<KeyHistory, 'lines' | 'totals' | 'usesCountedSinceMicros' | 'gaps' | 'broken'> &
   Readonly<{ names: ReadonlyMap<string, string> }>
 
 /** Calls that only read a key's description are left out. An HSM's key is named `CLUSTER/HANDLE`. */
 export const allUsesIn = async (logs: Logs, index: KeyIndex, span: Span): Promise<AllUses> => {
-  const calls: StoryLine[] = []
+  const calls: HistoryLine[] = []
   const called = await calledLines(logs, '"kms.amazonaws.com"', span, (line) => {
     if (line.kind !== 'read' && isWithin(span, line.atMicros)) calls.push(line)
   })

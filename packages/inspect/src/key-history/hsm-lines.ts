@@ -9,9 +9,9 @@ import {
 } from '../keys/hsm-key.ts'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { KeyIndex } from '../keys/key-index.ts'
-import type { StoryLine } from './story.ts'
+import type { HistoryLine } from './history.ts'
 
-type Words = Pick<StoryLine, 'what' | 'detail'> & Partial<Pick<StoryLine, 'kind'>>
+type Words = Pick<HistoryLine, 'what' | 'detail'> & Partial<Pick<HistoryLine, 'kind'>>
 
 const MADE = {
   generate: 'generated',
@@ -73,8 +73,8 @@ const wordsOf = (event: HsmKeyEvent, other: (handle: number) => string): Words =
 }
 
 /** What the HSMs have on record of these keys. A record about both halves of a pair is one line. */
-export const hsmLines = (index: KeyIndex, keys: ReadonlyArray<HsmKey>): ReadonlyArray<StoryLine> => {
-  const lines = new Map<string, StoryLine>()
+export const hsmLines = (index: KeyIndex, keys: ReadonlyArray<HsmKey>): ReadonlyArray<HistoryLine> => {
+  const lines = new Map<string, HistoryLine>()
   for (const { clusterId, handle, steps } of keys) {
     for (const { atMicros, reference, hsmId: through, by = '', event } of steps) {
       const words = wordsOf(event, (each) => keyText(index, clusterId, each))
