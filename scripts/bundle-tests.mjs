@@ -2,16 +2,18 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
+import { withDirectImports } from './direct-imports.mjs'
 
 /**
  * Bundles the compiled tests of `npm test` into dist/tests. ava starts a process for each file, which takes a second of processor
  * time, and another one to load hundreds of small modules. So the tests of single modules become one file for each package,
  * a pack. The `.int` and `.sim` tests, and those in test/, keep a process each, and share what they import.
- * Source maps let a failure name its line in the TypeScript source.
+ * Source maps let a failure name its line in the TypeScript source. Usage: node scripts/bundle-tests.mjs [packages/NAME]
  */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const OUT = 'dist/tests'
+const [onlyPackage] = process.argv.slice(2)
 
 /** The compiler leaves the tests behind whose source was removed. */
 const hasSource = (path) => existsSync(join(root, path.replace('dist/', '').replace(/js$/, 'ts')))
@@ -26,10 +28,11 @@ const tests = ['packages', 'services']
   .flatMap((group) => readdirSync(join(root, group)).map((name) => join(group, name, 'dist/test')))
   .filter((folder) => existsSync(join(root, folder)))
   .concat('test/dist')
+  .filter((folder) => onlyPackage === undefined || folder === join(onlyPackage, 'dist/test'))
   .flatMap((folder) => filesIn(folder, '.test.js'))
 
 /** Programs that the tests in test/ start, often many times. */
-const children = filesIn('test/dist', '-child.js')
+const children = onlyPackage === undefined ? filesIn('test/dist', '-child.js') : []
 
 const isAlone = (path) => path.startsWith('test/') || /\.(int|sim)\.test\.js$/.test(path)
 const packageOf = (path) => path.slice(0, path.indexOf('/dist/'))
@@ -56,8 +59,8 @@ const keepAddresses = {
   name: 'keep-addresses',
   setup: (bundler) =>
     bundler.onLoad({ filter: /\/dist\/.*\.js$/ }, ({ path }) => {
-      const text = readFileSync(path, 'utf8')
-      if (!text.includes('import.meta.')) return undefined
+      if (path.includes('/node_modules/')) return undefined
+      const text = withDirectImports(readFileSync(path, 'utf8'), path)
       const bundled = JSON.stringify(pathToFileURL(join(root, OUT, relative(root, path))).href)
       const contents = text
         .replaceAll(

@@ -34,6 +34,8 @@ const entryPoints = {
   ),
   ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
   cluster: 'packages/testing/dist/src/cluster-process.js',
+  'private-host': 'packages/product/dist/src/private/host-process.js',
+  'history-reader': 'packages/product/dist/src/history/history-process.js',
   'simulation-worker': 'packages/cli/dist/src/hsmlab/simulation-worker.js',
   'heavy-worker': 'packages/adapter-node/dist/src/openssl/heavy-worker.js',
   'checksum-worker': 'packages/adapter-node/dist/src/files/checksum-worker.js',
@@ -42,6 +44,8 @@ const entryPoints = {
 /** Files that start a program of the shared folder, and the name of that program. */
 const launchers = {
   [join(BUNDLE, 'cluster-process.js')]: 'cluster',
+  [join(BUNDLE, 'start-private-host.js')]: 'private-host',
+  [join(BUNDLE, 'start-history-reader.js')]: 'history-reader',
   'packages/testing/dist/bundle/cluster-process.js': 'cluster',
   ...Object.fromEntries(services.map((service) => [`services/${service}/dist/bundle/main.js`, service])),
 }
@@ -72,13 +76,16 @@ const nativeOutside = {
     ),
 }
 
-const bundlePrograms = () =>
+const bundlePrograms = (sourceMaps) =>
   build({
     ...common,
     entryPoints,
     outdir: BUNDLE,
     plugins: [nativeOutside, directImports],
     splitting: true,
+    // No comment names the maps, or Node would copy them into the coverage file of every process.
+    sourcemap: sourceMaps && 'external',
+    sourcesContent: false,
     format: 'esm',
     // Libraries load three times as fast as ES modules, which esbuild links, than as CommonJS, which it wraps.
     mainFields: ['module', 'main'],
@@ -89,12 +96,19 @@ const bundlePrograms = () =>
 
 /** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
 const bundleTesting = () => [
-  build({ ...common, entryPoints: [TESTING], outfile: join(BUNDLE, 'testing.js'), format: 'esm' }),
+  build({
+    ...common,
+    entryPoints: [TESTING],
+    outfile: join(BUNDLE, 'testing.js'),
+    format: 'esm',
+    plugins: [directImports],
+  }),
   build({
     ...common,
     entryPoints: [TESTING],
     outfile: 'packages/testing/dist/bundle/index.cjs',
     format: 'cjs',
+    plugins: [directImports],
     define: { 'import.meta.url': 'hereUrl' },
     banner: { js: "const hereUrl = require('node:url').pathToFileURL(__filename).href" },
   }),
@@ -161,9 +175,9 @@ const replaceFiles = (files) => {
   }
 }
 
-/** Writes all bundles. Rejects after esbuild has printed its errors. */
-export const bundle = async () => {
-  const built = await Promise.all([bundlePrograms(), ...bundleTesting(), bundleConsole()])
+/** Writes all bundles. `sourceMaps` is for coverage. Rejects after esbuild has printed its errors. */
+export const bundle = async ({ sourceMaps = false } = {}) => {
+  const built = await Promise.all([bundlePrograms(sourceMaps), ...bundleTesting(), bundleConsole()])
   replaceFiles(
     new Map([
       ...built.flatMap(({ outputFiles }) => outputFiles).map(({ path, contents }) => [nameOf(path), contents]),

@@ -34,7 +34,7 @@ const originOf = (file, name) => {
 }
 
 /** The text of a compiled file with direct imports. Its lines keep their numbers. */
-const withDirectImports = (text, path) =>
+export const withDirectImports = (text, path) =>
   text.replaceAll(/^import \{([^}\n]+)\} from ["'](@hsmlab\/[^"']+)["'];/gm, (_, list, specifier) =>
     list
       .split(',')

@@ -44,4 +44,11 @@ if (tests.length === 0) {
 if (tests.some((path) => path.endsWith('.int.test.ts'))) run('scripts/build.mjs')
 else run('node_modules/typescript/bin/tsc', '-b', join(home, 'test'))
 
-run('node_modules/ava/entrypoints/cli.mjs', ...tests.map(compiled), ...args.filter((arg) => !isTest(arg)))
+const AVA = 'node_modules/ava/entrypoints/cli.mjs'
+if (args.some(isTest)) {
+  run(AVA, ...tests.map(compiled), ...args.filter((arg) => !isTest(arg)))
+} else {
+  // One process for the package is several times as fast as one for each file.
+  run('scripts/bundle-tests.mjs', relative(root, home))
+  run(AVA, '--config', 'ava.bundles.config.mjs', ...args)
+}

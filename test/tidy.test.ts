@@ -115,7 +115,7 @@ test('a test that cannot run says so through leaveOut', (t) => {
 
 /** They say where things are, how large a long test is, or its seed. None of them chooses tests. */
 const VARIABLES =
-  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|DAMAGE_SEED|REGISTRY_CA_CERTS))$/
+  /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|DAMAGE_SEED|REGISTRY_CA_CERTS))$/
 
 test('no variable of the environment switches tests on or off', (t) => {
   const found = testSources.flatMap((path) =>
@@ -126,13 +126,24 @@ test('no variable of the environment switches tests on or off', (t) => {
   t.deepEqual(found, [])
 })
 
-test('tests stand only in files that npm test or npm run test:long runs', (t) => {
+test('tests stand only in files that npm run test:all or npm run test:long runs', (t) => {
   const declaresTests = /^import \w+.* from 'ava'$/m
   const withoutTypes = (path: string): string => read(path).replaceAll(/^import type .*$/gm, '')
   // A contract declares its tests for the file that calls it. knip names one that nobody calls.
   const isRun = /\.(test|long)\.ts$|\/test\/contract\//
   t.deepEqual(
     testSources.filter((path) => !isRun.test(path) && declaresTests.test(withoutTypes(path))),
+    [],
+  )
+})
+
+test('npm test runs at least one end-to-end file of each subject, and its list names no missing file', (t) => {
+  const quick = read('test/quick-tests.txt').match(/^[^#\n]+/gm) ?? []
+  const files = filesUnder('test').flatMap((path) => /^test\/(.*)\.test\.ts$/.exec(path)?.[1] ?? [])
+  const subjectsOf = (names: ReadonlyArray<string>) => sorted(names.map((name) => name.replace(/\/.*/, '')))
+  t.deepEqual(subjectsOf(quick), subjectsOf(files))
+  t.deepEqual(
+    quick.filter((name) => !files.includes(name)),
     [],
   )
 })

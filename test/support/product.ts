@@ -3,17 +3,20 @@ import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as after } from 'node:timers/promises'
 import { NODE } from '@hsmlab/ports/programs'
 import type { ProductStatus } from '@hsmlab/protocol/local'
+import { canRunInProcess, type CommandRunner, commandRunner, type OwnProgram } from './command-runner.ts'
 import { root } from './repository.ts'
 import type { Enter } from './own-network.ts'
 import { killGroup, launch, type Ran, run } from './run.ts'
 
 const READY_MILLIS_MAX = 180_000
+const STOP_MILLIS_MAX = 10_000
+const IS_MEASURING_COVERAGE = process.env['NODE_V8_COVERAGE'] !== undefined
 
 /** Path of one of the commands that the repository ships. */
-export const bin = (name: 'hsmlab' | 'cloudhsm-cli' | `configure-${'cli' | 'pkcs11' | 'jce'}`): string =>
-  join(root, 'packages/cli/bin', `${name}.mjs`)
+export const bin = (name: OwnProgram): string => join(root, 'packages/cli/bin', `${name}.mjs`)
 
 /** What `hsmlab up --json` tells. */
 export type Ready = Readonly<{
@@ -36,7 +39,7 @@ export const ADMIN: As = { role: 'admin', pin: 'admin:password1' }
 export const USER1: As = { role: 'crypto-user', pin: 'user1:password1' }
 export const PIN = USER1.pin
 
-type Tool = (...commandArgs: Arguments) => Promise<Ran>
+type Tool = (...args: Arguments) => Promise<Ran>
 
 /** The owner of started processes, which ends them: a test, or all tests of a file. */
 export type Owner = Readonly<{ teardown: (end: () => unknown) => void }>
@@ -55,10 +58,10 @@ export type Home = Readonly<{
   file: (name: string) => string
   hsmlab: Tool
   /** `hsmlab … --json`, parsed. */
-  asked: <A>(...commandArgs: Arguments) => Promise<A>
+  asked: <A>(...args: Arguments) => Promise<A>
   status: () => Promise<ProductStatus>
-  cloudhsmCli: (as: As | undefined, ...commandArgs: Arguments) => Promise<Ran>
-  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...commandArgs: Arguments) => Promise<Ran>
+  cloudhsmCli: (as: As | undefined, ...args: Arguments) => Promise<Ran>
+  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<Ran>
 }>
 
 /** A product that runs in a process of its own. */
@@ -77,28 +80,34 @@ export type Running = Readonly<{
 
 export const makeHome = async (t: Owner): Promise<Home> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-story-'))
-  t.teardown(() => rm(folder, { recursive: true, force: true }))
+  let runner: CommandRunner | undefined
+  t.teardown(async () => {
+    await runner?.close()
+    await rm(folder, { recursive: true, force: true })
+  })
   const data = join(folder, 'data')
   const env = { ...process.env, HSMLAB_DATA: data }
-  const node = (name: Parameters<typeof bin>[0], commandArgs: Arguments, more: NodeJS.ProcessEnv = {}): Promise<Ran> =>
-    run(NODE, [bin(name), ...commandArgs], { cwd: folder, env: { ...env, ...more } })
-  const asked = async <A>(...commandArgs: Arguments): Promise<A> => {
-    const { stdout, text } = await node('hsmlab', [...commandArgs, '--json'])
+  const node = (name: OwnProgram, args: Arguments, more: NodeJS.ProcessEnv = {}): Promise<Ran> =>
+    canRunInProcess(name, args)
+      ? (runner ??= commandRunner({ cwd: folder, env })).run(name, args, more)
+      : run(NODE, [bin(name), ...args], { cwd: folder, env: { ...env, ...more } })
+  const asked = async <A>(...args: Arguments): Promise<A> => {
+    const { stdout, text } = await node('hsmlab', [...args, '--json'])
     try {
       return JSON.parse(stdout.toString()) as A
     } catch {
-      throw new Error(`hsmlab ${commandArgs.join(' ')} --json: ${text}`)
+      throw new Error(`hsmlab ${args.join(' ')} --json: ${text}`)
     }
   }
   return {
     folder,
     data,
     file: (name) => join(folder, name),
-    hsmlab: (...commandArgs) => node('hsmlab', commandArgs),
+    hsmlab: (...args) => node('hsmlab', args),
     asked,
     status: () => asked<ProductStatus>('status'),
-    cloudhsmCli: (as, ...commandArgs) => node('cloudhsm-cli', commandArgs, credentials(as)),
-    configure: (tool, ...commandArgs) => node(tool, commandArgs),
+    cloudhsmCli: (as, ...args) => node('cloudhsm-cli', args, credentials(as)),
+    configure: (tool, ...args) => node(tool, args),
   }
 }
 
@@ -130,10 +139,10 @@ const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> 
 
 const here: Enter = (command, args) => [command, args]
 
-const upIn = async (enter: Enter, t: Owner, home: Home, commandArgs: Arguments): Promise<Running> => {
-  const typed = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...commandArgs]
-  const [command, args] = enter(NODE, typed)
-  const child = launch(command, args, { cwd: home.folder })
+const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promise<Running> => {
+  const upArgs = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...args]
+  const [command, entered] = enter(NODE, upArgs)
+  const child = launch(command, entered, { cwd: home.folder })
   const said = { output: '', errors: '' }
   child.stdout.on('data', (chunk: Buffer) => (said.output += chunk.toString()))
   child.stderr.on('data', (chunk: Buffer) => (said.errors += chunk.toString()))
@@ -142,7 +151,13 @@ const upIn = async (enter: Enter, t: Owner, home: Home, commandArgs: Arguments):
     killGroup(child)
     await exited
   }
-  t.teardown(kill)
+  t.teardown(async () => {
+    // V8 writes the coverage of a process only when it exits normally.
+    if (IS_MEASURING_COVERAGE && child.kill('SIGTERM')) {
+      await Promise.race([exited, after(STOP_MILLIS_MAX, undefined, { ref: false })])
+    }
+    await kill()
+  })
   const ready = await untilReady(child, () => said)
   const { stdout } = await home.hsmlab('env')
   return {
@@ -160,20 +175,18 @@ const upIn = async (enter: Enter, t: Owner, home: Home, commandArgs: Arguments):
 }
 
 /** Starts the product on the home's data folder, and waits until it is ready. It ends with the test. */
-export const up = (t: Owner, home: Home, ...commandArgs: Arguments): Promise<Running> =>
-  upIn(here, t, home, commandArgs)
+export const up = (t: Owner, home: Home, ...args: Arguments): Promise<Running> => upIn(here, t, home, args)
 
 export type Product = Home & Running
 
 /** A product of its own for one test, in a network of the test's own. Commands reach it by its Unix sockets. */
-export const startProductIn = async (enter: Enter, t: Owner, ...commandArgs: Arguments): Promise<Product> => {
+export const startProductIn = async (enter: Enter, t: Owner, ...args: Arguments): Promise<Product> => {
   const home = await makeHome(t)
-  return { ...home, ...(await upIn(enter, t, home, commandArgs)) }
+  return { ...home, ...(await upIn(enter, t, home, args)) }
 }
 
 /** A product of its own for one test. */
-export const startProduct = (t: Owner, ...commandArgs: Arguments): Promise<Product> =>
-  startProductIn(here, t, ...commandArgs)
+export const startProduct = (t: Owner, ...args: Arguments): Promise<Product> => startProductIn(here, t, ...args)
 
 /** `data` of an envelope of CloudHSM CLI. */
 export const dataOf = <A>({ stdout, text }: Ran): A => {

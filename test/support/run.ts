@@ -17,7 +17,7 @@ export type RunOptions = Readonly<{
 }>
 
 /** A machine under load takes its time; a command that hangs is ended. */
-const RUN_MILLIS_MAX = 180_000
+export const RUN_MILLIS_MAX = 180_000
 
 /** No process outlives the tests that started it: each has a group of its own, with all its children. */
 const running = new Set<ChildProcess>()

@@ -82,7 +82,7 @@ export type ClusterFacts = Readonly<{
   variables: Readonly<Record<string, string>>
 }>
 
-/** `target`: the operator, or the number of a client. */
+/** A method call from the tests. `target` is the operator, or the index of a client. */
 export type Call = Readonly<{
   type: 'call'
   id: number
@@ -92,11 +92,7 @@ export type Call = Readonly<{
 }>
 export type Failure = Readonly<{ code: string; message: string }>
 
-/** A message from the tests to the cluster's process. */
-export type Question = Call | Readonly<{ type: 'stop' }>
-/** A message from the cluster's process to the tests. */
-export type Answer =
-  | Readonly<{ type: 'ready'; facts: ClusterFacts }>
-  | Readonly<{ type: 'failed'; why: string }>
+/** The reply of the cluster's process to a `Call`. */
+export type CallReply =
   | Readonly<{ type: 'result'; id: number; result: unknown }>
   | Readonly<{ type: 'refused'; id: number; failure: Failure }>

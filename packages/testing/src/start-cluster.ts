@@ -1,19 +1,15 @@
-import { type ChildProcess, fork } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
-import { rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import type { ChildProcess } from 'node:child_process'
+import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { system } from '@hsmlab/adapter-node/system'
+import * as E from 'fp-ts/lib/Either.js'
+import { type HostProcess, launchHost } from '@hsmlab/product'
 import type { ProductStatus, WorkDone } from '@hsmlab/protocol/local'
 import { hsmClient, HsmError } from './hsm-client.ts'
-import type { Answer, ClusterFacts, Question } from './messages.ts'
+import type { Call, CallReply, ClusterFacts, ClusterOptions } from './messages.ts'
 import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
 const TIMEOUT_MILLIS = 60_000
-const STOP_MILLIS_MAX = 20_000
 
 const PASSWORD = 'password1'
 const ADMIN = { username: 'admin', password: PASSWORD } as const
@@ -21,38 +17,35 @@ const CRYPTO_USER = { username: 'user1', password: PASSWORD } as const
 
 type Waiting = Readonly<{ resolve: (result: unknown) => void; reject: (why: Error) => void }>
 
-/** Resolves when the cluster is ready. */
-const untilReady = (child: ChildProcess, timeoutMillis: number): Promise<ClusterFacts> =>
-  new Promise((resolve, reject) => {
-    const fail = (why: string): void => {
-      clearTimeout(late)
-      child.off('exit', onExit)
-      const end = (): void => reject(new Error(`the cluster does not start: ${why}`))
-      if (child.exitCode !== null || child.signalCode !== null) return end()
-      child.once('exit', end)
-      child.kill('SIGKILL')
-    }
-    const late = setTimeout(() => fail(`it is not ready after ${timeoutMillis} ms`), timeoutMillis)
-    const onExit = (status: number | null, signal: string | null): void =>
-      fail(`its process ended with ${signal ?? status}`)
-    child.once('exit', onExit)
-    child.once('message', (answer: Answer) => {
-      clearTimeout(late)
-      child.off('exit', onExit)
-      if (answer.type === 'ready') resolve(answer.facts)
-      else fail(answer.type === 'failed' ? answer.why : answer.type)
-    })
-  })
+type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
-/** Calls into the cluster's process. The tests' process stays alive only while a call is open. */
+/** Rejects, after the clean-up, if the start fails or takes longer than `timeoutMillis`. */
+const startIn = async (host: ClusterHost, options: ClusterOptions, timeoutMillis: number): Promise<ClusterFacts> => {
+  let isLate = false
+  const timer = setTimeout(() => (isLate = host.child.kill('SIGKILL')), timeoutMillis)
+  const started = await host.start(options)
+  clearTimeout(timer)
+  if (E.isRight(started)) return started.right
+  await host.close()
+  const why = isLate ? `it is not ready after ${timeoutMillis} ms` : started.left.message
+  throw new Error(`the cluster does not start: ${why}`)
+}
+
+/** Lets this process exit while the cluster runs, and passes the cluster's error output on. */
+const detach = ({ child }: ClusterHost): void => {
+  child.unref()
+  child.stderr?.on('data', (chunk: Buffer) => process.stderr.write(chunk))
+  if (child.stderr instanceof Socket) child.stderr.unref()
+}
+
+/** Returns a function that calls methods in the cluster's process. Only a pending call keeps the test process alive. */
 const callsTo = (child: ChildProcess) => {
   const waiting = new Map<number, Waiting>()
   let nextId = 1
   const rest = (): void => {
     if (waiting.size === 0) child.channel?.unref()
   }
-  child.on('message', (answer: Answer) => {
-    if (answer.type !== 'result' && answer.type !== 'refused') return
+  child.on('message', (answer: CallReply) => {
     const caller = waiting.get(answer.id)
     waiting.delete(answer.id)
     rest()
@@ -70,21 +63,8 @@ const callsTo = (child: ChildProcess) => {
       const id = nextId++
       waiting.set(id, { resolve, reject })
       child.channel?.ref()
-      child.send({ type: 'call', id, target, method, args } satisfies Question)
+      child.send({ type: 'call', id, target, method, args } satisfies Call)
     })
-}
-
-const stopper = (child: ChildProcess) => {
-  let stopping: Promise<unknown> | undefined
-  return async (): Promise<void> => {
-    if (child.exitCode !== null || child.signalCode !== null) return
-    child.ref()
-    stopping ??= once(child, 'exit')
-    const late = setTimeout(() => child.kill('SIGKILL'), STOP_MILLIS_MAX)
-    if (child.connected) child.send({ type: 'stop' } satisfies Question)
-    await stopping
-    clearTimeout(late)
-  }
 }
 
 /**
@@ -96,25 +76,24 @@ export const startCluster = async ({
   patience: timeoutMillis = TIMEOUT_MILLIS,
   ...options
 }: StartOptions = {}): Promise<TestCluster> => {
-  const folder = join(tmpdir(), `hsmlab-testing-${randomUUID()}`)
-  const child = fork(CHILD, [folder, JSON.stringify(options)], {
-    serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    execArgv: [],
-    ...system.processes.survivor,
-  })
+  const host: ClusterHost = launchHost(CHILD)
+  // JSON drops the members that are undefined, and turns URLs and dates into text.
+  const { variables, ...facts } = await startIn(
+    host,
+    JSON.parse(JSON.stringify(options)) as ClusterOptions,
+    timeoutMillis,
+  )
+  detach(host)
   // The cluster removes its folder itself, unless it is killed.
-  child.once('exit', () => rmSync(folder, { recursive: true, force: true }))
-  const { variables, ...facts } = await untilReady(child, timeoutMillis)
-  child.unref()
-  const call = callsTo(child)
+  host.child.once('exit', () => void host.close())
+  const call = callsTo(host.child)
   const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
   return {
     ...facts,
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
-    // An inherited HSMLAB_URL would lead `hsmlab` to another product.
+    // An inherited HSMLAB_URL would lead `hsmlab` to another instance.
     environment: { ...process.env, ...(process.env['HSMLAB_URL'] && { HSMLAB_URL: '' }), ...variables },
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
       const target = (await call('operator', 'openClient', [])) as number
@@ -130,6 +109,6 @@ export const startCluster = async ({
       return work.map(({ atMicros, text }) => ({ at: new Date(atMicros / 1000), text }))
     },
     status: () => operator<ProductStatus>('status', {}),
-    stop: stopper(child),
+    stop: () => host.close(),
   }
 }

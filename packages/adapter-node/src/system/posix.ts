@@ -61,7 +61,6 @@ const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
 /** `markOf`: when a process began. */
 const processes = (browser: string, markOf: (pid: number) => Promise<string>): Processes => ({
   ownGroup: { detached: true },
-  survivor: { detached: false },
   signal: kill,
   sweep: (pid) => kill(-pid, 'SIGKILL'),
   canPause: true,

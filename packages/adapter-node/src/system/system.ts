@@ -48,8 +48,6 @@ export type CleanupHook = Readonly<{
 export interface Processes {
   /** Options of `spawn` for a process that leads a group. */
   readonly ownGroup: Readonly<{ detached: boolean }>
-  /** Options of `spawn` for a process that cleans up after its parent's death, and stays at its terminal where it can. */
-  readonly survivor: Readonly<{ detached: boolean }>
   /** Sends a signal as kill(2) does: a negative `pid` names a group. Windows ends the group at once, whatever the signal. */
   readonly signal: (pid: number, name: NodeJS.Signals) => void
   /** Kills what is left of a group whose leader has ended. */

@@ -128,7 +128,6 @@ const endTree = (pid: number): void => {
 const processes: Processes = {
   // A detached process has no console, so each program that it starts would open a window.
   ownGroup: { detached: false },
-  survivor: { detached: true },
   signal: (pid) => endTree(Math.abs(pid)),
   // Children are found only through a parent that lives.
   sweep: () => undefined,

@@ -9,8 +9,6 @@ import { addUpCommand } from './program/lifecycle-commands.ts'
 import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
 import { oppositeOf } from './settings-file.ts'
 
-export { startHere } from '@hsmlab/product'
-
 /** They concern the command, and not the product. */
 const OF_THE_COMMAND: Readonly<Record<string, string>> = {
   detach: 'the cluster always runs in the background',

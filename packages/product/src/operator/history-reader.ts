@@ -1,8 +1,8 @@
-import type { ChildProcess } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { MEMORY_ENVIRONMENT, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Answer, HistoryReader } from '@hsmlab/operator'
 import {
@@ -12,19 +12,25 @@ import {
   LocalError,
   type LocalHandlers,
 } from '@hsmlab/protocol/local'
-import { startHsmlab } from './start-hsmlab.ts'
+import type { HistoryCrash, HistoryRequest } from '../history/messages.ts'
+import { bundledProgram } from '../launch/bundled-program.ts'
 
-/** One question is answered at a time, because each may take a processor and several hundred megabytes. */
+/** Requests run one at a time, because each may take a processor and several hundred megabytes. */
 const WAITING_MAX = 16
 const ANSWER_MILLIS_MAX = 300_000
-const COMPLAINT_LENGTH_MAX = 16_384
+const CRASH_LENGTH_MAX = 500
 
 const Refused = t.type({ error: LocalError })
 
-/** Gets what the command prints. */
+/** Receives the output of the process. */
 type Output = EventSink<Readonly<{ text: string }>>
 
-type Start = (words: ReadonlyArray<string>) => ChildProcess
+const startProcess = (): ChildProcess =>
+  spawn(process.execPath, [bundledProgram('history-reader')], {
+    env: { ...MEMORY_ENVIRONMENT, ...process.env },
+    stdio: ['ignore', 'pipe', 'ignore', 'ipc'],
+    windowsHide: true,
+  })
 
 const TOO_MANY = E.left({
   code: 'TooManyQuestions',
@@ -37,21 +43,17 @@ const notRead = (what: string): E.Either<LocalError, never> =>
     message: `The process that reads the history ${what}. Ask in a terminal on the operator's host: hsmlab audit --help`,
   })
 
-/** Node prints the source and the stack around the line that names the error. */
-const causeIn = (complaint: string): string => {
-  const lines = complaint.split('\n').filter((line) => line.trim() !== '')
-  const line = lines.find((each) => /^(?:\w*Error\b|FATAL ERROR|hsmlab:)/.test(each)) ?? lines.at(-1)
-  return line === undefined ? '' : `: ${line.trim().slice(0, 500).replace(/\.$/, '')}`
-}
-
-/** Right: the command has printed an answer or a refusal. Rejects if it cannot start. */
-const watch = async (child: ChildProcess, { emit, onGone }: Output): Answer<object> => {
-  let [complaint, hasPrinted, isLate] = ['', false, false]
+/** Right: the process has printed a result or an error. Rejects if it cannot start. */
+const watch = async (child: ChildProcess, request: HistoryRequest, { emit, onGone }: Output): Answer<object> => {
+  let [cause, hasPrinted, isLate] = ['', false, false]
   onGone(() => void child.kill('SIGKILL'))
   const late = setTimeout(() => (isLate = child.kill('SIGKILL')), ANSWER_MILLIS_MAX)
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-    if (complaint.length < COMPLAINT_LENGTH_MAX) complaint += text
-  })
+  child.once(
+    'message',
+    ({ crash }: HistoryCrash) => (cause = `: ${crash.slice(0, CRASH_LENGTH_MAX).replace(/\.$/, '')}`),
+  )
+  // If the request cannot be sent, the exit of the process reports why.
+  child.once('spawn', () => child.send(request, () => undefined))
   const passOn = async (): Promise<void> => {
     for await (const text of child.stdout?.setEncoding('utf8') ?? []) {
       hasPrinted = true
@@ -66,29 +68,30 @@ const watch = async (child: ChildProcess, { emit, onGone }: Output): Answer<obje
   if (isLate) return notRead(`was stopped after ${ANSWER_MILLIS_MAX / 60_000} minutes`)
   const { signalCode, exitCode } = child
   if (hasPrinted && signalCode === null) return E.right({})
-  const why = signalCode === 'SIGKILL' ? ', perhaps for lack of memory' : causeIn(complaint)
+  // The kernel kills a process that exhausts the memory, and V8 aborts one that exhausts its heap.
+  const why = signalCode === 'SIGKILL' || signalCode === 'SIGABRT' ? ', perhaps for lack of memory' : cause
   return notRead(`ended with ${signalCode ?? `exit code ${exitCode}`}${why}`)
 }
 
 /**
- * Reads and signs the history of a data folder in a process of its own: seconds of work here would hold up every call of the
- * product.
+ * Reads and signs the history of a data folder in a separate process. The work takes seconds, and would block all other calls of
+ * the instance.
  */
 export const historyReader = (
   root: string,
-  start: Start = startHsmlab,
+  start: () => ChildProcess = startProcess,
 ): Readonly<{ history: HistoryReader }> & Pick<LocalHandlers<ControlMethods>, 'sign'> => {
   let last: Promise<unknown> = Promise.resolve()
   let waiting = 0
 
-  const ask = async (method: string, params: object, output: Output): Answer<object> => {
+  const ask = async (method: HistoryRequest['method'], params: object, output: Output): Answer<object> => {
     if (waiting >= WAITING_MAX) return TOO_MANY
     let isGone = false
     output.onGone(() => (isGone = true))
-    const words = ['audit', 'answer', method, JSON.stringify(params), '--data', root, '--json']
+    const request = { dataDirectory: root, method, params }
     waiting += 1
     const answered = last
-      .then(() => (isGone ? notRead('is not needed any more') : watch(start(words), output)))
+      .then(() => (isGone ? notRead('is not needed any more') : watch(start(), request, output)))
       .catch((cause: unknown) => notRead(`cannot start: ${systemErrorMessage(cause)}`))
     last = answered
     return answered.finally(() => (waiting -= 1))

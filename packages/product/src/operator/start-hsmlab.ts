@@ -5,9 +5,9 @@ import { findAbove, MEMORY_ENVIRONMENT } from '@hsmlab/adapter-node/local'
 export const outputOf = ({ stdout }: ChildProcess): Promise<string> =>
   stdout === null ? Promise.resolve('') : text(stdout)
 
-/** `hsmlab`, started by its path: the product imports no command line. The message `stop` is its SIGINT. */
-export const startHsmlab = (words: ReadonlyArray<string>): ChildProcess =>
-  spawn(process.execPath, [findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs'), ...words], {
+/** Starts the command `hsmlab`. The IPC message `stop` has the effect of SIGINT. */
+export const startHsmlab = (args: ReadonlyArray<string>): ChildProcess =>
+  spawn(process.execPath, [findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs'), ...args], {
     env: { ...MEMORY_ENVIRONMENT, ...process.env, NO_COLOR: '1' },
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     windowsHide: true,

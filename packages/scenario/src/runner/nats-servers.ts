@@ -10,7 +10,7 @@ import type { Answer, Product } from '../run/product.ts'
  */
 export type NatsServers = Readonly<{
   /** Options of `hsmlab up`. */
-  words: ReadonlyArray<string>
+  args: ReadonlyArray<string>
   /** Adds the faults of NATS servers to a product. */
   around: (product: Product) => Product
   stop: () => Promise<void>
@@ -67,7 +67,7 @@ export const startNatsServers = async (): Promise<E.Either<Problem, NatsServers>
   }
   const servers = await startNatsCluster(binary)
   return E.right({
-    words: servers.flatMap(({ url, monitor }) => ['--nats', url, '--nats-monitor', monitor]),
+    args: servers.flatMap(({ url, monitor }) => ['--nats', url, '--nats-monitor', monitor]),
     around: around(servers),
     stop: async () => {
       await Promise.all(servers.map((server) => server.stop()))

@@ -17,7 +17,8 @@ import type { RunEvent } from '../run/events.ts'
 import type { Product } from '../run/product.ts'
 import { runScenario } from '../run/run-scenario.ts'
 import { type MeantFolder, withComposition } from './composition.ts'
-import { warningsText, openScenario, type ScenarioFile } from './open-scenario.ts'
+import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
+import { openScenario, type ScenarioFile, warningsText } from './open-scenario.ts'
 import { runningProduct } from './product.ts'
 import { type Reached, withReached } from './reach.ts'
 
@@ -59,10 +60,7 @@ export type RunIo = Readonly<{
   /** Prints a line of progress or a warning. */
   log: (text: string) => void
   progressOf: (scenario: Scenario) => Progress
-  withFreshProduct: <A>(
-    scenario: Scenario,
-    use: (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>,
-  ) => Promise<E.Either<Problem, A>>
+  parseUpArguments: ParseUpArguments
 }>
 
 /** The result of one scenario file. */
@@ -163,7 +161,7 @@ const runOne = async (word: string, asked: ScenarioOptions, io: RunIo, signal: A
   const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
     withReached(address, (reached) => onProduct(one, options, reached, around, io, signal))
   const onRunning = () => (docker === undefined ? use(product) : withComposition(docker, io, use))
-  const ran = options.fresh ? await io.withFreshProduct(one.scenario, use) : await onRunning()
+  const ran = options.fresh ? await withFreshInstance(one.scenario, io.parseUpArguments, use) : await onRunning()
   if (E.isLeft(ran)) return { file: word, problem: ran.left }
   return { file: word, report: ran.right, ...(await keep(ran.right, options)) }
 }

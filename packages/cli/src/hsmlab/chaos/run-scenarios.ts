@@ -3,7 +3,7 @@ import { canStart, system } from '@hsmlab/adapter-node/local'
 import { type Ran, reportText, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
-import { withFreshProduct } from './fresh.ts'
+import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { progressOn } from './progress.ts'
 
 const textOf = ({ file, html, report, problem }: Ran): string =>
@@ -50,7 +50,7 @@ export const runScenarios = async (
       environment: io.environment,
       log: (text) => void io.errors.write(`${text}\n`),
       progressOf: (scenario) => progressOn(io.errors, scenario),
-      withFreshProduct,
+      parseUpArguments: (args) => parseUpArguments(args, io.environment),
     },
     stopping.signal,
   )

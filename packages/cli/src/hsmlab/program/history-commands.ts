@@ -89,13 +89,4 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
   )
   addAuditProofCommands(audit, context)
   addFindingsCommands(audit, context)
-  // The operator starts it, for the console and the HTTP API.
-  audit
-    .command('answer <METHOD> <PARAMS>', { hidden: true })
-    .option('--json')
-    .option('--data <DIR>')
-    .action(async (method: string, params: string, options: Common) => {
-      const { auditAnswer } = await import('../audit/answer.ts')
-      tell(await auditAnswer(context.data(options), method, params), options)
-    })
 }

@@ -1,6 +1,5 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { HOST_COMMAND } from '@hsmlab/product'
 import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
@@ -16,7 +15,7 @@ Examples:
 Exit code: that of the command, or 128 + the signal that ended it; 125 the product did not start,
            126 the command cannot be run, 127 it was not found`
 
-/** `run`, and the hidden command of the process that hosts its product. */
+/** `run`. */
 export const addRunCommands = (program: Command, context: Context): void => {
   const run = program
     .command('run')
@@ -33,14 +32,5 @@ export const addRunCommands = (program: Command, context: Context): void => {
         : await runCommand(args, options.right)
       if (problem !== undefined) context.fail(problem, typed)
       context.end(E.right(exit), typed)
-    })
-
-  program
-    .command(`${HOST_COMMAND} <DIR>`, { hidden: true })
-    .action(async (folder: string, _options: unknown, command: Command) => {
-      if (process.send === undefined) command.error('error: only hsmlab itself starts this command')
-      // Loaded only here: it is the whole product.
-      const { hostPrivateProducts } = await import('@hsmlab/product/private-host')
-      hostPrivateProducts(folder)
     })
 }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { KeyHistory, HistoryLine } from '@hsmlab/inspect'
-import { boundedStory } from '../src/hsmlab/audit/bounded.ts'
+import { boundedHistory } from '../src/history/bounded.ts'
 
 const line = (atMicros: number, kind: HistoryLine['kind'], detail = ''): HistoryLine => ({
   atMicros,
@@ -27,7 +27,7 @@ const NONE: KeyHistory = {
 
 test('a long story keeps its changes and its newest uses, and counts the rest', (t) => {
   const uses = Array.from({ length: 10_000 }, (_, i) => line(i + 1, 'use'))
-  const { story, omitted } = boundedStory({ ...NONE, lines: [line(0, 'change'), ...uses] })
+  const { story, omitted } = boundedHistory({ ...NONE, lines: [line(0, 'change'), ...uses] })
   t.deepEqual(story['lines'], [line(0, 'change'), ...uses.slice(-250)])
   t.is(omitted.lines, 9750)
 })
@@ -37,7 +37,7 @@ test("long texts do not make an answer longer than a line of the operator's sock
   const lines = Array.from({ length: 1000 }, (_, i) => line(i, i % 2 === 0 ? 'change' : 'refusal', text))
   const totals = lines.map((each) => ({ ...each, firstMicros: 0, lastMicros: each.atMicros }))
   const dependants = lines.map(() => ({ kind: 'object' as const, name: text }))
-  const answer = boundedStory({ ...NONE, lines, totals, dependants })
+  const answer = boundedHistory({ ...NONE, lines, totals, dependants })
   t.true(Buffer.byteLength(JSON.stringify(answer)) < 2 ** 20)
   t.is((answer.story as KeyHistory).dependants.length + answer.omitted.dependants, 1000)
 })

@@ -32,7 +32,7 @@ const grantsIn = (keys: KeyHistory['keys']): number =>
   keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)
 
 /** A story of any length, cut to less than a megabyte. */
-export const boundedStory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
+export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
   const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
   const story: KeyHistory = {
     ...whole,

@@ -1,0 +1,47 @@
+import { constants, setPriority } from 'node:os'
+import * as E from 'fp-ts/lib/Either.js'
+import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { answerSigning, findings, keyHistory } from '@hsmlab/inspect'
+import { HISTORY_METHODS, type Problem } from '@hsmlab/protocol/local'
+import { boundedFindings, boundedHistory } from './bounded.ts'
+import type { HistoryCrash, HistoryRequest } from './messages.ts'
+
+/** The program that the operator starts for each request of the console or the HTTP API about the history. */
+
+/** Gives the calls of applications priority over this process. */
+const lowerPriority = (): void => {
+  try {
+    setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
+  } catch {
+    // The priority is lower already.
+  }
+}
+
+const resultOf = async ({ dataDirectory, method, params }: HistoryRequest): Promise<E.Either<Problem, object>> => {
+  if (method === 'sign') return answerSigning(dataDirectory, params)
+  if (method === 'keyStory' && HISTORY_METHODS.keyStory.params.is(params)) {
+    const period = { from: params.fromMicros, to: params.toMicros }
+    return E.map(boundedHistory)(await keyHistory(dataDirectory, params.name, period))
+  }
+  if (method === 'findings' && HISTORY_METHODS.findings.params.is(params)) {
+    const { atMicros } = params
+    const found = await findings(dataDirectory, atMicros === undefined ? {} : { at: { _tag: 'time', atMicros } })
+    return E.map(boundedFindings)(found)
+  }
+  return E.left({ code: 'InvalidArgument', message: `The parameters of ${method} are invalid.` })
+}
+
+const respond = async (request: HistoryRequest): Promise<void> => {
+  const result = await resultOf(request).catch((cause: unknown) => {
+    if (!isSystemError(cause)) throw cause
+    return E.left({ code: cause.code, message: systemErrorMessage(cause) })
+  })
+  const json = E.isRight(result) ? result.right : { error: { code: result.left.code, message: result.left.message } }
+  process.stdout.write(`${JSON.stringify(json)}\n`)
+}
+
+lowerPriority()
+process.once('uncaughtException', (error) => {
+  process.send?.({ crash: String(error) } satisfies HistoryCrash, () => process.exit(1))
+})
+process.once('message', (request: HistoryRequest) => void respond(request))

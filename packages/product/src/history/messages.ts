@@ -1,0 +1,11 @@
+import type { HISTORY_METHODS } from '@hsmlab/protocol/local'
+
+/** The one message to the process that reads a history. The process prints the result, or `{ error }`, as JSON. */
+export type HistoryRequest = Readonly<{
+  dataDirectory: string
+  method: keyof typeof HISTORY_METHODS | 'sign'
+  params: object
+}>
+
+/** Sent by that process when it throws. */
+export type HistoryCrash = Readonly<{ crash: string }>

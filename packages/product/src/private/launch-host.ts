@@ -1,0 +1,76 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { tmpdir } from 'node:os'
+import { resolve } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Environment, MEMORY_ENVIRONMENT, systemReason } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/protocol/local'
+import { removeHostFolder } from './folder.ts'
+import type { HostRequest, StartReply } from './messages.ts'
+
+/** A child process that runs throw-away instances, one at a time. It cleans up when this process exits, even by SIGKILL. */
+export interface HostProcess<Options, Ready> {
+  readonly child: ChildProcess
+  /** A temporary folder that exists from the first start on. Callers may keep files in it. */
+  readonly folder: string
+  /** Replaces the running instance with a new one. Left: it did not start, or the host has exited. */
+  readonly start: (options: Options) => Promise<E.Either<Problem, Ready>>
+  /** Makes the host kill a process (with a negative `pid`, a group) if this process dies. The result cancels that. */
+  readonly guard: (pid: number) => () => void
+  /** Stops the instance and the host. `beforeRemoval` runs between the host's exit and the removal of the folder. */
+  readonly close: (beforeRemoval?: () => Promise<unknown>) => Promise<void>
+}
+
+const STDERR_LENGTH_MAX = 4096
+/** Longer than the host's own limit for stopping an instance. */
+const CLOSE_MILLIS_MAX = 20_000
+
+/** Starts `program`, a script that calls `serveHost`. `variables` are added to its environment. */
+export const launchHost = <Options, Ready>(
+  program: string,
+  variables: Environment = {},
+): HostProcess<Options, Ready> => {
+  const folder = resolve(tmpdir(), `hsmlab-run-${randomBytes(6).toString('hex')}`)
+  const child = spawn(process.execPath, [program, folder], {
+    // In its own session, so that it survives a kill of our process group and can clean up.
+    detached: true,
+    env: { ...MEMORY_ENVIRONMENT, ...process.env, ...variables },
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  })
+  let stderr = ''
+  child.stderr?.on('data', (chunk: Buffer) => (stderr = (stderr + chunk.toString()).slice(-STDERR_LENGTH_MAX)))
+  const exited = new Promise<string>((done) => {
+    child.once('exit', (code, signal) => done(signal ?? `exit code ${code}`))
+    child.once('error', (error) => done(systemReason(error)))
+  })
+  const died = async (): Promise<StartReply<Ready>> => {
+    const message = `The hsmlab process ended with ${await exited}. ${stderr}`.trim()
+    return { type: 'failed', problem: { code: 'StartFailed', message } }
+  }
+  // A failed send means that the host has exited, which `died` reports.
+  const send = (request: HostRequest<Options>): void => void child.send(request, () => undefined)
+
+  return {
+    child,
+    folder,
+    start: async (options) => {
+      const replied = new Promise<StartReply<Ready>>((done) => child.once('message', done))
+      send({ type: 'start', options })
+      const reply = await Promise.race([replied, died()])
+      return reply.type === 'ready' ? E.right(reply.ready) : E.left(reply.problem)
+    },
+    guard: (pid) => {
+      send({ type: 'guard', pid })
+      return () => send({ type: 'release', pid })
+    },
+    close: async (beforeRemoval) => {
+      if (child.connected) child.disconnect()
+      const timer = setTimeout(() => child.kill('SIGKILL'), CLOSE_MILLIS_MAX)
+      await exited
+      clearTimeout(timer)
+      await beforeRemoval?.()
+      await removeHostFolder(folder)
+    },
+  }
+}

@@ -1,0 +1,41 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
+import { openHost, type PrivateOptions } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+import type { Scenario } from '../file/scenario.ts'
+import { wantsStrict } from '../file/uses.ts'
+import type { Product } from '../run/product.ts'
+import { type NatsServers, startNatsServers } from './nats-servers.ts'
+
+/** Parses arguments of `hsmlab up`. Left: they are invalid. */
+export type ParseUpArguments = (args: ReadonlyArray<string>) => Promise<E.Either<Problem, PrivateOptions>>
+
+type Use<A> = (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>
+
+const upArguments = (scenario: Scenario, nats: NatsServers | undefined): ReadonlyArray<string> => [
+  ...(scenario.setup?.options ?? []),
+  ...(scenario.setup?.product === 'empty' ? ['--empty'] : []),
+  ...(wantsStrict(scenario) ? ['--strict'] : []),
+  ...(nats?.args ?? []),
+  '--port=0',
+]
+
+/** Starts the instance that a scenario needs, with NATS servers if it requires them. Calls `use`, and then removes everything. */
+export const withFreshInstance = async <A>(
+  scenario: Scenario,
+  parse: ParseUpArguments,
+  use: Use<A>,
+): Promise<E.Either<Problem, A>> => {
+  const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
+  if (E.isLeft(servers)) return servers
+  const nats = servers.right
+  const host = openHost(nats && withoutNatsCredentials())
+  try {
+    const options = await parse(upArguments(scenario, nats))
+    const started = E.isLeft(options) ? options : await host.start(options.right)
+    return E.isLeft(started) ? started : await use(host.dataDirectory, nats?.around ?? ((product) => product))
+  } finally {
+    await host.close()
+    await nats?.stop()
+  }
+}

@@ -1,0 +1,80 @@
+import { once } from 'node:events'
+import { createInterface } from 'node:readline'
+import { fileURLToPath } from 'node:url'
+import { NODE } from '@hsmlab/ports/programs'
+import { killGroup, launch, type Ran, RUN_MILLIS_MAX, type RunOptions } from './run.ts'
+
+/** The programs of hsmlab that end-to-end tests run. */
+export type OwnProgram = 'hsmlab' | 'cloudhsm-cli' | `configure-${'cli' | 'pkcs11' | 'jce'}`
+
+export type CommandRequest = Readonly<{
+  id: number
+  program: OwnProgram
+  args: ReadonlyArray<string>
+  variables: NodeJS.ProcessEnv
+}>
+export type CommandReply = Readonly<{ id: number; status: number; stdoutBase64: string; stderr: string }>
+
+/** These commands only read and call a running instance. The others start processes, take locks or handle signals. */
+export const IN_PROCESS_COMMANDS = [
+  'audit',
+  'calls',
+  'chaos',
+  'clock',
+  'down',
+  'env',
+  'logs',
+  'metrics',
+  'replay',
+  'status',
+  'why',
+]
+
+/** Whether a command can share a process with others. */
+export const canRunInProcess = (program: OwnProgram, [command = '', ...rest]: ReadonlyArray<string>): boolean =>
+  program !== 'hsmlab' ||
+  (IN_PROCESS_COMMANDS.includes(command) &&
+    !(command === 'chaos' && (rest.includes('run') || rest.includes('explore'))))
+
+export type CommandRunner = Readonly<{
+  run: (program: OwnProgram, args: ReadonlyArray<string>, variables: NodeJS.ProcessEnv) => Promise<Ran>
+  close: () => Promise<void>
+}>
+
+const CHILD = fileURLToPath(new URL('./command-runner-child.js', import.meta.url))
+
+/**
+ * Runs many commands as function calls in one process, which saves a start of Node for each. That process is not the test's own,
+ * because concurrent tests need different working folders. A command that hangs kills the process, and all commands then reject.
+ */
+export const commandRunner = (options: Pick<RunOptions, 'cwd' | 'env'>): CommandRunner => {
+  const child = launch(NODE, [CHILD], options)
+  let crash = ''
+  child.stderr.on('data', (chunk: Buffer) => (crash += chunk.toString()))
+  const closed = once(child, 'close')
+  const waiting = new Map<number, (reply: CommandReply) => void>()
+  createInterface(child.stdout).on('line', (line) => {
+    const reply = JSON.parse(line) as CommandReply
+    waiting.get(reply.id)?.(reply)
+    waiting.delete(reply.id)
+  })
+  let nextId = 0
+
+  return {
+    run: async (program, args, variables) => {
+      const request: CommandRequest = { id: nextId++, program, args, variables }
+      const replied = new Promise<CommandReply>((resolve) => waiting.set(request.id, resolve))
+      child.stdin.write(`${JSON.stringify(request)}\n`)
+      const timer = setTimeout(() => killGroup(child), RUN_MILLIS_MAX)
+      const reply = await Promise.race([replied, closed.then(() => undefined)])
+      clearTimeout(timer)
+      if (reply === undefined) throw new Error(`The command runner exited during ${program} ${args[0]}. ${crash}`)
+      const stdout = Buffer.from(reply.stdoutBase64, 'base64')
+      return { status: reply.status, stdout, stderr: reply.stderr, text: stdout.toString() + reply.stderr }
+    },
+    close: async () => {
+      child.stdin.end()
+      await closed
+    },
+  }
+}
