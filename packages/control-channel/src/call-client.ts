@@ -25,7 +25,7 @@ import {
   ID_SIZE,
 } from './call-frames.ts'
 
-export type CallClientPart<Methods extends LocalMethods> = Readonly<{
+export type CallClientOptions<Methods extends LocalMethods> = Readonly<{
   service: string
   methods: Methods
   ownKey: X25519KeyPair
@@ -60,7 +60,7 @@ type Miss = 'absent' | 'lost'
  */
 export const callClient = <Methods extends LocalMethods>(
   { bus, clock, engine, random }: HasBus & HasClock & HasCryptoEngine & HasRandom,
-  { service, methods, ownKey, serviceKey, once = [], restartMillis }: CallClientPart<Methods>,
+  { service, methods, ownKey, serviceKey, once = [], restartMillis }: CallClientOptions<Methods>,
 ): LocalClient<Methods> => {
   const callerId = random.bytes(ID_SIZE)
   /** In the order of their numbers. */

@@ -24,7 +24,7 @@ import {
 } from './call-frames.ts'
 import { type ServedCall, servedCall } from './served-call.ts'
 
-export type CallServerPart = Readonly<{
+export type CallServerOptions = Readonly<{
   /** Names the subject, and binds the handshake. */
   service: string
   ownKey: X25519KeyPair
@@ -45,7 +45,7 @@ const CHANNELS_MAX = 16
 /** Answers the calls of one other service over the bus. Each call runs once, however often its frames arrive. */
 export const serveCalls = (
   { bus, clock, engine, logger, random }: HasBus & HasClock & HasCryptoEngine & HasLogger & HasRandom,
-  { service, ownKey, callerKey, serve }: CallServerPart,
+  { service, ownKey, callerKey, serve }: CallServerOptions,
 ): Unsubscribe => {
   const drops = dropCounter(logger, 'a call of another service was dropped: stale, forged or of no channel', {})
   const callers = new Map<string, Caller>()

@@ -30,7 +30,7 @@ export type ControlFailure =
   /** The hsm-node does not answer: whether it acted is not known, and the same command may be sent again. */
   | Tagged<'HsmNodeUnreachable', { availabilityZone: string }>
 
-export type ControlClientPart = Readonly<{
+export type ControlClientOptions = Readonly<{
   availabilityZone: string
   controllerKey: X25519KeyPair
   /** Raw X25519 public key of the hsm-node, pinned. */
@@ -61,9 +61,9 @@ type Open = {
 /** The controller's end of the channel to one hsm-node; made anew whenever the hsm-node stops answering. */
 export const controlClient = (
   { bus, clock, engine, random }: HasBus & HasClock & HasCryptoEngine & HasRandom,
-  part: ControlClientPart,
+  options: ControlClientOptions,
 ): ControlClient => {
-  const { availabilityZone } = part
+  const { availabilityZone } = options
   let nextRequestId = 1
   let opening: Promise<Open | undefined> | undefined
   /** What `opening` led to. */
@@ -76,7 +76,7 @@ export const controlClient = (
     for (const reply of (plaintext === undefined ? undefined : decodeReplies(plaintext)) ?? []) {
       if (reply.requestId === 0) {
         const notification = ControlNotification.decode(parseJsonBytes(reply.body))
-        if (E.isRight(notification)) part.onNotification(notification.right)
+        if (E.isRight(notification)) options.onNotification(notification.right)
       }
       waiting.get(reply.requestId)?.(reply)
     }
@@ -87,8 +87,8 @@ export const controlClient = (
       pattern: 'KK',
       role: 'initiator',
       prologue: utf8Bytes(controlPrologue(availabilityZone)),
-      staticKey: part.controllerKey,
-      remoteStatic: part.hsmNodeKey,
+      staticKey: options.controllerKey,
+      remoteStatic: options.hsmNodeKey,
     })
     const controllerId = random.bytes(CONTROLLER_ID_SIZE)
     const first = shake.write(new Uint8Array(0))

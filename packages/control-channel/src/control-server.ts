@@ -37,7 +37,7 @@ export type ControlHandlers = {
   ) => Promise<E.Either<ControlRefusal, ControlReplyOf<Name>>>
 }
 
-export type ControlServerPart = Readonly<{
+export type ControlServerOptions = Readonly<{
   availabilityZone: string
   hsmNodeKey: X25519KeyPair
   /** Raw X25519 public key of the one controller that is obeyed. */
@@ -94,10 +94,10 @@ const answer = async (handlers: ControlHandlers, { requestId, operation, body }:
 /** Serves an hsm-node's control channel: only the pinned controller gets one. */
 export const serveControl = (
   env: HasBus & HasCryptoEngine & HasRandom & HasLogger,
-  part: ControlServerPart,
+  options: ControlServerOptions,
 ): ControlServer => {
   const { bus, engine, logger, random } = env
-  const { availabilityZone } = part
+  const { availabilityZone } = options
   const prologue = utf8Bytes(controlPrologue(availabilityZone))
   const handshakeDrops = dropCounter(logger, 'a handshake of no controller was dropped', { availabilityZone })
   const frameDrops = dropCounter(logger, 'a control frame was dropped: stale, forged or of no channel', {
@@ -119,8 +119,8 @@ export const serveControl = (
       pattern: 'KK',
       role: 'responder',
       prologue,
-      staticKey: part.hsmNodeKey,
-      remoteStatic: part.controllerKey,
+      staticKey: options.hsmNodeKey,
+      remoteStatic: options.controllerKey,
     })
     if (shake.read(message.subarray(CONTROLLER_ID_SIZE)) === undefined) {
       handshakeDrops.add()
@@ -130,7 +130,7 @@ export const serveControl = (
     const keys = shake.result()
     if (reply === undefined || keys === undefined) return NOTHING
     const header = random.bytes(CHANNEL_ID_SIZE)
-    const replyTo = subject(subjects.controllerFrames(bytesToHex(controllerId), part.availabilityZone))
+    const replyTo = subject(subjects.controllerFrames(bytesToHex(controllerId), options.availabilityZone))
     makeRoom()
     channels.set(bytesToHex(header), { header, replyTo, cipher: channel(engine, keys), proven: false })
     return Uint8Array.of(...header, ...reply)
@@ -146,7 +146,7 @@ export const serveControl = (
 
   const handle = async (from: ControllerChannel, request: SessionRequest): Promise<void> => {
     try {
-      send(from, await answer(part.handlers, request))
+      send(from, await answer(options.handlers, request))
     } catch (cause) {
       logger.log('error', 'a control command failed unexpectedly', { cause: String(cause) })
       const refusal: ControlRefusal = { code: 'damaged', message: 'The hsm-node could not work out the command.' }
@@ -168,8 +168,8 @@ export const serveControl = (
   }
 
   const ends = [
-    bus.serve(subject(subjects.controlHandshake(part.availabilityZone)), async (message) => accept(message)),
-    bus.listen(subject(subjects.controlFrames(part.availabilityZone)), receive),
+    bus.serve(subject(subjects.controlHandshake(options.availabilityZone)), async (message) => accept(message)),
+    bus.listen(subject(subjects.controlFrames(options.availabilityZone)), receive),
   ]
   return {
     notify: (notification) => {

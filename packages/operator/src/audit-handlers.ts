@@ -1,13 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import type { AuditMethods, LocalHandlers } from '@hsmlab/protocol/local'
-import type { AuditHandle } from './parts.ts'
+import type { AuditSink } from '@hsmlab/audit-sink'
+import type { AuditHandle, AuditReader } from './services.ts'
 
 /** Audit records in one event. They fit into a line of the socket. */
 const EVENT_RECORDS_MAX = 500
 
-/** Answers questions about the audit log. */
-export const auditHandlers = (audit: AuditHandle): Omit<LocalHandlers<AuditMethods>, 'health' | 'metrics'> => ({
+/** The API of an audit sink in this process. `reader` reads its stored records. */
+export const auditHandlers = (
+  sink: Pick<AuditSink, 'onRecords' | 'refresh' | 'state' | 'signedHeads' | 'repairs' | 'lost'>,
+  reader: AuditReader,
+): AuditHandle => ({
   audit: async ({ follow, ...range }, { emit, onGone }) => {
     const emitAll = async (records: ReadonlyArray<ChainedAuditRecord>): Promise<boolean> => {
       for (let at = 0; at < records.length; at += EVENT_RECORDS_MAX) {
@@ -18,35 +21,36 @@ export const auditHandlers = (audit: AuditHandle): Omit<LocalHandlers<AuditMetho
     const { hsmId, from = 0, to = Infinity } = range
     const isWanted = ({ record }: ChainedAuditRecord): boolean =>
       (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from && record.sequence < to
-    // Listening starts before reading, so that no record is missed. `told` prevents sending one twice.
-    const told = new Map<string, number>()
-    const tell = async (records: ReadonlyArray<ChainedAuditRecord>): Promise<boolean> => {
-      const news = records.filter(({ record }) => record.sequence > (told.get(record.hsmId) ?? -1))
-      for (const { record } of news) told.set(record.hsmId, record.sequence)
+    // Listening starts before reading, so that no record is missed. `lastSent` prevents sending one twice.
+    const lastSent = new Map<string, number>()
+    const sendNew = async (records: ReadonlyArray<ChainedAuditRecord>): Promise<boolean> => {
+      const news = records.filter(({ record }) => record.sequence > (lastSent.get(record.hsmId) ?? -1))
+      for (const { record } of news) lastSent.set(record.hsmId, record.sequence)
       return emitAll(news)
     }
-    let finish = (_isLost: boolean): void => undefined
-    const finished = new Promise<boolean>((resolve) => (finish = resolve))
-    onGone(() => finish(false))
+    const disconnected = new Promise<void>((resolve) => onGone(resolve))
     let busy: Promise<unknown> = Promise.resolve()
-    const hear = (records: ReadonlyArray<ChainedAuditRecord>): void => {
+    const onRecords = (records: ReadonlyArray<ChainedAuditRecord>): void => {
       const wanted = records.filter(isWanted)
-      if (wanted.length > 0) busy = busy.then(() => tell(wanted))
+      if (wanted.length > 0) busy = busy.then(() => sendNew(wanted))
     }
-    const end = follow ? audit.onRecords(hear, () => finish(true)) : undefined
-    const read = audit.read(range, tell)
-    busy = read
-    const answer = await read
-    const isLost = E.isRight(answer) && follow && (await finished)
-    end?.()
+    const unsubscribe = follow ? sink.onRecords(onRecords) : undefined
+    const reading = reader.read(range, sendNew)
+    busy = reading
+    const read = await reading
+    if (E.isRight(read) && follow) await disconnected
+    unsubscribe?.()
     await busy
-    if (isLost) return E.left({ code: 'ServiceAway', message: 'The audit sink has gone.' })
-    return E.isLeft(answer) ? answer : E.right({})
+    return E.isLeft(read) ? read : E.right({})
   },
   auditStreams: async () => {
-    const streams = await audit.streams()
+    const streams = await reader.streams()
     return E.isLeft(streams) ? streams : E.right({ streams: streams.right })
   },
-  auditHeads: (options) => audit.signedHeads(options),
-  auditRepairs: () => audit.repairs(),
+  auditHeads: async ({ fresh = false }) => {
+    if (fresh) await sink.refresh()
+    const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
+    return E.right({ heads: sink.signedHeads(), forked })
+  },
+  auditRepairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

@@ -1,33 +1,38 @@
-import type { ClusterLogins, LoginState, ShownCluster } from '@hsmlab/protocol/local'
+import * as E from 'fp-ts/lib/Either.js'
+import type { ClusterLogins, ClusterSummary, LoginState } from '@hsmlab/protocol/local'
 import type { KnownLogin } from '@hsmlab/hsm-node'
-import type { ControllerHandle, HsmNodeHandle } from './parts.ts'
+import { callEach } from './call-each.ts'
+import type { CallResult, HsmNodeHandle, ServiceApis } from './services.ts'
 
 /** HSMs may have different users. A login counts as valid only if it is valid on all HSMs that answer. */
 const agreed = (states: ReadonlyArray<LoginState>): LoginState | undefined =>
   states.find((state) => state !== 'holds') ?? states[0]
 
 const loginsOf = async (
-  { clusterId, hsms }: ShownCluster,
+  { clusterId, hsms }: ClusterSummary,
   hsmNodes: ReadonlyArray<HsmNodeHandle>,
   known: ReadonlyArray<KnownLogin>,
 ): Promise<ReadonlyArray<ClusterLogins>> => {
-  const ask = async (login: KnownLogin) => {
-    const answers = hsms.map(async ({ hsmId, availabilityZone }) =>
-      hsmNodes.find((hsmNode) => hsmNode.availabilityZone === availabilityZone)?.loginState(hsmId, login),
-    )
-    const state = agreed((await Promise.all(answers)).filter((answer) => answer !== undefined))
+  const targets = hsms.flatMap(({ hsmId, availabilityZone }) =>
+    hsmNodes.filter((node) => node.availabilityZone === availabilityZone).map((node) => ({ node, hsmId })),
+  )
+  const check = async (login: KnownLogin) => {
+    // A login that no HSM could check is left out, so it is reported neither as valid nor as invalid.
+    const { results } = await callEach(targets, ({ node, hsmId }) => node.loginState({ hsmId, ...login }))
+    const state = agreed(results.flatMap((result) => result.state ?? []))
     return state === undefined ? [] : [{ username: login.username, state }]
   }
-  const logins = (await Promise.all(known.map(ask))).flat()
+  const logins = (await Promise.all(known.map(check))).flat()
   return logins.length === 0 ? [] : [{ clusterId, logins }]
 }
 
 /** Checks the published logins of the ready-made cluster on each cluster with an HSM that answers. */
 export const clusterLogins = async (
-  controller: ControllerHandle,
-  hsmNodes: ReadonlyArray<HsmNodeHandle>,
+  { controller, hsmNodes }: Pick<ServiceApis, 'controller' | 'hsmNodes'>,
   known: ReadonlyArray<KnownLogin>,
-): Promise<ReadonlyArray<ClusterLogins>> => {
-  const { clusters } = await controller.clusters()
-  return (await Promise.all(clusters.map((cluster) => loginsOf(cluster, hsmNodes, known)))).flat()
+): CallResult<Readonly<{ clusters: ReadonlyArray<ClusterLogins> }>> => {
+  const listed = await controller.clusters()
+  if (E.isLeft(listed)) return listed
+  const clusters = await Promise.all(listed.right.clusters.map((cluster) => loginsOf(cluster, hsmNodes, known)))
+  return E.right({ clusters: clusters.flat() })
 }

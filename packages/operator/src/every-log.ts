@@ -1,68 +1,71 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Primitives } from '@hsmlab/crypto'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { ControlMethods, LocalHandlers, LogName, LogOffer } from '@hsmlab/protocol/local'
-import { logHandlers } from './log-handlers.ts'
-import type { Answer, HsmNodeHandle, LogOwner } from './parts.ts'
+import type { ControlMethods, LocalHandlers, LogMethods, LogName, LogOffer, ServiceApi } from '@hsmlab/protocol/local'
+import type { CallResult, HsmNodeHandle, ServiceApis } from './services.ts'
 
-export type EveryLogPart = Readonly<{
-  engine: Pick<Primitives, 'sha256'>
-  hsmNodes: ReadonlyArray<HsmNodeHandle>
-  /** The other owners of logs. */
-  owners: () => ReadonlyArray<LogOwner>
-  /** The MAC key of one of their logs. */
-  macKeyOf: (log: LogName) => Promise<Uint8Array | undefined>
-}>
+export type EveryLogDeps = Omit<ServiceApis, 'audit'> &
+  Readonly<{
+    /** Reads the MAC key of a log that does not belong to an HSM. */
+    macKeyOf: (log: LogName) => Promise<Uint8Array | undefined>
+  }>
 
+type LogApi = ServiceApi<LogMethods>
+/** `logNames` are reported as `away` while the service is unreachable. */
+type Owner = Readonly<{ api: LogApi; logNames: ReadonlyArray<LogName> }>
 type Handlers = Pick<LocalHandlers<ControlMethods>, 'logs' | 'streamLog' | 'liveState' | 'storedLog' | 'logKey'>
 
-/** Answers for the logs of all services, each by its owner. */
-export const everyLogHandlers = ({ engine, hsmNodes, owners, macKeyOf }: EveryLogPart): Handlers => {
-  /** Remembered, so that a silent service delays only the questions about its own logs. */
-  const known = new Map<LogName, LogOwner>()
+/** Routes each call about a log to the service that owns the log. */
+export const everyLogHandlers = ({ hsmNodes, controller, region, proxies, macKeyOf }: EveryLogDeps): Handlers => {
+  /** Cached, so that an unreachable service delays only the calls about its own logs. */
+  const known = new Map<LogName, LogApi>()
 
-  const offersOf = async (group: ReadonlyArray<LogOwner>, cut: boolean): Promise<ReadonlyArray<LogOffer>> => {
-    const ofOwner = async (owner: LogOwner): Promise<ReadonlyArray<LogOffer>> => {
-      const offers = await owner.logs({ cut })
-      for (const { log } of offers) known.set(log, owner)
+  const hsmOwners = (): ReadonlyArray<Owner> => hsmNodes.map((api) => ({ api, logNames: [api.availabilityZone] }))
+  const otherOwners = (): ReadonlyArray<Owner> => [
+    { api: controller, logNames: ['controller'] },
+    ...[region, ...proxies].map((api) => ({ api, logNames: api.logNames })),
+  ]
+
+  const offersOf = async (owners: ReadonlyArray<Owner>, cut: boolean): Promise<ReadonlyArray<LogOffer>> => {
+    const ofOwner = async ({ api, logNames }: Owner): Promise<ReadonlyArray<LogOffer>> => {
+      const listed = await api.logs({ cut })
+      const offers = E.isRight(listed)
+        ? listed.right.logs
+        : logNames.map((log): LogOffer => ({ log, length: 0, is: 'away' }))
+      for (const { log } of offers) known.set(log, api)
       return offers
     }
-    return (await Promise.all(group.map(ofOwner))).flat()
+    return (await Promise.all(owners.map(ofOwner))).flat()
   }
-  /** The other logs refer to the keys and states of HSMs. A cut takes the HSMs last, so that it includes all that they refer to. */
-  const logs: LogOwner['logs'] = async ({ cut = false } = {}) =>
+  /** The other logs refer to the keys and states of HSMs. A cut reads the HSMs last, so that every reference can be resolved. */
+  const allOffers = async (cut: boolean): Promise<ReadonlyArray<LogOffer>> =>
     cut
-      ? [...(await offersOf(owners(), true)), ...(await offersOf(hsmNodes, true))]
-      : offersOf([...owners(), ...hsmNodes], false)
+      ? [...(await offersOf(otherOwners(), true)), ...(await offersOf(hsmOwners(), true))]
+      : offersOf([...otherOwners(), ...hsmOwners()], false)
 
-  const withOwner = async <A>(log: LogName, use: (owner: LogOwner) => Answer<A>): Answer<A> => {
-    // A service that has moved to another host is another owner.
-    if (![...owners(), ...hsmNodes].some((each) => each === known.get(log))) await logs()
+  const withOwner = async <A>(log: LogName, use: (owner: LogApi) => CallResult<A>): CallResult<A> => {
+    // The handle of a service is replaced when the service moves to another host.
+    if (![...otherOwners(), ...hsmOwners()].some(({ api }) => api === known.get(log))) await allOffers(false)
     const owner = known.get(log)
     return owner === undefined ? E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` }) : use(owner)
   }
-  const nodeOf = (owner: LogOwner): HsmNodeHandle | undefined => hsmNodes.find((node) => node === owner)
+  const nodeOf = (owner: LogApi): HsmNodeHandle | undefined => hsmNodes.find((node) => node === owner)
 
-  const every: LogOwner = {
-    logs,
-    readLog: (log, from, to, visit) => withOwner(log, (owner) => owner.readLog(log, from, to, visit)),
-    liveState: (log) => withOwner(log, (owner) => owner.liveState(log)),
-  }
   return {
-    ...logHandlers(every, engine),
     logs: async ({ all = false, cut = false }) =>
-      E.right({ logs: (await logs({ cut })).filter(({ is }) => all || is === undefined) }),
+      E.right({ logs: (await allOffers(cut)).filter(({ is }) => all || is === undefined) }),
+    streamLog: (params, events) => withOwner(params.log, (owner) => owner.streamLog(params, events)),
+    liveState: (params, events) => withOwner(params.log, (owner) => owner.liveState(params, events)),
     storedLog: ({ log }, events) =>
       withOwner(
         log,
         async (owner) =>
-          nodeOf(owner)?.stored.storedLog({ log }, events) ??
+          nodeOf(owner)?.storedLog({ log }, events) ??
           E.left({ code: 'LogUnknown', message: `${log} is no log of an HSM.` }),
       ),
-    logKey: ({ log }, events) =>
+    logKey: ({ log }) =>
       withOwner(log, async (owner) => {
         const node = nodeOf(owner)
-        if (node !== undefined) return node.stored.logKey({ log }, events)
+        if (node !== undefined) return node.logKey({ log })
         const macKey = await macKeyOf(log)
         return macKey === undefined
           ? E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })

@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditSink } from '@hsmlab/audit-sink'
 import { describeReadFailure } from '@hsmlab/event-store'
-import type { AuditHandle } from './parts.ts'
+import type { AuditReader } from './services.ts'
 
-/** The audit sink of this process. */
-export const localAudit = (sink: AuditSink): AuditHandle => ({
+/** Reads the audit log of a sink in this process. */
+export const localAuditReader = (sink: AuditSink): AuditReader => ({
   read: async (range, visit) => {
     const runs: Array<ReadonlyArray<ChainedAuditRecord>> = []
     const read = await sink.read(range, (records) => void runs.push(records))
@@ -14,11 +14,4 @@ export const localAudit = (sink: AuditSink): AuditHandle => ({
     return E.right(undefined)
   },
   streams: async () => E.right(sink.streams()),
-  onRecords: sink.onRecords,
-  signedHeads: async ({ fresh = false }) => {
-    if (fresh) await sink.refresh()
-    const forked = [...sink.state.logs.values()].flatMap(({ hsmId, forkedAt }) => (forkedAt === undefined ? [] : hsmId))
-    return E.right({ heads: sink.signedHeads(), forked })
-  },
-  repairs: async () => E.right({ repairs: sink.repairs(), lost: sink.lost() }),
 })

@@ -1,13 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { allClusters, canonicalControlPlane, type Cluster, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import type { Controller } from '@hsmlab/controller'
-import type { LogProblem, ShownCluster } from '@hsmlab/protocol/local'
-import type { ControllerHandle } from './parts.ts'
+import type { Primitives } from '@hsmlab/crypto'
+import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } from '@hsmlab/protocol/local'
+import { dueWorkHandlers } from './clock/due-work-handlers.ts'
+import { logHandlers } from './log-handlers.ts'
 import { readStore } from './read-store.ts'
+import type { ControllerHandle, LogOwner } from './services.ts'
 
-const shown =
+const summaryOf =
   ({ showsTransitions }: Controller) =>
-  (cluster: Cluster): ShownCluster => ({
+  (cluster: Cluster): ClusterSummary => ({
     clusterId: cluster.clusterId,
     state: stateOf(cluster, showsTransitions),
     hsmType: cluster.hsmType,
@@ -22,45 +25,50 @@ const shown =
     })),
   })
 
-/** The controller of this process. `loseFeed` rejects if the feed cannot be deleted. */
-export const localController = (controller: Controller, loseFeed: () => Promise<void>): ControllerHandle => ({
-  clusters: async () => {
-    const { plane, position } = controller.state()
-    const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
-    return {
-      position,
-      clusters: clusters.map(controller.shown).map(shown(controller)),
-      problems: controller.problems(),
-    }
-  },
-  customerCa: async (clusterId) => {
-    const certificate = allClusters(controller.state().plane).find((each) => each.clusterId === clusterId)?.trustAnchor
-    return E.right(certificate === undefined ? {} : { certificate })
-  },
+/** The log of a controller in this process. */
+export const controllerLog = (controller: Controller): LogOwner => ({
   logs: async () => [{ log: 'controller', length: controller.store.durableHead().revision }],
   readLog: (_log, from, to, visit) => readStore(controller.store, from, to, visit),
   liveState: async () => {
     const { plane, position } = controller.state()
     return E.right({ length: position, state: canonicalControlPlane(plane) })
   },
+})
+
+/** The API of a controller in this process. `loseFeed` rejects if the feed cannot be deleted. */
+export const localController = (
+  controller: Controller,
+  engine: Pick<Primitives, 'sha256'>,
+  loseFeed: () => Promise<void>,
+): ControllerHandle => ({
+  ...logHandlers(controllerLog(controller), engine),
+  ...dueWorkHandlers(controller.dueWork),
+  clusters: async () => {
+    const { plane, position } = controller.state()
+    const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
+    return E.right({
+      position,
+      clusters: clusters.map(controller.shown).map(summaryOf(controller)),
+      problems: controller.problems(),
+    })
+  },
+  customerCa: async ({ clusterId }) => {
+    const certificate = allClusters(controller.state().plane).find((each) => each.clusterId === clusterId)?.trustAnchor
+    return E.right(certificate === undefined ? {} : { certificate })
+  },
   loseFeed: async () => {
     try {
-      return E.right(await loseFeed())
+      await loseFeed()
+      return E.right({})
     } catch (cause) {
       return E.left({ code: 'FeedNotLost', message: `The feed could not be deleted: ${String(cause)}.` })
     }
   },
 })
 
-/** A controller that could not start, because its log is damaged. */
-export const stoppedController = (problem: LogProblem): ControllerHandle => {
-  const refuse = async () => E.left({ code: 'LogDamaged', message: problem.message })
-  return {
-    clusters: async () => ({ position: 0, clusters: [], problems: [problem] }),
-    logs: async () => [{ log: problem.log, length: 0 }],
-    readLog: refuse,
-    liveState: refuse,
-    customerCa: refuse,
-    loseFeed: refuse,
-  }
-}
+/** The API of a controller that could not start, because its log is damaged. */
+export const stoppedController = (problem: LogProblem): ControllerHandle => ({
+  ...failingApi(CONTROLLER_METHODS, { code: 'LogDamaged', message: problem.message }),
+  clusters: async () => E.right({ position: 0, clusters: [], problems: [problem] }),
+  logs: async () => E.right({ logs: [{ log: problem.log, length: 0 }] }),
+})

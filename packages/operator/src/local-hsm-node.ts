@@ -1,17 +1,26 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { DeviceStorage } from '@hsmlab/ports'
-import type { FaultState } from '@hsmlab/protocol/local'
+import type { HsmDescription } from '@hsmlab/protocol'
+import type { Fault, FaultState } from '@hsmlab/protocol/local'
 import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
 import { rollBackStore } from '@hsmlab/event-store'
-import type { Answer, Harm, HsmNodeHandle } from './parts.ts'
-import { hsmNodeView } from './hsm-node-view.ts'
+import type { CallResult, HsmNodeHandle } from './services.ts'
+import { faultHandlers } from './common-handlers.ts'
+import { hsmHandlers, runningHsmLogs } from './hsm-handlers.ts'
+import { logHandlers } from './log-handlers.ts'
 import { storedHsmLogs } from './stored-hsm-logs.ts'
 
-/** An hsm-node of this process. It can lose its power and get it back. */
-export interface LocalHsmNode extends HsmNodeHandle {
-  readonly stop: () => Promise<void>
-}
+/** An hsm-node in this process. It can be switched off and on. */
+export type LocalHsmNode = HsmNodeHandle &
+  Readonly<{ descriptions: () => ReadonlyArray<HsmDescription>; stop: () => Promise<void> }>
+
+const HARMS = ['tamper', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage'] as const
+
+/** Permanent damage to an HSM. */
+export type Harm = Extract<Fault, Readonly<{ fault: (typeof HARMS)[number] }>>
+
+const isHarm = (fault: Fault): fault is Harm => HARMS.some((name) => name === fault.fault)
 
 /** Damage to the files of a log: the last write loses its end, one bit changes, or all files are deleted. */
 export type FileHarm =
@@ -40,9 +49,13 @@ const fileHarm = (harm: Exclude<Harm, Readonly<{ fault: 'tamper' | 'roll-back' }
   }
 }
 
-export const localHsmNode = async (env: HsmEnv, part: HsmNodeOptions, faults: HsmNodeFaults): Promise<LocalHsmNode> => {
-  let hsmNode: HsmNode | undefined = await startHsmNode(env, part)
-  const shown = hsmNodeView(() => hsmNode)
+export const localHsmNode = async (
+  env: HsmEnv,
+  options: HsmNodeOptions,
+  faults: HsmNodeFaults,
+): Promise<LocalHsmNode> => {
+  let hsmNode: HsmNode | undefined = await startHsmNode(env, options)
+  const running = runningHsmLogs(() => hsmNode)
   /** Whatever opens or closes logs outside a running hsm-node does so one at a time. */
   let turn: Promise<unknown> = Promise.resolve()
   const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
@@ -55,8 +68,8 @@ export const localHsmNode = async (env: HsmEnv, part: HsmNodeOptions, faults: Hs
     hsmNode = undefined
     await Promise.all([ending, inTurn(async () => ending)])
   }
-  const rollBack = async (hsmId: HsmId, records: number): Answer<void> => {
-    const { disk, deviceKey } = part.storage.home(hsmId)
+  const rollBack = async (hsmId: HsmId, records: number): CallResult<void> => {
+    const { disk, deviceKey } = options.storage.home(hsmId)
     const keys = await readDeviceKeys(deviceKey)()
     if (E.isLeft(keys)) return E.left({ code: keys.left._tag, message: `The log of ${hsmId} cannot be rolled back.` })
     const { macKey } = keys.right
@@ -68,7 +81,7 @@ export const localHsmNode = async (env: HsmEnv, part: HsmNodeOptions, faults: Hs
   }
 
   /** Damages an HSM that has no power. */
-  const harmOff = async (harm: Exclude<Harm, Readonly<{ fault: 'tamper' }>>): Answer<void> => {
+  const harmOff = async (harm: Exclude<Harm, Readonly<{ fault: 'tamper' }>>): CallResult<void> => {
     if (harm.fault === 'roll-back') return rollBack(harm.hsm, harm.records ?? RECORDS_BACK)
     try {
       return E.right(await faults.harmFiles(harm.hsm, fileHarm(harm)))
@@ -77,32 +90,44 @@ export const localHsmNode = async (env: HsmEnv, part: HsmNodeOptions, faults: Hs
     }
   }
 
+  const harmHsm = async (harm: Harm): CallResult<void> => {
+    const { hsm } = harm
+    if (hsmNode?.hsmIds().includes(hsm) !== true) {
+      return E.left({ code: 'HsmUnknown', message: `${hsm} does not run here.` })
+    }
+    if (harm.fault === 'tamper') return hsmNode.zeroizeHsm(hsm)
+    await hsmNode.crashHsm(hsm)
+    const harmed = await inTurn(() => harmOff(harm))
+    await hsmNode.restartHsm(hsm)
+    return harmed
+  }
+
+  const { logs, stored } = storedHsmLogs({
+    engine: env.engine,
+    storage: faults.storage,
+    running,
+    whileOff: (hsmId, work) => inTurn(() => (hsmNode === undefined ? work() : hsmNode.whileOff(hsmId, work))),
+  })
   return {
-    availabilityZone: part.availabilityZone,
-    ...shown,
-    ...storedHsmLogs({
-      engine: env.engine,
-      storage: faults.storage,
-      running: shown,
-      whileOff: (hsmId, work) => inTurn(() => (hsmNode === undefined ? work() : hsmNode.whileOff(hsmId, work))),
-    }),
-    setFaults: async (state) => faults.set(state),
-    harmHsm: async (harm) => {
-      const { hsm } = harm
-      if (hsmNode?.hsmIds().includes(hsm) !== true) {
-        return E.left({ code: 'HsmUnknown', message: `${hsm} does not run here.` })
-      }
-      if (harm.fault === 'tamper') return hsmNode.zeroizeHsm(hsm)
-      await hsmNode.crashHsm(hsm)
-      const harmed = await inTurn(() => harmOff(harm))
-      await hsmNode.restartHsm(hsm)
-      return harmed
+    availabilityZone: options.availabilityZone,
+    ...hsmHandlers(() => hsmNode),
+    ...logHandlers({ ...running, logs }, env.engine),
+    ...stored,
+    ...faultHandlers(faults.set),
+    harmHsm: async ({ fault }) =>
+      isHarm(fault)
+        ? E.map(() => ({}))(await harmHsm(fault))
+        : E.left({ code: 'NotPossibleHere', message: `${fault.fault} does not damage an HSM.` }),
+    crash: async () => {
+      await end('crash')
+      return E.right({})
     },
-    crash: () => end('crash'),
     restart: () =>
       inTurn(async () => {
-        hsmNode ??= await startHsmNode(env, part)
+        hsmNode ??= await startHsmNode(env, options)
+        return E.right({})
       }),
+    descriptions: () => hsmNode?.describe() ?? [],
     stop: () => end('stop'),
   }
 }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { EventStore } from '@hsmlab/event-store'
 import type { LogName } from '@hsmlab/protocol/local'
-import type { Answer, LiveState, LogOwner } from './parts.ts'
+import type { CallResult, LiveState, LogOwner } from './services.ts'
 import { readStore } from './read-store.ts'
 
 /** The log of a service of the Region. */
@@ -22,7 +22,7 @@ const notWritable = (log: LogName) => ({
 
 /** The logs of the Region's services in this process, by their names. */
 export const localStateLogs = (logs: ReadonlyMap<LogName, StateLogSource>): LogOwner => {
-  const withLog = async <A>(log: LogName, use: (found: StateLogSource) => Answer<A>): Answer<A> => {
+  const withLog = async <A>(log: LogName, use: (found: StateLogSource) => CallResult<A>): CallResult<A> => {
     const found = logs.get(log)
     if (found === undefined) return E.left({ code: 'LogUnknown', message: `There is no log of ${log} here.` })
     const message = found.damage()

@@ -2,14 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Primitives } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type ControlMethods, type LocalHandlers, STATE_EVENT_BYTES_MAX } from '@hsmlab/protocol/local'
-import type { LogOwner } from './parts.ts'
+import { type LogMethods, type ServiceApi, STATE_EVENT_BYTES_MAX } from '@hsmlab/protocol/local'
+import type { LogOwner } from './services.ts'
 
-/** Answers questions about logs: their records and their current state. */
-export const logHandlers = (
-  owner: LogOwner,
-  { sha256 }: Pick<Primitives, 'sha256'>,
-): Pick<LocalHandlers<ControlMethods>, 'logs' | 'streamLog' | 'liveState'> => ({
+/** Implements the log methods for a service in this process. */
+export const logHandlers = (owner: LogOwner, { sha256 }: Pick<Primitives, 'sha256'>): ServiceApi<LogMethods> => ({
   logs: async ({ cut = false }) => E.right({ logs: await owner.logs({ cut }) }),
   streamLog: async ({ log, from, to }, { emit }) => {
     const length = await owner.readLog(log, from, to, (first, records) =>

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { LOG_EVENT_BYTES_MAX, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
 import { type EventStore, describeReadFailure } from '@hsmlab/event-store'
-import type { Answer, VisitLog } from './parts.ts'
+import type { CallResult, VisitLog } from './services.ts'
 
 /** Reads a log in runs that fit into an event of the control socket. One run at a time is in memory. */
 export const readStore = async (
@@ -9,7 +9,7 @@ export const readStore = async (
   from: number,
   to: number,
   visit: VisitLog,
-): Answer<number> => {
+): CallResult<number> => {
   const length = store.durableHead().revision
   const end = Math.min(to, length)
   for (let position = from; position < end;) {

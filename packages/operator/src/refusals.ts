@@ -1,38 +1,33 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, inTime } from '@hsmlab/ports'
-import type { LatestRefusals, LocalClient, RefusalMethods, ResultOf } from '@hsmlab/protocol/local'
-import type { Answer } from './parts.ts'
+import type { LatestRefusals, RefusalMethods, ServiceApi } from '@hsmlab/protocol/local'
+import type { ServiceApis } from './services.ts'
 
-type Refusals = () => Answer<ResultOf<RefusalMethods['refusals']>>
+type RefusalApi = ServiceApi<RefusalMethods>
 
-/** A service that refuses calls of programs, in this process or another one. */
-export type RefusalSource = Readonly<{ service: string; refusals: Refusals }>
-
-export const localRefusals = (service: string, { all }: Pick<LatestRefusals, 'all'>): RefusalSource => ({
-  service,
+/** Lists the refusals of a service in this process. */
+export const refusalHandlers = ({ all }: Pick<LatestRefusals, 'all'>): RefusalApi => ({
   refusals: async () => E.right({ refusals: all(), silent: [] }),
 })
 
-export const remoteRefusals = (service: string, { call }: LocalClient<RefusalMethods>): RefusalSource => ({
-  service,
-  refusals: () => call('refusals', {}),
-})
+/** How long to wait for a service, which may be paused. */
+const TIMEOUT_MILLIS = 2000
 
-/** The answer does not wait longer for a service that is paused. */
-const ANSWER_MILLIS_MAX = 2000
-
-/** The refusals of all services, in the order of time. */
-export const joinedRefusals =
-  (clock: Clock, sources: ReadonlyArray<RefusalSource>): Refusals =>
-  async () => {
-    const answers = await Promise.all(
-      sources.map(async ({ service, refusals }) => {
-        const answer = await inTime(clock, ANSWER_MILLIS_MAX, refusals())
-        return answer === undefined || E.isLeft(answer) ? { refusals: [], silent: [service] } : answer.right
+/** Merges the refusals of the region and the client proxies, oldest first. Unreachable services are listed in `silent`. */
+export const joinedRefusals = (
+  clock: Clock,
+  { region, proxies }: Pick<ServiceApis, 'region' | 'proxies'>,
+): RefusalApi => ({
+  refusals: async () => {
+    const results = await Promise.all(
+      [{ title: 'region', refusals: region.refusals }, ...proxies].map(async ({ title, refusals }) => {
+        const result = await inTime(clock, TIMEOUT_MILLIS, refusals())
+        return result === undefined || E.isLeft(result) ? { refusals: [], silent: [title] } : result.right
       }),
     )
     return E.right({
-      refusals: answers.flatMap(({ refusals }) => refusals).sort((a, b) => a.atMicros - b.atMicros),
-      silent: answers.flatMap(({ silent }) => silent),
+      refusals: results.flatMap(({ refusals }) => refusals).sort((a, b) => a.atMicros - b.atMicros),
+      silent: results.flatMap(({ silent }) => silent),
     })
-  }
+  },
+})

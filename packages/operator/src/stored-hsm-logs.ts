@@ -6,9 +6,9 @@ import { describeOpenFailure, inspectLog } from '@hsmlab/event-store'
 import { readDeviceKeys } from '@hsmlab/hsm-node'
 import type { DeviceStorage } from '@hsmlab/ports'
 import { LOG_EVENT_BYTES_MAX, LOG_EVENT_RECORDS_MAX, type LogName } from '@hsmlab/protocol/local'
-import type { Answer, LogOwner, StoredLogs } from './parts.ts'
+import type { CallResult, HsmNodeHandle, LogOwner } from './services.ts'
 
-export type StoredHsmsPart = Readonly<{
+export type StoredHsmsDeps = Readonly<{
   engine: Primitives
   storage: DeviceStorage
   /** The logs of the HSMs that run. */
@@ -19,11 +19,11 @@ export type StoredHsmsPart = Readonly<{
 
 /** The whole log is read into `runs`, so that a slow reader does not keep the HSM from starting. */
 const readRuns = async (
-  { engine, storage }: StoredHsmsPart,
+  { engine, storage }: StoredHsmsDeps,
   hsmId: HsmId,
   macKey: Uint8Array,
   runs: Base64[][],
-): Answer<object> => {
+): CallResult<object> => {
   let bytes = Infinity
   const record = (_position: number, stored: Uint8Array): void => {
     bytes += stored.length
@@ -40,10 +40,12 @@ const readRuns = async (
     : E.left({ code: read.left._tag, message: describeOpenFailure(read.left, hsmId) })
 }
 
+type StoredHsmLogs = Pick<LogOwner, 'logs'> & Readonly<{ stored: Pick<HsmNodeHandle, 'storedLog' | 'logKey'> }>
+
 /** The logs of all HSMs that an hsm-node has on its disk. */
-export const storedHsmLogs = (part: StoredHsmsPart): Pick<LogOwner, 'logs'> & Readonly<{ stored: StoredLogs }> => {
-  const { storage, running, whileOff } = part
-  const macKeyOf = async (log: LogName): Answer<Readonly<{ hsmId: HsmId; macKey: Uint8Array }>> => {
+export const storedHsmLogs = (deps: StoredHsmsDeps): StoredHsmLogs => {
+  const { storage, running, whileOff } = deps
+  const macKeyOf = async (log: LogName): CallResult<Readonly<{ hsmId: HsmId; macKey: Uint8Array }>> => {
     const missing = E.left({ code: 'MacKeyMissing', message: `The MAC key of ${log}'s log cannot be read.` })
     if (!HsmIdCodec.is(log)) return missing
     const keys = await readDeviceKeys(storage.home(log).deviceKey)()
@@ -66,7 +68,7 @@ export const storedHsmLogs = (part: StoredHsmsPart): Pick<LogOwner, 'logs'> & Re
         if (E.isLeft(key)) return key
         const { hsmId, macKey } = key.right
         const runs: Base64[][] = []
-        const read = await whileOff(hsmId, () => readRuns(part, hsmId, macKey, runs))
+        const read = await whileOff(hsmId, () => readRuns(deps, hsmId, macKey, runs))
         // The HSM has started since it was listed.
         if (read === undefined) {
           return E.map(() => ({}))(

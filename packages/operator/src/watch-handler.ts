@@ -5,7 +5,7 @@ import { type ControlMethods, type LocalHandlers, ProductStatus } from '@hsmlab/
 type Handlers = LocalHandlers<ControlMethods>
 
 /** People see a change as it happens if it takes less than 200 ms to reach the screen. */
-const LOOK_MILLIS = 100
+const POLL_MILLIS = 100
 
 /** Looks at the status while somebody watches, and tells what has changed. */
 export const watchHandler =
@@ -15,14 +15,14 @@ export const watchHandler =
     onGone(() => {
       isWatched = false
     })
-    let told = ''
+    let lastSent = ''
     while (isWatched) {
-      const seen = await status()
-      if (E.isLeft(seen)) return seen
-      const text = JSON.stringify(ProductStatus.encode(seen.right))
-      if (text !== told) isWatched = await emit(seen.right)
-      told = text
-      if (isWatched) await sleep(clock, LOOK_MILLIS)
+      const current = await status()
+      if (E.isLeft(current)) return current
+      const text = JSON.stringify(ProductStatus.encode(current.right))
+      if (text !== lastSent) isWatched = await emit(current.right)
+      lastSent = text
+      if (isWatched) await sleep(clock, POLL_MILLIS)
     }
     return E.right({})
   }

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
+import type { ServiceApis } from '@hsmlab/operator'
 import type { Fixtures } from './fixtures/fixtures-file.ts'
 import { makeFixtures } from './fixtures/make-fixtures.ts'
-import type { Shown } from './services/views.ts'
-import { makeReadyMade, type ReadyMade, type ReadyMadeParts } from './ready-made/make-ready-made.ts'
+import { makeReadyMade, type ReadyMade, type ReadyMadeDeps } from './ready-made/make-ready-made.ts'
 import type { StartFailure } from './start-failure.ts'
 import type { ClientSwitches } from './switches/client-switches.ts'
 import { writeSwitches } from './switches/write-switches.ts'
@@ -22,13 +22,13 @@ export type SetUp = Readonly<{
 /** Gives a product whose services run its cluster, its clients' settings and its fixtures. */
 export const setUp = async (
   { empty, mode, switches, fixtures }: SetUp,
-  parts: ReadyMadeParts,
-  shown: Shown,
+  deps: ReadyMadeDeps,
+  apis: ServiceApis,
 ): Promise<E.Either<StartFailure, ReadyMade | undefined>> => {
-  const made = empty ? E.right(undefined) : await makeReadyMade(parts, mode)
+  const made = empty ? E.right(undefined) : await makeReadyMade(deps, mode)
   if (E.isLeft(made)) return made
-  const switched = await writeSwitches(parts.dataDirectory, switches)
+  const switched = await writeSwitches(deps.dataDirectory, switches)
   if (E.isLeft(switched)) return switched
-  const fixed = await makeFixtures(fixtures, { clientSocket: parts.clientSocket, shown, isEmpty: empty })
+  const fixed = await makeFixtures(fixtures, { clientSocket: deps.clientSocket, apis, isEmpty: empty })
   return E.isLeft(fixed) ? fixed : made
 }

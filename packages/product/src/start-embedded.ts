@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { removeInstanceFile, takePidFile, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import type { ClusterClient } from '@hsmlab/client'
-import type { HsmNodeHandle } from '@hsmlab/operator'
+import { faultHandlers, type HsmNodeHandle } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
@@ -15,17 +15,17 @@ import { drawOwnKey } from './instance/open-iam.ts'
 import { readRoster } from './link/roster.ts'
 import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
-import { openParts } from './services/open-services.ts'
-import type { OpenPart, PartOptions } from './services/open-service.ts'
+import { openServices } from './services/open-services.ts'
+import type { OpenService, ServiceOptions } from './services/open-service.ts'
 import { titleOf } from './services/service.ts'
-import { allShown } from './services/views.ts'
+import { allApis } from './services/all-apis.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { type SetUp, setUp } from './set-up.ts'
 import type { StartFailure } from './start-failure.ts'
 import { DEFAULT_ZONES, zonesWith } from './zones.ts'
 
-export type EmbeddedOptions = Omit<PartOptions, 'ownKey' | 'isShared'> &
+export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
   SocketFolders &
   SetUp &
   Readonly<{
@@ -74,7 +74,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const instance = opened.right
   const roster = existsSync(instance.paths.keyFile('operator')) ? await readRoster(instance.paths) : undefined
   if (roster !== undefined && E.isLeft(roster)) return abandon(closers, roster.left)
-  const titles = instance.parts.map(titleOf).filter((own) => roster?.right.joined.some(({ title }) => title === own))
+  const titles = instance.services.map(titleOf).filter((own) => roster?.right.joined.some(({ title }) => title === own))
   if (titles.length > 0) return abandon(closers, { _tag: 'ServicesElsewhere', titles })
   const engine = instance.isNew && !options.empty ? withClusterKeyAhead(plainEngine) : plainEngine
   await clearUnfinished(instance)
@@ -85,11 +85,11 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   let isStarting = true
   // The operator holds on to both lists. They grow when a further zone gets its HSM node.
   const [hsmNodes, metrics]: [HsmNodeHandle[], MetricSource[]] = [[], []]
-  const show = (part: OpenPart): void => {
-    hsmNodes.push(...(part.shows.hsmNodes ?? []))
-    metrics.push(part.metrics)
+  const register = (service: OpenService): void => {
+    hsmNodes.push(...(service.apis.hsmNodes ?? []))
+    metrics.push(service.metrics)
   }
-  const open = await openParts(
+  const open = await openServices(
     {
       instance,
       options: { ...options, ownKey, isShared: options.sharedFolder !== undefined },
@@ -99,18 +99,18 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
       faults: NO_FAULTS,
       socket,
       isStarting: () => isStarting,
-      onAdded: show,
+      onAdded: register,
     },
     closers,
   )
   if (E.isLeft(open)) return abandon(closers, open.left)
   const all = [...open.right.values()]
-  for (const part of all) show(part)
+  for (const service of all) register(service)
   await keepInstance(instance)
 
   let endpoint = ''
-  for (const part of all) {
-    const served = await part.serve?.()
+  for (const service of all) {
+    const served = await service.serve?.()
     if (served === undefined) continue
     if (E.isLeft(served)) return abandon(closers, served.left)
     closers.push(served.right.close)
@@ -122,14 +122,13 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const stopRequested = new Promise<void>((resolve) => {
     requestStop = resolve
   })
-  const shown = { ...allShown(all.map(({ shows }) => shows)), hsmNodes }
+  const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
   const operator = await openOperatorServer({
-    engine,
     logger: options.logger,
-    way: 'embedded',
-    shown,
+    runMode: 'embedded',
+    apis,
     services: [...open.right].flatMap(([{ place }, { setFaults }]) =>
-      place === undefined ? [] : [{ name: place, setFaults: async (state) => setFaults(state) }],
+      place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
     ),
     metrics,
     root,
@@ -145,7 +144,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
 
-  const parts = {
+  const deps = {
     clock: systemClock,
     dataDirectory: root,
     endpoint,
@@ -154,12 +153,13 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     key: ownKey,
     onChange: all.find(({ onChange }) => onChange !== undefined)?.onChange,
   }
-  const made = await setUp(options, parts, shown)
+  const made = await setUp(options, deps, apis)
   if (E.isLeft(made)) return abandon(closers, made.left)
   const clients = async (): Promise<ReadonlyArray<ClusterClient>> =>
-    (await Promise.all(all.map(async (part) => (await part.clients?.()) ?? []))).flat()
+    (await Promise.all(all.map(async (service) => (await service.clients?.()) ?? []))).flat()
   // Clients would wait in vain for a controller whose log is damaged.
-  if (!(await shown.controller.clusters()).problems.some(({ kind }) => kind === 'damaged')) await clients()
+  const listed = await apis.controller.clusters()
+  if (E.isRight(listed) && !listed.right.problems.some(({ kind }) => kind === 'damaged')) await clients()
   await writeInstanceFile(root, file)
   closers.push(() => removeInstanceFile(root))
   isStarting = false

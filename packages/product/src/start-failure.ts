@@ -25,7 +25,7 @@ export type StartFailure =
   | StateLogFailed
   | Tagged<'EndpointUnavailable', { host: string; port: number; cause: unknown }>
   /** A service of the distributed product did not start; what it said. */
-  | Tagged<'ServiceFailed', { complaint: string }>
+  | Tagged<'ServiceFailed', { message: string }>
   | Tagged<'ConsoleUnavailable', { port: number; cause: HttpUnavailable }>
   | Tagged<'ConsoleSettingInvalid', { why: string }>
   /** The TLS listener of `--listen` cannot listen. `--json` shows this code. */
@@ -123,7 +123,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'FolderOfService':
       return `${failure.path} has the data of a service, and not the keys of a whole product. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
     case 'ServiceFailed':
-      return failure.complaint
+      return failure.message
     case 'SocketFailed':
       return failure.cause._tag === 'SocketInUse'
         ? `Another process listens on ${failure.path}.`

@@ -42,7 +42,7 @@ const setUp = (t: ExecutionContext) => {
   }
   /** Each call is a new start of the operator. */
   const operator = async (): Promise<Ledger> =>
-    right(await openLedger({ paths: instancePaths(at('operator')), parts: [auditSink] }, memoryLogger()))
+    right(await openLedger({ paths: instancePaths(at('operator')), services: [auditSink] }, memoryLogger()))
   /** One run of the service, as its process does it. `killed`: it ends before it reports its changes. */
   const run = async (name: string, records: number, end: 'stopped' | 'killed', ledger?: Ledger): Promise<void> => {
     const own = await beginRun(at(name), [controller])

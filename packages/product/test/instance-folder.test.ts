@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom, listenerPublicKey } from '@hsmlab/adapter-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { partsIn } from '../src/services/index.ts'
+import { servicesIn } from '../src/services/index.ts'
 import { titleOf } from '../src/services/service.ts'
 import { type Instance, keepInstance, lendKeys, openInstance } from '../src/instance/instance-folder.ts'
 
@@ -22,7 +22,8 @@ const lab = async (t: ExecutionContext) => {
 }
 
 /** What every part knows, by its name. */
-const keysOf = ({ keys }: Instance) => Object.fromEntries([...keys].map(([part, content]) => [titleOf(part), content]))
+const keysOf = ({ keys }: Instance) =>
+  Object.fromEntries([...keys].map(([service, content]) => [titleOf(service), content]))
 
 /** Folders of the region's logs. */
 const REGION_LOGS = [
@@ -96,7 +97,7 @@ test('its keys are for the eyes of their owner, one file a service', async (t) =
   const files = await readdir(join(folder, 'keys'))
   t.deepEqual(
     files.toSorted(),
-    partsIn(ZONES)
+    servicesIn(ZONES)
       .map(({ keyFile }) => `${keyFile}.json`)
       .toSorted(),
   )

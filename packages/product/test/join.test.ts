@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import { partTitled } from '../src/join/members.ts'
+import { serviceTitled } from '../src/join/members.ts'
 import { fits } from '../src/join/refusals.ts'
 import { fileReceiver } from '../src/join/service-files.ts'
 import { readToken, tokenText } from '../src/join/token.ts'
@@ -52,9 +52,9 @@ test('a clock may be a minute off, in either direction', (t) => {
 })
 
 test('a title names its part', (t) => {
-  t.like(partTitled('hsm-node-eu-west-1b'), { name: 'hsm-node', zone: 'eu-west-1b' })
-  t.like(partTitled('client-proxy-12'), { name: 'client-proxy' })
-  t.is(partTitled('controller-2'), undefined)
+  t.like(serviceTitled('hsm-node-eu-west-1b'), { name: 'hsm-node', zone: 'eu-west-1b' })
+  t.like(serviceTitled('client-proxy-12'), { name: 'client-proxy' })
+  t.is(serviceTitled('controller-2'), undefined)
 })
 
 test('a host that joins takes no file outside the folders of its service', async (t) => {

@@ -6,5 +6,5 @@ export {
   remoteControllerSide,
   stoppedControllerSide,
 } from './controller-side.ts'
-export { openRegion } from './open-region.ts'
+export { openRegion, type Region } from './open-region.ts'
 export type { StateLogFailed } from './open-services.ts'

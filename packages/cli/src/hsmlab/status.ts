@@ -69,6 +69,12 @@ const servicesText = ({ services = [] }: ProductStatus, colour: Colour): Readonl
   return rows.length === 0 ? [] : [textTable([['SERVICE', 'HOST', 'STATE'].map(colour.faint), ...rows], '  ')]
 }
 
+/** Lists the information that is missing because a service did not answer. */
+const uncheckedText = ({ unchecked = [] }: ProductStatus, colour: Colour): ReadonlyArray<string> => {
+  const lines = unchecked.map(({ service, subject }) => `  ${subject} (no response from ${service})`)
+  return lines.length === 0 ? [] : [[colour.bad('Could not be checked:'), ...lines].join('\n')]
+}
+
 const duration = (millis: number): string => {
   const seconds = Math.max(0, Math.round(millis / 1000))
   if (seconds < 120) return `${seconds} s`
@@ -102,6 +108,7 @@ const statusText = (product: ProductAddress, status: ProductStatus, nowMillis: n
       colour.bad(`${title} was forgotten: its counts of key uses are lost.`),
     ),
     ...alone,
+    ...uncheckedText(status, colour),
     ...lost,
     ...onPurpose,
   ].join('\n\n')

@@ -1,7 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { recordKey } from '@hsmlab/event-store'
-import { type AuditHandle, type HsmNodeHandle, localAudit, type LogOwner, hsmNodeView } from '@hsmlab/operator'
+import {
+  type AuditHandle,
+  auditHandlers,
+  faultHandlers,
+  hsmHandlers,
+  type HsmNodeHandle,
+  localAuditReader,
+  logHandlers,
+  type LogOwner,
+  runningHsmLogs,
+} from '@hsmlab/operator'
 import { type Clock, sleep } from '@hsmlab/ports'
 import { compareBytes } from '@hsmlab/ports/memory'
 import { type FaultState, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
@@ -39,27 +49,35 @@ const noFiles = async () => E.left({ code: 'NotPossibleHere', message: `This nee
 export const machineHandle = (
   machine: Machine,
   clock: Clock,
+  engine: Parameters<typeof logHandlers>[1],
   setFaults: (state: FaultState) => void,
 ): HsmNodeHandle => {
-  const shown = hsmNodeView(machine.hsmNode)
+  const running = runningHsmLogs(machine.hsmNode)
+  const readLog: LogOwner['readLog'] = async (log, from, to, visit) => {
+    const offered = (await running.logs()).find((each) => each.log === log)
+    return readDisk(machine.disks().get(log), offered?.length, [from, to], visit)
+  }
   return {
-    ...shown,
+    ...hsmHandlers(machine.hsmNode),
+    ...logHandlers({ ...running, readLog }, engine),
+    ...faultHandlers(setFaults),
     availabilityZone: machine.zone,
-    stored: { storedLog: noFiles, logKey: noFiles },
-    readLog: async (log, from, to, visit) => {
-      const offered = (await shown.logs()).find((each) => each.log === log)
-      return readDisk(machine.disks().get(log), offered?.length, [from, to], visit)
+    storedLog: noFiles,
+    logKey: noFiles,
+    crash: async () => {
+      machine.killProcess()
+      return E.right({})
     },
-    setFaults: async (state) => setFaults(state),
-    crash: async () => machine.killProcess(),
     restart: async () => {
       machine.start()
       while (machine.hsmNode() === undefined) await sleep(clock, BOOT_LOOK_MILLIS)
+      return E.right({})
     },
-    harmHsm: async ({ fault, hsm }) => {
+    harmHsm: async ({ fault }) => {
       const hsmNode = machine.hsmNode()
-      if (fault === 'tamper' && hsmNode !== undefined) return hsmNode.zeroizeHsm(hsm)
-      return E.left({ code: 'NotPossibleHere', message: `${fault} needs files. Open a terminal: ${UP}` })
+      if (fault.fault === 'tamper' && hsmNode !== undefined)
+        return E.map(() => ({}))(await hsmNode.zeroizeHsm(fault.hsm))
+      return E.left({ code: 'NotPossibleHere', message: `${fault.fault} needs files. Open a terminal: ${UP}` })
     },
   }
 }
@@ -68,7 +86,7 @@ type AuditSink = NonNullable<ReturnType<Cluster['audit']['sink']>>
 
 /** Keeps the audit records that the sink has and gets. */
 export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
-  const local = localAudit(sink)
+  const local = localAuditReader(sink)
   const records: ChainedAuditRecord[] = []
   const newest = new Map<string, number>()
   const keep = (found: ReadonlyArray<ChainedAuditRecord>): void => {
@@ -91,7 +109,7 @@ export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
   })
   keep(waiting)
   waiting = undefined
-  return {
+  return auditHandlers(sink, {
     ...local,
     // The sink reads its disk, which takes simulated time.
     read: async ({ hsmId, from = 0, to = Infinity }, visit) => {
@@ -100,5 +118,5 @@ export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
       await visit(records.filter(isWanted))
       return E.right(undefined)
     },
-  }
+  })
 }

@@ -5,21 +5,30 @@ import { invariant } from '@hsmlab/event-sourcing'
 import {
   type Chaos,
   controlHandlers,
+  type ControllerHandle,
+  controllerLog,
   controllerMetrics,
+  faultHandlers,
   hsmNodeMetrics,
   localController,
-  localRefusals,
+  logHandlers,
+  type ProxyHandle,
   proxyMetrics,
+  refusalHandlers,
+  type RegionHandle,
   sampleFigures,
   startChaos,
 } from '@hsmlab/operator'
 import type { Clock, MetricSource } from '@hsmlab/ports'
 import {
   type ControlMethods,
+  failingApi,
   FIGURE_SECONDS,
   type LocalHandlers,
+  PROXY_METHODS,
   type RecordedCall,
   type Refusal,
+  REGION_METHODS,
 } from '@hsmlab/protocol/local'
 import {
   type Between,
@@ -55,15 +64,24 @@ const OPTIONS = { syncPeriodMillis: 1000, waivedFor: [], hasSecondProxy: false, 
 const LOOK_MILLIS = 10
 
 const NO_SERVER = `This page has no server, and cannot do that. Open a terminal: ${UP}`
-export const refuse = async () => E.left({ code: 'NoServer', message: NO_SERVER })
+const NO_SERVER_ERROR = { code: 'NoServer', message: NO_SERVER }
+export const refuse = async () => E.left(NO_SERVER_ERROR)
 
-const controllerOf = ({ world, controller }: Cluster): ReturnType<typeof localController> => {
+const NO_LOGS = { logNames: [], logs: async () => E.right({ logs: [] }) }
+
+const controllerOf = ({ world, controller }: Cluster): ControllerHandle => {
   const running = controller.controller()
   invariant(running !== undefined, 'the controller runs')
   const [log] = controller.disks()
   return {
-    ...localController(running, async () => world.bus.feed.loseFeed()),
-    readLog: (_log, from, to, visit) => readDisk(log, running.store.durableHead().revision, [from, to], visit),
+    ...localController(running, world.verifier, async () => world.bus.feed.loseFeed()),
+    ...logHandlers(
+      {
+        ...controllerLog(running),
+        readLog: (_log, from, to, visit) => readDisk(log, running.store.durableHead().revision, [from, to], visit),
+      },
+      world.verifier,
+    ),
   }
 }
 
@@ -95,16 +113,28 @@ export const startSimulatedCluster = async ({
   invariant(sink !== undefined && proxy !== undefined, 'the audit sink and the client proxy run')
 
   const controller = controllerOf(cluster)
-  const hsmNodes = cluster.machines.map((machine) => machineHandle(machine, world.clock, faults.set))
-  const services = [
-    { name: 'proxy', setFaults: async (state: Parameters<typeof faults.set>[0]) => faults.set(state) },
-  ] as const
+  const hsmNodes = cluster.machines.map((machine) => machineHandle(machine, world.clock, world.verifier, faults.set))
+  const services = [{ name: 'proxy', ...faultHandlers(faults.set) }] as const
+  const proxies: ReadonlyArray<ProxyHandle> = [
+    {
+      ...failingApi(PROXY_METHODS, NO_SERVER_ERROR),
+      ...NO_LOGS,
+      ...refusalHandlers({ all: () => refusals() }),
+      title: 'client-proxy',
+      logProblems: async () => E.right({ problems: [] }),
+      traffic: async () => {
+        const client = proxy.client()
+        return E.right(trafficOfClients(client === undefined ? [] : [client]))
+      },
+      calls: async () => E.right({ calls: calls() }),
+    },
+  ]
   const chaos = startChaos({
     clock: world.clock,
-    way: 'embedded',
+    runMode: 'embedded',
     hsmNodes,
     controller,
-    proxy: { lose: refuse },
+    proxies,
     services,
     awsActions: [],
   })
@@ -115,7 +145,7 @@ export const startSimulatedCluster = async ({
       )
       return proxyMetrics(requests, [])
     },
-    ...hsmNodes.map((node) => async () => hsmNodeMetrics(node.availabilityZone, await node.describe())),
+    ...cluster.machines.map((machine) => () => hsmNodeMetrics(machine.zone, machine.hsmNode()?.describe() ?? [])),
     () => {
       const running = cluster.controller.controller()
       return running === undefined ? [] : controllerMetrics(running)
@@ -126,8 +156,14 @@ export const startSimulatedCluster = async ({
     holdFigures(history, Math.floor(atMicros / 1e6), FIGURE_SECONDS, figures)
     return E.right({})
   })
+  const region: RegionHandle = {
+    ...failingApi(REGION_METHODS, NO_SERVER_ERROR),
+    ...NO_LOGS,
+    ...refusalHandlers({ all: () => [] }),
+    logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
+    charts: async (query) => readCharts(history, query),
+  }
   const handlers = controlHandlers({
-    engine: world.verifier,
     facts: {
       version: '',
       pid: 0,
@@ -139,35 +175,13 @@ export const startSimulatedCluster = async ({
     },
     hsmNodes,
     controller,
-    proxy: {
-      logProblems: async () => [],
-      traffic: async () => {
-        const client = proxy.client()
-        return trafficOfClients(client === undefined ? [] : [client])
-      },
-      calls: async () => E.right({ calls: calls() }),
-      lose: refuse,
-    },
+    proxies,
+    region,
     audit: await drive(world, keepAudit(sink)),
-    logOwners: [],
-    dueWork: [],
-    recorders: [],
-    refusals: [localRefusals('client-proxy', { all: () => refusals() })],
-    cloudwatch: {
-      alarms: refuse,
-      alarmChart: refuse,
-      keepFigures: refuse,
-      charts: async (asked) => readCharts(history, asked),
-    },
-    endpointCa: refuse,
     history: refuse,
     sign: refuse,
     macKeyOf: async () => undefined,
-    verifyFiles: refuse,
-    clientSettings: [],
-    awsCalls: { awsCalls: refuse, logStatus: refuse },
     metrics,
-    volumes: { volumeSize: refuse, readVolume: refuse, writeVolume: refuse },
     clock: wallClock,
     chaos,
     hostLosses: async () => E.right({ losses: [] }),

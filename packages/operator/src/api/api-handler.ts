@@ -56,9 +56,9 @@ const isAt = ({ path: pattern }: ApiOperation, path: string): boolean =>
   pattern === path || (pattern.endsWith(WHAT) && pattern === path.replace(/\/[\w-]+$/, `/${WHAT}`))
 
 /** A value of a query, as forms and URLSearchParams write it. */
-const unescaped = (word: string): string | undefined => {
+const unescaped = (segment: string): string | undefined => {
   try {
-    return decodeURIComponent(word.replaceAll('+', ' '))
+    return decodeURIComponent(segment.replaceAll('+', ' '))
   } catch {
     return undefined
   }
@@ -81,10 +81,10 @@ const readGiven = async (
   const values: Array<readonly [string, unknown]> = []
   for (const pair of pairs) {
     const [key = '', ...rest] = pair.split('=')
-    const word = unescaped(rest.join('='))
-    if (word === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
+    const segment = unescaped(rest.join('='))
+    if (segment === undefined) return invalid(`${key} has a % that begins no escape of UTF-8. Write % itself as %25.`)
     const param = Object.hasOwn(query, key) ? query[key] : undefined
-    values.push([key, param === undefined ? word : valueFromArgument(param, word)])
+    values.push([key, param === undefined ? segment : valueFromArgument(param, segment)])
   }
   return E.right(Object.fromEntries(values))
 }

@@ -12,7 +12,7 @@ import {
   readFault,
   type WorkDone,
 } from '@hsmlab/protocol/local'
-import type { Answer } from '../parts.ts'
+import type { CallResult } from '../services.ts'
 
 /** The values of a request, from its path, its query or its body. */
 export type Given = Readonly<Record<string, unknown>>
@@ -20,7 +20,7 @@ export type Given = Readonly<Record<string, unknown>>
 export const invalid = (message: string): E.Either<LocalError, never> => E.left({ code: 'InvalidArgument', message })
 
 /** What is wrong with `given`, where each of `params` may be left out. */
-const complaint = (params: FaultParams, given: Given): string | undefined => {
+const validationError = (params: FaultParams, given: Given): string | undefined => {
   for (const [key, value] of Object.entries(given)) {
     const codec = Object.hasOwn(params, key) ? params[key]?.codec : undefined
     if (codec === undefined) return `${key} is not known here. There is: ${Object.keys(params).join(', ')}.`
@@ -38,7 +38,7 @@ const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
 /** The operations of the HTTP API, by the methods of the operator's socket. */
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
-): Readonly<Record<keyof ApiOperations, (given: Given) => Answer<unknown>>> => ({
+): Readonly<Record<keyof ApiOperations, (given: Given) => CallResult<unknown>>> => ({
   getStatus: () => handlers.status({}, collecting()),
   listFaults: () => handlers.chaosList({}, collecting()),
   injectFault: async ({ forMillis, ...values }) => {
@@ -56,7 +56,7 @@ export const apiOperations = (
   listRefusals: () => handlers.refusals({}, collecting()),
   getClock: () => handlers.clock({}, collecting()),
   forwardClock: async (given) => {
-    const wrong = complaint(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })
+    const wrong = validationError(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })
     if (wrong !== undefined) return invalid(wrong)
     const done: WorkDone[] = []
     const moved = await handlers.clockForward({ millis: Number(given['millis']) }, collecting(done))
@@ -65,17 +65,17 @@ export const apiOperations = (
   startRecording: () => handlers.startRecording({}, collecting()),
   stopRecording: () => handlers.stopRecording({}, collecting()),
   getKeyStory: async (given) => {
-    const wrong = complaint(API_OPERATIONS.getKeyStory.query, { name: undefined, ...given })
+    const wrong = validationError(API_OPERATIONS.getKeyStory.query, { name: undefined, ...given })
     return wrong === undefined
       ? handlers.keyStory({ ...given, name: String(given['name']) }, collecting())
       : invalid(wrong)
   },
   listFindings: async (given) => {
-    const wrong = complaint(API_OPERATIONS.listFindings.query, given)
+    const wrong = validationError(API_OPERATIONS.listFindings.query, given)
     return wrong === undefined ? handlers.findings(given, collecting()) : invalid(wrong)
   },
   getRecording: async (given) => {
-    const wrong = complaint(API_OPERATIONS.getRecording.query, given)
+    const wrong = validationError(API_OPERATIONS.getRecording.query, given)
     return wrong === undefined ? handlers.recordedCalls(given, collecting()) : invalid(wrong)
   },
 })

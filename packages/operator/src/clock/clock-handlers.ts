@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
 import type { ControlMethods, LocalHandlers, RegionTime } from '@hsmlab/protocol/local'
-import type { Answer, DueWorkHandle } from '../parts.ts'
-import { forward, nextDateIn, nowIn, timesOf } from './forward.ts'
+import type { CallResult } from '../services.ts'
+import { type DueWorkHandle, forward, nextDateIn, nowIn, timesOf } from './forward.ts'
 
 /** Two commands at once would do work out of order. */
 const BUSY = E.left({
@@ -10,16 +10,16 @@ const BUSY = E.left({
   message: "Another command moves the Region's time. Wait until it has ended.",
 })
 
-type ClockParts = Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
+type ClockDeps = Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
 
 /** Shows and moves the Region's time. */
 export const clockHandlers = ({
   clock,
   dueWork,
-}: ClockParts): Pick<LocalHandlers<ControlMethods>, 'clock' | 'clockForward'> => {
+}: ClockDeps): Pick<LocalHandlers<ControlMethods>, 'clock' | 'clockForward'> => {
   let isMoving = false
 
-  const timeNow = async (): Answer<RegionTime> => {
+  const timeNow = async (): CallResult<RegionTime> => {
     const times = await timesOf(dueWork)
     if (E.isLeft(times)) return times
     const nowMicros = nowIn(times.right)

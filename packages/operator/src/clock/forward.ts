@@ -1,16 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Clock } from '@hsmlab/ports'
-import type { WorkDone } from '@hsmlab/protocol/local'
-import type { Answer, DueTime, DueWorkHandle } from '../parts.ts'
+import type { DueWorkMethods, ResultOf, ServiceApi, WorkDone } from '@hsmlab/protocol/local'
+import type { CallResult } from '../services.ts'
+
+type DueTime = ResultOf<DueWorkMethods['dueTime']>
+
+/** A service with scheduled work. `owner` is its name in error messages. */
+export type DueWorkHandle = ServiceApi<DueWorkMethods> & Readonly<{ owner: string }>
 
 /** Dates with work that one command goes through: those of a daily backup in ten years, which is made, expires and goes. */
 const DATES_MAX = 11_000
 
 /** The times of all owners. Left: one of them does not answer. */
-export const timesOf = async (owners: ReadonlyArray<DueWorkHandle>): Answer<ReadonlyArray<DueTime>> => {
+export const timesOf = async (owners: ReadonlyArray<DueWorkHandle>): CallResult<ReadonlyArray<DueTime>> => {
   const times: DueTime[] = []
-  for (const { owner, time } of owners) {
-    const answer = await time()
+  for (const { owner, dueTime } of owners) {
+    const answer = await dueTime()
     if (E.isRight(answer)) {
       times.push(answer.right)
       continue
@@ -30,14 +35,18 @@ export const nextDateIn = (times: ReadonlyArray<DueTime>, afterMicros: number): 
   return dates.length === 0 ? undefined : Math.min(...dates)
 }
 
-type Tell = (work: WorkDone) => Promise<unknown>
+type Report = (work: WorkDone) => Promise<unknown>
 
 /** Moves one owner, and tells of its work. Left: its time did not move. */
-const moveOne = async ({ owner, time, forwardTo }: DueWorkHandle, atMicros: number, tell: Tell): Answer<void> => {
-  const done = await forwardTo(atMicros)
+const moveOne = async (
+  { owner, dueTime, forwardTo }: DueWorkHandle,
+  atMicros: number,
+  report: Report,
+): CallResult<void> => {
+  const done = await forwardTo({ atMicros })
   if (E.isLeft(done)) return done
-  for (const text of done.right) await tell({ atMicros, text })
-  const reached = await time()
+  for (const text of done.right.done) await report({ atMicros, text })
+  const reached = await dueTime()
   if (E.isLeft(reached)) return reached
   if (reached.right.nowMicros >= atMicros) return E.right(undefined)
   return E.left({
@@ -48,16 +57,16 @@ const moveOne = async ({ owner, time, forwardTo }: DueWorkHandle, atMicros: numb
 
 /**
  * Moves the time of all owners forward by `byMicros`. They go to the earliest date of planned work, then to the next one, and
- * at last to the goal, so that all work is done in the order of its dates. `tell` gets each piece; `isWanted` false ends the
+ * at last to the goal, so that all work is done in the order of its dates. `report` gets each piece; `isWanted` false ends the
  * command at the date that was reached. Answers whether that is the goal.
  */
 export const forward = async (
   clock: Pick<Clock, 'monotonicMillis'>,
   owners: ReadonlyArray<DueWorkHandle>,
   byMicros: number,
-  tell: Tell,
+  report: Report,
   isWanted: () => boolean = () => true,
-): Answer<boolean> => {
+): CallResult<boolean> => {
   let times = await timesOf(owners)
   if (E.isLeft(times)) return times
   const startMillis = clock.monotonicMillis()
@@ -69,7 +78,7 @@ export const forward = async (
     // Work that could not be done at its date does not hold up the time: its owner tries it again.
     reached = Math.min(nextDateIn(times.right, reached) ?? goal, goal)
     for (const owner of owners) {
-      const moved = await moveOne(owner, reached, tell)
+      const moved = await moveOne(owner, reached, report)
       if (E.isLeft(moved)) return moved
     }
     if (reached === goal) return E.right(true)

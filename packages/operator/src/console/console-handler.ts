@@ -26,7 +26,7 @@ import { type PeerAt, refuseStranger, refuseWithoutToken } from './guard.ts'
 /** A file of the page, with its media type. */
 export type ConsoleFile = Readonly<{ type: string; bytes: Uint8Array }>
 
-export type ConsolePart = Readonly<{
+export type ConsoleOptions = Readonly<{
   handlers: LocalHandlers<ControlMethods>
   token: string
   version: string
@@ -86,7 +86,7 @@ const Lasting = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
  * The console: its page, the HTTP API behind `/v1/`, and behind `/door` the methods of the operator's socket. A request to that route
  * is one line as on the socket; the answer has its lines, the last one with the result.
  */
-export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file }: ConsolePart): Console => {
+export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file }: ConsoleOptions): Console => {
   const api = apiHandler(handlers, token, peerAt)
   const open = new Set<() => void>()
 

@@ -8,27 +8,26 @@ import {
   type Fault,
   faultKind,
   type FaultState,
+  type LocalError,
   faultArguments,
   placesNamedBy,
   unknownAction,
   type RunMode,
 } from '@hsmlab/protocol/local'
-import type { Answer, ControllerHandle, HsmNodeHandle, ProxyHandle, ServiceHandle } from '../parts.ts'
-import type { Killed } from '../status.ts'
+import type { CallResult, ServiceApis, ServiceHandle } from '../services.ts'
+import type { Killed } from '../clusters-status.ts'
 import { type Injected, injection } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
 
-export type ChaosParts = Readonly<{
-  clock: Clock
-  way: RunMode
-  hsmNodes: ReadonlyArray<HsmNodeHandle>
-  controller: ControllerHandle
-  proxy: Pick<ProxyHandle, 'lose'>
-  services: ReadonlyArray<ServiceHandle>
-  /** All actions of the AWS endpoint: `cloudhsm:CreateHsm`. */
-  awsActions: ReadonlyArray<string>
-}>
+export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'> &
+  Readonly<{
+    clock: Clock
+    runMode: RunMode
+    services: ReadonlyArray<ServiceHandle>
+    /** All actions of the AWS endpoint: `cloudhsm:CreateHsm`. */
+    awsActions: ReadonlyArray<string>
+  }>
 
 /** Injects and heals faults, one request at a time. */
 export interface Chaos {
@@ -40,14 +39,14 @@ export interface Chaos {
     fault: Fault,
     forMillis?: number,
     by?: ActiveFault['by'],
-  ) => Answer<Injected & Readonly<{ id: string }>>
+  ) => CallResult<Injected & Readonly<{ id: string }>>
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The last faults that have ended, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
   /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. */
   readonly heal: (
     which: Readonly<{ id?: string; what?: string }>,
-  ) => Answer<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
+  ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => Killed
   /** The faults that services were told last. */
   readonly state: () => FaultState
@@ -56,26 +55,34 @@ export interface Chaos {
 }
 
 /** Services are told again this often while a fault is on: a service may have restarted, and HSMs come and go. */
-const TELL_MILLIS = 500
+const BROADCAST_MILLIS = 500
 /** Ended faults that are kept. */
 const ENDED_MAX = 1000
 /** After this time without an answer the next turn tells a service again. */
-const TOLD_MILLIS_MAX = 1000
+const BROADCAST_TIMEOUT_MILLIS = 1000
 
-type Kept = ActiveFault & Readonly<{ cancel: () => void }>
+type TrackedFault = ActiveFault & Readonly<{ cancel: () => void }>
 
-export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, awsActions }: ChaosParts): Chaos => {
+export const startChaos = ({
+  clock,
+  runMode,
+  hsmNodes,
+  controller,
+  proxies,
+  services,
+  awsActions,
+}: ChaosDeps): Chaos => {
   const places = placesOf(hsmNodes, controller, services)
   const {
     inject: begin,
     follow,
     undo,
-    isTold,
-  } = injection({ places, power: powerOf(places), controller, proxy, services, way })
-  const active = new Map<string, Kept>()
+    isBroadcast,
+  } = injection({ places, power: powerOf(places), controller, proxies, services, runMode })
+  const active = new Map<string, TrackedFault>()
   const ended: EndedFault[] = []
   let lastId = 0
-  let telling = false
+  let isBroadcasting = false
   let isClosed = false
 
   const inTurn = mutex()
@@ -84,23 +91,24 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
 
   let state: FaultState = { faults: [], hsms: [] }
 
-  const isAnyTold = (): boolean => faults().some(isTold)
+  const isAnyBroadcast = (): boolean => faults().some(isBroadcast)
 
-  const tell = async (): Promise<void> => {
+  const broadcast = async (): Promise<void> => {
     const hsms = await places.hsms()
-    state = faultState(faults().filter(isTold), hsms)
+    state = faultState(faults().filter(isBroadcast), hsms)
+    // Failures are ignored: the broadcast is repeated, and a service that restarts gets the faults when it starts.
     const everybody = Promise.all([...hsmNodes, ...services].map(async (each) => each.setFaults?.(state)))
-    await inTime(clock, TOLD_MILLIS_MAX, everybody)
+    await inTime(clock, BROADCAST_TIMEOUT_MILLIS, everybody)
   }
 
-  const keepTelling = (): void => {
-    if (telling || isClosed || !isAnyTold()) return
-    telling = true
-    clock.after(TELL_MILLIS, () => {
-      telling = false
+  const keepBroadcasting = (): void => {
+    if (isBroadcasting || isClosed || !isAnyBroadcast()) return
+    isBroadcasting = true
+    clock.after(BROADCAST_MILLIS, () => {
+      isBroadcasting = false
       void inTurn(async () => {
-        if (isAnyTold()) await tell()
-        keepTelling()
+        if (isAnyBroadcast()) await broadcast()
+        keepBroadcasting()
       })
     })
   }
@@ -110,31 +118,39 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
     ended.splice(0, ended.length - ENDED_MAX)
   }
 
-  const healNow = async (chosen: ReadonlyArray<Kept>): Promise<ReadonlyArray<HsmId>> => {
+  const healNow = async (chosen: ReadonlyArray<TrackedFault>): CallResult<ReadonlyArray<HsmId>> => {
     for (const each of chosen) {
       each.cancel()
       active.delete(each.id)
-      keepEnded(shown(each))
+      keepEnded(viewOf(each))
     }
     // Faults end before power returns, and a zone gets its power before its HSMs.
-    if (chosen.some(({ fault }) => isTold(fault))) await tell()
+    if (chosen.some(({ fault }) => isBroadcast(fault))) await broadcast()
     const back: HsmId[] = []
-    const isHsm = ({ fault }: Kept): boolean => fault.fault === 'kill-hsm'
+    const failures: LocalError[] = []
+    const isHsm = ({ fault }: TrackedFault): boolean => fault.fault === 'kill-hsm'
     for (const { fault } of [...chosen.filter((each) => !isHsm(each)), ...chosen.filter(isHsm)]) {
       await follow(fault)
-      back.push(...(await undo(fault)))
+      const undone = await undo(fault)
+      if (E.isRight(undone)) back.push(...undone.right)
+      else
+        failures.push({
+          ...undone.left,
+          message: `${faultArguments(fault)} could not be undone: ${undone.left.message}`,
+        })
     }
-    return back
+    const [failure] = failures
+    return failure === undefined ? E.right(back) : E.left(failure)
   }
 
-  const names = ({ id, fault }: Kept, what: string): boolean =>
+  const names = ({ id, fault }: TrackedFault, what: string): boolean =>
     id === what || fault.fault === what || placesNamedBy(fault).includes(what)
 
-  const shown = ({ cancel: _cancel, ...rest }: Kept): ActiveFault => rest
+  const viewOf = ({ cancel: _cancel, ...rest }: TrackedFault): ActiveFault => rest
 
   const injectNow: Chaos['inject'] = async (fault, forMillis, by) => {
     const { where, atOnce } = faultKind(fault.fault)
-    if (!where.includes(way)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${way}.`)
+    if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
     const unknown = fault.fault === 'aws' ? unknownAction(fault.action, awsActions) : undefined
     if (unknown !== undefined) return refusal('ActionUnknown', unknown)
     const text = faultArguments(fault)
@@ -151,7 +167,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
     }
     before?.cancel()
     // Services keep the count of a fault for as long as they are told of it.
-    if (('nth' in fault || 'times' in fault) && active.delete(id)) await tell()
+    if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
     const sinceMicros = before?.sinceMicros ?? clock.wallMicros()
     const cancel =
       forMillis === undefined
@@ -162,9 +178,9 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
           )
     const untilMicros = forMillis === undefined ? {} : { untilMicros: clock.wallMicros() + forMillis * 1000 }
     active.set(id, { id, fault, sinceMicros, text, ...untilMicros, ...injector, cancel })
-    if (isTold(fault)) await tell()
+    if (isBroadcast(fault)) await broadcast()
     await follow(fault)
-    keepTelling()
+    keepBroadcasting()
     return E.right({ id, ...done.right })
   }
 
@@ -174,7 +190,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
       for (const { cancel } of active.values()) cancel()
     },
     state: () => state,
-    active: () => [...active.values()].map(shown),
+    active: () => [...active.values()].map(viewOf),
     ended: () => ended,
     killed: () => {
       const zones = new Set<AvailabilityZone>()
@@ -194,7 +210,7 @@ export const startChaos = ({ clock, way, hsmNodes, controller, proxy, services, 
           return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
         }
         const hsmIds = await healNow(chosen)
-        return E.right({ healed: chosen.map(shown), hsmIds })
+        return E.isLeft(hsmIds) ? hsmIds : E.right({ healed: chosen.map(viewOf), hsmIds: hsmIds.right })
       }),
   }
 }

@@ -2,7 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
 import type { ProgramLoss } from '@hsmlab/ports'
 import { type Fault, type FaultName, faultArguments, isLasting, type RunMode } from '@hsmlab/protocol/local'
-import type { Answer, ControllerHandle, Harm, ProxyHandle, ServiceHandle } from '../parts.ts'
+import { callAny } from '../call-each.ts'
+import type { Harm } from '../local-hsm-node.ts'
+import type { CallResult, ControllerHandle, ProxyHandle, ServiceHandle } from '../services.ts'
 import { type Places, refusal } from './places.ts'
 import type { Power } from './power.ts'
 
@@ -47,41 +49,43 @@ const isPortFault = (fault: Fault): fault is Extract<Fault, Readonly<{ fault: (t
 
 /** Applies and ends the faults that services do not apply by themselves. */
 export interface Injection {
-  readonly inject: (fault: Fault, id: string) => Answer<Injected>
+  readonly inject: (fault: Fault, id: string) => CallResult<Injected>
   /** Runs after services were told that a fault begins or ends. */
   readonly follow: (fault: Fault) => Promise<void>
   /** Ends the fault. Answers with the HSMs that have power again. */
-  readonly undo: (fault: Fault) => Promise<ReadonlyArray<HsmId>>
+  readonly undo: (fault: Fault) => CallResult<ReadonlyArray<HsmId>>
   /** True: services apply this fault by themselves once they are told. */
-  readonly isTold: (fault: Fault) => boolean
+  readonly isBroadcast: (fault: Fault) => boolean
 }
 
-export type InjectionParts = Readonly<{
+export type InjectionDeps = Readonly<{
   places: Places
   power: Power
   controller: Pick<ControllerHandle, 'loseFeed'>
-  proxy: Pick<ProxyHandle, 'lose'>
+  proxies: ReadonlyArray<Pick<ProxyHandle, 'lose'>>
   services: ReadonlyArray<ServiceHandle>
-  way: RunMode
+  runMode: RunMode
 }>
 
-export const injection = ({ places, power, controller, proxy, services, way }: InjectionParts): Injection => {
-  const say = (text: (names: string) => string) => (hsmIds: ReadonlyArray<HsmId>) => ({
+export const injection = ({ places, power, controller, proxies, services, runMode }: InjectionDeps): Injection => {
+  const withText = (text: (names: string) => string) => (hsmIds: ReadonlyArray<HsmId>) => ({
     hsmIds,
     text: text(named(hsmIds)),
   })
-  const mapped = async (answer: Answer<ReadonlyArray<HsmId>>, text: (names: string) => string): Answer<Injected> =>
-    E.map(say(text))(await answer)
+  const mapped = async (
+    answer: CallResult<ReadonlyArray<HsmId>>,
+    text: (names: string) => string,
+  ): CallResult<Injected> => E.map(withText(text))(await answer)
 
   const serviceNamed = (name: string): ServiceHandle | undefined => services.find((each) => each.name === name)
   const ofService = async (
     fault: Extract<Fault, Readonly<{ service: string }>>,
     what: 'kill' | 'pause' | 'restart',
     text: string,
-  ): Answer<Injected> => {
+  ): CallResult<Injected> => {
     const power = serviceNamed(fault.service)?.power
     if (power === undefined)
-      return refusal('NotPossibleHere', `${fault.service} cannot be stopped alone: ${WHY_NOT[way]}.`)
+      return refusal('NotPossibleHere', `${fault.service} cannot be stopped alone: ${WHY_NOT[runMode]}.`)
     await power[what]?.()
     return E.right({ hsmIds: [], text })
   }
@@ -91,12 +95,12 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
     return fault.fault === 'pause-service' && serviceNamed(fault.service)?.power?.pause !== undefined
   }
 
-  const told = async (fault: Fault, text: (names: string) => string): Answer<Injected> =>
+  const broadcastFault = async (fault: Fault, text: (names: string) => string): CallResult<Injected> =>
     mapped(places.reachedBy(fault), text)
 
-  const pauseZone = async (fault: Extract<Fault, Readonly<{ fault: 'pause-az' }>>): Answer<Injected> => {
+  const pauseZone = async (fault: Extract<Fault, Readonly<{ fault: 'pause-az' }>>): CallResult<Injected> => {
     const { zone } = fault
-    const reached = await told(
+    const reached = await broadcastFault(
       fault,
       (names) => `Zone ${zone} is paused: ${names}. Resume it with: hsmlab chaos heal ${zone}`,
     )
@@ -104,29 +108,28 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
     return reached
   }
 
-  const loseFeed = async (): Answer<Injected> =>
+  const loseFeed = async (): CallResult<Injected> =>
     E.map(() => ({ hsmIds: [], text: 'All messages of the feed are deleted.' }))(await controller.loseFeed())
 
-  const lose = async (what: ProgramLoss): Answer<Injected> => {
-    const lost = await proxy.lose(what)
+  const lose = async (what: ProgramLoss): CallResult<Injected> => {
+    const lost = await callAny(proxies, (proxy) => proxy.lose({ what }))
     if (E.isLeft(lost)) return lost
-    const { programs } = lost.right
+    const programs = lost.right.reduce((sum, each) => sum + each.programs, 0)
     const who = programs === 1 ? '1 PKCS#11 program has lost its' : `${programs} PKCS#11 programs have lost their`
     const later = `No PKCS#11 program runs now. To fail a later call: hsmlab chaos call C_Sign --lose ${what} --nth 1`
     return E.right({ hsmIds: [], text: programs === 0 ? later : `${who} ${what}.` })
   }
 
-  const harm = async (fault: Harm): Answer<Injected> => {
-    const on = await power.switchedOn(fault.hsm)
-    if (E.isLeft(on)) return on
-    const hsmNode = await places.hsmNodeOf(fault.hsm)
-    const harmed = await hsmNode?.harmHsm(fault)
-    if (harmed !== undefined && E.isLeft(harmed)) return harmed
+  const harm = async (fault: Harm): CallResult<Injected> => {
+    const hsmNode = await power.switchedOn(fault.hsm)
+    if (E.isLeft(hsmNode)) return hsmNode
+    const harmed = await hsmNode.right.harmHsm({ fault })
+    if (E.isLeft(harmed)) return harmed
     return E.right({ hsmIds: [fault.hsm], text: `${faultArguments(fault)}: done. hsmlab status shows the effect.` })
   }
 
   return {
-    isTold: (fault) => {
+    isBroadcast: (fault) => {
       if (isPortFault(fault)) return true
       if (!isLasting(fault)) return false
       switch (fault.fault) {
@@ -145,7 +148,7 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
       const reached = await places.reachedBy(fault)
       if (E.isLeft(reached)) return reached
       if (isPortFault(fault))
-        return told(fault, () => `On: ${faultArguments(fault)}. End it with: hsmlab chaos heal ${id}`)
+        return broadcastFault(fault, () => `On: ${faultArguments(fault)}. End it with: hsmlab chaos heal ${id}`)
       switch (fault.fault) {
         case 'kill-az':
           return mapped(
@@ -171,12 +174,12 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
           return ofService(fault, 'restart', `${fault.service} was restarted.`)
         case 'pause-service': {
           const text = `${fault.service} is paused. Resume it with: hsmlab chaos heal ${fault.service}`
-          return pausesByItself(fault) ? ofService(fault, 'pause', text) : told(fault, () => text)
+          return pausesByItself(fault) ? ofService(fault, 'pause', text) : broadcastFault(fault, () => text)
         }
         case 'pause-az':
           return pauseZone(fault)
         case 'pause-hsm':
-          return told(fault, (names) => `Paused: ${names}. Resume it with: hsmlab chaos heal ${fault.hsm}`)
+          return broadcastFault(fault, (names) => `Paused: ${names}. Resume it with: hsmlab chaos heal ${fault.hsm}`)
         case 'tamper':
         case 'torn-write':
         case 'flip-bit':
@@ -194,11 +197,11 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
       }
     },
     follow: async (fault) => {
-      // An HSM tests itself when it starts.
-      if (fault.fault === 'self-test-failure') await power.restartHsm(fault.hsm)
+      // The self-test runs at start-up. If the HSM cannot be restarted now, the fault applies at its next start.
+      if (fault.fault === 'self-test-failure') void (await power.restartHsm(fault.hsm))
     },
     undo: async (fault) => {
-      if (isPortFault(fault) || !isLasting(fault)) return []
+      if (isPortFault(fault) || !isLasting(fault)) return E.right([])
       switch (fault.fault) {
         case 'kill-az':
           return power.healZone(fault.zone)
@@ -206,15 +209,15 @@ export const injection = ({ places, power, controller, proxy, services, way }: I
           return power.healHsm(fault.hsm)
         case 'kill-service':
           await serviceNamed(fault.service)?.power?.start()
-          return []
+          return E.right([])
         case 'pause-service':
           await serviceNamed(fault.service)?.power?.resume()
-          return []
+          return E.right([])
         case 'pause-az':
           await places.hsmNodeIn(fault.zone)?.resume?.()
-          return []
+          return E.right([])
         case 'pause-hsm':
-          return []
+          return E.right([])
       }
     },
   }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { type Fault, type FaultState, type LocalError, placesNamedBy } from '@hsmlab/protocol/local'
-import type { ControllerHandle, HsmNodeHandle, ServiceHandle, ShownHsm } from '../parts.ts'
+import type { ControllerHandle, HsmNodeHandle, ServiceHandle, HsmSummary } from '../services.ts'
 
 export const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 
@@ -10,7 +10,7 @@ export interface Places {
   readonly hsmNodes: ReadonlyArray<HsmNodeHandle>
   readonly hsmNodeIn: (zone: AvailabilityZone) => HsmNodeHandle | undefined
   /** The HSMs of all clusters. While the controller is away, those of its last answer. */
-  readonly hsms: () => Promise<ReadonlyArray<ShownHsm>>
+  readonly hsms: () => Promise<ReadonlyArray<HsmSummary>>
   readonly hsmsIn: (zone: AvailabilityZone) => Promise<ReadonlyArray<HsmId>>
   readonly hsmNodeOf: (hsmId: HsmId) => Promise<HsmNodeHandle | undefined>
   /** Right: the HSMs that the fault affects. Left: it names an unknown place. */
@@ -22,19 +22,25 @@ export const placesOf = (
   controller: ControllerHandle,
   services: ReadonlyArray<ServiceHandle>,
 ): Places => {
-  let last: ReadonlyArray<ShownHsm> = []
-  const hsms = async (): Promise<ReadonlyArray<ShownHsm>> => {
-    const { position, clusters } = await controller.clusters()
-    if (position > 0) last = clusters.flatMap((cluster) => cluster.hsms)
+  let last: ReadonlyArray<HsmSummary> = []
+  let controllerError: LocalError | undefined
+  const hsms = async (): Promise<ReadonlyArray<HsmSummary>> => {
+    const listed = await controller.clusters()
+    controllerError = E.isLeft(listed) ? listed.left : undefined
+    // A controller with a damaged log reports position 0 and no clusters.
+    if (E.isRight(listed) && listed.right.position > 0) last = listed.right.clusters.flatMap((cluster) => cluster.hsms)
     return last
   }
   const hsmNodeIn: Places['hsmNodeIn'] = (zone) => hsmNodes.find((hsmNode) => hsmNode.availabilityZone === zone)
 
   /** The error for an unknown place. `undefined`: the place exists. */
-  const complaint = (place: string, shown: ReadonlyArray<ShownHsm>): E.Either<LocalError, never> | undefined => {
+  const unknownPlace = (place: string, known: ReadonlyArray<HsmSummary>): E.Either<LocalError, never> | undefined => {
     if (hsmNodes.some(({ availabilityZone }) => availabilityZone === place)) return undefined
-    if (shown.some(({ hsmId }) => hsmId === place) || services.some(({ name }) => name === place)) return undefined
+    if (known.some(({ hsmId }) => hsmId === place) || services.some(({ name }) => name === place)) return undefined
     if (place.startsWith('hsm-')) {
+      if (controllerError !== undefined) {
+        return refusal(controllerError.code, `${place} cannot be looked up: ${controllerError.message}`)
+      }
       return refusal('HsmUnknown', `There is no ${place}. hsmlab status lists the HSMs.`)
     }
     if (place.startsWith('nats'))
@@ -50,25 +56,25 @@ export const placesOf = (
     hsmsIn: async (zone) =>
       (await hsms()).filter(({ availabilityZone }) => availabilityZone === zone).map(({ hsmId }) => hsmId),
     hsmNodeOf: async (hsmId) => {
-      const shown = (await hsms()).find((each) => each.hsmId === hsmId)
-      return shown === undefined ? undefined : hsmNodeIn(shown.availabilityZone)
+      const known = (await hsms()).find((each) => each.hsmId === hsmId)
+      return known === undefined ? undefined : hsmNodeIn(known.availabilityZone)
     },
     reachedBy: async (fault) => {
-      const shown = await hsms()
+      const known = await hsms()
       const names = placesNamedBy(fault)
       for (const name of names) {
-        const wrong = complaint(name, shown)
+        const wrong = unknownPlace(name, known)
         if (wrong !== undefined) return wrong
       }
-      const isReached = ({ hsmId, availabilityZone }: ShownHsm): boolean =>
+      const isReached = ({ hsmId, availabilityZone }: HsmSummary): boolean =>
         names.includes(hsmId) || names.includes(availabilityZone)
-      return E.right(shown.filter(isReached).map(({ hsmId }) => hsmId))
+      return E.right(known.filter(isReached).map(({ hsmId }) => hsmId))
     },
   }
 }
 
 /** The message to services: faults, and the current HSMs. */
-export const faultState = (faults: ReadonlyArray<Fault>, hsms: ReadonlyArray<ShownHsm>): FaultState => ({
+export const faultState = (faults: ReadonlyArray<Fault>, hsms: ReadonlyArray<HsmSummary>): FaultState => ({
   faults,
   hsms: hsms.map(({ hsmId, availabilityZone, eniIp }) => ({ hsmId, availabilityZone, eniIp })),
 })

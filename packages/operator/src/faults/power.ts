@@ -1,20 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
-import type { Answer } from '../parts.ts'
+import type { CallResult, HsmNodeHandle } from '../services.ts'
 import { type Places, refusal } from './places.ts'
 
 type HsmIds = ReadonlyArray<HsmId>
 
 /** Switches zones and HSMs off and on. They stay off until they are healed. */
 export interface Power {
-  readonly killZone: (zone: AvailabilityZone) => Answer<HsmIds>
-  readonly killHsm: (hsmId: HsmId) => Answer<HsmIds>
-  readonly restartZone: (zone: AvailabilityZone) => Answer<HsmIds>
-  readonly restartHsm: (hsmId: HsmId) => Answer<HsmIds>
-  readonly healZone: (zone: AvailabilityZone) => Promise<HsmIds>
-  readonly healHsm: (hsmId: HsmId) => Promise<HsmIds>
-  /** Left: the HSM is switched off or unknown. */
-  readonly switchedOn: (hsmId: HsmId) => Answer<void>
+  readonly killZone: (zone: AvailabilityZone) => CallResult<HsmIds>
+  readonly killHsm: (hsmId: HsmId) => CallResult<HsmIds>
+  readonly restartZone: (zone: AvailabilityZone) => CallResult<HsmIds>
+  readonly restartHsm: (hsmId: HsmId) => CallResult<HsmIds>
+  readonly healZone: (zone: AvailabilityZone) => CallResult<HsmIds>
+  readonly healHsm: (hsmId: HsmId) => CallResult<HsmIds>
+  /** Returns the HSM's hsm-node. Fails if the HSM is switched off or unknown. */
+  readonly switchedOn: (hsmId: HsmId) => CallResult<HsmNodeHandle>
 }
 
 export const powerOf = (places: Places): Power => {
@@ -29,21 +29,35 @@ export const powerOf = (places: Places): Power => {
   const isOff = (hsmId: HsmId, zone: AvailabilityZone): boolean => hsms.has(hsmId) || zones.has(zone)
 
   /** The HSMs of a zone that run again. HSMs that were killed one by one stay off. */
-  const backIn = async (zone: AvailabilityZone): Promise<HsmIds> => {
-    const back: HsmId[] = []
-    for (const hsmId of await places.hsmsIn(zone)) {
-      if (hsms.has(hsmId)) await places.hsmNodeIn(zone)?.crashHsm(hsmId)
-      else back.push(hsmId)
+  const backIn = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
+    const hsmIds = await places.hsmsIn(hsmNode.availabilityZone)
+    for (const hsmId of hsmIds.filter((each) => hsms.has(each))) {
+      const crashed = await hsmNode.crashHsm({ hsmId })
+      if (E.isLeft(crashed)) return crashed
     }
-    return back
+    return E.right(hsmIds.filter((each) => !hsms.has(each)))
   }
 
-  const switchedOn = async (hsmId: HsmId): Answer<void> => {
+  const crashHsm = async (hsmNode: HsmNodeHandle, hsmId: HsmId): CallResult<HsmIds> => {
+    const crashed = await hsmNode.crashHsm({ hsmId })
+    if (E.isLeft(crashed)) return crashed
+    return crashed.right.known ? E.right([hsmId]) : refusal('HsmUnknown', `${hsmId} has not started yet.`)
+  }
+
+  const startHsm = async (hsmNode: HsmNodeHandle, hsmId: HsmId): CallResult<HsmIds> =>
+    E.map(() => [hsmId])(await hsmNode.restartHsm({ hsmId }))
+
+  const startZone = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
+    const started = await hsmNode.restart()
+    return E.isLeft(started) ? started : backIn(hsmNode)
+  }
+
+  const switchedOn = async (hsmId: HsmId): CallResult<HsmNodeHandle> => {
     const hsmNode = await places.hsmNodeOf(hsmId)
     if (hsmNode === undefined) return noSuchHsm(hsmId)
     return isOff(hsmId, hsmNode.availabilityZone)
       ? refusal('SwitchedOff', `${hsmId} is switched off. Switch it on first with: hsmlab chaos heal`)
-      : E.right(undefined)
+      : E.right(hsmNode)
   }
 
   return {
@@ -51,17 +65,17 @@ export const powerOf = (places: Places): Power => {
     killHsm: async (hsmId) => {
       const hsmNode = await places.hsmNodeOf(hsmId)
       if (hsmNode === undefined) return noSuchHsm(hsmId)
-      const killed = isOff(hsmId, hsmNode.availabilityZone) || (await hsmNode.crashHsm(hsmId))
-      if (!killed) return refusal('HsmUnknown', `${hsmId} has not started yet.`)
-      hsms.add(hsmId)
-      return E.right([hsmId])
+      const killed = isOff(hsmId, hsmNode.availabilityZone) ? E.right([hsmId]) : await crashHsm(hsmNode, hsmId)
+      if (E.isRight(killed)) hsms.add(hsmId)
+      return killed
     },
     killZone: async (zone) => {
       const hsmNode = places.hsmNodeIn(zone)
       if (hsmNode === undefined) return noSuchZone(zone)
       const hsmIds = await places.hsmsIn(zone)
+      const crashed = await hsmNode.crash()
+      if (E.isLeft(crashed)) return crashed
       zones.add(zone)
-      await hsmNode.crash()
       return E.right(hsmIds)
     },
     restartZone: async (zone) => {
@@ -69,29 +83,26 @@ export const powerOf = (places: Places): Power => {
       if (hsmNode === undefined) return noSuchZone(zone)
       if (zones.has(zone))
         return refusal('SwitchedOff', `Zone ${zone} is switched off. Switch it on with: hsmlab chaos heal ${zone}`)
-      await hsmNode.crash()
-      await hsmNode.restart()
-      return E.right(await backIn(zone))
+      const crashed = await hsmNode.crash()
+      return E.isLeft(crashed) ? crashed : startZone(hsmNode)
     },
     restartHsm: async (hsmId) => {
-      const on = await switchedOn(hsmId)
-      if (E.isLeft(on)) return on
-      const hsmNode = await places.hsmNodeOf(hsmId)
-      if ((await hsmNode?.crashHsm(hsmId)) !== true) return refusal('HsmUnknown', `${hsmId} has not started yet.`)
-      await hsmNode?.restartHsm(hsmId)
-      return E.right([hsmId])
+      const hsmNode = await switchedOn(hsmId)
+      if (E.isLeft(hsmNode)) return hsmNode
+      const crashed = await crashHsm(hsmNode.right, hsmId)
+      return E.isLeft(crashed) ? crashed : startHsm(hsmNode.right, hsmId)
     },
     healZone: async (zone) => {
-      await places.hsmNodeIn(zone)?.restart()
+      const hsmNode = places.hsmNodeIn(zone)
       zones.delete(zone)
-      return backIn(zone)
+      return hsmNode === undefined ? noSuchZone(zone) : startZone(hsmNode)
     },
     healHsm: async (hsmId) => {
       const hsmNode = await places.hsmNodeOf(hsmId)
       hsms.delete(hsmId)
-      if (hsmNode === undefined || zones.has(hsmNode.availabilityZone)) return []
-      await hsmNode.restartHsm(hsmId)
-      return [hsmId]
+      // The HSM was deleted, or starts when its zone is healed.
+      if (hsmNode === undefined || zones.has(hsmNode.availabilityZone)) return E.right([])
+      return startHsm(hsmNode, hsmId)
     },
   }
 }

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HasClock, HasLogger, Metric, MetricSource } from '@hsmlab/ports'
 import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
-import type { CloudWatchReader } from '../parts.ts'
+import type { CloudWatchReader } from '../services.ts'
 import { figureReader } from './figures.ts'
 
 const STEP_MICROS = FIGURE_SECONDS * 1e6
 /** A service that answers later is missing from the sample. */
-const PATIENCE_MILLIS = 1000
+const SOURCE_TIMEOUT_MILLIS = 1000
 
 /** Samples the metrics for the console's charts. What fails leaves a gap, and a line in the log. The result ends the sampling at once. */
 export const sampleFigures = (
@@ -36,7 +36,7 @@ export const sampleFigures = (
   const read = (): Promise<ReadonlyArray<Metric>> =>
     new Promise((resolve) => {
       const found: Metric[] = []
-      cancel = clock.after(PATIENCE_MILLIS, () => resolve(found))
+      cancel = clock.after(SOURCE_TIMEOUT_MILLIS, () => resolve(found))
       const asked = sources.map((source) => unlessBusy(source, async () => void found.push(...(await source()))))
       void Promise.all(asked).then(() => resolve(found))
     })

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { DueWork } from '@hsmlab/ports'
 import { virtualClock } from '@hsmlab/ports/memory'
 import { forward } from '../../src/clock/forward.ts'
-import { localDueWork } from '../../src/index.ts'
+import { dueWorkHandlers } from '../../src/index.ts'
 
 /** No time passes while the work is done. */
 const STILL = virtualClock()
@@ -24,7 +24,7 @@ const ownerOf = (name: string, dates: ReadonlyArray<number>, { start = 0, again 
       return due.map((date) => `${name} ${date}`)
     },
   }
-  return localDueWork(name, dueWork)
+  return { owner: name, ...dueWorkHandlers(dueWork) }
 }
 
 const moved = async (owners: Parameters<typeof forward>[1], by: number) => {
@@ -38,8 +38,8 @@ test('the work of all owners is done in the order of its dates', async (t) => {
   const { answer, work } = await moved([kms, controller], 50)
   t.deepEqual(answer, E.right(true))
   t.deepEqual(work, ['10: kms 10', '10: controller 10', '20: controller 20', '30: kms 30', '40: controller 40'])
-  t.deepEqual(await kms.time(), E.right({ nowMicros: 50, nextDueMicros: 99 }))
-  t.deepEqual(await controller.time(), E.right({ nowMicros: 50 }))
+  t.deepEqual(await kms.dueTime(), E.right({ nowMicros: 50, nextDueMicros: 99 }))
+  t.deepEqual(await controller.dueTime(), E.right({ nowMicros: 50 }))
 })
 
 test('work that plans itself anew is done at each of its dates', async (t) => {
@@ -53,13 +53,13 @@ test('an owner that was down while the time moved does its work first', async (t
 })
 
 test('work that cannot be done does not hold up the time', async (t) => {
-  const stuck = { ...ownerOf('stuck', []), time: async () => E.right({ nowMicros: now, nextDueMicros: 10 }) }
+  const stuck = { ...ownerOf('stuck', []), dueTime: async () => E.right({ nowMicros: now, nextDueMicros: 10 }) }
   let now = 0
   const owner = {
     ...stuck,
-    forwardTo: async (atMicros: number) => {
+    forwardTo: async ({ atMicros }: Readonly<{ atMicros: number }>) => {
       now = atMicros
-      return E.right([])
+      return E.right({ done: [] })
     },
   }
   t.deepEqual((await moved([owner], 50)).answer, E.right(true))
@@ -70,7 +70,7 @@ test('an owner that does not answer stops the command before anything moves', as
   const away = E.left({ code: 'ServiceAway', message: 'Nobody answers.' })
   const kms = ownerOf('kms', [10])
   const { answer, work } = await moved(
-    [kms, { owner: 'controller', time: async () => away, forwardTo: async () => away }],
+    [kms, { owner: 'controller', dueTime: async () => away, forwardTo: async () => away }],
     50,
   )
   t.deepEqual(
@@ -81,11 +81,11 @@ test('an owner that does not answer stops the command before anything moves', as
     }),
   )
   t.deepEqual(work, [])
-  t.deepEqual(await kms.time(), E.right({ nowMicros: 0, nextDueMicros: 10 }))
+  t.deepEqual(await kms.dueTime(), E.right({ nowMicros: 0, nextDueMicros: 10 }))
 })
 
 test('an owner whose time stays is named', async (t) => {
-  const full = { ...ownerOf('controller', []), forwardTo: async () => E.right([]) }
+  const full = { ...ownerOf('controller', []), forwardTo: async () => E.right({ done: [] }) }
   t.like((await moved([full], 50)).answer, { _tag: 'Left', left: { code: 'TimeNotMoved' } })
 })
 
@@ -96,5 +96,5 @@ test('a command that nobody waits for ends at the date of its last work', async 
     isWanted = false
   }
   t.deepEqual(await forward(STILL, [owner], 100, stop, () => isWanted), E.right(false))
-  t.deepEqual(await owner.time(), E.right({ nowMicros: 10, nextDueMicros: 20 }))
+  t.deepEqual(await owner.dueTime(), E.right({ nowMicros: 10, nextDueMicros: 20 }))
 })

@@ -8,7 +8,7 @@ import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import { type Checkpoint, FolderReport } from '@hsmlab/protocol/local'
 import { hashOf } from '../link/roster.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { RUNS_MAX } from './find-gap.ts'
 import { type LogHead, logHeads } from './log-heads.ts'
 
@@ -55,13 +55,13 @@ const reportOf = (stored: Stored | undefined, heads: ReadonlyArray<LogHead>): Fo
 }
 
 /** Describes a data folder whose services are stopped, and changes nothing. Rejects with the system's error. */
-export const readFolderReport = async (root: string, parts: ReadonlyArray<Part>): Promise<FolderReport> =>
-  reportOf(await readStored(root), await logHeads(root, parts))
+export const readFolderReport = async (root: string, services: ReadonlyArray<Service>): Promise<FolderReport> =>
+  reportOf(await readStored(root), await logHeads(root, services))
 
 /** Adds a run to a data folder, before its logs are opened. Rejects with the system's error. */
-export const beginRun = async (root: string, parts: ReadonlyArray<Part>): Promise<FolderRun> => {
+export const beginRun = async (root: string, services: ReadonlyArray<Service>): Promise<FolderRun> => {
   const write = (next: Stored): Promise<void> => writeSecretFile(pathOf(root), `${JSON.stringify(next)}\n`)
-  const atStart = await logHeads(root, parts)
+  const atStart = await logHeads(root, services)
   const before = reportOf(await readStored(root), atStart)
   const run = randomUUID()
   const after = (previous: Checkpoint | undefined, heads: ReadonlyArray<LogHead>): Checkpoint => ({
@@ -78,7 +78,7 @@ export const beginRun = async (root: string, parts: ReadonlyArray<Part>): Promis
   await write(stored)
 
   const update = async (copies: Copies | undefined): Promise<void> => {
-    const heads = await logHeads(root, parts)
+    const heads = await logHeads(root, services)
     const current = stateOf(heads).digest === last.digest ? last : after(last, heads)
     const report = { ...stored.report, ...copies, runs: [...stored.report.runs.slice(0, -1), current] }
     const next = { report, repairs: repairsOf(heads) }

@@ -63,16 +63,16 @@ const readEntries = async (path: string): Promise<E.Either<ServiceKeysFailure, t
 
 /** Opens the records before any service on the operator's host starts. Rejects with the system's error. */
 export const openLedger = async (
-  { paths, parts }: Pick<Instance, 'paths' | 'parts'>,
+  { paths, services }: Pick<Instance, 'paths' | 'services'>,
   logger: Logger,
 ): Promise<E.Either<StartFailure, Ledger>> => {
   const path = paths.keyFile('checkpoints')
   const [read, readLosses] = [await readEntries(path), await readHostLosses(paths.root)]
   if (E.isLeft(read)) return E.left({ _tag: 'CheckpointsDamaged', path })
-  if (E.isLeft(readLosses)) return E.left({ _tag: 'ServiceFailed', complaint: readLosses.left.message })
+  if (E.isLeft(readLosses)) return E.left({ _tag: 'ServiceFailed', message: readLosses.left.message })
   const entries = new Map(Object.entries(read.right))
   let losses = readLosses.right
-  const own = await beginRun(paths.root, parts)
+  const own = await beginRun(paths.root, services)
   let ownCheckpoint: Readonly<{ atMillis: number; value: Promise<Checkpoint> }> | undefined
   let isUnsaved = false
   const inTurn = mutex()

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises'
 import { join, posix, sep } from 'node:path'
 import { intactHeadCell } from '@hsmlab/adapter-leveldb'
 import { claimedHead } from '@hsmlab/event-store'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 
 /** The end of a log, by its head file. `repair`: the newest folder that a repair has left beside it, or an empty text. */
 export type LogHead = Readonly<{ log: string; records: number; hash: string; repair: string }>
@@ -11,7 +11,7 @@ const namesIn = async (folder: string): Promise<ReadonlyArray<string>> =>
   (await readdir(folder).catch((): string[] => [])).sort()
 
 /** A zone has a log for each HSM. */
-const logsOf = async (root: string, { zone, logFolders = [] }: Part): Promise<ReadonlyArray<string>> => {
+const logsOf = async (root: string, { zone, logFolders = [] }: Service): Promise<ReadonlyArray<string>> => {
   if (zone === undefined) return logFolders
   const hsms = logFolders.map(async (folder) => (await namesIn(join(root, folder))).map((hsm) => join(folder, hsm)))
   return (await Promise.all(hsms)).flat()
@@ -28,10 +28,10 @@ const headOf = async (root: string, log: string): Promise<ReadonlyArray<LogHead>
 }
 
 /**
- * The ends of the logs that `parts` have in the data folder `root`. No log is opened, so the services may run. A log whose head
+ * The ends of the logs that `services` have in the data folder `root`. No log is opened, so the services may run. A log whose head
  * file is missing or damaged is left out: its service reports that damage.
  */
-export const logHeads = async (root: string, parts: ReadonlyArray<Part>): Promise<ReadonlyArray<LogHead>> => {
-  const logs = (await Promise.all(parts.map((part) => logsOf(root, part)))).flat()
+export const logHeads = async (root: string, services: ReadonlyArray<Service>): Promise<ReadonlyArray<LogHead>> => {
+  const logs = (await Promise.all(services.map((service) => logsOf(root, service)))).flat()
   return (await Promise.all(logs.map((log) => headOf(root, log)))).flat()
 }

@@ -7,7 +7,7 @@ import type { FolderReport, LinkMethods, LocalHandlers, ServiceCredentials } fro
 import { writeCredentials } from '../link/credentials.ts'
 import { greetOperator } from '../link/greet-operator.ts'
 import { isRefusal, storeRefusal } from '../link/refusal.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { beginRun, type FolderRun } from './folder-checkpoints.ts'
 
 export type Reporting = Readonly<{
@@ -27,12 +27,12 @@ const LAST_REPORT_MILLIS_MAX = 3000
  */
 export const reportCheckpoints = async (
   root: string,
-  part: Part,
+  service: Service,
   credentials: ServiceCredentials,
 ): Promise<E.Either<string, Reporting>> => {
   let run: FolderRun
   try {
-    run = await beginRun(root, [part])
+    run = await beginRun(root, [service])
   } catch (cause) {
     return E.left(`The data folder ${root} cannot be written: ${systemReason(cause)}.`)
   }
@@ -56,7 +56,7 @@ export const reportCheckpoints = async (
       const checkpoint = await run.checkpoint(copies)
       if (shell === undefined || isDeepStrictEqual(shell, storedShell)) return E.right(checkpoint)
       // `hsmlab env` on this host reads the endpoint from the credentials. After a failure, the next poll writes them again.
-      await writeCredentials(root, part, { ...credentials, shell }).then(
+      await writeCredentials(root, service, { ...credentials, shell }).then(
         () => (storedShell = shell),
         () => undefined,
       )

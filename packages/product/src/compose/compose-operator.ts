@@ -49,7 +49,7 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
     logger,
     version,
     joinAt: OPERATOR_AT,
-    inContainers: hostFolder === undefined ? instance.parts.map(titleOf) : [],
+    inContainers: hostFolder === undefined ? instance.services.map(titleOf) : [],
     settings: () => ({ nats, variables: { ...variables, HSMLAB_STRICT: String(strict) } }),
     shell: () => ({ endpoint: controllerUrl, hasIam: false }),
   })
@@ -57,7 +57,7 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
 
 /** A service links when it has made its logs. */
 const untilLogsAreMade = async ({ logsToMake }: Instance, { hub }: OpenLinks): Promise<void> => {
-  while (logsToMake.some(({ part }) => hub.of(titleOf(part)) === undefined)) await sleep(systemClock, WAIT_MILLIS)
+  while (logsToMake.some(({ service }) => hub.of(titleOf(service)) === undefined)) await sleep(systemClock, WAIT_MILLIS)
 }
 
 /** The operator of a composition. It looks after no process: the services dial it. */
@@ -89,7 +89,7 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     ...options,
     root: folder,
     logger,
-    way: 'compose',
+    runMode: 'compose',
     ...(consoleUrl !== undefined && {
       console: { port: CONSOLE_PORT, isChosen: true, publishedAt: consoleUrl },
     }),

@@ -3,7 +3,7 @@ import { newNkeySeed } from '@hsmlab/adapter-nats'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { ServiceCredentials } from '@hsmlab/protocol/local'
 import { JOIN_PORT } from '../link/open-links.ts'
-import { type Part, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from '../services/service.ts'
 import { nearestFirst } from '../processes/service-variables.ts'
 import { DEFAULT_ZONES } from '../zones.ts'
 import { natsNearName, natsServerName } from './nats-configuration.ts'
@@ -15,8 +15,8 @@ export const OPERATOR_AT = { host: 'operator.control', port: JOIN_PORT } as cons
 export const OWN_SOCKETS = '/tmp'
 
 /** The nkey seed of a part's NATS user, from the operator's folder `root`. It is drawn once. */
-export const nkeySeedOf = async (root: string, part: Part): Promise<string> => {
-  const path = join(root, 'nats', 'users', `${titleOf(part)}.nkey`)
+export const nkeySeedOf = async (root: string, service: Service): Promise<string> => {
+  const path = join(root, 'nats', 'users', `${titleOf(service)}.nkey`)
   const kept = (await readFileIfAny(path))?.trim()
   if (kept !== undefined) return kept
   const drawn = newNkeySeed()
@@ -26,7 +26,7 @@ export const nkeySeedOf = async (root: string, part: Part): Promise<string> => {
 
 /** How a part reaches the NATS servers of the composition. An HSM node reaches that of its zone over the zone's network. */
 export const natsSettings = (
-  { zone }: Part,
+  { zone }: Service,
   secrets: Readonly<{ ca: string; nkeySeed: string }>,
 ): Pick<ServiceCredentials, 'nats' | 'variables'> => {
   const place = DEFAULT_ZONES.findIndex((each) => each === zone)

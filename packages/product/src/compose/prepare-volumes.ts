@@ -10,7 +10,7 @@ import { clearUnfinished, type Instance, lendKeys, openInstance } from '../insta
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
 import { writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret, readRoster, type Roster, writeRoster } from '../link/roster.ts'
-import { type Part, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from '../services/service.ts'
 import type { Variables } from '../processes/service-variables.ts'
 import { customerCa } from '../ready-made/make-ready-made.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -41,35 +41,35 @@ export const openOperatorVolume = async (root: string): Promise<E.Either<StartFa
 }
 
 /** In a folder of the host, programs there find the sockets where every data folder has them. */
-const placeSockets = async ({ root, isOneFolder }: Volumes, part: Part): Promise<Variables> => {
-  const folder = isOneFolder ? servicePaths(root, part).folder : OWN_SOCKETS
-  const sockets = Object.entries(part.sockets ?? {})
+const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): Promise<Variables> => {
+  const folder = isOneFolder ? servicePaths(root, service).folder : OWN_SOCKETS
+  const sockets = Object.entries(service.sockets ?? {})
   const variables = Object.fromEntries(sockets.map(([variable, name]) => [variable, join(folder, name)]))
   if (!isOneFolder) return variables
   for (const [, name] of sockets) {
-    await symlink(join(servicePaths('', part).folder, name), join(root, name)).catch((cause: unknown) => {
+    await symlink(join(servicePaths('', service).folder, name), join(root, name)).catch((cause: unknown) => {
       if (!isSystemError(cause) || cause.code !== 'EEXIST') throw cause
     })
   }
   return { ...variables, HSMLAB_HOST_SOCKET: join(folder, 'door.sock') }
 }
 
-const volumeOf = ({ others }: Volumes, part: Part): string => join(others, 'services', titleOf(part))
+const volumeOf = ({ others }: Volumes, service: Service): string => join(others, 'services', titleOf(service))
 
 const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Promise<void> => {
   const { root, others } = volumes
   const ca = await natsCa(root)
   const operator = { ...OPERATOR_AT, fingerprint: fingerprintOf(roster.certificate) }
   const users: NatsUser[] = []
-  for (const part of instance.parts) {
-    const [title, volume, nkeySeed] = [titleOf(part), volumeOf(volumes, part), await nkeySeedOf(root, part)]
-    users.push({ rights: rightsOf(part), publicKey: nkeyOf(nkeySeed) })
-    const { nats, variables } = natsSettings(part, { ca: ca.certificate, nkeySeed })
+  for (const service of instance.services) {
+    const [title, volume, nkeySeed] = [titleOf(service), volumeOf(volumes, service), await nkeySeedOf(root, service)]
+    users.push({ rights: rightsOf(service), publicKey: nkeyOf(nkeySeed) })
+    const { nats, variables } = natsSettings(service, { ca: ca.certificate, nkeySeed })
     const given = { title, secret: homeSecret(roster, title), operator, nats }
-    const all = { ...variables, ...(await placeSockets(volumes, part)) }
-    await writeCredentials(volume, part, credentialsOf(instance, part, { ...given, variables: all }))
-    const logs = instance.logsToMake.flatMap((log) => (log.part === part ? [log.folder] : []))
-    await writeLogsToMake(volume, part, logs)
+    const all = { ...variables, ...(await placeSockets(volumes, service)) }
+    await writeCredentials(volume, service, credentialsOf(instance, service, { ...given, variables: all }))
+    const logs = instance.logsToMake.flatMap((log) => (log.service === service ? [log.folder] : []))
+    await writeLogsToMake(volume, service, logs)
   }
   for (const zone of DEFAULT_ZONES) {
     const folder = join(others, 'nats', zone)
@@ -93,19 +93,20 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
   const opened = await openOperatorVolume(volumes.root)
   if (E.isLeft(opened)) return opened
   const instance = opened.right
-  const isServed = (part: Part): boolean => existsSync(servicePaths(volumeOf(volumes, part), part).credentials)
-  const orphan = instance.isNew ? instance.parts.find(isServed) : undefined
+  const isServed = (service: Service): boolean =>
+    existsSync(servicePaths(volumeOf(volumes, service), service).credentials)
+  const orphan = instance.isNew ? instance.services.find(isServed) : undefined
   if (orphan !== undefined) {
     const cure = 'Restore it, or remove all data with: docker compose down --volumes'
-    const complaint = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${cure}`
-    return E.left({ _tag: 'ServiceFailed', complaint })
+    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${cure}`
+    return E.left({ _tag: 'ServiceFailed', message })
   }
   try {
     await clearUnfinished(instance)
     await lendKeys(instance)
     const roster = await readRoster(instance.paths)
     if (E.isLeft(roster)) return roster
-    await writeRoster(instance.paths, roster.right, volumes.isOneFolder ? [] : instance.parts.map(titleOf))
+    await writeRoster(instance.paths, roster.right, volumes.isOneFolder ? [] : instance.services.map(titleOf))
     return E.right(await handOut(volumes, instance, roster.right))
   } catch (cause) {
     return E.left({ _tag: 'FolderUnavailable', path: volumes.root, cause })

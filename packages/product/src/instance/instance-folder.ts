@@ -19,10 +19,10 @@ import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { parseJson, type Tagged } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { LogsKept } from '@hsmlab/protocol/local'
-import { partsIn } from '../services/index.ts'
+import { servicesIn } from '../services/index.ts'
 import { type Drawing, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
-import { type Part, titleOf } from '../services/service.ts'
-import { makeInstanceKeys, type PartKeys } from './make-instance-keys.ts'
+import { type Service, titleOf } from '../services/service.ts'
+import { makeInstanceKeys, type ServiceKeys } from './make-instance-keys.ts'
 
 export type InstanceFailure =
   /** HSMs lie there, and the keys by which the services know each other are gone or cannot be read. */
@@ -33,14 +33,14 @@ export type InstanceFailure =
   | Tagged<'FolderOfService', { path: string }>
 
 /** `folder`: in the data folder. */
-export type LogToMake = Readonly<{ part: Part; folder: string }>
+export type LogToMake = Readonly<{ service: Service; folder: string }>
 
 export type Instance = Readonly<{
   paths: InstancePaths
   /** Those with an hsm-node, in the order in which they were added. */
   zones: ReadonlyArray<AvailabilityZone>
-  parts: ReadonlyArray<Part>
-  keys: ReadonlyMap<Part, PartKeys>
+  services: ReadonlyArray<Service>
+  keys: ReadonlyMap<Service, ServiceKeys>
   roots: HardwareRoots
   /** Nothing was there before. */
   isNew: boolean
@@ -51,7 +51,7 @@ export type Instance = Readonly<{
 /** Lies beside the keys while logs are still to be made, and names their folders; empty: all. */
 const LOGS_TO_MAKE = 'logs-to-make'
 
-const text = (keys: PartKeys): string => `${JSON.stringify(keys, undefined, 2)}\n`
+const text = (keys: ServiceKeys): string => `${JSON.stringify(keys, undefined, 2)}\n`
 
 const entries = async (folder: string): Promise<ReadonlyArray<string>> => readdir(folder).catch(() => [])
 
@@ -61,21 +61,21 @@ const ZonesKept = t.type({ racks: t.readonlyArray(t.type({ availabilityZone: Ava
 const isFilled = async ({ root }: InstancePaths, folder: string): Promise<boolean> =>
   (await entries(join(root, folder))).length > 0
 
-const hasLog = async (paths: InstancePaths, { logFolders = [] }: Part): Promise<boolean> =>
+const hasLog = async (paths: InstancePaths, { logFolders = [] }: Service): Promise<boolean> =>
   (await Promise.all(logFolders.map((folder) => isFilled(paths, folder)))).includes(true)
 
 /** The secrets of parts that have some. A part that is new to the instance has none; one that lost them is a failure. */
 const readSecrets = async (
   paths: InstancePaths,
-  parts: ReadonlyArray<Part>,
+  services: ReadonlyArray<Service>,
   zonesBefore: ReadonlyArray<AvailabilityZone>,
-): Promise<E.Either<InstanceFailure, ReadonlyMap<Part, Secrets>>> => {
-  const kept = new Map<Part, Secrets>()
-  for (const part of parts) {
-    const read = await readServiceKeys(paths.keyFile(part.keyFile), SecretsIn(part.secrets))
-    if (E.isRight(read)) kept.set(part, read.right)
+): Promise<E.Either<InstanceFailure, ReadonlyMap<Service, Secrets>>> => {
+  const kept = new Map<Service, Secrets>()
+  for (const service of services) {
+    const read = await readServiceKeys(paths.keyFile(service.keyFile), SecretsIn(service.secrets))
+    if (E.isRight(read)) kept.set(service, read.right)
     else if (read.left._tag !== 'InstanceKeysMissing') return read
-    else if (part.zone === undefined ? await hasLog(paths, part) : zonesBefore.includes(part.zone)) return read
+    else if (service.zone === undefined ? await hasLog(paths, service) : zonesBefore.includes(service.zone)) return read
   }
   return E.right(kept)
 }
@@ -88,35 +88,37 @@ const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
 }
 
 const hasCredentials = async ({ root }: InstancePaths): Promise<boolean> => {
-  const services = join(root, 'services')
-  const found = await Promise.all((await entries(services)).map((title) => entries(join(services, title))))
+  const folder = join(root, 'services')
+  const found = await Promise.all((await entries(folder)).map((title) => entries(join(folder, title))))
   return found.flat().includes('credentials.json')
 }
 
 /** Writes the changed files: first the files of new parts, then the files that name those parts. */
 const updateKeys = async (
   paths: InstancePaths,
-  keys: ReadonlyMap<Part, PartKeys>,
-  newParts: ReadonlyArray<Part>,
+  keys: ReadonlyMap<Service, ServiceKeys>,
+  newServices: ReadonlyArray<Service>,
 ): Promise<void> => {
-  const isNew = ([part]: readonly [Part, PartKeys]): boolean => newParts.includes(part)
+  const isNew = ([service]: readonly [Service, ServiceKeys]): boolean => newServices.includes(service)
   const inOrder = [...[...keys].filter(isNew), ...[...keys].filter((each) => !isNew(each))]
-  for (const [part, content] of inOrder) {
-    const path = paths.keyFile(part.keyFile)
+  for (const [service, content] of inOrder) {
+    const path = paths.keyFile(service.keyFile)
     if (!isDeepStrictEqual(parseJson(await readFileIfAny(path)), content)) await writeSecretFile(path, text(content))
   }
 }
 
 /** The logs that are made when the product starts. Logs of HSMs are made with the HSMs. */
-const logsOf = (parts: ReadonlyArray<Part>): ReadonlyArray<LogToMake> =>
-  parts.flatMap((part) => (part.zone === undefined ? (part.logFolders ?? []).map((folder) => ({ part, folder })) : []))
+const logsOf = (services: ReadonlyArray<Service>): ReadonlyArray<LogToMake> =>
+  services.flatMap((service) =>
+    service.zone === undefined ? (service.logFolders ?? []).map((folder) => ({ service, folder })) : [],
+  )
 
 const namesOf = (logs: ReadonlyArray<LogToMake>): string => logs.map(({ folder }) => `${folder}\n`).join('')
 
 /** The logs that the key file of a part names. Files of earlier versions name none, and their parts had one log at most. */
 const knownLogs = async (
   paths: InstancePaths,
-  { keyFile, logFolders = [], beganWithoutLog = false }: Part,
+  { keyFile, logFolders = [], beganWithoutLog = false }: Service,
 ): Promise<ReadonlyArray<string>> => {
   const read = LogsKept.decode(parseJson(await readFileIfAny(paths.keyFile(keyFile))))
   return E.isRight(read) ? read.right.logs : logFolders.slice(0, beganWithoutLog ? 0 : 1)
@@ -125,14 +127,14 @@ const knownLogs = async (
 /** Logs that the instance never had. An earlier version that opened it meanwhile has dropped their names, not the logs. */
 const newLogsIn = async (
   paths: InstancePaths,
-  parts: ReadonlyArray<Part>,
-  newParts: ReadonlyArray<Part>,
+  services: ReadonlyArray<Service>,
+  newServices: ReadonlyArray<Service>,
 ): Promise<ReadonlyArray<LogToMake>> => {
   const found: LogToMake[] = []
-  for (const log of logsOf(parts)) {
+  for (const log of logsOf(services)) {
     const isNew =
-      newParts.includes(log.part) ||
-      (!(await knownLogs(paths, log.part)).includes(log.folder) && !(await isFilled(paths, log.folder)))
+      newServices.includes(log.service) ||
+      (!(await knownLogs(paths, log.service)).includes(log.folder) && !(await isFilled(paths, log.folder)))
     if (isNew) found.push(log)
   }
   return found
@@ -148,27 +150,29 @@ const openKept = async (
   if (E.isLeft(before)) return before
   const zonesBefore = before.right.racks.map(({ availabilityZone }) => availabilityZone)
   const zones = [...new Set([...zonesBefore, ...wanted])]
-  const parts = partsIn(zones)
-  const kept = await readSecrets(paths, parts, zonesBefore)
+  const services = servicesIn(zones)
+  const kept = await readSecrets(paths, services, zonesBefore)
   if (E.isLeft(kept)) return kept
-  const keys = makeInstanceKeys(drawing, parts, kept.right)
+  const keys = makeInstanceKeys(drawing, services, kept.right)
 
-  const newParts = parts.filter((part) => isOlderThanLogs(part, kept.right.get(part) ?? {}) || !kept.right.has(part))
+  const newServices = services.filter(
+    (service) => isOlderThanLogs(service, kept.right.get(service) ?? {}) || !kept.right.has(service),
+  )
   const marker = join(paths.keys, LOGS_TO_MAKE)
   const unmade = await readFileIfAny(marker)
   const named = unmade?.split('\n') ?? []
-  const newLogs = await newLogsIn(paths, parts, newParts)
-  const logsToMake = logsOf(parts).filter(
-    ({ part, folder }) =>
+  const newLogs = await newLogsIn(paths, services, newServices)
+  const logsToMake = logsOf(services).filter(
+    ({ service, folder }) =>
       unmade === '' ||
       named.includes(folder) ||
       // Earlier versions named the parts.
-      named.includes(titleOf(part)) ||
+      named.includes(titleOf(service)) ||
       newLogs.some((log) => log.folder === folder),
   )
   if (unmade !== '' && newLogs.length > 0) await writeSecretFile(marker, namesOf(logsToMake))
-  await updateKeys(paths, keys, newParts)
-  return E.right({ paths, zones, parts, keys, isNew: false, logsToMake })
+  await updateKeys(paths, keys, newServices)
+  return E.right({ paths, zones, services, keys, isNew: false, logsToMake })
 }
 
 const openKeys = async (
@@ -185,9 +189,9 @@ const openKeys = async (
     if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, zones)
     if (await hasCredentials(paths)) return E.left({ _tag: 'FolderOfService', path: paths.root })
     if (await hasHsms(paths)) return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
-    const parts = partsIn(zones)
-    const keys = makeInstanceKeys(drawing, parts)
-    return E.right({ paths, zones, parts, keys, isNew: true, logsToMake: logsOf(parts) })
+    const services = servicesIn(zones)
+    const keys = makeInstanceKeys(drawing, services)
+    return E.right({ paths, zones, services, keys, isNew: true, logsToMake: logsOf(services) })
   } catch (cause) {
     return E.left({ _tag: 'FolderUnavailable', path: paths.root, cause })
   }
@@ -228,7 +232,7 @@ export const keepInstance = async (instance: Instance): Promise<void> => {
 }
 
 /** A start that was cut short before its keys were kept left logs that nobody can open: they hold nothing. */
-export const clearUnfinished = async ({ paths, parts, isNew }: Instance): Promise<void> => {
+export const clearUnfinished = async ({ paths, services, isNew }: Instance): Promise<void> => {
   if (!isNew) return
-  for (const { folder } of logsOf(parts)) await rm(join(paths.root, folder), { recursive: true, force: true })
+  for (const { folder } of logsOf(services)) await rm(join(paths.root, folder), { recursive: true, force: true })
 }

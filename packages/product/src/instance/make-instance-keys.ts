@@ -1,8 +1,8 @@
 import { drawSecrets, type Drawing, lacksSecrets, othersOf, type Secrets } from '../services/keys.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 
 /** The content of a part's key file. */
-export type PartKeys = Readonly<Record<string, unknown>>
+export type ServiceKeys = Readonly<Record<string, unknown>>
 
 /**
  * The keys by which the parts of an instance know each other: who signs, who may command, who may restore. Secrets that
@@ -10,18 +10,20 @@ export type PartKeys = Readonly<Record<string, unknown>>
  */
 export const makeInstanceKeys = (
   drawing: Drawing,
-  parts: ReadonlyArray<Part>,
-  kept: ReadonlyMap<Part, Secrets> = new Map(),
-): ReadonlyMap<Part, PartKeys> => {
-  const secrets = new Map<Part, Secrets>()
-  for (const part of parts) {
-    const sibling = [...kept, ...secrets].find(([{ name }]) => name === part.name)?.[1]
-    const before = kept.get(part)
-    const isWhole = before !== undefined && !lacksSecrets(part, before)
-    secrets.set(part, isWhole ? before : { ...drawSecrets(drawing, part, sibling), ...before })
+  services: ReadonlyArray<Service>,
+  kept: ReadonlyMap<Service, Secrets> = new Map(),
+): ReadonlyMap<Service, ServiceKeys> => {
+  const secrets = new Map<Service, Secrets>()
+  for (const service of services) {
+    const sibling = [...kept, ...secrets].find(([{ name }]) => name === service.name)?.[1]
+    const before = kept.get(service)
+    const isWhole = before !== undefined && !lacksSecrets(service, before)
+    secrets.set(service, isWhole ? before : { ...drawSecrets(drawing, service, sibling), ...before })
   }
   const others = othersOf(secrets)
-  const logsOf = ({ logFolders = [], beganWithoutLog = false }: Part) =>
+  const logsOf = ({ logFolders = [], beganWithoutLog = false }: Service) =>
     logFolders.length > 1 || beganWithoutLog ? { logs: logFolders } : {}
-  return new Map(parts.map((part) => [part, { ...secrets.get(part), ...part.knows(others), ...logsOf(part) }]))
+  return new Map(
+    services.map((service) => [service, { ...secrets.get(service), ...service.knows(others), ...logsOf(service) }]),
+  )
 }

@@ -1,15 +1,15 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import { LOCAL_ERROR } from '@hsmlab/protocol/local'
 import type { FolderUse } from '../checkpoints/ledger.ts'
 import type { Caller } from '../link/hub.ts'
 import { refusal } from '../link/refusal.ts'
 import { hashOf, issuedAt, proves } from '../link/roster.ts'
-import { type Part, titleOf } from '../services/service.ts'
-import { changeRoster, credentialsFor, type HostsPart } from './hosts-part.ts'
-import { partAmong } from './members.ts'
+import { type Service, titleOf } from '../services/service.ts'
+import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
+import { serviceAmong } from './members.ts'
 import { fits } from './refusals.ts'
 import { setFilesAside } from './service-files.ts'
 
@@ -20,12 +20,12 @@ const POLL_MILLIS = 250
  * Adds a service to the roster that joined after the roster was backed up. Its secret proves that this operator has issued it, and
  * when. A folder that sends no report is the draft of a move that broke off.
  */
-const adopt = async (house: HostsPart, { hello, address }: Caller, part: Part): Answer<void> => {
+const adopt = async (house: HostsDeps, { hello, address }: Caller, service: Service): CallResult<void> => {
   const { title, secret, folder } = hello
   const roster = house.roster()
   const sinceMicros = folder === undefined ? undefined : issuedAt(roster, title, secret)
   if (sinceMicros === undefined || sinceMicros <= (roster.settledMicros?.[title] ?? 0)) return E.right(undefined)
-  const wasHere = titleOf(part) === title && !roster.joined.some((each) => each.title === title)
+  const wasHere = titleOf(service) === title && !roster.joined.some((each) => each.title === title)
   await house.ledger.remove(title)
   const kept = await changeRoster(house, ({ joined, proxies, settledMicros }) => ({
     joined: [...joined.filter((each) => each.title !== title), { title, secretHash: hashOf(secret), address }],
@@ -35,13 +35,13 @@ const adopt = async (house: HostsPart, { hello, address }: Caller, part: Part): 
   if (E.isLeft(kept)) return kept
   house.logger.log('warn', 'a service has joined after the backup of this data folder', { service: title, address })
   if (!wasHere) return kept
-  await house.home?.stop(part)
-  const keptIn = await setFilesAside(house.instance.paths.root, part)
+  await house.home?.stop(service)
+  const keptIn = await setFilesAside(house.instance.paths.root, service)
   await house.ledger.recordLoss({ service: title, kind: 'superseded', missing: [], keptIn })
   return kept
 }
 
-const unknown = ({ roster }: HostsPart, { hello: { title, secret } }: Caller) =>
+const unknown = ({ roster }: HostsDeps, { hello: { title, secret } }: Caller) =>
   refusal(
     'ServiceUnknown',
     issuedAt(roster(), title, secret) === undefined
@@ -50,7 +50,7 @@ const unknown = ({ roster }: HostsPart, { hello: { title, secret } }: Caller) =>
   )
 
 /** Notes where a service runs now. A roster that cannot be written does not keep it out. */
-const noteWhere = async (house: HostsPart, { hello: { title, endpoint }, address }: Caller): Promise<void> => {
+const noteWhere = async (house: HostsDeps, { hello: { title, endpoint }, address }: Caller): Promise<void> => {
   const before = house.roster().joined.find((each) => each.title === title)
   if (before === undefined || (before.address === address && before.endpoint === endpoint)) return
   const now = { address, ...(endpoint !== undefined && { endpoint }) }
@@ -68,13 +68,13 @@ const useOf = ({ hello }: Caller): FolderUse => {
 }
 
 /** Decides on a service that has its credentials already. Rejects with the system's error. */
-export const admitService = async (house: HostsPart, caller: Caller): Answer<void> => {
+export const admitService = async (house: HostsDeps, caller: Caller): CallResult<void> => {
   const { hello, address, client } = caller
   const { purpose, title, secret, folder } = hello
-  const part = partAmong(house.instance.parts, title)
-  if (part === undefined) return unknown(house, caller)
-  const isKnown = (): boolean => proves(house.roster(), title, secret, titleOf(part) === title)
-  const adopted = isKnown() ? E.right(undefined) : await house.inTurn(() => adopt(house, caller, part))
+  const service = serviceAmong(house.instance.services, title)
+  if (service === undefined) return unknown(house, caller)
+  const isKnown = (): boolean => proves(house.roster(), title, secret, titleOf(service) === title)
+  const adopted = isKnown() ? E.right(undefined) : await house.inTurn(() => adopt(house, caller, service))
   if (E.isLeft(adopted)) return adopted
   if (!isKnown()) return unknown(house, caller)
   const fit = purpose === 'start' ? fits(hello, house.version, systemClock.wallMicros()) : E.right(undefined)
@@ -86,14 +86,14 @@ export const admitService = async (house: HostsPart, caller: Caller): Answer<voi
     return current
   }
   if (purpose === 'report') return E.right(undefined)
-  const credentials = credentialsFor(house, part, title, secret)
+  const credentials = credentialsFor(house, service, title, secret)
   if (purpose === 'start') return E.map(() => undefined)(await client.call('takeCredentials', credentials))
   if (hello.digest !== credentials.digest) return refusal('SettingsChanged', 'The operator has other settings now.')
   return E.right(await noteWhere(house, caller))
 }
 
 /** Exchanges checkpoints with a joined service until its link ends. `drop` ends the link, so that the service is checked again. */
-export const pollCheckpoints = async (house: HostsPart, { hello, client }: Caller, drop: () => void): Promise<void> => {
+export const pollCheckpoints = async (house: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
   while (hello.folder !== undefined) {
     const shell = house.shell(house.roster())
     const answer = await client.call('checkpoint', { ...(await house.ledger.copies()), ...(shell && { shell }) })

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { checkNats, describeStartFailure as describeBusFailure } from '@hsmlab/adapter-nats'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemReason } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import { LogsKept, type NatsAccess, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { rightsOf } from '../bus-rights.ts'
@@ -12,10 +12,10 @@ import { greetOperator } from '../link/greet-operator.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { clearRefusal, isRefusal, storedRefusal, storeRefusal } from '../link/refusal.ts'
 import { hashOf } from '../link/roster.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { openBus } from '../services/start-service.ts'
 import { isFree, type JoinedFolder, writeJoined } from './joined-folder.ts'
-import { partTitled } from './members.ts'
+import { serviceTitled } from './members.ts'
 import { refuse } from './refusals.ts'
 import { type FileReceiver, fileReceiver } from './service-files.ts'
 import type { Token } from './token.ts'
@@ -43,7 +43,7 @@ const withOwnNats = (credentials: ServiceCredentials, own: OwnNats): ServiceCred
   return { ...credentials, nats: { ...Object.fromEntries(given), ...own, servers } }
 }
 
-const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): Answer<object> => {
+const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): CallResult<object> => {
   try {
     await work()
     return E.right({})
@@ -53,9 +53,9 @@ const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): Ans
 }
 
 /** Tries what the service will do on NATS, before anything moves. */
-const whyNoNats = async (part: Part, nats: NatsAccess, logger: Logger): Promise<string | undefined> => {
-  const checked = await checkNats(nats, [rightsOf(part)])
-  const bus = E.isLeft(checked) ? checked : await openBus(part, nats, [], logger)
+const whyNoNats = async (service: Service, nats: NatsAccess, logger: Logger): Promise<string | undefined> => {
+  const checked = await checkNats(nats, [rightsOf(service)])
+  const bus = E.isLeft(checked) ? checked : await openBus(service, nats, [], logger)
   if (E.isLeft(bus)) return describeBusFailure(bus.left)
   await bus.right.close()
   return undefined
@@ -64,26 +64,26 @@ const whyNoNats = async (part: Part, nats: NatsAccess, logger: Logger): Promise<
 const facts = ({ version }: JoiningHost) => ({ version, nowMicros: systemClock.wallMicros() })
 
 /** Uses a token: the folder gets credentials, and the files of a service that moves here. */
-export const redeem = async (host: JoiningHost, { operator, secret }: Token): Answer<JoinedFolder> => {
+export const redeem = async (host: JoiningHost, { operator, secret }: Token): CallResult<JoinedFolder> => {
   const { root, logger } = host
   let folder: JoinedFolder | undefined
   let files: FileReceiver | undefined
 
-  const takeCredentials = async (given: ServiceCredentials): Answer<object> => {
+  const takeCredentials = async (given: ServiceCredentials): CallResult<object> => {
     const credentials = withOwnNats(given, host.nats)
-    const part = partTitled(credentials.title)
-    if (part === undefined) return refuse('ServiceUnknown', `This hsmlab has no service ${credentials.title}.`)
-    const free = await isFree(root, part)
+    const service = serviceTitled(credentials.title)
+    if (service === undefined) return refuse('ServiceUnknown', `This hsmlab has no service ${credentials.title}.`)
+    const free = await isFree(root, service)
     if (E.isLeft(free)) return free
-    const unusable = await whyNoNats(part, credentials.nats, logger)
+    const unusable = await whyNoNats(service, credentials.nats, logger)
     if (unusable !== undefined) return refuse('NatsUnusable', `${unusable} The token is not used up.`)
-    const draft = { title: credentials.title, invitation: hashOf(secret), isConfirmed: false, part }
+    const draft = { title: credentials.title, invitation: hashOf(secret), isConfirmed: false, service }
     folder = draft
-    files = fileReceiver(root, part)
+    files = fileReceiver(root, service)
     return writing(host, async () => {
       await writeJoined(root, draft)
-      await writeCredentials(root, part, credentials)
-      await writeLogsToMake(root, part, part.isClient === true ? (part.logFolders ?? []) : [])
+      await writeCredentials(root, service, credentials)
+      await writeLogsToMake(root, service, service.isClient === true ? (service.logFolders ?? []) : [])
     })
   }
 
@@ -114,20 +114,20 @@ export type Renewed = Readonly<{ credentials: ServiceCredentials; ownAddress: st
  * Has the operator check the folder before a start, and fetches the current credentials. A service that has moved here starts without
  * the operator too, unless it was refused before. `isRestore`: the operator accepts an outdated folder, and records the loss.
  */
-export const renew = async (host: JoiningHost, folder: JoinedFolder, isRestore = false): Answer<Renewed> => {
+export const renew = async (host: JoiningHost, folder: JoinedFolder, isRestore = false): CallResult<Renewed> => {
   const { root } = host
-  const { part } = folder
-  const kept = await readCredentials(root, part)
+  const { service } = folder
+  const kept = await readCredentials(root, service)
   if (E.isLeft(kept)) return refuse('JoinedFolderDamaged', `${kept.left}.`)
   const { operator, title, secret } = kept.right
   let credentials = kept.right
-  const takeCredentials = async (given: ServiceCredentials): Answer<object> => {
+  const takeCredentials = async (given: ServiceCredentials): CallResult<object> => {
     // An operator that is starting does not know the endpoint yet.
     const { shell } = kept.right
     credentials = withOwnNats({ ...given, ...(given.shell === undefined && shell && { shell }) }, host.nats)
     return E.right({})
   }
-  const report = folder.isConfirmed && { folder: await readFolderReport(root, [part]), isRestore }
+  const report = folder.isConfirmed && { folder: await readFolderReport(root, [service]), isRestore }
   const hello = { purpose: 'start', title, secret, ...facts(host), ...report } as const
   const greeted = await greetOperator({ operator, hello, takes: { takeCredentials } })
   if (E.isLeft(greeted)) {
@@ -145,8 +145,8 @@ export const renew = async (host: JoiningHost, folder: JoinedFolder, isRestore =
     if (E.isRight(greeted)) await clearRefusal(root)
     // A later version of hsmlab may have given the service another log.
     const added = logsOf(credentials).filter((log) => !logsOf(kept.right).includes(log))
-    if (added.length > 0) await writeLogsToMake(root, part, [...(await readLogsToMake(root, part)), ...added])
-    if (JSON.stringify(credentials) !== JSON.stringify(kept.right)) await writeCredentials(root, part, credentials)
+    if (added.length > 0) await writeLogsToMake(root, service, [...(await readLogsToMake(root, service)), ...added])
+    if (JSON.stringify(credentials) !== JSON.stringify(kept.right)) await writeCredentials(root, service, credentials)
     if (!folder.isConfirmed) await writeJoined(root, { ...folder, isConfirmed: true })
   })
   if (E.isLeft(written)) return written

@@ -2,7 +2,7 @@ import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstancePaths, systemReason } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import { CONTROLLER_METHODS } from '@hsmlab/protocol/local'
 import type { Links } from '../link/hub.ts'
 import { linkClient } from '../link/link-client.ts'
@@ -12,7 +12,7 @@ import { refuse } from './refusals.ts'
  * Gives each HSM of a lost zone an empty folder on this host. Its HSM node then reports lost storage, and the controller replaces
  * the HSM. One that is only silent would be waited for.
  */
-export const emptyHomes = async (paths: InstancePaths, links: Links, zone: string): Answer<void> => {
+export const emptyHomes = async (paths: InstancePaths, links: Links, zone: string): CallResult<void> => {
   const known = await linkClient(links, 'controller', CONTROLLER_METHODS).call('clusters', {})
   if (E.isLeft(known)) return known
   const lost = known.right.clusters.flatMap(({ hsms }) => hsms).filter((hsm) => hsm.availabilityZone === zone)

@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemReason } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import { writeLogsToMake } from '../link/logs-to-make.ts'
 import { emptyHomes } from './empty-homes.ts'
-import { changeRoster, type HostsPart } from './hosts-part.ts'
-import { type Member, wordOf } from './members.ts'
+import { changeRoster, type HostsDeps } from './hosts-deps.ts'
+import { type Member, shortNameOf } from './members.ts'
 import { refuse } from './refusals.ts'
 import { removeFiles } from './service-files.ts'
 
@@ -17,9 +17,9 @@ const ONLY_COPY: Readonly<Record<string, string>> = {
   controller: 'all clusters with their keys, all backups and all networks',
 }
 
-const resultText = ({ part, title }: Member): string => {
-  if (part.isClient === true) return `${title} is forgotten, with its counts of key uses.`
-  if (part.zone !== undefined) return `${title} runs here again, without its HSMs. The controller replaces them.`
+const resultText = ({ service, title }: Member): string => {
+  if (service.isClient === true) return `${title} is forgotten, with its counts of key uses.`
+  if (service.zone !== undefined) return `${title} runs here again, without its HSMs. The controller replaces them.`
   const lost = ONLY_COPY[title]
   return lost === undefined
     ? `${title} runs here again, and rebuilds the audit log from the HSMs. To see whether all is back: hsmlab audit verify`
@@ -27,9 +27,12 @@ const resultText = ({ part, title }: Member): string => {
 }
 
 /** Prepares a start on this host. The loss is recorded first, so that no crash can hide it. */
-const prepare = async ({ instance: { paths }, links, ledger }: HostsPart, { part, title }: Member): Answer<void> => {
-  if (part.isClient === true) return E.right(undefined)
-  if (part.zone !== undefined) return emptyHomes(paths, links(), part.zone)
+const prepare = async (
+  { instance: { paths }, links, ledger }: HostsDeps,
+  { service, title }: Member,
+): CallResult<void> => {
+  if (service.isClient === true) return E.right(undefined)
+  if (service.zone !== undefined) return emptyHomes(paths, links(), service.zone)
   const seen = ledger.lastSeen(title)
   const missing = Object.entries(seen?.records ?? {}).flatMap(([log, records]) =>
     records > 0 ? [{ log, records }] : [],
@@ -41,11 +44,11 @@ const prepare = async ({ instance: { paths }, links, ledger }: HostsPart, { part
       missing,
       ...(seen && { lastSeenMicros: seen.atMicros }),
     })
-    await removeFiles(paths.root, part)
+    await removeFiles(paths.root, service)
     // The next `hsmlab up` then creates a ready-made cluster again.
     if (title === 'controller') await rm(join(paths.root, 'ready-made'), { force: true })
     // The audit sink takes a missing log for a damaged one, and rebuilds it.
-    await writeLogsToMake(paths.root, part, title in ONLY_COPY ? (part.logFolders ?? []) : [])
+    await writeLogsToMake(paths.root, service, title in ONLY_COPY ? (service.logFolders ?? []) : [])
     return E.right(undefined)
   } catch (cause) {
     return refuse('FolderUnavailable', `${paths.root} cannot be written: ${systemReason(cause)}.`)
@@ -53,13 +56,13 @@ const prepare = async ({ instance: { paths }, links, ledger }: HostsPart, { part
 }
 
 /** Gives up a service whose host is lost, and starts it on this host unless it is a client proxy. Right: the text for the user. */
-export const forgetService = async (house: HostsPart, member: Member, discardsData: boolean): Answer<string> => {
-  const { part, title, isElsewhere } = member
+export const forgetService = async (house: HostsDeps, member: Member, discardsData: boolean): CallResult<string> => {
+  const { service, title, isElsewhere } = member
   if (!isElsewhere) return refuse('NotElsewhere', `${title} has not joined from another host.`)
   if (title in ONLY_COPY && !discardsData) {
     return refuse(
       'NotPossibleHere',
-      `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${wordOf(member)} --discard-data`,
+      `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${shortNameOf(member)} --discard-data`,
     )
   }
   const link = house.links().of(title)
@@ -70,13 +73,13 @@ export const forgetService = async (house: HostsPart, member: Member, discardsDa
   if (E.isLeft(prepared)) return prepared
   const kept = await changeRoster(house, ({ joined, forgotten, settledMicros }) => ({
     joined: joined.filter((each) => each.title !== title),
-    forgotten: part.isClient === true ? [...forgotten, title] : forgotten,
+    forgotten: service.isClient === true ? [...forgotten, title] : forgotten,
     settledMicros: { ...settledMicros, [title]: Math.max(settledMicros?.[title] ?? 0, systemClock.wallMicros()) },
   }))
   if (E.isLeft(kept)) return kept
   house.links().of(title)?.close()
   house.logger.log('warn', 'a service on another host was given up', { service: title })
-  if (part.isClient !== true) await house.home?.start(part)
+  if (service.isClient !== true) await house.home?.start(service)
   house.notify()
   return E.right(resultText(member))
 }

@@ -2,15 +2,15 @@ import { randomBytes } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemReason } from '@hsmlab/adapter-node/local'
-import type { Answer, Hosts } from '@hsmlab/operator'
+import type { CallResult, Hosts } from '@hsmlab/operator'
 import { isLoopback } from '../link/address.ts'
 import type { Admission, Caller } from '../link/hub.ts'
 import { hashOf, type Invitation, joinedSecret } from '../link/roster.ts'
-import { type Part, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from '../services/service.ts'
 import { admitService, pollCheckpoints } from './admit-service.ts'
 import { forgetService } from './forget-service.ts'
-import { changeRoster, credentialsFor, type HostsPart } from './hosts-part.ts'
-import { type Member, memberNamed, membersOf, wordOf } from './members.ts'
+import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
+import { type Member, memberNamed, membersOf, shortNameOf } from './members.ts'
 import { fits, invitationOf, refuse } from './refusals.ts'
 import { removeFiles, sendFiles } from './service-files.ts'
 import { tokenText } from './token.ts'
@@ -21,38 +21,38 @@ const INVITATIONS_MAX = 1000
 const drawSecret = (): string => randomBytes(16).toString('base64url')
 
 /** Invites other hosts, moves services to them, and decides who may link to the operator. */
-export const openHosts = (house: HostsPart): Hosts & Admission => {
+export const openHosts = (house: HostsDeps): Hosts & Admission => {
   const { instance, logger, version, roster, links, home, inTurn } = house
-  const members = (): ReadonlyArray<Member> => membersOf(instance.parts, roster())
+  const members = (): ReadonlyArray<Member> => membersOf(instance.services, roster())
 
   const mayMove = (member: Member): E.Either<Readonly<{ code: string; message: string }>, void> => {
-    const { part, title, isElsewhere } = member
-    if (part.isClient === true) return E.right(undefined)
+    const { service, title, isElsewhere } = member
+    if (service.isClient === true) return E.right(undefined)
     if (home === undefined) return refuse('NotPossibleHere', `${title} has a container. Only a proxy can be invited.`)
     if (!isElsewhere) return E.right(undefined)
-    const lost = ` If that host is lost: hsmlab forget ${wordOf(member)}`
+    const lost = ` If that host is lost: hsmlab forget ${shortNameOf(member)}`
     const how = 'To move it again, stop it, copy its data folder, and run hsmlab join without a token.'
     return refuse('AlreadyElsewhere', `${title} has moved to another host. ${how}${lost}`)
   }
 
-  const noSuchService = (word: string, among: ReadonlyArray<Member>) =>
-    refuse('ServiceUnknown', `There is no service ${word}. There are: ${among.map(wordOf).join(', ')}.`)
+  const noSuchService = (typedName: string, among: ReadonlyArray<Member>) =>
+    refuse('ServiceUnknown', `There is no service ${typedName}. There are: ${among.map(shortNameOf).join(', ')}.`)
 
   /** Hands a service over. Until the roster says that it has moved, it starts here again. */
-  const handOver = async ({ client, address }: Caller, invitation: Invitation, part: Part): Answer<void> => {
-    const moves = part.isClient !== true
+  const handOver = async ({ client, address }: Caller, invitation: Invitation, service: Service): CallResult<void> => {
+    const moves = service.isClient !== true
     const proxies = roster().proxies + (moves ? 0 : 1)
-    const title = moves ? titleOf(part) : `${part.name}-${proxies}`
+    const title = moves ? titleOf(service) : `${service.name}-${proxies}`
     const atMicros = Math.max(
       Math.floor(systemClock.wallMicros()),
       Math.floor(roster().settledMicros?.[title] ?? 0) + 1,
     )
     const secret = joinedSecret(roster(), title, atMicros)
-    const fit = await client.call('takeCredentials', credentialsFor(house, part, title, secret))
+    const fit = await client.call('takeCredentials', credentialsFor(house, service, title, secret))
     if (E.isLeft(fit)) return fit
     await house.ledger.remove(title)
-    if (moves) await home?.stop(part)
-    const sent = moves ? await sendFiles(instance.paths.root, part, client) : E.right(undefined)
+    if (moves) await home?.stop(service)
+    const sent = moves ? await sendFiles(instance.paths.root, service, client) : E.right(undefined)
     const synced = E.isLeft(sent) ? sent : await client.call('keep', {})
     const kept = E.isLeft(synced)
       ? synced
@@ -64,24 +64,24 @@ export const openHosts = (house: HostsPart): Hosts & Admission => {
         }))
     if (E.isLeft(kept)) {
       logger.log('warn', `a host could not join. ${kept.left.message}`, { service: title, address })
-      if (moves) await home?.start(part)
+      if (moves) await home?.start(service)
       return kept
     }
     logger.log('info', 'a host has joined', { service: title, address })
-    if (moves) await removeFiles(instance.paths.root, part)
+    if (moves) await removeFiles(instance.paths.root, service)
     return kept
   }
 
-  const admitInvited = async (caller: Caller): Answer<void> => {
+  const admitInvited = async (caller: Caller): CallResult<void> => {
     const invitation = invitationOf(roster(), caller.hello.secret, systemClock.wallMicros())
     if (E.isLeft(invitation)) return invitation
     const member = memberNamed(members(), invitation.right.title)
     if (member === undefined) return noSuchService(invitation.right.title, members())
     const free = mayMove(member)
-    return E.isLeft(free) ? free : handOver(caller, invitation.right, member.part)
+    return E.isLeft(free) ? free : handOver(caller, invitation.right, member.service)
   }
 
-  const admit = async (caller: Caller): Answer<void> => {
+  const admit = async (caller: Caller): CallResult<void> => {
     const { hello } = caller
     if (hello.purpose !== 'join') return admitService(house, caller)
     const invited = invitationOf(roster(), hello.secret, systemClock.wallMicros())
@@ -90,10 +90,10 @@ export const openHosts = (house: HostsPart): Hosts & Admission => {
     return E.isLeft(fit) ? fit : inTurn(() => admitInvited(caller))
   }
 
-  const invite: Hosts['invite'] = async ({ service, forMillis }) => {
-    const first = members().filter(({ part, title }) => titleOf(part) === title)
-    const member = memberNamed(first, service)
-    if (member === undefined) return noSuchService(service, first)
+  const invite: Hosts['invite'] = async ({ service: name, forMillis }) => {
+    const first = members().filter(({ service, title }) => titleOf(service) === title)
+    const member = memberNamed(first, name)
+    if (member === undefined) return noSuchService(name, first)
     const free = mayMove(member)
     if (E.isLeft(free)) return free
     const { title } = member
@@ -110,9 +110,9 @@ export const openHosts = (house: HostsPart): Hosts & Admission => {
     return E.isLeft(kept) ? kept : E.right({ token, title, untilMicros, isLocal: isLoopback(operator.host) })
   }
 
-  const forget: Hosts['forget'] = async ({ service, discardData = false }) => {
-    const member = memberNamed(members(), service)
-    if (member === undefined) return noSuchService(service, members())
+  const forget: Hosts['forget'] = async ({ service: name, discardData = false }) => {
+    const member = memberNamed(members(), name)
+    if (member === undefined) return noSuchService(name, members())
     const done = await forgetService(house, member, discardData)
     return E.isLeft(done) ? done : E.right({ title: member.title, text: done.right })
   }

@@ -5,8 +5,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { LocalError } from '@hsmlab/protocol/local'
-import type { Part } from '../services/service.ts'
-import { partTitled } from './members.ts'
+import type { Service } from '../services/service.ts'
+import { serviceTitled } from './members.ts'
 import { refuse } from './refusals.ts'
 import { removeFiles } from './service-files.ts'
 
@@ -17,7 +17,7 @@ import { removeFiles } from './service-files.ts'
 const Note = t.strict({ title: t.string, invitation: t.string, isConfirmed: t.boolean })
 type Note = t.TypeOf<typeof Note>
 
-export type JoinedFolder = Note & Readonly<{ part: Part }>
+export type JoinedFolder = Note & Readonly<{ service: Service }>
 
 const notePath = (root: string): string => join(root, 'services', 'joined.json')
 
@@ -25,25 +25,25 @@ const notePath = (root: string): string => join(root, 'services', 'joined.json')
 export const readJoined = async (root: string): Promise<E.Either<LocalError, JoinedFolder | undefined>> => {
   const note = await readServiceKeys(notePath(root), Note)
   if (E.isLeft(note) && note.left._tag === 'InstanceKeysMissing') return E.right(undefined)
-  const part = E.isRight(note) ? partTitled(note.right.title) : undefined
-  return E.isLeft(note) || part === undefined
+  const service = E.isRight(note) ? serviceTitled(note.right.title) : undefined
+  return E.isLeft(note) || service === undefined
     ? refuse('JoinedFolderDamaged', `${notePath(root)} is damaged, or of another version.`)
-    : E.right({ ...note.right, part })
+    : E.right({ ...note.right, service })
 }
 
 export const writeJoined = (root: string, note: Note): Promise<void> =>
   writeSecretFile(notePath(root), `${JSON.stringify(Note.encode(note))}\n`)
 
 /** Removes what an unfinished join has left. */
-export const dropDraft = async (root: string, { part }: JoinedFolder): Promise<void> => {
-  await removeFiles(root, part)
+export const dropDraft = async (root: string, { service }: JoinedFolder): Promise<void> => {
+  await removeFiles(root, service)
   await rm(join(root, 'services'), { recursive: true, force: true })
 }
 
 const isFilled = async (folder: string): Promise<boolean> => existsSync(folder) && (await readdir(folder)).length > 0
 
 /** A service moves only into a folder that has no other state. */
-export const isFree = async (root: string, { logFolders = [] }: Part): Promise<E.Either<LocalError, void>> => {
+export const isFree = async (root: string, { logFolders = [] }: Service): Promise<E.Either<LocalError, void>> => {
   for (const folder of ['keys', 'services', ...logFolders]) {
     if (!(await isFilled(join(root, folder)))) continue
     return refuse('FolderInUse', `${root} has data already (${folder}). Choose another folder with --data.`)

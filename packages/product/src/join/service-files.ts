@@ -12,7 +12,7 @@ import {
   type ParamsOf,
 } from '@hsmlab/protocol/local'
 import { servicePaths } from '../link/credentials.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { refuse } from './refusals.ts'
 
 type Piece = ParamsOf<LinkMethods['takeFile']>
@@ -39,7 +39,7 @@ async function* piecesOf(root: string, path: string): AsyncGenerator<Piece> {
 /** Sends the files of a stopped service to the host that joins. */
 export const sendFiles = async (
   root: string,
-  { logFolders = [] }: Part,
+  { logFolders = [] }: Service,
   { call }: LocalClient<LinkMethods>,
 ): Promise<E.Either<LocalError, void>> => {
   try {
@@ -55,14 +55,14 @@ export const sendFiles = async (
   }
 }
 
-export const removeFiles = async (root: string, { logFolders = [] }: Part): Promise<void> => {
+export const removeFiles = async (root: string, { logFolders = [] }: Service): Promise<void> => {
   for (const folder of logFolders) await rm(join(root, folder), { recursive: true, force: true })
 }
 
 /** Moves the logs of a stopped service into a new folder, and resolves with its path. Rejects with the system's error. */
-export const setFilesAside = async (root: string, part: Part): Promise<string> => {
-  const aside = join(servicePaths(root, part).folder, `superseded-${new Date().toISOString().replaceAll(':', '-')}`)
-  for (const folder of part.logFolders ?? []) {
+export const setFilesAside = async (root: string, service: Service): Promise<string> => {
+  const aside = join(servicePaths(root, service).folder, `superseded-${new Date().toISOString().replaceAll(':', '-')}`)
+  for (const folder of service.logFolders ?? []) {
     await mkdir(dirname(join(aside, folder)), { recursive: true, mode: 0o700 })
     if (existsSync(join(root, folder))) await system.files.rename(join(root, folder), join(aside, folder))
   }
@@ -73,7 +73,7 @@ export const setFilesAside = async (root: string, part: Part): Promise<string> =
 export type FileReceiver = Readonly<{ take: (piece: Piece) => Promise<number>; sync: () => Promise<void> }>
 
 /** Writes the files of a service into the data folder `root`, and nowhere but into the folders of its logs. */
-export const fileReceiver = (root: string, { logFolders = [] }: Part): FileReceiver => {
+export const fileReceiver = (root: string, { logFolders = [] }: Service): FileReceiver => {
   const written = new Set<string>()
   let size = 0
   return {

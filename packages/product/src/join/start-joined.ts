@@ -8,7 +8,7 @@ import {
   takePidFile,
   writeInstanceFile,
 } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import {
   CONTROL_METHODS,
   type ControlMethods,
@@ -25,7 +25,7 @@ import { readCredentials } from '../link/credentials.ts'
 import { isFinal } from '../link/refusal.ts'
 import { hashOf } from '../link/roster.ts'
 import { serverOf } from '../services/open-service.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { loopbackWarning } from '../processes/endpoint-address.ts'
 import { serviceProcess } from '../processes/service-process.ts'
 import { type HostOptions, hostVariables } from '../processes/service-variables.ts'
@@ -58,7 +58,7 @@ export type Joined = Omit<Embedded, 'readyMade'> &
   }>
 
 /** The folder of the service: the one that has joined before, or what the token brings. */
-const folderOf = async (host: JoiningHost, text: string | undefined): Answer<JoinedFolder> => {
+const folderOf = async (host: JoiningHost, text: string | undefined): CallResult<JoinedFolder> => {
   const { root } = host
   const token = text === undefined ? undefined : readToken(text)
   if (token !== undefined && E.isLeft(token)) return refuse('TokenMalformed', token.left)
@@ -84,7 +84,13 @@ const folderOf = async (host: JoiningHost, text: string | undefined): Answer<Joi
 }
 
 /** Commands on this host can stop the service, and set up a shell. The others need the operator. */
-const controlHandlers = (file: InstanceFile, root: string, part: Part, { credentials }: Renewed, stop: () => void) => {
+const controlHandlers = (
+  file: InstanceFile,
+  root: string,
+  service: Service,
+  { credentials }: Renewed,
+  stop: () => void,
+) => {
   const { title, operator } = credentials
   const cure = 'Run the command there, or set HSMLAB_URL and HSMLAB_API_TOKEN, and leave out --data.'
   const elsewhere = async () =>
@@ -93,14 +99,14 @@ const controlHandlers = (file: InstanceFile, root: string, part: Part, { credent
     ...Object.fromEntries(Object.keys(CONTROL_METHODS).map((method) => [method, elsewhere])),
     env: async () => {
       // The service keeps the endpoint in this file up to date.
-      const current = await readCredentials(root, part)
+      const current = await readCredentials(root, service)
       if (E.isLeft(current)) return refuse('JoinedFolderDamaged', `${current.left}.`)
       const { endpoint = '', hasIam = false, loopbackOf } = current.right.shell ?? {}
-      const own = part.hasEndpoint === true ? file : { ...file, endpoint }
+      const own = service.hasEndpoint === true ? file : { ...file, endpoint }
       // AWS's tools take an empty endpoint for AWS itself.
       if (own.endpoint === '')
         return refuse('EndpointUnknown', 'The operator has not named the AWS endpoint yet. See: hsmlab status')
-      const warning = part.hasEndpoint === true ? undefined : loopbackWarning(loopbackOf)
+      const warning = service.hasEndpoint === true ? undefined : loopbackWarning(loopbackOf)
       return E.right({ variables: instanceVariables(own, root, hasIam), ...(warning && { warning }) })
     },
     down: async () => {
@@ -111,7 +117,7 @@ const controlHandlers = (file: InstanceFile, root: string, part: Part, { credent
 }
 
 /** Runs the service of an invitation on this host, in a process of its own, and starts it again when it ends. A final refusal requests the stop. */
-export const startJoined = async (options: JoinOptions): Answer<Joined> => {
+export const startJoined = async (options: JoinOptions): CallResult<Joined> => {
   const root = resolve(options.dataDirectory)
   const closers: Closers = []
   const fail = (failure: StartFailure): Promise<E.Either<LocalError, never>> =>
@@ -130,7 +136,7 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const switched = await writeSwitches(root, options.switches)
   if (E.isLeft(switched)) return fail(switched.left)
 
-  const { part, title } = folder.right
+  const { service, title } = folder.right
   const socket = instanceSockets(root, options)
   const own = { ...options, host: options.host ?? first.right.ownAddress ?? '0.0.0.0' }
   let requestStop = (): void => undefined
@@ -139,8 +145,8 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   })
   let refused: LocalError | undefined
   let isFirst = true
-  const service = serviceProcess({
-    service: part.name,
+  const child = serviceProcess({
+    service: service.name,
     title,
     environment: async () => {
       const renewed = isFirst ? first : await renew(host, { ...folder.right, isConfirmed: true })
@@ -149,13 +155,13 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
         refused = renewed.left
         requestStop()
       }
-      return E.isLeft(renewed) ? E.left(renewed.left.message) : E.right(hostVariables(own, root, socket, part))
+      return E.isLeft(renewed) ? E.left(renewed.left.message) : E.right(hostVariables(own, root, socket, service))
     },
     logFile: join(root, 'log', `${title}.log`),
     logger: options.logger,
   })
-  closers.push(service.stop)
-  const started = await service.start()
+  closers.push(child.stop)
+  const started = await child.start()
   if (E.isLeft(started)) {
     const message = `${started.left}\n${title} belongs to this host now. Start it with: hsmlab join --data ${root}`
     return abandon(closers, { code: 'ServiceFailed', message })
@@ -166,7 +172,7 @@ export const startJoined = async (options: JoinOptions): Answer<Joined> => {
   const joined = { title, operator: addressText(operator), isConnected: first.right.ownAddress !== undefined }
   const file = { ...instanceFileOf(socket, endpoint, options.listen), joined }
 
-  const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, part, first.right, requestStop))
+  const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, service, first.right, requestStop))
   const control = await listenOnUnixSocket(file.controlSocket, serve)()
   if (E.isLeft(control)) return fail({ _tag: 'SocketFailed', path: file.controlSocket, cause: control.left })
   closers.push(control.right.close)

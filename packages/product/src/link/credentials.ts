@@ -3,11 +3,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readServiceKeys, systemReason, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Instance } from '../instance/instance-folder.ts'
-import { type Part, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from '../services/service.ts'
 
 /** What a service has in its own data folder `root`, beside its logs. */
-export const servicePaths = (root: string, part: Pick<Part, 'name' | 'zone'>) => {
-  const folder = join(root, 'services', titleOf(part))
+export const servicePaths = (root: string, service: Pick<Service, 'name' | 'zone'>) => {
+  const folder = join(root, 'services', titleOf(service))
   return {
     folder,
     credentials: join(folder, 'credentials.json'),
@@ -20,22 +20,29 @@ export const servicePaths = (root: string, part: Pick<Part, 'name' | 'zone'>) =>
 export type Surroundings = Omit<ServiceCredentials, 'keys' | 'hardware'>
 
 /** The credentials of a part. They have no secret of another part, apart from what all HSM nodes have in common. */
-export const credentialsOf = ({ keys, roots }: Instance, part: Part, given: Surroundings): ServiceCredentials => ({
+export const credentialsOf = (
+  { keys, roots }: Instance,
+  service: Service,
+  given: Surroundings,
+): ServiceCredentials => ({
   ...given,
-  keys: keys.get(part) ?? {},
-  ...(part.zone !== undefined && { hardware: roots }),
+  keys: keys.get(service) ?? {},
+  ...(service.zone !== undefined && { hardware: roots }),
 })
 
 /** Rejects with the system's error. */
-export const writeCredentials = (root: string, part: Part, credentials: ServiceCredentials): Promise<void> =>
+export const writeCredentials = (root: string, service: Service, credentials: ServiceCredentials): Promise<void> =>
   writeSecretFile(
-    servicePaths(root, part).credentials,
+    servicePaths(root, service).credentials,
     `${JSON.stringify(ServiceCredentials.encode(credentials), undefined, 2)}\n`,
   )
 
 /** Left: why there are none. */
-export const readCredentials = async (root: string, part: Part): Promise<E.Either<string, ServiceCredentials>> => {
-  const path = servicePaths(root, part).credentials
+export const readCredentials = async (
+  root: string,
+  service: Service,
+): Promise<E.Either<string, ServiceCredentials>> => {
+  const path = servicePaths(root, service).credentials
   try {
     return E.mapLeft(() => `${path} is missing or damaged`)(await readServiceKeys(path, ServiceCredentials))
   } catch (cause) {

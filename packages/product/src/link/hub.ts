@@ -71,9 +71,9 @@ export const openHub = async (
 
   const accept = async (link: Link): Promise<void> => {
     const client = clientOver(link.open(STREAMS.greeting), LINK_METHODS)
-    const told = await inTime(systemClock, HELLO_MILLIS_MAX, client.call('hello', {}))
-    if (told === undefined || E.isLeft(told)) return link.close()
-    const hello = told.right
+    const greeting = await inTime(systemClock, HELLO_MILLIS_MAX, client.call('hello', {}))
+    if (greeting === undefined || E.isLeft(greeting)) return link.close()
+    const hello = greeting.right
     const caller = { hello, address: link.address, client, alone: () => alone(hello) }
     const verdict = await admit(caller)
     // Services of 0.3.0 stop after any `refuse`. After a closed link they dial again.

@@ -5,7 +5,7 @@ import { mutex } from '@hsmlab/event-sourcing'
 import type { Hosts } from '@hsmlab/operator'
 import type { OperatorAddress } from '@hsmlab/protocol/local'
 import { type Ledger, openLedger } from '../checkpoints/ledger.ts'
-import type { HostsPart } from '../join/hosts-part.ts'
+import type { HostsDeps } from '../join/hosts-deps.ts'
 import { openHosts } from '../join/hosts.ts'
 import { type Member, membersOf } from '../join/members.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -23,7 +23,7 @@ const latch = (): Readonly<{ opened: Promise<void>; open: () => void }> => {
   return { opened, open }
 }
 
-export type LinksPart = Pick<HostsPart, 'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home'> &
+export type LinksOptions = Pick<HostsDeps, 'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home'> &
   Readonly<{
     /** Left out: the loopback, at the port of the last start if it is free. */
     joinAt: JoinAddress | undefined
@@ -46,14 +46,14 @@ export type OpenLinks = Readonly<{
 }>
 
 /**
- * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `part` may be called before this
+ * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `service` may be called before this
  * resolves.
  */
-export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure, OpenLinks>> => {
-  const { instance, joinAt, inContainers = [] } = part
+export const openLinks = async (service: LinksOptions): Promise<E.Either<StartFailure, OpenLinks>> => {
+  const { instance, joinAt, inContainers = [] } = service
   const read = await readRoster(instance.paths)
   if (E.isLeft(read)) return read
-  const ledger = await openLedger(instance, part.logger).catch((cause: unknown) =>
+  const ledger = await openLedger(instance, service.logger).catch((cause: unknown) =>
     E.left<StartFailure, Ledger>({ _tag: 'FolderUnavailable', path: instance.paths.root, cause }),
   )
   if (E.isLeft(ledger)) return ledger
@@ -73,7 +73,7 @@ export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure,
   const operator = (): OperatorAddress => ({ host, port: hub.port, fingerprint: fingerprintOf(roster.certificate) })
   const inTurn = mutex()
   const hosts = openHosts({
-    ...part,
+    ...service,
     roster: () => roster,
     keep,
     notify,
@@ -109,7 +109,7 @@ export const openLinks = async (part: LinksPart): Promise<E.Either<StartFailure,
     hosts,
     nearAddress: { ...operator(), host: isIP(host) === 0 ? LOOPBACK : host },
     roster: () => roster,
-    members: () => membersOf(instance.parts, roster),
+    members: () => membersOf(instance.services, roster),
     onChange: (listener) => void listeners.push(listener),
     acceptTokens: started.open,
   })

@@ -136,7 +136,7 @@ export const readNatsCredentials = async (
       : named(natsCreds, '--nats-creds', 'HSMLAB_NATS_CREDS')
   const nkey =
     natsNkey === undefined && natsCreds !== undefined ? undefined : named(natsNkey, '--nats-nkey', 'HSMLAB_NATS_NKEY')
-  const parts = await Promise.all([
+  const results = await Promise.all([
     asMember('ca', readFile(named(options.natsTlsca, '--nats-tlsca', 'HSMLAB_NATS_CA'), certificates)),
     readClient(
       named(options.natsTlscert, '--nats-tlscert', 'HSMLAB_NATS_CERT'),
@@ -146,7 +146,7 @@ export const readNatsCredentials = async (
     asMember('nkeySeed', readFile(nkey, textWith(readNkeySeed))),
     readLogin(options, environment, login),
   ])
-  const mistakes = parts.filter(E.isLeft).map(({ left }) => left)
+  const mistakes = results.filter(E.isLeft).map(({ left }) => left)
   if (creds !== undefined && nkey !== undefined) mistakes.push(`Give ${creds.by} or ${nkey.by}, but not both`)
   if (mistakes.length > 0) {
     return E.left({
@@ -155,5 +155,5 @@ export const readNatsCredentials = async (
     })
   }
   const first: NatsCredentials = options.natsTlsfirst === true ? { tlsFirst: true } : {}
-  return E.right(parts.filter(E.isRight).reduce((all, { right }) => ({ ...all, ...right }), first))
+  return E.right(results.filter(E.isRight).reduce((all, { right }) => ({ ...all, ...right }), first))
 }

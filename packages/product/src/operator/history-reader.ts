@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { MEMORY_ENVIRONMENT, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
-import type { Answer, HistoryReader } from '@hsmlab/operator'
+import type { CallResult, HistoryReader } from '@hsmlab/operator'
 import {
   type ControlMethods,
   type EventSink,
@@ -44,7 +44,7 @@ const notRead = (what: string): E.Either<LocalError, never> =>
   })
 
 /** Right: the process has printed a result or an error. Rejects if it cannot start. */
-const watch = async (child: ChildProcess, request: HistoryRequest, { emit, onGone }: Output): Answer<object> => {
+const watch = async (child: ChildProcess, request: HistoryRequest, { emit, onGone }: Output): CallResult<object> => {
   let [cause, hasPrinted, isLate] = ['', false, false]
   onGone(() => void child.kill('SIGKILL'))
   const late = setTimeout(() => (isLate = child.kill('SIGKILL')), ANSWER_MILLIS_MAX)
@@ -84,7 +84,7 @@ export const historyReader = (
   let last: Promise<unknown> = Promise.resolve()
   let waiting = 0
 
-  const ask = async (method: HistoryRequest['method'], params: object, output: Output): Answer<object> => {
+  const ask = async (method: HistoryRequest['method'], params: object, output: Output): CallResult<object> => {
     if (waiting >= WAITING_MAX) return TOO_MANY
     let isGone = false
     output.onGone(() => (isGone = true))

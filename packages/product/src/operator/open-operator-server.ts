@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket, readHostLosses } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
-import type { Primitives } from '@hsmlab/crypto'
 import { serviceMacKey } from '@hsmlab/inspect'
 import {
   type Chaos,
@@ -10,6 +9,7 @@ import {
   controlHandlers,
   type Hosts,
   sampleFigures,
+  type ServiceApis,
   type ServiceHandle,
   startChaos,
 } from '@hsmlab/operator'
@@ -17,7 +17,6 @@ import type { Logger, MetricSource } from '@hsmlab/ports'
 import { CONTROL_METHODS, type InstanceFile, serveLocal, type RunMode } from '@hsmlab/protocol/local'
 import { awsModels } from '@hsmlab/region'
 import { instanceVariables } from '../instance/instance-variables.ts'
-import type { Shown } from '../services/views.ts'
 import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { historyReader } from './history-reader.ts'
@@ -26,11 +25,10 @@ import { scenarioRunner } from './scenario-runner.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
 import { tunnelTargets } from './tunnel-targets.ts'
 
-export type OperatorServerPart = Readonly<{
-  engine: Pick<Primitives, 'sha256'>
+export type OperatorServerOptions = Readonly<{
   logger: Logger
-  way: RunMode
-  shown: Shown
+  runMode: RunMode
+  apis: ServiceApis
   /** Those of `hsmlab chaos` beside the hsm-nodes. */
   services: ReadonlyArray<ServiceHandle>
   metrics: ReadonlyArray<MetricSource>
@@ -64,48 +62,49 @@ export type OperatorServerPart = Readonly<{
 export type OperatorServer = Readonly<{ console: string | undefined; close: () => Promise<void> }>
 
 /** The server at which `hsmlab` asks, whether the services are in this process, processes or containers. */
-export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Either<StartFailure, OperatorServer>> => {
-  const { engine, way, shown, services, controlSocket, dataDirectory, file } = part
+export const openOperatorServer = async (
+  options: OperatorServerOptions,
+): Promise<E.Either<StartFailure, OperatorServer>> => {
+  const { runMode, apis, services, controlSocket, dataDirectory, file } = options
   const chaos = startChaos({
     clock: systemClock,
-    way,
-    ...shown,
+    runMode,
+    ...apis,
     services,
     awsActions: (await awsModels()).flatMap(actionsIn),
   })
-  part.onChaos?.(chaos)
+  options.onChaos?.(chaos)
   // The start ends by printing these logins. The HSMs hash the passwords meanwhile, and remember the results.
   // A failure loses nothing: this only warms the results, and the start asks again.
-  clusterLogins(shown.controller, shown.hsmNodes, READY_MADE_LOGINS).catch(() => undefined)
+  clusterLogins(apis, READY_MADE_LOGINS).catch(() => undefined)
   let served: ServedConsole | undefined
   const handlers = controlHandlers({
-    engine,
     facts: {
-      version: part.version,
-      strict: part.strict,
+      version: options.version,
+      strict: options.strict,
       pid: file().pid,
       dataDirectory,
       startedAtMicros: systemClock.wallMicros(),
-      variables: () => [...instanceVariables(file(), dataDirectory, part.hasIam), ...(served?.variables ?? [])],
-      warning: part.envWarning,
+      variables: () => [...instanceVariables(file(), dataDirectory, options.hasIam), ...(served?.variables ?? [])],
+      warning: options.envWarning,
       console: () => served?.url,
       listener: () => served?.listener,
     },
-    ...shown,
-    metrics: part.metrics,
+    ...apis,
+    metrics: options.metrics,
     clock: systemClock,
     chaos,
-    hosts: part.hosts,
+    hosts: options.hosts,
     hostLosses: async () => {
-      const read = await readHostLosses(part.root)
+      const read = await readHostLosses(options.root)
       return E.isLeft(read) ? read : E.right({ losses: read.right })
     },
     readyMadeLogins: READY_MADE_LOGINS,
-    stop: part.stop,
-    holdWrites: way === 'compose' ? undefined : (pid) => holdWrites(part.root, pid),
-    ...historyReader(part.root),
-    macKeyOf: (log) => serviceMacKey(part.root, log),
-    scenarios: way === 'compose' ? undefined : scenarioRunner(part.root),
+    stop: options.stop,
+    holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),
+    ...historyReader(options.root),
+    macKeyOf: (log) => serviceMacKey(options.root, log),
+    scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root),
   })
   const control = await listenOnUnixSocket(controlSocket, (connection) =>
     serveLocal(CONTROL_METHODS, { handlers, ended: () => undefined }, connection),
@@ -115,9 +114,9 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     return E.left({ _tag: 'SocketFailed', path: controlSocket, cause: control.left })
   }
   const stopSampling = sampleFigures(
-    { clock: systemClock, logger: part.logger },
-    part.metrics,
-    shown.cloudwatch.keepFigures,
+    { clock: systemClock, logger: options.logger },
+    options.metrics,
+    apis.region.keepFigures,
   )
   const close = async (): Promise<void> => {
     stopSampling()
@@ -125,9 +124,9 @@ export const openOperatorServer = async (part: OperatorServerPart): Promise<E.Ei
     chaos.close()
     await control.right.close()
   }
-  if (part.console !== undefined) {
-    const targets = tunnelTargets(file(), part.root, part.endpoint ?? (() => file().endpoint))
-    const opened = await serveConsole({ ...part, targets }, part.console, handlers)
+  if (options.console !== undefined) {
+    const targets = tunnelTargets(file(), options.root, options.endpoint ?? (() => file().endpoint))
+    const opened = await serveConsole({ ...options, targets }, options.console, handlers)
     if (E.isLeft(opened)) {
       await close()
       return opened

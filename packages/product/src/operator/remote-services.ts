@@ -1,67 +1,71 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { remoteFaults, type ServiceHandle, type ServicePower } from '@hsmlab/operator'
+import type { ServiceApis, ServiceHandle, ServicePower } from '@hsmlab/operator'
 import type { MetricSource } from '@hsmlab/ports'
-import { FAULT_METHODS, HEALTH_METHODS } from '@hsmlab/protocol/local'
+import { COMMON_METHODS, type LocalMethods, remoteApi } from '@hsmlab/protocol/local'
 import type { Member } from '../join/members.ts'
 import { linkClient, type LinkClientOptions } from '../link/link-client.ts'
 import type { OpenLinks } from '../link/open-links.ts'
-import type { Part, RemoteService } from '../services/service.ts'
-import { allShown, type Shown } from '../services/views.ts'
+import { allApis } from '../services/all-apis.ts'
+import { type RemoteService, RESTART_MILLIS, type Service } from '../services/service.ts'
 
-/** Ends and starts the process of a part on the operator's host. */
-export type PartPower = ServicePower & Pick<LinkClientOptions, 'isPaused' | 'isStarting'>
+/** Kills, pauses and starts the process of a service on the operator's host. */
+export type ProcessPower = ServicePower & Pick<LinkClientOptions, 'isPaused' | 'isStarting'>
 
 export type RemoteServices = Readonly<{
-  shown: Shown
-  /** Those of `hsmlab chaos` beside the HSM nodes. */
+  apis: ServiceApis
+  /** The targets of `hsmlab chaos` other than the HSM nodes. */
   services: ReadonlyArray<ServiceHandle>
   metrics: ReadonlyArray<MetricSource>
 }>
 
-/** A service that does not answer has no figures now. */
-const metricsOf = ({ client }: RemoteService): MetricSource => {
-  const { call } = client(HEALTH_METHODS)
+/** An unreachable service contributes no samples. Its series then have a gap, as with a Prometheus target that is down. */
+const metricsOf = ({ api }: RemoteService): MetricSource => {
+  const { metrics } = api(COMMON_METHODS)
   return async () => {
-    const answer = await call('metrics', {})
-    return E.isLeft(answer) ? [] : answer.right.metrics
+    const result = await metrics()
+    return E.isLeft(result) ? [] : result.right.metrics
   }
 }
 
 const refill = <A>(list: ReadonlyArray<A>, items: ReadonlyArray<A>): void =>
   void (list as Array<A>).splice(0, Infinity, ...items)
 
-/** The operator's view of the services over their links. Its lists change in place when a service joins, moves or is forgotten. */
-export const remoteServices = (links: OpenLinks, powerOf: (part: Part) => PartPower | undefined): RemoteServices => {
+/** The APIs of the services over their links. The lists change in place when a service joins, moves or is forgotten. */
+export const remoteServices = (
+  links: OpenLinks,
+  powerOf: (service: Service) => ProcessPower | undefined,
+): RemoteServices => {
   const hasMoved = (title: string): boolean => links.roster().joined.some((each) => each.title === title)
-  const remoteOf = ({ part, title, isElsewhere }: Member): RemoteService => {
-    const power = isElsewhere ? undefined : powerOf(part)
-    // A view that was made before the service moved must not wait for the process that it has left here.
-    const isPaused = (): boolean => power?.isPaused?.() === true && !hasMoved(title)
-    const client: RemoteService['client'] = (methods, reconnectTimeoutMillis = 0) =>
-      linkClient(links.hub, title, methods, { ...power, isPaused, reconnectTimeoutMillis })
-    return { title, client, power }
+  const remoteOf = ({ service, title }: Member): RemoteService => {
+    // Evaluated for each call: after a move, the process that the service has left on this host no longer matters.
+    const power = (): ProcessPower | undefined => (hasMoved(title) ? undefined : powerOf(service))
+    const isPaused = (): boolean => power()?.isPaused?.() === true
+    const isStarting = (): boolean => power()?.isStarting?.() === true
+    const api: RemoteService['api'] = (methods, retried = []) =>
+      remoteApi(methods, (name) => {
+        const reconnectTimeoutMillis = retried === 'all' || retried.includes(name) ? RESTART_MILLIS : 0
+        return linkClient<LocalMethods>(links.hub, title, methods, { isPaused, isStarting, reconnectTimeoutMillis })
+      })
+    return { title, api, power: power() }
   }
-  const look = (): RemoteServices => {
-    const all = links.members().map((member) => ({ part: member.part, remote: remoteOf(member) }))
+  const current = (): RemoteServices => {
+    const all = links.members().map((member) => ({ service: member.service, remote: remoteOf(member) }))
     return {
-      shown: allShown(all.map(({ part, remote }) => part.remoteView(remote))),
-      services: all.flatMap(({ part: { place }, remote: { client, power } }) =>
-        place === undefined ? [] : [{ name: place, ...remoteFaults(client(FAULT_METHODS)), ...(power && { power }) }],
+      apis: allApis(all.map(({ service, remote }) => service.remoteApis(remote))),
+      services: all.flatMap(({ service: { place }, remote: { api, power } }) =>
+        place === undefined ? [] : [{ name: place, setFaults: api(COMMON_METHODS).setFaults, ...(power && { power }) }],
       ),
       metrics: all.map(({ remote }) => metricsOf(remote)),
     }
   }
-  const seen = look()
+  const held = current()
   links.onChange(() => {
-    const now = look()
-    // The operator holds on to the lists, and to the proxy that stands for all. Other views do not depend on the host.
-    for (const name of Object.keys(seen.shown) as ReadonlyArray<keyof Shown>) {
-      const [kept, fresh] = [seen.shown[name], now.shown[name]]
-      if (Array.isArray(kept) && Array.isArray(fresh)) refill(kept, fresh)
-    }
-    Object.assign(seen.shown.proxy, now.shown.proxy)
-    refill(seen.services, now.services)
-    refill(seen.metrics, now.metrics)
+    // The operator keeps references to these lists. The other APIs do not depend on where their service runs.
+    const { apis, services, metrics } = current()
+    refill(held.apis.hsmNodes, apis.hsmNodes)
+    refill(held.apis.proxies, apis.proxies)
+    refill(held.services, services)
+    refill(held.metrics, metrics)
   })
-  return seen
+  return held
 }

@@ -1,24 +1,24 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
+import { systemClock } from '@hsmlab/adapter-node'
 import { removeInstanceFile, systemReason, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import type { OwnKey } from '@hsmlab/aws-front'
 import { sleep } from '@hsmlab/ports'
 import type { Member } from '../join/members.ts'
 import type { OpenLinks } from '../link/open-links.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import type { ReadyMade } from '../ready-made/make-ready-made.ts'
 import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { DEFAULT_ZONES } from '../zones.ts'
-import { openOperatorServer, type OperatorServerPart } from './open-operator-server.ts'
-import { type PartPower, remoteServices } from './remote-services.ts'
+import { openOperatorServer, type OperatorServerOptions } from './open-operator-server.ts'
+import { type ProcessPower, remoteServices } from './remote-services.ts'
 
-export type OperatorOptions = Omit<OperatorServerPart, 'engine' | 'shown' | 'services' | 'metrics' | 'hasIam'> &
+export type OperatorOptions = Omit<OperatorServerOptions, 'apis' | 'services' | 'metrics' | 'hasIam'> &
   SetUp &
   Readonly<{
     links: OpenLinks
     /** Left out: this process can end and start no other. */
-    powerOf?: (part: Part) => PartPower | undefined
+    powerOf?: (service: Service) => ProcessPower | undefined
     /** Where `cloudhsm-cli` is served, and the AWS API, as this process sees them. */
     clientSocket: string
     endpoint: () => string
@@ -49,21 +49,16 @@ const missing = async ({ hosts }: OpenLinks): Promise<ReadonlyArray<string>> => 
 export const startOperator = async (options: OperatorOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { root, links, file, ownKey, logger, clientSocket, powerOf = () => undefined } = options
   const away = await missing(links)
-  const engine = opensslEngine()
   const remote = remoteServices(links, powerOf)
   const hasIam = ownKey !== undefined
-  const server = await openOperatorServer({ ...options, ...remote, engine, hosts: links.hosts, hasIam })
-  if (E.isLeft(server)) {
-    await engine.close()
-    return server
-  }
+  const server = await openOperatorServer({ ...options, ...remote, hosts: links.hosts, hasIam })
+  if (E.isLeft(server)) return server
   const close = async (): Promise<void> => {
     await removeInstanceFile(root)
     await server.right.close()
-    await engine.close()
   }
   if (away.length > 0) logger.log('warn', 'the operator starts without some services', { services: away.join(', ') })
-  const parts = {
+  const deps = {
     clock: systemClock,
     dataDirectory: root,
     endpoint: options.endpoint(),
@@ -72,10 +67,10 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     key: ownKey,
   }
   // People need the operator most when a host is away. Only fixtures, which they have asked for now, make the start fail.
-  const isLost = ({ part, title, isElsewhere }: Member): boolean =>
-    isElsewhere && away.includes(title) && (part.place === 'region' || part.place === 'controller')
+  const isLost = ({ service, title, isElsewhere }: Member): boolean =>
+    isElsewhere && away.includes(title) && (service.place === 'region' || service.place === 'controller')
   const cannotLook = options.fixtures === undefined && links.members().some(isLost)
-  const made = await setUp(cannotLook ? { ...options, empty: true } : options, parts, remote.shown)
+  const made = await setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
   if (E.isLeft(made)) {
     await close()
     return made

@@ -8,7 +8,7 @@ import * as t from 'io-ts'
 import { findAbove, SERVICE_MEMORY_ENVIRONMENT, system } from '@hsmlab/adapter-node/local'
 import type { Logger } from '@hsmlab/ports'
 
-export type ServiceProcessPart = Readonly<{
+export type ServiceProcessOptions = Readonly<{
   /** Name of its folder in `services/`. */
   service: string
   /** What people call it: the service, and its zone. */
@@ -50,11 +50,11 @@ const HIDDEN = { windowsHide: true }
 
 const STOP_MILLIS_MAX = 10_000
 /** How much of standard error is kept, to say why a service did not start. */
-const COMPLAINT_SIZE_MAX = 4096
+const STDERR_SIZE_MAX = 4096
 /** Between two attempts to bring back what died. */
 const REVIVE_MILLIS = 1000
 
-export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
+export const serviceProcess = (options: ServiceProcessOptions): ServiceProcess => {
   let child: ChildProcess | undefined
   let paused = false
   let ended = false
@@ -68,27 +68,27 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     if (child !== dead) return
     child = undefined
     const order = orders
-    part.logger.log('warn', 'a service died and is started again', { service: part.title })
+    options.logger.log('warn', 'a service died and is started again', { service: options.title })
     for (;;) {
       reviving = true
       const back = await launch(order)
       reviving = false
       if (E.isRight(back) || order !== orders) return
-      part.logger.log('error', back.left, { service: part.title })
+      options.logger.log('error', back.left, { service: options.title })
       await after(REVIVE_MILLIS)
     }
   }
 
   const launch = async (order: number): Promise<E.Either<string, ReadyMessage>> => {
-    const environment = await part.environment()
+    const environment = await options.environment()
     if (E.isLeft(environment)) return environment
-    await mkdir(dirname(part.logFile), { recursive: true, mode: 0o700 })
-    const log = await open(part.logFile, 'a', 0o600)
+    await mkdir(dirname(options.logFile), { recursive: true, mode: 0o700 })
+    const log = await open(options.logFile, 'a', 0o600)
     if (order !== orders) {
       await log.close()
-      return E.left(`${part.title} is not wanted any more`)
+      return E.left(`${options.title} is not wanted any more`)
     }
-    const started = fork(mainOf(part.service), [], {
+    const started = fork(mainOf(options.service), [], {
       env: { ...process.env, ...SERVICE_MEMORY_ENVIRONMENT, ...environment.right },
       stdio: ['ignore', log.fd, 'pipe', 'ipc'],
       ...HIDDEN,
@@ -96,9 +96,9 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     child = started
     paused = false
     ended = false
-    let complaint = ''
+    let stderr = ''
     started.stderr?.on('data', (chunk: Buffer) => {
-      complaint = (complaint + chunk.toString()).slice(-COMPLAINT_SIZE_MAX)
+      stderr = (stderr + chunk.toString()).slice(-STDERR_SIZE_MAX)
       void log.write(chunk)
     })
     const exited = once(started, 'exit')
@@ -106,12 +106,12 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
     const first = await Promise.race([ready, exited.then(() => 'exited' as const)])
     if (first !== 'exited') {
       void exited.then(() => died(started, () => log.close()))
-      const told = ReadyMessage.decode(first[0])
-      return E.right(E.isRight(told) ? told.right : {})
+      const readiness = ReadyMessage.decode(first[0])
+      return E.right(E.isRight(readiness) ? readiness.right : {})
     }
     await log.close()
     if (child === started) child = undefined
-    return E.left(complaint.trim() === '' ? `${part.title} ended before it was ready` : complaint.trim())
+    return E.left(stderr.trim() === '' ? `${options.title} ended before it was ready` : stderr.trim())
   }
 
   /** Takes the process out of our hands first, so that its end is no death. */
@@ -133,7 +133,7 @@ export const serviceProcess = (part: ServiceProcessPart): ServiceProcess => {
   }
 
   return {
-    title: part.title,
+    title: options.title,
     pid: () => child?.pid,
     start: () => launch((orders += 1)),
     stop: () => end(system.processes.askToEnd),

@@ -4,7 +4,7 @@ import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { placeVariables } from '@hsmlab/reachability'
 import type { Instance } from '../instance/instance-folder.ts'
 import { type ListenAddress, listenAddressText } from '../services/listen-address.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { DEFAULT_ZONES } from '../zones.ts'
 import type { ProcessesOptions } from './start-processes.ts'
 
@@ -50,15 +50,15 @@ export const productSettings = (
   options: ProcessesOptions,
   { zones }: Instance,
   iam: IamSettings | undefined,
-  part: Part,
+  service: Service,
 ): Pick<ServiceCredentials, 'nats' | 'variables'> => {
-  const place = part.zone === undefined ? 0 : zones.indexOf(part.zone)
+  const place = service.zone === undefined ? 0 : zones.indexOf(service.zone)
   return {
     nats: { ...options.nats, servers: nearestFirst(options.nats.servers, place) },
     variables: {
       ...commonVariables(options),
       HSMLAB_ZONES: nearestFirst(DEFAULT_ZONES, place).join(','),
-      ...(part.hasEndpoint === true && endpointVariables(options, iam)),
+      ...(service.hasEndpoint === true && endpointVariables(options, iam)),
     },
   }
 }
@@ -78,16 +78,16 @@ export const hostVariables = (
   { host, port, listen, sharedFolder, metricsPort }: HostOptions,
   root: string,
   socket: (name: string) => string,
-  part: Part,
+  service: Service,
 ): Variables => ({
   HSMLAB_DATA: root,
-  HSMLAB_ZONE: part.zone ?? '',
+  HSMLAB_ZONE: service.zone ?? '',
   HSMLAB_PKCS11_USERS: sharedFolder === undefined ? 'owner' : 'everybody',
   HSMLAB_LISTEN: listen === undefined ? '' : listenAddressText(listen),
   HSMLAB_PORT: String(port),
-  ...(part.hasEndpoint === true && host !== undefined && { HSMLAB_HOST: host }),
+  ...(service.hasEndpoint === true && host !== undefined && { HSMLAB_HOST: host }),
   ...(metricsPort !== undefined && { HSMLAB_METRICS_PORT: String(metricsPort) }),
-  ...Object.fromEntries(Object.entries(part.sockets ?? {}).map(([variable, name]) => [variable, socket(name)])),
+  ...Object.fromEntries(Object.entries(service.sockets ?? {}).map(([variable, name]) => [variable, socket(name)])),
 })
 
 /** The injected faults now, for a process that starts. */

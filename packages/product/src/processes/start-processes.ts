@@ -16,9 +16,9 @@ import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import type { JoinAddress } from '../link/address.ts'
 import { type OpenLinks, openLinks } from '../link/open-links.ts'
 import { homeSecret } from '../link/roster.ts'
-import type { PartPower } from '../operator/remote-services.ts'
+import type { ProcessPower } from '../operator/remote-services.ts'
 import { startOperator } from '../operator/start-operator.ts'
-import { type Part, titleOf } from '../services/service.ts'
+import { type Service, titleOf } from '../services/service.ts'
 import type { Embedded, EmbeddedOptions } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { zonesWith } from '../zones.ts'
@@ -49,23 +49,23 @@ export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam
   }>
 
 /** Starts all at once. Left: what the first one said that could not start; no other is waited for then. */
-const startAll = (services: ReadonlyArray<ServiceProcess>): Promise<E.Either<string, ReadonlyArray<ReadyMessage>>> =>
+const startAll = (children: ReadonlyArray<ServiceProcess>): Promise<E.Either<string, ReadonlyArray<ReadyMessage>>> =>
   new Promise((resolve) => {
-    const startOne = async (service: ServiceProcess): Promise<ReadyMessage> => {
-      const started = await service.start()
+    const startOne = async (child: ServiceProcess): Promise<ReadyMessage> => {
+      const started = await child.start()
       if (E.isRight(started)) return started.right
       // The operator stops a service that turns out to run on another host.
-      if (!service.isPaused()) resolve(started)
+      if (!child.isPaused()) resolve(started)
       return {}
     }
-    void Promise.all(services.map(startOne)).then((ready) => resolve(E.right(ready)))
+    void Promise.all(children.map(startOne)).then((ready) => resolve(E.right(ready)))
   })
 
-const powerOf = (service: ServiceProcess, logger: Logger): PartPower => {
-  const { kill, pause, resume, isPaused, isStarting } = service
+const powerOf = (child: ServiceProcess, logger: Logger): ProcessPower => {
+  const { kill, pause, resume, isPaused, isStarting } = child
   const start = async (): Promise<void> => {
-    const back = await service.start()
-    if (E.isLeft(back)) logger.log('error', back.left, { service: service.title })
+    const back = await child.start()
+    if (E.isLeft(back)) logger.log('error', back.left, { service: child.title })
   }
   const restart = async (): Promise<void> => {
     await kill()
@@ -75,8 +75,12 @@ const powerOf = (service: ServiceProcess, logger: Logger): PartPower => {
 }
 
 /** `/metrics` of the services that do not have them at the endpoint: one port after another. */
-const metricsPortOf = ({ metricsPort }: ProcessesOptions, { parts }: Instance, part: Part): number | undefined => {
-  const place = parts.filter(({ hasMetricsAtEndpoint }) => hasMetricsAtEndpoint !== true).indexOf(part)
+const metricsPortOf = (
+  { metricsPort }: ProcessesOptions,
+  { services }: Instance,
+  service: Service,
+): number | undefined => {
+  const place = services.filter(({ hasMetricsAtEndpoint }) => hasMetricsAtEndpoint !== true).indexOf(service)
   return metricsPort === undefined || place < 0 ? undefined : metricsPort + place
 }
 
@@ -84,18 +88,20 @@ const metricsPortOf = ({ metricsPort }: ProcessesOptions, { parts }: Instance, p
 const handOut = async (
   instance: Instance,
   { nearAddress: operator, roster, members }: OpenLinks,
-  settingsOf: (part: Part) => Pick<ServiceCredentials, 'nats' | 'variables'>,
-  only?: Part,
+  settingsOf: (service: Service) => Pick<ServiceCredentials, 'nats' | 'variables'>,
+  only?: Service,
 ): Promise<E.Either<StartFailure, void>> => {
   const { root } = instance.paths
   try {
-    for (const { part, title } of members().filter((each) => !each.isElsewhere && each.part === (only ?? each.part))) {
-      const given = { title, secret: homeSecret(roster(), title), operator, ...settingsOf(part) }
-      await writeCredentials(root, part, credentialsOf(instance, part, given))
-      const logs = instance.logsToMake.flatMap((log) => (log.part === part ? [log.folder] : []))
+    for (const { service, title } of members().filter(
+      (each) => !each.isElsewhere && each.service === (only ?? each.service),
+    )) {
+      const given = { title, secret: homeSecret(roster(), title), operator, ...settingsOf(service) }
+      await writeCredentials(root, service, credentialsOf(instance, service, given))
+      const logs = instance.logsToMake.flatMap((log) => (log.service === service ? [log.folder] : []))
       // `forget` may have asked for logs just before the operator stopped.
       if (only === undefined)
-        await writeLogsToMake(root, part, [...new Set([...logs, ...(await readLogsToMake(root, part))])])
+        await writeLogsToMake(root, service, [...new Set([...logs, ...(await readLogsToMake(root, service))])])
     }
     return E.right(undefined)
   } catch (cause) {
@@ -105,7 +111,7 @@ const handOut = async (
 
 /** The region's own secret, from which the operator's access key is derived. */
 const regionSecret = ({ keys }: Instance): string => {
-  const region = RegionKeys.decode([...keys].find(([part]) => part.hasEndpoint === true)?.[1])
+  const region = RegionKeys.decode([...keys].find(([service]) => service.hasEndpoint === true)?.[1])
   invariant(E.isRight(region), 'an instance has the keys of its region')
   return region.right.rootKey
 }
@@ -131,23 +137,23 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
   const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
-  const settingsOf = (part: Part) => productSettings(options, instance, iam, part)
+  const settingsOf = (service: Service) => productSettings(options, instance, iam, service)
   /** Of the region on this host. Its port is kept, so that the next process is found at the same. */
   let ownEndpoint: string | undefined
   let chaos: Chaos | undefined
   let isStopping = false
-  const services = new Map(
-    instance.parts.map((part) => {
+  const processes = new Map(
+    instance.services.map((service) => {
       const environment = async () => {
         const port = ownEndpoint === undefined ? options.port : Number(new URL(ownEndpoint).port)
-        const own = { ...options, port, metricsPort: metricsPortOf(options, instance, part) }
-        return E.right({ ...hostVariables(own, root, socket, part), ...faultVariables(chaos) })
+        const own = { ...options, port, metricsPort: metricsPortOf(options, instance, service) }
+        return E.right({ ...hostVariables(own, root, socket, service), ...faultVariables(chaos) })
       }
-      const [title, logFile] = [titleOf(part), join(root, 'log', `${titleOf(part)}.log`)]
-      return [part, serviceProcess({ service: part.name, title, environment, logFile, logger })] as const
+      const [title, logFile] = [titleOf(service), join(root, 'log', `${titleOf(service)}.log`)]
+      return [service, serviceProcess({ service: service.name, title, environment, logFile, logger })] as const
     }),
   )
-  const powers = new Map([...services].map(([part, service]) => [part, powerOf(service, logger)]))
+  const powers = new Map([...processes].map(([service, child]) => [service, powerOf(child, logger)]))
 
   const operatorHost = options.joinAt?.host ?? '127.0.0.1'
   const linked = await openLinks({
@@ -162,14 +168,14 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
       return address && { ...address, hasIam: iam !== undefined }
     },
     home: {
-      stop: async (part) => services.get(part)?.stop(),
+      stop: async (service) => processes.get(service)?.stop(),
       // Only commands and tokens start a service, and neither is served before `links` is set.
-      start: async (part) => {
+      start: async (service) => {
         if (isStopping) return
-        const given = await handOut(instance, links, settingsOf, part)
+        const given = await handOut(instance, links, settingsOf, service)
         if (E.isLeft(given)) logger.log('error', describeStartFailure(given.left, root))
-        const back = await services.get(part)?.start()
-        if (back !== undefined && E.isLeft(back)) logger.log('error', back.left, { service: titleOf(part) })
+        const back = await processes.get(service)?.start()
+        if (back !== undefined && E.isLeft(back)) logger.log('error', back.left, { service: titleOf(service) })
         else ownEndpoint = back?.right.endpoint ?? ownEndpoint
       },
     },
@@ -185,12 +191,14 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   closers.push(async () => {
     isStopping = true
     // Clients first, so that what they end is still heard by the HSMs.
-    await Promise.all([...services].map(async ([{ isClient }, service]) => isClient === true && service.stop()))
-    await Promise.all([...services.values()].map((service) => service.stop()))
+    await Promise.all([...processes].map(async ([{ isClient }, child]) => isClient === true && child.stop()))
+    await Promise.all([...processes.values()].map((child) => child.stop()))
   })
-  const here = links.members().flatMap(({ part, isElsewhere }) => (isElsewhere ? [] : (services.get(part) ?? [])))
+  const here = links
+    .members()
+    .flatMap(({ service, isElsewhere }) => (isElsewhere ? [] : (processes.get(service) ?? [])))
   const started = await startAll(here)
-  if (E.isLeft(started)) return abandon(closers, { _tag: 'ServiceFailed', complaint: started.left })
+  if (E.isLeft(started)) return abandon(closers, { _tag: 'ServiceFailed', message: started.left })
   await keepInstance(instance)
   ownEndpoint = started.right.find((ready) => ready.endpoint !== undefined)?.endpoint
   const file = (): InstanceFile => instanceFileOf(socket, endpoint(), options.listen)
@@ -203,12 +211,12 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     logger,
     root,
     console: options.console,
-    way: 'processes',
+    runMode: 'processes',
     onChaos: (made) => {
       chaos = made
     },
     links,
-    powerOf: (part) => powers.get(part),
+    powerOf: (service) => powers.get(service),
     clientSocket: file().clientSocket,
     controlSocket: file().controlSocket,
     endpoint,

@@ -19,7 +19,7 @@ const CONNECT_MILLIS_MAX = 2000
 /** Polls less often when changes are announced. */
 const TOLD_POLL_MILLIS = 100
 
-export type ReadyMadeParts = Readonly<{
+export type ReadyMadeDeps = Readonly<{
   clock: Clock
   dataDirectory: string
   endpoint: string
@@ -41,7 +41,7 @@ export type OtherMode = Readonly<{ _tag: 'OtherMode'; clusterId: string; mode: s
 export type ReadyMade = Readonly<{ clusterId: string; isNew: boolean }>
 
 type Step<A> = Promise<E.Either<ReadyMadeFailure, A>>
-type Working = ReadyMadeParts & Readonly<{ api: AwsApiClient; mode?: ClusterMode | undefined }>
+type Working = ReadyMadeDeps & Readonly<{ api: AwsApiClient; mode?: ClusterMode | undefined }>
 
 const failed = (step: string, why: string): E.Either<ReadyMadeFailure, never> =>
   E.left({ _tag: 'ReadyMadeFailed', step, why })
@@ -52,7 +52,7 @@ const taken = async <A>(step: string, answer: Promise<E.Either<string, A>>): Ste
 }
 
 /** Resolves at the next change from now on, or after a while. */
-const nextChange = ({ clock, onChange }: ReadyMadeParts): Promise<void> =>
+const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
   new Promise((resolve) => {
     const settle = (): void => {
       cancel()
@@ -103,54 +103,54 @@ export const customerCa = async (dataDirectory: string, nowMicros: number) => {
   return made
 }
 
-const existingOrNew = async (parts: Working): Step<DescribedCluster> => {
+const existingOrNew = async (deps: Working): Step<DescribedCluster> => {
   const step = 'create the cluster'
-  const described = await taken(step, parts.api.describeClusters())
+  const described = await taken(step, deps.api.describeClusters())
   if (E.isLeft(described)) return described
   const existing = described.right.find(({ State }) => State !== 'DELETED')
   if (existing !== undefined) return E.right(existing)
   const accountRegion = { account: READY_MADE.account, region: READY_MADE.region }
-  const { subnets } = defaultVpc(accountRegion, parts.zones)
+  const { subnets } = defaultVpc(accountRegion, deps.zones)
   const created = await taken(
     step,
-    parts.api.createCluster(
+    deps.api.createCluster(
       subnets.map(({ subnetId }) => subnetId),
-      parts.mode,
+      deps.mode,
     ),
   )
-  return E.isLeft(created) ? created : waitFor(parts, created.right, step, ({ State }) => State === 'UNINITIALIZED')
+  return E.isLeft(created) ? created : waitFor(deps, created.right, step, ({ State }) => State === 'UNINITIALIZED')
 }
 
 /** Deletes the HSMs that an earlier start could not make. */
-const withoutFailedHsms = async (parts: Working, cluster: DescribedCluster): Step<DescribedCluster> => {
+const withoutFailedHsms = async (deps: Working, cluster: DescribedCluster): Step<DescribedCluster> => {
   const step = 'delete the HSMs that could not be made'
   const ids = failedHsms(cluster).map(({ HsmId = '' }) => HsmId)
   if (ids.length === 0) return E.right(cluster)
   for (const hsmId of ids) {
-    const deleted = await taken(step, parts.api.deleteHsm(cluster.ClusterId, hsmId))
+    const deleted = await taken(step, deps.api.deleteHsm(cluster.ClusterId, hsmId))
     if (E.isLeft(deleted)) return deleted
   }
-  return waitFor(parts, cluster.ClusterId, step, ({ Hsms }) => Hsms.every(({ HsmId = '' }) => !ids.includes(HsmId)))
+  return waitFor(deps, cluster.ClusterId, step, ({ Hsms }) => Hsms.every(({ HsmId = '' }) => !ids.includes(HsmId)))
 }
 
-const firstHsm = async (parts: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
+const firstHsm = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the first HSM'
-  const [zone] = parts.zones
+  const [zone] = deps.zones
   if (Hsms.length === 0 && zone !== undefined) {
-    const created = await taken(step, parts.api.createHsm(ClusterId, zone))
+    const created = await taken(step, deps.api.createHsm(ClusterId, zone))
     if (E.isLeft(created)) return created
   }
-  return waitFor(parts, ClusterId, step, ({ Certificates }) => Certificates.ClusterCsr !== undefined)
+  return waitFor(deps, ClusterId, step, ({ Certificates }) => Certificates.ClusterCsr !== undefined)
 }
 
-const initialize = async (parts: Working, { ClusterId, Certificates }: DescribedCluster): Step<DescribedCluster> => {
+const initialize = async (deps: Working, { ClusterId, Certificates }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'initialize the cluster'
-  const nowMicros = parts.clock.wallMicros()
-  const ca = await customerCa(parts.dataDirectory, nowMicros)
+  const nowMicros = deps.clock.wallMicros()
+  const ca = await customerCa(deps.dataDirectory, nowMicros)
   const signedCert = signClusterCsr(ca, Certificates.ClusterCsr ?? '', nowMicros)
   if (signedCert === undefined) return failed(step, 'its CSR cannot be signed')
-  const started = await taken(step, parts.api.initializeCluster(ClusterId, signedCert, ca.certificate))
-  return E.isLeft(started) ? started : waitFor(parts, ClusterId, step, ({ State }) => State === 'INITIALIZED')
+  const started = await taken(step, deps.api.initializeCluster(ClusterId, signedCert, ca.certificate))
+  return E.isLeft(started) ? started : waitFor(deps, ClusterId, step, ({ State }) => State === 'INITIALIZED')
 }
 
 type Tool = Pick<LocalClient<ClientMethods>, 'call'>
@@ -179,9 +179,9 @@ const makeCryptoUser = async ({ call }: Tool): Step<unknown> => {
 }
 
 /** Activates the cluster and makes its users, through the socket of `cloudhsm-cli`. */
-const activate = async (parts: Working, { ClusterId, State }: DescribedCluster): Step<DescribedCluster> => {
+const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'activate the cluster'
-  const connected = await connectToUnixSocket(parts.clientSocket, (connection) =>
+  const connected = await connectToUnixSocket(deps.clientSocket, (connection) =>
     localClient(CLIENT_METHODS, connection),
   )()
   if (E.isLeft(connected)) return failed(step, connected.left._tag)
@@ -189,7 +189,7 @@ const activate = async (parts: Working, { ClusterId, State }: DescribedCluster):
   try {
     await tool.call('relax', {})
     // The CA that clients trust is written down a moment after the cluster is initialized.
-    const known = await waitForCluster(parts, tool)
+    const known = await waitForCluster(deps, tool)
     if (!known) return failed(step, 'no HSM answered')
     if (State === 'INITIALIZED') {
       const activated = await asked(step, tool.call('activate', { password: password(READY_MADE.admin.password) }))
@@ -200,7 +200,7 @@ const activate = async (parts: Working, { ClusterId, State }: DescribedCluster):
   } finally {
     tool.close()
   }
-  return waitFor(parts, ClusterId, step, (cluster) => cluster.State !== 'INITIALIZED')
+  return waitFor(deps, ClusterId, step, (cluster) => cluster.State !== 'INITIALIZED')
 }
 
 const waitForCluster = async ({ clock }: Working, { call }: Tool): Promise<boolean> => {
@@ -214,15 +214,15 @@ const waitForCluster = async ({ clock }: Working, { call }: Tool): Promise<boole
 }
 
 /** One HSM in each zone that has none. */
-const addHsms = async (parts: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
+const addHsms = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the other HSMs'
-  for (const zone of parts.zones) {
+  for (const zone of deps.zones) {
     if (Hsms.some(({ AvailabilityZone }) => AvailabilityZone === zone)) continue
-    const created = await taken(step, parts.api.createHsm(ClusterId, zone))
+    const created = await taken(step, deps.api.createHsm(ClusterId, zone))
     if (E.isLeft(created)) return created
   }
   const isActive = ({ State }: Readonly<{ State?: string }>): boolean => State === 'ACTIVE'
-  return waitFor(parts, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= parts.zones.length)
+  return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= deps.zones.length)
 }
 
 const everyStep = async (working: Working): Step<DescribedCluster> => {
@@ -237,8 +237,8 @@ const everyStep = async (working: Working): Step<DescribedCluster> => {
 }
 
 /** Takes up the first cluster that there is where it stands, and makes it what the ready-made one is. */
-export const finishCluster = (parts: ReadyMadeParts): Step<unknown> =>
-  everyStep({ ...parts, api: awsApiClient(parts.endpoint, parts.key) })
+export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
+  everyStep({ ...deps, api: awsApiClient(deps.endpoint, deps.key) })
 
 /** A user who is created before the client has found all HSMs is missing on some for ever: nobody repairs users. */
 const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: DescribedCluster): Promise<void> => {
@@ -278,11 +278,11 @@ const otherMode = (
  * `undefined`: this instance has clusters that somebody else made.
  */
 export const makeReadyMade = async (
-  parts: ReadyMadeParts,
+  deps: ReadyMadeDeps,
   mode?: ClusterMode,
 ): Promise<E.Either<ReadyMadeFailure | OtherMode, ReadyMade | undefined>> => {
-  const working: Working = { ...parts, mode, api: awsApiClient(parts.endpoint, parts.key) }
-  const marker = join(parts.dataDirectory, 'ready-made')
+  const working: Working = { ...deps, mode, api: awsApiClient(deps.endpoint, deps.key) }
+  const marker = join(deps.dataDirectory, 'ready-made')
   const before = await readFileIfAny(marker)
   const clusters = await taken('look at the clusters', working.api.describeClusters())
   if (E.isLeft(clusters)) {

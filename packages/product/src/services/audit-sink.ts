@@ -3,26 +3,19 @@ import { levelDisk, levelReplacement } from '@hsmlab/adapter-leveldb'
 import { openAuditSink } from '@hsmlab/audit-sink'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService } from '@hsmlab/faults'
-import {
-  auditHandlers,
-  auditMetrics,
-  auditSinkHandlers,
-  healthHandlers,
-  localAudit,
-  remoteAudit,
-} from '@hsmlab/operator'
+import { auditHandlers, auditMetrics, localAuditReader } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
-import { AUDIT_METHODS, AUDIT_READER_METHODS, AUDIT_SINK_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
+import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
 import { anyHsm } from './any-subject.ts'
-import { type Part, RESTART_MILLIS } from './service.ts'
-import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
+import type { Service } from './service.ts'
+import { operatorServer, serverOf, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
 import { answeringRegion } from './service-calls.ts'
 import type { StartFailure } from '../start-failure.ts'
 
 const PERIOD_MILLIS = 500
 
-const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
-  const keys = readPartKeys(host, AuditSinkKeys)
+const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+  const keys = readOwnKeys(host, AuditSinkKeys)
   if (E.isLeft(keys)) return keys
   const answering = answeringRegion(host, 'audit-sink')
   if (E.isLeft(answering)) return answering
@@ -40,25 +33,21 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
   )
   if (E.isLeft(sink)) return sink
-  const audit = localAudit(sink.right)
+  const auditReader = localAuditReader(sink.right)
+  const audit = auditHandlers(sink.right, auditReader)
   return E.right({
-    shows: { audit },
+    apis: { audit },
+    auditReader,
     setFaults: faulty.set,
     metrics: () => auditMetrics(sink.right),
-    forOperator: (isConnected) => {
-      const handlers = {
-        ...auditSinkHandlers({ ...audit, setFaults: async (state) => faulty.set(state) }),
-        ...healthHandlers(isConnected, () => auditMetrics(sink.right)),
-      }
-      return serverOf(AUDIT_SINK_METHODS, handlers)
-    },
-    answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, auditHandlers(audit))),
+    forOperator: operatorServer(AUDIT_METHODS, audit),
+    answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, audit)),
     close: sink.right.close,
   })
 }
 
 /** Takes in every published event, and keeps the audit records of all HSMs. */
-export const auditSink: Part = {
+export const auditSink: Service = {
   name: 'audit-sink',
   place: 'audit',
   keyFile: 'audit-sink',
@@ -74,8 +63,5 @@ export const auditSink: Part = {
     follows: true,
   },
   open,
-  remoteView: ({ client }) => {
-    const audit = () => client(AUDIT_METHODS, RESTART_MILLIS)
-    return { audit: remoteAudit(audit(), async () => audit()) }
-  },
+  remoteApis: ({ api }) => ({ audit: api(AUDIT_METHODS, 'all') }),
 }

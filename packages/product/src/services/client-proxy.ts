@@ -7,41 +7,21 @@ import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
 import { clientSettingsIn } from '@hsmlab/inspect'
-import {
-  healthHandlers,
-  localRefusals,
-  logHandlers,
-  proxyHandlers,
-  proxyMetrics,
-  remoteLogs,
-  remoteProxy,
-  remoteRecorder,
-  remoteRefusals,
-  type SettingsReader,
-} from '@hsmlab/operator'
-import type { ByteServer, ProgramLoss } from '@hsmlab/ports'
-import {
-  CLIENT_SETTINGS_METHODS,
-  ClientProxyKeys,
-  type FaultState,
-  type LocalClient,
-  LOG_METHODS,
-  PROXY_METHODS,
-  RECORDING_METHODS,
-  REFUSAL_METHODS,
-} from '@hsmlab/protocol/local'
+import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
+import type { ByteServer } from '@hsmlab/ports'
+import { ClientProxyKeys, type FaultState, PROXY_METHODS } from '@hsmlab/protocol/local'
 import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from './listen-address.ts'
-import type { Part } from './service.ts'
-import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
-import { shownUses, usesUnder } from './key-use-view.ts'
+import type { Service } from './service.ts'
+import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
+import { keyUsesLog, withLogName } from './key-uses-log.ts'
 import { openTlsListener } from './tls-listener.ts'
 
-const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
-  const keys = readPartKeys(host, ClientProxyKeys)
+const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+  const keys = readOwnKeys(host, ClientProxyKeys)
   if (E.isLeft(keys)) return keys
   const { env, paths, options, socketAt } = host
   const controllerKey = fromBase64(keys.right.controllerSigningKey)
@@ -68,23 +48,26 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     usesMacKey(env.engine, keys.right),
   )
-  const logs = shownUses(uses)
   const proxy = startClientProxy(
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
     { controllerKey, strict: options.strict, watch, uses: uses.counter },
   )
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
-  const refusals = localRefusals('client-proxy', proxy.callTracker.latest)
-  const clientSettings = async () => E.right(await clientSettingsIn(paths.root))
-  const shown = {
-    traffic: async () => proxy.traffic(),
-    logProblems: async () => uses.problems(),
+  const api: ProxyHandle = {
+    title: 'client-proxy',
+    logNames: [KEY_USES_LOG],
+    ...logHandlers(keyUsesLog(uses), env.engine),
+    ...refusalHandlers(proxy.callTracker.latest),
+    ...recorder,
+    clientSettings: async () => E.right(await clientSettingsIn(paths.root)),
+    traffic: async () => E.right(proxy.traffic()),
+    logProblems: async () => E.right({ problems: uses.problems() }),
     calls: async () => E.right({ calls: proxy.calls() }),
-    lose: async (what: ProgramLoss) => E.right({ programs: await proxy.lose(what) }),
+    lose: async ({ what }) => E.right({ programs: await proxy.lose(what) }),
   }
 
   /** `cloudhsm-cli` at one socket, PKCS#11 programs at the other. */
-  const serve: OpenPart['serve'] = async () => {
+  const serve: OpenService['serve'] = async () => {
     const [cli, pkcs11] = [socketAt('HSMLAB_SOCKET'), socketAt('HSMLAB_PKCS11_SOCKET')]
     const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server)
     const programs = gated(pkcs11Server(proxy, env.logger, env.tracer))
@@ -103,26 +86,10 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   }
 
   return E.right({
-    shows: {
-      proxy: shown,
-      logOwners: [logs],
-      clientSettings: [clientSettings],
-      recorders: [recorder],
-      refusals: [refusals],
-    },
+    apis: { proxies: [api] },
     setFaults,
     metrics,
-    forOperator: (isConnected) => {
-      const handlers = {
-        ...proxyHandlers({ setFaults: async (state) => setFaults(state), ...shown }),
-        ...logHandlers(logs, env.engine),
-        ...recorder,
-        clientSettings,
-        refusals: refusals.refusals,
-        ...healthHandlers(isConnected, metrics),
-      }
-      return serverOf(PROXY_METHODS, handlers)
-    },
+    forOperator: operatorServer(PROXY_METHODS, api),
     serve,
     clients: proxy.warmUp,
     close: async () => {
@@ -133,16 +100,11 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   })
 }
 
-const settingsAt =
-  ({ call }: LocalClient<typeof CLIENT_SETTINGS_METHODS>): SettingsReader =>
-  () =>
-    call('clientSettings', {})
-
 /**
  * What CloudHSM's client SDK does: programs that use keys talk to it. It needs no JetStream, and goes on over any NATS
  * server that answers.
  */
-export const clientProxy: Part = {
+export const clientProxy: Service = {
   name: 'client-proxy',
   place: 'proxy',
   keyFile: 'client-proxy',
@@ -166,13 +128,7 @@ export const clientProxy: Part = {
     }))(readPlaceVariables(environment))
   },
   open,
-  remoteView: ({ client, title }) => ({
-    proxy: remoteProxy(client(PROXY_METHODS)),
-    logOwners: [
-      usesUnder(title.replace('client-proxy', KEY_USES_LOG), remoteLogs(client(LOG_METHODS), [KEY_USES_LOG])),
-    ],
-    clientSettings: [settingsAt(client(CLIENT_SETTINGS_METHODS))],
-    recorders: [remoteRecorder(client(RECORDING_METHODS))],
-    refusals: [remoteRefusals(title, client(REFUSAL_METHODS))],
+  remoteApis: ({ api, title }) => ({
+    proxies: [{ title, ...withLogName(title.replace('client-proxy', KEY_USES_LOG), api(PROXY_METHODS)) }],
   }),
 }

@@ -13,36 +13,32 @@ import {
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { isDamage, logProblem } from '@hsmlab/event-store'
 import { type FaultyService, faultyService } from '@hsmlab/faults'
-import {
-  type ControllerHandle,
-  controllerHandlers,
-  type DueWorkHandle,
-  dueWorkHandlers,
-  healthHandlers,
-  localController,
-  localDueWork,
-  remoteController,
-  remoteDueWork,
-  stoppedController,
-} from '@hsmlab/operator'
+import { type ControllerHandle, localController, stoppedController } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
-import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys, DUE_WORK_METHODS } from '@hsmlab/protocol/local'
+import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
 import { keepRecordCopy } from '../repair/keep-record-copy.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from './any-subject.ts'
 import { rawPair } from './keys.ts'
 import { answeringRegion } from './service-calls.ts'
-import { type Part, RESTART_MILLIS } from './service.ts'
-import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from './open-service.ts'
+import type { Service } from './service.ts'
+import {
+  operatorServer,
+  serverOf,
+  type ServiceHost,
+  type ServiceOptions,
+  readOwnKeys,
+  type OpenService,
+} from './open-service.ts'
 
 /** While the controller is paused, its calls wait. */
 const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): ControllerSide => {
   const gated =
-    <Words extends ReadonlyArray<unknown>, A>(ask: (...words: Words) => A | Promise<A>) =>
-    async (...words: Words): Promise<A> => {
+    <Args extends ReadonlyArray<unknown>, A>(ask: (...args: Args) => A | Promise<A>) =>
+    async (...args: Args): Promise<A> => {
       if (gate.isClosed()) await gate.passed()
-      return ask(...words)
+      return ask(...args)
     }
   return {
     ...side,
@@ -56,8 +52,8 @@ const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): Controlle
   }
 }
 
-const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
-  const keys = readPartKeys(host, ControllerKeys)
+const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+  const keys = readOwnKeys(host, ControllerKeys)
   if (E.isLeft(keys)) return keys
   const answering = answeringRegion(host, 'controller')
   if (E.isLeft(answering)) return answering
@@ -84,18 +80,11 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       settings: options.controllerSettings ?? DEFAULT_CONTROLLER_SETTINGS,
     },
   )()
-  const partOf = (controller: ControllerHandle, side: ControllerSide, dueWork: DueWorkHandle) => ({
-    shows: { controller, dueWork: [dueWork] },
+  const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
+    apis: { controller },
     setFaults: faulty.set,
     metrics: side.metrics,
-    forOperator: (isConnected: () => boolean) => {
-      const handlers = {
-        ...controllerHandlers({ ...controller, setFaults: async (state) => faulty.set(state) }, env.engine),
-        ...dueWorkHandlers(dueWork),
-        ...healthHandlers(isConnected, side.metrics),
-      }
-      return serverOf(CONTROLLER_METHODS, handlers)
-    },
+    forOperator: operatorServer(CONTROLLER_METHODS, controller),
     answerRegion: answering.right(() => serverOf(AWS_METHODS, controllerSideHandlers(env, side))),
     controllerSide: side,
   })
@@ -106,10 +95,8 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     env.logger.log('error', 'log: damaged, its service is stopped', { log: CONTROLLER_LOG.name, why: left._tag })
     const why = cause === left ? undefined : VAULT_DAMAGED
     const problem = logProblem({ kind: 'damaged', cause }, CONTROLLER_LOG.name, CONTROLLER_LOG.title, why)
-    const refuse = async () => E.left({ code: 'LogDamaged', message: problem.message })
-    const dueWork = { owner: 'controller', time: refuse, forwardTo: refuse }
-    const part = partOf(stoppedController(problem), stoppedControllerSide(env, problem), dueWork)
-    return E.right({ ...part, close: async () => undefined })
+    const stopped = serviceOf(stoppedController(problem), stoppedControllerSide(env, problem))
+    return E.right({ ...stopped, close: async () => undefined })
   }
   const controller = opened.right
   keepCustomerCas(controller, paths.root)
@@ -119,7 +106,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   void updateCopy()
   const side = gatedSide(faulty.gate, controllerSide({ controller, random: env.random }))
   return E.right({
-    ...partOf(localController(controller, host.loseFeed), side, localDueWork('controller', controller.dueWork)),
+    ...serviceOf(localController(controller, env.engine, host.loseFeed), side),
     onChange: controller.onChange,
     close: async () => {
       await updateCopy()
@@ -130,7 +117,7 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const read = (environment: Environment): E.Either<string, PartOptions> => {
+const read = (environment: Environment): E.Either<string, ServiceOptions> => {
   const { HSMLAB_HSM_QUOTA: quota = '', HSMLAB_BACKUP_DAY: backupDay = '' } = environment
   if (!/^\d{0,4}$/.test(quota)) return E.left('HSMLAB_HSM_QUOTA is no number of HSMs')
   if (!/^\d{0,9}$/.test(backupDay)) return E.left('HSMLAB_BACKUP_DAY is no number of milliseconds')
@@ -145,7 +132,7 @@ const read = (environment: Environment): E.Either<string, PartOptions> => {
 }
 
 /** The control plane. */
-export const controller: Part = {
+export const controller: Service = {
   name: 'controller',
   place: 'controller',
   keyFile: 'controller',
@@ -161,8 +148,5 @@ export const controller: Part = {
   },
   read,
   open,
-  remoteView: ({ client }) => ({
-    controller: remoteController(client(CONTROLLER_METHODS, RESTART_MILLIS)),
-    dueWork: [remoteDueWork('controller', client(DUE_WORK_METHODS, RESTART_MILLIS))],
-  }),
+  remoteApis: ({ api }) => ({ controller: api(CONTROLLER_METHODS, 'all') }),
 }

@@ -1,21 +1,21 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemReason, type TlsIdentity } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import { identityUnder, keptCa } from './kept-ca.ts'
-import type { PartHost } from './open-service.ts'
+import type { ServiceHost } from './open-service.ts'
 
 export type EndpointTls = Readonly<{
   /** `undefined`: the port speaks plain HTTP only. */
   identity: (() => TlsIdentity) | undefined
-  endpointCa: () => Answer<Readonly<{ certificate: string }>>
+  endpointCa: () => CallResult<Readonly<{ certificate: string }>>
 }>
 
 /** Buckets and accounts stand before the host name. `region` is the container of the composition. */
 const NAMES = ['*.localhost', '*.s3.localhost', 'region']
 
 /** HTTPS at the AWS endpoint. Shells trust its CA for every site, so its key is in no saved state. */
-export const openEndpointTls = async ({ env, paths, options }: PartHost): Promise<EndpointTls> => {
+export const openEndpointTls = async ({ env, paths, options }: ServiceHost): Promise<EndpointTls> => {
   try {
     const ca = await keptCa(join(paths.root, 'services', 'region', 'endpoint-ca.json'), 'endpoint')
     return {

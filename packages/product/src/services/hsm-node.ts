@@ -7,18 +7,18 @@ import { defaultVpc } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyHsmNode } from '@hsmlab/faults'
 import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv } from '@hsmlab/hsm-node'
-import { healthHandlers, localHsmNode, hsmNodeHandlers, hsmNodeMetrics, remoteHsmNode } from '@hsmlab/operator'
+import { type HsmNodeHandle, hsmNodeMetrics, localHsmNode, type ServicePower } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
 import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY, anyHsm } from './any-subject.ts'
 import { rawPair } from './keys.ts'
-import type { Part } from './service.ts'
-import { serverOf, type PartHost, readPartKeys, type OpenPart } from './open-service.ts'
+import type { Service } from './service.ts'
+import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
 
-const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
-  const keys = readPartKeys(host, HsmNodeKeys)
+const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+  const keys = readOwnKeys(host, HsmNodeKeys)
   if (E.isLeft(keys)) return keys
   const { env, paths, options, hardware } = host
   const { clock, engine } = env
@@ -51,15 +51,11 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     },
     { set: faulty.set, storage: levelStorage(hsms), harmFiles: (hsmId, harm) => harmLevelLog(join(hsms, hsmId), harm) },
   )
-  const metrics = async () => hsmNodeMetrics(availabilityZone, await hsmNode.describe())
   return E.right({
-    shows: { hsmNodes: [hsmNode] },
+    apis: { hsmNodes: [hsmNode] },
     setFaults: faulty.set,
-    metrics,
-    forOperator: (isConnected) => {
-      const handlers = { ...hsmNodeHandlers(hsmNode, engine), ...healthHandlers(isConnected, metrics) }
-      return serverOf(HSM_NODE_METHODS, handlers)
-    },
+    metrics: () => hsmNodeMetrics(availabilityZone, hsmNode.descriptions()),
+    forOperator: operatorServer(HSM_NODE_METHODS, hsmNode),
     close: hsmNode.stop,
   })
 }
@@ -70,8 +66,16 @@ const addressesIn = (zone: AvailabilityZone): ReadonlyArray<string> =>
     ({ networkPrefix }) => `${networkPrefix}${ANY}`,
   )
 
+/** Where the operator manages the process, it kills the process. Otherwise the hsm-node stops its HSMs and keeps running. */
+const processPower = (power: ServicePower): Pick<HsmNodeHandle, 'crash' | 'restart' | 'pause' | 'resume'> => ({
+  crash: () => power.kill().then(() => E.right({})),
+  restart: () => power.start().then(() => E.right({})),
+  ...(power.pause && { pause: power.pause }),
+  resume: power.resume,
+})
+
 /** The HSMs of one zone. */
-export const hsmNode = (zone: AvailabilityZone): Part => {
+export const hsmNode = (zone: AvailabilityZone): Service => {
   const ownHsm = { hsmId: ANY, availabilityZone: zone }
   return {
     name: 'hsm-node',
@@ -112,14 +116,8 @@ export const hsmNode = (zone: AvailabilityZone): Part => {
         ? E.left(`HSMLAB_CAPACITY: of ${capacity} no rates are known`)
         : E.right({ capacity, mlDsaInFips: mlDsaInFips === 'true' }),
     open,
-    remoteView: ({ client, power }) => {
-      const own = power && {
-        crash: power.kill,
-        restart: power.start,
-        ...(power.pause && { pause: power.pause }),
-        resume: power.resume,
-      }
-      return { hsmNodes: [remoteHsmNode(zone, client(HSM_NODE_METHODS), own)] }
-    },
+    remoteApis: ({ api, power }) => ({
+      hsmNodes: [{ ...api(HSM_NODE_METHODS), availabilityZone: zone, ...(power && processPower(power)) }],
+    }),
   }
 }

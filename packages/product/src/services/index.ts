@@ -4,10 +4,10 @@ import { clientProxy } from './client-proxy.ts'
 import { controller } from './controller.ts'
 import { hsmNode } from './hsm-node.ts'
 import { region } from './region.ts'
-import type { Part } from './service.ts'
+import type { Service } from './service.ts'
 
 /** Every service of the product with hsm-nodes in `zones`, in the order in which one process opens them. */
-export const partsIn = (zones: ReadonlyArray<AvailabilityZone>): ReadonlyArray<Part> => [
+export const servicesIn = (zones: ReadonlyArray<AvailabilityZone>): ReadonlyArray<Service> => [
   ...zones.map(hsmNode),
   controller,
   auditSink,

@@ -5,11 +5,11 @@ import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
 import { placedBus } from '@hsmlab/reachability'
 import type { ControllerSide } from '@hsmlab/region'
 import { READY_MADE } from '../ready-made/facts.ts'
-import type { PartHost } from './open-service.ts'
+import type { ServiceHost } from './open-service.ts'
 
 /** KMS reaches clusters as any client does: over the bus, from the places of its network interfaces. */
 const clientOpener =
-  (env: PartHost['env'], ports: FaultyService['ports'], controllerKey: Uint8Array): OpenClient =>
+  (env: ServiceHost['env'], ports: FaultyService['ports'], controllerKey: Uint8Array): OpenClient =>
   ({ clusterId, trustAnchor }, places) => {
     const placed = placedBus({ ...env, ...ports }, { places, controllerKey })
     const settings = {
@@ -31,7 +31,7 @@ const clientOpener =
 
 /** What KMS needs to reach the clusters of its key stores. */
 export const keyStorePorts = (
-  { env, options }: PartHost,
+  { env, options }: ServiceHost,
   faulty: FaultyService,
   controller: ControllerSide,
   controllerKey: Uint8Array,

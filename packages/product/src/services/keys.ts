@@ -5,7 +5,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { type Base64, Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { KeyPair } from '@hsmlab/protocol/local'
-import type { Part } from './service.ts'
+import type { Service } from './service.ts'
 
 const SECRET_BYTES = 32
 
@@ -79,7 +79,7 @@ const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
 }
 
 /** The secrets of a part that has none yet. `sibling`: those of the same service in another zone. */
-export const drawSecrets = (drawing: Drawing, { secrets }: Part, sibling: Secrets | undefined): Secrets => {
+export const drawSecrets = (drawing: Drawing, { secrets }: Service, sibling: Secrets | undefined): Secrets => {
   const drawn = secrets.map((name) =>
     sibling !== undefined && SHARED.includes(name) ? { [name]: sibling[name] } : draw(drawing, name),
   )
@@ -87,30 +87,30 @@ export const drawSecrets = (drawing: Drawing, { secrets }: Part, sibling: Secret
 }
 
 /** Whether an earlier version made these secrets. */
-export const lacksSecrets = ({ secrets }: Part, kept: Secrets): boolean =>
+export const lacksSecrets = ({ secrets }: Service, kept: Secrets): boolean =>
   secrets.some((name) => kept[name] === undefined)
 
 /** Whether these secrets are older than the part's first log. Calls over the bus came later than all logs. */
-export const isOlderThanLogs = ({ secrets }: Part, kept: Secrets): boolean =>
+export const isOlderThanLogs = ({ secrets }: Service, kept: Secrets): boolean =>
   secrets.some((name) => name !== 'callKey' && kept[name] === undefined)
 
 /** The public keys of an instance, as its parts tell them to each other. */
 export type Others = Readonly<{
-  signingKeyOf: (part: string) => Base64
-  channelKeyOf: (part: string) => Base64
-  callKeyOf: (part: string) => Base64
-  listenerKeyOf: (part: string) => Base64
+  signingKeyOf: (service: string) => Base64
+  channelKeyOf: (service: string) => Base64
+  callKeyOf: (service: string) => Base64
+  listenerKeyOf: (service: string) => Base64
   /** One for each zone. */
   hsmNodes: ReadonlyArray<Readonly<{ availabilityZone: AvailabilityZone; publicKey: Base64 }>>
 }>
 
-export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
-  const pairOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey', part: string): KeyPair => {
-    const found = [...secrets].find(([{ name }]) => name === part)?.[1][key]
-    if (found === undefined) throw new Error(`${part} has no ${key}: its entry in the list of parts names none`)
+export const othersOf = (secrets: ReadonlyMap<Service, Secrets>): Others => {
+  const pairOf = (key: 'signingKey' | 'channelKey' | 'callKey' | 'doorKey', service: string): KeyPair => {
+    const found = [...secrets].find(([{ name }]) => name === service)?.[1][key]
+    if (found === undefined) throw new Error(`${service} has no ${key}: its entry in the list of services names none`)
     return found
   }
-  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey') => (part: string) => pairOf(key, part).publicKey
+  const keyOf = (key: 'signingKey' | 'channelKey' | 'callKey') => (service: string) => pairOf(key, service).publicKey
   const hsmNodes = [...secrets].flatMap(([{ zone }, { channelKey }]) =>
     zone === undefined || channelKey === undefined ? [] : [{ availabilityZone: zone, publicKey: channelKey.publicKey }],
   )
@@ -118,7 +118,7 @@ export const othersOf = (secrets: ReadonlyMap<Part, Secrets>): Others => {
     signingKeyOf: keyOf('signingKey'),
     channelKeyOf: keyOf('channelKey'),
     callKeyOf: keyOf('callKey'),
-    listenerKeyOf: (part) => toBase64(listenerPublicKey(fromBase64(pairOf('doorKey', part).privateKey))),
+    listenerKeyOf: (service) => toBase64(listenerPublicKey(fromBase64(pairOf('doorKey', service).privateKey))),
     hsmNodes,
   }
 }

@@ -7,9 +7,11 @@ import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import type { HsmEnv } from '@hsmlab/hsm-node'
-import type { AuditReader } from '@hsmlab/operator'
+import type { AuditReader, ServiceApis } from '@hsmlab/operator'
 import type { MetricSource, Unsubscribe } from '@hsmlab/ports'
 import {
+  COMMON_METHODS,
+  type CommonMethods,
   type FaultState,
   type LocalConnection,
   type LocalHandlers,
@@ -20,10 +22,9 @@ import {
 import type { ControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import type { ListenAddress } from './listen-address.ts'
-import type { Shown } from './views.ts'
 
 /** What people choose when they start the product. Each part reads its own. */
-export type PartOptions = Readonly<{
+export type ServiceOptions = Readonly<{
   /** Address on which HTTP is served; 127.0.0.1 unless told. */
   host?: string | undefined
   /** TCP port of the AWS endpoint; 0 for any. */
@@ -67,7 +68,7 @@ export type Neighbours = Readonly<{
 }>
 
 /** What a part is given by the process that it runs in, alone or with the others. */
-export type PartHost = Readonly<{
+export type ServiceHost = Readonly<{
   env: Pick<HsmEnv, 'bus' | 'clock' | 'random' | 'logger' | 'tracer' | 'certificates'> &
     Readonly<{ engine: OpensslEngine }>
   paths: InstancePaths
@@ -76,7 +77,7 @@ export type PartHost = Readonly<{
   hardware: HardwareRoots | undefined
   /** Whether no start has made the log in a folder yet. */
   isLogToMake: (logFolder: string) => boolean
-  options: PartOptions
+  options: ServiceOptions
   /** The injected faults when it starts. */
   faults: FaultState
   /** Path of one of the part's `sockets`. */
@@ -101,19 +102,28 @@ export const serverOf =
   (connection) =>
     serveLocal(methods, { handlers, ended: () => undefined }, connection)
 
+/** Serves a service's own methods together with those that all services have. */
+export const operatorServer =
+  <Methods extends LocalMethods>(methods: Methods, api: LocalHandlers<NoInfer<Methods>>): OpenService['forOperator'] =>
+  (common) =>
+    serverOf<LocalMethods>({ ...COMMON_METHODS, ...methods }, { ...common, ...api })
+
 export type Served = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
 
 /** A part that runs in this process. */
-export type OpenPart = Readonly<{
-  shows: Partial<Shown>
+export type OpenService = Readonly<{
+  /** Its API for an operator in this process. */
+  apis: Partial<ServiceApis>
   setFaults: (state: FaultState) => void
   metrics: MetricSource
-  /** Answers an operator in another process. `isConnected`: whether this one reaches the bus. */
-  forOperator: (isConnected: () => boolean) => Server
+  /** Serves the same API to an operator in another process. */
+  forOperator: (common: LocalHandlers<CommonMethods>) => Server
   /** Begins to answer a region in another process. */
   answerRegion?: () => Unsubscribe
   /** The controller has it. */
   controllerSide?: ControllerSide
+  /** Only the audit sink has it. */
+  auditReader?: AuditReader
   /** Opens what programs of users connect to, once all parts of this process are open. */
   serve?: () => Promise<E.Either<StartFailure, Served>>
   /** Connects to the clusters there are; one client for each. */
@@ -124,8 +134,8 @@ export type OpenPart = Readonly<{
 }>
 
 /** The keys of a part, as its own codec reads them. */
-export const readPartKeys = <A>(
-  { keys }: Pick<PartHost, 'keys'>,
+export const readOwnKeys = <A>(
+  { keys }: Pick<ServiceHost, 'keys'>,
   codec: t.Type<A, unknown>,
 ): E.Either<ServiceKeysFailure, A> =>
   E.mapLeft((): ServiceKeysFailure => ({ _tag: 'InstanceKeysDamaged', path: keys.path }))(codec.decode(keys.content))

@@ -15,16 +15,15 @@ import { type FaultState, HsmNodeKeys } from '@hsmlab/protocol/local'
 import type { Closers } from '../closers.ts'
 import { type Instance, openInstance } from '../instance/instance-folder.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
-import type { Part } from './service.ts'
-import { type PartHost, type PartOptions, type OpenPart, readPartKeys } from './open-service.ts'
-import { allShown } from './views.ts'
+import type { Service } from './service.ts'
+import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from './open-service.ts'
 
 /** Who follows the feed is in this process and keeps up; what it misses it asks the HSMs for. */
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
 
-export type PartsToOpen = Readonly<{
+export type ServicesToOpen = Readonly<{
   instance: Instance
-  options: PartOptions
+  options: ServiceOptions
   engine: OpensslEngine
   logger: Logger
   tracer: Tracer | undefined
@@ -33,26 +32,31 @@ export type PartsToOpen = Readonly<{
   socket: (name: string) => string
   isStarting: () => boolean
   /** Told of each part that opens later: the HSM node of a zone that gets its first HSM. */
-  onAdded: (part: OpenPart) => void
+  onAdded: (service: OpenService) => void
 }>
 
 /** Parts that run in this process. */
-export type OpenParts = ReadonlyMap<Part, OpenPart>
+export type OpenServices = ReadonlyMap<Service, OpenService>
 
 /** Groups the parts by service. */
-const byService = (parts: ReadonlyArray<Part>): ReadonlyArray<ReadonlyArray<Part>> =>
-  [...new Set(parts.map(({ name }) => name))].map((name) => parts.filter((part) => part.name === name))
+const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArray<Service>> =>
+  [...new Set(services.map(({ name }) => name))].map((name) => services.filter((service) => service.name === name))
 
 /** Opens every part of an instance in this process, in the order of their list. They meet on a bus in memory. */
-export const openParts = async (
-  { instance, options, engine, logger, tracer, faults, socket, isStarting, onAdded }: PartsToOpen,
+export const openServices = async (
+  { instance, options, engine, logger, tracer, faults, socket, isStarting, onAdded }: ServicesToOpen,
   closers: Closers,
-): Promise<E.Either<StartFailure, OpenParts>> => {
+): Promise<E.Either<StartFailure, OpenServices>> => {
   const { paths, logsToMake } = instance
   const clock = systemClock
   const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
-  const open = new Map<Part, OpenPart>()
+  const open = new Map<Service, OpenService>()
   const sources: MetricSource[] = [processMetrics()]
+  const provided = <Name extends 'auditReader' | 'controllerSide'>(name: Name): NonNullable<OpenService[Name]> => {
+    const found = [...open.values()].find((service) => service[name] !== undefined)?.[name]
+    invariant(found !== undefined, 'a service is opened before its callers')
+    return found
+  }
   const common = {
     env: { bus, clock, random: systemRandom, logger, tracer, engine, certificates: nodeCertificateVerifier },
     paths,
@@ -60,27 +64,20 @@ export const openParts = async (
     faults,
     loseFeed: async () => bus.loseFeed(),
     hardware: instance.roots,
-    neighbours: {
-      audit: () => allShown([...open.values()].map(({ shows }) => shows)).audit,
-      controllerSide: () => {
-        const found = [...open.values()].find((part) => part.controllerSide !== undefined)?.controllerSide
-        if (found === undefined) throw new Error('no part in the list has a controller')
-        return found
-      },
-    },
+    neighbours: { audit: () => provided('auditReader'), controllerSide: () => provided('controllerSide') },
     metrics: () => sources,
     isStarting,
   }
-  const hostOf = (part: Part, { keys }: Instance = instance): PartHost => ({
+  const hostOf = (service: Service, { keys }: Instance = instance): ServiceHost => ({
     ...common,
     startHsmNode,
-    keys: { path: paths.keyFile(part.keyFile), content: keys.get(part) },
+    keys: { path: paths.keyFile(service.keyFile), content: keys.get(service) },
     isLogToMake: (folder) => logsToMake.some((log) => log.folder === folder),
-    socketAt: (variable) => socket(part.sockets?.[variable] ?? ''),
+    socketAt: (variable) => socket(service.sockets?.[variable] ?? ''),
   })
 
-  const keep = (part: Part, running: OpenPart): void => {
-    open.set(part, running)
+  const keep = (service: Service, running: OpenService): void => {
+    open.set(service, running)
     sources.push(running.metrics)
     closers.push(running.close)
   }
@@ -90,27 +87,29 @@ export const openParts = async (
     const failed = (failure: StartFailure) => E.left(describeStartFailure(failure, paths.root))
     const grown = await openInstance(paths.root, engine, systemRandom, [zone])
     if (E.isLeft(grown)) return failed(grown.left)
-    const part = grown.right.parts.find((each) => each.zone === zone)
-    invariant(part !== undefined, 'an instance has the zones that it is opened with')
-    const host = hostOf(part, grown.right)
-    const keys = readPartKeys(host, HsmNodeKeys)
+    const service = grown.right.services.find((each) => each.zone === zone)
+    invariant(service !== undefined, 'an instance has the zones that it is opened with')
+    const host = hostOf(service, grown.right)
+    const keys = readOwnKeys(host, HsmNodeKeys)
     if (E.isLeft(keys)) return failed(keys.left)
-    const running = await part.open(host)
+    const running = await service.open(host)
     if (E.isLeft(running)) return failed(running.left)
-    keep(part, running.right)
+    keep(service, running.right)
     onAdded(running.right)
     return E.right(fromBase64(keys.right.channelKey.publicKey))
   }
 
-  for (const parts of byService(instance.parts)) {
-    const opened = await Promise.all(parts.map(async (part) => [part, await part.open(hostOf(part))] as const))
+  for (const services of byService(instance.services)) {
+    const opened = await Promise.all(
+      services.map(async (service) => [service, await service.open(hostOf(service))] as const),
+    )
     let failure: E.Either<StartFailure, never> | undefined
-    for (const [part, result] of opened) {
+    for (const [service, result] of opened) {
       if (E.isLeft(result)) {
         failure ??= result
         continue
       }
-      keep(part, result.right)
+      keep(service, result.right)
     }
     if (failure !== undefined) return failure
   }

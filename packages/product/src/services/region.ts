@@ -14,59 +14,37 @@ import { postgresEngine } from '@hsmlab/adapter-postgres'
 import { openSessions } from '@hsmlab/aws-front'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
-import {
-  type AwsCallReader,
-  type CloudWatchReader,
-  dueWorkHandlers,
-  faultHandlers,
-  healthHandlers,
-  localDueWork,
-  localRefusals,
-  logHandlers,
-  relayed,
-  remoteDueWork,
-  remoteLogs,
-  remoteRecorder,
-  remoteRefusals,
-} from '@hsmlab/operator'
+import { dueWorkHandlers, logHandlers, refusalHandlers } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
-import {
-  ALARM_METHODS,
-  AWS_CALL_METHODS,
-  CHART_METHODS,
-  DUE_WORK_METHODS,
-  ENDPOINT_METHODS,
-  FAULT_METHODS,
-  type FaultState,
-  FIGURE_METHODS,
-  FILE_METHODS,
-  FIXTURE_METHODS,
-  HEALTH_METHODS,
-  type LocalClient,
-  LOG_METHODS,
-  LOG_STATUS_METHODS,
-  RECORDING_METHODS,
-  REFUSAL_METHODS,
-  RegionKeys,
-  VOLUME_METHODS,
-} from '@hsmlab/protocol/local'
-import { openRegion } from '@hsmlab/region'
+import { type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
+import { openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { openIam } from '../instance/open-iam.ts'
 import type { StartFailure } from '../start-failure.ts'
-import { type Part, RESTART_MILLIS } from './service.ts'
+import type { Service } from './service.ts'
 import { HSM_CLIENT_RIGHTS } from './hsm-client-rights.ts'
 import { ORIGIN_EXPECTED, readOrigins } from './allowed-origins.ts'
 import { keyStorePorts } from './key-store-ports.ts'
 import { remoteNeighbours } from './service-calls.ts'
 import { volumeDisks } from './volume-disks.ts'
 import { openEndpointTls } from './endpoint-tls.ts'
-import { serverOf, type PartHost, type PartOptions, readPartKeys, type OpenPart } from './open-service.ts'
+import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
 
 const LOOPBACK = '127.0.0.1'
 
-const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> => {
-  const keys = readPartKeys(host, RegionKeys)
+const regionApi = (opened: Region, engine: ServiceHost['env']['engine']) => ({
+  ...logHandlers(opened.logs, engine),
+  ...dueWorkHandlers(opened.dueWork),
+  ...refusalHandlers(opened.refusals),
+  ...volumeDisks(opened.disk),
+  ...opened.awsCalls,
+  ...opened.cloudwatch,
+  ...opened.fixtures,
+  verifyFiles: opened.verifyFiles,
+})
+
+const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
+  const keys = readOwnKeys(host, RegionKeys)
   if (E.isLeft(keys)) return keys
   const reached = host.neighbours === undefined ? remoteNeighbours(host) : E.right(host.neighbours)
   if (E.isLeft(reached)) return reached
@@ -117,10 +95,9 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
     await checksums.close()
     return opened
   }
-  const { logs, fixtures, awsCalls, cloudwatch, metrics, verifyFiles } = opened.right
 
   /** The AWS API, and `/metrics`, on the port that people chose. */
-  const serve: OpenPart['serve'] = async () => {
+  const serve: OpenService['serve'] = async () => {
     const { host: address = LOOPBACK, port = 0, empty = false, iam, ownKey, allowedOrigins } = options
     const api = opened.right.serve({
       clock: env.clock,
@@ -138,41 +115,12 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
       : E.right({ close: endpoint.right.close, endpoint: endpoint.right.url })
   }
 
-  const refusals = localRefusals('region', opened.right.refusals)
-  const volumes = volumeDisks(opened.right.disk)
-  const dueWork = localDueWork('region', opened.right.dueWork)
+  const api = { ...regionApi(opened.right, env.engine), ...recorder, endpointCa, logNames: REGION_LOGS }
   return E.right({
-    shows: {
-      dueWork: [dueWork],
-      logOwners: [logs],
-      verifyFiles,
-      endpointCa,
-      fixtures,
-      awsCalls,
-      cloudwatch,
-      volumes,
-      recorders: [recorder],
-      refusals: [refusals],
-    },
+    apis: { region: api },
     setFaults,
-    metrics,
-    forOperator: (isConnected) => {
-      const handlers = {
-        ...faultHandlers({ setFaults: async (state) => setFaults(state) }),
-        ...healthHandlers(isConnected, metrics),
-        ...dueWorkHandlers(dueWork),
-        ...logHandlers(logs, env.engine),
-        verifyFiles,
-        ...awsCalls,
-        ...cloudwatch,
-        ...volumes,
-        ...recorder,
-        ...fixtures,
-        endpointCa,
-        refusals: refusals.refusals,
-      }
-      return serverOf(OPERATOR_METHODS, handlers)
-    },
+    metrics: opened.right.metrics,
+    forOperator: operatorServer(REGION_METHODS, api),
     serve,
     close: async () => {
       neighbours.close?.()
@@ -182,29 +130,27 @@ const open = async (host: PartHost): Promise<E.Either<StartFailure, OpenPart>> =
   })
 }
 
-/** For the operator. */
-const OPERATOR_METHODS = {
-  ...FAULT_METHODS,
-  ...HEALTH_METHODS,
-  ...DUE_WORK_METHODS,
-  ...LOG_METHODS,
-  ...FILE_METHODS,
-  ...FIXTURE_METHODS,
-  ...AWS_CALL_METHODS,
-  ...ALARM_METHODS,
-  ...CHART_METHODS,
-  ...FIGURE_METHODS,
-  ...LOG_STATUS_METHODS,
-  ...VOLUME_METHODS,
-  ...RECORDING_METHODS,
-  ...REFUSAL_METHODS,
-  ...ENDPOINT_METHODS,
-} as const
+/** These calls wait for a region that is restarting. The others fail at once, so that `status` and the charts stay responsive. */
+const RETRIED = [
+  'dueTime',
+  'forwardTo',
+  'logs',
+  'streamLog',
+  'liveState',
+  'verifyFiles',
+  'awsCalls',
+  'alarms',
+  'volumeSize',
+  'readVolume',
+  'writeVolume',
+  'makeKmsKey',
+  'makeBucket',
+] as const
 
 type Environment = Readonly<Record<string, string | undefined>>
 
 /** `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: name and text of the IAM file. `HSMLAB_OWN_KEY`: the access key of the product itself. */
-const readIam = async (environment: Environment): Promise<E.Either<string, PartOptions>> => {
+const readIam = async (environment: Environment): Promise<E.Either<string, ServiceOptions>> => {
   const path = environment['HSMLAB_IAM'] ?? ''
   if (path === '') return E.right({})
   const { readIamFile } = await import('@hsmlab/aws-front')
@@ -214,23 +160,8 @@ const readIam = async (environment: Environment): Promise<E.Either<string, PartO
   return E.right({ iam: iam.right, ownKey: accessKeyId === '' ? undefined : { accessKeyId, secretAccessKey } })
 }
 
-/** Every `status` asks, so one connection serves them all. */
-const logStatusAt =
-  ({ call }: LocalClient<typeof LOG_STATUS_METHODS>): AwsCallReader['logStatus'] =>
-  () =>
-    call('logStatus', {})
-
-/** These do not wait for a region that is away: the charts have a gap then. */
-const chartsAt = ({
-  call,
-}: LocalClient<typeof CHART_METHODS & typeof FIGURE_METHODS>): Omit<CloudWatchReader, 'alarms'> => ({
-  alarmChart: (params) => call('alarmChart', params),
-  charts: (params) => call('charts', params),
-  keepFigures: (params) => call('keepFigures', params),
-})
-
 /** The AWS endpoint, and every AWS service that is not the controller's. */
-export const region: Part = {
+export const region: Service = {
   name: 'region',
   place: 'region',
   keyFile: 'region',
@@ -264,32 +195,5 @@ export const region: Part = {
     })
   },
   open,
-  remoteView: ({ client }) => ({
-    dueWork: [remoteDueWork('region', client(DUE_WORK_METHODS, RESTART_MILLIS))],
-    logOwners: [remoteLogs(client(LOG_METHODS, RESTART_MILLIS), REGION_LOGS)],
-    verifyFiles: async (params, events) => {
-      const files = client(FILE_METHODS, RESTART_MILLIS)
-      return relayed(events, (receive) => files.call('verifyFiles', params, receive)).finally(files.close)
-    },
-    recorders: [remoteRecorder(client(RECORDING_METHODS))],
-    refusals: [remoteRefusals('region', client(REFUSAL_METHODS))],
-    awsCalls: {
-      awsCalls: (page) => client(AWS_CALL_METHODS, RESTART_MILLIS).call('awsCalls', page),
-      logStatus: logStatusAt(client(LOG_STATUS_METHODS)),
-    },
-    volumes: {
-      volumeSize: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('volumeSize', params),
-      readVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('readVolume', params),
-      writeVolume: (params) => client(VOLUME_METHODS, RESTART_MILLIS).call('writeVolume', params),
-    },
-    cloudwatch: {
-      ...chartsAt(client({ ...CHART_METHODS, ...FIGURE_METHODS })),
-      alarms: () => client(ALARM_METHODS, RESTART_MILLIS).call('alarms', {}),
-    },
-    endpointCa: () => client(ENDPOINT_METHODS).call('endpointCa', {}),
-    fixtures: {
-      makeKmsKey: (key) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeKmsKey', key),
-      makeBucket: (bucket) => client(FIXTURE_METHODS, RESTART_MILLIS).call('makeBucket', bucket),
-    },
-  }),
+  remoteApis: ({ api }) => ({ region: { ...api(REGION_METHODS, RETRIED), logNames: REGION_LOGS } }),
 }

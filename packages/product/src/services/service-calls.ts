@@ -6,7 +6,7 @@ import { remoteAuditReader } from '@hsmlab/operator'
 import { AUDIT_READER_METHODS, AWS_METHODS, CalledKeys, CallerKeys } from '@hsmlab/protocol/local'
 import { remoteControllerSide } from '@hsmlab/region'
 import { rawPair } from './keys.ts'
-import { type Neighbours, type OpenPart, type PartHost, readPartKeys, type Server } from './open-service.ts'
+import { type Neighbours, type OpenService, type ServiceHost, readOwnKeys, type Server } from './open-service.ts'
 import { RESTART_MILLIS } from './service.ts'
 
 /**
@@ -18,18 +18,18 @@ type Called = 'controller' | 'audit-sink'
 
 /** Lets a service answer the region with `serve`. */
 export const answeringRegion = (
-  host: PartHost,
+  host: ServiceHost,
   service: Called,
-): E.Either<ServiceKeysFailure, (serve: () => Server) => NonNullable<OpenPart['answerRegion']>> => {
-  const keys = readPartKeys(host, CalledKeys)
+): E.Either<ServiceKeysFailure, (serve: () => Server) => NonNullable<OpenService['answerRegion']>> => {
+  const keys = readOwnKeys(host, CalledKeys)
   if (E.isLeft(keys)) return keys
   const [ownKey, callerKey] = [rawPair(keys.right.callKey), fromBase64(keys.right.regionCallKey)]
   return E.right((serve) => () => serveCalls(host.env, { service, ownKey, callerKey, serve: serve() }))
 }
 
 /** Controller and audit sink for a region in a process of its own. */
-export const remoteNeighbours = (host: PartHost): E.Either<ServiceKeysFailure, Neighbours> => {
-  const keys = readPartKeys(host, CallerKeys)
+export const remoteNeighbours = (host: ServiceHost): E.Either<ServiceKeysFailure, Neighbours> => {
+  const keys = readOwnKeys(host, CallerKeys)
   if (E.isLeft(keys)) return keys
   const { env } = host
   const common = { ownKey: rawPair(keys.right.callKey), restartMillis: RESTART_MILLIS }

@@ -1,12 +1,11 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { BusRights } from '@hsmlab/adapter-nats'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { ServicePower } from '@hsmlab/operator'
-import type { LocalClient, LocalMethods, ServiceName } from '@hsmlab/protocol/local'
+import type { ServiceApis, ServicePower } from '@hsmlab/operator'
+import type { LocalMethods, ServiceApi, ServiceName } from '@hsmlab/protocol/local'
 import type { StartFailure } from '../start-failure.ts'
 import type { Others, SecretName } from './keys.ts'
-import type { PartHost, PartOptions, OpenPart } from './open-service.ts'
-import type { Shown } from './views.ts'
+import type { ServiceHost, ServiceOptions, OpenService } from './open-service.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
@@ -14,8 +13,14 @@ type Environment = Readonly<Record<string, string | undefined>>
 export type RemoteService = Readonly<{
   /** The part's title. Further client proxies have a number after it: `client-proxy-2`. */
   title: string
-  /** `reconnectTimeoutMillis`: how long a call waits for a service that died a moment ago; 0 unless told. */
-  client: <Methods extends LocalMethods>(methods: Methods, reconnectTimeoutMillis?: number) => LocalClient<Methods>
+  /**
+   * Calls the service over its link. While the service is unreachable, calls fail at once. The `retried` calls instead wait for a
+   * service that is restarting, and are sent again, so they must be idempotent.
+   */
+  api: <Methods extends LocalMethods>(
+    methods: Methods,
+    retried?: 'all' | ReadonlyArray<keyof Methods>,
+  ) => ServiceApi<Methods>
   /** Given: this process can end and start that one. */
   power: ServicePower | undefined
 }>
@@ -24,7 +29,7 @@ export type RemoteService = Readonly<{
 export const RESTART_MILLIS = 5000
 
 /** One service of the product: everything that the three ways to run it need to know. */
-export type Part = Readonly<{
+export type Service = Readonly<{
   /** Names its folder in `services/`. */
   name: string
   /** Where it stands; left out: in the Region. A part of each zone has an entry for each. */
@@ -61,14 +66,14 @@ export type Part = Readonly<{
   isZoned?: boolean
 
   /** Reads the options of a process from its environment. Left: the error message. */
-  read?: (environment: Environment) => Either<string, PartOptions> | Promise<Either<string, PartOptions>>
+  read?: (environment: Environment) => Either<string, ServiceOptions> | Promise<Either<string, ServiceOptions>>
   /** Starts it in this process. */
-  open: (host: PartHost) => Promise<Either<StartFailure, OpenPart>>
-  /** The operator's view of it while it runs in another process. */
-  remoteView: (service: RemoteService) => Partial<Shown>
+  open: (host: ServiceHost) => Promise<Either<StartFailure, OpenService>>
+  /** Its API for the operator, when it runs in another process. */
+  remoteApis: (service: RemoteService) => Partial<ServiceApis>
 }>
 
-type Named = Pick<Part, 'name' | 'zone'>
+type Named = Pick<Service, 'name' | 'zone'>
 
 /** `audit-sink`, `hsm-node-us-east-1a`: names its container, its credentials and its log file. */
 export const titleOf = ({ name, zone }: Named): string => (zone === undefined ? name : `${name}-${zone}`)

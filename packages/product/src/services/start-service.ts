@@ -12,7 +12,7 @@ import {
   serveMetrics,
 } from '@hsmlab/adapter-node/service'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
-import { metricsRoute } from '@hsmlab/operator'
+import { faultHandlers, healthHandlers, metricsRoute } from '@hsmlab/operator'
 import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { reportCheckpoints } from '../checkpoints/report-checkpoints.ts'
@@ -25,21 +25,21 @@ import { storeRefusal } from '../link/refusal.ts'
 import { boundUrl } from '../processes/endpoint-address.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import { serveHealth } from './health-sockets.ts'
-import type { PartHost } from './open-service.ts'
-import { busNameOf, type Part } from './service.ts'
+import type { ServiceHost } from './open-service.ts'
+import { busNameOf, type Service } from './service.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
 /** A part that follows or publishes no logs needs no JetStream. `zones`: of each server, in their order. */
 export const openBus = (
-  part: Part,
+  service: Service,
   nats: NatsAccess,
   zones: ReadonlyArray<string>,
   logger: Logger,
 ): ReturnType<ReturnType<typeof natsBus>> => {
-  const { publishes = [], follows = false, manages = false } = part.rights
-  const options = { ...nats, name: busNameOf(part), logger, feed: publishes.length > 0 || follows || manages }
-  return part.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
+  const { publishes = [], follows = false, manages = false } = service.rights
+  const options = { ...nats, name: busNameOf(service), logger, feed: publishes.length > 0 || follows || manages }
+  return service.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
 }
 
 /** Failures that a slow NATS server can cause. */
@@ -62,9 +62,9 @@ const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Log
 }
 
 /** The sockets of a part, by the variables that say where they are. */
-const readSockets = (part: Part, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
+const readSockets = (service: Service, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
   const sockets = new Map<string, string>()
-  for (const variable of Object.keys(part.sockets ?? {})) {
+  for (const variable of Object.keys(service.sockets ?? {})) {
     const socket = required(environment, variable)
     if (E.isLeft(socket)) return E.left(`${variable} is not set`)
     sockets.set(variable, socket.right)
@@ -73,48 +73,51 @@ const readSockets = (part: Part, environment: Environment): E.Either<string, Rea
 }
 
 /** One that stands in each zone is started for the zone that `HSMLAB_ZONE` names. */
-const partFor = (part: Part | ((zone: AvailabilityZone) => Part), environment: Environment): E.Either<string, Part> => {
-  if (typeof part !== 'function') return E.right(part)
+const serviceFor = (
+  service: Service | ((zone: AvailabilityZone) => Service),
+  environment: Environment,
+): E.Either<string, Service> => {
+  if (typeof service !== 'function') return E.right(service)
   const zone = required(environment, 'HSMLAB_ZONE')
   if (E.isLeft(zone)) return E.left(`${zone.left.name} is not set`)
   return AvailabilityZoneCodec.is(zone.right)
-    ? E.right(part(zone.right))
+    ? E.right(service(zone.right))
     : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
 }
 
-const runPart = async (
-  part: Part,
+const runService = async (
+  service: Service,
   root: string,
   credentials: ServiceCredentials,
   environment: Environment,
 ): Promise<E.Either<string, RunningService>> => {
   const settings = readServiceSettings(environment)
-  const sockets = readSockets(part, environment)
+  const sockets = readSockets(service, environment)
   if (E.isLeft(sockets)) return sockets
-  const options = (await part.read?.(environment)) ?? E.right({})
+  const options = (await service.read?.(environment)) ?? E.right({})
   if (E.isLeft(options)) return options
-  const logsToMake = await readLogsToMake(root, part)
+  const logsToMake = await readLogsToMake(root, service)
 
   const closers: Closers = []
-  const fields = part.zone === undefined ? {} : { zone: part.zone }
-  const { logger, tracer } = await openServiceLog(settings, environment, part.name, fields)
+  const fields = service.zone === undefined ? {} : { zone: service.zone }
+  const { logger, tracer } = await openServiceLog(settings, environment, service.name, fields)
   closers.push(async () => tracer?.close())
   const engine = opensslEngine()
   closers.push(engine.close)
-  const open = (): ReturnType<typeof openBus> => openBus(part, credentials.nats, settings.zones, logger)
+  const open = (): ReturnType<typeof openBus> => openBus(service, credentials.nats, settings.zones, logger)
   const connected = await (environment['HSMLAB_HEALTH_SOCKET'] ? untilBusOpens(open, logger) : open())
   if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
   const bus = connected.right
   closers.push(bus.close)
   // Only the credentials of a joined service have a digest.
-  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, part, credentials)
+  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, service, credentials)
   if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
   const reporting = announced?.right
   if (reporting !== undefined) closers.push(reporting.close)
 
   const socketAt = (variable: string): string => sockets.right.get(variable) ?? ''
   const sources: MetricSource[] = [processMetrics()]
-  const host: PartHost = {
+  const host: ServiceHost = {
     env: {
       bus,
       clock: systemClock,
@@ -125,7 +128,7 @@ const runPart = async (
       certificates: nodeCertificateVerifier,
     },
     paths: instancePaths(root),
-    keys: { path: servicePaths(root, part).credentials, content: credentials.keys },
+    keys: { path: servicePaths(root, service).credentials, content: credentials.keys },
     hardware: credentials.hardware,
     isLogToMake: (folder) => logsToMake.includes(folder),
     options: { host: settings.host, ...options.right },
@@ -134,17 +137,17 @@ const runPart = async (
     loseFeed: bus.loseFeed,
     metrics: () => sources,
   }
-  const opened = await part.open(host)
+  const opened = await service.open(host)
   if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, root))
   const running = opened.right
   closers.push(running.close)
   sources.push(running.metrics)
-  if (logsToMake.length > 0) await writeLogsToMake(root, part, [])
+  if (logsToMake.length > 0) await writeLogsToMake(root, service, [])
 
   const served = await running.serve?.()
   if (served !== undefined && E.isLeft(served)) return abandon(closers, describeStartFailure(served.left, root))
   if (served !== undefined) closers.push(served.right.close)
-  if (part.hasMetricsAtEndpoint !== true) {
+  if (service.hasMetricsAtEndpoint !== true) {
     const metrics = await serveMetrics(settings, metricsRoute(sources), logger)
     if (E.isLeft(metrics)) return abandon(closers, metrics.left)
     closers.push(metrics.right.close)
@@ -165,9 +168,12 @@ const runPart = async (
     ...(digest && { digest }),
     ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
   } as const
+  const common = { ...healthHandlers(bus.isConnected, running.metrics), ...faultHandlers(running.setFaults) }
   const servers = {
-    [STREAMS.methods]: servingLines(running.forOperator(bus.isConnected)),
-    ...Object.fromEntries(Object.entries(part.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))])),
+    [STREAMS.methods]: servingLines(running.forOperator(common)),
+    ...Object.fromEntries(
+      Object.entries(service.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))]),
+    ),
   }
   const greeting = (): Greeting =>
     reporting === undefined
@@ -192,14 +198,14 @@ const runPart = async (
  * sentence.
  */
 export const startService = async (
-  named: Part | ((zone: AvailabilityZone) => Part),
+  named: Service | ((zone: AvailabilityZone) => Service),
   environment: Environment,
 ): Promise<E.Either<string, RunningService>> => {
   const root = required(environment, 'HSMLAB_DATA')
   if (E.isLeft(root)) return E.left(`${root.left.name} is not set`)
-  const part = partFor(named, environment)
-  if (E.isLeft(part)) return part
-  const credentials = await readCredentials(root.right, part.right)
+  const service = serviceFor(named, environment)
+  if (E.isLeft(service)) return service
+  const credentials = await readCredentials(root.right, service.right)
   if (E.isLeft(credentials)) return credentials
-  return runPart(part.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
+  return runService(service.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
 }

@@ -8,7 +8,7 @@ import type { ListenerIdentity } from '@hsmlab/protocol'
 import type { ByteServer } from '@hsmlab/ports'
 import type { KeyPair } from '@hsmlab/protocol/local'
 import type { ListenAddress } from './listen-address.ts'
-import type { PartHost } from './open-service.ts'
+import type { ServiceHost } from './open-service.ts'
 import type { StartFailure } from '../start-failure.ts'
 
 type Needs = Readonly<{
@@ -19,7 +19,7 @@ type Needs = Readonly<{
 
 /** PKCS#11 programs and `cloudhsm-cli` in other containers and on other hosts: the same servers as at the sockets, over TLS. */
 export const openTlsListener = async (
-  { env }: Pick<PartHost, 'env'>,
+  { env }: Pick<ServiceHost, 'env'>,
   { host, port }: ListenAddress,
   { proxy, listenerKey, gated }: Needs,
 ): Promise<E.Either<StartFailure, Listening>> => {

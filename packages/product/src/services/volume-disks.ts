@@ -4,7 +4,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { VolumeDisks } from '@hsmlab/operator'
 
-const told = <A, B>(outcome: Outcome<A>, view: (output: A) => B) =>
+const resultOf = <A, B>(outcome: Outcome<A>, view: (output: A) => B) =>
   E.isLeft(outcome) ? E.left({ code: outcome.left.code, message: outcome.left.message }) : E.right(view(outcome.right))
 
 /** Whole blocks: Node's own codec takes a tenth of the time. */
@@ -13,9 +13,9 @@ const encoded = (bytes: Uint8Array): Base64 =>
 
 /** The disks of instances, for `hsmlab volume`. */
 export const volumeDisks = (disk: Disk): VolumeDisks => ({
-  volumeSize: async ({ volumeId }) => told(disk.size(volumeId), (bytes) => ({ bytes })),
+  volumeSize: async ({ volumeId }) => resultOf(disk.size(volumeId), (bytes) => ({ bytes })),
   readVolume: async ({ volumeId, offset, length }) =>
-    told(await disk.read(volumeId, offset, length), (bytes) => ({ bytes: encoded(bytes) })),
+    resultOf(await disk.read(volumeId, offset, length), (bytes) => ({ bytes: encoded(bytes) })),
   writeVolume: async ({ volumeId, offset, bytes }) =>
-    told(await disk.write(volumeId, offset, new Uint8Array(Buffer.from(bytes, 'base64'))), () => ({})),
+    resultOf(await disk.write(volumeId, offset, new Uint8Array(Buffer.from(bytes, 'base64'))), () => ({})),
 })

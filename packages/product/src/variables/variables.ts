@@ -46,13 +46,13 @@ export const variablesOf = async (
   warn: Warn = () => undefined,
   isHttps = false,
 ): Variables => {
-  const told = await productVariables(product, environment, warn)
-  if (E.isLeft(told)) return told
+  const fromInstance = await productVariables(product, environment, warn)
+  if (E.isLeft(fromInstance)) return fromInstance
   const secured = ({ name, value }: Variable): Variable => ({
     name,
     value: isHttps && name === 'AWS_ENDPOINT_URL' ? value.replace(/^http:/, 'https:') : value,
   })
-  const variables = told.right.map(secured)
+  const variables = fromInstance.right.map(secured)
   const endpoint = variables.find(({ name }) => name === 'AWS_ENDPOINT_URL')?.value ?? ''
   const value = s3ControlUrl(endpoint, await resolvesAccounts())
   return E.right(value === undefined ? variables : [...variables, { name: 'AWS_ENDPOINT_URL_S3_CONTROL', value }])

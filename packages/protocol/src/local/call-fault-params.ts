@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { closest } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
-import { flagParam, namesAction, numberParam, words } from './fault-params.ts'
+import { flagParam, namesAction, numberParam, textParam } from './fault-params.ts'
 
 const OPERATIONS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 const STEPS = ['Init', '', 'Update', 'Final'] as const
@@ -49,7 +49,7 @@ const didYouMean =
 
 const FUNCTION = /^[\w*]{1,40}$/
 export const functionParam = {
-  ...words(
+  ...textParam(
     'FUNCTION',
     'a PKCS#11 function that CloudHSM has, such as C_Sign, C_Generate* or *',
     (value): value is string =>
@@ -62,7 +62,7 @@ export const functionParam = {
 /** These two are no failures: a program expects output with them. */
 const FAILURES = Object.keys(CKR).filter((name) => name !== 'CKR_OK' && name !== 'CKR_BUFFER_TOO_SMALL')
 export const returnValueParam = {
-  ...words(
+  ...textParam(
     'CODE',
     'a return value of PKCS#11 that is a failure, such as CKR_DEVICE_ERROR',
     (value): value is CkrName => typeof value === 'string' && FAILURES.includes(value),
@@ -73,7 +73,7 @@ export const returnValueParam = {
 
 export const ProgramLoss = t.keyof({ sessions: null, login: null, handles: null })
 export const lossParam = {
-  ...words('WHAT', 'what the program loses: sessions, login or handles', ProgramLoss.is),
+  ...textParam('WHAT', 'what the program loses: sessions, login or handles', ProgramLoss.is),
   pattern: /^(?:sessions|login|handles)$/,
 } as const
 

@@ -88,8 +88,11 @@ export type ActiveFault = t.TypeOf<typeof ActiveFault>
 export const EndedFault = t.intersection([ActiveFault, t.strict({ endedMicros: t.number })])
 export type EndedFault = t.TypeOf<typeof EndedFault>
 
-/** `keysInOneZone`: token keys with holders in only one Availability Zone. They would not survive its loss. */
-export const ProductStatus = t.intersection([
+/**
+ * The status in version 1 of the HTTP API. `keysInOneZone` counts the token keys that exist in only one Availability Zone, and would
+ * be lost with it. It leaves out clusters with an unreachable HSM, which may hold the missing copies.
+ */
+export const ApiStatus = t.intersection([
   t.strict({
     version: t.string,
     pid: t.number,
@@ -130,6 +133,13 @@ export const ProductStatus = t.intersection([
     logRepairs: t.readonlyArray(LogRepair),
   }),
 ])
+
+/** Information that the status lacks, because `service` did not answer. */
+const Unchecked = t.strict({ service: t.string, subject: t.string })
+export type Unchecked = t.TypeOf<typeof Unchecked>
+
+/** The status for `hsmlab status` and the console. */
+export const ProductStatus = t.intersection([ApiStatus, optional({ unchecked: t.readonlyArray(Unchecked) })])
 export type ProductStatus = t.TypeOf<typeof ProductStatus>
 
 /** Audit records of one HSM or all, by their sequence numbers: `from` inclusive, `to` exclusive. */
@@ -196,12 +206,13 @@ export const CONTROL_METHODS = {
    * answer. It makes no login, so it does not count towards a lockout and leaves no audit record.
    */
   readyMadeLogins: { params: Nothing, result: t.strict({ clusters: t.readonlyArray(ClusterLogins) }) },
-  /** The quorum tokens that are valid now, on each HSM that answers. */
+  /** The quorum tokens that are valid now, on each HSM that answers. `unreachable`: zones and HSMs whose tokens are unknown. */
   quorumTokens: {
     params: Nothing,
-    result: t.strict({
-      hsms: t.readonlyArray(t.strict({ hsmId: HsmIdCodec, tokens: t.readonlyArray(HeldToken) })),
-    }),
+    result: struct(
+      { hsms: t.readonlyArray(t.strict({ hsmId: HsmIdCodec, tokens: t.readonlyArray(HeldToken) })) },
+      { unreachable: t.readonlyArray(t.string) },
+    ),
   },
   /** Stops the product; the answer comes before it ends, the end of the connection after its logs are closed. */
   down: { params: Nothing, result: t.strict({ pid: t.number }) },

@@ -23,7 +23,7 @@ export type FaultParam = Readonly<{
 }>
 export type FaultParams = Readonly<Record<string, FaultParam>>
 
-const told = <A>(name: string, is: (value: unknown) => value is A): t.Type<A> =>
+const namedCodec = <A>(name: string, is: (value: unknown) => value is A): t.Type<A> =>
   new t.Type<A>(
     name,
     is,
@@ -49,12 +49,12 @@ const arePlaces = (value: unknown): value is ReadonlyArray<Place> =>
   Array.isArray(value) && value.length > 0 && value.every(isPlace)
 
 /** A text. Its summary also says what a wrong one should be. */
-export const words = <A>(placeholder: string, summary: string, is: (value: unknown) => value is A) =>
-  ({ kind: 'text', codec: told(summary, is), placeholder, summary }) as const
+export const textParam = <A>(placeholder: string, summary: string, is: (value: unknown) => value is A) =>
+  ({ kind: 'text', codec: namedCodec(summary, is), placeholder, summary }) as const
 
 /** An action as IAM names it. `*` stands for any text, alone for every action. */
 const ACTION = /^(?:\*|[A-Za-z0-9*-]{1,40}:[A-Za-z0-9*]{1,80})$/
-export const actionParam = words(
+export const actionParam = textParam(
   'ACTION',
   'an action of AWS, such as kms:Decrypt, kms:* or *',
   (value): value is string => typeof value === 'string' && ACTION.test(value),
@@ -64,7 +64,7 @@ export const actionParam = words(
 export const namesAction = (action: string, called: string): boolean =>
   matches(action.toLowerCase(), called.toLowerCase())
 
-export const errorCodeParam = words(
+export const errorCodeParam = textParam(
   'CODE',
   'an error code of AWS, such as ThrottlingException',
   (value): value is string => typeof value === 'string' && /^[A-Za-z][\w.]{0,79}$/.test(value),
@@ -78,7 +78,7 @@ export const percentOf = (text: string): number => Number(PERCENTAGE.exec(text)?
 /** The share of calls that a fault affects. */
 export const rateParam = {
   kind: 'text',
-  codec: told('a percentage, such as 20%', (value): value is string => {
+  codec: namedCodec('a percentage, such as 20%', (value): value is string => {
     const percent = typeof value === 'string' ? percentOf(value) : Number.NaN
     return percent > 0 && percent <= 100
   }),
@@ -95,7 +95,7 @@ export const millisOf = (text: string): number => Math.round(readDuration(text) 
 /** How long a call waits. */
 export const latencyParam = {
   kind: 'text',
-  codec: told('a time of at most 60s, such as 200ms', (value): value is string => {
+  codec: namedCodec('a time of at most 60s, such as 200ms', (value): value is string => {
     const millis = typeof value === 'string' ? millisOf(value) : Number.NaN
     return millis >= 1 && millis <= LATENCY_MILLIS_MAX
   }),
@@ -104,16 +104,16 @@ export const latencyParam = {
   pattern: DURATION_PATTERN,
 } as const
 
-export const zoneParam = words('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is)
-export const hsmParam = words('HSM', 'an HSM, such as hsm-abcdefghijk', HsmIdCodec.is)
-export const serviceParam = words(
+export const zoneParam = textParam('ZONE', 'a zone, such as us-east-1a', AvailabilityZoneCodec.is)
+export const hsmParam = textParam('HSM', 'an HSM, such as hsm-abcdefghijk', HsmIdCodec.is)
+export const serviceParam = textParam(
   'SERVICE',
   `${serviceNames.join(', ')}, nats-<zone>, or nats for all its servers`,
   (value): value is ServiceName | NatsName => isServiceName(value) || isNats(value),
 )
-export const servicePlaceParam = words('PLACE', orList(['a zone', ...serviceNames]), isServicePlace)
-export const keeperParam = words('PLACE', orList(['a zone', 'an HSM', ...serviceNames]), isPlace)
-export const deviceParam = words(
+export const servicePlaceParam = textParam('PLACE', orList(['a zone', ...serviceNames]), isServicePlace)
+export const keeperParam = textParam('PLACE', orList(['a zone', 'an HSM', ...serviceNames]), isPlace)
+export const deviceParam = textParam(
   'PLACE',
   'a zone or an HSM',
   (value): value is AvailabilityZone | HsmId => AvailabilityZoneCodec.is(value) || HsmIdCodec.is(value),
@@ -143,7 +143,7 @@ export const placesParam = (summary: string) =>
 export const numberParam = (placeholder: string, summary: string, least: number, most: number) =>
   ({
     kind: 'number',
-    codec: told(
+    codec: namedCodec(
       `a whole number from ${least} to ${most}`,
       (value): value is number => Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= most,
     ),
@@ -155,11 +155,11 @@ export const numberParam = (placeholder: string, summary: string, least: number,
 export const flagParam = (summary: string) =>
   ({
     kind: 'flag',
-    codec: told('true or false', (value): value is boolean => typeof value === 'boolean'),
+    codec: namedCodec('true or false', (value): value is boolean => typeof value === 'boolean'),
     placeholder: '',
     summary,
   }) as const
 
 /** Converts a value from text. An invalid number stays text, which the codec then refuses. */
-export const valueFromArgument = ({ kind }: FaultParam, word: string): unknown =>
-  kind === 'number' && /^-?\d{1,16}$/.test(word) ? Number(word) : word
+export const valueFromArgument = ({ kind }: FaultParam, argument: string): unknown =>
+  kind === 'number' && /^-?\d{1,16}$/.test(argument) ? Number(argument) : argument

@@ -29,7 +29,7 @@ const ALL: ReadonlyArray<RunMode> = ['embedded', 'processes', 'compose']
 /** For how long a fault may be told to last, in milliseconds: a day. */
 export const FAULT_MILLIS_MAX = 86_400_000
 
-type FaultPart<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
+type FaultDefinition<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
   /** The value that stands by itself on the command line; `undefined`: the fault takes none. */
   target: keyof Required | undefined
   summary: string
@@ -42,7 +42,7 @@ type FaultPart<Required extends FaultParams, Optional extends FaultParams> = Rea
   anyOf: ReadonlyArray<keyof Optional & string>
 }>
 
-const part =
+const define =
   <AtOnce extends boolean>(happensAtOnce: AtOnce) =>
   <Required extends FaultParams, Optional extends FaultParams>(
     target: keyof Required | undefined,
@@ -50,7 +50,7 @@ const part =
     required: Required,
     optional: Optional,
     anyOf: ReadonlyArray<keyof Optional & string> = [],
-  ): FaultPart<Required, Optional> & Readonly<{ atOnce: AtOnce }> => ({
+  ): FaultDefinition<Required, Optional> & Readonly<{ atOnce: AtOnce }> => ({
     target,
     summary,
     required,
@@ -59,8 +59,8 @@ const part =
     atOnce: happensAtOnce,
     anyOf,
   })
-const lasting = part(false)
-const atOnce = part(true)
+const lasting = define(false)
+const atOnce = define(true)
 
 const none = {}
 const zone = { zone: zoneParam }
@@ -244,7 +244,12 @@ const entriesOf = (value: unknown): ReadonlyArray<readonly [string, unknown]> =>
 const among = (names: ReadonlyArray<string>): string => (names.length === 0 ? 'nothing' : names.join(', '))
 
 /** The error in one value; `undefined`: the value is valid. */
-const complaint = (name: string, key: string, { codec, hint }: FaultParam, value: unknown): string | undefined => {
+const validationError = (
+  name: string,
+  key: string,
+  { codec, hint }: FaultParam,
+  value: unknown,
+): string | undefined => {
   if (value === undefined) return `${name} needs ${key}: ${codec.name}.`
   if (E.isRight(codec.decode(value))) return undefined
   return `${key} of ${name} must be ${codec.name}. ${hint?.(value) ?? ''}`.trimEnd()
@@ -268,7 +273,7 @@ export const readFault = (value: unknown): E.Either<string, Fault> => {
   for (const [key, param] of Object.entries(params)) {
     const own = given.get(key)
     if (own === undefined && Object.hasOwn(optional, key)) continue
-    const wrong = complaint(name, key, param, own)
+    const wrong = validationError(name, key, param, own)
     if (wrong !== undefined) return E.left(wrong)
     const decoded: E.Either<unknown, unknown> = param.codec.decode(own)
     if (E.isRight(decoded)) read[key] = decoded.right
@@ -298,7 +303,7 @@ export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
   ...('places' in fault ? [...fault.places, ...(fault.from ?? [])] : []),
 ]
 
-const said = (key: string, value: unknown): string => {
+const describeValue = (key: string, value: unknown): string => {
   const flag = key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
   if (value === true) return ` --${flag}`
   return ` --${flag} ${Array.isArray(value) ? value.join(',') : String(value)}`
@@ -309,5 +314,5 @@ export const faultArguments = (fault: Fault): string => {
   const { target } = faultKind(fault.fault)
   const values = Object.entries(fault).filter(([key, value]) => key !== 'fault' && value !== false)
   const [own, others] = [values.filter(([key]) => key === target), values.filter(([key]) => key !== target)]
-  return `${fault.fault}${own.map(([, value]) => ` ${String(value)}`).join('')}${others.map(([key, value]) => said(key, value)).join('')}`
+  return `${fault.fault}${own.map(([, value]) => ` ${String(value)}`).join('')}${others.map(([key, value]) => describeValue(key, value)).join('')}`
 }

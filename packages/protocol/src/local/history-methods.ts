@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
-import { numberParam, words } from './fault-params.ts'
+import { numberParam, textParam } from './fault-params.ts'
 
 const moment = (summary: string) =>
   numberParam('MICROS', `${summary}, in microseconds of the Region's time`, 0, Number.MAX_SAFE_INTEGER)
@@ -8,7 +8,7 @@ const moment = (summary: string) =>
 const NAME_LENGTH_MAX = 2048
 
 export const STORY_PARAMS = {
-  name: words(
+  name: textParam(
     'NAME',
     'a label, id, handle, alias or ARN of a key',
     (value): value is string => typeof value === 'string' && value !== '' && value.length <= NAME_LENGTH_MAX,

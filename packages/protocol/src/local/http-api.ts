@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
+import { ApiStatus, CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
 import { type FaultParams, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
 import { FINDINGS_PARAMS, STORY_PARAMS } from './history-methods.ts'
@@ -26,8 +26,7 @@ export const FOR_MILLIS_PARAM = numberParam(
   FAULT_MILLIS_MAX,
 )
 
-const { status, chaosInject, chaosList, chaosHeal, clock, startRecording, stopRecording, recordedCalls } =
-  CONTROL_METHODS
+const { chaosInject, chaosList, chaosHeal, clock, startRecording, stopRecording, recordedCalls } = CONTROL_METHODS
 
 /** Version 1 of the operator's HTTP API, by the ids of its operations. It only grows. */
 export const API_OPERATIONS = {
@@ -35,7 +34,7 @@ export const API_OPERATIONS = {
     method: 'GET',
     path: '/v1/status',
     summary: 'Show clusters, HSMs and active faults',
-    result: status.result,
+    result: ApiStatus,
   },
   listFaults: {
     method: 'GET',

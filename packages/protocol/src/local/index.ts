@@ -1,5 +1,5 @@
-export { ALARM_METHODS, type AlarmMethods, type AlarmView } from './alarm-methods.ts'
-export { AWS_CALL_METHODS, type AwsCallMethods, OWN_USER_AGENT } from './aws-call-methods.ts'
+export { type AlarmMethods, type AlarmView } from './alarm-methods.ts'
+export { type AwsCallMethods, OWN_USER_AGENT } from './aws-call-methods.ts'
 export { PKCS11_FUNCTIONS, type Pkcs11Function } from './call-fault-params.ts'
 export {
   AWS_METHODS,
@@ -33,6 +33,7 @@ export {
   ProductStatus,
   RegionTime,
   STATE_EVENT_BYTES_MAX,
+  type Unchecked,
   WorkDone,
 } from './control-methods.ts'
 export {
@@ -64,8 +65,6 @@ export {
   ProgramCall,
   type ProgramCallRecorder,
   type Recording,
-  RECORDING_METHODS,
-  type RecordingMethods,
   recordingPage,
   wholeRecording,
 } from './recording-methods.ts'
@@ -77,13 +76,14 @@ export { InstanceFile } from './instance-file.ts'
 export { CallKind, type CallMethods, CallPlace, CallStep, RecordedCall } from './call-methods.ts'
 
 export { type LocalClient, localClient } from './local-client.ts'
+export { failingApi, pickApi, remoteApi, type ServiceApi } from './service-api.ts'
 export { serveLocal } from './local-server.ts'
 export { LOCAL_ERROR, LocalError, type Problem } from './messages.ts'
 export { mergedMetrics } from './merged-metrics.ts'
 export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'
 export type { EventOf, EventSink, LocalHandlers, LocalMethods, ParamsOf, ResultOf } from './method.ts'
-export { CallLoss, LOG_STATUS_METHODS, LogProblem, LogRepair, type LogStatus } from './log-status.ts'
+export { CallLoss, LogProblem, LogRepair, type LogStatus, type LogStatusMethods } from './log-status.ts'
 export { isServiceName, type ServiceName } from './service-names.ts'
 export { SignedAuditHead } from './signed-audit-head.ts'
 export {
@@ -100,30 +100,29 @@ export {
 export {
   AUDIT_METHODS,
   AUDIT_READER_METHODS,
-  AUDIT_SINK_METHODS,
   type AuditMethods,
   type AuditReaderMethods,
-  type AuditSinkMethods,
   AuditStream,
+  COMMON_METHODS,
+  type CommonMethods,
+  type FixtureMethods,
+  FORWARDED_REGION_METHODS,
+  REGION_METHODS,
+  type RegionMethods,
   CONTROLLER_METHODS,
   type ControllerMethods,
-  DUE_WORK_METHODS,
   type DueWorkMethods,
-  FAULT_METHODS,
   type FaultMethods,
   FaultState,
   HsmAddress,
   HEALTH_METHODS,
   type HealthMethods,
-  ENDPOINT_METHODS,
-  FIXTURE_METHODS,
   type GivenBucket,
   type GivenKmsKey,
-  LOG_METHODS,
   type LogMethods,
   PROXY_METHODS,
   type ProxyMethods,
-  type ShownCluster,
+  type ClusterSummary,
   HSM_NODE_METHODS,
   type HsmNodeMethods,
 } from './service-methods.ts'
@@ -138,16 +137,9 @@ export {
   ProxyTraffic,
   SigningTime,
 } from './traffic.ts'
-export { VOLUME_METHODS, type VolumeMethods } from './volume-methods.ts'
+export { type VolumeMethods } from './volume-methods.ts'
 export { unknownAction } from './unknown-action.ts'
-export {
-  type LatestRefusals,
-  latestRefusals,
-  type NewRefusal,
-  Refusal,
-  REFUSAL_METHODS,
-  type RefusalMethods,
-} from './refusals.ts'
+export { type LatestRefusals, latestRefusals, type NewRefusal, Refusal, type RefusalMethods } from './refusals.ts'
 export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'
 export {
   CA_PATH,
@@ -159,7 +151,7 @@ export {
   VERSION_HEADER,
 } from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
-export { CLIENT_SETTINGS_METHODS, type ClientSettings, FILE_METHODS, type FileDefect } from './stored-methods.ts'
+export { type ClientSettings, type FileDefect } from './stored-methods.ts'
 export {
   Checkpoint,
   FolderReport,
@@ -178,11 +170,4 @@ export {
   ServiceCredentials,
   type ServiceStatus,
 } from './link-methods.ts'
-export {
-  CHART_METHODS,
-  type ChartMethods,
-  type Figure,
-  FIGURE_METHODS,
-  FIGURE_SECONDS,
-  type FigureMethods,
-} from './chart-methods.ts'
+export { type ChartMethods, type Figure, FIGURE_SECONDS, type FigureMethods } from './chart-methods.ts'

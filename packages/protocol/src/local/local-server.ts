@@ -17,8 +17,8 @@ export type LocalSession<Methods extends LocalMethods> = Readonly<{
   takeWarnings?: () => ReadonlyArray<string>
 }>
 
-type Answer = E.Either<LocalError, unknown>
-type AnyHandler = (params: unknown, events: EventSink<unknown>) => Promise<Answer>
+type HandlerResult = E.Either<LocalError, unknown>
+type AnyHandler = (params: unknown, events: EventSink<unknown>) => Promise<HandlerResult>
 
 const refusal = (code: string, message: string): LocalError => ({ code, message })
 
@@ -56,7 +56,7 @@ export const serveLocal = <Methods extends LocalMethods>(
     },
   })
 
-  const answer = async ({ id, method, params }: LocalRequest): Promise<Answer> => {
+  const answer = async ({ id, method, params }: LocalRequest): Promise<HandlerResult> => {
     const known = Object.hasOwn(methods, method) ? methods[method] : undefined
     if (known === undefined) return E.left(refusal(LOCAL_ERROR.unknownMethod, 'there is no such method'))
     const decoded = known.params.decode(params)
@@ -76,8 +76,10 @@ export const serveLocal = <Methods extends LocalMethods>(
     try {
       const given = await answer(request.right)
       const warnings = session.takeWarnings?.() ?? []
-      const told = warnings.length === 0 ? {} : { warnings }
-      await send(E.isLeft(given) ? { id, error: given.left, ...told } : { id, result: given.right, ...told })
+      const withWarnings = warnings.length === 0 ? {} : { warnings }
+      await send(
+        E.isLeft(given) ? { id, error: given.left, ...withWarnings } : { id, result: given.right, ...withWarnings },
+      )
     } catch {
       await send({ id, error: refusal(LOCAL_ERROR.internalError, 'the request could not be answered') })
     }

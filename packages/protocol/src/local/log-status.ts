@@ -58,3 +58,4 @@ export type LogStatus = t.TypeOf<typeof LogStatus>
 
 /** What the operator asks of the region for `status`. */
 export const LOG_STATUS_METHODS = { logStatus: { params: t.strict({}), result: LogStatus } } as const
+export type LogStatusMethods = typeof LOG_STATUS_METHODS

@@ -1,6 +1,6 @@
 import type * as t from 'io-ts'
 import { AuditGap } from './audit-repair.ts'
-import { ActiveFault, ClusterStatus, EndedFault, HsmStatus, ProductStatus, RegionTime } from './control-methods.ts'
+import { ActiveFault, ApiStatus, ClusterStatus, EndedFault, HsmStatus, RegionTime } from './control-methods.ts'
 import type { FaultParams } from './fault-params.ts'
 import { Fault, faultKind, type FaultName, faultNames } from './faults.ts'
 import { API_OPERATIONS, type ApiOperation, FOR_MILLIS_PARAM } from './http-api.ts'
@@ -10,7 +10,7 @@ import { ProgramCall } from './recording-methods.ts'
 
 /** These become types with a name in generated clients. */
 const NAMED: Readonly<Record<string, t.Any>> = {
-  Status: ProductStatus,
+  Status: ApiStatus,
   Cluster: ClusterStatus,
   Hsm: HsmStatus,
   AuditGap,

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 import { numberParam } from './fault-params.ts'
-import type { LocalError } from './messages.ts'
+import type { ServiceApi } from './service-api.ts'
 
 /** Calls in one answer of `recordedCalls`. With their reasons they stay below the longest line. */
 const RECORDED_PAGE_MAX = 500
@@ -50,17 +50,11 @@ export const RECORDING_METHODS = {
     result: struct({ calls: t.readonlyArray(ProgramCall), dropped: t.number }, { next: t.number }),
   },
 } as const
-export type RecordingMethods = typeof RECORDING_METHODS
 
 export type Recording = Readonly<{ calls: ReadonlyArray<ProgramCall>; dropped: number }>
 type Page = Recording & Readonly<{ next?: number }>
 
-/** These methods, in this process or another one. */
-export interface ProgramCallRecorder {
-  readonly startRecording: () => Promise<E.Either<LocalError, object>>
-  readonly stopRecording: () => Promise<E.Either<LocalError, object>>
-  readonly recordedCalls: (page: Readonly<{ from?: number }>) => Promise<E.Either<LocalError, Page>>
-}
+export type ProgramCallRecorder = ServiceApi<typeof RECORDING_METHODS>
 
 /** One answer of `recordedCalls`. */
 export const recordingPage = ({ calls, dropped }: Recording, from = 0): Page => {

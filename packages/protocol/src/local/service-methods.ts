@@ -3,6 +3,9 @@ import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domai
 import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { HsmDescription } from '../control/commands.ts'
 import { Role } from '../session/views.ts'
+import { ALARM_METHODS } from './alarm-methods.ts'
+import { AWS_CALL_METHODS } from './aws-call-methods.ts'
+import { CHART_METHODS, FIGURE_METHODS } from './chart-methods.ts'
 import { ProgramLoss } from './call-fault-params.ts'
 import { CALL_METHODS } from './call-methods.ts'
 import { CONTROL_METHODS, HeldToken, LoginState } from './control-methods.ts'
@@ -10,9 +13,10 @@ import { Fault } from './faults.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { RECORDING_METHODS } from './recording-methods.ts'
 import { ProxyTraffic } from './traffic.ts'
-import { LogProblem } from './log-status.ts'
+import { LOG_STATUS_METHODS, LogProblem } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
-import { CLIENT_SETTINGS_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
+import { CLIENT_SETTINGS_METHODS, FILE_METHODS, STORED_LOG_METHODS } from './stored-methods.ts'
+import { VOLUME_METHODS } from './volume-methods.ts'
 
 const Nothing = t.strict({})
 const OneHsm = t.strict({ hsmId: HsmIdCodec })
@@ -28,7 +32,7 @@ export const HEALTH_METHODS = {
 export type HealthMethods = typeof HEALTH_METHODS
 
 /** The methods of every service with logs. */
-export const LOG_METHODS = { logs, streamLog, liveState } as const
+const LOG_METHODS = { logs, streamLog, liveState } as const
 export type LogMethods = typeof LOG_METHODS
 
 /** A KMS key with an id of the caller's choice. `material`: a secret key's value, or the PKCS#8 of a private one. */
@@ -54,12 +58,12 @@ export const GivenBucket = struct(
 )
 export type GivenBucket = t.TypeOf<typeof GivenBucket>
 
-export const ENDPOINT_METHODS = { endpointCa: CONTROL_METHODS.endpointCa } as const
-
-export const FIXTURE_METHODS = {
+/** Each method creates a resource of a fixtures file, unless it exists. */
+const FIXTURE_METHODS = {
   makeKmsKey: { params: GivenKmsKey, result: Nothing },
   makeBucket: { params: GivenBucket, result: Nothing },
 } as const
+export type FixtureMethods = typeof FIXTURE_METHODS
 
 /** The address of an HSM. */
 export const HsmAddress = t.strict({
@@ -74,11 +78,15 @@ export const FaultState = t.strict({ faults: t.readonlyArray(Fault), hsms: t.rea
 export type FaultState = t.TypeOf<typeof FaultState>
 
 /** Sets the faults of a service until the next call. */
-export const FAULT_METHODS = { setFaults: { params: FaultState, result: Nothing } } as const
+const FAULT_METHODS = { setFaults: { params: FaultState, result: Nothing } } as const
 export type FaultMethods = typeof FAULT_METHODS
 
+/** Every service in its own process serves these methods in addition to its own table. */
+export const COMMON_METHODS = { ...HEALTH_METHODS, ...FAULT_METHODS } as const
+export type CommonMethods = typeof COMMON_METHODS
+
 /** The methods of an owner of work that falls due at a date. All times are microseconds since 1970. */
-export const DUE_WORK_METHODS = {
+const DUE_WORK_METHODS = {
   dueTime: {
     params: Nothing,
     result: struct({ nowMicros: t.number }, { nextDueMicros: t.number }),
@@ -89,7 +97,6 @@ export type DueWorkMethods = typeof DUE_WORK_METHODS
 
 /** The methods of an hsm-node in its own process, for the operator. */
 export const HSM_NODE_METHODS = {
-  ...HEALTH_METHODS,
   ...LOG_METHODS,
   ...STORED_LOG_METHODS,
   describe: { params: Nothing, result: t.strict({ hsms: t.readonlyArray(HsmDescription) }) },
@@ -111,7 +118,7 @@ export const HSM_NODE_METHODS = {
 } as const
 export type HsmNodeMethods = typeof HSM_NODE_METHODS
 
-const ShownCluster = t.strict({
+const ClusterSummary = t.strict({
   clusterId: ClusterIdCodec,
   state: t.string,
   hsmType: t.string,
@@ -119,12 +126,10 @@ const ShownCluster = t.strict({
   availabilityZones: t.readonlyArray(AvailabilityZoneCodec),
   hsms: t.readonlyArray(struct({ ...HsmAddress.type.props, state: t.string }, { stateMessage: t.string })),
 })
-export type ShownCluster = t.TypeOf<typeof ShownCluster>
+export type ClusterSummary = t.TypeOf<typeof ClusterSummary>
 
 /** The methods of the client proxy, for the operator. */
 export const PROXY_METHODS = {
-  ...HEALTH_METHODS,
-  ...FAULT_METHODS,
   ...CALL_METHODS,
   ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
@@ -140,15 +145,13 @@ export type ProxyMethods = typeof PROXY_METHODS
 
 /** The methods of the controller, for the operator. */
 export const CONTROLLER_METHODS = {
-  ...HEALTH_METHODS,
   ...LOG_METHODS,
-  ...FAULT_METHODS,
   ...DUE_WORK_METHODS,
   clusters: {
     params: Nothing,
     result: t.strict({
       position: t.number,
-      clusters: t.readonlyArray(ShownCluster),
+      clusters: t.readonlyArray(ClusterSummary),
       problems: t.readonlyArray(LogProblem),
     }),
   },
@@ -180,7 +183,28 @@ export const AUDIT_READER_METHODS = {
 export type AuditReaderMethods = typeof AUDIT_READER_METHODS
 
 /** The methods of the audit sink, for the operator. */
-export const AUDIT_METHODS = { ...HEALTH_METHODS, ...AUDIT_READER_METHODS, auditHeads, auditRepairs } as const
+export const AUDIT_METHODS = { ...AUDIT_READER_METHODS, auditHeads, auditRepairs } as const
 export type AuditMethods = typeof AUDIT_METHODS
-export const AUDIT_SINK_METHODS = { ...AUDIT_METHODS, ...FAULT_METHODS } as const
-export type AuditSinkMethods = typeof AUDIT_SINK_METHODS
+
+/** The methods of the region that the operator offers unchanged to its own clients. */
+export const FORWARDED_REGION_METHODS = {
+  ...FILE_METHODS,
+  ...AWS_CALL_METHODS,
+  ...ALARM_METHODS,
+  ...CHART_METHODS,
+  ...VOLUME_METHODS,
+  endpointCa: CONTROL_METHODS.endpointCa,
+} as const
+
+/** The methods of the region, for the operator. */
+export const REGION_METHODS = {
+  ...FORWARDED_REGION_METHODS,
+  ...DUE_WORK_METHODS,
+  ...LOG_METHODS,
+  ...LOG_STATUS_METHODS,
+  ...FIXTURE_METHODS,
+  ...FIGURE_METHODS,
+  ...RECORDING_METHODS,
+  ...REFUSAL_METHODS,
+} as const
+export type RegionMethods = typeof REGION_METHODS

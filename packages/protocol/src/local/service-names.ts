@@ -6,5 +6,5 @@ export type ServiceName = (typeof serviceNames)[number]
 export const isServiceName = (value: unknown): value is ServiceName => serviceNames.some((name) => name === value)
 
 /** `one, two or three`. */
-export const orList = (words: ReadonlyArray<string>): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
+export const orList = (items: ReadonlyArray<string>): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} or ${items.at(-1)}`

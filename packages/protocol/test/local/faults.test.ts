@@ -16,7 +16,7 @@ test('places may be written with commas between', (t) => {
   )
 })
 
-for (const [value, complaint] of [
+for (const [value, validationError] of [
   ['kill-az', 'A fault has a name: { fault: kill-az }.'],
   [{ zone: 'us-east-1a' }, 'A fault has a name: { fault: kill-az }.'],
   [{ fault: 'toString' }, 'There is no fault toString.'],
@@ -44,8 +44,8 @@ for (const [value, complaint] of [
     const read = readFault(value)
     t.true(E.isLeft(read))
     if (E.isRight(read)) return
-    if (typeof complaint === 'string') t.is(read.left, complaint)
-    else t.regex(read.left, complaint)
+    if (typeof validationError === 'string') t.is(read.left, validationError)
+    else t.regex(read.left, validationError)
   })
 }
 

@@ -1,10 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { KEY_USES_LOG, type KeyUses } from '@hsmlab/client-proxy/key-uses'
 import { describeOpenFailure } from '@hsmlab/event-store'
-import { type LogOwner, readStore } from '@hsmlab/operator'
+import { type LogOwner, type ProxyHandle, readStore } from '@hsmlab/operator'
+import type { ProxyMethods, ServiceApi } from '@hsmlab/protocol/local'
 
 /** The log of key uses for the operator. A cut or a reading includes all uses that were counted before it. */
-export const shownUses = (uses: KeyUses): LogOwner => {
+export const keyUsesLog = (uses: KeyUses): LogOwner => {
   const length = (): number => {
     const log = uses.log()
     return E.isLeft(log) ? 0 : log.right.store.durableHead().revision
@@ -25,8 +26,12 @@ export const shownUses = (uses: KeyUses): LogOwner => {
   }
 }
 
-/** The log of a client proxy in another process, under the name that it has in the product: `key-uses-2`. */
-export const usesUnder = (name: string, owner: LogOwner): LogOwner => ({
-  ...owner,
-  logs: async (options) => (await owner.logs(options)).map((offer) => ({ ...offer, log: name })),
+/** Every client proxy names its log `key-uses`. The operator needs a unique name for each, such as `key-uses-2`. */
+export const withLogName = (log: string, api: ServiceApi<ProxyMethods>): Omit<ProxyHandle, 'title'> => ({
+  ...api,
+  logNames: [log],
+  logs: async (params) => {
+    const listed = await api.logs(params)
+    return E.isLeft(listed) ? listed : E.right({ logs: listed.right.logs.map((offer) => ({ ...offer, log })) })
+  },
 })

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemReason } from '@hsmlab/adapter-node/local'
-import type { Answer } from '@hsmlab/operator'
+import type { CallResult } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import type { OperatorAddress, ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Ledger } from '../checkpoints/ledger.ts'
@@ -8,11 +8,11 @@ import type { Instance } from '../instance/instance-folder.ts'
 import { credentialsOf, type Surroundings } from '../link/credentials.ts'
 import type { Links } from '../link/hub.ts'
 import { hashOf, type Roster } from '../link/roster.ts'
-import type { Part } from '../services/service.ts'
+import type { Service } from '../services/service.ts'
 import { refuse } from './refusals.ts'
 
 /** What the operator needs to manage services on other hosts. */
-export type HostsPart = Readonly<{
+export type HostsDeps = Readonly<{
   instance: Instance
   logger: Logger
   version: string
@@ -28,17 +28,17 @@ export type HostsPart = Readonly<{
   /** Where other hosts reach the operator. */
   operator: () => OperatorAddress
   /** Settings of a part that hold on every host. */
-  settings: (part: Part) => Pick<Surroundings, 'nats' | 'variables'>
+  settings: (service: Service) => Pick<Surroundings, 'nats' | 'variables'>
   /** For `hsmlab env` on other hosts. `undefined`: the AWS endpoint does not listen yet. */
   shell: (roster: Roster) => Surroundings['shell']
   /** Stops and starts the process of a part on this host. Left out: the services are containers. */
-  home?: Readonly<{ stop: (part: Part) => Promise<void>; start: (part: Part) => Promise<void> }> | undefined
+  home?: Readonly<{ stop: (service: Service) => Promise<void>; start: (service: Service) => Promise<void> }> | undefined
 }>
 
 export const changeRoster = async (
-  { keep, roster, instance }: HostsPart,
+  { keep, roster, instance }: HostsDeps,
   change: (before: Roster) => Partial<Roster>,
-): Answer<void> => {
+): CallResult<void> => {
   try {
     return E.right(await keep({ ...roster(), ...change(roster()) }))
   } catch (cause) {
@@ -47,13 +47,18 @@ export const changeRoster = async (
 }
 
 /** The digest leaves out what only `hsmlab env` prints: no service restarts for that. */
-export const credentialsFor = (house: HostsPart, part: Part, title: string, secret: string): ServiceCredentials => {
+export const credentialsFor = (
+  house: HostsDeps,
+  service: Service,
+  title: string,
+  secret: string,
+): ServiceCredentials => {
   const shell = house.shell(house.roster())
-  const own = credentialsOf(house.instance, part, {
+  const own = credentialsOf(house.instance, service, {
     title,
     secret,
     operator: house.operator(),
-    ...house.settings(part),
+    ...house.settings(service),
   })
   return { ...own, ...(shell && { shell }), digest: hashOf(JSON.stringify([own, house.version])) }
 }

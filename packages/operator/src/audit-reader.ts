@@ -1,0 +1,19 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { AuditReaderMethods, LocalClient } from '@hsmlab/protocol/local'
+import type { AuditReader } from './services.ts'
+
+/** Reads the audit log of a sink in another process. */
+export const remoteAuditReader = ({ call }: Pick<LocalClient<AuditReaderMethods>, 'call'>): AuditReader => ({
+  read: async (range, visit) => {
+    let visiting: Promise<boolean> = Promise.resolve(true)
+    const result = await call('audit', { follow: false, ...range }, ({ records }) => {
+      visiting = visiting.then((wanted) => wanted && visit(records))
+    })
+    await visiting
+    return E.isLeft(result) ? result : E.right(undefined)
+  },
+  streams: async () => {
+    const result = await call('auditStreams', {})
+    return E.isLeft(result) ? result : E.right(result.right.streams)
+  },
+})

@@ -1,0 +1,12 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { DueWork } from '@hsmlab/ports'
+import type { DueWorkMethods, ServiceApi } from '@hsmlab/protocol/local'
+
+/** The calls by which the operator reads and advances the time of a service in this process. */
+export const dueWorkHandlers = (dueWork: DueWork): ServiceApi<DueWorkMethods> => ({
+  dueTime: async () => {
+    const nextDueMicros = dueWork.nextDue()
+    return E.right({ nowMicros: dueWork.now(), ...(nextDueMicros !== undefined && { nextDueMicros }) })
+  },
+  forwardTo: async ({ atMicros }) => E.right({ done: await dueWork.forwardTo(atMicros) }),
+})

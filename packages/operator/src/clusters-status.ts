@@ -1,0 +1,151 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import type { HsmDescription } from '@hsmlab/protocol'
+import {
+  type ClusterStatus,
+  type ClusterSummary,
+  type HsmStatus,
+  type HsmTraffic,
+  joinedTraffic,
+  type LogProblem,
+  type ProgramTraffic,
+  type Unchecked,
+} from '@hsmlab/protocol/local'
+import { callEach } from './call-each.ts'
+import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
+
+export type Killed = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
+
+/** The description of a stopped HSM has a reason, but no figures. */
+export const isRunning = ({ condition }: HsmDescription): boolean =>
+  condition !== 'stopped' && condition !== 'failed' && condition !== 'zeroized'
+
+/** Records of the HSM's peers that it has not applied yet. */
+const lagOf = (description: HsmDescription, all: ReadonlyMap<HsmId, HsmDescription>): number => {
+  let lag = 0
+  for (const [peer, { position, clusterId }] of all) {
+    if (peer === description.hsmId || clusterId !== description.clusterId) continue
+    lag += Math.max(position - (description.lag[peer] ?? 0), 0)
+  }
+  return lag
+}
+
+const hsmStatus = (
+  summary: HsmSummary,
+  all: ReadonlyMap<HsmId, HsmDescription>,
+  traffic: HsmTraffic | undefined,
+  killed: Killed,
+): HsmStatus => {
+  const chaos = killed.zones.has(summary.availabilityZone)
+    ? 'az-killed'
+    : killed.hsms.has(summary.hsmId)
+      ? 'killed'
+      : 'none'
+  const description = all.get(summary.hsmId)
+  // In Node 20, `{ ...summary, chaos }` makes a new hidden class for each object, and only a full collection frees those.
+  const seen = Object.assign({}, summary, { chaos } as const, traffic === undefined ? {} : { traffic })
+  if (description === undefined) return seen
+  const { position, keys, digest, served } = description
+  const own = { position, keys, lag: lagOf(description, all), digest: bytesToHex(fromBase64(digest)) }
+  return Object.assign(seen, own, served === undefined ? {} : { served })
+}
+
+/** Counts the token keys of a cluster that only one zone has. `undefined`: an HSM did not list its keys. */
+const keysInOneZone = async (
+  { hsms }: ClusterSummary,
+  hsmNodes: ReadonlyArray<HsmNodeHandle>,
+  all: ReadonlyMap<HsmId, HsmDescription>,
+): Promise<number | undefined> => {
+  const zonesOf = new Map<number, Set<AvailabilityZone>>()
+  const running = hsms.filter(({ hsmId }) => all.has(hsmId))
+  const digests = new Set(running.map(({ hsmId }) => all.get(hsmId)?.digest))
+  const zones = new Set(running.map(({ availabilityZone }) => availabilityZone))
+  // With equal digests all running HSMs have the same keys.
+  if (digests.size === 1 && zones.size > 1) return 0
+  for (const { hsmId, availabilityZone } of running) {
+    const listed = await hsmNodes.find((each) => each.availabilityZone === availabilityZone)?.keyHandles({ hsmId })
+    if (listed === undefined || E.isLeft(listed)) return undefined
+    for (const handle of listed.right.handles) {
+      zonesOf.set(handle, (zonesOf.get(handle) ?? new Set()).add(availabilityZone))
+    }
+  }
+  return [...zonesOf.values()].filter((holders) => holders.size === 1).length
+}
+
+export type ClustersStatus = Readonly<{
+  programs: ReadonlyArray<ProgramTraffic>
+  controllerPosition: number
+  keysInOneZone: number
+  clusters: ReadonlyArray<ClusterStatus>
+  controllerAway?: boolean
+  controllerProblems: ReadonlyArray<LogProblem>
+  unchecked: ReadonlyArray<Unchecked>
+}>
+
+/** The clusters of the controller, with current figures from the HSMs and the client proxies. */
+export const clustersStatus = async (
+  { controller, hsmNodes, proxies }: Pick<ServiceApis, 'controller' | 'hsmNodes' | 'proxies'>,
+  killed: Killed,
+): Promise<ClustersStatus> => {
+  const listed = await controller.clusters()
+  const proxied = await callEach(proxies, (proxy) => proxy.traffic())
+  const { hsms, programs } = joinedTraffic(proxied.results)
+  const unchecked = proxied.failures.map(({ target }) => ({
+    service: target.title,
+    subject: 'the requests of programs',
+  }))
+  if (E.isLeft(listed)) {
+    return {
+      controllerAway: true,
+      controllerPosition: 0,
+      controllerProblems: [],
+      programs,
+      keysInOneZone: 0,
+      clusters: [],
+      unchecked: [{ service: 'controller', subject: 'the clusters and their keys' }, ...unchecked],
+    }
+  }
+  const { position, clusters, problems } = listed.right
+  const described = await callEach(hsmNodes, (hsmNode) => hsmNode.describe())
+  // A zone that a fault has killed is known to be off. The state of any other unreachable zone is unknown.
+  const unknownZones = described.failures
+    .map(({ target }) => target.availabilityZone)
+    .filter((zone) => !killed.zones.has(zone))
+  for (const zone of unknownZones)
+    unchecked.push({ service: `hsm-node-${zone}`, subject: `the HSMs in ${zone} and their keys` })
+
+  const descriptions = described.results.flatMap((result) => result.hsms)
+  const all = new Map(descriptions.filter(isRunning).map((description) => [description.hsmId, description]))
+  let inOneZone = 0
+  for (const cluster of clusters) {
+    const count = await keysInOneZone(cluster, hsmNodes, all)
+    const unknown = cluster.hsms.find(({ availabilityZone }) => unknownZones.includes(availabilityZone))
+    // An unreachable HSM may hold the second copy of a key.
+    if (count !== undefined && (count === 0 || unknown === undefined)) inOneZone += count
+    else {
+      const service = unknown === undefined ? 'an HSM' : `hsm-node-${unknown.availabilityZone}`
+      unchecked.push({ service, subject: `whether each key of ${cluster.clusterId} is in two zones` })
+    }
+  }
+
+  const traffic = new Map(hsms.map((seen) => [seen.hsmId, seen.traffic]))
+  // An hsm-node knows at once why an HSM has stopped. The controller's log lags behind, or is on the same full disk.
+  const reasons = new Map(descriptions.map(({ hsmId, reason }) => [hsmId, reason]))
+  const withReason = (hsm: HsmSummary): HsmSummary => {
+    const stateMessage = reasons.get(hsm.hsmId)
+    return stateMessage === undefined || hsm.stateMessage?.includes(stateMessage) ? hsm : { ...hsm, stateMessage }
+  }
+  return {
+    controllerPosition: position,
+    controllerProblems: problems,
+    programs,
+    keysInOneZone: inOneZone,
+    clusters: clusters.map((cluster) => ({
+      ...cluster,
+      hsms: cluster.hsms.map((hsm) => hsmStatus(withReason(hsm), all, traffic.get(hsm.hsmId), killed)),
+    })),
+    unchecked,
+  }
+}

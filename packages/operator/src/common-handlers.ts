@@ -1,0 +1,17 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { MetricSource } from '@hsmlab/ports'
+import type { FaultMethods, FaultState, HealthMethods, ServiceApi } from '@hsmlab/protocol/local'
+
+/** `apply` replaces the active faults of a service in this process. */
+export const faultHandlers = (apply: (state: FaultState) => void): ServiceApi<FaultMethods> => ({
+  setFaults: async (state) => {
+    apply(state)
+    return E.right({})
+  },
+})
+
+/** `isConnected`: whether the service is connected to the bus. */
+export const healthHandlers = (isConnected: () => boolean, metrics: MetricSource): ServiceApi<HealthMethods> => ({
+  health: async () => E.right({ connected: isConnected() }),
+  metrics: async () => E.right({ metrics: await metrics() }),
+})

@@ -1,0 +1,69 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import type { Hsm, HsmNode } from '@hsmlab/hsm-node'
+import type { LogName } from '@hsmlab/protocol/local'
+import type { HsmNodeHandle, LogOwner } from './services.ts'
+import { readStore } from './read-store.ts'
+
+/** Returns `undefined` while the hsm-node is switched off. */
+type Running = () => HsmNode | undefined
+
+type HsmCalls = Pick<
+  HsmNodeHandle,
+  'describe' | 'keyHandles' | 'quorumTokens' | 'loginState' | 'crashHsm' | 'restartHsm'
+>
+
+const switchedOff = (name: string) => E.left({ code: 'SwitchedOff', message: `${name} is not running here.` })
+
+/** The calls about the HSMs of an hsm-node in this process. */
+export const hsmHandlers = (running: Running): HsmCalls => {
+  const switchPower = async (action: 'crashHsm' | 'restartHsm', hsmId: HsmId) => {
+    const hsmNode = running()
+    if (hsmNode?.hsmIds().includes(hsmId) !== true) return E.right({ known: false })
+    await hsmNode[action](hsmId)
+    return E.right({ known: true })
+  }
+  return {
+    describe: async () => E.right({ hsms: running()?.describe() ?? [] }),
+    keyHandles: async ({ hsmId }) => {
+      const hsm = running()?.hsm(hsmId)
+      return hsm === undefined ? switchedOff(hsmId) : E.right({ handles: hsm.keyHandles() })
+    },
+    quorumTokens: async ({ hsmId }) => {
+      const hsm = running()?.hsm(hsmId)
+      return hsm === undefined ? switchedOff(hsmId) : E.right({ tokens: hsm.quorumTokens() })
+    },
+    loginState: async ({ hsmId, ...login }) => {
+      const state = await running()?.hsm(hsmId)?.loginState(login)
+      return E.right(state === undefined ? {} : { state })
+    },
+    crashHsm: ({ hsmId }) => switchPower('crashHsm', hsmId),
+    restartHsm: ({ hsmId }) => switchPower('restartHsm', hsmId),
+  }
+}
+
+/** The logs of the running HSMs of an hsm-node in this process. */
+export const runningHsmLogs = (running: Running): LogOwner => {
+  const hsmOf = (log: LogName): Hsm | undefined => (HsmIdCodec.is(log) ? running()?.hsm(log) : undefined)
+  return {
+    logs: async () =>
+      (running()?.hsmIds() ?? []).flatMap((hsmId) => {
+        const hsm = running()?.hsm(hsmId)
+        if (hsm === undefined) return []
+        return [{ log: hsmId, clusterId: hsm.clusterId, length: hsm.store.durableHead().revision }]
+      }),
+    readLog: async (log, from, to, visit) => {
+      const hsm = hsmOf(log)
+      return hsm === undefined ? switchedOff(log) : readStore(hsm.store, from, to, visit)
+    },
+    liveState: async (log) => {
+      const hsm = hsmOf(log)
+      if (hsm === undefined) return switchedOff(log)
+      const live = await hsm.canonicalState()
+      // The log has stopped after a failed write.
+      if (E.isLeft(live)) return switchedOff(log)
+      const { revision, state } = live.right
+      return E.right({ length: revision, state })
+    },
+  }
+}
