@@ -241,3 +241,8 @@ test('every command has help, and the whole says its exit codes', async (t) => {
   }
   t.like(await hsmlab(data, '--version'), { code: 0, output: `${version}\n` })
 })
+
+test('status lists what could not be checked because a service is unreachable', async (t) => {
+  const { data } = await controlledBy(t, { ...status, unchecked: [{ service: 'region', subject: 'its logs' }] })
+  t.regex((await hsmlab(data, 'status')).output, /Could not be checked:\n {2}its logs \(no response from region\)/)
+})

@@ -64,7 +64,8 @@ export const reportCheckpoints = async (
     },
     close: async () => {
       await run.checkpoint()
-      await inTime(systemClock, LAST_REPORT_MILLIS_MAX, send(true))
+      // The service must be able to stop without its operator. It reports the same checkpoint at its next start.
+      void (await inTime(systemClock, LAST_REPORT_MILLIS_MAX, send(true)))
     },
   })
 }

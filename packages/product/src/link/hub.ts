@@ -81,7 +81,8 @@ export const openHub = async (
     const isKept = E.isRight(verdict) && hello.purpose === 'serve'
     if (isKept) void keep(hello, link)
     const last = E.isLeft(verdict) ? client.call('refuse', verdict.left) : client.call('welcome', {})
-    await inTime(systemClock, HELLO_MILLIS_MAX, last)
+    // The decision stands even if the caller does not confirm it. A broken link is removed when it closes.
+    void (await inTime(systemClock, HELLO_MILLIS_MAX, last))
     if (!isKept) return link.close()
     await follow?.(caller, link.close)
     client.close()

@@ -46,14 +46,14 @@ export type OpenLinks = Readonly<{
 }>
 
 /**
- * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `service` may be called before this
+ * Opens the port that services dial. The keys of the instance must be on the disk. The callbacks of `options` may be called before this
  * resolves.
  */
-export const openLinks = async (service: LinksOptions): Promise<E.Either<StartFailure, OpenLinks>> => {
-  const { instance, joinAt, inContainers = [] } = service
+export const openLinks = async (options: LinksOptions): Promise<E.Either<StartFailure, OpenLinks>> => {
+  const { instance, joinAt, inContainers = [] } = options
   const read = await readRoster(instance.paths)
   if (E.isLeft(read)) return read
-  const ledger = await openLedger(instance, service.logger).catch((cause: unknown) =>
+  const ledger = await openLedger(instance, options.logger).catch((cause: unknown) =>
     E.left<StartFailure, Ledger>({ _tag: 'FolderUnavailable', path: instance.paths.root, cause }),
   )
   if (E.isLeft(ledger)) return ledger
@@ -73,7 +73,7 @@ export const openLinks = async (service: LinksOptions): Promise<E.Either<StartFa
   const operator = (): OperatorAddress => ({ host, port: hub.port, fingerprint: fingerprintOf(roster.certificate) })
   const inTurn = mutex()
   const hosts = openHosts({
-    ...service,
+    ...options,
     roster: () => roster,
     keep,
     notify,

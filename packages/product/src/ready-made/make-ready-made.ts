@@ -187,7 +187,8 @@ const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): 
   if (E.isLeft(connected)) return failed(step, connected.left._tag)
   const tool = connected.right
   try {
-    await tool.call('relax', {})
+    const relaxed = await tool.call('relax', {})
+    if (E.isLeft(relaxed)) return failed(step, relaxed.left.message)
     // The CA that clients trust is written down a moment after the cluster is initialized.
     const known = await waitForCluster(deps, tool)
     if (!known) return failed(step, 'no HSM answered')

@@ -45,7 +45,8 @@ const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> =
   const held = control.right.call('holdWrites', { pid: process.pid })
   return async () => {
     await rm(path, { force: true })
-    await held
+    // A hold is optional: without it, the files are copied until they no longer change.
+    void (await held)
     control.right.close()
   }
 }
@@ -54,7 +55,8 @@ const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> =
 const writeOpenCounts = async (dataDirectory: string): Promise<void> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return
-  await control.right.call('streamLog', { log: KEY_USES_LOG, from: 0, to: 0 })
+  // If the proxy is down or its log is damaged, there are no counts that could be flushed.
+  void (await control.right.call('streamLog', { log: KEY_USES_LOG, from: 0, to: 0 }))
   control.right.close()
 }
 

@@ -1,0 +1,64 @@
+import test from 'ava'
+import type { HsmId } from '@hsmlab/domain'
+import { HSM_B, memoryOperator, ZONE_B } from './support/memory-operator.ts'
+
+const AWAY = { left: { code: 'ServiceAway' } }
+
+const FAULTS = [
+  { fault: 'kill-hsm', hsm: HSM_B },
+  { fault: 'restart-hsm', hsm: HSM_B },
+  { fault: 'kill-az', zone: ZONE_B },
+  { fault: 'restart-az', zone: ZONE_B },
+] as const
+
+for (const fault of FAULTS) {
+  test(`${fault.fault} fails while the hsm-node is unreachable, and succeeds afterwards`, async (t) => {
+    const { chaos, unreachable } = memoryOperator()
+    unreachable.add('hsm-node-us-east-1b')
+    t.like(await chaos.inject(fault), AWAY)
+    t.deepEqual(chaos.active(), [])
+    unreachable.clear()
+    t.like(await chaos.inject(fault), { right: { hsmIds: [HSM_B] } })
+  })
+}
+
+test('an HSM is reported as unknown only if the controller can be asked', async (t) => {
+  const { chaos, unreachable } = memoryOperator()
+  const fault = { fault: 'kill-hsm', hsm: 'hsm-ccccccccccc' as HsmId } as const
+  t.like(await chaos.inject(fault), { left: { code: 'HsmUnknown' } })
+  unreachable.add('controller')
+  t.like(await chaos.inject(fault), AWAY)
+})
+
+test('healing a killed HSM starts it again', async (t) => {
+  const { chaos, status } = memoryOperator()
+  await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })
+  t.like((await status()).clusters[0]?.hsms[1], { chaos: 'killed', keys: undefined })
+  t.like(await chaos.heal({}), { right: { hsmIds: [HSM_B] } })
+  t.like((await status()).clusters[0]?.hsms[1], { chaos: 'none', keys: 2 })
+})
+
+test('healing fails if the HSM cannot be started again', async (t) => {
+  const { chaos, unreachable } = memoryOperator()
+  await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })
+  unreachable.add('hsm-node-us-east-1b')
+  const message = `kill-hsm ${HSM_B} could not be undone: hsm-node-us-east-1b does not answer.`
+  t.like(await chaos.heal({}), { left: { code: 'ServiceAway', message } })
+})
+
+test('an HSM that was killed by itself stays off when its zone restarts', async (t) => {
+  const { chaos, status } = memoryOperator()
+  await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })
+  t.like(await chaos.inject({ fault: 'restart-az', zone: ZONE_B }), { _tag: 'Right' })
+  t.is((await status()).clusters[0]?.hsms[1]?.keys, undefined)
+})
+
+test('lose-sessions counts the programs of the reachable proxies, and fails if there is none', async (t) => {
+  const { chaos, unreachable } = memoryOperator()
+  const lose = () => chaos.inject({ fault: 'lose-sessions' })
+  t.like(await lose(), { right: { text: '2 PKCS#11 programs have lost their sessions.' } })
+  unreachable.add('client-proxy-2')
+  t.like(await lose(), { right: { text: '1 PKCS#11 program has lost its sessions.' } })
+  unreachable.add('client-proxy')
+  t.like(await lose(), AWAY)
+})
