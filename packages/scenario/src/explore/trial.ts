@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type Environment, withControl } from '@hsmlab/adapter-node/local'
 import type { Host, PrivateOptions } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
-import { type ProductStatus, type ProgramCall, readFault, wholeRecording } from '@hsmlab/protocol/local'
+import { type Problem, type ProductStatus, type ProgramCall, readFault, wholeRecording } from '@hsmlab/protocol/local'
 import { commands, type Commands } from '../command/commands.ts'
 import type { Command } from '../file/own-programs.ts'
 import type { Inventory } from '../file/resources.ts'
@@ -50,7 +50,9 @@ export const commandsOn = (variables: Environment, signal: AbortSignal): Command
   return commands({ variables, signal, now: () => performance.now(), secrets: () => secrets })
 }
 
-const inject = async (control: ControlClient, plan: Plan): Answer<unknown> => {
+type Control = Pick<ControlClient, 'call'>
+
+const inject = async (control: Control, plan: Plan): Answer<unknown> => {
   for (const planned of plan) {
     const fault = readFault(faultMembers(planned, false))
     if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
@@ -67,44 +69,60 @@ const isReached = (plan: Plan, calls: ReadonlyArray<ProgramCall>): boolean =>
       fault._tag === 'outage' || calls.some(({ name, nth }) => name === fault.call.name && nth === fault.call.nth),
   )
 
-/** Runs the program once, on a new product in the saved state. Left: hsmlab failed, not the program. */
+/** Reports a failed step of hsmlab so that nobody takes it for a finding. */
+const hsmlabFailed = (step: string, { code, message }: Problem): E.Either<Problem, never> =>
+  E.left({ code, message: `hsmlab could not ${step}. This is not a failure of your program. ${message}` })
+
+/** Injects the faults, runs and records the program, heals the faults, and runs the check. Left: a failure of hsmlab. */
+export const runUnderFaults = async (
+  control: Control,
+  runner: Pick<Commands, 'run'>,
+  { command, check, timeout, signal }: Pick<Subject, 'command' | 'check' | 'timeout' | 'signal'>,
+  plan: Plan,
+): Answer<Pick<FullTrial, 'symptom' | 'calls' | 'millis' | 'unrecorded'>> => {
+  const injected = await inject(control, plan)
+  if (E.isLeft(injected)) return hsmlabFailed('inject a fault', injected.left)
+  const started = await control.call('startRecording', {})
+  if (E.isLeft(started)) return hsmlabFailed('start to record calls', started.left)
+  const begin = performance.now()
+  const result = await runner.run('program', command, timeout)
+  const millis = performance.now() - begin
+  const stopped = await control.call('stopRecording', {})
+  if (E.isLeft(stopped)) return hsmlabFailed('stop recording calls', stopped.left)
+  const recording = await wholeRecording((page) => control.call('recordedCalls', page))
+  if (E.isLeft(recording)) return hsmlabFailed('read the recorded calls', recording.left)
+  // The check must run without faults. Also, an instance cannot stop while a fault delays a call.
+  const healed = await control.call('chaosHeal', {})
+  if (E.isLeft(healed)) return hsmlabFailed('heal its faults', healed.left)
+
+  const runCheck = async (): Promise<Symptom | undefined> => {
+    if (check === undefined || signal.aborted) return undefined
+    return symptomOfCheck(await runner.run('check', check, PLAIN_TIMEOUT_MILLIS))
+  }
+  const symptom = symptomOfProgram(result, timeout) ?? (await runCheck())
+  return E.right({ symptom, calls: recording.right.calls, millis, unrecorded: recording.right.dropped })
+}
+
+/** Runs the program once, on a new instance in the saved state. Left: hsmlab failed, not the program. */
 export const runTrial = async (host: Host, subject: Subject, plan: Plan): Answer<FullTrial> => {
-  const { command, check, timeout, clean, signal } = subject
+  const { clean, signal } = subject
   const variables = await host.start(subject.product)
   if (E.isLeft(variables)) return variables
-  const own = commandsOn(variables.right, signal)
+  const runner = commandsOn(variables.right, signal)
   return withControl(host.dataDirectory, async (control): Answer<FullTrial> => {
     const status = await control.call('status', {})
     if (E.isLeft(status)) return status
-    const injected = await inject(control, plan)
-    if (E.isLeft(injected)) return injected
-    await control.call('startRecording', {})
-    const begin = performance.now()
-    const result = await own.run('program', command, timeout)
-    const millis = performance.now() - begin
-    await control.call('stopRecording', {})
-    const recording = await wholeRecording((page) => control.call('recordedCalls', page))
-    if (E.isLeft(recording)) return recording
-    // The check runs without faults, and a product does not stop while a call waits.
-    await control.call('chaosHeal', {})
-
-    const checked = async (): Promise<Symptom | undefined> => {
-      if (check === undefined || signal.aborted) return undefined
-      return symptomOfCheck(await own.run('check', check, PLAIN_TIMEOUT_MILLIS))
-    }
-    const seen = symptomOfProgram(result, timeout) ?? (await checked())
+    const run = await runUnderFaults(control, runner, subject, plan)
+    if (E.isLeft(run)) return run
     const staleZones = plan.flatMap((fault) => (fault._tag === 'outage' ? [fault.zone] : []))
     const inventory = await inventoryOf(host.dataDirectory, staleZones)
     if (E.isLeft(inventory)) return inventory
-    const { calls, dropped } = recording.right
     return E.right({
+      ...run.right,
       plan,
-      symptom: seen ?? (clean && symptomOfInventory(inventory.right, clean)),
-      isReached: isReached(plan, calls),
-      calls,
-      output: own.output().lines.map(({ text }) => text),
-      millis,
-      unrecorded: dropped,
+      symptom: run.right.symptom ?? (clean && symptomOfInventory(inventory.right, clean)),
+      isReached: isReached(plan, run.right.calls),
+      output: runner.output().lines.map(({ text }) => text),
       inventory: inventory.right,
       status: status.right,
     })

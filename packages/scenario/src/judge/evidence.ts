@@ -20,6 +20,8 @@ export type Evidence = Readonly<{
   calls: ReadonlyArray<SeenCall>
   /** The number of calls that did not fit the recording. */
   unrecorded: number
+  /** Why the calls could not be recorded. `calls` is then empty. */
+  recordingFailure?: string
   output: Output
   isStrict: boolean
   /** When the load ended. */

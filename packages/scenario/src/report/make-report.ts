@@ -172,7 +172,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     promises,
     clients: clientReports(evidence, bucketMillis),
     failures: failuresOf(evidence),
-    calls: callsReport(evidence.calls, evidence.unrecorded),
+    calls: callsReport(evidence),
     output: evidence.output,
     hsms: hsmReports(evidence, bucketMillis),
     faults: spans.map(({ fault: _fault, ...span }) => span),

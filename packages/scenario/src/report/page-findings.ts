@@ -2,7 +2,7 @@ import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { many, seconds } from '../judge/words.ts'
 import type { Report } from './report.ts'
 import { type Moment, storyOf } from './story.ts'
-import { whenText } from './text.ts'
+import { recordingFailureLines, whenText } from './text.ts'
 
 /** The assertions, steps and promises that failed the run. */
 export const brokenTable = ({ assertions, events, promises }: Report): Markup => {
@@ -60,6 +60,7 @@ export const storyTable = (report: Report): Markup => {
   const { calls, output } = report
   const all = calls.byName.reduce((sum, each) => sum + each.calls, calls.unrecorded)
   const notes = [
+    ...recordingFailureLines(report),
     ...(calls.listed.length < all
       ? [`Of ${many(all, 'call')}, only the first that failed or were struck are listed.`]
       : []),

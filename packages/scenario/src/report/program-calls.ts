@@ -1,4 +1,4 @@
-import type { SeenCall } from '../judge/evidence.ts'
+import type { Evidence, SeenCall } from '../judge/evidence.ts'
 import type { CallsReport } from './report.ts'
 
 /** A report lists every call up to this number. Of more, it lists those that failed or were struck. */
@@ -8,7 +8,7 @@ const LISTED_MAX = 200
 export const isFailure = ({ result = 'OK' }: SeenCall): boolean => result !== 'OK' && result !== 'CKR_BUFFER_TOO_SMALL'
 
 /** The PKCS#11 and AWS calls that the product got during the load. */
-export const callsReport = (calls: ReadonlyArray<SeenCall>, unrecorded: number): CallsReport => {
+export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): CallsReport => {
   const byName = new Map<string, { calls: number; errors: Record<string, number> }>()
   for (const call of calls) {
     const own = byName.get(call.name) ?? { calls: 0, errors: {} }
@@ -22,5 +22,6 @@ export const callsReport = (calls: ReadonlyArray<SeenCall>, unrecorded: number):
     byName: [...byName].map(([name, own]) => ({ name, ...own })),
     listed: notable.slice(0, LISTED_MAX).map((call) => ({ ...call, failed: isFailure(call) })),
     unrecorded,
+    ...(recordingFailure !== undefined && { recordingFailure }),
   }
 }

@@ -65,6 +65,8 @@ export type CallsReport = Readonly<{
   byName: ReadonlyArray<Readonly<{ name: string; calls: number; errors: Readonly<Record<string, number>> }>>
   listed: ReadonlyArray<SeenCall & Readonly<{ failed: boolean }>>
   unrecorded: number
+  /** Why the calls could not be recorded. The lists are then empty. */
+  recordingFailure?: string
 }>
 
 /**

@@ -34,8 +34,14 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
     ]
   })
 
-export const storyLines = (report: Report): ReadonlyArray<string> =>
-  storyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`)
+/** One line if the calls could not be recorded, and otherwise none. */
+export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
+  recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
+
+export const storyLines = (report: Report): ReadonlyArray<string> => [
+  ...storyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
+  ...recordingFailureLines(report),
+]
 
 /** The report for a terminal: the verdict, what broke and why, then one line for each client, assertion and promise. */
 export const reportText = (report: Report): string => {
@@ -58,7 +64,7 @@ export const reportText = (report: Report): string => {
     ...unexpected.map(({ at, text }) => `  NOT AS EXPECTED at ${seconds(at)}: ${text}`),
     ...asserted(false),
     ...promised(false),
-    ...failureLines(report).map((line) => `  ${line}`),
+    ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

@@ -50,7 +50,9 @@ export const prepareProduct = async (scenario: Scenario, product: Product, isFre
     const cure = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
     return notRun(`${name} needs a product of its own, because ${fresh}. ${cure}`)
   }
-  if (wantsStrict(scenario) && (await statusOf(product))?.strict !== true) {
+  const status = wantsStrict(scenario) ? await product.status() : undefined
+  if (status !== undefined && E.isLeft(status)) return status
+  if (status !== undefined && status.right.strict !== true) {
     const cure = hasDocker
       ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
       : 'hsmlab up --strict, or add --fresh or --no-strict'

@@ -49,8 +49,8 @@ export interface Product {
   readonly alarms: () => Answer<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>
   /** Moves the Region's time forward, for good. */
   readonly forward: (millis: number) => Answer<unknown>
-  /** Starts to record the calls of programs. Resolves to the function that stops it, and gives them. */
-  readonly record: () => Promise<() => Promise<Recording>>
+  /** Starts to record the calls of programs. Resolves to the function that stops the recording and returns it. */
+  readonly record: () => Promise<() => Answer<Recording>>
   /** Calls an operation of the AWS endpoint. Left: the error as AWS names it. */
   readonly aws: (
     service: 'cloudhsm' | 'kms',

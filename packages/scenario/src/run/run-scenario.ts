@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
+import type { Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -54,6 +55,71 @@ export const secretsIn = (variables: NodeJS.ProcessEnv): ReadonlyArray<string> =
     /(?:^|_)(?:PIN|PASSWORD|SECRET|TOKEN)(?:_|$)/.test(name) && value.length >= SECRET_LENGTH_MIN ? [value] : [],
   )
 
+/** Converts the times of a recording to milliseconds since `beganMillis`. */
+const recordedCalls = (
+  recording: E.Either<Problem, Recording>,
+  beganMillis: number,
+): Pick<Evidence, 'calls' | 'unrecorded' | 'recordingFailure'> => {
+  if (E.isLeft(recording)) return { calls: [], unrecorded: 0, recordingFailure: recording.left.message }
+  const calls = recording.right.calls.map(({ api: _api, atMicros, micros = 0, ...call }) => ({
+    ...call,
+    at: Math.max(0, atMicros / 1000 - beganMillis),
+    millis: micros / 1000,
+  }))
+  return { calls, unrecorded: recording.right.dropped }
+}
+
+/** Collects the state of the instance after the load, for the promises and assertions. */
+const finalState = async (
+  scenario: Scenario,
+  product: Product,
+  passwords: ReadonlyArray<string>,
+): Answer<Pick<Evidence, 'contents' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter'>> => {
+  const healthy = await product.containers?.untilHealthy()
+  if (healthy !== undefined && E.isLeft(healthy)) return healthy
+  const contents = await product.contents()
+  if (E.isLeft(contents)) return contents
+  const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
+  const inventory = isCounted ? await product.inventory() : E.right(undefined)
+  if (E.isLeft(inventory)) return inventory
+  let audit: Verified = { holds: false, found: 'not verified' }
+  await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
+    audit = await product.verifyAudit()
+    return audit.holds ? true : undefined
+  })
+  return E.right({
+    contents: contents.right,
+    inventory: inventory.right,
+    audit,
+    replay: await product.verifyReplay(),
+    files: await product.searchFiles(passwords),
+    passwords: passwords.length,
+    // No status counts as a different process, which breaks promise P7.
+    pidAfter: (await statusOf(product))?.pid ?? 0,
+  })
+}
+
+/** Creates what the clients and actions share. New passwords are added to `drawn`. */
+const loadTarget = (product: Product, { pin, admin }: RunOptions, drawn: string[], ended: AbortSignal): LoadTarget => {
+  const makePassword = (): string => {
+    const password = `p${randomBytes(12).toString('hex')}`
+    drawn.push(password)
+    return password
+  }
+  return {
+    pkcs11Socket: product.pkcs11Socket,
+    clientSocket: product.clientSocket,
+    pin,
+    admin,
+    keyStore: keyStore(product),
+    database: database(product, makePassword),
+    ledger: ledger(),
+    passwords: new Map(),
+    makePassword,
+    ended,
+  }
+}
+
 /** Runs a scenario on a product. Left: why it could not run. */
 export const runScenario = async (scenario: Scenario, product: Product, options: RunOptions): Answer<Report> => {
   const { signal, tell: show, seed, isFresh } = options
@@ -78,23 +144,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const loadEnd = new AbortController()
   // Every thread of every client listens to these signals.
   for (const each of [loadEnd.signal, signal]) setMaxListeners(0, each)
-  const makePassword = (): string => {
-    const password = `p${randomBytes(12).toString('hex')}`
-    drawn.push(password)
-    return password
-  }
-  const target: LoadTarget = {
-    pkcs11Socket: product.pkcs11Socket,
-    clientSocket: product.clientSocket,
-    pin: options.pin,
-    admin: options.admin,
-    keyStore: keyStore(product),
-    database: database(product, makePassword),
-    ledger: ledger(),
-    passwords: new Map(),
-    makePassword,
-    ended: loadEnd.signal,
-  }
+  const target = loadTarget(product, options, drawn, loadEnd.signal)
   const { setup, duration, load = [] } = scenario
   const { containers } = product
   const isEmpty = setup?.product === 'empty'
@@ -173,28 +223,13 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   await watching.done
 
   phase('promises')
-  const healthy = await containers?.untilHealthy()
-  if (healthy !== undefined && E.isLeft(healthy)) return healthy
-  const contents = await product.contents()
-  if (E.isLeft(contents)) return contents
-  const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
-  const inventory = isCounted ? await product.inventory() : E.right(undefined)
-  if (E.isLeft(inventory)) return inventory
-  let audit: Verified = { holds: false, found: 'not verified' }
-  await poll(AUDIT_MILLIS_MAX, never, async () => {
-    audit = await product.verifyAudit()
-    return audit.holds ? true : undefined
-  })
+  const state = await finalState(scenario, product, drawn)
+  if (E.isLeft(state)) return state
   const evidence: Evidence = {
     scenario,
     samples: record.samples(),
     missed: record.missed(),
-    calls: recording.calls.map(({ api: _api, atMicros, micros = 0, ...call }) => ({
-      ...call,
-      at: Math.max(0, atMicros / 1000 - beganMillis),
-      millis: micros / 1000,
-    })),
-    unrecorded: recording.dropped,
+    ...recordedCalls(recording, beganMillis),
     output: commands.output(),
     isStrict: first.right.strict === true,
     endedAt,
@@ -204,15 +239,9 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     alarms: alarmFacts,
     ledger: target.ledger.facts(),
     labelOf: actor.labelOf,
-    contents: contents.right,
-    inventory: inventory.right,
     convergedMillis,
-    replay: await product.verifyReplay(),
-    audit,
-    files: await product.searchFiles(drawn),
-    passwords: drawn.length,
     pidBefore: first.right.pid,
-    pidAfter: (await statusOf(product))?.pid ?? 0,
+    ...state.right,
   }
   const { file } = options
   const environment = Object.fromEntries(

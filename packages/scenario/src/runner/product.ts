@@ -6,7 +6,7 @@ import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/inspect'
 import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/product'
-import { type Problem, wholeRecording } from '@hsmlab/protocol/local'
+import type { Problem } from '@hsmlab/protocol/local'
 import type { Answer, Product, Verified } from '../run/product.ts'
 import { rdsClient } from '../run/rds-client.ts'
 import { awsClusters } from './clusters.ts'
@@ -14,6 +14,7 @@ import { contents } from './contents.ts'
 import { faultCalls } from './inject.ts'
 import { inventoryOf } from './inventory.ts'
 import type { Reached } from './reach.ts'
+import { recordCalls } from './record-calls.ts'
 import { searchFiles } from './search-files.ts'
 
 const refused =
@@ -52,15 +53,7 @@ export const runningProduct = async ({ address, control, folder: dataDirectory }
     ...faultCalls(control),
     alarms: () => control.call('alarms', {}),
     forward: (millis) => control.call('clockForward', { millis }, () => undefined),
-    // A service that a fault has taken away cannot be asked. The report then has no calls.
-    record: async () => {
-      await control.call('startRecording', {})
-      return async () => {
-        await control.call('stopRecording', {})
-        const read = await wholeRecording((page) => control.call('recordedCalls', page))
-        return E.isRight(read) ? read.right : { calls: [], dropped: 0 }
-      }
-    },
+    record: () => recordCalls(control),
     aws: api.ask,
     rds: rdsClient(endpoint),
     ...awsClusters(api, dataDirectory, zones),

@@ -3,7 +3,7 @@ import { escaped, html } from '@hsmlab/inspect/html'
 import type { Evidence } from '../../src/judge/evidence.ts'
 import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'
 import { reportPage } from '../../src/report/page.ts'
-import { reportText } from '../../src/report/text.ts'
+import { reportText, storyLines } from '../../src/report/text.ts'
 import { calls, content, evidence, injected, SCENARIO, sight } from '../support/evidence.ts'
 
 const EVIL = `<script src="https://example.com/x.js">alert('&')</script>`
@@ -89,6 +89,15 @@ test('the text for a terminal names what is broken and what was found', (t) => {
   t.regex(text, /^test: FAILED \(seed 5\)$/m)
   t.regex(text, /BROKEN {2}at least 100 % of the calls of all clients succeed: 99 % of 100 calls; 1 CKR_DEVICE_ERROR/)
   t.regex(text, /P8 not checked/)
+})
+
+test('every format of the report says when the calls could not be recorded', (t) => {
+  const report = reported({ recordingFailure: 'The region does not answer.' })
+  t.is(report.calls.recordingFailure, 'The region does not answer.')
+  for (const text of [reportText(report), reportPage(report), storyLines(report).join()]) {
+    t.regex(text, /calls could not be recorded: The region does not answer\./)
+  }
+  t.notRegex(reportText(reported()), /could not be recorded/)
 })
 
 test('a chart has at most 120 stretches of time, each of whole quarters of a second', (t) => {
