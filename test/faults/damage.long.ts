@@ -232,12 +232,12 @@ test.serial(
   'whatever is damaged of the audit log, the product starts, names it and has every record again',
   async (t) => {
     const stopped = await stoppedProduct(t)
-    const sound = stopped.file('sound')
-    cpSync(stopped.data, sound, { recursive: true })
+    const intact = stopped.file('sound')
+    cpSync(stopped.data, intact, { recursive: true })
     const before = (await stopped.hsmlab('audit', 'show', '--json')).text.trim().split('\n')
     for (const [what, damage] of DAMAGES) {
       rmSync(stopped.data, { recursive: true })
-      cpSync(sound, stopped.data, { recursive: true })
+      cpSync(intact, stopped.data, { recursive: true })
       damage(join(stopped.data, 'audit'))
       const running = await up(t, stopped)
       const { status, text } = await stopped.hsmlab('audit', 'verify')

@@ -151,7 +151,7 @@ test.serial(
       (active) => active.map(({ fault }) => fault.fault).join() === 'kill-hsm,cut',
     )
     t.is((await product.status()).faults.length, 2)
-    for (const [args, complaint] of [
+    for (const [args, message] of [
       [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
       [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
       [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
@@ -164,7 +164,7 @@ test.serial(
     ] as const) {
       const { status, text } = await product.hsmlab('chaos', ...args)
       t.is(status, 1, args.join(' '))
-      t.regex(text, complaint)
+      t.regex(text, message)
     }
     await succeeds(t, product, 'chaos', 'heal', 'proxy')
     t.is((await product.hsmlab('chaos', 'heal', '--all')).text.trim(), `Back: ${hsmId}.`)

@@ -7,7 +7,7 @@ import { hasTools } from '../support/tools.ts'
 
 const example = (name: string): string => join(root, 'examples/signers', name)
 
-const wordsFor = (name: string): ReadonlyArray<string> =>
+const argumentsFor = (name: string): ReadonlyArray<string> =>
   name.endsWith('.py')
     ? ['--', 'python3', example(name)]
     : ['--fixtures', example('keys.yaml'), '--', process.execPath, example(name)]
@@ -29,7 +29,7 @@ for (const [name, causes] of Object.entries(SIGNERS)) {
   test.serial(`${name} ${title}`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const home = await privateHome(t)
-    const found = await explored(home, ...wordsFor(name))
+    const found = await explored(home, ...argumentsFor(name))
     t.deepEqual(causesOf(found), causes)
     t.is(found.status, causes.length === 0 ? 0 : 1)
     for (const { scenario } of found.findings.slice(0, 1)) {

@@ -15,7 +15,7 @@ import { makeFolder } from './installed.ts'
 
 const productOfAll = shareProduct(test)
 
-type Told = Readonly<{ written: ReadonlyArray<string>; kept: ReadonlyArray<string> }>
+type InstallResult = Readonly<{ written: ReadonlyArray<string>; kept: ReadonlyArray<string> }>
 
 const json = <A>({ stdout, text }: Ran): A => {
   try {
@@ -31,7 +31,12 @@ const filesIn = (folder: string): ReadonlyArray<string> =>
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
     .toSorted()
 
-const install = async (t: ExecutionContext, { hsmlab }: Product, prefix: string, ...args: Arguments): Promise<Told> => {
+const install = async (
+  t: ExecutionContext,
+  { hsmlab }: Product,
+  prefix: string,
+  ...args: Arguments
+): Promise<InstallResult> => {
   const ran = await hsmlab('install-client', '--prefix', prefix, '--json', ...args)
   t.is(ran.status, 0, ran.text)
   return json(ran)

@@ -33,7 +33,7 @@ const FILES = {
 }).listen(process.env.PORT, '127.0.0.1', () => console.log('listening with', process.env.HSMLAB_KEY_MY_KEY))`,
 }
 
-const NODE_WORDS = `${JSON.stringify(NODE)}, --no-warnings`
+const NODE_ARGUMENTS = `${JSON.stringify(NODE)}, --no-warnings`
 
 const chaosRun = async (home: Home, source: string, ...args: ReadonlyArray<string>) => {
   for (const [name, text] of Object.entries({ ...FILES, 'mine.yaml': source })) await writeFile(home.file(name), text)
@@ -93,14 +93,14 @@ const SERVER = `name: server
 duration: 2s
 setup: { keys: [{ name: my-key }] }
 program:
-  command: [${NODE_WORDS}, server.cjs]
+  command: [${NODE_ARGUMENTS}, server.cjs]
   ready: { url: 'http://127.0.0.1:$PORT/health', output: listening, within: 2m }
 load: [{ name: web, kind: http, url: 'http://127.0.0.1:$PORT/random', rate: 10/s, stop: 2s }]
 timeline:
   - { at: 0s, fault: aws, action: 'kms:*', error: KMSInternalException, nth: 2 }
   - { at: 0s, do: run, command: 'echo on $PORT; exit 4', expect: failure }
   - { at: 1s, do: run, command: 'sleep 600', timeout: 100ms }
-  - { at: 2s, do: run, command: [${NODE_WORDS}, -e, 'setTimeout(() => fetch(\`http://127.0.0.1:\${process.env.PORT}/quit\`).catch(() => setTimeout(() => {}, 1000)), 1000)'] }
+  - { at: 2s, do: run, command: [${NODE_ARGUMENTS}, -e, 'setTimeout(() => fetch(\`http://127.0.0.1:\${process.env.PORT}/quit\`).catch(() => setTimeout(() => {}, 1000)), 1000)'] }
 assertions: [errors: { of: web, only: [HTTP 503], atLeast: 1 }]
 `
 

@@ -49,15 +49,15 @@ public class SignAlong {
     return last;
   }
 
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     try {
-      boolean isSun = words.length > 1;
-      Provider provider = isSun ? Security.getProvider("SunPKCS11").configure(words[1]) : connect(threads);
+      boolean isSun = args.length > 1;
+      Provider provider = isSun ? Security.getProvider("SunPKCS11").configure(args[1]) : connect(threads);
       KeyStore store = KeyStore.getInstance(isSun ? "PKCS11" : "CloudHSM", provider);
       char[] password = (isSun ? "user1:password1" : "changeit").toCharArray();
       store.load(isSun ? null : Files.newInputStream(Path.of("keys.store")), password);
-      KeyPair pair = new KeyPair(store.getCertificate(words[0]).getPublicKey(), (PrivateKey) store.getKey(words[0], password));
+      KeyPair pair = new KeyPair(store.getCertificate(args[0]).getPublicKey(), (PrivateKey) store.getKey(args[0], password));
       Callable<String> signing = () -> sign(provider, pair);
       while (!Files.exists(Path.of("stop"))) {
         for (Future<String> each : threads.invokeAll(Collections.nCopies(THREADS, signing))) System.out.println(each.get());

@@ -6,7 +6,7 @@ import { dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const OLDEST_NODE = [20, 19]
-/** Node never removes compiled code. One build leaves at most 300 files. */
+/** Limits the compile cache, because Node never removes entries. One build adds at most 300 files. */
 const CACHE_FILES_MAX = 1000
 
 const home = dirname(dirname(fileURLToPath(import.meta.url)))
@@ -14,7 +14,7 @@ const home = dirname(dirname(fileURLToPath(import.meta.url)))
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 const isTooOld = major < OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor < OLDEST_NODE[1])
 
-/** Why a command cannot start, and how to solve it. */
+/** Returns the reason why a command cannot start, with a fix. */
 const obstacle = (bundle) => {
   if (isTooOld) return `Node ${OLDEST_NODE.join('.')} or newer is needed; ${process.execPath} is ${process.version}.`
   if (existsSync(bundle)) return undefined
@@ -29,8 +29,8 @@ const obstacle = (bundle) => {
 const nearestExisting = (path) => (existsSync(path) ? path : nearestExisting(dirname(path)))
 
 /**
- * Lets Node keep compiled code for the next run (Node 22.8 and newer). Node runs what it finds there, so the folder must be
- * private: Node's default, in the shared temporary folder, is not. Under sudo the home folder may be another user's.
+ * Enables Node's compile cache (Node 22.8 and newer). Node executes the cached code, so the folder must be private, and Node's default in
+ * the shared temporary folder is not. Under sudo, the home folder may belong to another user.
  */
 const useCompileCache = () => {
   if (module.enableCompileCache === undefined || process.env.NODE_DISABLE_COMPILE_CACHE !== undefined) return
@@ -44,15 +44,15 @@ const useCompileCache = () => {
       for (const name of names) rmSync(join(folder, name), { recursive: true, force: true })
     module.enableCompileCache(folder)
   } catch {
-    // The cache only saves time.
+    // The cache is only an optimization, so errors are ignored.
   }
 }
 
 const heldTicks = []
 
 /**
- * Holds one of the objects that `process.nextTick` makes. When a full garbage collection finds none, V8 forgets their shape,
- * and in Node 20 every later tick takes six times as long. Node 24 does not need this.
+ * Keeps one of the objects that `process.nextTick` creates alive. If a full garbage collection finds none, V8 discards their shape, and in
+ * Node 20 every later tick takes six times as long. Node 24 does not need this.
  */
 const keepTicksFast = () => process.nextTick(() => heldTicks.push(asyncHooks.executionAsyncResource()))
 

@@ -68,8 +68,8 @@ const attempt = async (path: string, rights: string, write: () => Promise<void>)
   try {
     return E.right(await write())
   } catch (cause) {
-    const cure = isSystemError(cause) && PERMISSION.includes(cause.code) ? `. ${rights}` : ''
-    return E.left(`Cannot write ${path}: ${systemReason(cause)}${cure}`)
+    const hint = isSystemError(cause) && PERMISSION.includes(cause.code) ? `. ${rights}` : ''
+    return E.left(`Cannot write ${path}: ${systemReason(cause)}${hint}`)
   }
 }
 

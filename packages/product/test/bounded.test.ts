@@ -25,14 +25,14 @@ const NONE: KeyHistory = {
   broken: [],
 }
 
-test('a long story keeps its changes and its newest uses, and counts the rest', (t) => {
+test('a long key history keeps its changes and newest uses, and counts the omitted records', (t) => {
   const uses = Array.from({ length: 10_000 }, (_, i) => line(i + 1, 'use'))
   const { story, omitted } = boundedHistory({ ...NONE, lines: [line(0, 'change'), ...uses] })
   t.deepEqual(story['lines'], [line(0, 'change'), ...uses.slice(-250)])
   t.is(omitted.lines, 9750)
 })
 
-test("long texts do not make an answer longer than a line of the operator's socket", (t) => {
+test("a key history with long texts still fits in one line of the operator's socket", (t) => {
   const text = '鍵'.repeat(1024)
   const lines = Array.from({ length: 1000 }, (_, i) => line(i, i % 2 === 0 ? 'change' : 'refusal', text))
   const totals = lines.map((each) => ({ ...each, firstMicros: 0, lastMicros: each.atMicros }))

@@ -7,16 +7,18 @@ import { meantComposition, operatorOf } from '@hsmlab/scenario'
 
 type Options = Readonly<{ data: string; isDataNamed: boolean; quick: boolean; environment: Environment }>
 
-/** `bench --docker`. The load uses the sockets of a composition in a folder, and else goes through the operator. */
+/**
+ * Implements `bench --docker`. The load uses the composition's sockets if it mounts a data folder, and otherwise goes through the operator.
+ */
 export const benchComposition = async (
   { data, isDataNamed, quick, environment }: Options,
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): ReturnType<typeof benchRunning> => {
   const isNamed = isDataNamed || isOfContainers(data)
   const found = await meantComposition({ path: data, isNamed }, environment)
   if (E.isLeft(found)) return found
   const measure = (dataDirectory: string): ReturnType<typeof benchRunning> =>
-    benchRunning({ dataDirectory, composition: found.right, quick }, say)
+    benchRunning({ dataDirectory, composition: found.right, quick }, log)
   if (isNamed) return measure(data)
   const operator = await operatorOf(found.right, environment)
   return E.isLeft(operator) ? operator : withStandInFolder(operator.right, READY_MADE.region, measure)

@@ -159,7 +159,7 @@ const stolenText = (stolen: number | undefined): string =>
 const machineText = ({ cores, processor, node, loadBefore, stolen }: Machine): string =>
   `${cores} cores of ${processor}, Node ${node}, load ${loadBefore.toFixed(1)} before${stolenText(stolen)}.`
 
-/** The figures for the loss of zones, as text. */
+/** Formats the results of the zone-loss benchmark. */
 export const runningFiguresText = (figures: RunningFigures): string =>
   [textTable(lossRows(figures)), '', machineText(figures.machine)].join('\n')
 
@@ -191,7 +191,7 @@ const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withPro
     ['A program signs once a second', upkeepText(withProgram)],
   ])
 
-/** The figures over NATS, as text. */
+/** Formats the results of the benchmark over NATS. */
 export const distributedFiguresText = ({ distributed, machine, rounds, secondsEach }: DistributedFigures): string =>
   [distributedTable(distributed), '', `${machineText(machine)} Medians of ${rounds} × ${secondsEach} s.`].join('\n')
 
@@ -209,12 +209,12 @@ const idleRow = ({ seconds, whole: all, metrics }: Figures['idle']): ReadonlyArr
   `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %, the aim is under 1 %`,
 ]
 
-/** All figures as text. */
+/** Formats the results of the complete benchmark. */
 export const figuresText = (figures: Figures): string => {
   const { machine, rounds, secondsEach, rates, readyMillis, idle, ownProgram, replay, story, publish } = figures
   const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
     figures
-  const storyRow = [
+  const historyRow = [
     `A key's story among ${whole(story.events)} events`,
     `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
   ]
@@ -257,7 +257,7 @@ export const figuresText = (figures: Figures): string => {
     textTable([['MEASURE', 'FIGURE'], ...others]),
     '',
     ...(figures.distributed === undefined ? [] : [distributedTable(figures.distributed), '']),
-    textTable([['AUDIT', 'FIGURE'], storyRow, countingRow(figures)]),
+    textTable([['AUDIT', 'FIGURE'], historyRow, countingRow(figures)]),
     '',
     textTable([KMS_HEADER, ...kms.map(kmsRow)]),
     '',

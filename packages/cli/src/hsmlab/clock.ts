@@ -5,7 +5,7 @@ import { EXIT, type Outcome, commandResult } from './outcome.ts'
 
 const isoTime = (micros: number): string => new Date(micros / 1000).toISOString()
 
-/** Seconds are enough for people: `2027-01-01T12:00:00Z`. */
+/** Formats a time to whole seconds: `2027-01-01T12:00:00Z`. */
 const timeText = (micros: number): string => `${isoTime(micros).slice(0, 19)}Z`
 
 const SPANS = [
@@ -15,7 +15,7 @@ const SPANS = [
   ['second', 1],
 ] as const
 
-/** `8 days 1 hour`: a time rounded to its two largest units. */
+/** Formats a duration, rounded to its two largest units: `8 days 1 hour`. */
 const spanText = (micros: number): string => {
   const largest = SPANS.findIndex(([, seconds]) => micros / 1_000_000 >= seconds)
   const [, precision] = SPANS[largest + 1] ?? ['second', 1]
@@ -46,14 +46,14 @@ const timeJson = ({ nowMicros, aheadMicros, nextDueMicros }: RegionTime) => ({
   ...(nextDueMicros !== undefined && { nextDue: isoTime(nextDueMicros) }),
 })
 
-/** `hsmlab clock`: the Region's time. */
+/** Implements `hsmlab clock`: shows the Region's time. */
 export const showClock = (product: ProductAddress): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const time = await control.call('clock', {})
     return E.isLeft(time) ? time : E.right(commandResult(timeJson(time.right), timeLines(time.right).join('\n')))
   })
 
-/** `hsmlab clock forward`: moves the Region's time. `print` is told each piece of work when it is done. */
+/** Implements `hsmlab clock forward`. `print` receives a line for each scheduled task that completes. */
 export const forwardClock = (
   product: ProductAddress,
   millis: number,

@@ -17,20 +17,20 @@ const POLL_MILLIS = 10
 const READY_MILLIS_MAX = 120_000
 
 /**
- * The process prints its result as JSON into one file, and a crash into another. Each start has files of its own: two
- * may begin at the same moment.
+ * The child writes its JSON result to one file, and crash output to another. The file names are unique, because two starts may run at the
+ * same time.
  */
 const resultPath = (dataDirectory: string): string => join(dataDirectory, `up-${process.pid}.json`)
 const errorsPath = (dataDirectory: string): string => join(dataDirectory, `up-${process.pid}.err`)
-/** Where later crashes of a product that became ready are printed. */
+/** The file that receives crash output after the instance has become ready. */
 const readyErrorsPath = (dataDirectory: string): string => join(dataDirectory, 'up.err')
 
-/** Reserves space, so that the reason can be written when the disk is full. The process writes over the blanks. */
+/** Reserves disk space, so that the reason for a failure can be written even if the disk is full. The child overwrites the blanks. */
 const BLANKS = ' '.repeat(4096)
 
 const openReserved = (path: string): number => {
   const file = openSync(path, 'w', 0o600)
-  // At position 0, so that the process also writes from the beginning.
+  // An explicit position leaves the file offset at 0, so that the child also writes from the beginning.
   writeSync(file, BLANKS, 0)
   return file
 }
@@ -43,11 +43,11 @@ const keepErrors = (dataDirectory: string): void => {
 
 const Failed = t.type({ error: t.type({ message: t.string }) })
 
-/** The reason in the JSON that the process printed. `undefined`: it ended before it printed a result. */
+/** Reads the error message from the child's JSON result. `undefined`: the child exited without printing a result. */
 const reasonIn = (path: string): string | undefined =>
   unlessThrown(() => decodeJson(Failed, readFileSync(path, 'utf8')))?.error.message
 
-/** Why the process ended before it was ready. The file of a crash is kept, because it holds the stack. */
+/** Explains why the child exited before it was ready. The crash output is kept, because it contains the stack trace. */
 const whyEnded = (dataDirectory: string, how: string): string => {
   const path = errorsPath(dataDirectory)
   const crash = readFileSync(path, 'utf8').trim()
@@ -86,7 +86,7 @@ const untilReady = async <A>(
   })
 }
 
-/** Runs `hsmlab up` or `hsmlab join` in a process of its own, and resolves when it is ready or has failed. */
+/** Runs `hsmlab up` or `hsmlab join` in a detached process, and resolves when that process is ready or has failed. */
 export const runDetached = async <A>(
   dataDirectory: string,
   args: ReadonlyArray<string>,
@@ -113,7 +113,7 @@ export const runDetached = async <A>(
   }
 }
 
-/** Starts the product in the background. `args`: the options of `hsmlab up`. */
+/** Starts an instance in the background. `args`: the options of `hsmlab up`. */
 export const startDetached = (
   dataDirectory: string,
   args: ReadonlyArray<string>,

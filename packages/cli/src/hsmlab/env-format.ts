@@ -3,7 +3,7 @@ import { shellWord } from '@hsmlab/user-files'
 
 const shell = ({ name, value }: Variable): string => `export ${name}=${shellWord(value)}`
 
-/** A delimiter that is no line of `value`. */
+/** Returns a delimiter that does not occur as a line in `value`. */
 const delimiterFor = (value: string): string => {
   const lines = value.split(/\r?\n/)
   let delimiter = 'HSMLAB_END'
@@ -33,26 +33,26 @@ const dotenv = ({ name, value }: Variable): string => {
   return `${name}="${value.replaceAll(/["\\$`]/g, '\\$&').replaceAll(/[\r\n]/g, (end) => ESCAPED[end] ?? end)}"`
 }
 
-/** Quotes text as one word of fish. */
+/** Quotes text as one argument for the fish shell. */
 export const fishWord = (text: string): string => `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 
 const fish = ({ name, value }: Variable): string => `set -gx ${name} ${fishWord(value)}`
 
 /**
- * Quotes text as one expression of PowerShell, in ASCII: PowerShell reads a program's output in the console's code page, and takes
- * typographic quotes for quotes.
+ * Quotes text as one PowerShell expression. The result is ASCII, because PowerShell decodes a program's output with the console's code
+ * page, and treats typographic quotes as quotes.
  */
 const powershellText = (text: string): string =>
   `'${text.replaceAll("'", "''").replaceAll(/[^ -~]/g, (unit) => `' + [char]${unit.charCodeAt(0)} + '`)}'`
 
 const powershell = ({ name, value }: Variable): string => `$env:${name} = ${powershellText(value)}`
 
-/** For the loop of `for /f`, which expands nothing in a line. cmd has no way to write a line break. */
+/** Formats a line for a `for /f` loop, which performs no expansion. cmd cannot represent a line break in a value. */
 const cmd = ({ name, value }: Variable): string => `set "${name}=${value.replaceAll(/[\r\n]+/g, ' ')}"`
 
 const FORMATS = { shell, github, dotenv, fish, powershell, cmd } as const
 
-/** `json` is what `--json` prints. */
+/** The format `json` is the same as the output of `--json`. */
 export type EnvFormat = keyof typeof FORMATS | 'json'
 export const ENV_FORMATS: ReadonlyArray<string> = [...Object.keys(FORMATS), 'json']
 

@@ -10,7 +10,7 @@ import { trustVariables } from './trust-env.ts'
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
-/** The CA of a product on the network is kept in the user's cache. */
+/** The CA certificate of a remote instance is stored in the user's cache folder. */
 const trustOf = async (product: ProductAddress, environment: Environment, isForAll: boolean): Variables => {
   const commandResult = await withControl(product, ({ call }) => call('endpointCa', {}))
   if (E.isLeft(commandResult)) return commandResult
@@ -26,7 +26,7 @@ const trustOf = async (product: ProductAddress, environment: Environment, isForA
   }
 }
 
-/** Without `--https` nothing needs the CA. A dotenv file is read on other machines, which have none of these files. */
+/** Without `--https`, a missing CA is not an error. A dotenv file gets no CA paths, because it is read on other machines. */
 const shellVariables = async (
   product: ProductAddress,
   { format, https }: EnvOptions,
@@ -41,10 +41,10 @@ const shellVariables = async (
   return isHttps ? trust : own
 }
 
-/** `remote`: the variables are for commands on another host, which knows this one by that name. */
+/** `remote`: print variables for another host, which reaches this host by the given name. */
 export type EnvOptions = Readonly<{ format: EnvFormat; remote?: string | true; https?: true }>
 
-/** `hsmlab env`. */
+/** Implements `hsmlab env`. */
 export const env = async (
   product: ProductAddress,
   options: EnvOptions,

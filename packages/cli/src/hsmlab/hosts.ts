@@ -6,20 +6,20 @@ import { ownShell } from './own-shell.ts'
 const ONLY_HERE =
   'Only this machine can use it. For other hosts, start hsmlab with --join-at and an address that they reach.'
 
-/** Prints the token alone, so that a script can take it. `say` tells a person what to do with it. */
+/** Prints only the token on standard output, so that a script can capture it. Instructions go to `log`. */
 export const invite = (
   product: ProductAddress,
   service: string,
   forMillis: number,
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<Outcome> =>
   withControl(product, async ({ call }): Promise<Outcome> => {
     const answer = await call('invite', { service, forMillis })
     if (E.isLeft(answer)) return answer
     const { token, title, untilMicros, isLocal } = answer.right
     const until = new Date(untilMicros / 1000).toISOString().replace(/\.\d+/, '')
-    say(`A token for ${title}. It works once, until ${until}. Keep it secret. On the other host: hsmlab join TOKEN\n`)
-    if (isLocal) say(`${ONLY_HERE}\n`)
+    log(`A token for ${title}. It works once, until ${until}. Keep it secret. On the other host: hsmlab join TOKEN\n`)
+    if (isLocal) log(`${ONLY_HERE}\n`)
     return E.right(commandResult({ token, service: title, until, isLocal }, token))
   })
 
@@ -29,7 +29,7 @@ export const forget = (product: ProductAddress, service: string, discardData: bo
     return E.isLeft(answer) ? answer : E.right(commandResult({ service: answer.right.title }, answer.right.text))
   })
 
-/** What `hsmlab join` prints when its service runs. */
+/** The output of `hsmlab join` once its service is running. */
 export const joinedOn = async (dataDirectory: string): Promise<Outcome> => {
   const instance = await readInstanceFile(dataDirectory)
   if (instance?.joined === undefined) {

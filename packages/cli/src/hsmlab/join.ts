@@ -14,20 +14,20 @@ import type { Problem } from '@hsmlab/protocol/local'
 
 type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'> &
   NatsCredentialOptions &
-  Readonly<{ listen?: string; share?: string; environment: Environment; say: (text: string) => void }>
+  Readonly<{ listen?: string; share?: string; environment: Environment; log: (text: string) => void }>
 
-const TOLD_BYTES = 64 * 2 ** 20
+const PROGRESS_STEP_BYTES = 64 * 2 ** 20
 
-/** Starts the service of a token, or the one that has joined with the data folder before. */
+/** Starts the service that a token grants, or the service that previously joined with this data folder. */
 export const startJoinedHere = async (asked: Asked): Promise<E.Either<Problem, Joined>> => {
-  const { dataDirectory, environment, listen, say } = asked
+  const { dataDirectory, environment, listen, log } = asked
   const problem = await dataFolderProblem(dataDirectory)
   if (problem !== undefined) return E.left(problem)
   const sharedFolder = await prepareSharedFolder(asked.share ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
   const nats = await readNatsCredentials(asked, environment)
   if (E.isLeft(nats)) return nats
-  let told = 0
+  let reportedBytes = 0
   return startJoined({
     ...asked,
     nats: nats.right,
@@ -37,9 +37,9 @@ export const startJoinedHere = async (asked: Asked): Promise<E.Either<Problem, J
     version: packageVersion(),
     logger: pinoLogger({ level: 'info', destination: logPath(dataDirectory) }),
     progress: (bytes) => {
-      if (bytes - told < TOLD_BYTES) return
-      told = bytes
-      say(`Moving the service's files: ${Math.round(bytes / 2 ** 20)} MiB so far.\n`)
+      if (bytes - reportedBytes < PROGRESS_STEP_BYTES) return
+      reportedBytes = bytes
+      log(`Moving the service's files: ${Math.round(bytes / 2 ** 20)} MiB so far.\n`)
     },
   })
 }

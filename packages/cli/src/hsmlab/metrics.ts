@@ -3,7 +3,7 @@ import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { metricsText } from '@hsmlab/protocol/local'
 import { type Outcome, commandResult } from './outcome.ts'
 
-/** `hsmlab metrics`: what all services measure, in the text format of Prometheus. */
+/** Implements `hsmlab metrics`: prints the metrics of all services in Prometheus's text format. */
 export const showMetrics = (product: ProductAddress): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('metrics', {})

@@ -23,7 +23,7 @@ const openInBrowser = async (url: string): Promise<boolean> => {
   }
 }
 
-/** The product knows only the address that it has on its own host. */
+/** Builds the URL from the client's side, because a remote instance knows only its address on its own host. */
 const consoleUrlOf = (remote: RemoteProduct): string | undefined => {
   const access = remoteAccess(remote)
   return E.isLeft(access) ? undefined : `${access.right.url.origin}/#token=${access.right.token}`

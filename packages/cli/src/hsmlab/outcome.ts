@@ -28,7 +28,7 @@ export const commandResult = (json: unknown, text: string, exit: ExitCode = EXIT
   exit,
 })
 
-/** For long results: only the form that is printed is made. */
+/** For large results: builds only the format that is printed. */
 export const lazyResult = (json: () => unknown, text: () => string, exit: ExitCode): CommandResult => ({
   get json() {
     return json()

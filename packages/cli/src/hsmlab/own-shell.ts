@@ -1,7 +1,7 @@
 import { type Environment, system } from '@hsmlab/adapter-node/local'
 import { shellWord } from '@hsmlab/user-files'
 
-/** How to write commands that the user pastes into a shell. */
+/** The syntax for commands that the user pastes into a shell. */
 export type Shell = Readonly<{
   /** The default of `hsmlab env --format`. */
   format: 'shell' | 'powershell'
@@ -22,7 +22,7 @@ const posix: Shell = {
   addToPath: (folder) => `export PATH=${shellWord(folder)}:"$PATH"`,
 }
 
-/** Typographic quotes end a string too (about_Quoting_Rules). */
+/** PowerShell also treats typographic quotes as string delimiters (about_Quoting_Rules). */
 const quoted = (text: string): string => `'${text.replaceAll(/['‘’‚‛]/g, '$&$&')}'`
 const powershellWord = (text: string): string => (/^[\w.:\\/-]+$/.test(text) ? text : quoted(text))
 
@@ -33,6 +33,6 @@ const powershell: Shell = {
   addToPath: (folder) => `$env:PATH = ${quoted(`${folder};`)} + $env:PATH`,
 }
 
-/** The shell that the user most likely has. Git Bash sets MSYSTEM; PowerShell and cmd cannot be told apart from here. */
+/** Guesses the user's shell. Git Bash sets MSYSTEM. PowerShell and cmd cannot be distinguished by their environment. */
 export const ownShell = (environment: Environment = process.env): Shell =>
   system.shell === 'powershell' && !environment['MSYSTEM'] ? powershell : posix

@@ -1,7 +1,7 @@
 import { addressText, type RemoteProduct } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 
-/** Ends a command that needs a data folder while the user means a product on the network. */
+/** Thrown when a command needs a local data folder, but the user selected a remote instance. */
 export class FolderNeeded extends Error implements Problem {
   readonly code = 'FolderNeeded'
 

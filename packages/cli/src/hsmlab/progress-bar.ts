@@ -3,7 +3,7 @@ import type { HsmlabIo } from './program/context.ts'
 
 export type ProgressBar = Readonly<{ show: (done: number, total: number, text?: string) => void; stop: () => void }>
 
-/** A progress bar on a terminal, from its first `show` on. Other streams get nothing. */
+/** A progress bar that appears at the first call of `show`. It prints nothing unless the stream is a terminal. */
 export const progressBar = (stream: HsmlabIo['errors'], title: string): ProgressBar => {
   const bar = new SingleBar({
     stream,

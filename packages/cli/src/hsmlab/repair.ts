@@ -36,12 +36,12 @@ const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: R
     (report) =>
       `${report.why} Its service starts from a snapshot with all its data, so the log was left as it is.\n  To give up the damaged records: hsmlab repair ${report.log}`,
   )
-  const sound = log === undefined ? 'No log is damaged.' : `The log of ${log} is not damaged.`
+  const undamaged = log === undefined ? 'No log is damaged.' : `The log of ${log} is not damaged.`
   const next = `Start again with: ${startCommand(dataDirectory)}`
-  return [...(done.length + others.length === 0 ? [sound] : []), ...done, ...others, next].join('\n')
+  return [...(done.length + others.length === 0 ? [undamaged] : []), ...done, ...others, next].join('\n')
 }
 
-/** `hsmlab repair`: keeps the sound records of damaged logs, or resets one service. */
+/** Implements `hsmlab repair`: keeps the intact records of damaged logs, or resets one service. */
 export const repair = (options: RepairOptions): Promise<Outcome> =>
   whileStopped(options, async () => {
     const confirm = (planned: ReadonlyArray<RepairReport>) => {

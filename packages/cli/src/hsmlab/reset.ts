@@ -18,7 +18,7 @@ const clear = async (dataDirectory: string): Promise<Outcome> => {
   }
 }
 
-/** `hsmlab reset`: removes all data of the product. */
+/** Implements `hsmlab reset`: removes all data of the instance. */
 export const reset = async (options: ChangeOptions): Promise<Outcome> => {
   const { dataDirectory } = options
   if (!existsSync(dataDirectory) || readdirSync(dataDirectory).every((name) => name === GIT_IGNORE)) {

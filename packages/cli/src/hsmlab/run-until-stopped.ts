@@ -2,16 +2,16 @@ import type { Embedded } from '@hsmlab/product'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { StopSignals } from './stop-signals.ts'
 
-/** Waits for a signal or `hsmlab down`, then stops the product. */
+/** Waits for a signal or `hsmlab down`, then stops the instance. */
 export const runUntilStopped = async (
   embedded: Pick<Embedded, 'stop' | 'stopRequested'>,
   signals: StopSignals,
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<ExitCode> => {
   await Promise.race([signals.first, embedded.stopRequested])
   signals.stop()
-  say('Stopping …\n')
+  log('Stopping …\n')
   await embedded.stop()
-  say('Stopped.\n')
+  log('Stopped.\n')
   return EXIT.done
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type SaveOptions, saveState } from '@hsmlab/product'
 import { type Outcome, commandResult } from './outcome.ts'
 
-/** `hsmlab save`. */
+/** Implements `hsmlab save`. */
 export const save = async (options: SaveOptions): Promise<Outcome> => {
   const saved = await saveState(options)
   if (E.isLeft(saved)) return saved

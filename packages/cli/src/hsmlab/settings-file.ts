@@ -8,12 +8,12 @@ import { type FileProblem, problemText, withPlainYamlSpaces } from '@hsmlab/user
 import { decodeYaml, type ReadYaml, yamlBoolean } from '@hsmlab/user-files/yaml'
 import { takesPath } from './path-options.ts'
 
-/** A setting of the file: the option with its value, and the same as command-line words. */
-export type Setting = Readonly<{ option: Option; value: unknown; words: ReadonlyArray<string> }>
+/** One setting from the file: the option, its value, and the equivalent command-line arguments. */
+export type Setting = Readonly<{ option: Option; value: unknown; args: ReadonlyArray<string> }>
 
 const nameOf = (option: Option): string => option.long?.replace(/^--/, '') ?? ''
 
-/** `--no-NAME` for `--NAME`, and the other way round. */
+/** Returns `--no-NAME` for `--NAME`, and vice versa. */
 export const oppositeOf = (option: Option, options: ReadonlyArray<Option>): Option | undefined =>
   options.find((each) => each.attributeName() === option.attributeName() && each.negate !== option.negate)
 
@@ -34,7 +34,7 @@ const pathOf = (node: unknown, folder: string): string | undefined => {
 
 const VARIABLE = /(?:^|[\\/])(\$\{?[A-Za-z_]\w*\}?|%[A-Za-z_]\w*%)/
 
-/** Why a value would not mean what its author expects, although it is valid YAML. */
+/** Explains why a value is valid YAML but would not mean what its author expects. */
 const pitfallIn = (isPath: boolean, node: unknown): string | undefined => {
   const text = textOf(node) ?? ''
   if (/^[“”„‘’‚«»]/.test(text) && isScalar(node) && node.type === 'PLAIN')
@@ -52,7 +52,7 @@ const parsed = (option: Option, text: string, before: unknown): E.Either<string,
   }
 }
 
-/** False gives the opposite option, `--no-NAME` for `--NAME`, where there is one. */
+/** The value `false` selects the opposite option if it exists, such as `--no-NAME` for `--NAME`. */
 const flagSetting = (
   option: Option,
   node: unknown,
@@ -61,7 +61,7 @@ const flagSetting = (
   const isOn = isScalar(node) ? yamlBoolean(node.value) : undefined
   if (isOn === undefined) return E.left('True or false.')
   const meant = isOn ? option : oppositeOf(option, options)
-  return E.right(meant && { option: meant, value: !meant.negate, words: [`--${nameOf(meant)}`] })
+  return E.right(meant && { option: meant, value: !meant.negate, args: [`--${nameOf(meant)}`] })
 }
 
 const valueSetting = (option: Option, node: unknown, folder: string): E.Either<string, Setting> => {
@@ -79,10 +79,13 @@ const valueSetting = (option: Option, node: unknown, folder: string): E.Either<s
     value = next.right
     args.push(`${flag}=${text}`)
   }
-  return E.right({ option, value, words: args })
+  return E.right({ option, value, args })
 }
 
-/** The configure tools spell a switch with `enable-` or `disable-`, and their files with underscores. */
+/**
+ * Suggests a similar setting. It also recognizes the spellings of the configure tools: the prefixes `enable-` and `disable-`, and
+ * underscores.
+ */
 const nearest = (name: string, names: ReadonlyArray<string>): string | undefined => {
   const plain = name
     .replaceAll('_', '-')
@@ -99,7 +102,7 @@ const settingsIn = (
   if (contents === null) return E.right([])
   if (!isMap(contents)) return E.left([{ line: 1, message: 'lines such as "port: 4581" are expected' }])
   const problems: FileProblem[] = []
-  const complain = (position: number, message: string): void =>
+  const addProblem = (position: number, message: string): void =>
     void problems.push({ line: lineOfOffset(position), message })
   const settings: Setting[] = []
   const read = ({ key, value }: Pair): void => {
@@ -108,18 +111,21 @@ const settingsIn = (
     const option = options.find((each) => nameOf(each) === name)
     if (option === undefined) {
       const near = nearest(name, options.map(nameOf))
-      return complain(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
+      return addProblem(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
     }
     const isFlag = option.isBoolean() || option.negate
     const setting = isFlag ? flagSetting(option, value, options) : valueSetting(option, value, folder)
-    if (E.isLeft(setting)) complain(position, `${name}: ${setting.left}`)
+    if (E.isLeft(setting)) addProblem(position, `${name}: ${setting.left}`)
     else if (setting.right !== undefined) settings.push(setting.right)
   }
   contents.items.forEach(read)
   return problems.length > 0 ? E.left(problems) : E.right(settings)
 }
 
-/** No setting is a password, so an odd space beside a value is always a space, also where the text is valid with it. */
+/**
+ * Settings contain no passwords, so a no-break space next to a value is always treated as a normal space, even if the YAML is valid with
+ * it.
+ */
 const decodeSettings: typeof decodeYaml = (source, decode) => decodeYaml(withPlainYamlSpaces(source), decode)
 
 /** Reads settings, which have the long names of the command's options. Left: all errors, each with its line. */

@@ -18,7 +18,7 @@ const BAR = 'simulating {bar} {value}/{total} histories, seed {seed}, {failures}
 
 type Bar = Readonly<{ update: (progress: SimulationProgress) => void; stop: () => void }>
 
-/** A progress bar on a terminal, nothing elsewhere. */
+/** Shows a progress bar if the stream is a terminal. */
 const progressOn = (stream: HsmlabIo['errors'], { seed, runs, seconds }: SimulateOptions): Bar => {
   if (stream.isTTY !== true || seconds !== undefined) return { update: () => undefined, stop: () => undefined }
   const bar = new SingleBar({ stream, format: BAR, clearOnComplete: true, hideCursor: true, etaBuffer: 20 })

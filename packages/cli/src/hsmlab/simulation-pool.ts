@@ -11,13 +11,13 @@ const NODE_OPTIONS = [
   '--single-threaded-gc',
   // In MiB. With less memory for short-lived objects, collecting them takes a tenth of the time.
   '--max-semi-space-size=64',
-  // A history runs much code for a short time each, so compiling large functions costs more than it saves.
+  // A history runs a lot of code only briefly, so compiling large inlined functions costs more than it saves.
   '--max-inlined-bytecode-size-cumulative=250',
 ]
 
 /** Processes that simulate histories. Each runs one seed at a time. */
 export interface SimulationPool {
-  /** Call it at most once per process at a time. Rejects when the process crashes. */
+  /** Runs one seed. There must be no more concurrent calls than processes. Rejects if the process crashes. */
   readonly runSeed: RunSeed
   readonly close: () => void
 }

@@ -7,15 +7,15 @@ import { mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'
 import { textTable } from './table.ts'
 
-/** Facts about a started product. */
+/** The details of a started instance that `up` prints. */
 export type Started = Readonly<{
   instance: InstanceFile
   status: ProductStatus
-  /** Whether the ready-made users can still log in with their first passwords. */
+  /** Whether the ready-made users can still log in with their initial passwords. */
   logins: ReadonlyArray<ClusterLogins>
   /** Ids of the clusters that were chosen with `configure-pkcs11` and `configure-cli`. */
   configured: Readonly<Record<'pkcs11' | 'cli', ReadonlyArray<string>>>
-  /** The clients' switches that are not at their default, as options of `up`. */
+  /** The client switches that differ from their defaults, written as options of `up`. */
   switches: ReadonlyArray<string>
   /** Id of the ready-made cluster, if there is one. */
   readyMade: string | undefined
@@ -58,7 +58,7 @@ type Invocation = Readonly<{
   environment: Environment
 }>
 
-/** The text of `up` when the product is ready. Its commands can be pasted into a shell. */
+/** The output of `up` when the instance is ready. Its example commands can be pasted into a shell. */
 export const startText = (started: Started, { empty = false, mode, settingsFile, environment }: Invocation): string => {
   const { instance, status, readyMillis, dataDirectory } = started
   const module = moduleForPrograms()
@@ -86,7 +86,7 @@ export const startText = (started: Started, { empty = false, mode, settingsFile,
   return [`${first}${unused}${title}`, textTable(facts, '  '), ...lossTexts(status), `Try:\n${next}`].join('\n\n')
 }
 
-/** The same as JSON. */
+/** The output of `up --json`. */
 export const startedJson = ({ instance, status, readyMillis, dataDirectory }: Started) => ({
   ...instance,
   ...(status.console !== undefined && { console: status.console }),

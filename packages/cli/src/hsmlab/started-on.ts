@@ -14,7 +14,7 @@ const configuredFor = async (dataDirectory: string, tool: ClientTool): Promise<R
   return configuration?.clusters.flatMap(({ cluster }) => cluster.cluster_id ?? []) ?? []
 }
 
-/** The switches that the settings of any client have away from their default, as options of `up`. */
+/** Finds the switches that differ from their defaults in any client's settings, and returns them as options of `up`. */
 const switchesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
   const tools = new Set(CLIENT_SWITCHES.flatMap((each) => each.tools))
   const files = await Promise.all([...tools].map((tool) => configurationOf(clientFiles(dataDirectory), tool)))
@@ -31,7 +31,7 @@ const switchesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>>
 const readyMadeOn = async (dataDirectory: string): Promise<string | undefined> =>
   /^made (\S+)/.exec((await readFileIfAny(join(dataDirectory, 'ready-made'))) ?? '')?.[1]
 
-/** Asks the running product for the facts that `up` prints. */
+/** Queries the running instance for the details that `up` prints. */
 export const startedOn = async (dataDirectory: string, readyMillis: number): Promise<E.Either<Problem, Started>> => {
   const instance = await readInstanceFile(dataDirectory)
   return withControl(dataDirectory, async (control): Promise<E.Either<Problem, Started>> => {

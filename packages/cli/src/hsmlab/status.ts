@@ -10,10 +10,10 @@ import type { Colour } from './colour.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { textTable } from './table.ts'
 
-const DIGEST_SHOWN = 12
+const DIGEST_PREFIX_LENGTH = 12
 const HEADER = ['ZONE', 'HSM', 'ADDRESS', 'STATE', 'RECORDS', 'KEYS', 'LAG', 'DIGEST']
 
-const shown = (value: number | undefined): string => (value === undefined ? '-' : String(value))
+const cell = (value: number | undefined): string => (value === undefined ? '-' : String(value))
 
 const stateOf = ({ state, chaos }: HsmStatus, colour: Colour): string => {
   if (chaos === 'killed') return colour.bad('killed')
@@ -26,10 +26,10 @@ const hsmRow = (hsm: HsmStatus, colour: Colour): ReadonlyArray<string> => [
   hsm.hsmId,
   hsm.eniIp,
   stateOf(hsm, colour),
-  shown(hsm.position),
-  shown(hsm.keys),
-  shown(hsm.lag),
-  hsm.digest?.slice(0, DIGEST_SHOWN) ?? '-',
+  cell(hsm.position),
+  cell(hsm.keys),
+  cell(hsm.lag),
+  hsm.digest?.slice(0, DIGEST_PREFIX_LENGTH) ?? '-',
 ]
 
 const agreement = ({ hsms }: ClusterStatus, colour: Colour): string => {
@@ -57,7 +57,7 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
   return [title, table, ...(hsms.length === 0 ? [] : [`  ${agreement(cluster, colour)}`]), ...messages].join('\n')
 }
 
-/** Services on other hosts, and those that do not answer. */
+/** Lists the services that run on other hosts or do not respond. */
 const servicesText = ({ services = [] }: ProductStatus, colour: Colour): ReadonlyArray<string> => {
   const rows = services
     .filter(({ isElsewhere, isConnected }) => isElsewhere || !isConnected)
@@ -114,11 +114,11 @@ const statusText = (product: ProductAddress, status: ProductStatus, nowMillis: n
   ].join('\n\n')
 }
 
-/** Mistakes in client settings. A PKCS#11 program only shows no slots, without a reason. */
+/** Formats the errors in client settings. A PKCS#11 program would only show no slots, without a reason. */
 const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =>
   problems.length === 0 ? '' : `\n\n${colour.bad('Client settings:')}\n${problems.join('\n').replaceAll(/^/gm, '  ')}`
 
-/** The client proxies know them. A data folder with settings of its own needs no proxy that answers. */
+/** Reads the errors from the data folder if it has client settings, and otherwise asks the client proxies. */
 const settingsProblems = async (product: ProductAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
   if (!isRemote(product) && existsSync(join(product, 'etc'))) {
     return (await import('./settings-problems.ts')).settingsProblems(product)
@@ -142,7 +142,7 @@ export const status = (product: ProductAddress, colour: Colour): Promise<Outcome
 
 const CLEAR_SCREEN = '\u001b[H\u001b[2J'
 
-/** `hsmlab status --watch`: prints the status whenever it has changed, until Ctrl-C or the end of the product. */
+/** Implements `hsmlab status --watch`: prints the status at each change, until Ctrl-C or until the instance stops. */
 export const watchStatus = (
   product: ProductAddress,
   { print, colour, json, onStop }: Watching,
@@ -150,13 +150,13 @@ export const watchStatus = (
 ): Promise<E.Either<Problem, ExitCode>> =>
   withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
     onStop(control.close)
-    let shownLast = ''
+    let lastPrinted = ''
     const ended = await control.call('watch', {}, (seen) => {
       if (json) return print(`${JSON.stringify(ProductStatus.encode(seen))}\n`)
-      // Neither the passing of time nor the traffic is a change of the text.
+      // Compares the text at a fixed time, so that neither elapsed time nor traffic counts as a change.
       const timeless = statusText(product, seen, 0, colour)
-      if (timeless === shownLast) return
-      shownLast = timeless
+      if (timeless === lastPrinted) return
+      lastPrinted = timeless
       const text = statusText(product, seen, Date.now(), colour)
       print(isTerminal ? `${CLEAR_SCREEN}${text}\n` : `${text}\n\n`)
     })

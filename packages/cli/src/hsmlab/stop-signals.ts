@@ -1,17 +1,17 @@
 import { EXIT } from './outcome.ts'
 
-/** Handles SIGINT and SIGTERM. The first signal stops the product; the second one ends the process at once. */
+/** Handles SIGINT and SIGTERM. The first signal stops the instance gracefully. The second signal exits the process immediately. */
 export type StopSignals = Readonly<{
   /** Resolves at the first signal. */
   first: Promise<void>
   isStopping: () => boolean
-  /** The product is stopping for another reason, so the next signal ends the process at once. */
+  /** Notes that the instance is already stopping, so that the next signal exits the process immediately. */
   stop: () => void
 }>
 
 /**
- * Starts to listen at once, so that a signal during the start is not lost. The first process of a container ignores
- * signals without a handler (pid_namespaces(7)).
+ * Installs the handlers immediately, so that a signal during startup is not lost. PID 1 in a container ignores signals that have no handler
+ * (pid_namespaces(7)).
  */
 export const watchStopSignals = (
   onStopSignal: (run: () => void) => void,

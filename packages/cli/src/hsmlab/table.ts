@@ -6,7 +6,7 @@ const COLUMN_GAP = '  '
 export const printable = (text: string): string =>
   text.replaceAll(/\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`)
 
-/** Rows in aligned columns, which people and other tools can read. Colours do not count for the width. */
+/** Formats rows in aligned columns. Colour codes do not count towards the width. */
 export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = ''): string => {
   const columns: number[] = []
   const measured = rows.map((row) =>

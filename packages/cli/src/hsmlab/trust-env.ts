@@ -6,11 +6,11 @@ import { rootCertificates } from 'node:tls'
 import type { Environment } from '@hsmlab/adapter-node/local'
 import type { Variable } from '@hsmlab/product'
 
-/** Where Debian, Red Hat and Alpine keep the system's CAs. Windows has no such file: there Node's own stand in. */
+/** The system CA bundles of Debian, Red Hat and Alpine. Windows has no such file, so Node's built-in CAs are used there. */
 const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']
 const SYSTEM_FOLDERS = ['/etc/ssl/certs', '/etc/pki/tls/certs']
 
-/** The last arcs of the attributes in the names of our CAs (RFC 4519). */
+/** The last OID arc of each attribute in the subject names of our CAs (RFC 4519). */
 const ARCS: Readonly<Record<string, number>> = { O: 10, CN: 3 }
 
 const der = (tag: number, ...parts: ReadonlyArray<Uint8Array>): Buffer => {
@@ -18,7 +18,7 @@ const der = (tag: number, ...parts: ReadonlyArray<Uint8Array>): Buffer => {
   return Buffer.concat([Uint8Array.of(tag, content.length), content])
 }
 
-/** The name under which OpenSSL looks for one of our CAs in a folder: `openssl x509 -subject_hash`, and `.0`. */
+/** The file name by which OpenSSL finds one of our CAs in a folder: the output of `openssl x509 -subject_hash`, plus `.0`. */
 const hashedName = (ca: string): string => {
   const parts = new X509Certificate(ca).subject.split('\n').map((line) => {
     const [attribute = '', text = ''] = line.split('=')
@@ -28,7 +28,7 @@ const hashedName = (ca: string): string => {
   return `${createHash('sha1').update(Buffer.concat(parts)).digest().readUInt32LE().toString(16).padStart(8, '0')}.0`
 }
 
-/** A file whose name follows from its text is written once. Nobody sees half of it. */
+/** Writes a file atomically unless it exists. The file's name is derived from its content, so it never needs an update. */
 const keep = async (path: string, text: string): Promise<string> => {
   if (existsSync(path)) return path
   await mkdir(dirname(path), { recursive: true })
@@ -40,27 +40,27 @@ const keep = async (path: string, text: string): Promise<string> => {
 const firstOf = (paths: ReadonlyArray<string | undefined>): string | undefined =>
   paths.find((path) => path !== undefined && path !== '' && existsSync(path))
 
-export type TrustPart = Readonly<{
-  /** PEM: the CA of the AWS endpoint. */
+export type TrustOptions = Readonly<{
+  /** The CA certificate of the AWS endpoint, in PEM format. */
   ca: string
-  /** Gets the files that the variables name. */
+  /** The folder for the files that the variables refer to. */
   folder: string
   environment: Environment
-  /** All programs are to use HTTPS. */
+  /** Whether all programs should use HTTPS. */
   isForAll: boolean
 }>
 
 /**
- * Variables by which programs trust the AWS endpoint, and whatever they trusted before. A missing `SSL_CERT_DIR` harms nobody. A
- * missing bundle does, and rclone refuses `AWS_CA_BUNDLE`: so that is set only on request, or where it hides `SSL_CERT_DIR` anyway.
- * Rejects with the system's error.
+ * Returns variables that make programs trust the AWS endpoint in addition to their current CAs. A missing `SSL_CERT_DIR` is harmless, but a
+ * missing bundle causes errors, and rclone refuses `AWS_CA_BUNDLE`. The bundle is therefore set only on request, or if an existing bundle
+ * would override `SSL_CERT_DIR`. Rejects with the system error.
  */
 export const trustVariables = async ({
   ca,
   folder,
   environment,
   isForAll,
-}: TrustPart): Promise<ReadonlyArray<Variable>> => {
+}: TrustOptions): Promise<ReadonlyArray<Variable>> => {
   const own = await keep(join(folder, 'certs', hashedName(ca)), ca)
   const bundle = async (others: string | undefined, otherwise = ''): Promise<string> => {
     const before = others === undefined ? otherwise : await readFile(others, 'utf8')

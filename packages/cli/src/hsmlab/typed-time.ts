@@ -10,7 +10,7 @@ const WEEKDAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'frida
 
 type FromNow = (nowMicros: number) => number
 
-/** `2h`, `1h30m`, `1.5 days ago`. */
+/** Parses a relative time such as `2h`, `1h30m` or `1.5 days ago`. */
 const agoMicros = (text: string): number | undefined => {
   const millis = readDuration(text.replace(/^-| ago$/, ''))
   return millis === undefined ? undefined : Math.round(millis * 1000)
@@ -21,7 +21,7 @@ const daysAgo =
   (now) =>
     now - (now % DAY_MICROS) - days(new Date(now / 1000).getUTCDay()) * DAY_MICROS
 
-/** The first moment of a day. A weekday is the last one before today. */
+/** Returns the start of a day. The name of a weekday means its last occurrence before today. */
 const dayOf = (text: string): FromNow | undefined => {
   if (text === '' || text === 'today') return daysAgo(() => 0)
   if (text === 'yesterday') return daysAgo(() => 1)
@@ -29,7 +29,7 @@ const dayOf = (text: string): FromNow | undefined => {
   const weekday = WEEKDAYS.findIndex((each) => each === name || each.slice(0, 3) === name)
   if (weekday >= 0) return daysAgo((today) => ((today - weekday + 6) % 7) + 1)
   const millis = /^\d{4}-\d{2}-\d{2}$/.test(text) ? Date.parse(text) : Number.NaN
-  // Date.parse takes 30 February for a day in March.
+  // Date.parse would accept 30 February as a day in March.
   return Number.isNaN(millis) || !new Date(millis).toISOString().startsWith(text) ? undefined : () => millis * 1000
 }
 
@@ -41,8 +41,8 @@ const clockMicros = ([, hours, minutes, seconds = '0', sign, zoneHours = '0', zo
 }
 
 /**
- * Reads a time as people type it. A whole day is its first moment; with `isEnd`, the first moment after it. `undefined`: it is
- * no time.
+ * Parses a time that a user typed. A date means the start of that day, or with `isEnd` the start of the next day. `undefined`: the text is
+ * not a time.
  */
 export const typedTime = (typed: string, isEnd = false): When | undefined => {
   const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')

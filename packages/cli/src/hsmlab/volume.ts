@@ -6,17 +6,17 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
-/** A call is about one block. */
+/** Each call transfers at most one block. */
 const BLOCK_BYTES = 524_288
-/** Node's own codec: that of @hsmlab/event-sourcing is for any platform, and takes ten times as long. */
+/** Uses Node's Base64 codec, because the portable codec of @hsmlab/event-sourcing is ten times slower. */
 const encoded = (bytes: Buffer): Base64 => bytes.toString('base64') as Base64
 
-/** More bytes would have to be in memory as JSON. */
+/** Limits JSON output, which must be held in memory as a whole. */
 const JSON_BYTES_MAX = 16 * 1024 ** 2
 
 export type VolumePlace = Readonly<{ volumeId: string; offset: number }>
 
-/** The pieces of a range that lie in one block each. */
+/** Splits a range at block boundaries. */
 function* piecesOf(from: number, to: number): Generator<Readonly<{ offset: number; length: number }>> {
   for (let offset = from; offset < to;) {
     const end = Math.min((Math.floor(offset / BLOCK_BYTES) + 1) * BLOCK_BYTES, to)
@@ -28,7 +28,7 @@ function* piecesOf(from: number, to: number): Generator<Readonly<{ offset: numbe
 const beyond = (bytes: number): E.Either<Problem, never> =>
   E.left({ code: 'BeyondTheEnd', message: `The volume has ${bytes} bytes.` })
 
-/** Hands the bytes of a range to `take`, in order. `length` left out: up to the end of the volume. */
+/** Passes the bytes of a range to `take`, in order. Without `length`, it reads to the end of the volume. */
 const readRange = async (
   control: ControlClient,
   { volumeId, offset }: VolumePlace,
@@ -48,7 +48,7 @@ const readRange = async (
   return E.right(end - offset)
 }
 
-/** `hsmlab volume read`: the bytes of a volume, as they are. */
+/** Implements `hsmlab volume read`: prints the raw bytes of a volume. */
 export const readVolume = (
   product: ProductAddress,
   place: VolumePlace,
@@ -62,7 +62,7 @@ export const readVolume = (
     return E.map(() => EXIT.done)(await readRange(control, place, length, take))
   })
 
-/** The same as JSON, with the bytes in Base64. */
+/** Implements `hsmlab volume read --json`, with the bytes in Base64. */
 export const readVolumeJson = (
   product: ProductAddress,
   place: VolumePlace,
@@ -75,13 +75,13 @@ export const readVolumeJson = (
       const message = `--json shows up to ${JSON_BYTES_MAX} bytes: set --length, or leave out --json.`
       return E.left({ code: 'TooLong', message })
     }
-    const parts: Uint8Array[] = []
-    const read = await readRange(control, place, length, async (bytes) => parts.push(bytes))
+    const chunks: Uint8Array[] = []
+    const read = await readRange(control, place, length, async (bytes) => chunks.push(bytes))
     if (E.isLeft(read)) return read
-    return E.right(commandResult({ ...place, length: read.right, bytes: encoded(Buffer.concat(parts)) }, ''))
+    return E.right(commandResult({ ...place, length: read.right, bytes: encoded(Buffer.concat(chunks)) }, ''))
   })
 
-/** Cuts what comes into pieces that end where a block does. */
+/** Splits the input into chunks that end at block boundaries. */
 async function* inBlocks(
   input: AsyncIterable<Uint8Array>,
   from: number,
@@ -90,8 +90,8 @@ async function* inBlocks(
   let waiting: Uint8Array[] = []
   let size = 0
   const room = (): number => BLOCK_BYTES - (offset % BLOCK_BYTES)
-  for await (const part of input) {
-    let rest = part
+  for await (const chunk of input) {
+    let rest = chunk
     while (rest.length > 0) {
       const taken = rest.subarray(0, room() - size)
       waiting.push(taken)
@@ -106,7 +106,7 @@ async function* inBlocks(
   if (size > 0) yield { offset, bytes: Buffer.concat(waiting) }
 }
 
-/** `hsmlab volume write`: puts all of `input` on a volume. When it answers, the bytes are on the disk. */
+/** Implements `hsmlab volume write`: writes all of `input` to a volume. The bytes are on disk when it resolves. */
 export const writeVolume = (product: ProductAddress, place: VolumePlace, input: Readable): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const { volumeId, offset } = place

@@ -29,7 +29,7 @@ const isRunning = async (dataDirectory: string): Promise<boolean> => {
   return E.isRight(control)
 }
 
-/** Tries the sockets of the services. The pid file of a container holds no process id of this machine. */
+/** Probes the sockets of the services, because the pid in a container's pid file is meaningless on this machine. */
 const containersRun = async (dataDirectory: string): Promise<boolean> => {
   const services = join(dataDirectory, 'services')
   for (const name of existsSync(services) ? readdirSync(services) : []) {
@@ -42,7 +42,7 @@ const containersRun = async (dataDirectory: string): Promise<boolean> => {
   return false
 }
 
-/** Asks `question` at the terminal, unless `--yes` was given. `refusal` is the message where there is no terminal. */
+/** Asks `question` at the terminal, unless `--yes` was given. `refusal` is the error message if there is no terminal. */
 export const confirmed = async (
   { yes, ask }: ChangeOptions,
   texts: Readonly<{ question: string; refusal: string; declined: string }>,
@@ -53,7 +53,9 @@ export const confirmed = async (
   return /^\s*y(es)?\s*$/i.test(answer ?? '') ? E.right(undefined) : refuse('NotConfirmed', texts.declined)
 }
 
-/** Runs `change` while no product runs on the folder, and none can start. `beforeStop` may refuse while the product still runs. */
+/**
+ * Runs `change` while no instance runs in the folder and none can start. `beforeStop` can refuse the change before the instance is stopped.
+ */
 export const whileStopped = async (
   { dataDirectory, stop }: ChangeOptions,
   change: () => Promise<Outcome>,

@@ -9,7 +9,7 @@ import { timeOfDay } from './time-of-day.ts'
 const NONE = 'Nothing was refused since hsmlab started.'
 const LOOK_MILLIS = 250
 
-/** Causes repeat what callers have sent. None of it may move the cursor, or begin a line. */
+/** Removes control characters, because causes can quote input from callers. */
 const printable = (text: string): string => text.replace(/\p{Cc}/gu, ' ')
 
 const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
@@ -30,10 +30,10 @@ const silentText = (service: string): string =>
 const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<Refusal> =>
   refusals.slice(Math.max(0, refusals.length - count))
 
-/** `last`: how many refusals are shown at first. */
+/** `last`: the number of recent refusals to print. */
 export type WhyOptions = Readonly<{ product: ProductAddress; last: number; colour: Colour }>
 
-/** `hsmlab why`. */
+/** Implements `hsmlab why`. */
 export const showRefusals = ({ product, last, colour }: WhyOptions): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('refusals', {})
@@ -58,7 +58,7 @@ export type Following = Readonly<{
   onStop: (run: () => void) => void
 }>
 
-/** `hsmlab why --follow`: prints each refusal once, until Ctrl-C or the end of the product. */
+/** Implements `hsmlab why --follow`: prints each refusal once, until Ctrl-C or until the instance stops. */
 export const followRefusals = (
   { product, last, colour }: WhyOptions,
   { json, print, warn, onStop }: Following,
@@ -76,7 +76,7 @@ export const followRefusals = (
         known === undefined ? lastOf(refusals, last) : refusals.filter((each) => !known?.has(JSON.stringify(each)))
       for (const refusal of fresh) print(json ? `${JSON.stringify(refusal)}\n` : `${refusalText(refusal, colour)}\n\n`)
       for (const service of silent) if (!wereSilent.includes(service)) warn(silentText(service))
-      // A service that was paused still has the refusals that were printed before.
+      // Remembers printed refusals while a service is unresponsive, because the service will report them again.
       const kept = silent.length > 0 ? (known ?? []) : []
       known = new Set([...kept, ...refusals.map((each) => JSON.stringify(each))])
       wereSilent = silent

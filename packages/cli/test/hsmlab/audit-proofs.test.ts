@@ -6,7 +6,7 @@ import { chainOf, first, second, status } from '../support/audit-chain.ts'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-/** A product with 300 records, and its checkpoint. */
+/** Creates a fake instance with 300 records, and a checkpoint of them. */
 const withCheckpoint = async (t: ExecutionContext) => {
   const { data, shown } = await controlledBy(t, status)
   shown.records.push(...chainOf(first, 300, 1).log)
@@ -22,12 +22,12 @@ const save = async (t: ExecutionContext, text: string | Uint8Array): Promise<str
   return path
 }
 
-test('a proof of a record is checked with the file and the key alone', async (t) => {
+test('checking the proof of a record needs only the file and the key', async (t) => {
   const { data, folder } = await withCheckpoint(t)
   const proof = await hsmlab(data, `audit prove --hsm ${first} --record 299`)
   const [key = ''] = (await readFile(join(data, 'audit-log/keys'), 'utf8')).split('\n')
   const nowhere = temporaryFolder(t)
-  // PowerShell's > and mail programs change a file like this.
+  // Redirection in PowerShell and mail programs can change a file in this way.
   const saved = await save(t, Buffer.from(`\u{feff}${proof.output.trimEnd().replaceAll('\n', '\r\n')}`, 'utf16le'))
   const checked = await hsmlab(nowhere, `audit check ${saved} --key ${key}`)
   t.is(checked.code, 0, checked.output + checked.errors)
@@ -46,7 +46,7 @@ test('a proof of a record is checked with the file and the key alone', async (t)
   t.regex(whole.output, /holds all 300 records that hsmlab\/hsm-aaaaaaaaaaa has signed\nThe keys are those of /)
 })
 
-test('a later checkpoint is proven to continue an earlier one', async (t) => {
+test('a consistency proof shows that a later checkpoint extends an earlier checkpoint', async (t) => {
   const { data, shown, checkpoint } = await withCheckpoint(t)
   const monday = await save(t, await readFile(checkpoint))
   shown.records.splice(0, 300, ...chainOf(first, 520, 1).log)
@@ -75,7 +75,7 @@ test('a later checkpoint is proven to continue an earlier one', async (t) => {
   t.regex(altered.output, /IS NOT SOUND: it holds other records than those that hsmlab\/hsm-aaaaaaaaaaa has signed/)
 })
 
-test('no checkpoint contradicts an earlier one', async (t) => {
+test('a checkpoint that would contradict an earlier checkpoint is refused', async (t) => {
   const { data, shown, checkpoint } = await withCheckpoint(t)
   const before = await readFile(checkpoint, 'utf8')
   const rewritten = chainOf(first, 400, 1, (record) =>
@@ -91,7 +91,7 @@ test('no checkpoint contradicts an earlier one', async (t) => {
   t.is(await readFile(checkpoint, 'utf8'), before)
 })
 
-test('records behind a gap are not signed', async (t) => {
+test('records after a gap are not signed', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   shown.records.push(...chainOf(first, 40, 1).log, ...chainOf(second, 3, 1).log)
   shown.records.splice(17, 2)

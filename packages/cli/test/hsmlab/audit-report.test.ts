@@ -7,7 +7,7 @@ import { chainOf, first, second, status } from '../support/audit-chain.ts'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-/** alice logs in, makes a pair, and is refused once. */
+/** The user alice logs in, generates a key pair, and is refused once. */
 const story = (record: AuditRecord): AuditRecord => {
   const { userName: _name, userType: _type, ...others } = record
   if (record.sequence === 1) {
@@ -22,7 +22,7 @@ const story = (record: AuditRecord): AuditRecord => {
   return record.sequence === 2 ? { ...record, responseCode: 163, responseText: 'RET_USER_LOGIN_FAILURE' } : record
 }
 
-test('the report says who did what to which key, what was refused and what is missing', async (t) => {
+test('the audit report lists key operations by user, refusals and missing records', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   shown.records.push(...chainOf(first, 3, 1_000_000, story).log, ...chainOf(second, 4, 1).log)
   shown.records.splice(4, 1)
@@ -52,7 +52,7 @@ test('the report says who did what to which key, what was refused and what is mi
   t.regex((await hsmlab(data, 'audit report --from soon')).errors, /Give a time in UTC: 2026-05-17/)
 })
 
-test('labels of keys stay text in a page and in a spreadsheet', (t) => {
+test('key labels are escaped in the HTML page and in the CSV file', (t) => {
   const records = chainOf(first, 2, 1, story).log.map(({ record }) => record)
   const acts: ReadonlyArray<AuditAct> = records.map((record) => ({ record, by: 'alice' }))
   const facts = { madeAt: 1, csvName: 'a.csv', usesCsvName: 'b.csv', folder: 'audit-log' }

@@ -4,7 +4,7 @@ import { chainOf, first, second, signedBy, status } from '../support/audit-chain
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-test('show prints the text of CloudHSM, and nothing else for one HSM', async (t) => {
+test("audit show prints only CloudHSM's log format for a single HSM", async (t) => {
   const { data, shown } = await controlledBy(t, status)
   shown.records.push(...chainOf(first, 2, 1).log, ...chainOf(second, 1, 1).log)
   const { code, output } = await hsmlab(data, `audit show --hsm ${first} --from 1`)
@@ -25,7 +25,7 @@ User Type : CN_CRYPTO_USER (1)
   )
 })
 
-test('show mixes the HSMs by time and names each where it changes', async (t) => {
+test("audit show merges several HSMs by time, and prints the HSM's name at each switch", async (t) => {
   const { data, shown } = await controlledBy(t, status)
   shown.records.push(...chainOf(first, 2, 1_000_000).log, ...chainOf(second, 1, 1).log)
   const { output } = await hsmlab(data, 'audit show')
@@ -39,7 +39,7 @@ test('show mixes the HSMs by time and names each where it changes', async (t) =>
   ])
 })
 
-test('show --json prints one chained record a line', async (t) => {
+test('audit show --json prints one chained record per line', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   const { log } = chainOf(first, 3, 1)
   shown.records.push(...log)
@@ -53,7 +53,7 @@ test('show --json prints one chained record a line', async (t) => {
   )
 })
 
-test('tail prints the newest records, then each that comes, once', async (t) => {
+test('audit tail prints the newest records, and then each new record once', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   const { log } = chainOf(first, 5, 1)
   shown.records.push(...log.slice(0, 3))
@@ -70,7 +70,7 @@ test('tail prints the newest records, then each that comes, once', async (t) => 
   t.deepEqual(output.match(/"sequence":\d/g), ['"sequence":2', '"sequence":3', '"sequence":4'])
 })
 
-test('verify holds the records against chain and signature', async (t) => {
+test('audit verify checks the records against the hash chain and the signature', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   const { privateKey, publicKey } = generateKeyPairSync('ed25519')
   const { log, head } = chainOf(first, 4, 1)
@@ -102,7 +102,7 @@ test('verify holds the records against chain and signature', async (t) => {
   })
 })
 
-test('a head that the HSM did not sign vouches for nothing', async (t) => {
+test('audit verify rejects a log head that the HSM did not sign', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   const { privateKey } = generateKeyPairSync('ed25519')
   const { publicKey } = generateKeyPairSync('ed25519')

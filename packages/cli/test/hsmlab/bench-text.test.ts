@@ -32,7 +32,7 @@ const rowOf = (name: string, more: Partial<Figures>): string | undefined =>
     ?.slice(name.length)
     .trim()
 
-test('handshakes stand beside those with SoftHSM2 in process', (t) => {
+test('the benchmark text compares handshakes with in-process SoftHSM2', (t) => {
   const handshakes: ReadonlyArray<HandshakeRate> = [
     { key: 'ecdsa', ownModule: 1800.4, softHsm: 2000, ratio: 0.9 },
     { key: 'rsa', ownModule: 900 },
@@ -42,7 +42,7 @@ test('handshakes stand beside those with SoftHSM2 in process', (t) => {
   t.is(row('RSA-2048'), '900/s, SoftHSM2 in process -, ratio -')
 })
 
-test('the engine and the provider for OpenSSL stand beside a key in a file', (t) => {
+test('the benchmark text compares the OpenSSL engine and provider with a key file', (t) => {
   const others = { engine: 1900, engineRatio: 1.06, provider: 1750.6, file: 2500 }
   const rate: HandshakeRate = { key: 'ecdsa', ownModule: 1800, ...others }
   t.is(
@@ -51,21 +51,21 @@ test('the engine and the provider for OpenSSL stand beside a key in a file', (t)
   )
 })
 
-test('what was not measured has a dash', (t) => {
+test('a missing measurement is printed as a dash', (t) => {
   t.is(rowOf('TLS 1.3 handshakes of nginx, ECDSA P-256', {}), '-')
   t.is(rowOf('P-256 at half load, own module', {}), '-')
 })
 
-test('half load is told with its rate', (t) => {
+test('the half-load result is printed with its rate', (t) => {
   const halfLoad = { perSecond: 4000, p50Micros: 190.5, p99Micros: 1710, failed: 0 }
   t.is(rowOf('P-256 at half load, own module', { halfLoad }), 'p50 191 µs, p99 1,710 µs at 4,000/s; 0 failed')
 })
 
-test('the cost of TCP is shown with both times', (t) => {
+test('the cost of TCP is printed with both latencies', (t) => {
   const network = { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 }
   t.is(rowOf('P-256 over TCP, own module', { network }), 'p50 230 µs, over the socket 200 µs: 30 µs more; 6 failed')
 })
 
-test('the cost of an idle product and of its metrics are in percent of a core', (t) => {
+test('the costs of an idle instance and of its metrics are printed in percent of a core', (t) => {
   t.regex(rowOf('An idle product', {}) ?? '', /1\.25 % of a core over 60 s; collecting metrics 0\.30 %/)
 })

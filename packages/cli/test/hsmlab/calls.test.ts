@@ -20,7 +20,7 @@ const REFUSED: RecordedCall = {
   code: 'CKR_KEY_FUNCTION_NOT_PERMITTED',
 }
 
-test('calls shows each step with its time, and control characters in names stay text', async (t) => {
+test('calls prints each step with its time, and escapes control characters in names', async (t) => {
   const { data, shown } = await controlledBy(t, STATUS)
   t.regex((await hsmlab(data, 'calls')).output, /^No program has used a key/)
   shown.calls = [REFUSED]
@@ -48,7 +48,7 @@ test('calls --watch prints each call once', async (t) => {
   t.deepEqual(ids, ['1', '2'])
 })
 
-test('metrics prints what all services measure, as Prometheus reads it', async (t) => {
+test('metrics prints the metrics of all services in Prometheus format', async (t) => {
   const { data, shown } = await controlledBy(t, STATUS)
   const metric = { name: 'a_total', help: 'What it counts.', type: 'counter' } as const
   shown.metrics = [{ ...metric, samples: [{ labels: { code: 'CKR_PIN_INCORRECT' }, value: 3 }] }]

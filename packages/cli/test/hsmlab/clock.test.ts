@@ -5,7 +5,7 @@ import { hsmlab } from '../support/run-hsmlab.ts'
 
 const STATUS = {} as ProductStatus
 
-test("clock shows the Region's time, and when the next work is due", async (t) => {
+test("clock shows the Region's time and the next scheduled task", async (t) => {
   const { data } = await controlledBy(t, STATUS)
   const { code, output } = await hsmlab(data, 'clock')
   t.is(code, 0)
@@ -22,7 +22,7 @@ The next planned work is due at 2027-01-02T12:00:00Z.
   })
 })
 
-test('clock forward tells what fell due, with dates', async (t) => {
+test('clock forward lists the tasks that became due, with their dates', async (t) => {
   const { data, shown } = await controlledBy(t, STATUS)
   const { code, output } = await hsmlab(data, 'clock forward 90m')
   t.is(code, 0)

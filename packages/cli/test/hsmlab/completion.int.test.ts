@@ -5,7 +5,7 @@ import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { leaveOut, optionalProgram, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-/** The typed text before Tab, and the expected words. */
+/** The text that is typed before Tab, and the expected completions. */
 const TYPED = [
   ['env --form\tgi\t', 'env --format github'],
   ['env --format=gi\t', 'env --format=github'],
@@ -45,7 +45,7 @@ test('bash completes commands, options, their values and files, without calling 
   )
 })
 
-test('each shell is given every word that help shows, in a script that it can read', async (t) => {
+test('the completion script of each shell is valid and contains the commands and options of the help', async (t) => {
   const folder = temporaryFolder(t)
   for (const shell of ['bash', 'zsh', 'fish']) {
     const { code, output } = await hsmlab(folder, `completion ${shell}`)

@@ -7,7 +7,7 @@ import { hsmlab } from '../support/run-hsmlab.ts'
 
 type StartedJson = Readonly<{ pid: number; endpoint: string }>
 
-test('in the background: ready when told so, held against a second start, back after kill -9, down', async (t) => {
+test('a detached instance becomes ready, refuses a second start, restarts after kill -9, and stops with down', async (t) => {
   const data = temporaryFolder(t)
   const first = await hsmlab(data, 'up --detach --empty --port 0 --json')
   t.is(first.code, 0, first.errors)
@@ -34,7 +34,7 @@ test('in the background: ready when told so, held against a second start, back a
   t.is((await hsmlab(data, 'down')).code, 3)
 })
 
-test('a data folder that cannot be made is told in one line, in the background and in front', async (t) => {
+test('up reports a data folder that cannot be created in one line, with and without --detach', async (t) => {
   const file = join(temporaryFolder(t), 'file')
   writeFileSync(file, '')
   for (const how of ['--detach', '']) {
@@ -47,7 +47,7 @@ test('a data folder that cannot be made is told in one line, in the background a
   }
 })
 
-test('what a start says last is told, however it ends', async (t) => {
+test('a detached start reports the last output of its process, however the process exits', async (t) => {
   const data = temporaryFolder(t)
   writeFileSync(join(data, 'hardware'), '')
   const refused = await hsmlab(data, 'up --detach --empty --port 0')

@@ -28,22 +28,22 @@ const runnerReads = (file: string): Readonly<Record<string, string>> => {
   return read
 }
 
-test('a shell has every value as it was, and runs none of them', (t) => {
+test('a shell reads every value back unchanged, and executes none of them', (t) => {
   const script = `${lines('shell')}\nprintf '%s\\0' "$A" "$B" "$C" "$D" "$E" "$F"`
   const { stdout } = spawnSync(SH, ['-c', script])
   t.deepEqual(stdout.split('\0').slice(0, -1), Object.values(AS_GIVEN))
 })
 
-test('steps of a GitHub job have every value as it was', (t) => {
+test('a GitHub Actions runner reads every value back unchanged', (t) => {
   t.deepEqual(runnerReads(lines('github')), AS_GIVEN)
 })
 
-test('readers of .env files have every value as it was, and plain ones stand without quotes', (t) => {
+test('dotenv readers read every value back unchanged, and plain values are not quoted', (t) => {
   t.deepEqual({ ...parseEnv(lines('dotenv')) }, AS_GIVEN)
   t.true(lines('dotenv').startsWith('A=http://127.0.0.1:4580\n'))
 })
 
-test('fish and PowerShell take what stands in single quotes, each in its own way', (t) => {
+test('values are single-quoted with the escapes of fish and of PowerShell', (t) => {
   t.true(lines('fish').includes(`set -gx C 'it\\'s here'\nset -gx D '$HOME \`id\` "x" \\\\n'`))
   t.true(lines('powershell').includes(`$env:C = 'it''s here'\n$env:D = '$HOME \`id\` "x" \\n'`))
 })

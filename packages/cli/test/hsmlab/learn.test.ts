@@ -30,7 +30,7 @@ const STATUS = {
   faults: [],
 } as unknown as ProductStatus
 
-/** The data folder of a product in which the first step of key-on-one-hsm is done. */
+/** Returns the data folder of a fake instance in which the first step of key-on-one-hsm is done. */
 const withTwoZonesKilled = async (t: ExecutionContext): Promise<string> => {
   const { data, shown } = await controlledBy(t, STATUS)
   shown.faults = ['us-east-1b', 'us-east-1c'].map(
@@ -49,7 +49,7 @@ test('learn lists the exercises with their progress', async (t) => {
   t.like((await hsmlab(data, 'learn key-on-one-hsm --json')).json, { name: 'key-on-one-hsm', done: 1 })
 })
 
-test('learn EXERCISE shows what is done and what to do, and ends with Ctrl-C', async (t) => {
+test('learn EXERCISE shows the completed steps and the next step, and exits on Ctrl-C', async (t) => {
   const data = await withTwoZonesKilled(t)
   let stop = (): void => undefined
   const { code, output } = await hsmlab(data, 'learn key-on-one-hsm', {
@@ -64,14 +64,14 @@ test('learn EXERCISE shows what is done and what to do, and ends with Ctrl-C', a
   t.regex(output, /○ Make a key all the same\n/)
 })
 
-test('learn tells which exercises there are', async (t) => {
+test('learn lists the valid names when an exercise is unknown', async (t) => {
   const { data } = await controlledBy(t, STATUS)
   const { code, errors } = await hsmlab(data, 'learn lose-zone')
   t.is(code, 2)
   t.regex(errors, /make-a-cluster, .*responsibilities/)
 })
 
-test('learn responsibilities has the figures of the product', async (t) => {
+test('learn responsibilities includes figures from the running instance', async (t) => {
   const { data } = await controlledBy(t, STATUS)
   const { code, output } = await hsmlab(data, 'learn responsibilities')
   t.is(code, 0)

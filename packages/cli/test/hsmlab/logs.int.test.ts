@@ -8,7 +8,7 @@ import { hsmlab } from '../support/run-hsmlab.ts'
 const line = (second: number, message: string, fields: object = {}): string =>
   `${JSON.stringify({ level: 'info', time: `2026-01-31T12:00:0${second}.000Z`, ...fields, message })}\n`
 
-test('the newest lines of all logs come in the order of their times, without a product', async (t) => {
+test('logs prints the newest lines of all logs in chronological order, without a running instance', async (t) => {
   const data = temporaryFolder(t)
   t.regex((await hsmlab(data, 'logs')).errors, /There are no logs in \S+\. Start hsmlab with: hsmlab up\n/)
   mkdirSync(join(data, 'log'))
@@ -31,11 +31,11 @@ Error: out of memory
   t.is((await hsmlab(data, 'logs --lines 1 --json')).output, line(5, 'last', { hsmId: 'a b\u001b[2J' }))
 })
 
-test('logs are followed when they are emptied, replaced and begun', async (t) => {
+test('logs --follow continues when a log is truncated, replaced or created', async (t) => {
   const data = temporaryFolder(t)
   const log = join(data, 'hsmlab.log')
   writeFileSync(log, line(1, 'before'))
-  /** Changes of the logs, each made when the previous line was printed. */
+  /** Changes to the logs. Each change is applied after the previous line was printed. */
   const steps: ReadonlyArray<readonly [seen: string, act: () => void]> = [
     ['before', () => appendFileSync(log, line(2, 'appended'))],
     ['appended', () => truncateSync(log)],
@@ -71,7 +71,7 @@ test('logs are followed when they are emptied, replaced and begun', async (t) =>
   )
 })
 
-test('the product begins a new log where the old one was rotated away', async (t) => {
+test('hsmlab creates a new log file after the old file is rotated', async (t) => {
   const log = join(temporaryFolder(t), 'hsmlab.log')
   const logger = pinoLogger({ level: 'info', destination: log })
   logger.log('info', 'first')

@@ -37,7 +37,7 @@ const status = {
   ],
 } as unknown as ProductStatus
 
-test('status draws clusters, zones and HSMs in aligned columns', async (t) => {
+test('status prints clusters, zones and HSMs in aligned columns', async (t) => {
   const { data } = await controlledBy(t, status)
   const { code, output, errors } = await hsmlab(data, 'status')
   t.is(code, 0)
@@ -56,7 +56,7 @@ cluster-aaaaaaaaaaa  ACTIVE  hsm2m.medium  FIPS
   )
 })
 
-test('status says when HSMs differ, and how many keys would go with a zone', async (t) => {
+test('status reports HSMs that differ, and the number of keys that only one zone has', async (t) => {
   const [cluster] = status.clusters
   const [first, second] = cluster?.hsms ?? []
   const differing = [first, { ...second, position: 20, keys: 1, lag: 3, digest: 'cd'.repeat(32) }]
@@ -70,14 +70,14 @@ test('status says when HSMs differ, and how many keys would go with a zone', asy
   t.regex(output, /would be lost with it: 4/)
 })
 
-test('colours are for terminals, and for those who do not forbid them', async (t) => {
+test('colours are used only on a terminal and without NO_COLOR', async (t) => {
   const { data } = await controlledBy(t, status)
   t.true((await hsmlab(data, 'status', { isTTY: true })).output.includes('\u001b[32mACTIVE\u001b[0m'))
   t.false((await hsmlab(data, 'status', { isTTY: true, environment: { NO_COLOR: '1' } })).output.includes('\u001b'))
   t.false((await hsmlab(data, 'status')).output.includes('\u001b'))
 })
 
-test('with --json every answer is JSON', async (t) => {
+test('with --json, results and errors are printed as JSON', async (t) => {
   const { data } = await controlledBy(t, status)
   t.deepEqual((await hsmlab(data, 'status --json')).json, status)
   const HSMLAB_PKCS11_MODULE = moduleForPrograms()
@@ -89,13 +89,13 @@ test('with --json every answer is JSON', async (t) => {
   })
 })
 
-test('env prints exports that a shell reads back as they were', async (t) => {
+test('env prints exports that a shell reads back unchanged', async (t) => {
   const { data } = await controlledBy(t, status)
   const { output } = await hsmlab(data, 'env')
   t.true(output.startsWith(`export A=plain\nexport B='it'\\''s $here'\n`), output)
 })
 
-test('env has a form for steps of CI jobs, which share no shell, and names the forms there are', async (t) => {
+test('env supports formats for CI jobs, and lists the valid formats in its error', async (t) => {
   const { data } = await controlledBy(t, status)
   t.true((await hsmlab(data, 'env --format github')).output.startsWith("A=plain\nB=it's $here\n"))
   t.like((await hsmlab(data, 'env --format json')).json, { A: 'plain' })
@@ -103,7 +103,7 @@ test('env has a form for steps of CI jobs, which share no shell, and names the f
   t.regex((await hsmlab(data, 'env --help')).output, /hsmlab env --format github >> "\$GITHUB_ENV"/)
 })
 
-test('chaos tells the product what to break, for how long, and what to mend', async (t) => {
+test('chaos sends faults, their durations and heals to the instance', async (t) => {
   const { data, shown } = await controlledBy(t, status)
   t.is((await hsmlab(data, 'chaos kill-az us-east-1a')).output, 'Done: kill-az.\n')
   await hsmlab(data, 'chaos kill-hsm hsm-aaaaaaaaaaa --for 500ms')
@@ -127,18 +127,18 @@ test('chaos tells the product what to break, for how long, and what to mend', as
   ])
 })
 
-test('chaos says in one sentence what is wrong with a fault, and asks nobody to do it', async (t) => {
+test('chaos refuses an invalid fault in one sentence, without sending it', async (t) => {
   const { data, shown } = await controlledBy(t, status)
-  for (const [line, complaint] of [
+  for (const [line, expected] of [
     ['kill-az moon', 'zone of kill-az must be a zone, such as us-east-1a.'],
     ['kill-hsm us-east-1a', 'hsm of kill-hsm must be an HSM, such as hsm-abcdefghijk.'],
     ['loss proxy --percent 0', 'percent of loss must be a whole number from 1 to 100.'],
     ['loss proxy --percent many', 'percent of loss must be a whole number from 1 to 100.'],
     ['cut proxy,,audit', 'places of cut must be zones, HSMs, controller, proxy, audit or region, with commas between.'],
   ]) {
-    t.like(await hsmlab(data, `chaos ${line}`), { code: 1, output: '', errors: `hsmlab: ${complaint}\n` })
+    t.like(await hsmlab(data, `chaos ${line}`), { code: 1, output: '', errors: `hsmlab: ${expected}\n` })
   }
-  for (const [line, complaint] of [
+  for (const [line, expected] of [
     ['kill-az us-east-1a --for ever', /A time from 1ms to 24h, such as 30s\./],
     ['restart-hsm hsm-aaaaaaaaaaa --for 3s', /unknown option '--for'/],
     ['latency proxy', /required option '--millis <MILLIS>' not specified/],
@@ -146,20 +146,20 @@ test('chaos says in one sentence what is wrong with a fault, and asks nobody to 
   ] as const) {
     const { code, errors } = await hsmlab(data, `chaos ${line}`)
     t.is(code, 2)
-    t.regex(errors, complaint)
+    t.regex(errors, expected)
   }
   t.deepEqual(shown.asked, [])
   const refused = await hsmlab(data, 'chaos kill-az us-east-1f')
   t.like(refused, { code: 1, output: '', errors: 'hsmlab: There is no such zone.\n' })
 })
 
-test('what is wrong on purpose is listed, and shown by status', async (t) => {
+test('chaos list and status show the active faults', async (t) => {
   const { data } = await controlledBy(t, { ...status, faults: [KILLED] })
   t.regex((await hsmlab(data, 'chaos list')).output, /^f1 +kill-az us-east-1a +since \d+ s\n$/)
   t.regex((await hsmlab(data, 'status')).output, /Active faults:\n {2}f1 +kill-az us-east-1a +since/)
 })
 
-test('all faults are listed without a product, and each has a help of its own', async (t) => {
+test('all faults are listed without a running instance, and each has its own help', async (t) => {
   const data = temporaryFolder(t)
   const { code, output } = await hsmlab(data, 'chaos list --available')
   t.is(code, 0)
@@ -169,7 +169,7 @@ test('all faults are listed without a product, and each has a help of its own', 
   t.regex((await hsmlab(data, 'chaos --help')).output, /hsmlab chaos kill-az us-east-1a --for 30s/)
 })
 
-test('without a product every command says how to start one, with a code of its own', async (t) => {
+test('without a running instance, commands explain how to start one and exit with code 3', async (t) => {
   const data = temporaryFolder(t)
   const message = `hsmlab is not running on ${data}. Start it with: hsmlab up --data ${data}`
   for (const line of ['status', 'env', 'down', 'chaos list', 'chaos heal', 'audit tail']) {
@@ -187,14 +187,14 @@ test('a folder without a history cannot be replayed or audited', async (t) => {
   }
 })
 
-test('--data names another folder than the environment', async (t) => {
+test('--data overrides the data folder from the environment', async (t) => {
   const { data } = await controlledBy(t, status)
   const elsewhere = temporaryFolder(t)
   t.is((await hsmlab(elsewhere, `status --data ${data}`)).code, 0)
   t.is((await hsmlab(data, `status --data ${elsewhere}`)).code, 3)
 })
 
-test('wrong words end with code 2, and say what was probably meant', async (t) => {
+test('invalid arguments exit with code 2 and a suggestion', async (t) => {
   const data = temporaryFolder(t)
   const wrong = [
     ['statsu', /unknown command 'statsu'\n\(Did you mean status\?\)/],
@@ -214,7 +214,7 @@ test('wrong words end with code 2, and say what was probably meant', async (t) =
   }
 })
 
-test('every command has help, and the whole says its exit codes', async (t) => {
+test('every command has help, and the main help lists the exit codes', async (t) => {
   const data = temporaryFolder(t)
   const whole = await hsmlab(data, '--help')
   t.is(whole.code, 0)

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { handleOf } from '../../src/hsmlab/replay/key-handle.ts'
 import { placeOf } from '../../src/hsmlab/replay/place.ts'
 
-test('a place in history is a time, a number of records, or those of one HSM', (t) => {
+test('--at accepts a time, a number of records, or a number of records of one HSM', (t) => {
   t.like(placeOf('yesterday'), E.right({ _tag: 'time' }))
   t.like(placeOf('12:30'), E.right({ _tag: 'time' }))
   t.deepEqual(placeOf('120'), E.right({ _tag: 'position', log: 'controller', length: 120 }))
@@ -14,7 +14,7 @@ test('a place in history is a time, a number of records, or those of one HSM', (
   }
 })
 
-test('a key goes by its reference or by its number in audit logs', (t) => {
+test('a key is identified by its reference or by its decimal handle from audit logs', (t) => {
   t.is<unknown, unknown>(handleOf('0x0000000000140001'), 0x140001)
   t.is<unknown, unknown>(handleOf('1310721'), 0x140001)
   for (const text of ['', '0', 'x', '0x', '-1', '0xffffffffffffffff']) t.is(handleOf(text), undefined, text)

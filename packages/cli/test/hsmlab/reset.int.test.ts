@@ -4,7 +4,7 @@ import test from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-test('reset leaves nothing of the product, and everything of others', async (t) => {
+test("reset removes all of hsmlab's files and keeps all other files", async (t) => {
   const data = temporaryFolder(t)
   t.is((await hsmlab(data, 'up --detach --port 0')).code, 0)
   t.teardown(() => hsmlab(data, 'down'))
@@ -26,7 +26,7 @@ test('reset leaves nothing of the product, and everything of others', async (t) 
   t.deepEqual(readdirSync(join(data, 'etc')), ['client.crt'])
 })
 
-test('reset refuses folders that are not of hsmlab, and has nothing to do in an empty one', async (t) => {
+test('reset refuses a folder that is not a data folder, and does nothing in an empty folder', async (t) => {
   const data = temporaryFolder(t)
   t.like((await hsmlab(data, 'reset --json')).json, { removed: [] })
   writeFileSync(join(data, '.gitignore'), '*\n')
@@ -38,7 +38,7 @@ test('reset refuses folders that are not of hsmlab, and has nothing to do in an 
   t.true(existsSync(join(data, 'thesis.tex')))
 })
 
-test('a folder for containers stays one, and loses the credentials of its services', async (t) => {
+test('reset keeps a folder usable for containers, and removes the credentials of its services', async (t) => {
   const data = temporaryFolder(t)
   const contents = (): ReadonlyArray<string> => readdirSync(data, { recursive: true }).map(String).sort()
   mkdirSync(join(data, 'nats/ca'), { recursive: true })

@@ -23,7 +23,7 @@ const problems = (source: string): string => {
   return E.isLeft(settings) ? settings.left.replaceAll('/home/you/', '') : 'nothing'
 }
 
-test('settings become what the options would be, and the words for it', (t) => {
+test('settings are converted to option values and command-line arguments', (t) => {
   const settings = read(`# what we test with
 port: 4581
 empty: true
@@ -38,7 +38,7 @@ log-level: debug
     [4581, true, '/home/you/policies/iam.json', '012345678901', ['nats://a', 'nats://b'], 'debug'],
   )
   t.deepEqual(
-    settings.right.flatMap(({ words: args }) => args),
+    settings.right.flatMap(({ args }) => args),
     [
       '--port=4581',
       '--empty',
@@ -53,15 +53,15 @@ log-level: debug
   t.deepEqual(read('empty: false'), E.right([]))
 })
 
-test('false gives the opposite option, and the spelling of the configure tools is pointed out', (t) => {
-  t.like(read('copy-object: false'), { right: [{ value: false, words: ['--no-copy-object'] }] })
-  t.like(read('no-copy-object: false'), { right: [{ value: true, words: ['--copy-object'] }] })
-  t.like(read('no-console: true'), { right: [{ value: false, words: ['--no-console'] }] })
+test("false selects the opposite option, and a configure tool's spelling gets a suggestion", (t) => {
+  t.like(read('copy-object: false'), { right: [{ value: false, args: ['--no-copy-object'] }] })
+  t.like(read('no-copy-object: false'), { right: [{ value: true, args: ['--copy-object'] }] })
+  t.like(read('no-console: true'), { right: [{ value: false, args: ['--no-console'] }] })
   t.regex(problems('enable_copy_object: true'), /did you mean copy-object\?/)
   t.regex(problems('disable-copy-object: true'), /did you mean no-copy-object\?/)
 })
 
-test('whatever is wrong is named with its line, and what was probably meant', (t) => {
+test('each invalid setting is reported with its line and a suggestion', (t) => {
   t.is(
     problems('port: 4581\nprot: 1\nloglevel: debug\nshoes: 3\n'),
     `hsmlab.yaml:2: there is no setting 'prot'; did you mean port?
@@ -84,7 +84,7 @@ test('no-break spaces, yes and quoted numbers are accepted', (t) => {
   })
 })
 
-test('typographic quotes and variables are refused, and never become the name of a folder', (t) => {
+test('typographic quotes and variables are refused instead of becoming a folder name', (t) => {
   t.regex(problems('iam: “iam.json”'), /^hsmlab\.yaml:1: iam: Use straight quotation marks/)
   for (const path of ['$LAB/iam.json', 'a/${LAB}/b', '$HOME/$LAB', 'a/%LAB%', '$HOMES']) {
     t.regex(problems(`iam: ${path}`), /^hsmlab\.yaml:1: iam: hsmlab does not expand/, path)
@@ -92,7 +92,7 @@ test('typographic quotes and variables are refused, and never become the name of
   }
 })
 
-test('a leading ~ or $HOME is the home folder in every path', (t) => {
+test('a leading ~ or $HOME expands to the home folder in every path', (t) => {
   const paths = {
     '~/lab': join(homedir(), 'lab'),
     '$HOME/lab': join(homedir(), 'lab'),

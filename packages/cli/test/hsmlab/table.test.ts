@@ -1,7 +1,7 @@
 import test from 'ava'
 import { printable, textTable } from '../../src/hsmlab/table.ts'
 
-test('columns are as wide as their widest cell, whatever its colour or script', (t) => {
+test('a column is as wide as its widest cell, regardless of colours and writing system', (t) => {
   const rows = [
     ['zone', 'HSM', 'state'],
     ['\u001B[31mus-east-1a\u001B[39m', '鍵', 'ACTIVE'],
@@ -14,7 +14,7 @@ test('columns are as wide as their widest cell, whatever its colour or script', 
   t.is(textTable([]), '')
 })
 
-test('control characters of a label are shown, not carried out', (t) => {
+test('control characters in a label are escaped', (t) => {
   t.is(printable('a\nb\u001B[2J'), 'a\\x0ab\\x1b[2J')
   t.is(printable('Schlüssel 鍵'), 'Schlüssel 鍵')
 })

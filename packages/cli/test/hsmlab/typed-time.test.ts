@@ -10,7 +10,7 @@ const read = (text: string, isEnd = false): string | undefined => {
   return micros === undefined ? undefined : new Date(micros / 1000).toISOString().replace(/(:00)?\.000Z$/, '')
 }
 
-test('a moment is typed as a date with a time, a time of day, or a time ago', (t) => {
+test('a time can be a date with a time, a time of day, or a relative time', (t) => {
   for (const [text, meant] of Object.entries({
     now: '2026-05-21T10:30',
     '2h': '2026-05-21T08:30',
@@ -31,7 +31,7 @@ test('a moment is typed as a date with a time, a time of day, or a time ago', (t
   }
 })
 
-test('a whole day begins a period with its first moment, and ends one with its last', (t) => {
+test('a date means the start of the day when it begins a period, and the end of the day when it ends a period', (t) => {
   for (const [text, day, next] of [
     ['today', '05-21', '05-22'],
     ['yesterday', '05-20', '05-21'],
@@ -45,7 +45,7 @@ test('a whole day begins a period with its first moment, and ends one with its l
   }
 })
 
-test('what is no time is refused, also a day that the calendar lacks', (t) => {
+test('invalid times are refused, including dates that do not exist', (t) => {
   for (const text of ['', ' ', '5', '2x', 'soon', '2 months ago', '2026-02-30', '2026-13-01', '25:00', '17.5.2026']) {
     t.is(read(text), undefined, text)
   }

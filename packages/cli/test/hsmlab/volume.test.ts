@@ -7,7 +7,7 @@ const STATUS = {} as ProductStatus
 const ID = 'vol-0123456789abcdef0'
 const text = (value: string): Uint8Array => new TextEncoder().encode(value)
 
-test('volume write and read move bytes of any length, block by block', async (t) => {
+test('volume write and volume read transfer any number of bytes in blocks', async (t) => {
   const { data, shown } = await controlledBy(t, STATUS)
   const input = [text('a doc'), text('ument')]
   const written = await hsmlab(data, `volume write ${ID} --offset 524285`, { input })
@@ -22,7 +22,7 @@ test('volume write and read move bytes of any length, block by block', async (t)
   })
 })
 
-test('volume read stops at the end of the volume, and says where that is', async (t) => {
+test("volume read stops at the end of the volume, and reports the volume's size", async (t) => {
   const { data } = await controlledBy(t, STATUS)
   const beyond = await hsmlab(data, `volume read ${ID} --offset 1G`)
   t.deepEqual([beyond.code, beyond.errors], [1, 'hsmlab: The volume has 1048576 bytes.\n'])

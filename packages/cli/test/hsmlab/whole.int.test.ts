@@ -14,7 +14,7 @@ type Verified = Readonly<{
   logs: ReadonlyArray<Readonly<{ log: string; state: string }>>
 }>
 
-test('a whole product: a key is made, a zone is lost and healed, the history is told and checked', async (t) => {
+test('replay and audit cover a real instance in which a key was created and a zone was lost and healed', async (t) => {
   const data = temporaryFolder(t)
   const started = await startHere({ dataDirectory: data, port: 0, empty: false, realTime: false, environment: {} })
   if (E.isLeft(started)) return t.fail(started.left.message)
@@ -68,7 +68,7 @@ test('a whole product: a key is made, a zone is lost and healed, the history is 
   t.regex(tampered.output, new RegExp(`${other}  NOT REPLAYED: `))
 })
 
-test('a first place in history is before everything', async (t) => {
+test('replay at the start of history shows an empty state', async (t) => {
   const data = temporaryFolder(t)
   const started = await startHere({ dataDirectory: data, port: 0, empty: true, realTime: false, environment: {} })
   if (E.isLeft(started)) return t.fail(started.left.message)

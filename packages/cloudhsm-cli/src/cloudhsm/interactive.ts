@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Answer, Terminal } from '@hsmlab/adapter-node/local'
 import type { ClusterId } from '@hsmlab/domain'
 import { envelope } from './envelope.ts'
-import { parseWords } from './parse/parse-words.ts'
+import { parseArguments } from './parse/parse-arguments.ts'
 import { splitLine } from './parse/split-line.ts'
 import type { CliSession } from './session.ts'
 
@@ -30,8 +30,8 @@ const readCommand = async (terminal: Terminal, prompt: string): Promise<Answer> 
   }
 }
 
-const answerOf = async (session: CliSession, words: ReadonlyArray<string>): Promise<string> => {
-  const parsed = parseWords('', words)
+const answerOf = async (session: CliSession, args: ReadonlyArray<string>): Promise<string> => {
+  const parsed = parseArguments('', args)
   return parsed._tag === 'run' ? `${envelope(await session.run(parsed.command, parsed.given))}\n` : parsed.text
 }
 
@@ -47,10 +47,10 @@ export const runInteractive = async (
     const answer = await readCommand(terminal, promptOf(session, clusterIds))
     if (answer._tag === 'ended') break
     if (answer._tag === 'interrupted') continue
-    const words = splitLine(answer.text)
-    if (E.isLeft(words)) print(`error: ${words.left}\n`)
-    else if (words.right[0] === 'quit' || words.right[0] === 'exit') return
-    else if (words.right.length > 0) print(await answerOf(session, words.right))
+    const args = splitLine(answer.text)
+    if (E.isLeft(args)) print(`error: ${args.left}\n`)
+    else if (args.right[0] === 'quit' || args.right[0] === 'exit') return
+    else if (args.right.length > 0) print(await answerOf(session, args.right))
   }
   if (terminal.isInteractive) print('\n')
 }

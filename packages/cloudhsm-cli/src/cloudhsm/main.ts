@@ -21,7 +21,7 @@ import { readHistory, withoutSecrets, writeHistory } from './history.ts'
 import { runInteractive } from './interactive.ts'
 import { complete } from './parse/complete.ts'
 import { INTERACTIVE } from './parse/interactive-command.ts'
-import { parseWords } from './parse/parse-words.ts'
+import { parseArguments } from './parse/parse-arguments.ts'
 import { reconnecting } from './reconnecting.ts'
 import { cliSession, type CliSession } from './session.ts'
 import { runSingleCommand } from './single-command.ts'
@@ -71,9 +71,9 @@ const sessionOf = (
 const report =
   (session: CliSession, log: CommandLog, { errors }: CliIo): CommandLog =>
   (command, result) => {
-    const cure = session.takeCure(result)
-    log(command, E.mapLeft((message: string) => reasonOf({ message, cure }))(result))
-    if (cure !== undefined) errors.write(`hint: ${cure}\n`)
+    const hint = session.takeHint(result)
+    log(command, E.mapLeft((message: string) => reasonOf({ message, cure: hint }))(result))
+    if (hint !== undefined) errors.write(`hint: ${hint}\n`)
   }
 
 const single = async (command: CliCommand, given: CliArguments, io: CliIo): Promise<ExitCode> => {
@@ -139,13 +139,13 @@ const run = async <C extends CommandSyntax>(
 }
 
 /** `cloudhsm-cli`: runs one command, or the interactive mode. */
-export const runCloudhsmCli = async (words: ReadonlyArray<string>, io: CliIo): Promise<ExitCode> => {
-  const [first] = words
+export const runCloudhsmCli = async (args: ReadonlyArray<string>, io: CliIo): Promise<ExitCode> => {
+  const [first] = args
   if (first === '-V' || first === '--version') {
     io.output.write(`${PROGRAM} ${packageVersion()}\n`)
     return 0
   }
   return first === 'interactive'
-    ? run(parseCommand(PROGRAM, INTERACTIVE, words.slice(1)), io, ({ given }) => interactive(given, io))
-    : run(parseWords(PROGRAM, words), io, ({ command, given }) => single(command, given, io))
+    ? run(parseCommand(PROGRAM, INTERACTIVE, args.slice(1)), io, ({ given }) => interactive(given, io))
+    : run(parseArguments(PROGRAM, args), io, ({ command, given }) => single(command, given, io))
 }

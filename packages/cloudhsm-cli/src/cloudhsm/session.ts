@@ -15,7 +15,7 @@ export interface CliSession {
   /** Call it when the connection was lost: it also ends the login. */
   readonly forgetLogins: () => void
   /** The cure for the failure of a command, if the cluster gave one. It is told once. */
-  readonly takeCure: (result: CommandResult) => string | undefined
+  readonly takeHint: (result: CommandResult) => string | undefined
 }
 
 export const cliSession = (
@@ -23,12 +23,12 @@ export const cliSession = (
   defaultClusterId: ClusterId | undefined,
   io: Pick<CommandContext, 'readSecret' | 'readText' | 'isSingle'>,
 ): CliSession => {
-  let cure: string | undefined
+  let hint: string | undefined
   const client: LocalClient<ClientMethods> = {
     ...connection,
     call: async (method, params, receive) => {
       const answer = await connection.call(method, params, receive)
-      cure = E.isLeft(answer) ? answer.left.cure : undefined
+      hint = E.isLeft(answer) ? answer.left.cure : undefined
       return answer
     },
   }
@@ -49,9 +49,9 @@ export const cliSession = (
     context,
     logins,
     forgetLogins: () => logins.clear(),
-    takeCure: (result) => {
-      const taken = cure
-      cure = undefined
+    takeHint: (result) => {
+      const taken = hint
+      hint = undefined
       return E.isLeft(result) ? taken : undefined
     },
     run: async (command, given) => {

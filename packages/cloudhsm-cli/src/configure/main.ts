@@ -136,8 +136,9 @@ const configured = async (
     return E.left(`The file ${asked.right.hsmCaFile} does not exist`)
   }
   const { configuration, unknown } = current.right
-  const told = (note?: string) => E.map((changed: ClientConfiguration) => ({ configuration: changed, unknown, note }))
-  if (verb === 'remove') return told()(removeCluster(configuration, asked.right.clusterId ?? ''))
+  const withNote = (note?: string) =>
+    E.map((changed: ClientConfiguration) => ({ configuration: changed, unknown, note }))
+  if (verb === 'remove') return withNote()(removeCluster(configuration, asked.right.clusterId ?? ''))
   const reached = await reach(asked.right, surroundings)
   if (E.isLeft(reached)) return reached
   const { change, note } = reached.right
@@ -149,28 +150,28 @@ const configured = async (
       : changeConfiguration(configuration, change, hsmCaFile)
   const copied =
     E.isRight(changed) && verb === 'change' ? await copyCertificate(home, hsmCaFile, surroundings, change) : changed
-  return E.isLeft(copied) ? copied : told(note)(changed)
+  return E.isLeft(copied) ? copied : withNote(note)(changed)
 }
 
-const parsedBy = (tool: Tool, words: ReadonlyArray<string>) => {
+const parsedBy = (tool: Tool, args: ReadonlyArray<string>) => {
   const syntax = configureSyntax(tool)
-  const [first] = hasSeveralClusters(tool) ? words : []
+  const [first] = hasSeveralClusters(tool) ? args : []
   const verb: Verb = first === 'add-cluster' ? 'add' : first === 'remove-cluster' ? 'remove' : 'change'
-  const rest = verb === 'change' ? words : words.slice(1)
+  const rest = verb === 'change' ? args : args.slice(1)
   return { verb, parsed: parseCommand(`configure-${tool}`, syntax[verb], rest) }
 }
 
 /** `configure-pkcs11` and its siblings. Exit codes: 0 changed, 1 nothing was changed, 2 invalid arguments. */
 export const runConfigure = async (
   tool: Tool,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   { environment, output, errors }: ConfigureIo,
 ): Promise<0 | 1 | 2> => {
-  if (words[0] === '-V' || words[0] === '--version') {
+  if (args[0] === '-V' || args[0] === '--version') {
     output.write(`configure-${tool} ${packageVersion()}\n`)
     return 0
   }
-  const { verb, parsed } = parsedBy(tool, words.length === 0 ? ['--help'] : words)
+  const { verb, parsed } = parsedBy(tool, args.length === 0 ? ['--help'] : args)
   if (parsed._tag === 'help') {
     const commands = hasSeveralClusters(tool) ? '\nCommands: add-cluster, remove-cluster (each with --help)\n' : ''
     output.write(`${parsed.text}${commands}`)

@@ -72,7 +72,7 @@ const byClusterId = async (
 }
 
 /** For addresses that are of no known HSM. */
-const doubtOf = (
+const warningOf = (
   addresses: ReadonlyArray<string>,
   hsms: ReadonlyArray<PlacedHsm>,
   surroundings: Surroundings,
@@ -84,12 +84,12 @@ const doubtOf = (
       ? undefined
       : `No HSM has the address ${addresses.join(' or ')}. Settings in a data folder name HSMs: ${known}`
   }
-  const doubtful = addresses.find(
+  const suspect = addresses.find(
     (one) => isIP(one) !== 0 && !isOfThisMachine(one) && (endpoint === undefined || one !== hostOf(endpoint.url)),
   )
   return (
-    doubtful &&
-    `${SIMULATED}. If ${doubtful} is an EniIp, name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint.`
+    suspect &&
+    `${SIMULATED}. If ${suspect} is an EniIp, name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint.`
   )
 }
 
@@ -110,7 +110,7 @@ export const reach = async (
   const ids = [...new Set(hsms.flatMap(({ address, clusterId }) => (addresses.includes(address) ? [clusterId] : [])))]
   const [found] = ids
   if (found === undefined || endpoint === undefined) {
-    const note = doubtOf(addresses, hsms, surroundings)
+    const note = warningOf(addresses, hsms, surroundings)
     return E.right({ change, ...(note !== undefined && { note }) })
   }
   if (named !== undefined && !ids.includes(named))

@@ -31,12 +31,12 @@ const MISSING_VALUE = /option '(?:-\w, )?--([a-z0-9-]+)/
 const explained = (
   program: string,
   command: CommandSyntax,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   error: CommanderError,
 ): Unparsed => {
   const usage = commandUsage(program, command)
   if (error.code === 'commander.helpDisplayed') {
-    return { _tag: 'help', text: commandHelp(program, command, words.includes('--help') ? '--help' : '-h') }
+    return { _tag: 'help', text: commandHelp(program, command, args.includes('--help') ? '--help' : '-h') }
   }
   const unknown = UNKNOWN_OPTION.exec(error.message)
   if (unknown !== null) {
@@ -81,13 +81,13 @@ const wrongPresence = (program: string, command: CommandSyntax, given: CliArgume
 export const parseCommand = <C extends CommandSyntax>(
   program: string,
   command: C,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
 ): Parsed<C> => {
   const parser = optionParser(command)
   try {
-    parser.parse([...words], { from: 'user' })
+    parser.parse([...args], { from: 'user' })
   } catch (error) {
-    if (error instanceof CommanderError) return explained(program, command, words, error)
+    if (error instanceof CommanderError) return explained(program, command, args, error)
     throw error
   }
   const [excess] = parser.args

@@ -108,8 +108,8 @@ test('P-256 goes by two names and is printed by one', async (t) => {
 
 test('an RSA pair shows exponent, modulus and the sizes of its stored objects', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
-  const words = pair('rsa', '--modulus-size-bits', '2048', '--public-exponent', '65537')
-  const made = (await runCli(data, words, user1)).data as Pair
+  const args = pair('rsa', '--modulus-size-bits', '2048', '--public-exponent', '65537')
+  const made = (await runCli(data, args, user1)).data as Pair
   t.like(made.public_key.attributes, {
     'key-type': 'rsa',
     'key-length-bytes': 512,
@@ -125,8 +125,8 @@ test('attributes, session and shares are asked for as they are given', async (t)
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   const attributes = ['--attributes', 'encrypt=true', 'decrypt=true', 'id=0x0A0b', 'extractable=false']
-  const words = [...aes('mine'), '--session', ...attributes, '--share-crypto-users', 'alice', 'Bob']
-  const { key } = (await runCli(data, words, user1)).data as Readonly<{ key: Attributes }>
+  const args = [...aes('mine'), '--session', ...attributes, '--share-crypto-users', 'alice', 'Bob']
+  const { key } = (await runCli(data, args, user1)).data as Readonly<{ key: Attributes }>
   t.like(key.attributes, { token: false, encrypt: true, decrypt: true, id: '0x0a0b', extractable: false })
   t.deepEqual(key['key-info'], {
     'key-owners': [{ username: 'user1', 'key-coverage': 'session' }],
@@ -159,7 +159,7 @@ test('attributes that nobody may set are refused by name', async (t) => {
 test('numbers out of range are refused', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const secret = ['key', 'generate-symmetric', 'generic-secret', '--label', 'k', '--key-length-bytes']
-  for (const words of [
+  for (const args of [
     [...secret, '801'],
     [...secret, '0'],
     [...secret, '1e2'],
@@ -167,7 +167,7 @@ test('numbers out of range are refused', async (t) => {
     pair('rsa', '--modulus-size-bits', '2048', '--public-exponent', '3'),
     ['key', 'list', '--max-items', '-1'],
   ]) {
-    const { code, data: said } = await runCli(data, words, user1)
+    const { code, data: said } = await runCli(data, args, user1)
     t.is(code, 1)
     t.regex(String(said), /^Invalid value for --/)
   }

@@ -1,17 +1,17 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { complete } from '../../src/cloudhsm/parse/complete.ts'
-import { parseWords } from '../../src/cloudhsm/parse/parse-words.ts'
+import { parseArguments } from '../../src/cloudhsm/parse/parse-arguments.ts'
 import { splitLine } from '../../src/cloudhsm/parse/split-line.ts'
 import { CLI_COMMANDS } from '../../src/cloudhsm/table.ts'
 
 const given = (line: string): unknown => {
-  const parsed = parseWords('', line.split(' '))
+  const parsed = parseArguments('', line.split(' '))
   return parsed._tag === 'run' ? { command: parsed.command.path.join(' '), ...parsed.given } : parsed.text
 }
 
 const refusal = (line: string, program = 'cloudhsm-cli'): string => {
-  const parsed = parseWords(program, line === '' ? [] : line.split(' '))
+  const parsed = parseArguments(program, line === '' ? [] : line.split(' '))
   return parsed._tag === 'refused' ? parsed.text : `(${parsed._tag})`
 }
 
@@ -80,22 +80,22 @@ test('words that name no command yet show those below', (t) => {
 
 test('every command and group has help, in front or behind, at the prompt and outside', (t) => {
   for (const { path, summary } of CLI_COMMANDS) {
-    for (const words of [
+    for (const args of [
       [...path, '--help'],
       [...path, '-h'],
       ['help', ...path],
     ]) {
-      const parsed = parseWords('', words)
+      const parsed = parseArguments('', args)
       t.is(parsed._tag, 'help')
       t.true(parsed._tag === 'help' && parsed.text.startsWith(`${summary}\n\nUsage: ${path.join(' ')}`))
     }
   }
-  t.is(parseWords('', ['help'])._tag, 'help')
-  t.deepEqual(parseWords('', ['key', 'help', 'list']), parseWords('', ['key', 'list', '-h']))
+  t.is(parseArguments('', ['help'])._tag, 'help')
+  t.deepEqual(parseArguments('', ['key', 'help', 'list']), parseArguments('', ['key', 'list', '-h']))
 })
 
-const help = (...words: ReadonlyArray<string>): string => {
-  const parsed = parseWords('cloudhsm-cli', words)
+const help = (...args: ReadonlyArray<string>): string => {
+  const parsed = parseArguments('cloudhsm-cli', args)
   return parsed._tag === 'help' ? parsed.text : ''
 }
 
@@ -158,11 +158,11 @@ test('a typed line is cut into words as a shell would', (t) => {
 })
 
 test('login goes on behind its options for whoever signs a token', (t) => {
-  const words = 'login --username alice --role admin mfa-token-sign --token file'.split(' ')
-  const parsed = parseWords('', words)
+  const args = 'login --username alice --role admin mfa-token-sign --token file'.split(' ')
+  const parsed = parseArguments('', args)
   t.like(parsed, { _tag: 'run', given: { username: 'alice', role: 'admin', token: 'file' } })
   t.is(parsed._tag === 'run' && parsed.command.path.join(' '), 'login mfa-token-sign')
-  t.is(parseWords('', words.slice(0, 5))._tag, 'run')
+  t.is(parseArguments('', args.slice(0, 5))._tag, 'run')
 })
 
 test('completion offers commands, then options, then values', (t) => {

@@ -8,8 +8,8 @@ import { readyMadeCluster, runningOn } from '../support/instance.ts'
 const BIN = new URL('../../../bin/cloudhsm-cli.mjs', import.meta.url).pathname
 
 /** Runs the real program in a pseudo terminal (`script` of util-linux). */
-const onTerminal = (t: ExecutionContext, script: Program, data: string, words: ReadonlyArray<string>) => {
-  const command = [process.execPath, BIN, ...words].join(' ')
+const onTerminal = (t: ExecutionContext, script: Program, data: string, args: ReadonlyArray<string>) => {
+  const command = [process.execPath, BIN, ...args].join(' ')
   const child = spawn(script, ['-qefc', command, '/dev/null'], {
     env: { ...process.env, HSMLAB_DATA: data, TERM: 'xterm' },
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -158,8 +158,8 @@ terminalTest('a single command asks for its password unseen', async (t, script) 
 test('wrong words end with code 2 on standard error, failures with code 1 on standard output', async (t) => {
   const { data, stop } = await runningOn(t, [readyMadeCluster()])
   await stop()
-  const run = (words: ReadonlyArray<string>) =>
-    spawnSync(NODE, [BIN, ...words], { env: { ...process.env, HSMLAB_DATA: data } })
+  const run = (args: ReadonlyArray<string>) =>
+    spawnSync(NODE, [BIN, ...args], { env: { ...process.env, HSMLAB_DATA: data } })
   t.like(run(['usr']), { status: 2, stdout: '' })
   t.like(run(['--version']), { status: 0, stdout: `cloudhsm-cli ${packageVersion()}\n`, stderr: '' })
   const absent = run(['user', 'list'])

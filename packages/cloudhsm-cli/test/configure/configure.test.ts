@@ -17,9 +17,9 @@ const run = async (data: string, tool: Tool, line: string, environment: Readonly
       done()
     },
   })
-  const words = line.split(' ').filter((word) => word !== '')
+  const args = line.split(' ').filter((word) => word !== '')
   const io = { environment: { HSMLAB_DATA: data, ...environment }, output: sink, errors: sink }
-  return { code: await runConfigure(tool, words, io), said }
+  return { code: await runConfigure(tool, args, io), said }
 }
 
 const fileOf = (data: string, tool: Tool): string => join(data, 'etc', `cloudhsm-${tool}.cfg`)

@@ -1,31 +1,33 @@
 import { setTimeout as after } from 'node:timers/promises'
 import { type Command, commandText } from '../file/own-programs.ts'
-import { seconds } from '../judge/words.ts'
+import { seconds } from '../evaluate/format.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type Ended, startInGroup } from './group.ts'
 import { eachLine, ends, type Output, type OutputLine, plainLine } from './output.ts'
 
-/** A report has the first and the last so many lines of a run, and of one command in it. */
+/** A report keeps this many lines from the start and from the end of a run's output. The second limit is for one command. */
 const LINES_OF_RUN = 1000
 const LINES_OF_COMMAND = 20
 
 export type StartedCommand = Readonly<{ ended: Promise<Result>; stop: () => Promise<void> }>
 
-/** Starts the commands of a scenario in the current folder, with the variables of the product, and keeps their output. */
+/** Starts the commands of a scenario in the current folder, with hsmlab's environment variables, and collects their output. */
 export type Commands = Readonly<{
   /** Sets a variable for the commands that start from now on. */
   set: (name: string, value: string) => void
-  /** Starts a command whose output is all kept. */
+  /** Starts a command, and adds each line of its output to the run's output. */
   start: (of: string, command: Command, see: (line: string) => void) => StartedCommand
-  /** Runs a command to its end, or for `timeout` milliseconds. Of several runs, the output of the first and of failed ones is kept. */
+  /**
+   * Runs a command until it exits or `timeout` milliseconds pass. Output is kept only for the first run of each name and for failed runs.
+   */
   run: (of: string, command: Command, timeout: number) => Promise<Result>
-  /** Text with the secrets of the run replaced. */
+  /** Masks the secrets of the run in a text. */
   masked: (text: string) => string
   output: () => Output
 }>
 
-export type CommandsParts = Readonly<{
-  /** All variables of a command. */
+export type CommandsOptions = Readonly<{
+  /** The complete environment of a command. */
   variables: NodeJS.ProcessEnv
   secrets: () => ReadonlyArray<string>
   now: () => number
@@ -33,7 +35,7 @@ export type CommandsParts = Readonly<{
   signal: AbortSignal
 }>
 
-/** The last line of this kind explains a failure best. The indented lines of a stack trace do not, nor those of our module. */
+/** The last matching line is reported as the reason for a failure. Indented stack frames and lines from our PKCS#11 module do not match. */
 const NAMES_ERROR = /^(?!\s|libhsmlab).*(?:error|exception|fail|CKR_)/i
 
 const resultOf = (ended: Ended, why: string | undefined): Result => {
@@ -43,7 +45,7 @@ const resultOf = (ended: Ended, why: string | undefined): Result => {
   return { code, ...(why !== undefined && { why }) }
 }
 
-export const commands = ({ variables, secrets, now, signal }: CommandsParts): Commands => {
+export const commands = ({ variables, secrets, now, signal }: CommandsOptions): Commands => {
   const env = { ...variables }
   const output = ends<OutputLine>(LINES_OF_RUN)
   const seen = new Set<string>()
@@ -52,16 +54,16 @@ export const commands = ({ variables, secrets, now, signal }: CommandsParts): Co
 
   const start = (of: string, command: Command, keep: (line: OutputLine) => void): StartedCommand => {
     const { stdout, stderr, ended, stop } = startInGroup(command, env)
-    let telling: Readonly<{ rank: number; text: string }> | undefined
+    let mostRelevant: Readonly<{ rank: number; text: string }> | undefined
     for (const stream of [stdout, stderr]) {
       eachLine(stream, (line) => {
         const text = plainLine(masked(line))
         const rank = (NAMES_ERROR.test(text) ? 2 : 0) + (stream === stderr ? 1 : 0)
-        if (rank >= (telling?.rank ?? 0)) telling = { rank, text }
+        if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text }
         keep({ at: now(), of, text })
       })
     }
-    return { stop, ended: ended.then((how) => resultOf(how, telling?.text)) }
+    return { stop, ended: ended.then((how) => resultOf(how, mostRelevant?.text)) }
   }
 
   const run: Commands['run'] = async (of, command, timeout) => {

@@ -4,9 +4,9 @@ import { setTimeout as after } from 'node:timers/promises'
 import { startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
 import type { Command } from '../file/own-programs.ts'
 
-/** A command has this long between SIGTERM and SIGKILL. */
+/** The grace period between SIGTERM and SIGKILL. */
 const STOP_MILLIS = 3000
-/** A process that has left the group may keep the pipes open for good. */
+/** Limits the wait for remaining output, because a process that has left the group may keep the pipes open forever. */
 const LAST_OUTPUT_MILLIS = 500
 
 export type Ended =
@@ -19,13 +19,13 @@ export type Group = Readonly<{ stdout: Readable; stderr: Readable; ended: Promis
 const atMost = (millis: number, done: Promise<unknown>): Promise<unknown> =>
   Promise.race([done, after(millis, undefined, { ref: false })])
 
-/** Starts a command without input in a process group of its own. What it has started ends with it. */
+/** Starts a command in a new process group, without standard input. Its child processes are stopped together with it. */
 export const startInGroup = (command: Command, env: NodeJS.ProcessEnv): Group => {
   const { cleanupHook, ownGroup, signal, sweep } = system.processes
   const will = cleanupHook({})
   const shell = typeof command === 'string'
-  const [program, ...words] = shell ? [command] : command
-  const child = startProgram(program, words, {
+  const [program, ...args] = shell ? [command] : command
+  const child = startProgram(program, args, {
     env,
     shell,
     ...ownGroup,

@@ -4,12 +4,12 @@ import { stripVTControlCharacters } from 'node:util'
 /** A line that a command printed. `at`: milliseconds from the start of the load. `of`: the client, step or `program`. */
 export type OutputLine = Readonly<{ at: number; of: string; text: string }>
 
-/** `leftOut`: the number of lines that were too many. */
+/** `leftOut`: the number of lines that were dropped because of the limit. */
 export type Output = Readonly<{ lines: ReadonlyArray<OutputLine>; leftOut: number }>
 
 const LINE_LENGTH_MAX = 500
 
-/** Text of another program as one line without control characters, cut at 500 characters. */
+/** Converts output of another program to one line of at most 500 characters, without control characters. */
 export const plainLine = (text: string): string => {
   const plain = stripVTControlCharacters(text)
     .replaceAll(/\p{Cc}/gu, ' ')
@@ -17,7 +17,7 @@ export const plainLine = (text: string): string => {
   return plain.length > LINE_LENGTH_MAX ? `${plain.slice(0, LINE_LENGTH_MAX)}…` : plain
 }
 
-/** Calls `see` with each line of a stream that is not empty. The end of a very long line is not kept. */
+/** Calls `see` with each non-empty line of a stream. Very long lines are truncated. */
 export const eachLine = (stream: Readable, see: (line: string) => void): void => {
   let begun = ''
   const take = (line: string): void => void (line.trim() !== '' && see(line))

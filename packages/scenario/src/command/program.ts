@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Command, PORT, withPort } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { seconds } from '../judge/words.ts'
+import { seconds } from '../evaluate/format.ts'
 import { request } from '../load/request.ts'
 import { OK, type Result } from '../load/samples.ts'
 import { poll } from '../run/clock.ts'
@@ -12,8 +12,8 @@ import type { Commands } from './commands.ts'
 
 const READY_MILLIS = 30_000
 const PROBE_MILLIS = 2000
-/** So many of its last lines explain why a program did not become ready. */
-const LINES_SHOWN = 10
+/** The number of output lines that are reported when a program does not become ready. */
+const LAST_LINES_MAX = 10
 
 export type RunningProgram = Readonly<{ port: number; stop: () => Promise<void> }>
 
@@ -38,12 +38,12 @@ const listens = async (port: number): Promise<boolean> => {
 const endText = ({ code, why }: Result): string =>
   `the program ended: ${code === OK ? 'exit 0' : code}${why === undefined ? '' : `: ${why}`}`
 
-export type ProgramParts = Readonly<{
+export type ProgramOptions = Readonly<{
   commands: Commands
   containers: Containers | undefined
-  /** A URL of the scenario names the program's port. */
+  /** Whether a URL in the scenario refers to the program's port. */
   needsPort: boolean
-  /** Hears when the program ends before it is stopped. */
+  /** Called if the program exits before it is stopped. */
   onEnd: (text: string) => void
   signal: AbortSignal
 }>
@@ -51,10 +51,10 @@ export type ProgramParts = Readonly<{
 type Program = NonNullable<Scenario['program']>
 type Launch = Readonly<{ command: Command; port: number; leave?: () => Promise<void> }>
 
-/** What starts a program, or follows its container. */
+/** Returns the command that starts a program, or that follows the output of its container. */
 const launchOf = async (
   { command, service = '', ready }: Program,
-  { containers, needsPort }: ProgramParts,
+  { containers, needsPort }: ProgramOptions,
 ): Promise<E.Either<string, Launch>> => {
   if (command !== undefined) return E.right({ command, port: await freePort() })
   if (containers === undefined) return E.left(`the program is the container of ${service}. Add --docker`)
@@ -73,19 +73,19 @@ const launchOf = async (
  */
 export const startProgram = async (
   program: Program,
-  parts: ProgramParts,
+  options: ProgramOptions,
 ): Promise<E.Either<string, RunningProgram>> => {
-  const { commands, onEnd, signal } = parts
+  const { commands, onEnd, signal } = options
   const { url, port: fixedPort, output, within = READY_MILLIS } = program.ready ?? {}
-  const launch = await launchOf(program, parts)
+  const launch = await launchOf(program, options)
   if (E.isLeft(launch)) return launch
   const { command, port, leave } = launch.right
   commands.set('PORT', String(port))
   let lines: ReadonlyArray<string> = []
-  let hasSaid = output === undefined
+  let hasPrinted = output === undefined
   const started = commands.start('program', command, (line) => {
-    hasSaid ||= line.includes(output ?? '')
-    lines = [...lines, line].slice(-LINES_SHOWN)
+    hasPrinted ||= line.includes(output ?? '')
+    lines = [...lines, line].slice(-LAST_LINES_MAX)
   })
   let end: string | undefined
   let isWatched = false
@@ -96,7 +96,7 @@ export const startProgram = async (
   void watch()
 
   const lacking = async (): Promise<string | undefined> => {
-    if (!hasSaid) return `it has not printed '${output}'`
+    if (!hasPrinted) return `it has not printed '${output}'`
     if (fixedPort !== undefined && !(await listens(fixedPort))) return `nothing listens on port ${fixedPort}`
     if (url === undefined) return undefined
     const { code, why = code } = await request({ url: withPort(url, port), timeout: PROBE_MILLIS }, signal)

@@ -1,34 +1,34 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
-import type { Answer } from '../run/product.ts'
+import type { AsyncResult } from '../run/product.ts'
 import { byDocker, type Container, containersWith, labelled } from './containers.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 
-/** The running product of docker-compose.yml. */
+/** An hsmlab instance that runs from docker-compose.yml. */
 export type Composition = Readonly<{
   docker: Docker
   project: string
   /** The id of the operator's container. */
   operator: string
-  /** The ids of the containers that faults can strike, by their services. */
+  /** The ids of the containers that faults can target, by service name. */
   containers: ReadonlyMap<string, string>
   /** The name of the network between the zones. */
   network: string
 }>
 
-/** What tells compositions apart. The first that is given decides. */
+/** Criteria for selecting a composition. The first criterion that is set applies. */
 export type CompositionChoice = Readonly<{
   /** The name of the compose project. */
   project?: string | undefined
   /** The data folder that its containers mount. */
   data?: string | undefined
-  /** The folder of the compose project, or one below it. */
+  /** The folder of the compose project, or a subfolder. */
   folder: string
 }>
 
 const OF_PRODUCT = /^(?:(?:nats|hsm-node)-[a-z\d-]+-\d[a-z]|controller|region|audit-sink|client-proxy)$/
 
-/** A path of another machine stays as it is. */
+/** Resolves symbolic links. A path that does not exist on this machine is returned unchanged. */
 const real = (path: string): string => {
   try {
     return realpathSync(path)
@@ -57,19 +57,23 @@ const operatorOf = async (docker: Docker, choice: CompositionChoice): Promise<Co
   const running = (await containersWith(docker, { service: 'operator' })).filter(
     ({ isRunning, variableNames }) => isRunning && variableNames.includes('HSMLAB_CONTROLLER_URL'),
   )
-  const [words, found] = chosen(running, choice)
+  const [criterion, found] = chosen(running, choice)
   const [operator, another] = found
   if (another !== undefined) {
-    throw new DockerFailure(`Several compositions run ${words}: ${listed(found)}. Name one in COMPOSE_PROJECT_NAME.`)
+    throw new DockerFailure(
+      `Several compositions run ${criterion}: ${listed(found)}. Name one in COMPOSE_PROJECT_NAME.`,
+    )
   }
   if (operator !== undefined) return operator
   const others =
     running.length === 0 ? '' : `\nTo use another one, go to its folder or set COMPOSE_PROJECT_NAME: ${listed(running)}`
-  throw new DockerFailure(`No composition of hsmlab runs ${words}. Start it with: docker compose up --wait${others}`)
+  throw new DockerFailure(
+    `No composition of hsmlab runs ${criterion}. Start it with: docker compose up --wait${others}`,
+  )
 }
 
-/** Asks docker for a running composition. Left: there is none, there are several, or docker does not answer. */
-export const findComposition = (docker: Docker, choice: CompositionChoice): Answer<Composition> =>
+/** Finds a running composition. Left: none or several match, or docker does not respond. */
+export const findComposition = (docker: Docker, choice: CompositionChoice): AsyncResult<Composition> =>
   byDocker(async () => {
     const { id: operator, project } = await operatorOf(docker, choice)
     const own = (await containersWith(docker, { project })).filter(({ service }) => OF_PRODUCT.test(service))

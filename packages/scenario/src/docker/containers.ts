@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import type { Answer } from '../run/product.ts'
+import type { AsyncResult } from '../run/product.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 
-/** Compose's labels find containers and networks, because their names differ between its versions. */
+/** Containers and networks are found by label, because their names differ between versions of compose. */
 const LABEL = 'com.docker.compose'
 
 const orNull = <C extends t.Mixed>(codec: C) => t.union([codec, t.null, t.undefined])
@@ -26,24 +26,24 @@ const Inspected = t.array(
   }),
 )
 
-/** A container of a compose service, as it was when docker was asked. */
+/** A snapshot of the container of a compose service. */
 export type Container = Readonly<{
   id: string
   project: string
   service: string
   /** The folder of the compose project. */
   folder: string
-  /** A paused container is running. */
+  /** True also for a paused container. */
   isRunning: boolean
   isPaused: boolean
-  /** True also without a health check. */
+  /** True also for a container without a health check. */
   isHealthy: boolean
   startedAt: string
   variableNames: ReadonlyArray<string>
-  /** The host's paths of its mounts. */
+  /** The host paths of the container's mounts. */
   mounts: ReadonlyArray<string>
   networks: ReadonlyArray<string>
-  /** Where the host has published its lowest TCP port. */
+  /** The host port on which the container's lowest TCP port is published. */
   port: number | undefined
 }>
 
@@ -68,7 +68,7 @@ const containerOf = ({ Id, State, Config, Mounts, NetworkSettings }: t.TypeOf<ty
   }
 }
 
-/** The present state of containers. */
+/** Reads the current state of containers. */
 export const inspect = async (docker: Docker, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Container>> => {
   if (ids.length === 0) return []
   const decoded = Inspected.decode(JSON.parse(await docker(['inspect', ...ids])))
@@ -76,11 +76,11 @@ export const inspect = async (docker: Docker, ids: ReadonlyArray<string>): Promi
   return decoded.right.map(containerOf)
 }
 
-/** Options of docker for things with these labels of compose: `{ service: 'operator' }`. */
+/** Builds docker's filter options for compose labels, such as `{ service: 'operator' }`. */
 export const labelled = (labels: Readonly<Record<string, string>>): ReadonlyArray<string> =>
   Object.entries(labels).flatMap(([name, value]) => ['--filter', `label=${LABEL}.${name}=${value}`])
 
-/** The containers with these labels of compose, stopped ones too. Those of `docker compose run` are left out. */
+/** Lists the containers with these compose labels, including stopped ones. Containers of `docker compose run` are excluded. */
 export const containersWith = async (
   docker: Docker,
   labels: Readonly<Record<string, string>>,
@@ -89,8 +89,8 @@ export const containersWith = async (
   return inspect(docker, ids.split(/\s+/).filter(Boolean))
 }
 
-/** Makes a `DockerFailure` an answer. */
-export const byDocker = async <A>(run: () => Promise<A>): Answer<A> => {
+/** Converts a thrown `DockerFailure` to a Left. */
+export const byDocker = async <A>(run: () => Promise<A>): AsyncResult<A> => {
   try {
     return E.right(await run())
   } catch (error) {

@@ -1,7 +1,7 @@
 import { mutex } from '@hsmlab/event-sourcing'
 import { type Fault, faultArguments, isLasting, type ServiceName } from '@hsmlab/protocol/local'
 import { poll } from '../run/clock.ts'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, type Container, inspect } from './containers.ts'
 import { DockerFailure } from './docker.ts'
@@ -9,16 +9,19 @@ import { DockerFailure } from './docker.ts'
 type Harm = 'killed' | 'paused' | 'disconnected'
 type Strike = Readonly<{ harm: Harm; services: ReadonlyArray<string> }>
 
-/** The faults that docker does to the containers of a composition. Left: what docker says against it. */
+/** Injects faults into the containers of a composition with docker. Left: docker's error message. */
 export interface DockerFaults extends Pick<Product, 'inject' | 'heal'> {
-  /** Whether docker can do this fault. The others are the product's own. */
+  /** Whether docker can inject this fault. hsmlab injects all others itself. */
   readonly canDo: (fault: Fault) => boolean
-  /** Whether `inject` gave this id. */
+  /** Whether `inject` returned this id. */
   readonly has: (id: string) => boolean
-  /** Starts, resumes and connects every container, whoever struck it. Answers with what it found: `region was paused`. */
-  readonly healAll: () => Answer<ReadonlyArray<string>>
+  /**
+   * Starts, unpauses and reconnects every container, also after faults of other runs. Returns the repaired states, such as `region was
+   * paused`.
+   */
+  readonly healAll: () => AsyncResult<ReadonlyArray<string>>
   /** Waits until all containers pass their health checks. */
-  readonly untilHealthy: () => Answer<void>
+  readonly untilHealthy: () => AsyncResult<void>
 }
 
 const HEALTHY_MILLIS_MAX = 120_000
@@ -42,9 +45,9 @@ const strikeOf = (fault: Fault, all: ReadonlyArray<string>): Strike | undefined 
     const names: Readonly<Record<string, string>> = COMPOSE_SERVICES
     return { harm, services: fault.service === 'nats' ? all.filter(isNats) : [names[fault.service] ?? fault.service] }
   }
-  // docker takes a container off a network for all others, and both ways.
+  // docker can only disconnect a container from all peers, and in both directions.
   if (fault.fault !== 'cut' || fault.from !== undefined || fault.oneWay === true) return undefined
-  // Several zones of one cut still reach each other.
+  // Zones in the same cut must still reach each other, which docker cannot do.
   const [zone = '', another] = fault.places
   return another === undefined && all.includes(`nats-${zone}`)
     ? { harm: 'disconnected', services: ofZone(zone) }
@@ -57,7 +60,7 @@ const harmsOf = ({ isRunning, isPaused, networks }: Container, network: string):
   ...(networks.includes(network) ? [] : (['disconnected'] as const)),
 ]
 
-/** Brings containers into the state that `strikes` ask for. Faults may overlap, and an earlier run may have left some. */
+/** Puts containers into the state that `strikes` require. Faults may overlap, and an earlier run may have left faults active. */
 const bringAbout = async (
   { docker, network }: Composition,
   containers: ReadonlyArray<Container>,
@@ -70,8 +73,8 @@ const bringAbout = async (
     containers.filter((one) => wants(one, harm) && !has(one, harm))
   const toLose = (harm: Harm): ReadonlyArray<Container> =>
     containers.filter((one) => !wants(one, harm) && has(one, harm))
-  const each = (some: ReadonlyArray<Container>, ...words: ReadonlyArray<string>): Promise<unknown> =>
-    Promise.all(some.map(({ id }) => docker([...words, id])))
+  const each = (some: ReadonlyArray<Container>, ...args: ReadonlyArray<string>): Promise<unknown> =>
+    Promise.all(some.map(({ id }) => docker([...args, id])))
 
   await each(toLose('paused'), 'unpause')
   await each(toGet('killed'), 'kill')
@@ -79,7 +82,7 @@ const bringAbout = async (
   for (const { id, service } of toLose('disconnected')) {
     await docker(['network', 'connect', '--alias', service, network, id])
   }
-  // An HSM node that finds its own server away stays with another zone's.
+  // NATS servers start first: an HSM node that cannot reach its own server stays connected to another zone's.
   const servers = toLose('killed').filter(({ service }) => isNats(service))
   const others = toLose('killed').filter(({ service }) => !isNats(service))
   await each(servers, 'start')
@@ -107,7 +110,7 @@ export const dockerFaults = (composition: Composition): DockerFaults => {
     if (id === undefined) throw new DockerFailure(`The composition ${project} has no container of ${service}.`)
     return id
   }
-  /** Answers with the containers as they were. */
+  /** Returns the previous state of the containers. */
   const apply = (services: ReadonlyArray<string>): Promise<ReadonlyArray<Container>> =>
     inTurn(async () => {
       const found = await inspect(docker, services.map(idOf))

@@ -1,22 +1,22 @@
 import { spawn } from 'node:child_process'
 import { system, systemReason } from '@hsmlab/adapter-node/local'
 
-/** docker cannot do what was asked. `message` has the reason. */
+/** A docker command failed. `message` has the reason. */
 export class DockerFailure extends Error {}
 
 const ANSWER_MILLIS_MAX = 60_000
 
-/** Runs docker's client, and resolves to its output. `input` is what it reads. Rejects with a `DockerFailure`. */
-export type Docker = (words: ReadonlyArray<string>, input?: string) => Promise<string>
+/** Runs the docker client with `input` on standard input, and resolves to its output. Rejects with a `DockerFailure`. */
+export type Docker = (args: ReadonlyArray<string>, input?: string) => Promise<string>
 
-/** The `docker` on the PATH. It has a process group of its own, so that Ctrl-C does not leave a fault half done. */
-export const dockerClient: Docker = (words, input = '') =>
+/** Runs `docker` from the PATH in its own process group, so that Ctrl-C cannot interrupt the injection of a fault. */
+export const dockerClient: Docker = (args, input = '') =>
   new Promise((resolve, reject) => {
-    const child = spawn('docker', words, { ...system.processes.ownGroup, windowsHide: true })
+    const child = spawn('docker', args, { ...system.processes.ownGroup, windowsHide: true })
     const late = setTimeout(() => child.kill('SIGKILL'), ANSWER_MILLIS_MAX)
-    const said = { output: '', errors: '' }
-    child.stdout.setEncoding('utf8').on('data', (text: string) => (said.output += text))
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (said.errors += text))
+    const printed = { output: '', errors: '' }
+    child.stdout.setEncoding('utf8').on('data', (text: string) => (printed.output += text))
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (printed.errors += text))
     child.stdin.on('error', () => undefined).end(input)
     child.once('error', (cause) => {
       clearTimeout(late)
@@ -24,9 +24,9 @@ export const dockerClient: Docker = (words, input = '') =>
     })
     child.once('close', (code) => {
       clearTimeout(late)
-      if (code === 0) return resolve(said.output.trim())
+      if (code === 0) return resolve(printed.output.trim())
       const why =
-        code === null ? `no answer within ${ANSWER_MILLIS_MAX / 1000} s` : said.errors.trim() || `exit ${code}`
-      reject(new DockerFailure(`docker ${words[0] ?? ''}: ${why}`))
+        code === null ? `no answer within ${ANSWER_MILLIS_MAX / 1000} s` : printed.errors.trim() || `exit ${code}`
+      reject(new DockerFailure(`docker ${args[0] ?? ''}: ${why}`))
     })
   })

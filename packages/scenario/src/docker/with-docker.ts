@@ -1,14 +1,18 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Answer, Product, ProgramContainer, Verified } from '../run/product.ts'
+import type { AsyncResult, Product, ProgramContainer, Verified } from '../run/product.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, containersWith, inspect } from './containers.ts'
 import type { DockerFaults } from './docker-faults.ts'
 import { DockerFailure } from './docker.ts'
 
-/** As long as a command has between SIGTERM and SIGKILL. */
+/** The same grace period between SIGTERM and SIGKILL that commands get. */
 const STOP_SECONDS = '3'
 
-const programIn = ({ docker, project }: Composition, service: string, wantsPast: boolean): Answer<ProgramContainer> =>
+const programIn = (
+  { docker, project }: Composition,
+  service: string,
+  wantsPast: boolean,
+): AsyncResult<ProgramContainer> =>
   byDocker(async () => {
     const [found, another] = await containersWith(docker, { project, service })
     if (found === undefined) {
@@ -25,7 +29,7 @@ const programIn = ({ docker, project }: Composition, service: string, wantsPast:
     return {
       follow: `docker logs --follow ${lines} ${id}; exit "$(docker inspect --format '{{.State.ExitCode}}' ${id})"`,
       port: now.port,
-      // A container that has ended or is gone needs no stop.
+      // A failure is ignored, because the container may already have exited or been removed.
       leave: async () => void (isRunning || (await byDocker(() => docker(['stop', '-t', STOP_SECONDS, id])))),
     }
   })
@@ -33,7 +37,7 @@ const programIn = ({ docker, project }: Composition, service: string, wantsPast:
 /** Exits with 0 whether grep finds something or not. A file that is removed while it is read counts as empty. */
 const SEARCH = 'command -v grep >/dev/null && { grep -r -l -s -F -f - /data; true; }'
 
-/** It may miss a text in older records, which LevelDB compresses. */
+/** Searches the data volumes for texts. The search may miss older records, which LevelDB compresses. */
 const searchVolumes = async (
   { docker, containers, operator }: Composition,
   texts: ReadonlyArray<string>,
@@ -55,7 +59,7 @@ const searchVolumes = async (
     : { holds: false, found: `found in ${found.join(', ')}` }
 }
 
-/** A product in containers, to which docker does the faults that it can do. */
+/** Wraps a containerized instance so that docker injects the faults that it supports. */
 export const withDocker = (product: Product, composition: Composition, faults: DockerFaults): Product => ({
   ...product,
   inject: (fault) => (faults.canDo(fault) ? faults : product).inject(fault),

@@ -2,8 +2,8 @@ import { keyOf, type PlannedFault } from './plan.ts'
 import type { Symptom } from './symptom.ts'
 import type { Trial } from './trial.ts'
 
-/** What a program lacks, with the usual cure. */
-export const CURES = {
+/** The usual fix for each cause of failure. */
+export const FIXES = {
   'pkcs11-retry':
     'Retry after CKR_DEVICE_ERROR and CKR_FUNCTION_FAILED, a few times and with exponential backoff. Begin again at the Init call.',
   'aws-retry':
@@ -18,12 +18,12 @@ export const CURES = {
   outage: 'Retry calls that fail when an HSM is lost: the next attempt goes to another HSM.',
   'second-fault': 'Recovery can fail too. Put it inside the retry loop, and allow several attempts.',
 } as const
-export type Cause = keyof typeof CURES
+export type Cause = keyof typeof FIXES
 
-/** What a program lacks that does not survive this fault alone. */
+/** The likely cause when a program fails under this single fault. */
 export const causeOfFault = (fault: PlannedFault): Cause => {
   if (fault._tag === 'outage') return 'outage'
-  switch (fault.way) {
+  switch (fault.mode) {
     case 'error':
     case 'throttled':
       return `${fault.call.api}-retry`
@@ -34,7 +34,7 @@ export const causeOfFault = (fault: PlannedFault): Cause => {
       return 'time-out'
     case 'lost-answer':
     case 'handles':
-      return fault.way
+      return fault.mode
   }
 }
 
@@ -42,26 +42,28 @@ export type Failed = Trial & Readonly<{ symptom: Symptom }>
 
 export const hasFailed = (trial: Trial): trial is Failed => trial.symptom !== undefined
 
-/** Failed runs that one change to the program would cure. The most telling one comes first. */
+/** Failed runs that have the same fix. The most informative run comes first. */
 export type Group = Readonly<{ cause: Cause; kind: Symptom['kind']; trials: ReadonlyArray<Failed> }>
 
-/** A lost answer and an outage are errors to the program. If it does not survive a plain error either, that is the cause. */
+/** A program sees a lost response or an outage as an error. If it also fails on a plain error, the cause is the missing retry. */
 const causeOf = ({ plan, symptom }: Failed, failed: ReadonlyMap<string, Failed>): Cause => {
   const [fault, second] = plan
   if (fault === undefined || second !== undefined) return 'second-fault'
   const isAlike = (other: Failed | undefined): boolean => other?.symptom.kind === symptom.kind
   if (fault._tag === 'outage') {
     const plain = [...failed.values()].filter(
-      ({ plan: [one, more] }) => more === undefined && one?._tag === 'call' && one.way === 'error',
+      ({ plan: [one, more] }) => more === undefined && one?._tag === 'call' && one.mode === 'error',
     )
     const [alike] = plain.find(isAlike)?.plan ?? []
     return causeOfFault(alike ?? fault)
   }
-  const error = { ...fault, way: 'error' } as const
-  return causeOfFault(fault.way === 'lost-answer' && isAlike(failed.get(keyOf([error]))) ? error : fault)
+  const error = { ...fault, mode: 'error' } as const
+  return causeOfFault(fault.mode === 'lost-answer' && isAlike(failed.get(keyOf([error]))) ? error : fault)
 }
 
-/** Calls that use or make keys say more than the calls around them, and an outage strikes another call in each run. */
+/**
+ * Lower is more informative. Calls that use or create keys rank first. Outages rank last, because they hit a different call in each run.
+ */
 const rankOf = ({ plan }: Failed): number => {
   const ranks = plan.map((fault) => {
     if (fault._tag === 'outage') return 10
@@ -70,7 +72,7 @@ const rankOf = ({ plan }: Failed): number => {
   return ranks.reduce((sum, rank) => sum + rank, 0)
 }
 
-/** Groups failed runs by cause and symptom. Their plans must have been shrunk. */
+/** Groups failed runs by cause and symptom. Their plans must already be shrunk to a minimum. */
 export const groupsOf = (trials: ReadonlyArray<Failed>): ReadonlyArray<Group> => {
   const failed = new Map(trials.map((trial) => [keyOf(trial.plan), trial]))
   const groups = new Map<string, Group & Readonly<{ trials: Failed[] }>>()
@@ -80,6 +82,6 @@ export const groupsOf = (trials: ReadonlyArray<Failed>): ReadonlyArray<Group> =>
     group.trials.push(trial)
     groups.set(`${cause} ${kind}`, group)
   }
-  const causes = Object.keys(CURES)
+  const causes = Object.keys(FIXES)
   return [...groups.values()].toSorted((a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause))
 }

@@ -1,11 +1,11 @@
 import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
-import { many } from '../judge/words.ts'
+import { many } from '../evaluate/format.ts'
 import { callText } from './plan.ts'
 import type { Report, ReportedFinding, Result } from './report.ts'
 import { coverageText, NOT_REPEATED, repeatCommand, verdictText } from './text.ts'
-import type { Way } from './ways.ts'
+import type { FailureMode } from './failure-modes.ts'
 
-const COLUMNS: ReadonlyArray<readonly [Way, string]> = [
+const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['error', 'Error'],
   ['throttled', 'Throttled'],
   ['lost-answer', 'Answer lost'],
@@ -15,7 +15,7 @@ const COLUMNS: ReadonlyArray<readonly [Way, string]> = [
   ['handles', 'Handles stale'],
 ]
 
-/** Later calls have a row only if one of their faults was tried. */
+/** The first 100 calls always get a row. Later calls get a row only if a fault was tried on them. */
 const ROWS_ALWAYS = 100
 
 const resultMarkup = (result: Result | undefined): Markup => {
@@ -53,18 +53,18 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
 }
 
 const callTable = ({ calls }: Report): Markup => {
-  const columns = COLUMNS.filter(([way]) => calls.some(({ ways }) => way in ways))
-  const shown = calls.filter(
+  const columns = COLUMNS.filter(([mode]) => calls.some(({ ways }) => mode in ways))
+  const listed = calls.filter(
     ({ ways }, index) => index < ROWS_ALWAYS || Object.values(ways).some(({ outcome }) => outcome !== 'not-tried'),
   )
-  const rows = shown.map(
+  const rows = listed.map(
     (call) =>
       html`<tr>
         <td><code>${callText(call)}</code></td>
-        ${columns.map(([way]) => html`<td class="cell">${resultMarkup(call.ways[way])}</td>`)}
+        ${columns.map(([mode]) => html`<td class="cell">${resultMarkup(call.ways[mode])}</td>`)}
       </tr>`,
   )
-  const hidden = calls.length - shown.length
+  const hidden = calls.length - listed.length
   return html`<table>
       <tr>
         <th>Call</th>
@@ -89,7 +89,7 @@ const otherTable = ({ others }: Report): Markup =>
     )}
   </table>`
 
-/** One HTML page that loads nothing: the findings, and the calls by their faults. */
+/** Renders a self-contained HTML page with the findings and a table of calls and faults. */
 export const reportPage = (report: Report): string => {
   const { command, findings, others, seed } = report
   return html`<!doctype html>

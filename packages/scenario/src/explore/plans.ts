@@ -2,21 +2,21 @@ import { createHash } from 'node:crypto'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import type { CallFault, Outage, Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
-import { type Call, WAYS, waysOf } from './ways.ts'
+import { type Call, FAILURE_MODES, failureModesOf } from './failure-modes.ts'
 
-/** Keys must be on two HSMs, so a program can survive the loss of one zone only where there are three. */
+/** A key must be on two HSMs, so a program can survive the loss of a zone only if the cluster has three zones. */
 const ZONES_MIN = 3
-/** Every so manieth pair comes with an outage. */
+/** Every fourth pair of faults is combined with an outage. */
 const MIX_EVERY = 4
 
 const faultsOf = ({ api, name, nth }: Call): ReadonlyArray<CallFault> => {
   const call = { api, name, nth }
-  return waysOf(call).map((way) => ({ _tag: 'call', call, way }))
+  return failureModesOf(call).map((mode) => ({ _tag: 'call', call, mode }))
 }
 
 /**
- * Each call in each way, in rounds: the first call of each name, then the last, then the second and so on. So a small budget
- * reaches every kind of call, also in a program that signs a thousand times.
+ * Plans every failure mode of every call, in rounds: the first call of each name, then the last, then the second, and so on. A small budget
+ * therefore covers every kind of call, even if the program signs a thousand times.
  */
 export const singleRounds = (calls: ReadonlyArray<Call>): ReadonlyArray<ReadonlyArray<Plan>> => {
   const lastOf = new Map(calls.map(({ name, nth }) => [name, nth]))
@@ -27,11 +27,11 @@ export const singleRounds = (calls: ReadonlyArray<Call>): ReadonlyArray<Readonly
   const rounds: Array<CallFault[] | undefined> = []
   for (const call of calls) (rounds[roundOf(call)] ??= []).push(...faultsOf(call))
   return Array.from(rounds, (faults = []) =>
-    faults.toSorted((a, b) => WAYS.indexOf(a.way) - WAYS.indexOf(b.way)).map((fault) => [fault]),
+    faults.toSorted((a, b) => FAILURE_MODES.indexOf(a.mode) - FAILURE_MODES.indexOf(b.mode)).map((fault) => [fault]),
   )
 }
 
-/** The losses that the first cluster can bear: each zone, and one HSM. Scenarios number both in the order of the zones. */
+/** The outages that the first cluster tolerates: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
 export const outagesOf = ({ clusters: [cluster] }: ProductStatus): ReadonlyArray<Outage> => {
   const hsms = cluster?.hsms.toSorted((a, b) => (a.availabilityZone < b.availabilityZone ? -1 : 1)) ?? []
   const [first] = hsms
@@ -43,19 +43,19 @@ export const outagesOf = ({ clusters: [cluster] }: ProductStatus): ReadonlyArray
   ]
 }
 
-/** The faults that can follow the one of a trial, among the calls that the program made after it. */
+/** Candidates for a second fault: the faults on all calls that followed the trial's first fault. */
 const followers = ({ calls }: Trial): ReadonlyArray<CallFault> =>
   calls
     .slice(calls.findIndex(({ struck }) => struck === true) + 1)
     .flatMap(faultsOf)
-    .filter(({ way }) => way !== 'stall')
+    .filter(({ mode }) => mode !== 'stall')
 
-/** The recovery from a fault is in the first calls after it, and is the code that has been run least. */
+/** Most second faults are drawn from this many first candidates. Those calls belong to the recovery code, which is tested least. */
 const RECOVERY_FAULTS = 16
 
 /**
- * Draws pair number `turn`: a fault that the program survived, and one on a later call of that run, mostly of its recovery.
- * Some come with an outage. Only faults that `isOpen` takes are drawn. The same seed and trials give the same pairs.
+ * Draws pair number `turn`: a fault that the program survived, and a second fault on a later call of that run, usually during recovery.
+ * Some pairs also get an outage. `isOpen` filters the second fault. The same seed and trials give the same pairs.
  */
 export const drawPair = (
   seed: number,

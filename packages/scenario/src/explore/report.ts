@@ -1,12 +1,12 @@
 import type { ProgramCall } from '@hsmlab/protocol/local'
-import { type Cause, CURES, type Failed } from './causes.ts'
+import { type Cause, FIXES, type Failed } from './causes.ts'
 import { keyOf, type Plan, planText } from './plan.ts'
-import type { Finding, Searched } from './search.ts'
+import type { Finding, SearchResult } from './search.ts'
 import type { Symptom } from './symptom.ts'
 import type { FullTrial, Trial } from './trial.ts'
-import { type Call, type Way, waysOf } from './ways.ts'
+import { type Call, type FailureMode, failureModesOf } from './failure-modes.ts'
 
-/** `not-reached`: the program did not make the call in that run. `finding`: its number, from 1. */
+/** `not-reached`: the program did not make the call in that run. `finding`: the number of the finding, starting at 1. */
 export type Result = Readonly<{ outcome: 'survived' | 'not-tried' | 'not-reached' | Symptom['kind']; finding?: number }>
 
 export type ReportedFinding = Readonly<{
@@ -16,71 +16,71 @@ export type ReportedFinding = Readonly<{
   cure: string
   /** The last line that the program or the check printed. */
   said?: string
-  /** It failed alike when it was run again. */
+  /** Whether a second run failed with the same symptom. */
   repeats: boolean
   /** The number of plans that failed for this cause. */
   plans: number
-  /** Path of the scenario that repeats it. */
+  /** Path of the scenario that reproduces the finding. */
   scenario: string
   output: ReadonlyArray<string>
-  /** The calls of that run, from a little before the first fault on. */
+  /** The calls of the example run, starting shortly before the first fault. */
   calls: ReadonlyArray<Pick<ProgramCall, 'name' | 'nth' | 'result' | 'struck'>>
 }>
 
-/** What `hsmlab chaos explore --json` prints. */
+/** The output of `hsmlab chaos explore --json`. */
 export type Report = Readonly<{
   version: 1
   command: string
   seed: number
   isInterrupted: boolean
-  /** Runs of the program under faults, and the milliseconds that they took together. */
+  /** The number of runs with faults, and the duration of the search in milliseconds. */
   runs: number
   millis: number
-  /** The number of plans that the budget did not reach. */
+  /** The number of plans that were not run within the time budget. */
   notTried: number
-  /** Calls of the clean run that were too many to record. They are not tried either. */
+  /** The number of calls of the clean run that exceeded the recording's limit. No faults are tried on them. */
   unrecorded: number
   findings: ReadonlyArray<ReportedFinding>
-  /** The calls of the clean run, with each way in which they can fail. */
-  calls: ReadonlyArray<Call & Readonly<{ ways: Partial<Record<Way, Result>> }>>
-  /** Outages, pairs and mixes. */
+  /** The calls of the clean run, with the result of each failure mode. */
+  calls: ReadonlyArray<Call & Readonly<{ ways: Partial<Record<FailureMode, Result>> }>>
+  /** The results of outages, and of plans with several faults. */
   others: ReadonlyArray<Result & Readonly<{ faults: string }>>
   /** Path of the HTML page. */
   page: string
 }>
 
-const HANG_CURE = 'Limit each wait and retry loop, and release locks when a call fails.'
+const HANG_FIX = 'Limit each wait and retry loop, and release locks when a call fails.'
 
 const CALLS_BEFORE = 5
-const CALLS_SHOWN = 30
+const CALLS_MAX = 30
 
 export const sentenceOf = ({ example: { plan, symptom, isReached } }: Finding): string =>
   isReached
     ? `When ${planText(plan)}, ${symptom.text}.`
     : `In a run that did not reach its faults, ${symptom.text}. The program may be flaky, or its runs share a file or port: try --jobs 1.`
 
-/** Our module names the injected fault on standard error, which says nothing about the program. */
+/** Our PKCS#11 module logs the injected fault on standard error. That line does not explain the program's failure. */
 const isOfModule = (line: string): boolean => line.startsWith('libhsmlab_pkcs11:')
 
-const saidIn = ({ symptom: { said }, output }: Failed): string | undefined =>
+const lastLineOf = ({ symptom: { said }, output }: Failed): string | undefined =>
   said !== undefined && isOfModule(said) ? output.findLast((line) => !isOfModule(line)) : said
 
 const reported = (finding: Finding, scenario: string): ReportedFinding => {
   const { cause, kind, repeats, trials, example } = finding
-  const said = saidIn(example)
+  const said = lastLineOf(example)
   const from = Math.max(0, example.calls.findIndex(({ struck }) => struck === true) - CALLS_BEFORE)
   return {
     cause,
     symptom: kind,
     sentence: sentenceOf(finding),
-    cure: kind === 'hangs' && cause !== 'time-out' ? `${HANG_CURE} ${CURES[cause]}` : CURES[cause],
+    cure: kind === 'hangs' && cause !== 'time-out' ? `${HANG_FIX} ${FIXES[cause]}` : FIXES[cause],
     ...(said !== undefined && { said }),
     repeats,
     plans: trials.length,
     scenario,
     output: example.output,
     calls: example.calls
-      .slice(from, from + CALLS_SHOWN)
+      .slice(from, from + CALLS_MAX)
       .map(({ name, nth, result, struck }) => ({ name, nth, ...(result && { result }), ...(struck && { struck }) })),
   }
 }
@@ -90,7 +90,7 @@ type Facts = Pick<Report, 'command' | 'seed' | 'isInterrupted' | 'runs' | 'milli
 export const reportOf = (
   facts: Facts,
   clean: FullTrial,
-  searched: Searched,
+  searched: SearchResult,
   scenarioPath: (finding: Finding) => string,
 ): Report => {
   const { trials, findings, untried } = searched
@@ -114,7 +114,7 @@ export const reportOf = (
       const call = { api, name, nth }
       return {
         ...call,
-        ways: Object.fromEntries(waysOf(call).map((way) => [way, resultOf([{ _tag: 'call', call, way }])])),
+        ways: Object.fromEntries(failureModesOf(call).map((mode) => [mode, resultOf([{ _tag: 'call', call, mode }])])),
       }
     }),
     others: [...trials.map(({ plan }) => plan), ...untried]

@@ -2,25 +2,25 @@ import { Document, isSeq, visit } from 'yaml'
 import type { Command } from '../file/own-programs.ts'
 import { faultMembers, OUTAGE_MILLIS } from './plan.ts'
 import type { Finding } from './search.ts'
-import { PLAIN_TIMEOUT_MILLIS } from './trial.ts'
+import { DEFAULT_TIMEOUT_MILLIS } from './trial.ts'
 
-/** How the runs of a search were made. `words`: the typed options of the product. `timeout`: in milliseconds. */
+/** The settings of a search that a scenario needs. `upArguments`: the instance's options as typed. `timeout`: in milliseconds. */
 export type Recipe = Readonly<{
   command: Command
   setup: Command | undefined
   check: Command | undefined
-  words: ReadonlyArray<string>
+  upArguments: ReadonlyArray<string>
   isEmpty: boolean
   timeout: number
 }>
 
 export const scenarioName = ({ cause, kind }: Finding): string => `explore-${cause}-${kind}`
 
-/** A scenario that repeats a finding. It fails until the program is cured. */
+/** Generates a scenario that reproduces a finding. The scenario fails until the program is fixed. */
 export const scenarioOf = (finding: Finding, description: string, recipe: Recipe): string => {
-  const { command, setup, check, words, isEmpty, timeout } = recipe
+  const { command, setup, check, upArguments, isEmpty, timeout } = recipe
   const { plan, symptom } = finding.example
-  const runs = (own: Command, millis = PLAIN_TIMEOUT_MILLIS) => ({
+  const runs = (own: Command, millis = DEFAULT_TIMEOUT_MILLIS) => ({
     do: 'run',
     command: own,
     timeout: `${millis / 1000}s`,
@@ -35,7 +35,7 @@ export const scenarioOf = (finding: Finding, description: string, recipe: Recipe
     runs(command, timeout),
     ...(check === undefined ? [] : [{ heal: 'all' }, runs(check)]),
   ]
-  const product = { ...(isEmpty && { product: 'empty' }), ...(words.length > 0 && { options: words }) }
+  const product = { ...(isEmpty && { product: 'empty' }), ...(upArguments.length > 0 && { options: upArguments }) }
   const document = new Document({
     name: scenarioName(finding),
     description,
@@ -46,7 +46,7 @@ export const scenarioOf = (finding: Finding, description: string, recipe: Recipe
     convergence: 'none',
     ...(symptom.limits !== undefined && { assertions: [{ leaves: symptom.limits }] }),
   })
-  // One line for each step.
+  // Writes each step on one line.
   visit(document, { Map: (_key, map, path) => void (map.flow = isSeq(path.at(-1))) })
   return document.toString({ lineWidth: 0 })
 }

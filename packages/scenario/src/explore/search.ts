@@ -2,57 +2,57 @@ import { type Cause, causeOfFault, type Failed, type Group, groupsOf, hasFailed 
 import { keyOf, type Outage, type Plan } from './plan.ts'
 import { drawPair, singleRounds } from './plans.ts'
 import type { Trial } from './trial.ts'
-import type { Call } from './ways.ts'
+import type { Call } from './failure-modes.ts'
 
-export type SearchParts = Readonly<{
-  /** Of the clean run. */
+export type SearchOptions = Readonly<{
+  /** The calls of the clean run. */
   calls: ReadonlyArray<Call>
   outages: ReadonlyArray<Outage>
   seed: number
   jobs: number
   /** Runs the program once, as job number `job`. `undefined`: the search was stopped. */
   run: (plan: Plan, job: number) => Promise<Trial | undefined>
-  /** Whether the budget allows another plan. Findings are shrunk and confirmed without it. */
+  /** Whether the time budget allows another plan. Shrinking and confirming findings ignore the budget. */
   hasTime: () => boolean
   /** `planned` grows when pairs are drawn. */
   onProgress: (progress: Readonly<{ done: number; planned: number; findings: number }>) => void
 }>
 
-/** `example`: the run that is told. `repeats`: it failed alike when it was run again. */
+/** `example`: the run that is reported. `repeats`: a second run failed with the same symptom. */
 export type Finding = Group & Readonly<{ example: Failed; repeats: boolean }>
 
-export type Searched = Readonly<{
-  /** One for each plan that was run. */
+export type SearchResult = Readonly<{
+  /** One trial for each plan that was run. */
   trials: ReadonlyArray<Trial>
   findings: ReadonlyArray<Finding>
-  /** The plans that the budget did not reach. */
+  /** The plans that were not run within the time budget. */
   untried: ReadonlyArray<Plan>
 }>
 
-/** Pairs come after so many rounds of single faults. */
+/** The number of rounds of single faults that run before the pairs. */
 const EARLY_ROUNDS = 3
 const PAIRS_MAX = 200
-/** So many runs of one cause are run again, until one of them repeats. */
+/** The maximum number of runs of one group that are repeated to confirm a finding. */
 const CONFIRMATIONS_MAX = 3
 
-/** Does `work` for each item, `jobs` at a time. Resolves to the items that were left when `goesOn` said no. */
+/** Runs `work` for each item, `jobs` at a time. Resolves to the items that remain when `shouldContinue` returns false. */
 const inJobs = async <A>(
   items: ReadonlyArray<A>,
   jobs: number,
-  goesOn: () => boolean,
+  shouldContinue: () => boolean,
   work: (item: A, job: number) => Promise<void>,
 ): Promise<ReadonlyArray<A>> => {
   const left = items.toReversed()
   const runJob = async (job: number): Promise<void> => {
-    while (left.length > 0 && goesOn()) await work(left.pop() as A, job)
+    while (left.length > 0 && shouldContinue()) await work(left.pop() as A, job)
   }
   await Promise.all(Array.from({ length: jobs }, (_, job) => runJob(job)))
   return left.toReversed()
 }
 
-/** Tries single faults, outages and pairs; shrinks what fails; and confirms one run of each cause. */
-export const search = async (parts: SearchParts): Promise<Searched> => {
-  const { calls, outages, seed, jobs, run, hasTime } = parts
+/** Tries single faults, outages and pairs. Then shrinks the failing plans, and confirms one run of each cause. */
+export const search = async (options: SearchOptions): Promise<SearchResult> => {
+  const { calls, outages, seed, jobs, run, hasTime } = options
   const trials = new Map<string, Trial>()
   const failed: Failed[] = []
   const untried: Plan[] = []
@@ -64,7 +64,7 @@ export const search = async (parts: SearchParts): Promise<Searched> => {
     if (trial !== undefined) trials.set(keyOf(plan), trial)
     return trial
   }
-  /** Leaves out one fault after the other, for as long as the run still fails. */
+  /** Removes faults from the plan one at a time, as long as the run still fails. */
   const shrunk = async (trial: Failed, job: number): Promise<Failed> => {
     const { plan } = trial
     for (const index of plan.length > 1 ? [...plan.keys()].toReversed() : []) {
@@ -78,20 +78,20 @@ export const search = async (parts: SearchParts): Promise<Searched> => {
       const trial = await tried(plan, job)
       if (trial === undefined) untried.push(plan)
       else if (hasFailed(trial)) failed.push(await shrunk(trial, job))
-      parts.onProgress({ done: (done += 1), planned, findings: groupsOf(failed).length })
+      options.onProgress({ done: (done += 1), planned, findings: groupsOf(failed).length })
     })
     for (const plan of left) untried.push(plan)
   }
-  /** In the order of their plans, which does not depend on which job was faster. */
+  /** Sorts trials by plan, so that the result does not depend on which job finished first. */
   const inOrder = <A extends Trial>(list: Iterable<A>): ReadonlyArray<A> =>
     [...list].toSorted((a, b) => keyOf(a.plan).localeCompare(keyOf(b.plan), 'en', { numeric: true }))
 
   const drawPairs = (): ReadonlyArray<Plan> => {
-    // A fault that the program fails on alone would only be found again.
+    // Skips faults whose cause is already known, because a pair with them would only repeat that finding.
     const known = new Set<Cause>(groupsOf(failed).map(({ cause }) => cause))
     const survived = inOrder(trials.values()).filter(
       ({ plan: [fault], symptom, isReached }) =>
-        symptom === undefined && isReached && fault?._tag === 'call' && fault.way !== 'stall',
+        symptom === undefined && isReached && fault?._tag === 'call' && fault.mode !== 'stall',
     )
     const bearable = outages.filter((outage) => trials.get(keyOf([outage]))?.symptom === undefined)
     const drawn = Array.from({ length: Math.min(PAIRS_MAX, 2 * survived.length) }, (_, turn) =>

@@ -2,10 +2,10 @@ import { type Inventory, RESOURCE_KINDS, type ResourceKind, RESOURCES } from '..
 import type { CommandResult } from '../index.ts'
 import { NO_ANSWER, OK } from '../load/samples.ts'
 
-/** What went wrong in a run, as its user would see it. */
+/** The visible failure of a run. */
 export type Symptom = Readonly<{
   kind: 'fails' | 'hangs' | 'crashes' | 'check-fails' | 'leaves-more'
-  /** Such as `the program fails (exit 1)`. */
+  /** For example `the program fails (exit 1)`. */
   text: string
   /** The last line that the program or the check printed. */
   said?: string
@@ -13,22 +13,24 @@ export type Symptom = Readonly<{
   limits?: Partial<Inventory>
 }>
 
-const saidIn = ({ why }: CommandResult): Pick<Symptom, 'said'> => (why === undefined ? {} : { said: why })
+const lastLineOf = ({ why }: CommandResult): Pick<Symptom, 'said'> => (why === undefined ? {} : { said: why })
 
 /** A shell reports a crash of its command as 128 + the signal: SIGILL, SIGABRT, SIGBUS, SIGFPE or SIGSEGV. */
 const CRASH = /^(?:SIG\w+|exit 13[24569])$/
 
-/** `timeout`: milliseconds that the program was given. */
+/** `timeout`: the program's time limit in milliseconds. */
 export const symptomOfProgram = (result: CommandResult, timeout: number): Symptom | undefined => {
   const { code } = result
   if (code === OK) return undefined
   if (code === NO_ANSWER) return { kind: 'hangs', text: `the program does not end within ${timeout / 1000} s` }
   const kind = CRASH.test(code) ? 'crashes' : 'fails'
-  return { kind, text: `the program ${kind} (${code})`, ...saidIn(result) }
+  return { kind, text: `the program ${kind} (${code})`, ...lastLineOf(result) }
 }
 
 export const symptomOfCheck = (result: CommandResult): Symptom | undefined =>
-  result.code === OK ? undefined : { kind: 'check-fails', text: `the check fails (${result.code})`, ...saidIn(result) }
+  result.code === OK
+    ? undefined
+    : { kind: 'check-fails', text: `the check fails (${result.code})`, ...lastLineOf(result) }
 
 export const symptomOfInventory = (found: Inventory, clean: Inventory): Symptom | undefined => {
   const kinds = RESOURCE_KINDS.filter((kind) => found[kind] > clean[kind])

@@ -1,5 +1,5 @@
 import { commandText } from '../file/own-programs.ts'
-import { many } from '../judge/words.ts'
+import { many } from '../evaluate/format.ts'
 import type { Report, ReportedFinding } from './report.ts'
 
 export const verdictText = ({ findings }: Report): string =>
@@ -9,7 +9,7 @@ export const repeatCommand = ({ scenario }: ReportedFinding): string => `hsmlab 
 
 export const NOT_REPEATED = 'It did not fail in the same way when it was run again, so its scenario may pass.'
 
-/** How much was tried, and what was not. */
+/** Summarizes how many plans were tried and how many were skipped. */
 export const coverageText = ({ calls, runs, millis, notTried, unrecorded, isInterrupted }: Report): string =>
   [
     `${many(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${many(calls.length, 'call')} of the clean run.`,

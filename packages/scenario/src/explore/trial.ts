@@ -6,7 +6,7 @@ import { type Problem, type ProductStatus, type ProgramCall, readFault, wholeRec
 import { commands, type Commands } from '../command/commands.ts'
 import type { Command } from '../file/own-programs.ts'
 import type { Inventory } from '../file/resources.ts'
-import type { Answer } from '../run/product.ts'
+import type { AsyncResult } from '../run/product.ts'
 import { secretsIn } from '../run/run-scenario.ts'
 import { inventoryOf } from '../runner/inventory.ts'
 import { faultMembers, OUTAGE_MILLIS, type Plan } from './plan.ts'
@@ -17,34 +17,34 @@ export type Trial = Readonly<{
   plan: Plan
   /** `undefined`: the program survived. */
   symptom: Symptom | undefined
-  /** False: the program did not make a call that the plan names. */
+  /** False if the program did not make one of the calls that the plan targets. */
   isReached: boolean
   calls: ReadonlyArray<ProgramCall>
   /** The first and the last lines that the program and the check printed. */
   output: ReadonlyArray<string>
 }>
 
-/** A trial with what only the clean run is asked for. `millis`: how long the program took. */
+/** A trial with additional data that is read only from the clean run. `millis`: the program's run time. */
 export type FullTrial = Trial &
   Readonly<{ millis: number; unrecorded: number; inventory: Inventory; status: ProductStatus }>
 
-/** What all runs of a search have in common. */
+/** The settings that all runs of a search share. */
 export type Subject = Readonly<{
   command: Command
   check: Command | undefined
-  /** With the saved state to start from. */
+  /** The options of the instance, including the saved state to start from. */
   product: PrivateOptions
-  /** Milliseconds for the program. */
+  /** The program's time limit in milliseconds. */
   timeout: number
-  /** What the clean run left. `undefined` in that run. */
+  /** The resources that existed after the clean run. `undefined` during the clean run itself. */
   clean: Inventory | undefined
   signal: AbortSignal
 }>
 
-/** Milliseconds for the setup, the check, and the program in the clean run. */
-export const PLAIN_TIMEOUT_MILLIS = 600_000
+/** The time limit for the setup, the check, and the program in the clean run. */
+export const DEFAULT_TIMEOUT_MILLIS = 600_000
 
-/** Starts commands as a scenario does. */
+/** Creates the same command runner that scenarios use, with secrets masked in the output. */
 export const commandsOn = (variables: Environment, signal: AbortSignal): Commands => {
   const secrets = [READY_MADE.admin.password, READY_MADE.cryptoUser.password, ...secretsIn(variables)]
   return commands({ variables, signal, now: () => performance.now(), secrets: () => secrets })
@@ -52,7 +52,7 @@ export const commandsOn = (variables: Environment, signal: AbortSignal): Command
 
 type Control = Pick<ControlClient, 'call'>
 
-const inject = async (control: Control, plan: Plan): Answer<unknown> => {
+const inject = async (control: Control, plan: Plan): AsyncResult<unknown> => {
   for (const planned of plan) {
     const fault = readFault(faultMembers(planned, false))
     if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
@@ -69,7 +69,7 @@ const isReached = (plan: Plan, calls: ReadonlyArray<ProgramCall>): boolean =>
       fault._tag === 'outage' || calls.some(({ name, nth }) => name === fault.call.name && nth === fault.call.nth),
   )
 
-/** Reports a failed step of hsmlab so that nobody takes it for a finding. */
+/** Words the error so that it cannot be mistaken for a finding about the user's program. */
 const hsmlabFailed = (step: string, { code, message }: Problem): E.Either<Problem, never> =>
   E.left({ code, message: `hsmlab could not ${step}. This is not a failure of your program. ${message}` })
 
@@ -79,7 +79,7 @@ export const runUnderFaults = async (
   runner: Pick<Commands, 'run'>,
   { command, check, timeout, signal }: Pick<Subject, 'command' | 'check' | 'timeout' | 'signal'>,
   plan: Plan,
-): Answer<Pick<FullTrial, 'symptom' | 'calls' | 'millis' | 'unrecorded'>> => {
+): AsyncResult<Pick<FullTrial, 'symptom' | 'calls' | 'millis' | 'unrecorded'>> => {
   const injected = await inject(control, plan)
   if (E.isLeft(injected)) return hsmlabFailed('inject a fault', injected.left)
   const started = await control.call('startRecording', {})
@@ -97,19 +97,19 @@ export const runUnderFaults = async (
 
   const runCheck = async (): Promise<Symptom | undefined> => {
     if (check === undefined || signal.aborted) return undefined
-    return symptomOfCheck(await runner.run('check', check, PLAIN_TIMEOUT_MILLIS))
+    return symptomOfCheck(await runner.run('check', check, DEFAULT_TIMEOUT_MILLIS))
   }
   const symptom = symptomOfProgram(result, timeout) ?? (await runCheck())
   return E.right({ symptom, calls: recording.right.calls, millis, unrecorded: recording.right.dropped })
 }
 
 /** Runs the program once, on a new instance in the saved state. Left: hsmlab failed, not the program. */
-export const runTrial = async (host: Host, subject: Subject, plan: Plan): Answer<FullTrial> => {
+export const runTrial = async (host: Host, subject: Subject, plan: Plan): AsyncResult<FullTrial> => {
   const { clean, signal } = subject
   const variables = await host.start(subject.product)
   if (E.isLeft(variables)) return variables
   const runner = commandsOn(variables.right, signal)
-  return withControl(host.dataDirectory, async (control): Answer<FullTrial> => {
+  return withControl(host.dataDirectory, async (control): AsyncResult<FullTrial> => {
     const status = await control.call('status', {})
     if (E.isLeft(status)) return status
     const run = await runUnderFaults(control, runner, subject, plan)

@@ -6,7 +6,10 @@ import type { Step } from './steps.ts'
 export type Fires = ParamsOf<'alarmFires'>
 export type Quiet = ParamsOf<'alarmQuiet'>
 
-/** The controller asks each HSM once a second, and misses it after three. A run waits so long before it moves the time. */
+/**
+ * The controller polls each HSM once per second, and detects a failure after three polls. A run waits for that before it advances the
+ * clock.
+ */
 export const SETTLE_MILLIS = 4000
 
 export const firesOf = ({ assertions = [] }: Scenario): ReadonlyArray<Fires> =>
@@ -15,24 +18,24 @@ export const firesOf = ({ assertions = [] }: Scenario): ReadonlyArray<Fires> =>
 export const quietOf = ({ assertions = [] }: Scenario): ReadonlyArray<Quiet> =>
   assertions.flatMap(({ _tag, params }) => (_tag === 'alarmQuiet' ? [params] : []))
 
-/** Whether a run moves the Region's time. */
+/** Whether a scenario has assertions about alarms. Its run then advances the Region's clock. */
 export const assertsAlarms = (scenario: Scenario): boolean => firesOf(scenario).length + quietOf(scenario).length > 0
 
 /** The step that should make the alarm fire. */
 export const causeOf = ({ timeline = [] }: Scenario, { after }: Fires): Step | undefined =>
   timeline.find((step) => (after === undefined ? step._tag === 'fault' : step.name === after))
 
-/** The step from whose end the alarm should clear. A fault that lasts ends when it is healed. */
-export const cureOf = (scenario: Scenario, fires: Fires): Step | undefined =>
+/** The step after which the alarm should clear. For a lasting fault, the time of its healing counts. */
+export const healingStepOf = (scenario: Scenario, fires: Fires): Step | undefined =>
   fires.healedBy === undefined
     ? causeOf(scenario, fires)
     : scenario.timeline?.find(({ name }) => name === fires.healedBy)
 
-/** Whether the alarms get time to answer a step. */
+/** Whether the run waits for the alarms to react to a step. */
 export const isWatched = (scenario: Scenario, step: Step): boolean =>
   assertsAlarms(scenario) &&
   (step._tag === 'fault' ||
-    firesOf(scenario).some((fires) => [causeOf(scenario, fires), cureOf(scenario, fires)].includes(step)))
+    firesOf(scenario).some((fires) => [causeOf(scenario, fires), healingStepOf(scenario, fires)].includes(step)))
 
 export const checkFires = (scenario: Scenario, fires: Fires, path: Mistake['path']): Mistake[] => {
   const { timeline = [] } = scenario
@@ -41,17 +44,17 @@ export const checkFires = (scenario: Scenario, fires: Fires, path: Mistake['path
     fires[key] === undefined ? [] : unknown([...path, key], 'step named', fires[key], names),
   )
   if (unknownSteps.length > 0) return unknownSteps
-  const [cause, cure] = [causeOf(scenario, fires), cureOf(scenario, fires)]
-  if (cause === undefined || cure === undefined)
+  const [cause, healing] = [causeOf(scenario, fires), healingStepOf(scenario, fires)]
+  if (cause === undefined || healing === undefined)
     return [{ path, message: 'the timeline has no fault; add one, or name the step that causes the alarm in after' }]
   return [
-    ...mistakeIf(timeline.indexOf(cure) < timeline.indexOf(cause), path, 'healedBy names a step before the cause'),
+    ...mistakeIf(timeline.indexOf(healing) < timeline.indexOf(cause), path, 'healedBy names a step before the cause'),
     ...mistakeIf(fires.healedBy !== undefined && fires.clearsWithin === undefined, path, 'healedBy needs clearsWithin'),
   ]
 }
 
-/** Steps wait for the alarms, but the times of clients and of other assertions do not. */
-export const doubtPace = (scenario: Scenario): Mistake[] => {
+/** Warns about timing: steps wait for the alarms, but the times of clients and of other assertions do not shift. */
+export const paceWarnings = (scenario: Scenario): Mistake[] => {
   const { timeline = [], load = [], assertions = [] } = scenario
   const hasTimes =
     load.some(({ start, stop }) => (start ?? stop) !== undefined) ||

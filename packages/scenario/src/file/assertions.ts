@@ -56,7 +56,7 @@ export const ASSERTIONS = {
   audit: fixed('complete'),
   replay: fixed('verifies'),
   converges: object('converges', { within: duration }, {}),
-  /** The times of these two are in the Region's time. `after` and `healedBy` name steps. */
+  /** The two alarm assertions measure time on the Region's clock. `after` and `healedBy` name steps. */
   alarmFires: object(
     'alarmFires',
     { name: text, within: duration },

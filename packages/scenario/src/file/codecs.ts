@@ -4,7 +4,7 @@ import { closest, isObject } from '@hsmlab/event-sourcing'
 import { DURATION_PATTERN, readDuration } from '@hsmlab/user-files'
 import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 
-/** A piece of a JSON schema (draft-07). */
+/** A fragment of a JSON schema (draft-07). */
 export type JsonSchema = Readonly<Record<string, unknown>>
 
 /**
@@ -15,7 +15,7 @@ export type Field<A> = t.Type<A, unknown> & Readonly<{ schema: JsonSchema }>
 
 export const field = <A>(codec: t.Type<A, unknown>, schema: JsonSchema): Field<A> => Object.assign(codec, { schema })
 
-/** Refuses a value. The message must not quote the value, except for a misspelled word. */
+/** Returns a validation error. The message must not quote the value, except for a misspelled keyword. */
 const refused = (value: unknown, context: t.Context, message: string): t.Validation<never> =>
   t.failure(value, context, message)
 
@@ -39,12 +39,12 @@ export const written = <A>(name: string, schema: JsonSchema, read: (value: unkno
     { ...schema, description: name },
   )
 
-/** Text that matches the pattern. */
+/** The schema of a string that matches the pattern. */
 export const form = (pattern: RegExp): JsonSchema => ({ type: 'string', pattern: pattern.source })
 
 const DURATION_MILLIS_MAX = 3_600_000
 
-/** `1500ms`, `1.5s`, `1m30s`; in whole milliseconds. An hour at most. */
+/** A duration such as `1500ms`, `1.5s` or `1m30s`, decoded to whole milliseconds. The maximum is one hour. */
 export const duration = written(
   'a time of at most an hour, such as 500ms, 5s or 2m',
   form(DURATION_PATTERN),
@@ -66,7 +66,7 @@ export const rate = written(`closed, or a number of calls such as 50/s, at most 
 
 const SHARE = /^(\d{1,3}(?:\.\d{1,4})?)%$/
 
-/** A fraction of one: `99.5%` is 0.995. */
+/** A percentage, decoded to a fraction: `99.5%` is 0.995. */
 export const share = written('a share from 0% to 100%, such as 99.5%', form(SHARE), (value) => {
   const percent = Number((typeof value === 'string' ? SHARE.exec(value) : null)?.[1])
   return percent >= 0 && percent <= 100 ? percent / 100 : undefined
@@ -98,7 +98,7 @@ export const username = written('a user name: lower-case letters, digits and _, 
   typeof value === 'string' && USERNAME.test(value) ? value : undefined,
 )
 
-/** One of the given words. `what` names them in errors, such as `fault`. */
+/** One of the given keywords. `what` is their name in error messages, such as `fault`. */
 export const word = <const Word extends string>(what: string, words: ReadonlyArray<Word>): Field<Word> =>
   field(
     new t.Type<Word, unknown>(
@@ -123,7 +123,7 @@ type Of<F extends Fields> = { readonly [K in keyof F]: F[K] extends t.Decoder<un
 export const schemasOf = (fields: Fields): JsonSchema =>
   Object.fromEntries(Object.entries(fields).map(([key, { schema }]) => [key, schema]))
 
-/** Puts the key before `must be …` when the value stands directly under it. */
+/** Prefixes a `must be …` message with the key, if the error is about that key's own value. */
 const withKey = (key: string, depth: number, error: t.ValidationError): t.ValidationError =>
   error.context.length === depth && error.message?.startsWith('must be') === true
     ? { ...error, message: `${key} ${error.message}` }

@@ -8,12 +8,12 @@ import type { LoadClient, LoadKind, Scenario } from './scenario.ts'
 import type { KeyType, Step } from './steps.ts'
 import { actionsOf, isOwnClient, needsFresh, needsRows } from './uses.ts'
 
-/** The ready-made cluster has an HSM in each of so many zones. */
+/** The number of zones in which the ready-made cluster has an HSM. */
 const ZONES = 3
 
 type Key = Readonly<{ name: string; type: KeyType }>
 
-/** The keys that `setup` and the first `steps` steps make. */
+/** The keys that `setup` and the first `steps` steps create. */
 const keysOf = ({ setup, timeline = [] }: Scenario, steps = Infinity): ReadonlyArray<Key> => [
   ...(setup?.keys ?? []).map(({ name, type = 'ec' }) => ({ name, type })),
   ...timeline
@@ -35,7 +35,7 @@ const usersOf = (scenario: Scenario): ReadonlyArray<string> => [
   ...actionsOf(scenario).flatMap((action) => (action.do === 'create-user' ? [action.user] : [])),
 ]
 
-/** The most HSMs that a run can number. A product that runs already may have any number, and HSMs that fail are replaced. */
+/** The highest HSM number that a run can assign. An existing instance may have any number of HSMs, and failed HSMs are replaced. */
 const hsmsAtMost = (scenario: Scenario): number => {
   const { setup, timeline = [] } = scenario
   const addsHsms = timeline.some(
@@ -113,7 +113,7 @@ const checkTimeline = (scenario: Scenario): Mistake[] => {
   })
 }
 
-/** The keys of a client that only some kinds have. */
+/** Client settings that are valid only for some kinds of load. */
 const ONLY_FOR: Readonly<Record<string, ReadonlyArray<LoadKind>>> = {
   command: ['command'],
   timeout: ['command', 'http'],
@@ -176,7 +176,7 @@ const checkSetup = ({ setup = {} }: Scenario): Mistake[] => {
   ]
 }
 
-/** When the load ends at the latest. An action may take any time. */
+/** The latest time at which the load can end. An action has no time limit. */
 const endAtMost = ({ duration, timeline = [] }: Scenario): number =>
   Math.max(
     duration,
@@ -241,7 +241,7 @@ const checkAssertion = (scenario: Scenario, { _tag, params }: Assertion, i: numb
   }
 }
 
-/** Finds the mistakes between values with which no run can pass. */
+/** Finds combinations of values with which no run can pass. */
 export const crossCheck = (scenario: Scenario): ReadonlyArray<Mistake> => {
   const { program, load = [], assertions = [] } = scenario
   const isUnclear = program !== undefined && (program.command === undefined) === (program.service === undefined)

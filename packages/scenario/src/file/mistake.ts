@@ -1,6 +1,6 @@
 import { closest } from '@hsmlab/event-sourcing'
 
-/** A mistake in a scenario, with the keys that lead to it. */
+/** An error in a scenario, with the path of YAML keys to its location. */
 export type Mistake = Readonly<{ path: ReadonlyArray<string>; message: string }>
 
 export const mistakeIf = (isWrong: boolean, path: Mistake['path'], message: string): Mistake[] =>

@@ -1,7 +1,7 @@
 import { isObject } from '@hsmlab/event-sourcing'
 import { count, duration, type Field, form, object, text, word, written } from './codecs.ts'
 
-/** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which no shell sees. */
+/** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which run without a shell. */
 export type Command = string | readonly [string, ...string[]]
 
 const isText = (value: unknown): value is string => typeof value === 'string' && !value.includes('\0')
@@ -18,13 +18,13 @@ export const command: Field<Command> = written(
 
 const PLAIN_WORD = /^[\w@%+=:,./-]+$/
 
-/** A command as it would be typed. */
+/** Formats a command as a shell line. */
 export const commandText = (own: Command): string =>
   typeof own === 'string'
     ? own.trim()
     : own.map((each) => (PLAIN_WORD.test(each) ? each : `'${each.replaceAll("'", String.raw`'\''`)}'`)).join(' ')
 
-/** Stands in a URL for the free port that the scenario's `program` gets in its variable PORT. */
+/** A placeholder in URLs for the free port that the scenario's `program` receives in the variable PORT. */
 export const PORT = '$PORT'
 
 export const withPort = (address: string, port: number): string => address.replaceAll(PORT, String(port))
@@ -51,7 +51,7 @@ const headers = written(
   },
 )
 
-/** The keys of a client of the kind `http`. */
+/** The settings of a client of the kind `http`. */
 export const REQUEST = {
   url,
   method: word('method', ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE']),
@@ -59,7 +59,7 @@ export const REQUEST = {
   body: text,
 }
 
-/** How long a command or a request may take unless the scenario says otherwise, in milliseconds. */
+/** The default time limit of a command or a request. */
 export const TIMEOUT_MILLIS = 60_000
 
 const SERVICE = /^[\w.-]+$/
@@ -68,7 +68,7 @@ const service = written('the name of a service in a compose file', form(SERVICE)
   typeof value === 'string' && SERVICE.test(value) ? value : undefined,
 )
 
-/** A command or a container that runs as long as the load. It is ready when all that `ready` names is so. */
+/** A command or a container that runs for the duration of the load. The program is ready when every condition in `ready` holds. */
 export const program = object(
   'program',
   {},

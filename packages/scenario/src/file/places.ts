@@ -1,7 +1,7 @@
 /**
- * Names for places that work on any cluster. `zone-1` to `zone-9` are its zones in order, and `hsm-1` to `hsm-29` its
- * HSMs in the order of their zones. `creator of k1` is the HSM that created the key k1. The seed of the run chooses
- * `any-zone` and `any-hsm`. All other words are real names.
+ * Symbolic names of places, which work on any cluster. `zone-1` to `zone-9` are the zones in order, and `hsm-1` to `hsm-29` are the HSMs in
+ * zone order. `creator of k1` is the HSM that created the key k1. The seed of the run chooses `any-zone` and `any-hsm`. All other names are
+ * literal.
  */
 export type SymbolicPlace =
   | Readonly<{ _tag: 'zone'; number: number; isNats: boolean }>
@@ -9,14 +9,14 @@ export type SymbolicPlace =
   | Readonly<{ _tag: 'creator'; key: string }>
   | Readonly<{ _tag: 'any'; what: 'zone' | 'hsm' }>
 
-export const symbolicPlace = (word: string): SymbolicPlace | undefined => {
-  const zone = /^(nats-)?zone-([1-9])$/.exec(word)
+export const symbolicPlace = (text: string): SymbolicPlace | undefined => {
+  const zone = /^(nats-)?zone-([1-9])$/.exec(text)
   if (zone !== null) return { _tag: 'zone', number: Number(zone[2]), isNats: zone[1] !== undefined }
-  const hsm = /^hsm-([1-9]|[12]\d)$/.exec(word)
+  const hsm = /^hsm-([1-9]|[12]\d)$/.exec(text)
   if (hsm !== null) return { _tag: 'hsm', number: Number(hsm[1]) }
-  if (word === 'any-zone') return { _tag: 'any', what: 'zone' }
-  if (word === 'any-hsm') return { _tag: 'any', what: 'hsm' }
-  const creator = /^creator of ([A-Za-z][A-Za-z0-9_-]*)$/.exec(word)
+  if (text === 'any-zone') return { _tag: 'any', what: 'zone' }
+  if (text === 'any-hsm') return { _tag: 'any', what: 'hsm' }
+  const creator = /^creator of ([A-Za-z][A-Za-z0-9_-]*)$/.exec(text)
   return creator?.[1] === undefined ? undefined : { _tag: 'creator', key: creator[1] }
 }
 
@@ -25,7 +25,7 @@ const exampleOf = (place: SymbolicPlace): string => {
   return place._tag === 'any' && place.what === 'zone' ? 'us-east-1a' : 'hsm-aaaaaaaaaaa'
 }
 
-/** Replaces each symbolic place in a value of a fault: in a text, in a list, or in a text with commas. */
+/** Replaces each symbolic place in a fault's parameter, which may be a string, a list or a comma-separated string. */
 export const replacePlaces = (value: unknown, place: (place: SymbolicPlace) => string): unknown => {
   if (Array.isArray(value)) return value.map((each) => replacePlaces(each, place))
   if (typeof value !== 'string') return value
@@ -41,7 +41,7 @@ export const replacePlaces = (value: unknown, place: (place: SymbolicPlace) => s
 /** Puts example places into a fault, so that it can be validated without a cluster. */
 export const withExamplePlaces = (value: unknown): unknown => replacePlaces(value, exampleOf)
 
-/** The symbolic places in a value of a fault. */
+/** Lists the symbolic places in a fault's parameter. */
 export const placesIn = (value: unknown): ReadonlyArray<SymbolicPlace> => {
   const found: SymbolicPlace[] = []
   replacePlaces(value, (place) => {

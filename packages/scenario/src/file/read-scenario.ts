@@ -3,7 +3,7 @@ import type * as t from 'io-ts'
 import { type FileProblem, withPlainYamlSpaces } from '@hsmlab/user-files'
 import { decodeYaml, type ReadYaml } from '@hsmlab/user-files/yaml'
 import { crossCheck } from './cross-check.ts'
-import { doubtsOf, type Surroundings } from './doubts.ts'
+import { warningsOf, type Surroundings } from './warnings.ts'
 import { Scenario } from './scenario.ts'
 
 type Read<A> = E.Either<ReadonlyArray<FileProblem>, A>
@@ -26,10 +26,10 @@ const scenarioIn = ({ value, lineAt }: ReadYaml): Read<Scenario> => {
 /** Reads a scenario. Left: all errors, in the order of their lines. */
 export const readScenario = (source: string): Read<Scenario> => decodeYaml(source, scenarioIn)
 
-/** The mistakes of a scenario that has been read, with which it would run and not test what was meant. */
-export const doubtsAbout = (source: string, scenario: Scenario, known: Surroundings): ReadonlyArray<FileProblem> => {
+/** Warnings about a valid scenario that would run but not test what its author intended. */
+export const warningsAbout = (source: string, scenario: Scenario, known: Surroundings): ReadonlyArray<FileProblem> => {
   const yaml = decodeYaml(withPlainYamlSpaces(source), E.right)
-  return doubtsOf(scenario, known)
+  return warningsOf(scenario, known)
     .map(({ path, message }) => ({ line: E.isRight(yaml) ? yaml.right.lineAt(path) : 1, message }))
     .toSorted((a, b) => a.line - b.line)
 }

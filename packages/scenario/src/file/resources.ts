@@ -1,4 +1,4 @@
-/** What a run can leave behind, with its name in reports. Each key of a pair counts. */
+/** The kinds of resources that a run can leave behind, with their names in reports. A key pair counts as two keys. */
 export const RESOURCES = {
   hsmKeys: 'keys in the HSMs',
   hsmUsers: 'HSM users',
@@ -15,5 +15,5 @@ export const RESOURCES = {
 export type ResourceKind = keyof typeof RESOURCES
 export const RESOURCE_KINDS = Object.keys(RESOURCES) as ReadonlyArray<ResourceKind>
 
-/** How many of each a product holds. What is being deleted does not count. */
+/** The number of resources of each kind in an instance. Resources that are being deleted do not count. */
 export type Inventory = Readonly<Record<ResourceKind, number>>

@@ -4,7 +4,7 @@ import { count, duration, field, flag, listOf, name, object, rate, text, usernam
 import { command, program, REQUEST } from './own-programs.ts'
 import { KEY_TYPES, ROLES, step } from './steps.ts'
 
-/** The calls that a client repeats. */
+/** The kinds of calls that a client can repeat. */
 export const LOAD_KINDS = [
   'sign-p256',
   'sign-rsa',
@@ -41,7 +41,7 @@ const loadClient = object(
     key: name,
     command,
     ...REQUEST,
-    /** How long a command or a request may take. */
+    /** The time limit of a command or a request. */
     timeout: duration,
   },
 )
@@ -51,7 +51,7 @@ const setup = object(
   'setup',
   {},
   {
-    /** `empty`: a product without the ready-made cluster. */
+    /** `empty`: an instance without the ready-made cluster. */
     product: word('product', ['ready-made', 'empty']),
     /** Arguments of `hsmlab up`. */
     options: listOf('options', text, 100),
@@ -72,7 +72,7 @@ export const Scenario = object(
   {
     description: text,
     requires: word('way to run', ['nats']),
-    /** The product does what AWS does where hsmlab is more lenient. A scenario that tests the user's program wants that. */
+    /** Makes hsmlab as strict as AWS where it is lenient by default. Scenarios that test the user's program should use this. */
     strict: flag,
     setup,
     program,

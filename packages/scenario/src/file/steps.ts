@@ -8,13 +8,13 @@ import { at, duration, type Field, field, flag, type JsonSchema, name, object, t
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
 
-/** `kms`: a KMS key, in the key store that KMS has in the cluster. */
+/** `kms`: a KMS key in the cluster's custom key store. */
 export const KEY_TYPES = ['aes', 'ec', 'rsa', 'kms'] as const
 export type KeyType = (typeof KEY_TYPES)[number]
 export const ROLES = ['admin', 'crypto-user'] as const
 export type Role = (typeof ROLES)[number]
 
-/** What KMS and RDS say of a key store in trouble: exceptions, and the ConnectionErrorCode of DescribeCustomKeyStores. */
+/** The errors that KMS and RDS report for a failing key store: exceptions, and the ConnectionErrorCode of DescribeCustomKeyStores. */
 const KMS_CODES = [
   'KMSInvalidStateException',
   'CloudHsmClusterInvalidConfigurationException',
@@ -41,7 +41,7 @@ const expected = word<Expected>('outcome', [
 
 const expect = { expect: expected }
 
-/** The actions by the word after `do`. */
+/** The actions, by the value of `do`. */
 export const ACTIONS = {
   'create-key': object('create-key', { key: name }, { type: word('type of key', KEY_TYPES), session: flag, ...expect }),
   'delete-key': object('delete-key', { key: name }, expect),
@@ -155,7 +155,7 @@ const codec = new t.Type<Step, unknown>(
   (value) => value,
 )
 
-/** The keys that several kinds of steps have. `variant` refers to them with `true`. */
+/** The keys that several kinds of steps share. `variant` refers to them with `true`. */
 const COMMON = { at: duration.schema, name: name.schema, for: duration.schema, expect: expected.schema }
 
 /** The schema of a step whose member `kind` is `word`. */
@@ -198,7 +198,7 @@ const described = (own: (typeof faultNames)[number]): JsonSchema => ({
   description: faultKind(own).summary,
 })
 
-/** One step of the timeline. Its schema lists faults and actions first, then the keys of the chosen one. */
+/** One step of the timeline. The schema first lists the faults and actions, and then the keys that each of them allows. */
 export const step: Field<Step> = field(codec, {
   type: 'object',
   properties: {

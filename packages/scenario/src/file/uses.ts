@@ -5,7 +5,7 @@ import type { Action } from './steps.ts'
 export const actionsOf = ({ timeline = [] }: Scenario): ReadonlyArray<Action> =>
   timeline.flatMap((step) => (step._tag === 'action' ? [step.action] : []))
 
-/** Whether the calls of a client are those of the user's program, not of one that hsmlab brings. */
+/** Whether a client calls the user's program instead of a built-in load generator. */
 export const isOwnClient = ({ kind }: Pick<LoadClient, 'kind'>): boolean => kind === 'command' || kind === 'http'
 
 /** Whether a scenario starts commands. */
@@ -14,7 +14,7 @@ export const runsCommands = (scenario: Scenario): boolean =>
   (scenario.load ?? []).some(({ kind }) => kind === 'command') ||
   actionsOf(scenario).some((action) => action.do === 'run')
 
-/** Whether a scenario tests a program of the user: it starts commands, or asks a URL. */
+/** Whether a scenario tests the user's program, by starting commands or requesting a URL. */
 export const testsOwnProgram = (scenario: Scenario): boolean =>
   runsCommands(scenario) || (scenario.load ?? []).some(isOwnClient)
 
@@ -22,10 +22,10 @@ export const testsOwnProgram = (scenario: Scenario): boolean =>
 export const usesPort = ({ program, load = [] }: Scenario): boolean =>
   [program?.ready, ...load].some((each) => each?.url?.includes(PORT) === true)
 
-/** Whether a scenario wants a product that is as strict as AWS. */
+/** Whether a scenario needs an instance in strict mode. */
 export const wantsStrict = (scenario: Scenario): boolean => scenario.strict ?? testsOwnProgram(scenario)
 
-/** Why a scenario needs a product of its own. `undefined`: it can use any product. `hasDocker`: docker does its faults. */
+/** Returns why a scenario needs a new instance, or `undefined` if any instance works. `hasDocker`: docker injects the faults. */
 export const needsFresh = (scenario: Scenario, hasDocker = false): string | undefined => {
   const { requires, setup } = scenario
   if (requires === 'nats' && !hasDocker) return 'it stops NATS servers, which a running product cannot do'

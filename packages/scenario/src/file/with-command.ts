@@ -7,7 +7,7 @@ const NAME = 'command'
 
 type Rate = Extract<Assertion, Readonly<{ _tag: 'successRate' }>>
 
-/** The highest success rate that the scenario asks for in each window of time. Without any, every run must succeed. */
+/** The highest success rate that the scenario requires in each time window. By default, every run must succeed. */
 const ratesOf = (assertions: ReadonlyArray<Assertion>): ReadonlyArray<Rate> => {
   const byWindow = new Map<string, Rate['params']>()
   for (const { _tag, params } of assertions) {
@@ -19,12 +19,12 @@ const ratesOf = (assertions: ReadonlyArray<Assertion>): ReadonlyArray<Rate> => {
   return rates.map((params) => ({ _tag: 'successRate', params: { ...params, of: NAME } }))
 }
 
-/** Limits of time and return codes were written for single calls, and say nothing of a whole program. */
+/** These assertions are about single calls, so their limits and return codes do not apply to a whole program. */
 const OF_CALLS: ReadonlySet<Assertion['_tag']> = new Set(['successRate', 'longestPause', 'slowestCall', 'errors'])
 
 /**
- * The scenario with a command in the place of its clients. A client stays only if a step needs its database.
- * `timeout`: for one run of the command, in milliseconds.
+ * Replaces the clients of a scenario with a command. A client is kept only if a step needs its database. `timeout`: the limit for one run
+ * of the command, in milliseconds.
  */
 export const withCommand = (scenario: Scenario, command: Command, timeout?: number): Scenario => {
   const { load = [], assertions = [] } = scenario

@@ -3,7 +3,7 @@ import { CallFailed, type Program } from '../program/program.ts'
 import { NO_CONNECTION } from './samples.ts'
 import type { LoadTarget } from './target.ts'
 
-/** The return code in an error that a call threw. */
+/** Extracts the return code from an error that a call threw. */
 export const codeOfError = (error: unknown): string => (error instanceof CallFailed ? error.code : NO_CONNECTION)
 
 /** One program, shared by its threads. It connects and logs in again after its connection was lost. */
@@ -26,7 +26,7 @@ const open = async ({ pkcs11Socket, pin }: Target): Promise<Program> => {
   }
 }
 
-/** Returns the program while it is connected, otherwise a new one. Earlier callers have already got the error. */
+/** Returns the program if it is still connected, and otherwise connects again. Earlier callers have already received the error. */
 const reopen = async (before: Promise<Program> | undefined, target: Target): Promise<Program> => {
   const program = await before?.catch(() => undefined)
   return program === undefined || program.isClosed() ? open(target) : program

@@ -1,19 +1,19 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { Client } from 'pg'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 import { NO_ANSWER, NO_CONNECTION, OK } from './samples.ts'
 import type { Work } from './work.ts'
 
-/** A database of RDS with the rows that an application writes. Codes are those of RDS and PostgreSQL, or CKR_OK. */
+/** An RDS database to which the load writes rows. Methods return an error code of RDS or PostgreSQL, or CKR_OK. */
 export interface Database {
-  /** Makes it once, with its files under a KMS key. */
-  readonly make: (keyArn: string) => Answer<void>
-  /** StartDBInstance, and a wait until it is available. */
+  /** Creates the database once, encrypted with a KMS key. */
+  readonly make: (keyArn: string) => AsyncResult<void>
+  /** Calls StartDBInstance, and waits until the database is available. */
   readonly start: () => Promise<string>
-  /** Writes one row after the other in a connection of its own. `writer`: a name that no other has. */
+  /** Inserts one row per call over a dedicated connection. `writer`: a unique name. */
   readonly writes: (writer: string) => Work
-  /** Whether each row is there whose transaction was acknowledged. */
+  /** Checks that every row with an acknowledged transaction exists. */
   readonly check: () => Promise<string>
 }
 
@@ -26,7 +26,7 @@ const CONNECT_MILLIS_MAX = 5000
 /** The text of the first element with this name. */
 const textIn = (xml: string, name: string): string | undefined => new RegExp(`<${name}>([^<]*)</`).exec(xml)?.[1]
 
-/** `SQLSTATE 57P02`, where PostgreSQL answers. */
+/** Returns a code such as `SQLSTATE 57P02` if the error came from PostgreSQL. */
 const codeOfSql = (error: unknown): string => {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   return /^[0-9A-Z]{5}$/.test(code) ? `SQLSTATE ${code}` : NO_CONNECTION
@@ -36,7 +36,7 @@ export const database = ({ rds }: Pick<Product, 'rds'>, makePassword: () => stri
   const rows = new Set<string>()
   let password = ''
   let endpoint: Readonly<{ host: string; port: number }> | undefined
-  let made: Answer<void> | undefined
+  let made: AsyncResult<void> | undefined
 
   const untilAvailable = async (): Promise<string> => {
     const end = performance.now() + AVAILABLE_MILLIS_MAX
@@ -62,12 +62,12 @@ export const database = ({ rds }: Pick<Product, 'rds'>, makePassword: () => stri
       database: 'postgres',
       connectionTimeoutMillis: CONNECT_MILLIS_MAX,
     })
-    // The next query tells of a lost connection.
+    // The next query reports a lost connection.
     client.on('error', () => undefined)
     await client.connect()
     return client
   }
-  const create = async (keyArn: string): Answer<void> => {
+  const create = async (keyArn: string): AsyncResult<void> => {
     password = makePassword()
     const created = await rds('CreateDBInstance', {
       DBInstanceIdentifier: NAME,
@@ -112,7 +112,7 @@ export const database = ({ rds }: Pick<Product, 'rds'>, makePassword: () => stri
       }
     },
     check: async () => {
-      // The load goes on: later rows may be acknowledged after the query has run.
+      // Takes a snapshot, because the load continues and more rows may be acknowledged after the query.
       const acknowledged = [...rows]
       try {
         const client = await connect()

@@ -20,7 +20,7 @@ export const loginErrand =
     }
   }
 
-/** Creates one user after the other, over the socket of `cloudhsm-cli`. */
+/** Creates one user per call, over the socket of `cloudhsm-cli`. */
 export const createUsersErrand = (target: LoadTarget, label: string): Work => {
   let tool: UserTool | undefined
   let made = 0
@@ -38,14 +38,14 @@ export const createUsersErrand = (target: LoadTarget, label: string): Work => {
   }
 }
 
-/** Writes rows to a database of RDS, whose files are under a KMS key. The first thread makes the database. */
+/** Writes rows to an RDS database that is encrypted with a KMS key. The first thread creates the database. */
 export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: string): Promise<Work> => {
   const made = await database.make(arn)
   if (E.isLeft(made)) throw new Error(made.left.message)
   return database.writes(label)
 }
 
-/** Encrypts and decrypts by KMS, with a key of the cluster's key store. */
+/** Encrypts and decrypts through KMS, with a key in the cluster's custom key store. */
 export const kmsErrand =
   ({ keyStore }: LoadTarget, arn: string): Work =>
   () =>

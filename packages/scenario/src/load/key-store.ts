@@ -4,22 +4,22 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Product } from '../run/product.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'
 
-/** The user by whom KMS works in a cluster. */
+/** The HSM user that KMS logs in as. */
 export const KMS_USER = 'kmsuser'
 
-/** A KMS key, and a ciphertext that it made in the beginning. */
+/** A KMS key, and a ciphertext that was encrypted when the key was created. */
 export type KmsKey = Readonly<{ arn: string; plaintext: string; sealed: string }>
 
-/** The key store that KMS has in the cluster, as a customer works with it. Codes are those of KMS, or CKR_OK. */
+/** The cluster's custom key store, used through the KMS API. Methods return an error code of KMS, or CKR_OK. */
 export interface KeyStore {
-  /** Makes the store if there is none, and connects it. `password`: a new one of `kmsuser`, which KMS does not know. */
+  /** Creates the key store if needed, and connects it. `password`: a new password of `kmsuser` that KMS does not know yet. */
   readonly connect: (password: string | undefined) => Promise<string>
   readonly disconnect: () => Promise<string>
-  /** Left: the code. */
+  /** Left: the error code. */
   readonly createKey: () => Promise<E.Either<string, KmsKey>>
   /** Decrypts the first ciphertext of the key. */
   readonly decrypt: (key: KmsKey) => Promise<string>
-  /** Encrypts something new, and decrypts it. */
+  /** Encrypts a new plaintext, and decrypts the result. */
   readonly encryptAndDecrypt: (arn: string) => Promise<string>
 }
 
@@ -47,7 +47,7 @@ export const keyStore = ({ aws, cluster }: Pick<Product, 'aws' | 'cluster'>): Ke
     return NO_ANSWER
   }
 
-  /** Makes the store, or tells KMS what has changed since. */
+  /** Creates the key store, or updates its settings in KMS. */
   const prepared = async (password: string | undefined): Promise<E.Either<string, string>> => {
     const found = await cluster()
     if (E.isLeft(found)) return store === undefined ? E.left(found.left.message) : E.right(store.id)

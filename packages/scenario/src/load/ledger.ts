@@ -1,4 +1,4 @@
-/** The keys and users that the product acknowledged and must keep. Keys are listed by label. */
+/** The keys and users that hsmlab acknowledged and must not lose. Keys are listed by label. */
 export type Ledger = Readonly<{
   keyMade: (label: string) => void
   keyDeleted: (label: string) => void
@@ -7,7 +7,7 @@ export type Ledger = Readonly<{
   userMade: (username: string) => void
   userDeleted: (username: string) => void
   userUnsure: (username: string) => void
-  /** The cluster is deleted, and all that was in it. */
+  /** Records that the cluster was deleted with all its contents. */
   clusterDeleted: () => void
   facts: () => LedgerFacts
 }>

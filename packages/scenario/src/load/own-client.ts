@@ -7,10 +7,10 @@ import { request } from './request.ts'
 import type { RunningClient } from './run-client.ts'
 import type { Result } from './samples.ts'
 
-/** `port`: that of the scenario's program. `signal`: interrupts the run. */
+/** `port`: the port of the scenario's program. `signal`: interrupts the run. */
 export type OwnTarget = Readonly<{ commands: Commands; port: number; signal: AbortSignal }>
 
-/** Runs a client of the kind `command` or `http`. A call that is under way when the load ends is waited for. */
+/** Runs a client of the kind `command` or `http`. When the load ends, the client waits for calls in progress. */
 export const ownClient = (client: LoadClient, index: number, { commands, port, signal }: OwnTarget): RunningClient => {
   const { name, command, url = '', timeout = TIMEOUT_MILLIS, connections = 1 } = client
   const call = async (): Promise<Result> => {

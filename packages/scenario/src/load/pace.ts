@@ -2,19 +2,19 @@ import type { LoadClient } from '../file/scenario.ts'
 import { pause } from '../run/clock.ts'
 import { INTERRUPTED, OK, type Recorder, type Result } from './samples.ts'
 
-/** The pause of a thread without a rate after a failed call. */
+/** How long a thread without a rate pauses after a failed call. */
 const AFTER_FAILURE_MILLIS = 20
 
 /** When the calls of one thread are due, in milliseconds from the start of the load. */
 export type Pace = Readonly<{
   client: number
   first: number
-  /** 0: each call begins when the one before is answered. */
+  /** The interval between calls. 0: each call starts when the previous call returns. */
   every: number
   stop: number
 }>
 
-/** Calls per second of a client without `rate`. A command runs again as soon as it has ended. */
+/** Calls per second of a client without `rate`. A command has no default rate, and restarts as soon as it exits. */
 const RATE_DEFAULT = 20
 
 /** Spreads the calls of a client evenly over its threads. */
@@ -27,14 +27,14 @@ export const pacesOf = (own: LoadClient, client: number, threads: number): Reado
 export type Paced = Readonly<{
   now: () => number
   ended: AbortSignal
-  /** When `ended` was aborted; `Infinity` before. */
+  /** The time at which `ended` was aborted, and `Infinity` until then. */
   endedAt: () => number
   recorder: Recorder
 }>
 
 /**
- * Makes the calls of one thread until the load ends. A call is due at a fixed time, and its latency counts from then, even if the
- * one before was late. Every call that was due is recorded, as made or as missed.
+ * Sends the calls of one thread until the load ends. Each call has a scheduled time, and its latency counts from that time even if the
+ * previous call was late. Every scheduled call is recorded as sent or as missed.
  */
 export const keepPace = async (
   { client, first, every, stop }: Pace,
@@ -60,6 +60,6 @@ export const keepPace = async (
     if (every === 0) due = now() + AFTER_FAILURE_MILLIS
     else missUntil(now(), true)
   }
-  // A call that fell due in the last moment is not one that the thread was too slow for.
+  // A call that was due in the last interval does not count as missed.
   if (every > 0) missUntil(Math.min(now(), endedAt()) - every, false)
 }

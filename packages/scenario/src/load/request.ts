@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import * as http from 'node:http'
 import * as https from 'node:https'
 import { plainLine } from '../command/output.ts'
-import { seconds } from '../judge/words.ts'
+import { seconds } from '../evaluate/format.ts'
 import { INTERRUPTED, NO_ANSWER, NO_CONNECTION, OK, type Result } from './samples.ts'
 
 export type Request = Readonly<{
@@ -10,16 +10,16 @@ export type Request = Readonly<{
   method?: string
   headers?: Readonly<Record<string, string>>
   body?: string
-  /** For the whole answer, in milliseconds. */
+  /** The time limit for the complete response, in milliseconds. */
   timeout: number
 }>
 
-/** So much of the body of an error explains it. */
-const TOLD_LENGTH_MAX = 4000
+/** Limits how much of a response body is kept as the reason for a failure. */
+const BODY_LENGTH_MAX = 4000
 
 /**
- * Asks a URL of the user's application. A status from 200 to 299 is a success. Each request has a connection of its own, so that
- * none fails because the server has just closed an idle one.
+ * Sends a request to the user's application. A status from 200 to 299 is a success. Each request uses a new connection, so that it cannot
+ * fail because the server has just closed an idle connection.
  */
 export const request = async (asked: Request, signal: AbortSignal): Promise<Result> => {
   const { url, body, method = body === undefined ? 'GET' : 'POST', headers = {}, timeout } = asked
@@ -30,14 +30,18 @@ export const request = async (asked: Request, signal: AbortSignal): Promise<Resu
     sent.destroy(new Error('late'))
   }, timeout)
   try {
-    // An error after the head of the answer also ends its body.
+    // An error after the response headers is also reported by the body's stream.
     sent.on('error', () => undefined).end(body)
     const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
-    let told = ''
-    for await (const chunk of answer.setEncoding('utf8')) if (told.length < TOLD_LENGTH_MAX) told += String(chunk)
+    let responseBody = ''
+    for await (const chunk of answer.setEncoding('utf8'))
+      if (responseBody.length < BODY_LENGTH_MAX) responseBody += String(chunk)
     const { statusCode = 0, statusMessage = '' } = answer
     if (statusCode >= 200 && statusCode < 300) return { code: OK }
-    return { code: `HTTP ${statusCode}`, why: told.trim() === '' ? `${statusCode} ${statusMessage}` : told }
+    return {
+      code: `HTTP ${statusCode}`,
+      why: responseBody.trim() === '' ? `${statusCode} ${statusMessage}` : responseBody,
+    }
   } catch (error) {
     if (signal.aborted) return { code: INTERRUPTED }
     if (isLate) return { code: NO_ANSWER, why: `no whole answer came within ${seconds(timeout)}` }

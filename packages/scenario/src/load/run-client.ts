@@ -7,11 +7,11 @@ import { NO_ANSWER, type Result } from './samples.ts'
 import { type Work, workIn } from './work.ts'
 import type { LoadTarget } from './target.ts'
 
-/** The proxy answers each call within ten seconds, and a login takes four calls. A later answer never comes. */
+/** The proxy responds to each call within ten seconds, and a login takes four calls. After this time the response is considered lost. */
 const ANSWER_MILLIS_MAX = 60_000
 
 export type RunningClient = Readonly<{
-  /** Connects, logs in and creates the keys. Rejects when one of them fails. */
+  /** Connects, logs in and creates the keys. Rejects if a step fails. */
   prepare: () => Promise<void>
   /** Runs until the load ends. */
   run: (paced: Paced) => Promise<void>
@@ -59,7 +59,7 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
   )
   const prepared = new Map<Loop, Awaited<ReturnType<typeof workOf>>>()
 
-  /** After a lost connection, a call begins with a new one. */
+  /** Sends one call, and reconnects first if the connection was lost. */
   const call = async (loop: Loop): Promise<Result> => {
     const ready = prepared.get(loop) ?? (await workOf(client, loop, target).catch(codeOfError))
     if (typeof ready === 'string') return { code: ready }
@@ -71,7 +71,7 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
 
   return {
     prepare: async () => {
-      // One after the other, because many logins at once would be a load of their own.
+      // Threads log in sequentially, because many simultaneous logins would add load.
       for (const loop of loops) {
         if (target.ended.aborted) return
         prepared.set(loop, await workOf(client, loop, target))

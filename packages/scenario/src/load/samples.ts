@@ -1,8 +1,8 @@
-/** How a call ended. */
+/** The outcome of a call. */
 export type Result = Readonly<{
   /** `CKR_OK` for any success; else the first other return value, `exit 1`, `HTTP 503`, or one of the constants below. */
   code: string
-  /** What a failed command or request said. */
+  /** The error output of a failed command or request. */
   why?: string
 }>
 
@@ -10,8 +10,8 @@ export type Result = Readonly<{
 export type Sample = Result & Readonly<{ client: number; at: number; millis: number }>
 
 /**
- * Calls that were due and never made: `count` of them, `every` so many milliseconds from `first` on. `whileFailing`: they fell due
- * during a call that failed. Otherwise the client was behind its rate when the load ended.
+ * Scheduled calls that were never sent: `count` calls at intervals of `every` milliseconds, starting at `first`. `whileFailing`: they were
+ * due during a call that failed. Otherwise the client was behind its rate when the load ended.
  */
 export type Missed = Readonly<{ client: number; first: number; every: number; count: number; whileFailing: boolean }>
 
@@ -20,9 +20,9 @@ export const OK = 'CKR_OK'
 export const NO_CONNECTION = 'no connection'
 /** The call returned CKR_OK with a wrong result. */
 export const WRONG_RESULT = 'wrong result'
-/** No answer came in time. */
+/** The call timed out. */
 export const NO_ANSWER = 'no answer'
-/** The run was interrupted during the call, which does not count. */
+/** The run was interrupted during the call. Such a call is not counted. */
 export const INTERRUPTED = 'interrupted'
 
 /** The load stops at this number of calls. An hour at full speed on a small machine stays below it. */

@@ -2,7 +2,7 @@ import type { Database } from './database.ts'
 import type { KeyStore } from './key-store.ts'
 import type { Ledger } from './ledger.ts'
 
-/** The addresses and logins of the product, for the programs of a load. */
+/** The sockets and credentials that the load's clients use. */
 export type LoadTarget = Readonly<{
   pkcs11Socket: string
   clientSocket: string
@@ -16,6 +16,6 @@ export type LoadTarget = Readonly<{
   passwords: Map<string, string>
   /** Creates a new random password. */
   makePassword: () => string
-  /** Ends the load. */
+  /** Aborted when the load ends. */
   ended: AbortSignal
 }>

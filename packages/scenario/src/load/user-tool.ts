@@ -15,7 +15,7 @@ export type UserTool = Readonly<{
   deleteUser: (username: string, role: Role) => Promise<string>
   /** Gives the user a new password. */
   setPassword: (username: string, role: Role) => Promise<string>
-  /** Deletes the own keys with this label. */
+  /** Deletes the logged-in user's keys with this label. */
   deleteKeys: (label: string) => Promise<string>
   close: () => void
 }>
@@ -66,7 +66,7 @@ const toolOver = (client: LocalClient<ClientMethods>, { ledger, passwords, makeP
   }
 }
 
-/** Connects and logs in, as admin unless told. Left: the error code. */
+/** Connects and logs in, by default as admin. Left: the error code. */
 export const openUserTool = async (
   target: LoadTarget,
   { username, password, role }: Login = { ...target.admin, role: 'admin' },

@@ -175,6 +175,6 @@ export const workIn = async (kind: LoadKind, thread: Thread, target: LoadTarget)
     case 'http':
     case 'login':
     case 'write-rows':
-      return undefined // They need no session.
+      return undefined // These kinds of load need no session.
   }
 }

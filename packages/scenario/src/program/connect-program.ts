@@ -13,7 +13,7 @@ export const connectProgram = async (path: string, generation: Generation = 1): 
   await once(socket, 'connect')
   const client = createP11KitClient((bytes) => void socket.write(bytes.slice()), generation)
   socket.on('data', client.receive)
-  socket.on('error', () => socket.destroy()) // `close` follows.
+  socket.on('error', () => socket.destroy()) // A `close` event follows.
   socket.on('close', () => {
     closed = true
     client.closed()

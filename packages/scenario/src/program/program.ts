@@ -14,7 +14,7 @@ export type Program = Readonly<{
   /** Resolves to the result. Rejects with `CallFailed` when the return value is not CKR_OK. */
   done: <N extends CallName>(name: N, ...values: RequestOf<N>) => Promise<ResponseOf<N>>
   openSession: () => Promise<number>
-  /** `pin` as CloudHSM takes it: `user:password`. */
+  /** `pin` has CloudHSM's format: `user:password`. */
   login: (session: number, pin: string) => Promise<void>
   generateAes: (session: number, template: Template) => Promise<Key>
   generateEc: (session: number, template: Template) => Promise<KeyPair>
@@ -31,11 +31,10 @@ export type Program = Readonly<{
   /** Signs a digest of 32 bytes with CKM_ECDSA. */
   signDigest: (session: number, key: Key, digest: Uint8Array) => Promise<E.Either<CkrName, Uint8Array>>
   close: () => void
-  /** Whether the connection is closed. */
   isClosed: () => boolean
 }>
 
-/** A call returned another value than CKR_OK. */
+/** A call returned a value other than CKR_OK. */
 export class CallFailed extends Error {
   readonly code: CkrName
   constructor(name: CallName, code: CkrName) {

@@ -1,5 +1,5 @@
 import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
-import { seconds } from '../judge/words.ts'
+import { seconds } from '../evaluate/format.ts'
 import { chart, type Frame, line, linear, logarithmic, rows, stacks } from './plot.ts'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 
@@ -8,13 +8,13 @@ const LATENCY_HEIGHT = 170
 const HSM_HEIGHT = 150
 const COLOURS = 8
 
-/** The colour of the n-th of something. */
+/** The CSS class for the colour of the n-th series. */
 const colour = (n: number): string => `c${n % COLOURS}`
 
 const legend = (entries: ReadonlyArray<readonly [style: string, text: string]>): Markup =>
   html`<p class="legend">${entries.map(([style, text]) => html`<span><i class="${style}"></i>${text}</span>`)}</p>`
 
-/** From the start of the load to the last event. */
+/** The time axis, from the start of the load to the last event. */
 export const frameOf = ({ loadMillis, events, hsms, faults }: Report): Frame => ({
   toMillis: Math.max(loadMillis, ...events.map(({ at }) => at), ...hsms.map(({ series }) => series.at(-1)?.at ?? 0)),
   faults,
@@ -30,7 +30,7 @@ export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
     })),
   )
 
-/** A row for each alarm that fired, with a bar for each time in ALARM. */
+/** Draws a row for each alarm that fired, with a bar for each period in ALARM. */
 export const alarmChart = ({ events }: Report, frame: Frame): Markup => {
   const changes = events.flatMap(({ at, alarm }) => (alarm === undefined ? [] : [{ at, ...alarm }]))
   const fired = [...new Set(changes.filter(({ state }) => state === 'ALARM').map(({ name }) => name))]
@@ -56,7 +56,7 @@ type Look = HsmReport['series'][number]
 
 const styleOf = ({ answers, state }: Look): string => (!answers ? 'bad' : state === 'ACTIVE' ? 'good' : 'middling')
 
-/** One bar for each time in which the HSM's state did not change. */
+/** One bar for each period in which the HSM's state did not change. */
 const barsOf = ({ hsmId, availabilityZone, series }: HsmReport) => {
   const turns = series.filter((look, i) => i === 0 || styleOf(look) !== styleOf(series[i - 1] ?? look))
   return turns.map((look, i) => ({

@@ -1,24 +1,24 @@
 import { isOwnClient } from '../file/uses.ts'
-import type { Evidence, SeenCall } from '../judge/evidence.ts'
+import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { OK, type Sample } from '../load/samples.ts'
 import { isFailure } from './program-calls.ts'
 import type { Failure } from './report.ts'
 
-/** The most kinds of failure that a report names. */
+/** The maximum number of failure kinds in a report. */
 const FAILURES_MAX = 20
 
-/** Reasons that differ only in numbers and ids are one. */
+/** Normalizes a reason, so that reasons that differ only in numbers and ids are grouped together. */
 const kindOf = (why = ''): string => why.replaceAll(/\b(?:hsm-)\w+|[\da-f-]*\d[\da-f-]*/gi, '#')
 
 const callText = ({ name, result, reason }: SeenCall): string =>
   `${name} gave ${result}${reason === undefined ? '' : `: ${reason}`}`
 
-/** The clocks of client and product are read at slightly different moments. */
+/** The client and hsmlab read their clocks at slightly different times. */
 const SLACK_MILLIS = 5
 
 /**
- * What the product said to a failed call of a client. For a command or a request that is the last call that failed meanwhile, which
- * may be another program's.
+ * Finds hsmlab's reason for a client's failed call. For a command or a request, this is the last call that failed during it, which may
+ * belong to another program.
  */
 const causeOf = ({ code, at, millis }: Sample, isOwn: boolean, failed: ReadonlyArray<SeenCall>): string | undefined => {
   const meanwhile = failed.filter((call) => call.at >= at - SLACK_MILLIS && call.at <= at + millis + SLACK_MILLIS)

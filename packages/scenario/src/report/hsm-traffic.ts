@@ -1,13 +1,13 @@
 import { binMillis, type HsmTraffic } from '@hsmlab/protocol/local'
-import type { Latencies } from '../judge/statistics.ts'
-import type { Sight } from '../run/watch.ts'
+import type { Latencies } from '../evaluate/statistics.ts'
+import type { Observation } from '../run/watch.ts'
 import type { Bucket } from './report.ts'
 
 const NONE: HsmTraffic = { failed: 0, latencies: [] }
 
 const answeredOf = ({ latencies }: HsmTraffic): number => latencies.reduce((sum, count) => sum + count, 0)
 
-/** The requests between two looks. A lower count means that the client proxy has restarted and counts from 0. */
+/** The requests between two observations. A lower count means that the client proxy has restarted and counts from 0. */
 export const trafficBetween = (before: HsmTraffic, after: HsmTraffic): HsmTraffic => {
   const isAnew =
     after.failed < before.failed || after.latencies.some((count, bin) => count < (before.latencies[bin] ?? 0))
@@ -23,7 +23,7 @@ const nearestRank = (latencies: ReadonlyArray<number>, rank: number): number => 
   return latencies.findIndex((count) => (below += count) >= rank)
 }
 
-/** Rounded up to the end of the histogram's bin, which adds up to 19 %. */
+/** Latencies are rounded up to the upper bound of their histogram bin, which adds at most 19 %. */
 export const latenciesOf = ({ latencies }: HsmTraffic): Latencies | undefined => {
   const count = answeredOf({ failed: 0, latencies })
   if (count === 0) return undefined
@@ -40,12 +40,12 @@ const bucketOf = (at: number, traffic: HsmTraffic): Bucket => ({
 
 /** Requests to one HSM, in the same time buckets as the calls of the clients. */
 export const hsmBuckets = (
-  sights: ReadonlyArray<Sight>,
+  observations: ReadonlyArray<Observation>,
   hsmId: string,
   toMillis: number,
   bucketMillis: number,
 ): ReadonlyArray<Bucket> => {
-  const looks = sights.flatMap(({ at, hsms }) => {
+  const looks = observations.flatMap(({ at, hsms }) => {
     const traffic = hsms.find((hsm) => hsm.hsmId === hsmId)?.traffic
     return traffic === undefined ? [] : [{ at, traffic }]
   })

@@ -1,8 +1,8 @@
 import { type Markup, NOTHING, html as xml } from '@hsmlab/inspect/html'
 import type { Report } from './report.ts'
-import { failureLines, storyLines } from './text.ts'
+import { failureLines, historyLines } from './text.ts'
 
-/** A scenario that ran, or why one could not. */
+/** The report of a scenario, or the reason why it could not run. */
 export type JunitRun = Readonly<{ file: string; report?: Report; problem?: Readonly<{ message: string }> }>
 
 type Case = Readonly<{ name: string; outcome?: 'failure' | 'error' | 'skipped'; message: string }>
@@ -40,13 +40,13 @@ const suiteOf = (run: JunitRun): Markup => {
   const count = (wanted: Case['outcome']): number => cases.filter(({ outcome }) => outcome === wanted).length
   const reasons = report === undefined ? '' : failureLines(report).join('\n')
   const counts = xml`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`
-  const story = report === undefined ? '' : storyLines(report).join('\n')
+  const history = report === undefined ? '' : historyLines(report).join('\n')
   return xml`  <testsuite name="${name}" ${counts} time="${(report?.loadMillis ?? 0) / 1000}">
-${cases.map((one) => caseOf(name, one, reasons))}    <system-out>${story}</system-out>
+${cases.map((one) => caseOf(name, one, reasons))}    <system-out>${history}</system-out>
   </testsuite>\n`
 }
 
-/** What XML 1.0 cannot hold (§2.2). */
+/** Characters that XML 1.0 does not allow (§2.2). */
 const NO_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
 
 /** The runs in JUnit's XML, for CI: a suite for each scenario, and a test for each assertion and promise. */

@@ -1,18 +1,18 @@
-import { judgeAssertion } from '../judge/assertions.ts'
-import type { Evidence } from '../judge/evidence.ts'
-import { judgePromises } from '../judge/promises.ts'
-import { errorCounts, latencies, longestPause, missedIn } from '../judge/statistics.ts'
+import { evaluateAssertion } from '../evaluate/assertions.ts'
+import type { Evidence } from '../evaluate/evidence.ts'
+import { evaluatePromises } from '../evaluate/promises.ts'
+import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
 import type { Acknowledged } from '../load/ledger.ts'
 import { OK, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../run/product.ts'
 import { failuresOf } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
 import { callsReport } from './program-calls.ts'
-import type { Bucket, ClientReport, HsmReport, Report, Tally, Whereabouts } from './report.ts'
+import type { Bucket, ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 
 const BUCKET_MILLIS_MIN = 250
 const BUCKETS_MAX = 120
-/** The most rows that a table of keys or users shows. */
+/** The maximum number of rows in a table of keys or users. */
 const ROWS_MAX = 60
 
 export type ReportFacts = Readonly<{
@@ -65,11 +65,13 @@ const clientReports = (
     }
   })
 
-const hsmReports = ({ sights, contents, endedAt }: Evidence, bucketMillis: number): ReadonlyArray<HsmReport> => {
-  const zones = new Map(sights.flatMap(({ hsms }) => hsms.map((hsm) => [hsm.hsmId, hsm.availabilityZone] as const)))
+const hsmReports = ({ observations, contents, endedAt }: Evidence, bucketMillis: number): ReadonlyArray<HsmReport> => {
+  const zones = new Map(
+    observations.flatMap(({ hsms }) => hsms.map((hsm) => [hsm.hsmId, hsm.availabilityZone] as const)),
+  )
   return [...zones].map(([hsmId, availabilityZone]) => {
     let before: Readonly<{ at: number; served: number }> | undefined
-    const series = sights.flatMap(({ at, hsms }) => {
+    const series = observations.flatMap(({ at, hsms }) => {
       const own = hsms.find((hsm) => hsm.hsmId === hsmId)
       if (own === undefined) return []
       const { state, answers, served } = own
@@ -82,7 +84,7 @@ const hsmReports = ({ sights, contents, endedAt }: Evidence, bucketMillis: numbe
       return [{ at, answers, state, ...(rate === undefined ? {} : { served: Math.round(rate * 10) / 10 }) }]
     })
     const isMember = contents.some((content) => content.hsmId === hsmId && content.isMember)
-    const requests = hsmBuckets(sights, hsmId, endedAt, bucketMillis)
+    const requests = hsmBuckets(observations, hsmId, endedAt, bucketMillis)
     return { hsmId, availabilityZone, isMember, series, requests: { ...hsmTotals(requests), series: requests } }
   })
 }
@@ -91,9 +93,9 @@ const hsmReports = ({ sights, contents, endedAt }: Evidence, bucketMillis: numbe
  * Shows the keys or users that the scenario names, and any that are missing on some HSMs. The others are only
  * counted.
  */
-const tally = (all: ReadonlyArray<Whereabouts>, hsms: number, named: ReadonlySet<string>): Tally => {
-  const isEverywhere = ({ on }: Whereabouts): boolean => on.length === hsms
-  const isPlain = (one: Whereabouts): boolean =>
+const tally = (all: ReadonlyArray<Placement>, hsms: number, named: ReadonlySet<string>): Tally => {
+  const isEverywhere = ({ on }: Placement): boolean => on.length === hsms
+  const isPlain = (one: Placement): boolean =>
     !named.has(one.name) && (isEverywhere(one) || (one.on.length === 0 && one.acknowledged !== 'made'))
   return {
     shown: all.filter((one) => !isPlain(one)).slice(0, ROWS_MAX),
@@ -102,11 +104,11 @@ const tally = (all: ReadonlyArray<Whereabouts>, hsms: number, named: ReadonlySet
   }
 }
 
-const whereabouts = (
+const placements = (
   contents: ReadonlyArray<HsmContent>,
   ledger: ReadonlyMap<string, Acknowledged>,
   namesOn: (content: HsmContent) => Iterable<string>,
-): ReadonlyArray<Whereabouts> => {
+): ReadonlyArray<Placement> => {
   const holders = contents.map((content) => ({ hsmId: content.hsmId, names: new Set(namesOn(content)) }))
   const names = new Set([...ledger.keys(), ...holders.flatMap((holder) => [...holder.names])])
   return [...names].sort().map((name) => ({
@@ -127,7 +129,7 @@ const keyTally = ({ contents, ledger, scenario, labelOf }: Evidence): Tally => {
   for (const { label, reference } of members.flatMap((hsm) => hsm.keys)) {
     if (!references.has(label)) references.set(label, reference)
   }
-  const all = whereabouts(members, ledger.keys, (hsm) => hsm.keys.map(({ label }) => label))
+  const all = placements(members, ledger.keys, (hsm) => hsm.keys.map(({ label }) => label))
   const named = all.map((one) => {
     const reference = references.get(one.name)
     return { ...one, name: nameOf.get(one.name) ?? one.name, ...(reference === undefined ? {} : { reference }) }
@@ -141,26 +143,26 @@ const userTally = ({ contents, ledger, scenario }: Evidence): Tally => {
     step._tag === 'action' && 'user' in step.action ? [step.action.user] : [],
   )
   return tally(
-    whereabouts(members, ledger.users, ({ users }) => users),
+    placements(members, ledger.users, ({ users }) => users),
     members.length,
     new Set(named),
   )
 }
 
-/** Judges a run, and puts all results into one report. */
+/** Evaluates a run, and puts all results into one report. */
 export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   const { scenario, endedAt, spans, events, convergedMillis } = evidence
   const bucketMillis = bucketMillisFor(endedAt)
-  const assertions = (scenario.assertions ?? []).map((each) => judgeAssertion(each, evidence))
-  const promises = judgePromises(evidence)
-  const isSound =
+  const assertions = (scenario.assertions ?? []).map((each) => evaluateAssertion(each, evidence))
+  const promises = evaluatePromises(evidence)
+  const hasPassed =
     assertions.every(({ holds }) => holds) &&
     promises.every(({ verdict }) => verdict !== 'broken') &&
     events.every(({ isUnexpected }) => isUnexpected !== true)
   const { file, source, seed, startedAt, environment, isInterrupted } = facts
   return {
     version: 1,
-    verdict: isInterrupted ? 'interrupted' : isSound ? 'passed' : 'failed',
+    verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',
     scenario: { name: scenario.name, description: scenario.description ?? '', file, source },
     seed,
     isStrict: evidence.isStrict,

@@ -1,7 +1,7 @@
 import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
-import { many, seconds } from '../judge/words.ts'
+import { many, seconds } from '../evaluate/format.ts'
 import type { Report } from './report.ts'
-import { type Moment, storyOf } from './story.ts'
+import { type HistoryEntry, historyOf } from './history.ts'
 import { recordingFailureLines, whenText } from './text.ts'
 
 /** The assertions, steps and promises that failed the run. */
@@ -36,18 +36,18 @@ export const failureTable = ({ failures }: Report): Markup =>
     </tr>
     ${failures.map((failure) => {
       const { of, count, code, why, cause } = failure
-      const said = why === undefined ? NOTHING : html`<code>${why}</code><br />`
+      const printed = why === undefined ? NOTHING : html`<code>${why}</code><br />`
       const caused = cause === undefined ? NOTHING : html`${cause}<br />`
       return html`<tr>
         <td>${of}</td>
         <td>${count}</td>
         <td>${code}</td>
-        <td>${said}${caused}<span class="faint">${whenText(failure)}</span></td>
+        <td>${printed}${caused}<span class="faint">${whenText(failure)}</span></td>
       </tr>`
     })}
   </table>`
 
-const momentRow = ({ at, kind, text, isBad }: Moment): Markup =>
+const entryRow = ({ at, kind, text, isBad }: HistoryEntry): Markup =>
   html`<tr>
     <td>${seconds(at)}</td>
     <td class="faint">${kind}</td>
@@ -56,7 +56,7 @@ const momentRow = ({ at, kind, text, isBad }: Moment): Markup =>
     </td>
   </tr>`
 
-export const storyTable = (report: Report): Markup => {
+export const historyTable = (report: Report): Markup => {
   const { calls, output } = report
   const all = calls.byName.reduce((sum, each) => sum + each.calls, calls.unrecorded)
   const notes = [
@@ -68,7 +68,7 @@ export const storyTable = (report: Report): Markup => {
   ]
   return html`<div class="story" tabindex="0">
       <table>
-        ${storyOf(report).map(momentRow)}
+        ${historyOf(report).map(entryRow)}
       </table>
     </div>
     ${notes.length === 0 ? NOTHING : html`<p class="faint">${notes.join(' ')}</p>`}`

@@ -1,5 +1,5 @@
 import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
-import { many, missedText, percent, seconds } from '../judge/words.ts'
+import { many, missedText, percent, seconds } from '../evaluate/format.ts'
 import {
   alarmChart,
   callsChart,
@@ -10,9 +10,9 @@ import {
   servedChart,
   stateChart,
 } from './charts.ts'
-import { brokenTable, callTable, failureTable, storyTable } from './page-findings.ts'
+import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
 import type { Frame } from './plot.ts'
-import type { ClientReport, HsmReport, Report, Tally, Whereabouts } from './report.ts'
+import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 import { succeeded } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
@@ -97,7 +97,7 @@ const promiseTable = ({ promises }: Report): Markup =>
     )}
   </table>`
 
-const matrixRow = (one: Whereabouts, hsmIds: ReadonlyArray<string>): Markup =>
+const matrixRow = (one: Placement, hsmIds: ReadonlyArray<string>): Markup =>
   html`<tr>
     <td>${one.name}</td>
     <td><code>${one.reference ?? ''}</code></td>
@@ -174,7 +174,7 @@ export const reportPage = (report: Report): string => {
     ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
     ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
     ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
-    ${card('Faults, calls and output', storyTable(report))}
+    ${card('Faults, calls and output', historyTable(report))}
     ${report.calls.byName.length === 0 ? NOTHING : card('Calls to PKCS#11 and AWS', callTable(report))}
     ${card(
       'HSMs',

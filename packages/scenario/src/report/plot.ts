@@ -1,5 +1,5 @@
 import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
-import { seconds } from '../judge/words.ts'
+import { seconds } from '../evaluate/format.ts'
 import type { FaultSpan } from '../run/events.ts'
 
 /** The time axis that all charts of a page share. */
@@ -99,7 +99,7 @@ export const chart = (
 
 export type Point = Readonly<{ at: number; value: number | undefined }>
 
-/** A line through the points; where a value is missing, the line is broken. */
+/** Draws a line through the points, with a gap where a value is missing. */
 export const line = (frame: Frame, { y }: Scale, name: string, style: string, points: ReadonlyArray<Point>): Markup => {
   let isOpen = false
   const steps = points.map(({ at, value }) => {
@@ -107,7 +107,7 @@ export const line = (frame: Frame, { y }: Scale, name: string, style: string, po
       isOpen = false
       return ''
     }
-    // A point by itself is a dot.
+    // An isolated point is drawn as a dot.
     const step = `${isOpen ? 'L' : 'M'}${x(frame, at).toFixed(1)} ${y(value).toFixed(1)}${isOpen ? '' : 'h.1'}`
     isOpen = true
     return step
@@ -115,7 +115,7 @@ export const line = (frame: Frame, { y }: Scale, name: string, style: string, po
   return html`<path class="line ${style}" d="${steps.join('')}"><title>${name}</title></path>`
 }
 
-/** Bars on top of each other, a stack for each stretch of time. */
+/** Draws stacked bars, with one stack for each time bucket. */
 export const stacks = (
   frame: Frame,
   { y }: Scale,
@@ -141,7 +141,7 @@ export const stacks = (
 
 const ROW = 20
 
-/** Rows of bars: one row a thing, one bar for each of its times. */
+/** Draws one row for each item, with a bar for each of its periods. */
 export const rows = (
   label: string,
   frame: Frame,
@@ -158,7 +158,7 @@ export const rows = (
     ...bars.map(({ from, to, style, title, text = '' }) => {
       const [left, right] = [x(frame, from), x(frame, to)]
       const isNarrow = right - left < text.length * 7
-      // The text stands beside all bars of its row, where that has room.
+      // The label is placed beside the bars of its row if there is room.
       const end = x(frame, bars.at(-1)?.to ?? to)
       const isFarRight = end > WIDTH * 0.6 && left - text.length * 7 > LEFT
       const place =

@@ -1,13 +1,13 @@
-import type { Evidence, SeenCall } from '../judge/evidence.ts'
+import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import type { CallsReport } from './report.ts'
 
-/** A report lists every call up to this number. Of more, it lists those that failed or were struck. */
+/** A report lists all calls up to this limit. Above it, the report lists only calls that failed or were hit by a fault. */
 const LISTED_MAX = 200
 
-/** A return value that programs ask for, to learn the size of a result. */
+/** CKR_BUFFER_TOO_SMALL is not a failure, because programs use it to query the size of a result. */
 export const isFailure = ({ result = 'OK' }: SeenCall): boolean => result !== 'OK' && result !== 'CKR_BUFFER_TOO_SMALL'
 
-/** The PKCS#11 and AWS calls that the product got during the load. */
+/** Summarizes the PKCS#11 and AWS calls that hsmlab received during the load. */
 export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): CallsReport => {
   const byName = new Map<string, { calls: number; errors: Record<string, number> }>()
   for (const call of calls) {

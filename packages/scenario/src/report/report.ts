@@ -1,8 +1,8 @@
 import type { Output } from '../command/output.ts'
-import type { JudgedAssertion } from '../judge/assertions.ts'
-import type { SeenCall } from '../judge/evidence.ts'
-import type { JudgedPromise } from '../judge/promises.ts'
-import type { Latencies, MissedCounts } from '../judge/statistics.ts'
+import type { AssertionResult } from '../evaluate/assertions.ts'
+import type { SeenCall } from '../evaluate/evidence.ts'
+import type { PromiseResult } from '../evaluate/promises.ts'
+import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, RunEvent } from '../run/events.ts'
 
 /** `interrupted`: the run was stopped early. */
@@ -36,24 +36,24 @@ export type HsmReport = Readonly<{
   requests: Readonly<{ calls: number; failed: number; series: ReadonlyArray<Bucket> }>
 }>
 
-/** The HSMs that hold a key or user after the run. `acknowledged`: the last result that the product acknowledged. */
-export type Whereabouts = Readonly<{
+/** The HSMs that hold a key or user after the run. `acknowledged`: the last result that hsmlab acknowledged. */
+export type Placement = Readonly<{
   name: string
   reference?: string
   acknowledged: 'made' | 'deleted' | 'unsure' | 'before the run'
   on: ReadonlyArray<string>
 }>
 
-/** How many more are on all HSMs, or on none. */
-export type Tally = Readonly<{ shown: ReadonlyArray<Whereabouts>; onAll: number; onNone: number }>
+/** `shown`: the listed keys or users. `onAll` and `onNone` count the unlisted ones that are on all HSMs or on none. */
+export type Tally = Readonly<{ shown: ReadonlyArray<Placement>; onAll: number; onNone: number }>
 
 /** Failed calls of the client `of` with one code and reason. `during`: the faults that were active. */
 export type Failure = Readonly<{
   of: string
   code: string
-  /** What the command or the application said the first time. */
+  /** The error output of the command or application at the first failure. */
   why?: string
-  /** The PKCS#11 or AWS call that failed then, with the product's reason. */
+  /** The PKCS#11 or AWS call that failed at that time, with hsmlab's reason. */
   cause?: string
   count: number
   firstAt: number
@@ -84,8 +84,8 @@ export type Report = Readonly<{
   loadMillis: number
   bucketMillis: number
   environment: Readonly<Record<string, string>>
-  assertions: ReadonlyArray<JudgedAssertion>
-  promises: ReadonlyArray<JudgedPromise>
+  assertions: ReadonlyArray<AssertionResult>
+  promises: ReadonlyArray<PromiseResult>
   clients: ReadonlyArray<ClientReport>
   failures: ReadonlyArray<Failure>
   calls: CallsReport

@@ -1,8 +1,8 @@
-import { many, missedText, percent, seconds } from '../judge/words.ts'
+import { many, missedText, percent, seconds } from '../evaluate/format.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
-import { storyOf } from './story.ts'
+import { historyOf } from './history.ts'
 
-/** The share of calls that succeeded, from 0 to 1, of those that were made or fell due during a failure. */
+/** The success rate from 0 to 1. Calls that were due during a failure and never sent count as failed. */
 export const succeeded = (clients: ReadonlyArray<ClientReport>): number => {
   const sum = (of: (client: ClientReport) => number): number => clients.reduce((all, client) => all + of(client), 0)
   return sum(({ calls, failed }) => calls - failed) / sum(({ calls, missed }) => calls + missed.whileFailing)
@@ -19,11 +19,11 @@ const clientText = (client: ClientReport): string => {
   return `  ${name} (${kind}): ${made}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
 }
 
-/** When calls failed in one way. */
+/** Describes when a kind of failure first occurred, and which faults were active. */
 export const whenText = ({ firstAt, during }: Failure): string =>
   `first at ${seconds(firstAt)}, ${during.length === 0 ? 'with no fault active' : `during ${during.join(' and ')}`}`
 
-/** Each kind of failure, with its reasons on lines of their own. */
+/** One line for each kind of failure, followed by its reasons. */
 export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
   failures.flatMap((failure) => {
     const { of, count, code, why, cause } = failure
@@ -38,8 +38,8 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
 export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
   recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
 
-export const storyLines = (report: Report): ReadonlyArray<string> => [
-  ...storyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
+export const historyLines = (report: Report): ReadonlyArray<string> => [
+  ...historyOf(report).map(({ at, kind, text }) => `${seconds(at).padStart(9)}  ${kind}: ${text}`),
   ...recordingFailureLines(report),
 ]
 

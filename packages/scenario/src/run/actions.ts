@@ -12,7 +12,7 @@ import type { Program, Template } from '../program/index.ts'
 import { untilAgreed } from './agreement.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
 import { kmsActions } from './kms-actions.ts'
-import type { Answer, Product } from './product.ts'
+import type { AsyncResult, Product } from './product.ts'
 import { userActions } from './user-actions.ts'
 
 export type Actor = Readonly<{
@@ -60,9 +60,9 @@ const withSession = async (own: Connection, use: (thread: Thread) => Promise<str
   }
 }
 
-const codeOfAnswer = async (answer: Answer<unknown>): Promise<string> => {
-  const answered = await answer
-  return E.isLeft(answered) ? answered.left.message : OK
+const codeOfResult = async (answer: AsyncResult<unknown>): Promise<string> => {
+  const result = await answer
+  return E.isLeft(result) ? result.left.message : OK
 }
 
 /** Signs with a key pair and encrypts with a secret key. `undefined`: the key does not exist. */
@@ -79,7 +79,7 @@ const useOf = async (thread: Thread, target: LoadTarget): Promise<Work | undefin
   return workIn(attributes[0]?.value === CKK.CKK_RSA ? 'sign-rsa' : 'sign-p256', thread, target)
 }
 
-/** The variable in which commands find the label of a key, or the ARN of a KMS key. */
+/** The name of the environment variable that gives commands a key's label, or a KMS key's ARN. */
 const keyVariable = (key: string): string => `HSMLAB_KEY_${key.toUpperCase().replaceAll('-', '_')}`
 
 export type Actions = Readonly<{
@@ -109,7 +109,7 @@ export const actions = (actor: Actor): Actions => {
     })
   }
 
-  /** Its session stays open until the run ends. */
+  /** The key's session stays open until the run ends. */
   const createSessionKey = async (key: string): Promise<string> => {
     try {
       const program = await own.program()
@@ -149,13 +149,13 @@ export const actions = (actor: Actor): Actions => {
     return kmsKey === undefined ? 'CKR_KEY_HANDLE_INVALID' : target.keyStore.decrypt(kmsKey)
   }
 
-  const deleteHsm = async (word: string): Promise<string> => {
-    const hsmId = await places.hsm(word)
-    return E.isLeft(hsmId) ? hsmId.left.message : codeOfAnswer(product.deleteHsm(hsmId.right))
+  const deleteHsm = async (place: string): Promise<string> => {
+    const hsmId = await places.hsm(place)
+    return E.isLeft(hsmId) ? hsmId.left.message : codeOfResult(product.deleteHsm(hsmId.right))
   }
 
   const deleteCluster = async (): Promise<string> => {
-    const code = await codeOfAnswer(product.deleteCluster())
+    const code = await codeOfResult(product.deleteCluster())
     if (code === OK) target.ledger.clusterDeleted()
     return code
   }
@@ -210,17 +210,17 @@ export const actions = (actor: Actor): Actions => {
         case 'check-rows':
           return target.database.check()
         case 'create-hsm':
-          return codeOfAnswer(product.createHsm(places.zone(action.zone)))
+          return codeOfResult(product.createHsm(places.zone(action.zone)))
         case 'delete-hsm':
           return deleteHsm(action.hsm)
         case 'create-cluster':
-          return codeOfAnswer(product.createCluster())
+          return codeOfResult(product.createCluster())
         case 'finish-cluster':
-          return codeOfAnswer(product.finishCluster())
+          return codeOfResult(product.finishCluster())
         case 'delete-cluster':
           return deleteCluster()
         case 'restore-cluster':
-          return codeOfAnswer(product.restoreCluster(kms.createdAt(action.before) ?? new Date()))
+          return codeOfResult(product.restoreCluster(kms.createdAt(action.before) ?? new Date()))
         case 'wait-until-agreed': {
           const agreed = await untilAgreed(product, action.within ?? AGREEMENT_MILLIS_MAX, signal)
           return agreed === undefined ? 'the HSMs did not hold the same keys in time' : OK

@@ -4,56 +4,56 @@ import type { AlarmView } from '@hsmlab/protocol/local'
 import { assertsAlarms, firesOf, isWatched, quietOf } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
-import { type AlarmFacts, alarmsNamed, NO_ALARM_FACTS, undecidedUntil } from '../judge/alarms.ts'
-import { minutes } from '../judge/words.ts'
+import { type AlarmFacts, alarmsNamed, NO_ALARM_FACTS, undecidedUntil } from '../evaluate/alarms.ts'
+import { minutes } from '../evaluate/format.ts'
 import type { RunEvent } from './events.ts'
 import type { Product } from './product.ts'
 import { settle } from './settle.ts'
 
 /**
- * Gives the alarms their time. After a step it lets the product settle, and then moves the Region's time until the assertions
- * about that step are decided. It does nothing in a scenario that asserts no alarm.
+ * Gives the alarms time to react. After a step, the watch waits until the instance has settled, and then advances the Region's clock until
+ * the assertions about that step are decided. It does nothing in a scenario without alarm assertions.
  */
 export interface AlarmWatch {
-  /** Takes a step. `take` answers whether the step lasts until it is healed; `undefined`: it did not happen. */
+  /** Runs a step. `take` returns whether the step lasts until it is healed, or `undefined` if the step did not happen. */
   readonly begin: (step: Step, take: () => Promise<boolean | undefined>) => Promise<void>
-  /** Heals the fault of a step, but not before the alarms have had their time with it. */
+  /** Heals the fault of a step, after the alarms have had time to react to the fault. */
   readonly end: (step: Step, heal: () => Promise<void>) => Promise<void>
-  /** Resolves when the alarms have had their time with all that has happened. Never rejects. */
+  /** Resolves when the alarms have had time to react to all steps so far. Never rejects. */
   readonly look: () => Promise<void>
-  /** The same, unless only healings have happened since. */
+  /** Like `look`, but does not wait if only healings have happened since. */
   readonly lookAtCauses: () => Promise<void>
-  /** After the last healing. */
+  /** Returns the collected facts. Call it after the last fault is healed. */
   readonly finish: () => Promise<AlarmFacts>
 }
 
-export type AlarmWatchParts = Readonly<{
+export type AlarmWatchDeps = Readonly<{
   scenario: Scenario
   product: Product
   now: () => number
-  tell: (event: RunEvent) => void
+  emit: (event: RunEvent) => void
   signal: AbortSignal
 }>
 
 const MINUTE_MICROS = 60_000_000
-/** The time goes by in at most about so many moves, and in no smaller ones than minutes. */
+/** The clock advances in about this many steps at most, and each step is at least one minute. */
 const MOVES_MAX = 20
 
 const nextMinute = (micros: number): number => (Math.floor(micros / MINUTE_MICROS) + 1) * MINUTE_MICROS
 
-/** The longest time that one of the alarms looks back, in microseconds. */
+/** The longest evaluation window among the alarms, in microseconds. */
 const windowOf = (alarms: ReadonlyArray<AlarmView>): number =>
   Math.max(0, ...alarms.map(({ periodSeconds, evaluationPeriods }) => periodSeconds * evaluationPeriods * 1e6))
 
-/** The Region's time and its alarms, as last read. An alarm that a step deletes is remembered. */
-const regionOf = ({ product, now, tell, signal }: AlarmWatchParts) => {
+/** Caches the Region's time and alarms. An alarm stays in the cache after a step deletes it. */
+const regionOf = ({ product, now, emit, signal }: AlarmWatchDeps) => {
   const alarms = new Map<string, AlarmView>()
   let nowMicros = 0
   const failed = (message: string): false => {
-    tell({ at: now(), kind: 'problem', text: `the alarms cannot be tested: ${message}`, isUnexpected: true })
+    emit({ at: now(), kind: 'problem', text: `the alarms cannot be tested: ${message}`, isUnexpected: true })
     return false
   }
-  const tellChanges = ({ arn, name, changes, state }: AlarmView): void => {
+  const emitChanges = ({ arn, name, changes, state }: AlarmView): void => {
     const known = alarms.get(arn)
     const since = known?.changes.at(-1)?.atMicros ?? 0
     const states =
@@ -61,20 +61,20 @@ const regionOf = ({ product, now, tell, signal }: AlarmWatchParts) => {
         ? [state].filter((one) => one === 'ALARM')
         : changes.filter(({ atMicros }) => atMicros > since).map(({ to }) => to)
     for (const to of states)
-      tell({
+      emit({
         at: now(),
         kind: 'alarm',
         text: `alarm ${name} is ${to === 'ALARM' ? 'in ALARM' : to}`,
         alarm: { name, state: to },
       })
   }
-  /** These two answer false when they fail, and tell why. */
+  /** This function and the next return false on failure, and emit the reason as an event. */
   const read = async (): Promise<boolean> => {
     const seen = await product.alarms()
     if (E.isLeft(seen)) return failed(seen.left.message)
     ;({ nowMicros } = seen.right)
     for (const alarm of seen.right.alarms) {
-      tellChanges(alarm)
+      emitChanges(alarm)
       alarms.set(alarm.arn, alarm)
     }
     return true
@@ -95,13 +95,13 @@ const IDLE: AlarmWatch = {
   finish: () => Promise.resolve(NO_ALARM_FACTS),
 }
 
-export const alarmWatch = (parts: AlarmWatchParts): AlarmWatch => {
-  const { scenario, product, now, tell, signal } = parts
+export const alarmWatch = (deps: AlarmWatchDeps): AlarmWatch => {
+  const { scenario, product, now, emit, signal } = deps
   if (!assertsAlarms(scenario)) return IDLE
-  const region = regionOf(parts)
+  const region = regionOf(deps)
   const [inTurn, oneLook] = [mutex(), mutex()]
   const [begun, ended] = [new Map<Step, number>(), new Map<Step, number>()]
-  /** Steps with which the alarms have not had their time. */
+  /** Steps to which the alarms have not yet had time to react. */
   const unseen = new Set<Step>()
   let fromMicros: number | undefined
   let quietUntil = 0
@@ -117,7 +117,7 @@ export const alarmWatch = (parts: AlarmWatchParts): AlarmWatch => {
       ),
     )
   const tellMove = (from: number, why: string): void =>
-    tell({
+    emit({
       at: now(),
       kind: 'clock',
       text: `the Region's time moved ${minutes((region.now() - from) / 1000)} forward${why}`,
@@ -130,7 +130,7 @@ export const alarmWatch = (parts: AlarmWatchParts): AlarmWatch => {
     fromMicros = region.now()
   }
 
-  /** Alarms are evaluated at full minutes. A change comes right after one, so that each run measures the same times. */
+  /** Alarms are evaluated at full minutes. Each step is aligned to just after a full minute, so that every run measures the same times. */
   const beforeChange = (): Promise<number> =>
     inTurn(async () => {
       const isRead = await region.read()
@@ -187,7 +187,7 @@ export const alarmWatch = (parts: AlarmWatchParts): AlarmWatch => {
       ended.set(step, at)
     },
     finish: async () => {
-      tell({ at: now(), kind: 'phase', text: 'alarms' })
+      emit({ at: now(), kind: 'phase', text: 'alarms' })
       if (fromMicros === undefined) await beforeChange()
       await look()
       await inTurn(async () => {

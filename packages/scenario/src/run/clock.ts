@@ -1,6 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
 
-/** Milliseconds since the load began, 0 before. */
+/** `now` returns the milliseconds since the load began, and 0 until then. */
 export type RunClock = Readonly<{ now: () => number; begin: () => void }>
 
 export const runClock = (): RunClock => {

@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { Fault, type ProductStatus } from '@hsmlab/protocol/local'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
-import type { Answer, Product } from './product.ts'
+import type { AsyncResult, Product } from './product.ts'
 
-/** Replaces the symbolic places of a scenario, such as `zone-1` and `creator of k1`, by those of the cluster. */
+/** Resolves the symbolic places of a scenario, such as `zone-1` and `creator of k1`, to the cluster's zones and HSMs. */
 export type ClusterPlaces = Readonly<{
   /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. */
   number: (status: ProductStatus) => void
   zone: (word: string) => string
-  hsm: (word: string) => Answer<string>
-  fault: (symbolic: Readonly<Record<string, unknown>>) => Answer<Fault>
+  hsm: (word: string) => AsyncResult<string>
+  fault: (symbolic: Readonly<Record<string, unknown>>) => AsyncResult<Fault>
   /** The zones that a fault affects. */
   zonesOf: (fault: Fault) => ReadonlyArray<string>
 }>
@@ -29,14 +29,14 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
   const zoneOfHsm = new Map<string, string>()
   let turn = 0
 
-  const creatorOf = async (key: string): Answer<string> => {
+  const creatorOf = async (key: string): AsyncResult<string> => {
     const contents = await product.contents()
     if (E.isLeft(contents)) return contents
     const creator = contents.right.find(({ made }) => made.has(labelOf(key)))
     return creator === undefined ? refused(`No HSM created the key ${key}.`) : E.right(creator.hsmId)
   }
 
-  const resolve = async (place: SymbolicPlace): Answer<string> => {
+  const resolve = async (place: SymbolicPlace): AsyncResult<string> => {
     switch (place._tag) {
       case 'zone': {
         const zone = zones[place.number - 1]
@@ -62,8 +62,8 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
     number: ({ clusters }) => {
       const [cluster] = clusters
       zones = [...(cluster?.availabilityZones ?? [])].sort(byText)
-      const shown = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
-      for (const { hsmId, availabilityZone } of shown) {
+      const sorted = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
+      for (const { hsmId, availabilityZone } of sorted) {
         if (!hsms.includes(hsmId)) hsms.push(hsmId)
         zoneOfHsm.set(hsmId, availabilityZone)
       }

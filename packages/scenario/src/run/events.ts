@@ -1,6 +1,6 @@
 import type { Fault } from '@hsmlab/protocol/local'
 
-/** An event of a run, in words. `at` counts milliseconds from the start of the load. */
+/** A human-readable event of a run. `at` counts milliseconds from the start of the load. */
 export type RunEvent = Readonly<{
   at: number
   kind: 'phase' | 'fault' | 'heal' | 'action' | 'hsm' | 'alarm' | 'clock' | 'problem'

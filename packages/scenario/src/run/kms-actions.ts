@@ -4,12 +4,12 @@ import { OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { UserActions } from './user-actions.ts'
 
-/** What a scenario does with KMS keys in the cluster. Each call resolves to CKR_OK or the code of KMS. */
+/** The scenario actions on KMS keys in the cluster. Each resolves to CKR_OK or an error code of KMS. */
 export type KmsActions = Readonly<{
   connect: () => Promise<string>
-  /** The first key makes `kmsuser` and the key store, where the scenario has not. */
+  /** The first call also creates `kmsuser` and the key store, unless the scenario has created them. */
   createKey: (name: string) => Promise<string>
-  /** Deletes the key in the HSMs, which KMS is not told of. */
+  /** Deletes the backing key directly in the HSMs, without notifying KMS. */
   deleteBackingKey: (key: KmsKey) => Promise<string>
   /** `undefined`: not a KMS key. */
   key: (name: string) => KmsKey | undefined
@@ -48,7 +48,7 @@ export const kmsActions = ({ keyStore, passwords, ledger }: LoadTarget, users: U
       return OK
     },
     deleteBackingKey: async ({ arn }) => {
-      // KMS alone knows the present password.
+      // Only KMS knows the current password, so it must be reset.
       const changed = await users.byAdmin((tool) => tool.setPassword(KMS_USER, 'crypto-user'))
       if (changed !== OK) return changed
       ledger.keyUnsure(arn)

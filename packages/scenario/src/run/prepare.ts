@@ -5,7 +5,7 @@ import { needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
 import type { Actions } from './actions.ts'
 import { poll } from './clock.ts'
-import type { Answer, Product } from './product.ts'
+import type { AsyncResult, Product } from './product.ts'
 
 export const STEADY_MILLIS_MAX = 30_000
 
@@ -17,7 +17,7 @@ export const statusOf = async (product: Product): Promise<ProductStatus | undefi
 }
 
 /** Creates or deletes HSMs over the AWS API until there are `wanted`, spread over the zones. */
-const setHsmCount = async (product: Product, wanted: number): Answer<unknown> => {
+const setHsmCount = async (product: Product, wanted: number): AsyncResult<unknown> => {
   const status = await product.status()
   if (E.isLeft(status)) return status
   const [cluster] = status.right.clusters
@@ -41,29 +41,31 @@ const setHsmCount = async (product: Product, wanted: number): Answer<unknown> =>
     : E.right(undefined)
 }
 
-/** Gives the product the HSMs and settings of a scenario. Left also when a product that ran already does not suit it. */
-export const prepareProduct = async (scenario: Scenario, product: Product, isFresh: boolean): Answer<unknown> => {
+/**
+ * Applies a scenario's HSM count and settings to the instance. Also returns Left if an existing instance is unsuitable for the scenario.
+ */
+export const prepareProduct = async (scenario: Scenario, product: Product, isFresh: boolean): AsyncResult<unknown> => {
   const { name, setup } = scenario
   const hasDocker = product.containers !== undefined
   const fresh = isFresh ? undefined : needsFresh(scenario, hasDocker)
   if (fresh !== undefined) {
-    const cure = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
-    return notRun(`${name} needs a product of its own, because ${fresh}. ${cure}`)
+    const hint = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
+    return notRun(`${name} needs a product of its own, because ${fresh}. ${hint}`)
   }
   const status = wantsStrict(scenario) ? await product.status() : undefined
   if (status !== undefined && E.isLeft(status)) return status
   if (status !== undefined && status.right.strict !== true) {
-    const cure = hasDocker
+    const hint = hasDocker
       ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
       : 'hsmlab up --strict, or add --fresh or --no-strict'
-    return notRun(`${name} is a strict run, and the running product is more lenient than AWS. Start it with: ${cure}`)
+    return notRun(`${name} is a strict run, and the running product is more lenient than AWS. Start it with: ${hint}`)
   }
   const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(product, setup.hsms)
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? product.setKeyAvailabilityCheck(false) : set
 }
 
-/** Makes the keys and users of `setup`. */
-export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): Answer<unknown> => {
+/** Creates the keys and users of `setup`. */
+export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): AsyncResult<unknown> => {
   for (const { name, type = 'ec' } of setup?.keys ?? []) {
     const made = await actor.run({ do: 'create-key', key: name, type })
     if (made !== OK) return notRun(`the key ${name} cannot be created: ${made}`)

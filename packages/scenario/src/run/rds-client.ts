@@ -4,13 +4,13 @@ import type { Product } from './product.ts'
 const ANSWER_MILLIS_MAX = 60_000
 const VERSION = '2014-10-31'
 
-/** As the AWS CLI signs; without IAM the signature itself is not asked for. */
+/** An Authorization header in the AWS CLI's format. The signature is not verified unless IAM is enabled. */
 const AUTHORIZATION = `AWS4-HMAC-SHA256 Credential=000000000000/20260101/us-east-1/rds/aws4_request, SignedHeaders=host;x-amz-date, Signature=${'0'.repeat(64)}`
 
 /** The text of the first element with this name. */
 export const textIn = (xml: string, name: string): string | undefined => new RegExp(`<${name}>([^<]*)</`).exec(xml)?.[1]
 
-/** Asks RDS by its query protocol. */
+/** Calls RDS with the AWS query protocol. */
 export const rdsClient =
   (endpoint: string): Product['rds'] =>
   async (operation, input) => {

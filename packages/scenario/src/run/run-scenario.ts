@@ -6,7 +6,7 @@ import { commands as commandsOf } from '../command/commands.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { isOwnClient, usesPort } from '../file/uses.ts'
-import type { Evidence } from '../judge/evidence.ts'
+import type { Evidence } from '../evaluate/evidence.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
@@ -23,7 +23,7 @@ import { poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import type { RunEvent } from './events.ts'
 import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
-import type { Answer, Product, Verified } from './product.ts'
+import type { AsyncResult, Product, Verified } from './product.ts'
 import { timeline } from './timeline.ts'
 import { watch } from './watch.ts'
 
@@ -31,22 +31,22 @@ export type RunOptions = Readonly<{
   file: string
   source: string
   seed: number
-  /** The product was started for this run, and is removed after it. */
+  /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
   environment: Readonly<Record<string, string>>
-  /** All variables of the scenario's commands. */
+  /** The complete environment of the scenario's commands. */
   variables: NodeJS.ProcessEnv
   pin: string
   admin: Readonly<{ username: string; password: string }>
-  tell: (event: RunEvent) => void
-  /** Ends the run early. Its faults are healed, and it is reported as interrupted. */
+  emit: (event: RunEvent) => void
+  /** Interrupts the run. Its faults are still healed, and it is reported as interrupted. */
   signal: AbortSignal
 }>
 
 /** The audit sink collects records twice per second. */
 const AUDIT_MILLIS_MAX = 10_000
 
-/** A shorter value, such as the ready-made secret key `hsmlab`, would be found in plain text. */
+/** Shorter values are not masked, because they would match ordinary text. An example is the ready-made secret key `hsmlab`. */
 const SECRET_LENGTH_MIN = 8
 
 /** The values of variables that are named like a secret. */
@@ -74,7 +74,7 @@ const finalState = async (
   scenario: Scenario,
   product: Product,
   passwords: ReadonlyArray<string>,
-): Answer<Pick<Evidence, 'contents' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter'>> => {
+): AsyncResult<Pick<Evidence, 'contents' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter'>> => {
   const healthy = await product.containers?.untilHealthy()
   if (healthy !== undefined && E.isLeft(healthy)) return healthy
   const contents = await product.contents()
@@ -94,12 +94,12 @@ const finalState = async (
     replay: await product.verifyReplay(),
     files: await product.searchFiles(passwords),
     passwords: passwords.length,
-    // No status counts as a different process, which breaks promise P7.
+    // A failed status call counts as a different process, which breaks promise P7.
     pidAfter: (await statusOf(product))?.pid ?? 0,
   })
 }
 
-/** Creates what the clients and actions share. New passwords are added to `drawn`. */
+/** Creates the state that clients and actions share. New passwords are added to `drawn`. */
 const loadTarget = (product: Product, { pin, admin }: RunOptions, drawn: string[], ended: AbortSignal): LoadTarget => {
   const makePassword = (): string => {
     const password = `p${randomBytes(12).toString('hex')}`
@@ -120,9 +120,9 @@ const loadTarget = (product: Product, { pin, admin }: RunOptions, drawn: string[
   }
 }
 
-/** Runs a scenario on a product. Left: why it could not run. */
-export const runScenario = async (scenario: Scenario, product: Product, options: RunOptions): Answer<Report> => {
-  const { signal, tell: show, seed, isFresh } = options
+/** Runs a scenario on an instance. Left: why the scenario could not run. */
+export const runScenario = async (scenario: Scenario, product: Product, options: RunOptions): AsyncResult<Report> => {
+  const { signal, emit: onEvent, seed, isFresh } = options
   const startedAt = new Date().toISOString()
   const prepared = await prepareProduct(scenario, product, isFresh)
   if (E.isLeft(prepared)) return prepared
@@ -133,12 +133,12 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const { variables } = options
   const known = [options.admin.password, options.pin.slice(options.pin.indexOf(':') + 1), ...secretsIn(variables)]
   const commands = commandsOf({ variables, signal, now: clock.now, secrets: () => [...known, ...drawn] })
-  const tell = (told: RunEvent): void => {
-    const event = { ...told, text: commands.masked(told.text) }
+  const emit = (unmasked: RunEvent): void => {
+    const event = { ...unmasked, text: commands.masked(unmasked.text) }
     events.push(event)
-    show(event)
+    onEvent(event)
   }
-  const phase = (text: string): void => tell({ at: clock.now(), kind: 'phase', text })
+  const phase = (text: string): void => emit({ at: clock.now(), kind: 'phase', text })
   const run = Date.now().toString(36)
   const labelOf = (key: string): string => `${scenario.name}-${run}-${key}`
   const loadEnd = new AbortController()
@@ -171,7 +171,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const made = await makeKeysAndUsers(scenario, actor)
   if (E.isLeft(made)) return stopAll(made)
   if (scenario.program !== undefined) {
-    const onEnd = (text: string): void => tell({ at: clock.now(), kind: 'problem', text, isUnexpected: true })
+    const onEnd = (text: string): void => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true })
     const started = await startProgram(scenario.program, {
       commands,
       containers,
@@ -198,9 +198,9 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   clock.begin()
   phase('load')
   const watchEnd = new AbortController()
-  const watching = watch(product, clock.now, tell, places.number, watchEnd.signal)
-  const alarms = alarmWatch({ scenario, product, now: clock.now, tell, signal })
-  const line = timeline({ product, places, actions: actor, alarms, now: clock.now, tell, signal })
+  const watching = watch(product, clock.now, emit, places.number, watchEnd.signal)
+  const alarms = alarmWatch({ scenario, product, now: clock.now, emit, signal })
+  const line = timeline({ product, places, actions: actor, alarms, now: clock.now, emit, signal })
   const record = recorder()
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
@@ -233,7 +233,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     output: commands.output(),
     isStrict: first.right.strict === true,
     endedAt,
-    sights: watching.sights(),
+    observations: watching.observations(),
     spans: line.spans(),
     events,
     alarms: alarmFacts,

@@ -5,19 +5,19 @@ import { isAgreed } from './agreement.ts'
 import { poll } from './clock.ts'
 import type { Product } from './product.ts'
 
-/** Longer than the controller takes to ask the HSMs again. */
+/** Longer than the interval at which the controller polls the HSMs. */
 const CALM_MILLIS = 1500
-/** Some faults leave a cluster that never comes to rest. */
+/** Limits the wait, because the cluster never settles under some faults. */
 const SETTLE_MILLIS_MAX = 30_000
 
-/** Whether the controller has missed each silent HSM, and without faults has seen all of them back. */
+/** Whether the controller has detected every unresponsive HSM and, if no fault is active, has seen all HSMs recover. */
 const isAtRest = (status: ProductStatus): boolean => {
   const hsms = status.clusters.flatMap((cluster) => cluster.hsms)
   if (status.faults.length === 0) return hsms.length === 0 || isAgreed(status)
   return hsms.every(({ state, digest }) => state !== 'ACTIVE' || digest !== undefined)
 }
 
-/** Waits until the metrics show the last step. `changedAt`: its time, by `performance.now()`. */
+/** Waits until the metrics reflect the last step. `changedAt`: the step's time, from `performance.now()`. */
 export const settle = async (product: Product, changedAt: () => number, signal: AbortSignal): Promise<void> => {
   let restlessAt = performance.now()
   await poll(SETTLE_MILLIS_MAX, signal, async () => {

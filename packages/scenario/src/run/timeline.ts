@@ -21,22 +21,22 @@ export type Timeline = Readonly<{
   spans: () => ReadonlyArray<InjectedFault>
 }>
 
-export type TimelineParts = Readonly<{
+export type TimelineDeps = Readonly<{
   product: Product
   places: ClusterPlaces
   actions: Actions
   alarms: AlarmWatch
   now: () => number
-  tell: (event: RunEvent) => void
+  emit: (event: RunEvent) => void
   signal: AbortSignal
 }>
 
 type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
 
-/** The end of a fault that has `for`. `planned`: its time in the scenario. `done` resolves to the time at which it was healed. */
+/** The scheduled healing of a fault with `for`. `planned`: the time in the scenario. `done` resolves to the actual time. */
 type Healing = Readonly<{ planned: number; done: Promise<number> }>
 
-/** A smaller delay moves nothing, so that the usual few milliseconds of each step do not add up. */
+/** Smaller delays do not shift the timeline, so that the usual few milliseconds of each step do not add up. */
 const LATE_MILLIS = 250
 
 const meets = (expected: Expected, code: string): boolean => {
@@ -47,29 +47,29 @@ const meets = (expected: Expected, code: string): boolean => {
 
 const expectedOf = (action: Action): Expected => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
 
-const wordsOf = (action: Action): string => {
+const actionText = (action: Action): string => {
   if (action.do === 'run') return `run ${commandText(action.command)}`
   const { do: what, ...rest } = action
   const { expect: _expect, within: _within, session, ...params } = rest as Readonly<Record<string, unknown>>
   return [what, ...Object.values(params).map(String), ...(session === true ? ['in a session'] : [])].join(' ')
 }
 
-export const timeline = (parts: TimelineParts): Timeline => {
-  const { product, places, actions, alarms, now, tell, signal } = parts
+export const timeline = (deps: TimelineDeps): Timeline => {
+  const { product, places, actions, alarms, now, emit, signal } = deps
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
   const healings: Healing[] = []
   /** How many milliseconds the run is behind the scenario. */
   let delay = 0
 
-  /** Notes that something that the scenario has at `planned` happened at `actual`. */
+  /** Records that an event scheduled for `planned` happened at `actual`, and shifts the timeline if it was late. */
   const reached = (planned: number, actual: number): void => {
     if (actual - planned < delay + LATE_MILLIS) return
     delay = actual - planned
-    tell({ at: now(), kind: 'clock', text: `${(delay / 1000).toFixed(1)} s behind the timeline: later steps move` })
+    emit({ at: now(), kind: 'clock', text: `${(delay / 1000).toFixed(1)} s behind the timeline: later steps move` })
   }
 
-  /** Waits for the faults that the scenario ends by `planned`, and then for that time. */
+  /** Waits for all healings that are scheduled up to `planned`, and then for that time. */
   const until = async (planned: number): Promise<void> => {
     for (const healing of healings) if (healing.planned <= planned) reached(healing.planned, await healing.done)
     await pause(planned + delay - now(), signal)
@@ -78,7 +78,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
   const allHealed = (): Promise<unknown> => Promise.all(healings.map(({ done }) => done))
 
   const problem = (text: string): undefined => {
-    tell({ at: now(), kind: 'problem', text, isUnexpected: true })
+    emit({ at: now(), kind: 'problem', text, isUnexpected: true })
   }
 
   const heal = async (one: Active): Promise<void> => {
@@ -88,7 +88,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
       const healed = await product.heal(one.id)
       one.span.to = now()
       if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
-      return tell({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
+      return emit({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
     })
   }
 
@@ -99,7 +99,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
     return now()
   }
 
-  /** Answers whether the fault lasts. `undefined`: it was refused. */
+  /** Returns whether the fault lasts until it is healed, or `undefined` if it was refused. */
   const inject = async (step: Step & Readonly<{ _tag: 'fault' }>): Promise<boolean | undefined> => {
     const fault = await places.fault(step.fault)
     if (E.isLeft(fault)) return problem(fault.left.message)
@@ -108,7 +108,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
     const injected = await product.inject(fault.right)
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)
-    tell({ at: now(), kind: 'fault', text })
+    emit({ at: now(), kind: 'fault', text })
     const { id } = injected.right
     if (id === undefined) {
       span.to = now()
@@ -125,8 +125,8 @@ export const timeline = (parts: TimelineParts): Timeline => {
     const code = await actions.run(action)
     if (code === INTERRUPTED) return
     const isExpected = meets(expectedOf(action), code)
-    const text = `${wordsOf(action)}: ${code === OK ? 'done' : code}`
-    tell({ at: now(), kind: 'action', text, ...(isExpected ? {} : { isUnexpected: true }) })
+    const text = `${actionText(action)}: ${code === OK ? 'done' : code}`
+    emit({ at: now(), kind: 'action', text, ...(isExpected ? {} : { isUnexpected: true }) })
   }
 
   const take = async (step: Step): Promise<boolean | undefined> => {
@@ -146,7 +146,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
     spans: () => spans,
     run: async (steps, durationMillis) => {
       for (const [i, step] of steps.entries()) {
-        // Steps with the same time are one change for the alarms.
+        // The alarms treat steps with the same time as one change.
         const isLater = step.at !== steps[i - 1]?.at
         if (isLater) void alarms.look()
         await until(step.at)
@@ -154,7 +154,7 @@ export const timeline = (parts: TimelineParts): Timeline => {
         if (signal.aborted) return
         const begun = now()
         await alarms.begin(step, () => take(step))
-        // A fault or a healing counts from when it has taken effect. An action may run for as long as the next step leaves it.
+        // A fault or a healing is timed when it takes effect. An action is timed at its start, so it may run until the next step is due.
         reached(step.at, step._tag === 'action' ? begun : now())
       }
       void alarms.look()

@@ -4,13 +4,13 @@ import { OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { openUserTool, type UserTool } from '../load/user-tool.ts'
 
-/** What a scenario does with HSM users. Each resolves to CKR_OK or an error code. */
+/** The scenario actions on HSM users. Each resolves to CKR_OK or an error code. */
 export type UserActions = Readonly<{
-  /** Works as an admin. */
+  /** Calls `use` with a connection that is logged in as admin. */
   byAdmin: (use: (tool: UserTool) => Promise<string>) => Promise<string>
-  /** Works as a user whose password the run knows. */
+  /** Calls `use` with a connection that is logged in as a user whose password the run knows. */
   byUser: (username: string, use: (tool: UserTool) => Promise<string>) => Promise<string>
-  /** Logs in, and stays so until `logOut`. */
+  /** Logs in, and stays logged in until `logOut`. */
   logIn: (username: string, role: Role) => Promise<string>
   logOut: (username: string) => string
   /** Uses wrong passwords until the HSMs lock the user out. */
@@ -18,7 +18,7 @@ export type UserActions = Readonly<{
   close: () => void
 }>
 
-/** Five lock a user out. An HSM that did not see all of them needs more. */
+/** Five wrong passwords lock a user out. More are needed if an HSM did not receive all attempts. */
 const WRONG_PASSWORDS_MAX = 20
 const UNKNOWN_PASSWORD = 'CKR_PIN_INCORRECT'
 

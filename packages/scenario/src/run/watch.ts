@@ -4,13 +4,13 @@ import { pause } from './clock.ts'
 import type { RunEvent } from './events.ts'
 import type { Product } from './product.ts'
 
-const LOOK_MILLIS = 200
+const POLL_MILLIS = 200
 
 /**
  * The state of all HSMs at one moment. `served`: the client requests that an HSM answered since its start. `traffic`:
  * the requests that the client proxy sent to it.
  */
-export type Sight = Readonly<{
+export type Observation = Readonly<{
   at: number
   pid: number
   hsms: ReadonlyArray<
@@ -25,7 +25,7 @@ export type Sight = Readonly<{
   >
 }>
 
-const sightOf = (at: number, { pid, clusters }: ProductStatus): Sight => ({
+const observationOf = (at: number, { pid, clusters }: ProductStatus): Observation => ({
   at,
   pid,
   hsms: clusters.flatMap(({ hsms }) =>
@@ -40,8 +40,8 @@ const sightOf = (at: number, { pid, clusters }: ProductStatus): Sight => ({
   ),
 })
 
-/** The differences between two moments, in words. */
-export const changes = (before: Sight | undefined, { at, hsms }: Sight): ReadonlyArray<RunEvent> => {
+/** Describes the differences between two observations as events. */
+export const changes = (before: Observation | undefined, { at, hsms }: Observation): ReadonlyArray<RunEvent> => {
   if (before === undefined) return []
   const event = (text: string): RunEvent => ({ at, kind: 'hsm', text })
   const gone = before.hsms
@@ -59,32 +59,32 @@ export const changes = (before: Sight | undefined, { at, hsms }: Sight): Readonl
   ]
 }
 
-export type Watch = Readonly<{ sights: () => ReadonlyArray<Sight>; done: Promise<void> }>
+export type Watch = Readonly<{ observations: () => ReadonlyArray<Observation>; done: Promise<void> }>
 
-/** Polls the status of the product until the signal is aborted, and once more then: assertions judge the last sight. */
+/** Polls the instance's status until the signal is aborted. A final poll follows, because assertions evaluate the last observation. */
 export const watch = (
   product: Product,
   now: () => number,
-  tell: (event: RunEvent) => void,
+  emit: (event: RunEvent) => void,
   seen: (status: ProductStatus) => void,
   signal: AbortSignal,
 ): Watch => {
-  const sights: Sight[] = []
+  const observations: Observation[] = []
   const look = async (): Promise<void> => {
     const at = now()
     const status = await product.status()
     if (E.isLeft(status)) return
     seen(status.right)
-    const sight = sightOf(at, status.right)
-    for (const event of changes(sights.at(-1), sight)) tell({ ...event, at: now() })
-    sights.push(sight)
+    const observation = observationOf(at, status.right)
+    for (const event of changes(observations.at(-1), observation)) emit({ ...event, at: now() })
+    observations.push(observation)
   }
   const loop = async (): Promise<void> => {
     while (!signal.aborted) {
       await look()
-      await pause(LOOK_MILLIS, signal)
+      await pause(POLL_MILLIS, signal)
     }
     await look()
   }
-  return { sights: () => sights, done: loop() }
+  return { observations: () => observations, done: loop() }
 }

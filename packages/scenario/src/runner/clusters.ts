@@ -6,7 +6,7 @@ import { defaultVpc } from '@hsmlab/domain/cluster'
 import type { AwsApiClient, DescribedCluster } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 
 type Clusters = Pick<
   Product,
@@ -20,12 +20,12 @@ const POLL_MILLIS = 100
 
 const refused = (message: string): E.Either<Problem, never> => E.left({ code: 'AwsRefused', message })
 
-const byAws = async <A>(answer: Promise<E.Either<string, A>>): Answer<A> => {
+const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> => {
   const answered = await answer
   return E.isLeft(answered) ? refused(answered.left) : answered
 }
 
-/** What scenarios do with clusters, by the AWS API. */
+/** The scenario actions on clusters, implemented with the AWS API. */
 export const awsClusters = (
   api: AwsApiClient,
   dataDirectory: string,
@@ -34,15 +34,15 @@ export const awsClusters = (
   const { subnets } = defaultVpc({ account: READY_MADE.account, region: READY_MADE.region }, zones)
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
-  const first = async (): Answer<DescribedCluster> => {
+  const first = async (): AsyncResult<DescribedCluster> => {
     const clusters = await byAws(api.describeClusters())
     if (E.isLeft(clusters)) return clusters
     const [cluster] = clusters.right.filter(({ State }) => !State.startsWith('DELETE'))
     return cluster === undefined ? refused('There is no cluster') : E.right(cluster)
   }
 
-  /** Resolves when the first cluster is as `wanted`. */
-  const until = async (what: string, wanted: (cluster: DescribedCluster) => boolean): Answer<DescribedCluster> => {
+  /** Resolves when the first cluster satisfies `wanted`. */
+  const until = async (what: string, wanted: (cluster: DescribedCluster) => boolean): AsyncResult<DescribedCluster> => {
     const end = performance.now() + TIMEOUT_MILLIS
     while (performance.now() < end) {
       const cluster = await first()
@@ -52,12 +52,12 @@ export const awsClusters = (
     return refused(`${what} took too long`)
   }
 
-  const onFirst = async <A>(use: (clusterId: string) => Promise<E.Either<string, A>>): Answer<A> => {
+  const onFirst = async <A>(use: (clusterId: string) => Promise<E.Either<string, A>>): AsyncResult<A> => {
     const cluster = await first()
     return E.isLeft(cluster) ? cluster : byAws(use(cluster.right.ClusterId))
   }
 
-  const newestBackup = async (before: Date): Answer<Backup> => {
+  const newestBackup = async (before: Date): AsyncResult<Backup> => {
     const listed = await api.ask('cloudhsm', 'DescribeBackups', { Filters: { states: ['READY'] } })
     if (E.isLeft(listed)) return listed
     const backups = listed.right['Backups'] as ReadonlyArray<Backup>
@@ -70,9 +70,9 @@ export const awsClusters = (
       const cluster = await first()
       if (E.isLeft(cluster)) return cluster
       const { ClusterId: clusterId } = cluster.right
-      const told = await withControl(dataDirectory, ({ call }) => call('customerCa', { clusterId }))
-      if (E.isLeft(told)) return told
-      const trustAnchor = told.right.certificate
+      const ca = await withControl(dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+      if (E.isLeft(ca)) return ca
+      const trustAnchor = ca.right.certificate
       return trustAnchor === undefined
         ? refused(`The CA certificate of ${clusterId} is not there yet`)
         : E.right({ clusterId, trustAnchor })

@@ -7,29 +7,29 @@ import { byDocker } from '../docker/containers.ts'
 import { dockerClient } from '../docker/docker.ts'
 import { dockerFaults } from '../docker/docker-faults.ts'
 import { withDocker } from '../docker/with-docker.ts'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 
 /** The data folder of a command, and whether `--data` names it. */
 export type MeantFolder = Readonly<{ path: string; isNamed: boolean }>
 
-/** The composition that `--docker` means: by `--data`, COMPOSE_PROJECT_NAME, the current folder or HSMLAB_DATA. */
+/** Selects the composition for `--docker`, by `--data`, COMPOSE_PROJECT_NAME, the current folder or HSMLAB_DATA. */
 export const meantComposition = async (
   { path, isNamed }: MeantFolder,
   environment: Environment,
-): Answer<Composition> => {
+): AsyncResult<Composition> => {
   const folder = process.cwd()
-  const onFolder = (): Answer<Composition> => findComposition(dockerClient, { data: path, folder })
+  const onFolder = (): AsyncResult<Composition> => findComposition(dockerClient, { data: path, folder })
   if (isNamed) return onFolder()
   const project = environment['COMPOSE_PROJECT_NAME'] || undefined
   const found = await findComposition(dockerClient, { project, folder })
   return E.isLeft(found) && project === undefined && isOfContainers(path) ? onFolder() : found
 }
 
-/** Asks the operator's container for its address and token. HSMLAB_URL replaces the address, for a docker on another host. */
+/** Reads the operator's address and token from its container. HSMLAB_URL overrides the address, for docker on another host. */
 export const operatorOf = async (
   { docker, operator }: Composition,
   environment: Environment,
-): Answer<RemoteProduct> => {
+): AsyncResult<RemoteProduct> => {
   const printed = await byDocker(() => docker(['exec', operator, 'hsmlab', 'env', '--json']))
   if (E.isLeft(printed)) return printed
   const variables = parseJson(printed.right)
@@ -40,23 +40,23 @@ export const operatorOf = async (
   return E.right({ url, ca: undefined, version: packageVersion(), ...remoteProductOf(environment), token })
 }
 
-type Use<A> = (operator: RemoteProduct, around: (product: Product) => Product) => Answer<A>
+type Use<A> = (operator: RemoteProduct, around: (product: Product) => Product) => AsyncResult<A>
 
-/** Gives `use` a composition whose containers all run and are connected, and leaves it so, whatever happens. */
+/** Heals all containers of a composition before calling `use`, and again afterwards, also if `use` fails. */
 export const withComposition = async <A>(
   data: MeantFolder,
   { environment, log }: Readonly<{ environment: Environment; log: (text: string) => void }>,
   use: Use<A>,
-): Answer<A> => {
+): AsyncResult<A> => {
   const found = await meantComposition(data, environment)
   if (E.isLeft(found)) return found
   const composition = found.right
   const faults = dockerFaults(composition)
-  const say = (text: string): void => log(`composition ${composition.project}: ${text}`)
+  const logLine = (text: string): void => log(`composition ${composition.project}: ${text}`)
   const left = await faults.healAll()
   if (E.isLeft(left)) return left
-  if (left.right.length > 0) say(`healed before the run: ${left.right.join(', ')}`)
-  say('waiting until all containers are healthy')
+  if (left.right.length > 0) logLine(`healed before the run: ${left.right.join(', ')}`)
+  logLine('waiting until all containers are healthy')
   const healthy = await faults.untilHealthy()
   const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, environment)
   if (E.isLeft(operator)) return operator
@@ -64,6 +64,6 @@ export const withComposition = async <A>(
     return await use(operator.right, (product) => withDocker(product, composition, faults))
   } finally {
     const healed = await faults.healAll()
-    if (E.isLeft(healed)) say(`a fault may be left, which the next run heals. ${healed.left.message}`)
+    if (E.isLeft(healed)) logLine(`a fault may be left, which the next run heals. ${healed.left.message}`)
   }
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
 import { keyReference } from '@hsmlab/cloudhsm-cli'
 import { historyAt, type ReplayedHsm } from '@hsmlab/inspect'
-import type { Answer, HsmContent } from '../run/product.ts'
+import type { AsyncResult, HsmContent } from '../run/product.ts'
 
 const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({
   hsmId,
@@ -13,8 +13,11 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
   made: new Set(keys.filter(({ isMadeHere }) => isMadeHere).map(({ label }) => label)),
 })
 
-/** What each HSM holds, by its log. HSMs that are stopped or have left the cluster are included. */
-export const contents = async (address: ProductAddress, control: ControlClient): Answer<ReadonlyArray<HsmContent>> => {
+/** Reads the keys and users of each HSM from its log. HSMs that are stopped or have left the cluster are included. */
+export const contents = async (
+  address: ProductAddress,
+  control: ControlClient,
+): AsyncResult<ReadonlyArray<HsmContent>> => {
   const status = await control.call('status', {})
   if (E.isLeft(status)) return status
   const members = new Set<string>(status.right.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))

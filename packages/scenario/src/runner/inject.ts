@@ -1,16 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { type Fault, faultKind, faultArguments } from '@hsmlab/protocol/local'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 
 type Injected = Readonly<{ id: string | undefined; text: string }>
 
 /**
- * Injects and heals faults over the control socket. A fault that happens once has no id, because it cannot be healed.
- * The product heals the others itself when this process ends.
+ * Injects and heals faults over the control socket. A one-time fault has no id, because it cannot be healed. hsmlab heals all other faults
+ * automatically when this process exits.
  */
 export const faultCalls = (control: ControlClient): Pick<Product, 'inject' | 'heal'> => ({
-  inject: async (fault: Fault): Answer<Injected> => {
+  inject: async (fault: Fault): AsyncResult<Injected> => {
     const injected = await control.call('chaosInject', { fault, whileConnected: true, by: 'scenario' })
     if (E.isLeft(injected)) return injected
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id

@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
 import { historyAt } from '@hsmlab/inspect'
 import type { Inventory } from '../file/resources.ts'
-import type { Answer } from '../run/product.ts'
+import type { AsyncResult } from '../run/product.ts'
 
-/** Counts what a product holds. HSMs in `staleZones` are left out: they may not know of a deletion yet. */
+/** Counts the resources of an instance. HSMs in `staleZones` are ignored, because they may not have received a deletion yet. */
 export const inventoryOf = async (
   address: ProductAddress,
   staleZones: ReadonlyArray<string> = [],
-): Answer<Inventory> => {
+): AsyncResult<Inventory> => {
   const history = await historyAt(address)
   if (E.isLeft(history)) return history
   const { clusters, kms, s3, ebs, databases } = history.right

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
 import { DEFAULT_ZONES } from '@hsmlab/product'
 import { type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
-import type { Answer, Product } from '../run/product.ts'
+import type { AsyncResult, Product } from '../run/product.ts'
 
 /**
  * The NATS servers of a run, one for each zone. The run injects their faults, because the product does not control
@@ -44,7 +44,7 @@ const around =
     }
     return {
       ...product,
-      inject: async (fault): Answer<Readonly<{ id: string | undefined; text: string }>> => {
+      inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
         if (!isNatsFault(fault)) return product.inject(fault)
         const reached = named(servers, fault.service)
         const text = faultArguments(fault)

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
-import { doubtsAbout, readScenario } from '../file/read-scenario.ts'
+import { warningsAbout, readScenario } from '../file/read-scenario.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh } from '../file/uses.ts'
 
@@ -14,20 +14,20 @@ const ENDING = '.yaml'
 
 export type ScenarioFile = Readonly<{ file: string; source: string; scenario: Scenario }>
 
-/** The path of a scenario file, or of the scenario with that name that comes with hsmlab. */
-const pathOf = (word: string): string => {
-  if (existsSync(withHome(word))) return withHome(word)
-  const shipped = join(SHIPPED, `${basename(word, ENDING)}${ENDING}`)
-  return existsSync(shipped) ? shipped : word
+/** Resolves a file path, or the name of a scenario that ships with hsmlab. */
+const pathOf = (nameOrPath: string): string => {
+  if (existsSync(withHome(nameOrPath))) return withHome(nameOrPath)
+  const shipped = join(SHIPPED, `${basename(nameOrPath, ENDING)}${ENDING}`)
+  return existsSync(shipped) ? shipped : nameOrPath
 }
 
-/** Reads and validates a scenario. Left: its mistakes, line by line. */
-export const openScenario = async (word: string): Promise<E.Either<Problem, ScenarioFile>> => {
-  const file = pathOf(word)
+/** Reads and validates a scenario. Left: its errors, one per line. */
+export const openScenario = async (nameOrPath: string): Promise<E.Either<Problem, ScenarioFile>> => {
+  const file = pathOf(nameOrPath)
   if (!existsSync(file)) {
     return E.left({
       code: 'NoSuchScenario',
-      message: `${word} is neither a file nor a scenario of: hsmlab chaos scenarios`,
+      message: `${nameOrPath} is neither a file nor a scenario of: hsmlab chaos scenarios`,
     })
   }
   const source = await readNamedFile(file)
@@ -37,18 +37,18 @@ export const openScenario = async (word: string): Promise<E.Either<Problem, Scen
   return E.left({ code: 'ScenarioInvalid', message: problemText(file, scenario.left) })
 }
 
-/** The mistakes with which a scenario would run and not test what was meant, line by line. `undefined`: it has none. */
+/** Formats the warnings about a scenario, one per line. `undefined`: there are no warnings. */
 export const warningsText = async ({ file, source, scenario }: ScenarioFile): Promise<string | undefined> => {
   const { surroundings } = await import('./surroundings.ts')
-  const doubts = doubtsAbout(source, scenario, await surroundings())
-  return doubts.length === 0 ? undefined : problemText(file, doubts)
+  const warnings = warningsAbout(source, scenario, await surroundings())
+  return warnings.length === 0 ? undefined : problemText(file, warnings)
 }
 
 const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
 
 export const TOPICS = ['Zones and HSMs', 'Network', 'Disks and clocks', 'KMS key stores', 'NATS'] as const
 
-/** The name of a shipped scenario tells its service. Among the others the first fault decides. */
+/** A shipped scenario's topic is the service in its name. If the name has no service, the first fault decides. */
 const topicOf = ({ name, timeline = [] }: Scenario): (typeof TOPICS)[number] => {
   if (/^(kms|rds)-/.test(name)) return 'KMS key stores'
   if (name.startsWith('nats-')) return 'NATS'

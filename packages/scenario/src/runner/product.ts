@@ -7,7 +7,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/inspect'
 import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Answer, Product, Verified } from '../run/product.ts'
+import type { AsyncResult, Product, Verified } from '../run/product.ts'
 import { rdsClient } from '../run/rds-client.ts'
 import { awsClusters } from './clusters.ts'
 import { contents } from './contents.ts'
@@ -24,9 +24,9 @@ const refused =
 const auditOf = async (address: ProductAddress): Promise<Verified> => {
   const report = await verifyAudit(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
-  const { sound, hsms } = report.right
+  const { sound: isIntact, hsms } = report.right
   const complete = `the logs of ${hsms.length} HSMs are complete and unaltered`
-  return { holds: sound, found: sound ? complete : auditReportText(report.right) }
+  return { holds: isIntact, found: isIntact ? complete : auditReportText(report.right) }
 }
 
 const replayOf = async (address: ProductAddress): Promise<Verified> => {
@@ -38,8 +38,8 @@ const replayOf = async (address: ProductAddress): Promise<Verified> => {
 
 const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() })
 
-/** A running product, for scenarios. */
-export const runningProduct = async ({ address, control, folder: dataDirectory }: Reached): Answer<Product> => {
+/** Implements `Product` for a running instance. */
+export const runningProduct = async ({ address, control, folder: dataDirectory }: Reached): AsyncResult<Product> => {
   const instance = await readInstanceFile(dataDirectory)
   if (instance === undefined)
     return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })
@@ -64,9 +64,9 @@ export const runningProduct = async ({ address, control, folder: dataDirectory }
       )(finished)
     },
     setKeyAvailabilityCheck: async (on) => {
-      const word = on ? '--enable-key-availability-check' : '--disable-key-availability-check'
+      const flag = on ? '--enable-key-availability-check' : '--disable-key-availability-check'
       const io = { environment: { HSMLAB_DATA: dataDirectory }, output: silent(), errors: silent() }
-      const code = await runConfigure('pkcs11', [word], io)
+      const code = await runConfigure('pkcs11', [flag], io)
       return code === 0 ? E.right(undefined) : E.left(refused('NotConfigured')('The availability check cannot be set'))
     },
     contents: () => contents(address, control),

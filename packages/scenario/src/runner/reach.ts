@@ -11,19 +11,19 @@ import {
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import { resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
-import type { Answer } from '../run/product.ts'
+import type { AsyncResult } from '../run/product.ts'
 
-/** A running product, as a scenario on this host reaches it. */
+/** A connection from this host to a running instance. */
 export type Reached = Readonly<{
   address: ProductAddress
   control: ControlClient
-  /** The folder with its sockets: its data folder, or a stand-in for it. */
+  /** The folder with the instance's sockets: its data folder, or a local stand-in for a remote instance. */
   folder: string
-  /** All variables of the scenario's commands. */
+  /** The complete environment of the scenario's commands. */
   variables: NodeJS.ProcessEnv
 }>
 
-/** The product names paths and ports of its own host. Commands get those of the stand-in. */
+/** A remote instance reports paths and ports of its own host, so commands get those of the local stand-in instead. */
 const overNetwork = async ({ url, token, ca }: RemoteProduct, folder: string): Promise<NodeJS.ProcessEnv> => {
   const { endpoint, pkcs11Socket = '' } = (await readInstanceFile(folder)) ?? {}
   return {
@@ -40,15 +40,15 @@ const overNetwork = async ({ url, token, ca }: RemoteProduct, folder: string): P
   }
 }
 
-/** Connects to a product for the time of `use`. */
-export const withReached = <A>(address: ProductAddress, use: (reached: Reached) => Answer<A>): Answer<A> =>
+/** Connects to an instance for the duration of `use`. */
+export const withReached = <A>(address: ProductAddress, use: (reached: Reached) => AsyncResult<A>): AsyncResult<A> =>
   withControl(address, (control) => {
-    const inFolder = async (folder: string): Answer<A> => {
-      const told = await variablesOf(folder)
-      if (E.isLeft(told)) return told
+    const inFolder = async (folder: string): AsyncResult<A> => {
+      const own = await variablesOf(folder)
+      if (E.isLeft(own)) return own
       const variables = {
         ...process.env,
-        ...Object.fromEntries(told.right.map(({ name, value }) => [name, value])),
+        ...Object.fromEntries(own.right.map(({ name, value }) => [name, value])),
         ...(isRemote(address) ? await overNetwork(address, folder) : { HSMLAB_URL: undefined }),
       }
       return use({ address, control, folder, variables })

@@ -7,7 +7,7 @@ import type { Product } from '../run/product.ts'
 export const recordCalls = async (control: Pick<ControlClient, 'call'>): ReturnType<Product['record']> => {
   const started = await control.call('startRecording', {})
   return async () => {
-    // Also after a failed start, because the reachable services are recording.
+    // Stops also after a failed start, because the reachable services are recording.
     const stopped = await control.call('stopRecording', {})
     if (E.isLeft(started)) return started
     if (E.isLeft(stopped)) return stopped

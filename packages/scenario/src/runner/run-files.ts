@@ -102,7 +102,7 @@ const onProduct = async (
       variables: reached.variables,
       pin: `${cryptoUser.username}:${cryptoUser.password}`,
       admin,
-      tell: progress.tell,
+      emit: progress.tell,
       signal,
     })
   } finally {

@@ -1,7 +1,7 @@
 import { canStart } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
-import type { Surroundings } from '../file/doubts.ts'
+import type { Surroundings } from '../file/warnings.ts'
 
 /** Errors that no model lists: the "Common Errors" of AWS's API references, and those of S3 and EC2 that SDKs retry. */
 const COMMON_ERRORS = [
@@ -24,7 +24,7 @@ const COMMON_ERRORS = [
   'TooManyRequestsException',
 ]
 
-/** The AWS actions and errors of this hsmlab, and the programs of this machine. */
+/** Collects the AWS actions and errors that hsmlab knows, and a check for the programs on this machine. */
 export const surroundings = async (): Promise<Surroundings> => {
   const models = await awsModels()
   return {

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import test from 'ava'
 import { eachLine, ends, plainLine } from '../../src/command/output.ts'
 
-test('the first and the last items are kept in order, and the others are counted', (t) => {
+test('ends keeps the first and last items in order, and counts the dropped items', (t) => {
   for (let length = 0; length < 12; length += 1) {
     const all = Array.from({ length }, (_, i) => i)
     const own = ends<number>(3)
@@ -13,7 +13,7 @@ test('the first and the last items are kept in order, and the others are counted
   }
 })
 
-test('lines are found across chunks, without colours, and cut when they are long', async (t) => {
+test('output lines are reassembled across chunks, stripped of colours, and truncated', async (t) => {
   const chunks = ['one\r\n\n\u001B[31mt', 'wo\u001B[0m\0\n', ...Array.from({ length: 100 }, () => 'x'.repeat(10_000))]
   const stream = Readable.from(chunks, { objectMode: false })
   const lines: string[] = []

@@ -21,7 +21,7 @@ const started = async () => {
 const ZONE = 'us-east-1a'
 const OF_ZONE = ['a/nats-us-east-1a', 'a/hsm-node-us-east-1a']
 
-test('a zone is its NATS server and its HSM node, and the server comes back first', async (t) => {
+test('killing a zone stops its NATS server and HSM node, and healing starts the server first', async (t) => {
   const { faults, done, harmed } = await started()
   const id = await inject(faults, { fault: 'kill-az', zone: ZONE })
   t.deepEqual(harmed(), OF_ZONE)
@@ -32,7 +32,7 @@ test('a zone is its NATS server and its HSM node, and the server comes back firs
   )
 })
 
-test('a container stays struck until the last of its faults is healed, in any order', async (t) => {
+test('a container recovers only when all its faults are healed, in any order', async (t) => {
   const all = [
     { fault: 'kill-az', zone: ZONE },
     { fault: 'pause-az', zone: ZONE },
@@ -64,7 +64,7 @@ test('a restart leaves nothing to heal', async (t) => {
   t.deepEqual(done, ['kill a/client-proxy', 'start a/client-proxy'])
 })
 
-test('a later run heals what an earlier one left, and names it', async (t) => {
+test('healAll repairs and reports the faults that an earlier run left active', async (t) => {
   const { faults, composition, harmed } = await started()
   await inject(faults, { fault: 'kill-service', service: 'nats' })
   await inject(faults, { fault: 'pause-service', service: 'proxy' })
@@ -76,7 +76,7 @@ test('a later run heals what an earlier one left, and names it', async (t) => {
   t.deepEqual(harmed(), [])
 })
 
-test('faults that docker cannot do exactly are left to the product', async (t) => {
+test('faults that docker cannot reproduce exactly are left to hsmlab', async (t) => {
   const { faults } = await started()
   for (const values of [
     { fault: 'cut', places: ZONE, oneWay: true },
@@ -90,14 +90,14 @@ test('faults that docker cannot do exactly are left to the product', async (t) =
   }
 })
 
-test('a zone that the composition lacks is refused by name', async (t) => {
+test("a fault on an unknown zone is refused with the zone's name", async (t) => {
   const { faults } = await started()
   t.like(await faults.inject(faultOf({ fault: 'kill-az', zone: 'us-west-2a' })), {
     left: { message: 'The composition a has no container of nats-us-west-2a.' },
   })
 })
 
-test('the composition is that of the name, the data folder or the nearest folder, and never a guess', async (t) => {
+test('a composition is selected by name, data folder or nearest folder, and an ambiguous choice is refused', async (t) => {
   const { docker } = fakeDocker(
     { project: 'root', folder: '/lab', data: '/data' },
     { project: 'example', folder: '/lab/example' },

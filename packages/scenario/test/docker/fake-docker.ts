@@ -8,7 +8,7 @@ export type Project = Readonly<{ project: string; folder: string; data?: string 
 const ZONES = ['us-east-1a', 'us-east-1b']
 const SERVICES = ['operator', 'client-proxy', ...ZONES.flatMap((zone) => [`nats-${zone}`, `hsm-node-${zone}`])]
 
-/** What each command needs, and what it changes. Like docker, it refuses a container in another state. */
+/** The state that each command requires and sets. Like docker, the fake refuses a container in another state. */
 const COMMANDS: Readonly<Record<string, readonly [needs: Partial<State>, sets: Partial<State>]>> = {
   kill: [{ isRunning: true }, { isRunning: false, isPaused: false }],
   start: [{ isPaused: false }, { isRunning: true }],
@@ -19,7 +19,7 @@ const COMMANDS: Readonly<Record<string, readonly [needs: Partial<State>, sets: P
   connect: [{ isConnected: false }, { isConnected: true }],
 }
 
-/** Docker with containers in memory, whose ids are `PROJECT/SERVICE`. `done` has the commands that changed one. */
+/** An in-memory docker whose container ids are `PROJECT/SERVICE`. `done` lists the commands that changed a container. */
 export const fakeDocker = (
   ...projects: ReadonlyArray<Project>
 ): Readonly<{ docker: Docker; done: string[]; harmed: () => ReadonlyArray<string> }> => {
@@ -41,13 +41,13 @@ export const fakeDocker = (
     Mounts: [{ Source: one.data ?? '/volumes' }],
     NetworkSettings: { Networks: one.state.isConnected ? { region: {} } : {}, Ports: null },
   })
-  const docker: Docker = async (words) => {
-    const [command = ''] = words[0] === 'network' ? words.slice(1) : words
-    const named = all.filter(({ id }) => words.includes(id))
+  const docker: Docker = async (args) => {
+    const [command = ''] = args[0] === 'network' ? args.slice(1) : args
+    const named = all.filter(({ id }) => args.includes(id))
     if (command === 'ls') return 'region'
     if (command === 'inspect') return JSON.stringify(named.map(inspected))
     if (command === 'ps') {
-      const wanted = words.filter((word) => word.startsWith('label='))
+      const wanted = args.filter((word) => word.startsWith('label='))
       const fits = (one: (typeof all)[number]): boolean =>
         wanted.every((word) => labelsOf(one).some(([name, value]) => word === `label=${name}=${value}`))
       return all

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { doubtsAbout, readScenario, withCommand } from '../../src/index.ts'
+import { warningsAbout, readScenario, withCommand } from '../../src/index.ts'
 
 const KNOWN = {
   awsActions: ['kms:Decrypt'],
@@ -49,16 +49,16 @@ for (const [lines, message] of [
   ['load: [{ name: s, kind: http, url: "http://localhost/", method: GET, body: x }]', /GET has no body/],
   ['load: [{ name: s, kind: http, url: "http://localhost/", headers: { a: "b\\r\\nc: d" } }]', /names of headers/],
 ] as const) {
-  test(`no run can pass with ${JSON.stringify(lines)}`, (t) => {
+  test(`a scenario with ${JSON.stringify(lines)} is refused, because no run could pass`, (t) => {
     const read = readScenario(sourceOf(lines))
     t.regex(E.isLeft(read) ? read.left.map((problem) => problem.message).join('\n') : 'it was read', message)
   })
 }
 
-const doubts = (lines: string): string => {
+const warnings = (lines: string): string => {
   const read = readScenario(sourceOf(lines))
   if (E.isLeft(read)) throw new Error(JSON.stringify(read.left))
-  return doubtsAbout(sourceOf(lines), read.right, KNOWN)
+  return warningsAbout(sourceOf(lines), read.right, KNOWN)
     .map(({ line, message }) => `${line}: ${message}`)
     .join('\n')
 }
@@ -78,7 +78,7 @@ for (const [lines, message] of [
   [`${SIGNERS}\nassertions: [errors: {}]`, /asserts nothing/],
   [`${SIGNERS}\nassertions: [errors: { only: [CKR_DEVICE_EROR] }]`, /did you mean CKR_DEVICE_ERROR/],
 ] as const) {
-  test(`what is doubtful about ${JSON.stringify(lines)}`, (t) => void t.regex(doubts(lines), message))
+  test(`the warnings about ${JSON.stringify(lines)} are as expected`, (t) => void t.regex(warnings(lines), message))
 }
 
 const replaced = (lines: string) => {
@@ -87,7 +87,7 @@ const replaced = (lines: string) => {
   return withCommand(read.right, ['pytest'])
 }
 
-test('a command takes over the highest success rate of each window, and no limit that was meant for single calls', (t) => {
+test('a command inherits the highest success rate of each window, but no limits for single calls', (t) => {
   const { load, assertions } = replaced(`load: [{ name: a, kind: find }, { name: b, kind: find }]
 assertions:
   - successRate: { of: a, atLeast: 90% }
@@ -102,6 +102,6 @@ assertions:
   )
 })
 
-test('where a scenario asks for no success rate, every run of the command must succeed', (t) => {
+test('every run of a command must succeed if the scenario requires no success rate', (t) => {
   t.deepEqual(replaced('').assertions, [{ _tag: 'successRate', params: { of: 'command', atLeast: 1 } }])
 })

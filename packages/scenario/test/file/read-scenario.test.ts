@@ -37,7 +37,7 @@ assertions:
   - audit: complete
 `
 
-test('a scenario with all there is can be read, its times in milliseconds', (t) => {
+test('a scenario with every feature is read, with its times in milliseconds', (t) => {
   const read = readScenario(WHOLE)
   t.true(E.isRight(read), problems(WHOLE))
   if (E.isLeft(read)) return
@@ -111,13 +111,13 @@ const wrong: ReadonlyArray<readonly [title: string, change: readonly [string, st
 ]
 
 for (const [title, [from, to], message] of wrong) {
-  test(`${title} is named with its line`, (t) => {
+  test(`${title} is reported with its line number`, (t) => {
     t.true(WHOLE.includes(from), 'the file has what is changed')
     t.regex(problems(WHOLE.replace(from, to)), message)
   })
 }
 
-test('everything that is wrong is named at once, in the order of the lines', (t) => {
+test('all errors are reported together, in line order', (t) => {
   const text = problems(WHOLE.replace('duration: 10s', 'duration: soon').replace('hsms: 2', 'hsms: 29'))
   t.deepEqual(
     text.split('\n').map((line) => line.split(':')[1]),
@@ -125,7 +125,7 @@ test('everything that is wrong is named at once, in the order of the lines', (t)
   )
 })
 
-test('no-break spaces where YAML wants a space are spaces, and those in a text are text', (t) => {
+test('no-break spaces count as spaces in YAML syntax, and are preserved inside strings', (t) => {
   const pasted = WHOLE.replace('name: whole', 'name:\u{a0}whole').replace(
     '- { name: slow',
     '-\u{a0}{ name:\u{202f}slow',
@@ -135,7 +135,7 @@ test('no-break spaces where YAML wants a space are spaces, and those in a text a
   t.is(E.isRight(read) && read.right.description, 'all\u{a0}there is')
 })
 
-test('durations of several parts and quoted numbers are accepted', (t) => {
+test('compound durations and quoted numbers are accepted', (t) => {
   const step = "{ at: 1.5 s, fault: latency, places: zone-1, millis: '20' }"
   const load = "{ name: signers, kind: find, sessions: '2' }"
   t.like(readScenario(`name: a\nduration: 1m30s\nload: [${load}]\ntimeline: [${step}]`), {
@@ -143,7 +143,7 @@ test('durations of several parts and quoted numbers are accepted', (t) => {
   })
 })
 
-test('a character that looks like another one is named where something is wrong', (t) => {
+test('an error message points out a look-alike character on its line', (t) => {
   t.is(
     problems(WHOLE.replace('name: whole', 'name: “whole”')),
     "chaos/x.yaml:1: name must be a name: letters, digits, - and _, at most 40 (this line has a typographic quotation mark “ after 'name:')",
@@ -154,13 +154,13 @@ test('a character that looks like another one is named where something is wrong'
   )
 })
 
-test('a file that is no scenario is refused in one line', (t) => {
+test('a file that is not a scenario is refused with a one-line message', (t) => {
   for (const source of ['{', '[1, 2', 'name: a: b\n- c\n  d: [\n', '\t- x\n\t- y', 'just words', '- 1\n- 2\n']) {
     t.regex(problems(source), /^chaos\/x\.yaml:\d+: [^\n]+$/, source)
   }
 })
 
-test('aliases that would fill the memory are refused', (t) => {
+test('YAML aliases that would exhaust memory are refused', (t) => {
   const levels = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]`)
   t.regex(problems(`a0: &a0 [x]\n${levels.join('\n')}\n`), /^chaos\/x\.yaml:1: there are too many aliases/)
 })

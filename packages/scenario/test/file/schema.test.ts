@@ -12,13 +12,13 @@ const folder = dirname(SHIPPED_SCHEMA)
 const scenarios = readdirSync(folder).filter((name) => name.endsWith('.yaml'))
 const fits = new Ajv({ allErrors: true, allowUnionTypes: true }).compile(scenarioSchema)
 
-test('the schema that is shipped is that of the reader', (t) => {
+test('the shipped JSON schema equals the schema of the reader', (t) => {
   const message = 'regenerate it with: hsmlab chaos schema > chaos/scenario.schema.json'
   t.deepEqual(JSON.parse(readFileSync(SHIPPED_SCHEMA, 'utf8')), JSON.parse(JSON.stringify(scenarioSchema)), message)
 })
 
 for (const name of scenarios) {
-  test(`${name} fits the schema that it names`, (t) => {
+  test(`${name} conforms to the schema that it references`, (t) => {
     const source = readFileSync(join(folder, name), 'utf8')
     t.is(source.split('\n')[0], '# yaml-language-server: $schema=scenario.schema.json')
     t.true(fits(parse(source)), JSON.stringify(fits.errors, undefined, 2))
@@ -37,7 +37,7 @@ convergence: none
 assertions: [{ successRate: { atLeast: 99% } }, { key: { key: k1, on: 2 } }, { audit: complete }]
 `
 
-test('a right scenario fits both', (t) => {
+test('both the schema and the reader accept a valid scenario', (t) => {
   t.true(fits(parse(WHOLE)), JSON.stringify(fits.errors, undefined, 2))
   t.true(E.isRight(readScenario(WHOLE)))
 })
@@ -66,7 +66,7 @@ for (const [right, wrong] of [
   ['audit: complete', 'audit: complete, replay: verifies'],
   ['on: 2', 'on: some'],
 ] as const) {
-  test(`neither the schema nor the reader takes ${wrong} for ${right}`, (t) => {
+  test(`both the schema and the reader refuse ${wrong} in place of ${right}`, (t) => {
     const source = WHOLE.replace(right, wrong)
     t.not(source, WHOLE)
     t.false(fits(parse(source)))

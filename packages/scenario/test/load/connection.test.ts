@@ -42,7 +42,7 @@ const setUp = async (t: ExecutionContext) => {
   return { own, listen, connections: () => connections }
 }
 
-test('threads that find the connection closed share one new one', async (t) => {
+test('threads share one new connection after the old connection closes', async (t) => {
   const { own, listen, connections } = await setUp(t)
   const listening = await listen()
   t.teardown(listening.close)
@@ -59,7 +59,7 @@ test('threads that find the connection closed share one new one', async (t) => {
   own.close()
 })
 
-test('who finds nobody at the socket is told so, and connects when somebody is there', async (t) => {
+test('connecting fails while nothing listens on the socket, and succeeds later', async (t) => {
   const { own, listen } = await setUp(t)
   t.is(await own.program().then(() => 'connected', codeOfError), NO_CONNECTION)
   const listening = await listen()

@@ -1,10 +1,10 @@
 import test from 'ava'
 import { escaped, html } from '@hsmlab/inspect/html'
-import type { Evidence } from '../../src/judge/evidence.ts'
+import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'
 import { reportPage } from '../../src/report/page.ts'
-import { reportText, storyLines } from '../../src/report/text.ts'
-import { calls, content, evidence, injected, SCENARIO, sight } from '../support/evidence.ts'
+import { reportText, historyLines } from '../../src/report/text.ts'
+import { calls, content, evidence, injected, SCENARIO, observation } from '../support/evidence.ts'
 
 const EVIL = `<script src="https://example.com/x.js">alert('&')</script>`
 
@@ -29,10 +29,10 @@ const failing = reported({
   spans: [injected({ fault: 'kill-az', zone: EVIL as never }, ['us-east-1a'], 1000, 3000)],
   events: [{ at: 1000, kind: 'fault', text: EVIL }],
   contents: [content(0, ['k1', EVIL], ['bob']), content(1, ['k1'])],
-  sights: [sight(0), sight(200), sight(400, [0])],
+  observations: [observation(0), observation(200), observation(400, [0])],
 })
 
-test('a run passes when all assertions hold, no promise is broken and every step went as it should', (t) => {
+test('a run passes only if all assertions hold, no promise is broken and every step has its expected result', (t) => {
   t.is(reported().verdict, 'passed')
   t.is(failing.verdict, 'failed')
   t.is(reported({ pidAfter: 8 }).verdict, 'failed', 'a promise')
@@ -40,12 +40,12 @@ test('a run passes when all assertions hold, no promise is broken and every step
   t.is(reported({}, true).verdict, 'interrupted')
 })
 
-test('a report survives JSON, and names its version', (t) => {
+test('a report has a version and survives a JSON round trip', (t) => {
   t.deepEqual(JSON.parse(JSON.stringify(failing)), failing)
   t.is(failing.version, 1)
 })
 
-test('a page loads nothing, and nothing of the run becomes part of its markup', (t) => {
+test('a page loads no external resources, and escapes all text from the run', (t) => {
   const page = reportPage(failing)
   t.notRegex(page, /<script|<link|<img|<iframe|@import|url\(|javascript:/i)
   t.notRegex(page, /(src|href)=["']/)
@@ -55,7 +55,7 @@ test('a page loads nothing, and nothing of the run becomes part of its markup', 
   }
 })
 
-test('a page shows the verdict, what was called, each promise and where each key and user lives', (t) => {
+test('a page shows the verdict, the calls, each promise and the placement of each key and user', (t) => {
   const page = reportPage(failing)
   for (const text of [
     'failed',
@@ -73,18 +73,18 @@ test('a page shows the verdict, what was called, each promise and where each key
   t.regex(page, /<td>bob<\/td>[^]*?class="cell yes">●<[^]*?class="cell no">○</)
 })
 
-test('a page can be made of a run without clients, keys or HSMs', (t) => {
+test('a page can be rendered for a run without clients, keys or HSMs', (t) => {
   const page = reportPage(
-    reported({ scenario: { name: 'none', duration: 1 }, samples: [], sights: [], contents: [], endedAt: 0 }),
+    reported({ scenario: { name: 'none', duration: 1 }, samples: [], observations: [], contents: [], endedAt: 0 }),
   )
   t.notRegex(page, /NaN|Infinity|undefined/)
 })
 
-test('a page of a run with everything has no number that is none', (t) => {
+test('the page of a complete run contains no NaN, Infinity or undefined', (t) => {
   t.notRegex(reportPage(failing), /NaN|Infinity|undefined/)
 })
 
-test('the text for a terminal names what is broken and what was found', (t) => {
+test('the terminal report names each broken assertion with its measured value', (t) => {
   const text = reportText(failing)
   t.regex(text, /^test: FAILED \(seed 5\)$/m)
   t.regex(text, /BROKEN {2}at least 100 % of the calls of all clients succeed: 99 % of 100 calls; 1 CKR_DEVICE_ERROR/)
@@ -94,13 +94,13 @@ test('the text for a terminal names what is broken and what was found', (t) => {
 test('every format of the report says when the calls could not be recorded', (t) => {
   const report = reported({ recordingFailure: 'The region does not answer.' })
   t.is(report.calls.recordingFailure, 'The region does not answer.')
-  for (const text of [reportText(report), reportPage(report), storyLines(report).join()]) {
+  for (const text of [reportText(report), reportPage(report), historyLines(report).join()]) {
     t.regex(text, /calls could not be recorded: The region does not answer\./)
   }
   t.notRegex(reportText(reported()), /could not be recorded/)
 })
 
-test('a chart has at most 120 stretches of time, each of whole quarters of a second', (t) => {
+test('a chart has at most 120 time buckets, each a multiple of 250 ms', (t) => {
   for (const millis of [1, 5000, 24_000, 24_001, 600_000]) {
     const size = bucketMillisFor(millis)
     t.is(size % 250, 0)
@@ -108,7 +108,7 @@ test('a chart has at most 120 stretches of time, each of whole quarters of a sec
   }
 })
 
-test('every call is in one stretch of time', (t) => {
+test('every call is counted in exactly one time bucket', (t) => {
   const buckets = bucketsOf(calls(10), 10_000, 300)
   t.is(
     buckets.reduce((sum, bucket) => sum + bucket.calls, 0),
@@ -116,13 +116,13 @@ test('every call is in one stretch of time', (t) => {
   )
 })
 
-test('what stands between braces is escaped, unless it is markup', (t) => {
+test('the html template escapes interpolated values unless they are markup', (t) => {
   t.is(html`<b>${'<&>"'}${html`<i>${1.234}</i>`}</b>`.markup, '<b>&lt;&amp;&gt;&quot;<i>1.23</i></b>')
 })
 
-test('an HSM that restarted counts its requests anew, and not below zero', (t) => {
-  const again = { ...sight(400), hsms: sight(100).hsms }
-  const { hsms } = reported({ sights: [sight(0), sight(200), again, sight(600)] })
+test('the request rate of a restarted HSM is never negative', (t) => {
+  const again = { ...observation(400), hsms: observation(100).hsms }
+  const { hsms } = reported({ observations: [observation(0), observation(200), again, observation(600)] })
   t.deepEqual(
     hsms[0]?.series.map(({ served }) => served),
     [undefined, 1000, undefined, 2500],

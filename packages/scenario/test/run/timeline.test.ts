@@ -3,7 +3,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Step } from '../../src/file/steps.ts'
 import { runClock } from '../../src/run/clock.ts'
-import { timeline, type TimelineParts } from '../../src/run/timeline.ts'
+import { timeline, type TimelineDeps } from '../../src/run/timeline.ts'
 
 const SLOW_MILLIS = 500
 /** Timers may fire a millisecond early. */
@@ -36,11 +36,11 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
       lookAtCauses: async () => undefined,
     },
     now: clock.now,
-    tell: ({ text }: { text: string }) => texts.push(text),
+    emit: ({ text }: { text: string }) => texts.push(text),
     signal: new AbortController().signal,
   }
   clock.begin()
-  await timeline(parts as unknown as TimelineParts).run(steps, durationMillis)
+  await timeline(parts as unknown as TimelineDeps).run(steps, durationMillis)
   times.set('the run ends', clock.now())
   const between = (first: string, second: string): number =>
     (times.get(second) ?? NaN) - (times.get(first) ?? NaN) + SLACK_MILLIS
@@ -50,7 +50,7 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
 const ONE_AFTER_THE_OTHER = [kill('a', 0, 100), kill('b', 200, 100), kill('c', 400, 100)]
 
 for (const slow of ['kill a', 'heal a', 'kill b', 'heal b', 'heal c']) {
-  test(`faults that follow each other do not overlap when "${slow}" is slow`, async (t) => {
+  test(`consecutive faults do not overlap when "${slow}" is slow`, async (t) => {
     const { between, texts } = await run(ONE_AFTER_THE_OTHER, 600, slow)
     for (const zone of 'abc') t.true(between(`kill ${zone} ends`, `heal ${zone} begins`) >= 100, zone)
     t.true(between('heal a ends', 'kill b begins') >= 0)
@@ -60,13 +60,13 @@ for (const slow of ['kill a', 'heal a', 'kill b', 'heal b', 'heal c']) {
   })
 }
 
-test('steps after a slow action keep their distance from each other', async (t) => {
+test('steps after a slow action keep their intervals', async (t) => {
   const action = { _tag: 'action', at: 0, action: { do: 'create-key', key: 'k' } } as unknown as Step
   const { between } = await run([action, kill('a', 100, 50), kill('b', 400, 50)], 500, 'action')
   t.true(between('action ends', 'kill b begins') >= 300)
 })
 
-test('faults that the timeline overlaps still overlap when the first is slow', async (t) => {
+test('faults that are scheduled to overlap still overlap when the first is slow', async (t) => {
   const { between } = await run([kill('a', 0, 3000), kill('b', 100, 100)], 300, 'kill a')
   t.true(between('kill b begins', 'heal a begins') > SLACK_MILLIS)
 })

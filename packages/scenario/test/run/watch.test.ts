@@ -2,21 +2,21 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Product } from '../../src/run/product.ts'
 import { changes, watch } from '../../src/run/watch.ts'
-import { HSMS, sight } from '../support/evidence.ts'
+import { HSMS, observation } from '../support/evidence.ts'
 
-test('HSMs that go, come back, leave and join are told once each', (t) => {
+test('an HSM that fails, recovers, leaves or joins produces one event for each change', (t) => {
   const texts = (before: Parameters<typeof changes>[0], now: Parameters<typeof changes>[1]) =>
     changes(before, now).map(({ text }) => text)
-  t.deepEqual(texts(undefined, sight(0)), [])
-  t.deepEqual(texts(sight(0), sight(1)), [])
-  t.deepEqual(texts(sight(0), sight(1, [1])), [`${HSMS[1]} does not answer`])
-  t.deepEqual(texts(sight(0, [1]), sight(1)), [`${HSMS[1]} answers again`])
-  const two = { ...sight(1), hsms: sight(1).hsms.slice(0, 2) }
-  t.deepEqual(texts(sight(0), two), [`${HSMS[2]} left the cluster`])
-  t.deepEqual(texts(two, sight(2)), [`${HSMS[2]} joined in us-east-1c, ACTIVE`])
+  t.deepEqual(texts(undefined, observation(0)), [])
+  t.deepEqual(texts(observation(0), observation(1)), [])
+  t.deepEqual(texts(observation(0), observation(1, [1])), [`${HSMS[1]} does not answer`])
+  t.deepEqual(texts(observation(0, [1]), observation(1)), [`${HSMS[1]} answers again`])
+  const two = { ...observation(1), hsms: observation(1).hsms.slice(0, 2) }
+  t.deepEqual(texts(observation(0), two), [`${HSMS[2]} left the cluster`])
+  t.deepEqual(texts(two, observation(2)), [`${HSMS[2]} joined in us-east-1c, ACTIVE`])
 })
 
-test('the last sight has an HSM that became ACTIVE just before the end of the run', async (t) => {
+test('the last observation includes an HSM that became ACTIVE just before the run ended', async (t) => {
   let state = 'CREATE_IN_PROGRESS'
   const status = async () => E.right({ pid: 1, clusters: [{ hsms: [{ hsmId: 'hsm-a', state }] }] })
   const end = new AbortController()
@@ -26,7 +26,7 @@ test('the last sight has an HSM that became ACTIVE just before the end of the ru
   end.abort()
   await watching.done
   t.deepEqual(
-    watching.sights().map(({ hsms }) => hsms[0]?.state),
+    watching.observations().map(({ hsms }) => hsms[0]?.state),
     ['CREATE_IN_PROGRESS', 'ACTIVE'],
   )
 })

@@ -1,11 +1,11 @@
 import { type Fault, faultArguments } from '@hsmlab/protocol/local'
 import type { Scenario } from '../../src/file/scenario.ts'
-import { NO_ALARM_FACTS } from '../../src/judge/alarms.ts'
-import type { Evidence } from '../../src/judge/evidence.ts'
+import { NO_ALARM_FACTS } from '../../src/evaluate/alarms.ts'
+import type { Evidence } from '../../src/evaluate/evidence.ts'
 import type { Sample } from '../../src/load/samples.ts'
 import type { InjectedFault } from '../../src/run/events.ts'
 import type { HsmContent } from '../../src/run/product.ts'
-import type { Sight } from '../../src/run/watch.ts'
+import type { Observation } from '../../src/run/watch.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as const
 export const HSMS = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as const
@@ -23,7 +23,7 @@ export const content = (i: number, labels: ReadonlyArray<string>, users: Readonl
   made: new Set(),
 })
 
-export const sight = (at: number, silent: ReadonlyArray<number> = []): Sight => ({
+export const observation = (at: number, silent: ReadonlyArray<number> = []): Observation => ({
   at,
   pid: 7,
   hsms: HSMS.map((hsmId, i) => ({
@@ -59,7 +59,7 @@ export const evidence = (change: Partial<Evidence> = {}): Evidence => ({
   output: { lines: [], leftOut: 0 },
   isStrict: false,
   endedAt: 10_000,
-  sights: [sight(0), sight(5000), sight(9999)],
+  observations: [observation(0), observation(5000), observation(9999)],
   spans: [],
   events: [],
   alarms: NO_ALARM_FACTS,

@@ -18,7 +18,7 @@ export type AuditOutput = Readonly<{ print: (text: string) => void; json: boolea
 
 type Ended = Promise<E.Either<Problem, ExitCode>>
 
-/** `hsmlab audit show`. */
+/** Implements `hsmlab audit show`. */
 export const auditShow = async (
   product: ProductAddress,
   selection: AuditSelection,
@@ -31,7 +31,7 @@ export const auditShow = async (
   return E.right(EXIT.done)
 }
 
-/** `hsmlab audit tail`: ends with Ctrl-C, or when the product ends. */
+/** Implements `hsmlab audit tail`, which runs until Ctrl-C or until the instance stops. */
 export const auditTail = async (
   product: ProductAddress,
   selection: AuditSelection,
@@ -45,7 +45,7 @@ export const auditTail = async (
   return E.isLeft(followed) ? followed : E.right(EXIT.done)
 }
 
-/** `hsmlab audit verify`. On a terminal, `errors` gets a progress bar while files are read. */
+/** Implements `hsmlab audit verify`. If `errors` is a terminal, it shows a progress bar while files are read. */
 export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
   const bar = new SingleBar({ stream: errors, format: '{what} {bar} {value}/{total} files', clearOnComplete: true })
   const report = await verifyAudit(product, (what, done, total) => {

@@ -45,7 +45,7 @@ const hintsOf = ({ findings }: FindingsReport): ReadonlyArray<string> =>
       ]
     : []
 
-/** The findings for people, the most severe first. The last line counts them. */
+/** Formats the findings as text, the most severe first. The last line has the totals. */
 export const findingsText = (
   report: FindingsReport,
   { at, accepted = '' }: Readonly<{ at?: string; accepted?: string }>,

@@ -41,7 +41,7 @@ const acceptedIn = async (file: string | undefined): Promise<E.Either<Problem, R
   return E.left({ code: 'AcceptedInvalid', message: problemText(file, read.left.slice(0, PROBLEMS_MAX)) })
 }
 
-/** Code hosts want a path in the repository. A file outside the current folder keeps its whole address. */
+/** Code hosting services expect a path relative to the repository. A file outside the current folder gets an absolute URI. */
 const uriOf = (file: string): string => {
   const steps = relative('', file).split(sep)
   return steps[0] === '..' || isAbsolute(steps.join(sep))
@@ -55,7 +55,7 @@ const exitOf = ({ findings: open, broken }: FindingsReport, failOn: FindingsFlag
   return open.some(({ severity }) => failing.includes(severity)) ? EXIT.differs : EXIT.done
 }
 
-/** `hsmlab audit findings`. */
+/** Implements `hsmlab audit findings`. */
 export const auditFindings = async (
   product: ProductAddress,
   flags: FindingsFlags,

@@ -46,7 +46,7 @@ const inventoryText = ({ keys, broken, usesCountedSinceMicros: since }: Inventor
   ].join('\n')
 }
 
-/** `hsmlab audit inventory`. */
+/** Implements `hsmlab audit inventory`. */
 export const auditInventory = async (
   product: ProductAddress,
   flags: InventoryFlags,

@@ -18,13 +18,13 @@ import {
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 
-/** The path as somebody in this folder would type it. */
-const shown = (path: string): string => {
+/** Shortens a path for display, relative to the current folder. */
+const displayPath = (path: string): string => {
   const near = relative('', path)
   return near.startsWith('..') ? path : near
 }
 
-const logText = ({ name, records, folder, findings }: CheckpointedLog, pathText: typeof shown): string =>
+const logText = ({ name, records, folder, findings }: CheckpointedLog, pathText: typeof displayPath): string =>
   [
     `${name.padEnd(15)}  ${records} records  ${pathText(join(folder, 'checkpoint'))}`,
     ...findings.map(
@@ -41,7 +41,7 @@ const logJson = ({ name, folder, records, checkpoint, key, findings }: Checkpoin
   sound: findings.length === 0,
 })
 
-/** `hsmlab audit checkpoint`. It fails for an HSM's log that cannot be signed, and reports any other one. */
+/** Implements `hsmlab audit checkpoint`. An HSM's log that cannot be signed fails the command. Other unsigned logs are only reported. */
 export const auditCheckpoint = async (
   product: ProductAddress,
   hsmId: HsmId | undefined,
@@ -62,7 +62,7 @@ export const auditCheckpoint = async (
   const otherLogs = others.filter(E.isRight).map(({ right }) => right)
   const unsigned = others.filter(E.isLeft).map(({ left }) => left.message)
   const keys = join(folder, 'keys')
-  const pathText = isRemote(product) ? (path: string): string => path : shown
+  const pathText = isRemote(product) ? (path: string): string => path : displayPath
   const text = [
     ...[...ofHsms.right, ...otherLogs].map((log) => logText(log, pathText)),
     ...unsigned.map((why) => `NOT SIGNED: ${why}`),
@@ -72,9 +72,9 @@ export const auditCheckpoint = async (
       ? [`These files are on the host of ${addressText(product)}. --json prints each checkpoint and its key.`]
       : []),
   ].join('\n')
-  const isSound = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
+  const isValid = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
   const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
-  return E.right(commandResult(json, text, isSound ? EXIT.done : EXIT.differs))
+  return E.right(commandResult(json, text, isValid ? EXIT.done : EXIT.differs))
 }
 
 export type ProveOptions = Readonly<{
@@ -107,7 +107,7 @@ const asked = (
   )
 }
 
-/** `hsmlab audit prove`: the text is the proof, for a file. */
+/** Implements `hsmlab audit prove`. The output is the proof itself, so that it can be redirected to a file. */
 export const auditProve = async (
   product: ProductAddress,
   options: ProveOptions,
@@ -127,7 +127,7 @@ const checkedText = ({ path, sound, message, record, entry, ownKey }: Checked): 
       : [`The key is the file's own: ${ownKey}`, 'Compare it with the one that you were given, or use --key.']),
   ].join('\n')
 
-/** `hsmlab audit check`: needs nothing but the files. */
+/** Implements `hsmlab audit check`, which needs only the files and no running instance. */
 export const auditCheck = async (paths: ReadonlyArray<string>, key: string | undefined): Promise<Outcome> => {
   const report = await checkProofs(paths, key)
   if (E.isLeft(report)) return report
@@ -135,7 +135,9 @@ export const auditCheck = async (paths: ReadonlyArray<string>, key: string | und
   const origin =
     keysFrom === undefined
       ? []
-      : [`The keys are those of ${shown(keysFrom)}. Compare them with the ones that you were given, or use --key.`]
+      : [
+          `The keys are those of ${displayPath(keysFrom)}. Compare them with the ones that you were given, or use --key.`,
+        ]
   const text = [...checked.map(checkedText), ...origin].join('\n')
   return E.right(commandResult(report.right, text, sound ? EXIT.done : EXIT.differs))
 }

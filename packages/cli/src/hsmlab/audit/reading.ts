@@ -4,7 +4,7 @@ import type { HsmlabIo } from '../program/context.ts'
 
 const QUIET_MILLIS = 1000
 
-/** Runs work that reads logs. If it takes more than a second, a terminal shows how far it is. */
+/** Runs a task that reads logs, and shows a progress bar on a terminal if the task takes more than a second. */
 export const whileReading = async <A>(
   errors: HsmlabIo['errors'],
   work: (progress?: Progress) => Promise<A>,
@@ -12,13 +12,13 @@ export const whileReading = async <A>(
   if (errors.isTTY !== true) return work()
   const bar = new SingleBar({ stream: errors, format: 'Reading {text}', clearOnComplete: true })
   const begun = Date.now()
-  let isShown = false
+  let isVisible = false
   try {
     return await work((log, done, total) => {
       if (Date.now() - begun < QUIET_MILLIS) return
       const text = total === undefined ? `${log}: ${done} records` : `${log}: ${Math.floor((100 * done) / total)} %`
-      if (!isShown) bar.start(1, 0, { text })
-      isShown = true
+      if (!isVisible) bar.start(1, 0, { text })
+      isVisible = true
       bar.update(0, { text })
     })
   } finally {

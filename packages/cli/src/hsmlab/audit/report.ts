@@ -14,8 +14,8 @@ import {
   timeText,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
-import { exitOfStory } from './key/audit-key.ts'
-import { inChunks, storyCsv } from './key/story-text.ts'
+import { exitOfHistory } from './key/audit-key.ts'
+import { inChunks, keyHistoryCsv } from './key/history-text.ts'
 
 export type ReportOptions = Period & Readonly<{ out?: string; key?: string }>
 
@@ -39,22 +39,22 @@ const keyReport = async (
 ): Promise<Outcome> => {
   const found = await keyHistory(product, name, options, progress)
   if (E.isLeft(found)) return found
-  const story = found.right
+  const history = found.right
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
   const csv = csvBeside(page)
   const written = await writeAll([
-    [csv, storyCsv(story)],
-    [page, [keyPage(story, name, Date.now() * 1000, basename(csv))]],
+    [csv, keyHistoryCsv(history)],
+    [page, [keyPage(history, name, Date.now() * 1000, basename(csv))]],
   ])
   if (E.isLeft(written)) return written
-  const records = story.lines.length
-  const refusals = story.lines.filter(({ kind }) => kind === 'refusal').length
-  const text = [`Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`, ...lackTexts(story)].join('\n')
-  const exit = exitOfStory(story)
+  const records = history.lines.length
+  const refusals = history.lines.filter(({ kind }) => kind === 'refusal').length
+  const text = [`Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`, ...lackTexts(history)].join('\n')
+  const exit = exitOfHistory(history)
   return E.right(commandResult({ page, csv, records, refusals, sound: exit === EXIT.done }, text, exit))
 }
 
-/** `hsmlab audit report`: writes a page, and CSV files beside it. */
+/** Implements `hsmlab audit report`: writes an HTML page, and CSV files in the same folder. */
 export const auditReport = async (
   product: ProductAddress,
   options: ReportOptions,
@@ -74,7 +74,7 @@ export const auditReport = async (
   }
   const written = await writeAll([
     [csv, [auditCsv(period.right)]],
-    [usesCsv, storyCsv(uses)],
+    [usesCsv, keyHistoryCsv(uses)],
     [page, [auditPage(period.right, facts)]],
   ])
   if (E.isLeft(written)) return written
@@ -86,7 +86,7 @@ export const auditReport = async (
     ...broken.map((hsmId) => `NOT SOUND: ${hsmId}. See: hsmlab audit verify`),
     ...lackTexts(uses),
   ].join('\n')
-  const exit = broken.length === 0 ? exitOfStory(uses) : EXIT.differs
+  const exit = broken.length === 0 ? exitOfHistory(uses) : EXIT.differs
   const json = {
     page,
     csv,

@@ -5,7 +5,10 @@ import { type Outcome, type CommandResult, commandResult } from '../outcome.ts'
 /** The value of an option such as `--sarif [FILE]`. */
 export type DocumentFlag = string | true | undefined
 
-/** Writes a document for other tools to the file that the option names. Without a name, or with `-`, it replaces the result. */
+/**
+ * Writes a document for other tools to the file that the option names. Without a name, or with `-`, the document is printed instead of the
+ * result.
+ */
 export const withDocument = async (result: CommandResult, flag: DocumentFlag, make: () => object): Promise<Outcome> => {
   if (flag === undefined) return E.right(result)
   const document = make()

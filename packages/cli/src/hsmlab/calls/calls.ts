@@ -8,7 +8,7 @@ import { callText } from './text.ts'
 
 const NONE = `No program has used a key since hsmlab started. Try: cloudhsm-cli, or pkcs11-tool (see hsmlab env).`
 
-/** `hsmlab calls`. */
+/** Implements `hsmlab calls`. */
 export const showCalls = (product: ProductAddress, colour: Colour): Promise<Outcome> =>
   withControl(product, async (control): Promise<Outcome> => {
     const answer = await control.call('calls', {})
@@ -27,21 +27,21 @@ export type Watching = Readonly<{
 
 const LOOK_MILLIS = 500
 
-/** `hsmlab calls --watch`: prints each call once, until Ctrl-C or the end of the product. */
+/** Implements `hsmlab calls --watch`: prints each call once, until Ctrl-C or until the instance stops. */
 export const watchCalls = (
   product: ProductAddress,
   { print, colour, json, onStop }: Watching,
 ): Promise<E.Either<Problem, ExitCode>> =>
   withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const stopped = new Promise<'stopped'>((resolve) => onStop(() => resolve('stopped')))
-    const shown = new Set<string>()
+    const printed = new Set<string>()
     for (;;) {
       const answer = await Promise.race([control.call('calls', {}), stopped])
       if (answer === 'stopped') return E.right(EXIT.done)
       if (E.isLeft(answer)) return answer.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : answer
       const { calls } = answer.right
-      for (const call of calls.filter(({ id }) => !shown.has(id)).toSorted((a, b) => a.atMicros - b.atMicros)) {
-        shown.add(call.id)
+      for (const call of calls.filter(({ id }) => !printed.has(id)).toSorted((a, b) => a.atMicros - b.atMicros)) {
+        printed.add(call.id)
         print(json ? `${JSON.stringify(RecordedCall.encode(call))}\n` : `${callText(call, colour)}\n`)
       }
       await Promise.race([sleep(LOOK_MILLIS, undefined, { ref: false }), stopped])

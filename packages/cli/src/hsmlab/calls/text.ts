@@ -10,7 +10,7 @@ const KINDS = { usual: 'usual', 'asked-again': 'asked another HSM', refused: 're
 const microsText = (micros: number): string =>
   micros.toLocaleString('en', { minimumFractionDigits: 1, maximumFractionDigits: 1 })
 
-/** Where the step lies in the time of the whole call. */
+/** Draws a bar that shows the step's position within the duration of the call. */
 const barOf = ({ fromMicros, toMicros }: CallStep, micros: number): string => {
   const at = (time: number): number => Math.round((time / Math.max(micros, 1)) * BAR)
   const from = Math.min(at(fromMicros), BAR - 1)
@@ -19,7 +19,7 @@ const barOf = ({ fromMicros, toMicros }: CallStep, micros: number): string => {
 
 const keyText = (handle: number): string => `key 0x${handle.toString(16).padStart(16, '0')}`
 
-/** One call, with a line for each step. */
+/** Formats one call, with a line for each step. */
 export const callText = (call: RecordedCall, colour: Colour): string => {
   const { kind, name, atMicros, micros, summary, steps, program, username, mechanism, keyHandle, code } = call
   const by = username === undefined ? undefined : `by ${printable(username)}`

@@ -45,7 +45,7 @@ export const heal = (product: ProductAddress, what: string | undefined): Promise
 
 const seconds = (micros: number): string => `${Math.max(0, Math.round(micros / 1_000_000))} s`
 
-/** A table of faults with their start and the time that is left. */
+/** Formats a table of faults with their start time and remaining time. */
 export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: number): string =>
   textTable(
     active.map(({ id, text, sinceMicros, untilMicros }) => [
@@ -65,7 +65,7 @@ export const chaosList = (product: ProductAddress): Promise<Outcome> =>
     return E.right(commandResult({ active: active.map(ActiveFault.encode) }, text))
   })
 
-/** All kinds of faults. Works without a running product. */
+/** Lists all kinds of faults. No running instance is needed. */
 export const chaosAvailable = (): Outcome => {
   const kinds = faultNames.map((name) => ({ name, ...faultKind(name) }))
   const rows = kinds.map(({ name, target, required, summary }) => [

@@ -4,9 +4,9 @@ import { warningsText, listShippedScenarios, openScenario, TOPICS } from '@hsmla
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { textTable } from '../table.ts'
 
-const checkScenario = async (word: string): Promise<Readonly<{ file: string; problem: Problem | undefined }>> => {
-  const opened = await openScenario(word)
-  if (E.isLeft(opened)) return { file: word, problem: opened.left }
+const checkScenario = async (nameOrPath: string): Promise<Readonly<{ file: string; problem: Problem | undefined }>> => {
+  const opened = await openScenario(nameOrPath)
+  if (E.isLeft(opened)) return { file: nameOrPath, problem: opened.left }
   const message = await warningsText(opened.right)
   return { file: opened.right.file, problem: message === undefined ? undefined : { code: 'ScenarioInvalid', message } }
 }
@@ -19,7 +19,7 @@ export const checkScenarios = async (args: ReadonlyArray<string>): Promise<Outco
   return E.right(commandResult({ scenarios: checked }, text, isWrong ? EXIT.usage : EXIT.done))
 }
 
-/** `chaos scenarios`: the scenarios that come with hsmlab. Its text has them by topic. */
+/** `chaos scenarios`: lists the scenarios that ship with hsmlab. The text output groups them by topic. */
 export const shippedScenarios = async (): Promise<Outcome> => {
   const listed = await listShippedScenarios()
   if (E.isLeft(listed)) return listed

@@ -10,7 +10,7 @@ import { removeRecorded, removeUnchanged } from './remove.ts'
 import { MODULE_PATH, type TreeFile, treeFiles } from './tree-files.ts'
 import { treeProblem } from './tree-problem.ts'
 
-/** What to do with a file: `foreign` is a program that hsmlab did not install. */
+/** The action for one file. `foreign`: the path holds a program that hsmlab did not install. */
 type Plan = Readonly<{ file: TreeFile; step: 'write' | 'unchanged' | 'kept' | 'foreign' }>
 
 const planOf = async (prefix: string, file: TreeFile, record: TreeRecord | undefined): Promise<Plan> => {
@@ -21,7 +21,7 @@ const planOf = async (prefix: string, file: TreeFile, record: TreeRecord | undef
   return { file, step: file.isSettings || known !== undefined ? 'kept' : 'foreign' }
 }
 
-/** The files of the earlier installation, and of this one. */
+/** Merges the files of the previous installation and of this installation into one record. */
 const nextRecord = (
   before: TreeRecord | undefined,
   plans: ReadonlyArray<Plan>,
@@ -30,20 +30,20 @@ const nextRecord = (
   const files = { ...before?.files }
   for (const { file, step } of plans) {
     const known = files[file.path] ?? []
-    // A file that was there before hsmlab stays the user's.
+    // A file that existed before the first installation belongs to the user, so it is not recorded.
     if (step === 'kept' && known.length === 0) continue
     files[file.path] = [...new Set([...known, digestOf(file.content)])]
   }
   return { version: packageVersion(), files, folders: [...(before?.folders ?? []), ...folders] }
 }
 
-/** What an earlier version had, and this one has not. */
+/** The files that an earlier version installed and this version no longer has. */
 const formerFiles = (before: TreeRecord | undefined, files: ReadonlyArray<TreeFile>): TreeRecord['files'] => {
   const current = new Set(files.map(({ path }) => path))
   return Object.fromEntries(Object.entries(before?.files ?? {}).filter(([path]) => !current.has(path)))
 }
 
-/** How OpenSSL finds the engine and the provider. */
+/** Tells the user how OpenSSL finds the engine and the provider. */
 const opensslText = (prefix: string, linked: ReadonlyArray<string>, skipped: ReadonlyArray<string>): string => {
   const found = linked.length === 0 ? '' : `OpenSSL finds the engine and the provider cloudhsm: ${linked.join(', ')}`
   const others =
@@ -70,7 +70,7 @@ const install = async (prefix: string, files: ReadonlyArray<TreeFile>): Promise<
   try {
     await makeFolders(prefix, [...files.map(({ path }) => path), RECORD_PATH], folders)
     const record = nextRecord(before, plans, folders)
-    // First: after an interruption the next run knows which files are hsmlab's.
+    // The record is written first, so that the next run knows hsmlab's files even after an interruption.
     await writeRecord(prefix, record)
     for (const { file, step } of plans) {
       if (step === 'write') await writeWholeFile(resolve(prefix, file.path), file.content, file.mode)
@@ -93,7 +93,7 @@ ${whyNoOpenssl() ?? opensslText(prefix, linked, skipped)}`
   return E.right(commandResult({ prefix, module, version: packageVersion(), written, kept, linked, skipped }, text))
 }
 
-/** `hsmlab install-client`: lays out the client below `prefix`, as AWS's packages do below theirs. */
+/** Implements `hsmlab install-client`: installs the client below `prefix`, with the same layout as AWS's packages. */
 export const installClient = async (prefix: string): Promise<Outcome> => {
   const files = await treeFiles(prefix)
   if (E.isLeft(files)) return files

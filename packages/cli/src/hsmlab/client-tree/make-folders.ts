@@ -13,18 +13,18 @@ const isFolder = async (path: string): Promise<boolean> => {
   }
 }
 
-/** `path` and the folders above it that do not exist, outermost first. */
+/** Lists the missing folders among `path` and its ancestors, outermost first. */
 const missing = async (path: string): Promise<ReadonlyArray<string>> =>
   (await isFolder(path)) || dirname(path) === path ? [] : [...(await missing(dirname(path))), path]
 
-/** Makes the folders of `files` below `prefix` for all users to read. Adds the new ones to `made`, outermost first. */
+/** Creates world-readable folders for `files` below `prefix`. Appends the new folders to `made`, outermost first. */
 export const makeFolders = async (prefix: string, files: ReadonlyArray<string>, made: string[]): Promise<void> => {
   const logs = join(settingsHomeOf(prefix), LOG_FOLDER.path)
   for (const folder of new Set([...files.map((file) => dirname(resolve(prefix, file))), logs])) {
     for (const path of await missing(folder)) {
       await mkdir(path)
       made.push(path)
-      // `mkdir` leaves out what the umask forbids.
+      // Sets the mode explicitly, because `mkdir` applies the umask.
       await chmod(path, path === logs ? LOG_FOLDER.mode : 0o755)
     }
   }

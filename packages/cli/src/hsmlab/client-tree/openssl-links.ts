@@ -2,10 +2,10 @@ import { lstat, readdir, readlink, symlink, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 
-/** The folder below the root of a system or an image. */
+/** The client's folder, relative to the root of a system or an image. */
 const CLIENT_FOLDER = '/opt/cloudhsm'
 
-/** Where distributions have libraries. Debian has one more folder there for each processor. */
+/** The library folders of common distributions. Debian adds a subfolder for each architecture. */
 const LIBRARY_FOLDERS = ['usr/lib', 'usr/lib64', 'usr/local/lib', 'usr/local/lib64']
 const OF_PROCESSOR = /-linux-(?:gnu|musl)/
 
@@ -13,14 +13,14 @@ const NAME = 'cloudhsm.so'
 const ENGINE = `${CLIENT_FOLDER}/lib/libcloudhsm_openssl_engine.so`
 const PROVIDER = `${CLIENT_FOLDER}/lib/libcloudhsm_openssl_provider.so`
 
-/** What OpenSSL's folders of engines and providers are called, and the library for each. */
+/** Maps the names of OpenSSL's engine and provider folders to the library that belongs in each. */
 const TARGETS: Readonly<Record<string, string>> = {
   'engines-1.1': ENGINE,
   'engines-3': ENGINE,
   'ossl-modules': PROVIDER,
 }
 
-/** `skipped`: something else has the name, or the folder may not be changed. */
+/** `skipped`: links that were not created, because the name is taken or the folder is not writable. */
 export type Links = Readonly<{ linked: ReadonlyArray<string>; skipped: ReadonlyArray<string> }>
 
 const namesIn = async (folder: string): Promise<ReadonlyArray<string>> => {
@@ -32,7 +32,7 @@ const namesIn = async (folder: string): Promise<ReadonlyArray<string>> => {
   }
 }
 
-/** The paths of all links that OpenSSL could look for, with their targets. */
+/** Lists every path at which OpenSSL could look for a link, with the link's target. */
 const placesIn = async (root: string): Promise<ReadonlyArray<readonly [path: string, target: string]>> => {
   const places: Array<readonly [string, string]> = []
   for (const libraries of LIBRARY_FOLDERS) {
@@ -48,7 +48,7 @@ const placesIn = async (root: string): Promise<ReadonlyArray<readonly [path: str
   return places
 }
 
-/** The target of a link; `undefined`: there is nothing, `''`: something else. */
+/** Returns the target of a link, `undefined` if the path does not exist, and `''` if it is not a link. */
 const targetOf = async (path: string): Promise<string | undefined> => {
   try {
     return (await lstat(path)).isSymbolicLink() ? await readlink(path) : ''
@@ -70,7 +70,7 @@ const link = async (path: string, target: string): Promise<boolean> => {
   }
 }
 
-/** The root of the system or image that has its client in `prefix`. `undefined`: the client lies elsewhere. */
+/** The root of the system or image whose client is in `prefix`. `undefined`: `prefix` does not end in `/opt/cloudhsm`. */
 const rootOf = (prefix: string): string | undefined =>
   prefix.endsWith(CLIENT_FOLDER) ? prefix.slice(0, -CLIENT_FOLDER.length) || '/' : undefined
 
@@ -84,7 +84,7 @@ export const linkOpenssl = async (prefix: string): Promise<Links> => {
   return { linked, skipped }
 }
 
-/** Removes those links that lead to the client. */
+/** Removes only the links that point to the client. */
 export const unlinkOpenssl = async (prefix: string): Promise<void> => {
   const root = rootOf(prefix)
   for (const [path, target] of root === undefined ? [] : await placesIn(root)) {

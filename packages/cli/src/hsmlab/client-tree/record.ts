@@ -10,13 +10,13 @@ import { PROGRAM_FOLDER } from './tree-files.ts'
 
 const RecordCodec = t.strict({
   version: t.string,
-  /** SHA-256 of every content that hsmlab has written to a path. Another content is the user's. */
+  /** The SHA-256 of every version that hsmlab has written to each path. Any other content is a change by the user. */
   files: t.record(t.string, t.readonlyArray(t.string)),
-  /** The folders that hsmlab made, as full paths. */
+  /** The absolute paths of the folders that hsmlab created. */
   folders: t.readonlyArray(t.string),
 })
 
-/** What hsmlab has installed below a prefix. */
+/** The manifest of the files and folders that hsmlab has installed below a prefix. */
 export type TreeRecord = t.TypeOf<typeof RecordCodec>
 
 export const digestOf = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
@@ -24,7 +24,7 @@ export const digestOf = (content: Uint8Array): string => createHash('sha256').up
 const isAbsent = (cause: unknown): boolean =>
   isSystemError(cause) && (cause.code === 'ENOENT' || cause.code === 'ENOTDIR')
 
-/** The digest of a file; `undefined`: there is none. Rejects when it cannot be read. */
+/** Returns the digest of a file, or `undefined` if the file does not exist. Rejects if it cannot be read. */
 export const digestOfFile = async (path: string): Promise<string | undefined> => {
   try {
     return digestOf(await readFile(path))
@@ -36,7 +36,7 @@ export const digestOfFile = async (path: string): Promise<string | undefined> =>
 
 const recordPath = (prefix: string): string => join(prefix, PROGRAM_FOLDER, RECORD_NAME)
 
-/** `undefined`: hsmlab has installed nothing there. */
+/** `undefined`: the record is missing or invalid. Then no file counts as installed by hsmlab, so none is overwritten or removed. */
 export const readRecord = async (prefix: string): Promise<TreeRecord | undefined> => {
   try {
     const record = RecordCodec.decode(parseJson(await readFile(recordPath(prefix), 'utf8')))
@@ -51,5 +51,5 @@ export const readRecord = async (prefix: string): Promise<TreeRecord | undefined
 export const writeRecord = (prefix: string, record: TreeRecord): Promise<void> =>
   writeWholeFile(recordPath(prefix), `${JSON.stringify(record, undefined, 2)}\n`, 0o644)
 
-/** From the prefix. It is removed last. */
+/** The record's path relative to the prefix. The record is removed last. */
 export const RECORD_PATH = `${PROGRAM_FOLDER}/${RECORD_NAME}`

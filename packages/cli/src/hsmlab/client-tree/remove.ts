@@ -9,7 +9,7 @@ import { digestOfFile, readRecord, RECORD_PATH, type TreeRecord } from './record
 import { LOG_FOLDER, nameIn } from './tree-files.ts'
 import { treeProblem } from './tree-problem.ts'
 
-/** Removes a folder unless it holds something, or is gone. */
+/** Removes a folder if it exists and is empty. */
 const removeIfEmpty = async (path: string): Promise<void> => {
   try {
     await rmdir(path)
@@ -30,10 +30,10 @@ const filesIn = async (folder: string): Promise<ReadonlyArray<string>> => {
   }
 }
 
-/** What people and programs add to a client: certificates, settings and logs. The folder may also serve others. */
+/** Files that users and programs add to a client: certificates, settings and logs. Other software may share the folder. */
 const ADDED = /^(?:cloudhsm-|customerCA)/
 
-/** Removes files that nobody has changed. Resolves to the others. */
+/** Removes the unmodified files, and resolves to the modified files. */
 export const removeUnchanged = async (prefix: string, files: TreeRecord['files']): Promise<ReadonlyArray<string>> => {
   const changed: string[] = []
   for (const [path, digests] of Object.entries(files)) {
@@ -45,7 +45,7 @@ export const removeUnchanged = async (prefix: string, files: TreeRecord['files']
   return changed
 }
 
-/** Removes what `record` lists, unless somebody has changed it. Resolves to the files that are left, by `nameIn`. */
+/** Removes the unmodified files of `record`. Resolves to the remaining files, in the format of `nameIn`. */
 export const removeRecorded = async (prefix: string, record: TreeRecord): Promise<ReadonlyArray<string>> => {
   const left = new Set(await removeUnchanged(prefix, record.files))
   await rm(join(prefix, RECORD_PATH), { force: true })
@@ -63,7 +63,7 @@ export const removeRecorded = async (prefix: string, record: TreeRecord): Promis
   return [...left].toSorted()
 }
 
-/** `hsmlab install-client --remove`. */
+/** Implements `hsmlab install-client --remove`. */
 export const removeClient = async (prefix: string): Promise<Outcome> => {
   try {
     const record = await readRecord(prefix)

@@ -9,26 +9,26 @@ import { opensslEngine, opensslProvider, portableModule, vendorHeader } from '@h
 import type { ClientTool } from '@hsmlab/ports'
 import type { Problem } from '@hsmlab/protocol/local'
 
-/** A file of the tree that `hsmlab install-client` makes. */
+/** A file that `hsmlab install-client` installs. */
 export type TreeFile = Readonly<{
-  /** As `nameIn` gives it, such as `bin/cloudhsm-cli`. */
+  /** The path in the format of `nameIn`, such as `bin/cloudhsm-cli`. */
   path: string
   content: Uint8Array
   mode: number
-  /** The user is expected to change it. */
+  /** Whether the user is expected to edit the file. */
   isSettings: boolean
 }>
 
-/** Where the JavaScript of the commands is. */
+/** The folder for the JavaScript bundles of the commands. */
 export const PROGRAM_FOLDER = 'lib/hsmlab'
 
-/** Every user may write logs there, and nobody can remove those of others (sticky bit, as in /tmp). */
+/** Every user may write logs to this folder, but may not remove another user's logs (sticky bit, as in /tmp). */
 export const LOG_FOLDER = { path: 'run', mode: 0o1777 } as const
 
-/** The PKCS#11 library, from the prefix. */
+/** The path of the PKCS#11 library, relative to the prefix. */
 export const MODULE_PATH = `lib/${system.awsClient.module}`
 
-/** A path from the prefix with `/`, or the whole path of what lies outside. */
+/** Returns a `/`-separated path relative to the prefix, or the absolute path for a file outside the prefix. */
 export const nameIn = (prefix: string, path: string): string => {
   const name = relative(prefix, path)
   return isAbsolute(name) || name.split(sep)[0] === '..' ? path : name.replaceAll(sep, '/')
@@ -43,7 +43,7 @@ const program = (path: string, content: string | Uint8Array, mode = 0o644): Tree
   isSettings: false,
 })
 
-/** `import()` works in files without an ending whatever module system Node takes them for. */
+/** The script uses `import()`, which works in a file without an extension in both of Node's module systems. */
 const scriptOf = (command: string): ReadonlyArray<TreeFile> => {
   const text = `#!/usr/bin/env node
 import('../${PROGRAM_FOLDER}/bin/start.mjs').then(({ start }) => start('${command}'))
@@ -51,7 +51,7 @@ import('../${PROGRAM_FOLDER}/bin/start.mjs').then(({ start }) => start('${comman
   return [program(`bin/${command}`, text, 0o755)]
 }
 
-/** PowerShell runs a batch file too, whatever its execution policy is. `%~dp0` is the folder of the file. */
+/** PowerShell runs batch files regardless of its execution policy. `%~dp0` is the folder of the batch file. */
 const batchFileOf = (command: string): ReadonlyArray<TreeFile> => {
   const script = `${PROGRAM_FOLDER}/bin/${command}.mjs`
   return [
@@ -61,8 +61,8 @@ const batchFileOf = (command: string): ReadonlyArray<TreeFile> => {
 }
 
 /**
- * The file as AWS's packages install it. It names no paths: `etc/customerCA.crt` and `run` beside it are the defaults, so
- * the tree may be copied into an image.
+ * The initial configuration file, as AWS's packages install it. The file contains no paths, because `etc/customerCA.crt` and `run` are the
+ * defaults. The tree can therefore be copied into an image.
  */
 const unconfigured = (): string => {
   const servers = [{ hostname: HOSTNAME_PLACEHOLDER, port: HSM_PORT, enable: true }]
@@ -101,7 +101,10 @@ const opensslLibraries = (): ReadonlyArray<readonly [to: string, from: string]> 
   ]
 }
 
-/** A pom.xml names the jar by the version of AWS's client, a script may by hsmlab's. There is none where no JDK has built it. */
+/**
+ * The jar is installed under two names: a pom.xml uses the version of AWS's client, and a script may use hsmlab's. The jar is missing if
+ * hsmlab was built without a JDK.
+ */
 const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
   const jar = jceProvider()
   return jar === undefined
@@ -109,7 +112,7 @@ const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
     : [JCE_VERSION, packageVersion()].map((version) => [`java/cloudhsm-jce-${version}.jar`, jar] as const)
 }
 
-/** All files of the tree. Left: the package lacks a part. */
+/** Lists all files to install. Left: a file is missing from the hsmlab package. */
 export const treeFiles = async (prefix: string): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
   const module = portableModule()
   if (module === undefined) return E.left({ code: 'ModuleMissing', message: `Nothing was installed: ${NO_MODULE}` })
@@ -134,7 +137,7 @@ export const treeFiles = async (prefix: string): Promise<E.Either<Problem, Reado
     ...settingsOf(prefix, tools),
     program(`${PROGRAM_FOLDER}/package.json`, `${JSON.stringify(manifest, undefined, 2)}\n`),
     ...(await Promise.all(copies.map(async ([to, from]) => program(to, await readFile(from))))),
-    // Last: a command that is there works.
+    // Commands are written last, so that an installed command always has its dependencies.
     ...commands.flatMap(system.awsClient.hasBatchFiles ? batchFileOf : scriptOf),
   ])
 }

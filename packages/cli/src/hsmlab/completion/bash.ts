@@ -1,5 +1,5 @@
 import { shellWord } from '@hsmlab/user-files'
-import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './words.ts'
+import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './command-tree.ts'
 
 const args = (list: ReadonlyArray<string>): string => shellWord(list.join(' '))
 

@@ -1,5 +1,5 @@
 import { fishWord } from '../env-format.ts'
-import { type CompletedCommand, type CompletedOption, placeOf, placesOf, type Value } from './words.ts'
+import { type CompletedCommand, type CompletedOption, placeOf, placesOf, type Value } from './command-tree.ts'
 
 const valueWords = (value: Value | undefined): string => {
   if (value === undefined) return ''

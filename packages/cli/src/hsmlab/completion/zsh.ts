@@ -1,5 +1,5 @@
 import { shellWord } from '@hsmlab/user-files'
-import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './words.ts'
+import { type CompletedCommand, placeOf, placesOf, valuePlaces } from './command-tree.ts'
 
 /** `name:description`, the format of _describe. */
 const described = (name: string, summary: string): string => shellWord(`${name.replaceAll(':', '\\:')}:${summary}`)

@@ -21,7 +21,7 @@ import { doneText, introText, listText, nextText, progressJson, responsibilities
 type Seen = Readonly<{ status: ProductStatus; actions: ReadonlyArray<Action> }>
 type Look = () => Promise<E.Either<LocalError, Seen>>
 
-/** Looks at what was done on the running product. Each look reads only new records. */
+/** Returns a function that reads the user's actions from the running instance. Each call reads only new records. */
 const looker = (control: ControlClient): Look => {
   const kept = keptLogs(HASHES, control.call)
   const reader = actionReader(control.call)
@@ -37,7 +37,7 @@ const looker = (control: ControlClient): Look => {
   }
 }
 
-/** `hsmlab learn`. */
+/** Implements `hsmlab learn`. */
 export const listExercises = (dataDirectory: string, colour: Colour): Promise<Outcome> =>
   withControl(dataDirectory, async (control): Promise<Outcome> => {
     const seen = await looker(control)()
@@ -46,7 +46,7 @@ export const listExercises = (dataDirectory: string, colour: Colour): Promise<Ou
     return E.right(commandResult({ exercises: all.map(progressJson) }, listText(all, colour)))
   })
 
-/** `hsmlab learn EXERCISE --json`. */
+/** Implements `hsmlab learn EXERCISE --json`. */
 export const showExercise = (dataDirectory: string, exercise: Exercise): Promise<Outcome> =>
   withControl(dataDirectory, async (control): Promise<Outcome> => {
     const seen = await looker(control)()
@@ -61,7 +61,7 @@ export type Following = Readonly<{
 
 const LOOK_MILLIS = 300
 
-/** `hsmlab learn EXERCISE`: ends when all steps are done, with Ctrl-C, or when the product ends. */
+/** Implements `hsmlab learn EXERCISE`, which runs until all steps are done, Ctrl-C is pressed, or the instance stops. */
 export const followExercise = (
   dataDirectory: string,
   exercise: Exercise,
@@ -70,24 +70,24 @@ export const followExercise = (
   withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const look = looker(control)
     const stopped = new Promise<'stopped'>((resolve) => onStop(() => resolve('stopped')))
-    let shown: Progress | undefined
+    let printed: Progress | undefined
     for (;;) {
       const seen = await Promise.race([look(), stopped])
       if (seen === 'stopped') return E.right(EXIT.done)
       if (E.isLeft(seen)) return seen.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : seen
       const progress = progressOf(exercise, seen.right.actions)
-      const before = shown?.done.length ?? 0
-      if (shown === undefined) print(introText(exercise, seen.right.status, colour))
-      if (shown === undefined || progress.done.length > before) {
+      const before = printed?.done.length ?? 0
+      if (printed === undefined) print(introText(exercise, seen.right.status, colour))
+      if (printed === undefined || progress.done.length > before) {
         print(`${doneText(progress, before, colour)}${nextText(progress, seen.right.status.dataDirectory, colour)}`)
-        shown = progress
+        printed = progress
       }
       if (progress.done.length === exercise.steps.length) return E.right(EXIT.done)
       await Promise.race([sleep(LOOK_MILLIS, undefined, { ref: false }), stopped])
     }
   })
 
-/** `hsmlab learn responsibilities`. */
+/** Implements `hsmlab learn responsibilities`. */
 export const showResponsibilities = (dataDirectory: string, colour: Colour): Promise<Outcome> =>
   withControl(dataDirectory, async (control): Promise<Outcome> => {
     const [status, audit] = [await control.call('status', {}), await control.call('auditHeads', {})]

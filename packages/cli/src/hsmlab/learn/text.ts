@@ -25,14 +25,14 @@ export const listText = (all: ReadonlyArray<Progress>, colour: Colour): string =
   return `${textTable(rows)}\n\n${hint}`
 }
 
-/** What the exercise shows, and how to reach its product from a browser and a shell. */
+/** Introduces the exercise, and explains how to reach its instance from a browser and a shell. */
 export const introText = (exercise: Exercise, status: ProductStatus, colour: Colour): string => {
   const { text, command } = preparation(exercise, status.dataDirectory)
   const page = status.console === undefined ? '' : `Watch the cluster at ${status.console}\n`
   return `${colour.strong(exercise.title)}\n${exercise.about}\n${page}\n${text}\n${indented(command, '    ')}\n\n`
 }
 
-/** The steps done since `before` of them were shown. */
+/** Formats the completed steps, except the first `before` steps, which were already printed. */
 export const doneText = ({ exercise, done }: Progress, before: number, colour: Colour): string =>
   done
     .slice(before)
@@ -42,7 +42,7 @@ export const doneText = ({ exercise, done }: Progress, before: number, colour: C
     })
     .join('')
 
-/** The step that waits. */
+/** Formats the next step. */
 export const nextText = ({ exercise, done }: Progress, dataDirectory: string, colour: Colour): string => {
   const step = exercise.steps[done.length]
   if (step === undefined) {
@@ -68,7 +68,7 @@ export const progressJson = ({ exercise, done }: Progress) => ({
 const cellText = (cell: Cell, colour: Colour): string =>
   cell.map(({ text, by }) => (by === 'you' ? colour.strong(text) : text)).join(' ')
 
-/** Who is responsible for what, service beside service. */
+/** Formats a table that compares the responsibilities for each service. */
 export const responsibilitiesText = (rows: ReadonlyArray<Responsibility>, colour: Colour): string =>
   textTable([
     ['', ...SERVICES.map(({ name }) => name), 'HERE'].map(colour.faint),

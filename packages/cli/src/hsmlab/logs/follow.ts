@@ -3,12 +3,12 @@ import TailFile from '@logdna/tail-file'
 
 const POLL_MILLIS = 200
 
-/** A file that is followed. `stop` first passes on the lines that are already written. */
+/** A file that is being followed. `stop` first delivers the lines that are already written. */
 export type Following = Readonly<{ stop: () => Promise<void> }>
 
 /**
- * Passes on each line from byte `from` on. A file that was emptied or replaced is read from its start. A file that was
- * removed is waited for.
+ * Calls `take` with each line after byte `from`. A truncated or replaced file is read from its start. If the file is removed, following
+ * resumes when it reappears.
  */
 export const followLines = async (path: string, from: number, take: (line: string) => void): Promise<Following> => {
   const tail = new TailFile(path, {

@@ -13,7 +13,7 @@ import { readableLine, timeOf } from './readable-line.ts'
 
 export type LogsOptions = Readonly<{
   dataDirectory: string
-  /** Number of newest lines. */
+  /** The number of most recent lines to print. */
   lines: number
   follow: boolean
   /** Print the lines unchanged. */
@@ -26,7 +26,7 @@ export type LogsOptions = Readonly<{
 
 const NEW_FILE_MILLIS = 500
 
-/** The log files of the product and of its service processes. */
+/** Lists the log files of the main process and of the service processes. */
 const logFiles = (dataDirectory: string): ReadonlyArray<string> => {
   const folder = join(dataDirectory, 'log')
   const services = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.log')) : []
@@ -61,30 +61,30 @@ const noLogs = (dataDirectory: string): Problem => ({
 const followAll = async (
   { dataDirectory, onStopSignal }: LogsOptions,
   ends: ReadonlyMap<string, number>,
-  say: (line: string) => void,
+  printLine: (line: string) => void,
 ): Promise<void> => {
   const followed = new Map<string, Following>()
   const stopping = new AbortController()
   onStopSignal(() => stopping.abort())
   while (!stopping.signal.aborted) {
     for (const path of logFiles(dataDirectory)) {
-      if (!followed.has(path)) followed.set(path, await followLines(path, ends.get(path) ?? 0, say))
+      if (!followed.has(path)) followed.set(path, await followLines(path, ends.get(path) ?? 0, printLine))
     }
     await after(NEW_FILE_MILLIS, undefined, { signal: stopping.signal }).catch(() => undefined)
   }
   await Promise.all([...followed.values()].map(({ stop }) => stop()))
 }
 
-/** Prints the newest lines of all logs in the order of time, and with `follow` also new lines. */
+/** Prints the newest lines of all logs in chronological order. With `follow`, it then prints new lines as they arrive. */
 export const logs = async (options: LogsOptions): Promise<E.Either<Problem, ExitCode>> => {
   const { dataDirectory, lines, follow, json, colour, print } = options
-  const say = (line: string): void => print(`${json ? line : readableLine(line, colour)}\n`)
+  const printLine = (line: string): void => print(`${json ? line : readableLine(line, colour)}\n`)
   const files = logFiles(dataDirectory)
   if (files.length === 0 && (!follow || isOfContainers(dataDirectory))) return E.left(noLogs(dataDirectory))
   try {
     const tails = await Promise.all(files.map((path) => lastLines(path, lines)))
-    if (lines > 0) inOrder(tails).slice(-lines).forEach(say)
-    if (follow) await followAll(options, new Map(files.map((path, i) => [path, tails[i]?.end ?? 0])), say)
+    if (lines > 0) inOrder(tails).slice(-lines).forEach(printLine)
+    if (follow) await followAll(options, new Map(files.map((path, i) => [path, tails[i]?.end ?? 0])), printLine)
     return E.right(EXIT.done)
   } catch (cause) {
     return E.left({ code: 'LogsUnreadable', message: systemErrorMessage(cause) })

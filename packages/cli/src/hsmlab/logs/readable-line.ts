@@ -2,13 +2,13 @@ import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import type { Colour } from '../colour.ts'
 import { printable } from '../table.ts'
 
-/** A line of a log: JSON, or plain text that a process printed when it crashed. */
+/** Parses a JSON log line. `undefined`: the line is plain text, such as crash output. */
 const membersOf = (line: string): Readonly<Record<string, unknown>> | undefined => {
   const value: unknown = parseJson(line)
   return isObject(value) ? value : undefined
 }
 
-/** The time of a line (ISO 8601), or an empty text. */
+/** Returns the ISO 8601 time of a line, or an empty string. */
 export const timeOf = (line: string): string => {
   const time = membersOf(line)?.['time']
   return typeof time === 'string' ? time : ''

@@ -24,7 +24,7 @@ Examples:
 
 Exits with 4 if a log cannot be read, or a record cannot be proved.`
 
-/** `audit key`, `checkpoint`, `prove`, `check` and `report`. */
+/** Registers `audit key`, `checkpoint`, `prove`, `check` and `report`. */
 export const addAuditProofCommands = (audit: Command, { tell, end, product, io }: Context): void => {
   const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
     (await import('../audit/reading.ts')).whileReading(io.errors, work)

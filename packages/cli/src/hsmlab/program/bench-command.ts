@@ -5,7 +5,7 @@ import { hideLogins, type NatsOptions } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
-import { natsOptions, natsWords } from './nats-options.ts'
+import { natsOptions, natsArguments } from './nats-options.ts'
 
 type Bench = Common &
   NatsOptions &
@@ -21,7 +21,6 @@ type Bench = Common &
 const SECONDS_DEFAULT = 2
 const SECONDS_QUICK = 1
 
-/** `bench`. */
 export const addBenchCommand = (program: Command, { tell, print, data, dataHere, io }: Context): void => {
   const command = commandUnder(
     program,
@@ -42,7 +41,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
   command.action(async (options: Bench) => {
     const message = needsLinux('hsmlab bench')
     if (message !== undefined) return tell(E.left({ code: 'NeedsLinux', message }), options)
-    // Loaded only here, like the product in `up`.
+    // Imported lazily, so that other commands start quickly.
     const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),
       import('../bench-text.ts'),
@@ -50,15 +49,15 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     ])
     const { quick = false, running = false, docker = false } = options
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
-    const say = (text: string): void => void io.errors.write(text)
+    const log = (text: string): void => void io.errors.write(text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
       tell(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
     if (docker) {
       const { benchComposition } = await import('../bench-composition.ts')
       const chosen = { data: dataHere(options), isDataNamed: options.data !== undefined, environment: io.environment }
-      return show(await benchComposition({ ...chosen, quick }, say), texts.runningFiguresText)
+      return show(await benchComposition({ ...chosen, quick }, log), texts.runningFiguresText)
     }
-    if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, say), texts.runningFiguresText)
+    if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, log), texts.runningFiguresText)
     const access = await readNatsAccess(options, io.environment, [])
     if (E.isLeft(access)) return tell(access, options)
     if (options.echo !== undefined && access.right !== undefined) {
@@ -68,10 +67,10 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     }
     const nats = access.right && {
       access: access.right,
-      ...hideLogins(natsWords(options), [...options.nats, ...options.natsMonitor]),
+      ...hideLogins(natsArguments(options), [...options.nats, ...options.natsMonitor]),
     }
     if (options.distributed === true)
-      return show(await benchDistributed({ seconds, quick, nats }, say), texts.distributedFiguresText)
-    show(await bench({ seconds, quick, nats }, say), texts.figuresText)
+      return show(await benchDistributed({ seconds, quick, nats }, log), texts.distributedFiguresText)
+    show(await bench({ seconds, quick, nats }, log), texts.figuresText)
   })
 }

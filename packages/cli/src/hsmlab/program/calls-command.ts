@@ -5,7 +5,6 @@ const NOTE = `
 It shows usual calls, calls whose HSM gave no answer so that another one was asked, and refused ones with the reason: the
 last ones that really happened. A few calls a second are timed step by step, so that all others stay fast.`
 
-/** `calls`. */
 export const addCallsCommand = (program: Command, { tell, end, product, print, colour, io }: Context): void => {
   commandUnder(program, 'calls', 'Show where the time of a call goes, from the program to the HSM and back')
     .option('--watch', 'follow new calls until Ctrl-C; --json prints one per line')

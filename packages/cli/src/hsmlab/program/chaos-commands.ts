@@ -47,12 +47,14 @@ const addFault = (chaos: Command, name: FaultName, { tell, product }: Context): 
       new Option('--for <TIME>', 'heal it after this time: 30s, 5m').argParser(durationArgument(FAULT_MILLIS_MAX)),
     )
 
-  const valueOf = (key: string, word: unknown): unknown => {
+  const valueOf = (key: string, argument: unknown): unknown => {
     const param = params[key]
-    return param === undefined || typeof word !== 'string' ? word : valueFromArgument(param, word)
+    return param === undefined || typeof argument !== 'string' ? argument : valueFromArgument(param, argument)
   }
-  const act = async (word: string | undefined, options: Given): Promise<void> => {
-    const values = Object.keys(params).map((key) => [key, valueOf(key, key === target ? word : options[key])] as const)
+  const act = async (argument: string | undefined, options: Given): Promise<void> => {
+    const values = Object.keys(params).map(
+      (key) => [key, valueOf(key, key === target ? argument : options[key])] as const,
+    )
     const given = values.filter(([, value]) => value !== undefined)
     const fault = readFault({ fault: name, ...Object.fromEntries(given) })
     if (E.isLeft(fault)) return tell(E.left({ code: 'InvalidArgument', message: fault.left }), options)
@@ -61,7 +63,7 @@ const addFault = (chaos: Command, name: FaultName, { tell, product }: Context): 
   command.action(own === undefined ? (options: Given) => act(undefined, options) : act)
 }
 
-/** `chaos`: each fault by its name, `list` and `heal`. */
+/** Registers `chaos`, with a subcommand for each fault, and `list` and `heal`. */
 export const addChaosCommands = (program: Command, context: Context): void => {
   const { tell, product } = context
   const chaos = program.command('chaos').description('Inject faults, and heal them').addHelpText('after', EXAMPLES)

@@ -12,7 +12,7 @@ The OpenSSL engine and provider exist only for Linux.`
 
 type InstallClient = Readonly<{ json?: true; prefix?: string; remove?: true }>
 
-/** `install-client`. */
+/** Registers `install-client`. */
 export const addClientCommands = (program: Command, { tell }: Context): void => {
   program
     .command('install-client')
@@ -23,7 +23,7 @@ export const addClientCommands = (program: Command, { tell }: Context): void => 
     .addHelpText('after', NOTE)
     .action(async (options: InstallClient) => {
       const prefix = namedPath(options.prefix ?? system.awsClient.prefix)
-      // Loaded only here.
+      // Imported lazily, so that other commands start quickly.
       const { installClient, removeClient } = await import('../client-tree/index.ts')
       tell(await (options.remove === true ? removeClient(prefix) : installClient(prefix)), options)
     })

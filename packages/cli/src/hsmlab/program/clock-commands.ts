@@ -6,7 +6,7 @@ import { commandUnder, type Common, type Context, durationArgument } from './con
 const EXPECTED = 'A time with its unit, such as 90m, 12h, 8d or 2w; at most 3650d.'
 const anyTime = durationArgument(FORWARD_MILLIS_MAX, EXPECTED)
 
-/** Unlike other times it needs a unit: `8` could mean days as well as seconds. */
+/** Unlike other durations, this argument requires a unit, because `8` could mean days or seconds. */
 const forwardArgument = (text: string): number => {
   if (/^[\d.]+$/.test(text)) throw new InvalidArgumentError(EXPECTED)
   return anyTime(text)
@@ -16,7 +16,7 @@ const NOTE = `
 Keys, backups and other planned work go by the Region's time, and so do the dates in records and API answers.
 Signatures, session tokens and certificates go by the machine's clock. The time cannot be moved back.`
 
-/** `clock`, and `clock forward`. */
+/** Registers `clock` and `clock forward`. */
 export const addClockCommands = (program: Command, { tell, product, print }: Context): void => {
   const clock = commandUnder(program, 'clock', "Show the Region's time, or move it forward")
     .addHelpText('after', NOTE)
@@ -24,7 +24,7 @@ export const addClockCommands = (program: Command, { tell, product, print }: Con
   commandUnder(clock, 'forward', "Move the Region's time, and do all work that falls due")
     .argument('<TIME>', 'how far: 90m, 12h, 8d or 2w', forwardArgument)
     .action(async (millis: number, _: Common, command: Command) => {
-      // `clock` has the same options, and takes them.
+      // The parent command `clock` declares the same options, so commander stores their values there.
       const options = command.optsWithGlobals<Common>()
       const printLine = options.json === true ? () => undefined : print
       tell(await forwardClock(product(options), millis, printLine), options)

@@ -1,7 +1,7 @@
 import { Argument, type Command } from 'commander'
 import { bashCompletion } from '../completion/bash.ts'
 import { fishCompletion } from '../completion/fish.ts'
-import { completedCommands } from '../completion/words.ts'
+import { completedCommands } from '../completion/command-tree.ts'
 import { zshCompletion } from '../completion/zsh.ts'
 import type { Context } from './context.ts'
 
@@ -12,7 +12,7 @@ const HOW = `
   zsh   in ~/.zshrc, after compinit:  source <(hsmlab completion zsh)
   fish  once:                         hsmlab completion fish > ~/.config/fish/completions/hsmlab.fish`
 
-/** `completion`: the script is made from the commands of `program`. */
+/** Registers `completion`, which generates its scripts from the commands of `program`. */
 export const addCompletionCommand = (program: Command, { print }: Context): void => {
   program
     .command('completion')

@@ -26,7 +26,7 @@ export type HsmlabIo = Readonly<{
   onStopSignal: (run: () => void) => void
 }>
 
-/** The options of all commands. */
+/** The options that all commands share. */
 export type Common = Readonly<{ json?: true; data?: string }>
 
 /** How commands print their results. The last result sets the exit code. */
@@ -38,20 +38,20 @@ export interface Context {
   readonly print: (text: string) => void
   /** Prints a line on standard error. */
   readonly warn: (text: string) => void
-  /** The product that the user means: `--data`, else `HSMLAB_URL`, else the usual data folder. */
+  /** The selected instance: `--data`, else `HSMLAB_URL`, else the default data folder. */
   readonly product: (options: Common) => ProductAddress
-  /** The data folder of that product. Throws `FolderNeeded`, which ends the command, if the product is on the network. */
+  /** The data folder of the selected instance. Throws `FolderNeeded`, which aborts the command, if the instance is remote. */
   readonly data: (options: Common) => string
-  /** The data folder in which to start a product. `HSMLAB_URL` does not count. */
+  /** The data folder in which to start an instance. `HSMLAB_URL` is ignored. */
   readonly dataHere: (options: Common) => string
   readonly tell: (outcome: Outcome, options: Common) => void
   readonly fail: (problem: Problem, options: Common) => void
-  /** Ends a command that printed its results itself. */
+  /** Sets the exit code of a command that has printed its own results. */
   readonly end: (ended: E.Either<Problem, ExitCode>, options: Common) => void
   readonly exit: () => ExitCode
 }
 
-/** `settled`: the environment with the data folder that a settings file names. */
+/** `settled`: the environment, extended with the data folder from the settings file. */
 export const contextOf = (io: HsmlabIo, settled = io.environment, args: ReadonlyArray<string> = []): Context => {
   const { environment, output, errors } = io
   let exit: ExitCode = EXIT.done
@@ -91,7 +91,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
   }
 }
 
-/** Adds a command with the options of all commands. */
+/** Adds a subcommand with the shared options `--json` and `--data`. */
 export const commandUnder = (parent: Command, name: string, summary: string): Command =>
   parent
     .command(name)
@@ -107,13 +107,13 @@ export const wholeNumber =
     throw new InvalidArgumentError(`A whole number from ${least} to ${most}.`)
   }
 
-/** An address of this machine. */
+/** Parses an IP address, or `localhost`. */
 export const addressArgument = (text: string): string => {
   if (isIP(text) !== 0 || text === 'localhost') return text
   throw new InvalidArgumentError('An address of this machine, such as 127.0.0.1, or 0.0.0.0 for all of them.')
 }
 
-/** An HTTP address. */
+/** Parses an HTTP or HTTPS URL. */
 export const httpUrlArgument = (text: string): string => {
   if (URL.canParse(text) && /^https?:$/.test(new URL(text).protocol)) return text
   throw new InvalidArgumentError('An address that begins with http:// or https://.')
@@ -141,7 +141,7 @@ export const durationArgument =
     throw new InvalidArgumentError(expected)
   }
 
-/** Reads a time as people type it. With `isEnd`, a whole day is included. */
+/** Parses a time in one of the formats of `typedTime`. With `isEnd`, a date means the end of that day. */
 export const timeArgument =
   (isEnd: boolean) =>
   (text: string): When => {
@@ -158,7 +158,7 @@ export const regionArgument = (text: string, before: ReadonlyArray<string>): Rea
   throw new InvalidArgumentError('A Region, such as eu-west-1.')
 }
 
-/** `--mode`: the mode of a cluster. */
+/** Creates the option `--mode`, for the mode of a cluster. */
 export const modeOption = (description: string): Option =>
   new Option('--mode <MODE>', description).choices(CLUSTER_MODES).argParser((text) => {
     const mode = readMode(text)

@@ -16,7 +16,7 @@ The controller replaces a damaged HSM by itself.`
 
 type Logs = Common & Readonly<{ follow?: true; lines: number }>
 
-/** `logs`, `save`, `repair` and `reset`. */
+/** Registers `logs`, `save`, `repair` and `reset`. */
 export const addDataCommands = (program: Command, context: Context): void => {
   const { tell, data, io, end, colour, print } = context
   commandUnder(program, 'logs', 'Print the log, also after hsmlab has stopped; --json prints the lines unchanged')
@@ -24,7 +24,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .option('-n, --lines <N>', 'number of newest lines', wholeNumber(0, LINES_MAX), LINES_DEFAULT)
     .action(async (options: Logs) => {
       const { follow = false, lines, json = false } = options
-      // Loaded only here.
+      // Imported lazily, so that other commands start quickly.
       const { logs } = await import('../logs/logs.ts')
       const { onStopSignal } = io
       end(await logs({ dataDirectory: data(options), follow, lines, json, colour, print, onStopSignal }), options)

@@ -20,7 +20,7 @@ type Explore = Common &
 
 const HOUR_MILLIS = 3_600_000
 const JOBS_MAX = 64
-/** Each job has a product of its own, with its memory. */
+/** Limits memory use, because each job runs its own instance. */
 const JOBS_DEFAULT_MAX = 8
 
 const HELP = `
@@ -51,7 +51,7 @@ const runExplore = async (command: Command, typed: ReadonlyArray<string>, { io }
   if (E.isLeft(product)) return product
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
-  // Loaded only here.
+  // Imported lazily, so that other commands start quickly.
   const [{ explore, reportText }, { progressBar }] = await Promise.all([
     import('@hsmlab/scenario/explore'),
     import('../progress-bar.ts'),
@@ -62,14 +62,14 @@ const runExplore = async (command: Command, typed: ReadonlyArray<string>, { io }
     setup,
     check,
     product: product.right,
-    words: typed,
+    upArguments: typed,
     seconds,
     jobs,
     seed,
     timeout,
     reportFolder: report,
     signal: stop.signal,
-    say: (text) => void io.errors.write(`${text}\n`),
+    log: (text) => void io.errors.write(`${text}\n`),
     onProgress: ({ done, planned, findings }) =>
       bar.show(done, planned, `${done}/${planned} plans, findings: ${findings}`),
   }).finally(bar.stop)
@@ -85,7 +85,7 @@ const runExplore = async (command: Command, typed: ReadonlyArray<string>, { io }
   )
 }
 
-/** `chaos explore`. */
+/** Registers `chaos explore`. */
 export const addExploreCommand = (chaos: Command, context: Context): void => {
   const command = chaos
     .command('explore')
@@ -113,7 +113,7 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
   const own = command.options.length
   addPrivateOptions(command, [...EXCLUSIVE, '--strict']).addHelpText('after', HELP)
   const typed = typedWords(command, command.options.slice(own))
-  command.action(async (_words: unknown, options: Explore) => {
+  command.action(async (_args: unknown, options: Explore) => {
     const outcome = await runExplore(command, typed, context)
     context.tell(outcome, options)
     if (E.isLeft(outcome))

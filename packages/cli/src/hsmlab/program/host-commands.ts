@@ -49,13 +49,13 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
     import('../run-until-stopped.ts'),
   ])
   const { environment, errors } = context.io
-  const say = (text: string): void => void errors.write(text)
+  const log = (text: string): void => void errors.write(text)
   const dataDirectory = context.dataHere(options)
   const own = { ...options, switches: switchesOf(options) }
-  const started = await startJoinedHere({ ...own, dataDirectory, token, environment, say })
+  const started = await startJoinedHere({ ...own, dataDirectory, token, environment, log })
   if (E.isLeft(started)) return context.fail(started.left, options)
   context.tell(await joinedOn(dataDirectory), options)
-  const exit = await runUntilStopped(started.right, signals, say)
+  const exit = await runUntilStopped(started.right, signals, log)
   const refusal = started.right.refusal()
   context.end(refusal === undefined ? E.right(exit) : E.left(refusal), options)
 }
@@ -79,20 +79,20 @@ const addJoinCommand = (program: Command, context: Context): void => {
     const token = typed ?? (context.io.environment['HSMLAB_JOIN_TOKEN'] || undefined)
     if (options.detach !== true) return joinHere(context, token, options)
     const folder = context.dataHere(options)
-    const args = program.args.filter((word) => word !== '--detach' && word !== '--json')
+    const args = program.args.filter((argument) => argument !== '--detach' && argument !== '--json')
     context.tell(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
   })
 }
 
-/** `invite`, `join` and `forget`. */
+/** Registers `invite`, `join` and `forget`. */
 export const addHostCommands = (program: Command, context: Context): void => {
   commandUnder(program, 'invite', 'Print a token with which another host runs a service, for one use')
     .argument('<SERVICE>', 'a zone, proxy, controller, audit or region')
     .option('--for <TIME>', 'how long the token can be used [1h]', durationArgument(24 * HOUR_MILLIS))
     .addHelpText('after', INVITE_HELP)
     .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
-      const say = (text: string): void => void (options.json === true || context.io.errors.write(text))
-      context.tell(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, say), options)
+      const log = (text: string): void => void (options.json === true || context.io.errors.write(text))
+      context.tell(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, log), options)
     })
   addJoinCommand(program, context)
   commandUnder(program, 'forget', 'Give up a service whose host is lost')

@@ -11,7 +11,6 @@ until all are done or you press Ctrl-C. --json prints the progress once.
 An exercise that needs another cluster starts it in a folder of its own here, unless you give --data.
 responsibilities: who is responsible for what, with CloudHSM, with a KMS key store and with KMS.`
 
-/** `learn`. */
 export const addLearnCommand = (program: Command, context: Context): void => {
   const { tell, end, data, print, colour, io } = context
   const names = [...EXERCISES.map(({ name }) => name), RESPONSIBILITIES]
@@ -24,7 +23,7 @@ export const addLearnCommand = (program: Command, context: Context): void => {
       if (name === RESPONSIBILITIES) return tell(await showResponsibilities(data(options), colour), options)
       if (exercise === undefined) return tell(await listExercises(data(options), colour), options)
       if (options.json === true) return tell(await showExercise(data(options), exercise), options)
-      const { folderOf, startOwnProduct } = await import('../learn/own-product.ts')
+      const { folderOf, startOwnProduct } = await import('../learn/own-instance.ts')
       const folder = options.data === undefined ? folderOf(exercise, data(options)) : data(options)
       const started = options.data === undefined ? await startOwnProduct(exercise, folder, print) : E.right(undefined)
       if (E.isLeft(started)) return end(started, options)

@@ -105,7 +105,7 @@ const clientPlaceOf = ({ clientSubnet, clientAddress, clientGroup, clientAccount
         ...(clientAccount === undefined ? {} : { account: clientAccount }),
       }
 
-/** Passes the typed options on to the new process, and prints its result. */
+/** Starts a background process with the same options, and prints its result. */
 const upInBackground = async (
   context: Context,
   options: Up,
@@ -113,7 +113,7 @@ const upInBackground = async (
   settled: Settled,
 ): Promise<void> => {
   const folder = context.dataHere(options)
-  const others = [...typed, ...settled.words].filter((word) => word !== '--detach' && word !== '--json')
+  const others = [...typed, ...settled.args].filter((argument) => argument !== '--detach' && argument !== '--json')
   const { words: args, variables } = hideLogins(
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],
@@ -121,7 +121,7 @@ const upInBackground = async (
   announce(context, await startDetached(folder, args, variables), options, settled)
 }
 
-/** What the typed options ask of the product. */
+/** Converts the command-line options to the options of an instance. */
 export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptions, 'dataDirectory'> => {
   const {
     port,
@@ -168,7 +168,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
 
 const upHere = async (context: Context, options: Up, settled: Settled): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
-  // Loaded only here: loading the whole product takes longer than the other commands take to run.
+  // Imported lazily, because loading all services takes longer than most other commands take to run.
   const { startHere } = await import('@hsmlab/product/start')
   const dataDirectory = context.dataHere(options)
   const { environment, errors } = context.io
@@ -176,7 +176,7 @@ const upHere = async (context: Context, options: Up, settled: Settled): Promise<
   if (E.isLeft(embedded)) return context.fail(embedded.left, options)
   const started = await startedOn(dataDirectory, performance.now())
   if (!signals.isStopping()) announce(context, started, options, settled)
-  // The start was reported as failed, so the product must not keep running.
+  // The start was reported as failed, so the instance must not keep running.
   if (E.isLeft(started)) return embedded.right.stop()
   const ended = await runUntilStopped(embedded.right, signals, (text) => void errors.write(text))
   context.end(E.right(ended), options)
@@ -309,7 +309,7 @@ export const addUpCommand = (program: Command): Command =>
     upCommand(program),
   )
 
-/** `up`, `open`, `down`, `status` and `env`. */
+/** Registers `up`, `open`, `down`, `status` and `env`. */
 export const addLifecycleCommands = (program: Command, context: Context): void => {
   addUpCommand(program).action(async (typed: Up, command: Command) => {
     const settled = await withSettings(command, context.io.environment)

@@ -4,7 +4,6 @@ import { commandUnder, type Common, type Context } from './context.ts'
 const NOTE = `
 These are the metrics of all services, also where each is a process of its own. Prometheus reads them at /metrics.`
 
-/** `metrics`. */
 export const addMetricsCommand = (program: Command, { tell, product }: Context): void => {
   commandUnder(program, 'metrics', 'Print calls, latencies, refusals, sessions and keys in the format of Prometheus')
     .addHelpText('after', NOTE)

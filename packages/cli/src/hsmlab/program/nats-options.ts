@@ -1,7 +1,10 @@
 import { InvalidArgumentError, Option } from 'commander'
 import { ADDRESS_EXPECTED, addressesIn, type NatsOptions, type Scheme, splitAddress } from '@hsmlab/product'
 
-/** TLS and credentials. The names are those of the `nats` tool, after `--nats-`. No option takes a secret itself: `ps` shows it. */
+/**
+ * Options for TLS and credentials. They have the names of the `nats` tool's options, prefixed with `--nats-`. No option takes a secret
+ * directly, because `ps` would show it.
+ */
 export const natsCredentialOptions = (): ReadonlyArray<Option> => [
   new Option(
     '--nats-tlsca <FILE>',
@@ -17,7 +20,7 @@ export const natsCredentialOptions = (): ReadonlyArray<Option> => [
   new Option('--nats-token-file <FILE>', 'file with a NATS token [the token in HSMLAB_NATS_TOKEN]'),
 ]
 
-/** Commander quotes a value that is refused. So one that may have a password is checked later, by `readNatsAccess`. */
+/** Commander prints rejected values. An address may contain a password, so `readNatsAccess` validates it later instead. */
 const addresses =
   (scheme: Scheme) =>
   (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
@@ -27,7 +30,7 @@ const addresses =
     throw new InvalidArgumentError(ADDRESS_EXPECTED[scheme])
   }
 
-/** The user's own NATS servers, with TLS and credentials. `purpose`: the help of `--nats`. */
+/** Options for the user's own NATS servers, including TLS and credentials. `purpose`: the help text of `--nats`. */
 export const natsOptions = (purpose: string): ReadonlyArray<Option> => [
   new Option('--nats <URL>', `${purpose}; repeat for each server`).argParser(addresses('nats')).default([]),
   new Option('--nats-monitor <URL>', 'monitoring address of a NATS server [its port 8222]; repeat for each server')
@@ -37,15 +40,15 @@ export const natsOptions = (purpose: string): ReadonlyArray<Option> => [
   ...natsCredentialOptions(),
 ]
 
-/** These options alone, out of all that a command has. */
+/** Picks the NATS options from the options of a command. */
 export const natsOptionsIn = (options: NatsOptions): NatsOptions => ({
   ...Object.fromEntries(Object.entries(options).filter(([name]) => name.startsWith('nats'))),
   nats: options.nats,
   natsMonitor: options.natsMonitor,
 })
 
-/** The options as command-line words. */
-export const natsWords = (options: NatsOptions): ReadonlyArray<string> =>
+/** Converts the options back to command-line arguments. */
+export const natsArguments = (options: NatsOptions): ReadonlyArray<string> =>
   natsOptions('').flatMap((option) => {
     const value = options[option.attributeName() as keyof NatsOptions] ?? []
     return value === true ? [option.long ?? ''] : [value].flat().map((each) => `${option.long ?? ''}=${each}`)

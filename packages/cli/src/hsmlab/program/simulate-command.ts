@@ -10,7 +10,6 @@ const JOBS_MAX = 64
 
 type Simulate = Common & Readonly<{ seed: number; runs?: number; seconds?: number; jobs: number }>
 
-/** `simulate`. */
 export const addSimulateCommand = (program: Command, { tell, io }: Context): void => {
   commandUnder(program, 'simulate', 'Simulate clusters with faults, and check all promises')
     .option(
@@ -29,7 +28,7 @@ export const addSimulateCommand = (program: Command, { tell, io }: Context): voi
     .action(async (options: Simulate) => {
       const { seconds } = options
       const runs = options.runs ?? (seconds === undefined ? RUNS_DEFAULT : RUNS_MAX)
-      // Loaded only here, like the product in `up`.
+      // Imported lazily, so that other commands start quickly.
       const { runSimulation } = await import('../simulate.ts')
       tell(await runSimulation({ ...options, runs }, io), options)
     })

@@ -6,7 +6,7 @@ export const switchFlag = (name: string): string => name.replaceAll(/[A-Z]/g, (l
 
 const HEADING = 'Switches of the configure tools, which the data folder keeps; --no-NAME and --NAME undo each other:'
 
-/** Options for the switches of the clients. Each has both forms, and the help shows the one that is not the default. */
+/** Options for the client switches. Each has a positive and a negative form, and the help shows only the non-default form. */
 export const switchOptions = (): ReadonlyArray<Option> =>
   CLIENT_SWITCHES.flatMap(({ name, summary, choices, isInverse = false }) => {
     const flag = switchFlag(name)
@@ -17,6 +17,6 @@ export const switchOptions = (): ReadonlyArray<Option> =>
     ]
   }).map((option) => option.helpGroup(HEADING))
 
-/** The switches among the options of a command. */
+/** Picks the client switches from the options of a command. */
 export const switchesOf = (options: ClientSwitches): ClientSwitches =>
   Object.fromEntries(CLIENT_SWITCHES.map(({ name }) => [name, options[name]]))

@@ -23,7 +23,7 @@ Examples:
 
 type Place = Common & Readonly<{ offset: number }>
 
-/** `volume read` and `volume write`. */
+/** Registers `volume read` and `volume write`. */
 export const addVolumeCommands = (program: Command, { io, product, tell, end }: Context): void => {
   const volume = program
     .command('volume')

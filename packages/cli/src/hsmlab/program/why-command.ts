@@ -7,7 +7,6 @@ call that is refused again for the same cause is counted. The list is in memory,
 
 const LAST_MAX = 10_000
 
-/** `why`. */
 export const addWhyCommand = (program: Command, { tell, end, product, print, colour, io }: Context): void => {
   commandUnder(program, 'why', 'Show the latest refused calls, with cause and cure')
     .option('-n, --last <COUNT>', 'how many to show', wholeNumber(0, LAST_MAX), 10)

@@ -5,13 +5,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 
-/** The data folder is set by the environment, which all tools read. */
+/** Whether HSMLAB_DATA sets the data folder. All tools read that variable. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''
 
-/** The settings file in the current folder. */
+/** The names under which a settings file is found in the current folder. */
 const NAMES = ['hsmlab.yaml', 'hsmlab.yml']
 
-/** The settings file of a command. `false`: it reads none. */
+/** Finds the settings file of a command. `config` is `false` if no file should be read. */
 const fileFor = (config: string | boolean | undefined): string | undefined => {
   if (config === false) return undefined
   return typeof config === 'string' ? resolve(config) : NAMES.map((name) => resolve(name)).find(existsSync)
@@ -20,23 +20,21 @@ const fileFor = (config: string | boolean | undefined): string | undefined => {
 export type Settled = Readonly<{
   /** The file that was read, if any. */
   file: string | undefined
-  /** The settings as command-line words, for a process that reads no file. */
-  words: ReadonlyArray<string>
+  /** The settings as command-line arguments, for a child process that does not read the file. */
+  args: ReadonlyArray<string>
 }>
 
-/** The options that the file may have, and the flags of those that the command does not take from it. */
+/** `options`: the options that the file may contain. `ignored`: the flags that this command does not read from the file. */
 type Known = Readonly<{ options: ReadonlyArray<Option>; ignored: ReadonlyArray<string> }>
 
-/**
- * Sets the options of `command` from its settings file. Typed options keep their values. `--config` names the file.
- */
+/** Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. */
 export const withSettings = async (
   command: Command,
   environment: Environment,
   known: Known = { options: command.options, ignored: [] },
 ): Promise<E.Either<Problem, Settled>> => {
   const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
-  if (file === undefined) return E.right({ file, words: [] })
+  if (file === undefined) return E.right({ file, args: [] })
   const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
   if (E.isLeft(text)) return E.left({ code: 'SettingsUnreadable', message: text.left })
   const { readSettings } = await import('../settings-file.ts')
@@ -49,7 +47,7 @@ export const withSettings = async (
     ({ option }) => !isTyped(option.attributeName()) && !known.ignored.includes(option.long ?? ''),
   )
   for (const { option, value } of untyped) command.setOptionValueWithSource(option.attributeName(), value, 'config')
-  return E.right({ file, words: untyped.flatMap(({ words: args }) => args) })
+  return E.right({ file, args: untyped.flatMap(({ args }) => args) })
 }
 
 /**

@@ -31,7 +31,7 @@ const valueText = (value: FieldChange['to']): string => {
 const fieldText = ({ name, from, to }: FieldChange): string =>
   from === undefined && to === undefined ? `${name}: changed` : `${name}: ${valueText(from)} → ${valueText(to)}`
 
-/** The fields of what was added or removed. Those without a value are left out, and so is what the first line has. */
+/** Lists the fields of an added or removed item. Empty fields, and values that the heading already shows, are omitted. */
 const summaryLines = ({ fields, name: known }: Change): ReadonlyArray<string> => {
   const flags = fields.filter(({ from, to }) => (to ?? from) === true).map(({ name }) => name)
   const values = fields.flatMap(({ name, from, to }) => {
@@ -64,7 +64,7 @@ const changeLines = (each: Change): ReadonlyArray<string> => {
 const titleOf = ({ kind, within }: Change): string =>
   within === undefined ? TITLES[kind] : `${TITLES[kind]} of ${within}`
 
-/** The changes under a title for each kind and cluster, then their number. */
+/** Formats the changes grouped by kind and cluster, followed by their count. */
 export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): string => {
   const lines = changes.flatMap((each, index) => {
     const before = changes[index - 1]

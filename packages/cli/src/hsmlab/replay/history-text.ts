@@ -38,13 +38,15 @@ const hsmText = ({ hsmId, records, phase, availabilityZone, users, keys, deleted
   ])
   const deleted = deletedKeys === 0 ? [] : [`  deleted keys: ${deletedKeys}`]
   return [title, textTable(userRows, '  '), textTable(keyRows, '  '), ...deleted]
-    .filter((part) => part !== '')
+    .filter((section) => section !== '')
     .join('\n')
 }
 
 const clusterText = ({ clusterId, state, hsmType, mode, hsms }: ReplayedCluster): string => {
   const rows = hsms.map((hsm) => [hsm.availabilityZone, hsm.hsmId, hsm.eniIp, hsm.state])
-  return [`${clusterId}  ${state}  ${hsmType}  ${mode}`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`${clusterId}  ${state}  ${hsmType}  ${mode}`, textTable(rows, '  ')]
+    .filter((section) => section !== '')
+    .join('\n')
 }
 
 const kmsText = ({ records, keys, keyStores }: Replayed<'kms'>): string => {
@@ -63,13 +65,13 @@ const kmsText = ({ records, keys, keyStores }: Replayed<'kms'>): string => {
     printable(name),
   ])
   return [`kms  ${records} records`, textTable(keyRows, '  '), textTable(storeRows, '  ')]
-    .filter((part) => part !== '')
+    .filter((section) => section !== '')
     .join('\n')
 }
 
 const s3Text = ({ records, buckets }: Replayed<'s3'>): string => {
   const rows = buckets.map(({ name, region, owner, keys }) => [name, region, owner, `${keys} keys`])
-  return [`s3  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`s3  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const ebsText = ({ records, volumes, snapshots }: Replayed<'ebs'>): string => {
@@ -87,7 +89,7 @@ const ebsText = ({ records, volumes, snapshots }: Replayed<'ebs'>): string => {
     keyArn,
   ])
   return [`ebs  ${records} records`, textTable(volumeRows, '  '), textTable(snapshotRows, '  ')]
-    .filter((part) => part !== '')
+    .filter((section) => section !== '')
     .join('\n')
 }
 
@@ -109,13 +111,13 @@ const databasesText = ({ records, instances, snapshots }: Replayed<'databases'>)
     keyArn,
   ])
   return [`databases  ${records} records`, textTable([...instanceRows, ...snapshotRows], '  ')]
-    .filter((part) => part !== '')
+    .filter((section) => section !== '')
     .join('\n')
 }
 
 const trailsText = ({ records, trails }: Replayed<'cloudtrail'>): string => {
   const rows = trails.map(({ arn, bucket, isLogging }) => [arn, bucket, isLogging ? 'logging' : 'stopped'])
-  return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const iamText = ({ records, entities }: Replayed<'iam'>): string => {
@@ -124,12 +126,12 @@ const iamText = ({ records, entities }: Replayed<'iam'>): string => {
     `${kind}${path}${name}`,
     [...policies, ...accessKeyIds].join(' '),
   ])
-  return [`iam  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`iam  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const alarmsText = ({ records, alarms }: Replayed<'cloudwatch'>): string => {
   const rows = alarms.map(({ arn, state }) => [arn, state])
-  return [`cloudwatch  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`cloudwatch  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 const logGroupsText = ({ records, groups }: Replayed<'log-groups'>): string => {
@@ -138,7 +140,7 @@ const logGroupsText = ({ records, groups }: Replayed<'log-groups'>): string => {
     days === undefined ? '' : `${days} days`,
     keyArn,
   ])
-  return [`log-groups  ${records} records`, textTable(rows, '  ')].filter((part) => part !== '').join('\n')
+  return [`log-groups  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
 export const historyText = ({
@@ -153,7 +155,7 @@ export const historyText = ({
   broken,
   ...others
 }: History): string => {
-  const parts = [
+  const sections = [
     ...clusters.map(clusterText),
     ...hsms.map(hsmText),
     ...(kms ? [kmsText(kms)] : []),
@@ -166,5 +168,5 @@ export const historyText = ({
     ...(others.cloudwatch ? [alarmsText(others.cloudwatch)] : []),
     ...broken.map(brokenText),
   ]
-  return parts.length === 0 ? 'There was nothing yet.' : parts.join('\n\n')
+  return sections.length === 0 ? 'There was nothing yet.' : sections.join('\n\n')
 }

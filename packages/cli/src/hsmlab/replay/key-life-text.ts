@@ -23,9 +23,9 @@ const changeText = (change: KeyChangeMade | undefined): string => {
   return `${[...change.attributes, ...shares].join(', ')} at ${change.stamp}`
 }
 
-type Words = Readonly<{ what: string; detail: string }>
+type Description = Readonly<{ what: string; detail: string }>
 
-const wordsOf = (event: KeyEvent): Words => {
+const descriptionOf = (event: KeyEvent): Description => {
   switch (event._tag) {
     case 'Generated': {
       const pair = event.otherHalf === undefined ? '' : `, one half of a pair with ${keyReference(event.otherHalf)}`
@@ -63,16 +63,16 @@ const wordsOf = (event: KeyEvent): Words => {
   }
 }
 
-/** `replay --key --json`. */
+/** The output of `replay --key --json`. */
 export const keyLifeJson = (handle: KeyHandle, { steps, broken }: KeyLife) => ({
   keyReference: keyReference(handle),
-  life: steps.map(({ event, ...step }) => ({ ...step, ...wordsOf(event) })),
+  life: steps.map(({ event, ...step }) => ({ ...step, ...descriptionOf(event) })),
   broken,
 })
 
 export const keyLifeText = (handle: KeyHandle, { steps, broken }: KeyLife): string => {
   const rows = steps.map(({ atMicros, hsmId, position, event, reference }) => {
-    const { what, detail } = wordsOf(event)
+    const { what, detail } = descriptionOf(event)
     return [
       isoTimeText(atMicros),
       hsmId,

@@ -13,7 +13,7 @@ const invalid = (text: string): E.Either<Problem, never> =>
 
 const wholeNumber = (text: string): number | undefined => (/^\d{1,15}$/.test(text) ? Number(text) : undefined)
 
-/** Reads `--at`. */
+/** Parses the value of `--at`. */
 export const placeOf = (text: string): E.Either<Problem, Place> => {
   const controller = wholeNumber(text)
   if (controller !== undefined) return E.right({ _tag: 'position', log: 'controller', length: controller })

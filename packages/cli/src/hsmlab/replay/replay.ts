@@ -34,7 +34,7 @@ const showHistory = async (product: ProductAddress, place?: Place): Promise<Outc
   return E.right(lazyResult(json, text, exitOf(history.right.broken)))
 }
 
-/** `now` is the end of every log, also of an HSM whose clock is ahead. */
+/** `now` means the end of every log, even for an HSM whose clock is ahead. */
 const placeOrNow = (text: string): E.Either<Problem, Place | undefined> =>
   text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(text)
 
@@ -58,7 +58,7 @@ const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>):
   )
 }
 
-/** How keys of KMS are named; references of HSM keys are numbers. */
+/** Matches the identifiers of KMS keys. References to HSM keys are numbers instead. */
 const KMS_KEY = /^(?:arn:|alias\/|mrk-|[0-9a-f]{8}-)/
 
 const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcome> => {
@@ -86,7 +86,7 @@ const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outc
   return E.right(commandResult(keyLifeJson(handle, life), keyLifeText(handle, life), exit))
 }
 
-/** Finds labels, and the former names of keys. `unknown`: what to say if there is no such key. */
+/** Finds a key by its label or a former name. `unknown`: the error message if no such key exists. */
 const showNamed = async (product: ProductAddress, name: string, unknown?: string): Promise<Outcome> => {
   const found = await keyNamed(product, name)
   if (E.isLeft(found))
@@ -108,7 +108,10 @@ const showVerified = async (product: ProductAddress): Promise<Outcome> => {
   return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
-/** `hsmlab replay`: the history now or at a place, what changed between two places, the life of one key, or a comparison with the live state. */
+/**
+ * Implements `hsmlab replay`: shows the state at a point in history, the changes between two points, the life of one key, or a comparison
+ * with the live state.
+ */
 export const replay = async (product: ProductAddress, { verify, at, key, diff }: ReplayOptions): Promise<Outcome> => {
   if (verify === true) return showVerified(product)
   if (diff !== undefined) return showDiff(product, diff)

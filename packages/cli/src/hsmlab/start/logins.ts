@@ -4,7 +4,7 @@ import type { Started } from '../start-text.ts'
 
 const { admin, cryptoUser } = READY_MADE
 
-/** How a ready-made user can log in now. `undefined`: unknown. */
+/** The current login state of a ready-made user, or `undefined` if it is unknown. */
 export const loginOn = (
   { logins }: Pick<Started, 'logins'>,
   clusterId: string | undefined,
@@ -14,7 +14,7 @@ export const loginOn = (
 
 type Known = Readonly<{ username: string; password: string }>
 
-const told = ({ username, password }: Known, state: LoginState, pin: string): string => {
+const loginText = ({ username, password }: Known, state: LoginState, pin: string): string => {
   switch (state) {
     case 'holds':
       return `${username} / ${password}${pin}`
@@ -29,12 +29,12 @@ const told = ({ username, password }: Known, state: LoginState, pin: string): st
   }
 }
 
-/** The ready-made users of a cluster, and how they can log in now. */
+/** Table rows with the ready-made users of a cluster and their current credentials. */
 export const loginRows = (started: Started, { clusterId }: ClusterStatus): ReadonlyArray<ReadonlyArray<string>> => {
   const row = (title: string, known: Known, pin = ''): ReadonlyArray<ReadonlyArray<string>> => {
     const state = loginOn(started, clusterId, known.username)
     if (state === undefined || (state === 'missing' && clusterId !== started.readyMade)) return []
-    return [[title, told(known, state, pin)]]
+    return [[title, loginText(known, state, pin)]]
   }
   return [
     ...row('Admin', admin),

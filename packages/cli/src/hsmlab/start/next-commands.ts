@@ -32,7 +32,7 @@ const chosenCluster = ({ status, configured, readyMade }: Started): ClusterStatu
   )
 }
 
-/** Commands that choose the cluster, for the tools that would not find it. */
+/** Commands that select the cluster for tools that would not use it by default. */
 const choosing = (started: Started, clusterId: string): ReadonlyArray<Try> =>
   (['pkcs11', 'cli'] as const).flatMap((tool): ReadonlyArray<Try> => {
     const { configured, dataDirectory } = started

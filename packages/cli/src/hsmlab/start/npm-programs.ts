@@ -3,8 +3,8 @@ import { delimiter, join } from 'node:path'
 import type { Environment } from '@hsmlab/adapter-node/local'
 
 /**
- * The folder with hsmlab's programs, if npm started this one. npm adds that folder to the PATH of its own child only, so the
- * user's shell may not find them.
+ * The folder with hsmlab's executables, if npm started this process. npm adds that folder only to its child's PATH, so the user's shell may
+ * not find the executables.
  */
 export const npmPrograms = ({ npm_execpath: npm, PATH = '' }: Environment): string | undefined =>
   npm === undefined

@@ -6,34 +6,34 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../../outcome.ts'
 import type { HsmlabIo } from '../../program/context.ts'
 import { whileReading } from '../reading.ts'
-import { inChunks, storyCsv, storyJson, storyText } from './story-text.ts'
+import { inChunks, keyHistoryCsv, keyHistoryJson, keyHistoryText } from './history-text.ts'
 
 export type KeyOptions = Period & Readonly<{ all?: true; csv?: true; json?: true }>
 
-/** The damaged log of an HSM that has left its cluster is told, but it is no failure. */
-export const exitOfStory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
+/** A damaged log fails the command, unless it belongs to an HSM that has left its cluster. Such a log is only reported. */
+export const exitOfHistory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
   broken.some(isCurrent) ? EXIT.differs : EXIT.done
 
-const textsOf = (story: KeyHistory, { all, csv, json }: KeyOptions): Iterable<string> => {
-  if (json === true) return storyJson(story)
-  return csv === true ? storyCsv(story) : [`${storyText(story, all === true)}\n`]
+const textsOf = (history: KeyHistory, { all, csv, json }: KeyOptions): Iterable<string> => {
+  if (json === true) return keyHistoryJson(history)
+  return csv === true ? keyHistoryCsv(history) : [`${keyHistoryText(history, all === true)}\n`]
 }
 
-/** `hsmlab audit key`. */
+/** Implements `hsmlab audit key`: prints the history of one key as text, CSV or JSON. */
 export const auditKey = async (
   product: ProductAddress,
   name: string,
   options: KeyOptions,
   { output, errors }: HsmlabIo,
 ): Promise<E.Either<Problem, ExitCode>> => {
-  const story = await whileReading(errors, (progress) => keyHistory(product, name, options, progress))
-  if (E.isLeft(story)) return story
-  for (const chunk of inChunks(textsOf(story.right, options))) if (!output.write(chunk)) await once(output, 'drain')
-  if (options.csv === true) for (const lack of lackTexts(story.right)) errors.write(`${lack}\n`)
-  return E.right(exitOfStory(story.right))
+  const history = await whileReading(errors, (progress) => keyHistory(product, name, options, progress))
+  if (E.isLeft(history)) return history
+  for (const chunk of inChunks(textsOf(history.right, options))) if (!output.write(chunk)) await once(output, 'drain')
+  if (options.csv === true) for (const lack of lackTexts(history.right)) errors.write(`${lack}\n`)
+  return E.right(exitOfHistory(history.right))
 }
 
-/** `hsmlab audit key --bundle`. */
+/** Implements `hsmlab audit key --bundle`: writes a key's history and its proofs to a file. */
 export const auditKeyBundle = (
   product: ProductAddress,
   name: string,
@@ -53,6 +53,6 @@ export const auditKeyBundle = (
       ...lackTexts(bundle.right),
       ...unproved.map((why) => `NOT PROVED: ${why}`),
     ]
-    const exit = unproved.length > 0 ? EXIT.differs : exitOfStory(bundle.right)
+    const exit = unproved.length > 0 ? EXIT.differs : exitOfHistory(bundle.right)
     return E.right(commandResult({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
   })

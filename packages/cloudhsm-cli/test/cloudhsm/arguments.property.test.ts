@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { attributesOf } from '../../src/cloudhsm/key/attributes.ts'
 import { filterOf } from '../../src/cloudhsm/key/filter.ts'
 import { complete } from '../../src/cloudhsm/parse/complete.ts'
-import { parseWords } from '../../src/cloudhsm/parse/parse-words.ts'
+import { parseArguments } from '../../src/cloudhsm/parse/parse-arguments.ts'
 import { splitLine } from '../../src/cloudhsm/parse/split-line.ts'
 import { CLI_COMMANDS } from '../../src/cloudhsm/table.ts'
 
@@ -28,16 +28,16 @@ const command = fc.constantFrom(...CLI_COMMANDS).map(({ path }) => path)
 testProp(
   'any words are a command, a help or a refusal with an end',
   [fc.oneof(fc.constant([]), command), fc.array(word)],
-  (t, path, words) => {
-    const parsed = parseWords('cloudhsm-cli', [...path, ...words])
+  (t, path, args) => {
+    const parsed = parseArguments('cloudhsm-cli', [...path, ...args])
     t.true(parsed._tag === 'run' || parsed.text.endsWith('\n'))
   },
   { numRuns: 500 },
 )
 
-testProp('any words are typed, quoted, and read back', [fc.array(fc.string({ unit: 'grapheme' }))], (t, words) => {
-  const typed = words.map((text) => `'${text.replaceAll("'", `'\\''`)}'`).join(' ')
-  t.deepEqual(splitLine(typed), E.right(words))
+testProp('any words are typed, quoted, and read back', [fc.array(fc.string({ unit: 'grapheme' }))], (t, args) => {
+  const typed = args.map((text) => `'${text.replaceAll("'", `'\\''`)}'`).join(' ')
+  t.deepEqual(splitLine(typed), E.right(args))
 })
 
 testProp(
@@ -45,7 +45,7 @@ testProp(
   [
     fc.oneof(
       fc.string(),
-      fc.array(word).map((words) => words.join(' ')),
+      fc.array(word).map((args) => args.join(' ')),
     ),
   ],
   (t, line) => {

@@ -8,7 +8,7 @@ export const inWindow = (samples: ReadonlyArray<Sample>, { from, to }: Window): 
 
 const isOk = ({ code }: Sample): boolean => code === OK
 
-/** Calls that were due and never made. Those that fell due while the client was failing count as failed. */
+/** Scheduled calls that were never sent. Calls that were due while the client was failing count as failed. */
 export type MissedCounts = Readonly<{ whileFailing: number; behind: number }>
 
 export const missedIn = (missed: ReadonlyArray<Missed>, { from, to }: Window): MissedCounts => {
@@ -20,7 +20,7 @@ export const missedIn = (missed: ReadonlyArray<Missed>, { from, to }: Window): M
   return counts
 }
 
-/** The share of successful calls, from 0 to 1. `failedUnmade` more calls count as failed. `undefined`: there were no calls. */
+/** The share of successful calls, from 0 to 1. `failedUnmade` unsent calls also count as failed. `undefined`: there were no calls. */
 export const successRate = (samples: ReadonlyArray<Sample>, failedUnmade = 0): number | undefined => {
   const all = samples.length + failedUnmade
   return all === 0 ? undefined : samples.filter(isOk).length / all
@@ -34,7 +34,7 @@ const ascending = (a: number, b: number): number => a - b
 
 export type Latencies = Readonly<{ p50: number; p99: number; max: number }>
 
-/** In milliseconds. `undefined`: there were no calls. */
+/** Latency percentiles in milliseconds. `undefined`: there were no calls. */
 export const latencies = (samples: ReadonlyArray<Sample>): Latencies | undefined => {
   const sorted = samples.map(({ millis }) => millis).sort(ascending)
   const [p50, p99, max] = [percentile(sorted, 0.5), percentile(sorted, 0.99), sorted.at(-1)]

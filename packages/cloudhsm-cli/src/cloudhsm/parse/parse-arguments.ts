@@ -23,26 +23,26 @@ const unknownWord = (program: string, path: ReadonlyArray<string>, word: string)
  * Some commands have a subcommand after their options: `login --username alice --role admin mfa-token-sign --token
  * file`.
  */
-const parseVariant = (program: string, command: CliCommand, words: ReadonlyArray<string>): Parsed<CliCommand> => {
+const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<string>): Parsed<CliCommand> => {
   const variant = CLI_COMMANDS.find(
-    ({ path }) => samePath(path.slice(0, -1), command.path) && words.includes(path.at(-1) ?? ''),
+    ({ path }) => samePath(path.slice(0, -1), command.path) && args.includes(path.at(-1) ?? ''),
   )
-  if (variant === undefined) return parseCommand(program, command, words)
-  return parseCommand(program, variant, words.toSpliced(words.lastIndexOf(variant.path.at(-1) ?? ''), 1))
+  if (variant === undefined) return parseCommand(program, command, args)
+  return parseCommand(program, variant, args.toSpliced(args.lastIndexOf(variant.path.at(-1) ?? ''), 1))
 }
 
 /**
  * Reads the words of one command. `program` is the start of usage lines: `cloudhsm-cli`, or empty in interactive mode.
  * A leading `help` means the same as `--help`.
  */
-export const parseWords = (program: string, words: ReadonlyArray<string>): Parsed<CliCommand> => {
+export const parseArguments = (program: string, args: ReadonlyArray<string>): Parsed<CliCommand> => {
   let path: ReadonlyArray<string> = []
-  for (const [place, word] of words.entries()) {
+  for (const [place, word] of args.entries()) {
     if (isHelp(word)) return { _tag: 'help', text: groupHelp(program, path) }
-    if (word === 'help') return parseWords(program, [...path, ...words.slice(place + 1), '--help'])
+    if (word === 'help') return parseArguments(program, [...path, ...args.slice(place + 1), '--help'])
     const next = [...path, word]
     const command = CLI_COMMANDS.find((entry) => samePath(entry.path, next))
-    if (command !== undefined) return parseVariant(program, command, words.slice(place + 1))
+    if (command !== undefined) return parseVariant(program, command, args.slice(place + 1))
     if (!CLI_GROUPS.some((entry) => samePath(entry.path, next))) return unknownWord(program, path, word)
     path = next
   }

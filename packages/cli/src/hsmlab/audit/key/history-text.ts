@@ -15,7 +15,7 @@ import {
 } from '@hsmlab/inspect'
 import { textTable } from '../../table.ts'
 
-/** Rows of a table, without `--all`. */
+/** The maximum number of rows in a table, unless `--all` is given. */
 const ROWS_MAX = 40
 
 const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut = 0, which = ''): string => {
@@ -24,32 +24,32 @@ const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut =
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
 }
 
-/** The first change, and the newest ones. */
-const changesText = (story: KeyHistory): string => {
-  const changes = changesOf(story)
-  const shown = changes.length <= ROWS_MAX ? changes : [...changes.slice(0, 1), ...changes.slice(1 - ROWS_MAX)]
-  return tableText(lineTable(story, 'Changes', shown), changes.length - shown.length, ' after the first')
+/** Formats the table of changes. A long table is reduced to the first change and the newest changes. */
+const changesText = (history: KeyHistory): string => {
+  const changes = changesOf(history)
+  const listed = changes.length <= ROWS_MAX ? changes : [...changes.slice(0, 1), ...changes.slice(1 - ROWS_MAX)]
+  return tableText(lineTable(history, 'Changes', listed), changes.length - listed.length, ' after the first')
 }
 
-/** `isWhole`: every record in one table, in place of the changes and the totals. */
-export const storyText = (story: KeyHistory, isWhole: boolean): string => {
-  const { keys, lines, dependants, fromMicros, toMicros } = story
-  const shown = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
+/** Formats a key's history for a terminal. `isWhole`: list every record in one table instead of the changes and totals. */
+export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string => {
+  const { keys, lines, dependants, fromMicros, toMicros } = history
+  const listed = isWhole ? dependants : dependants.slice(0, ROWS_MAX)
   return [
     keys.map((key) => keySummary(key).map(visible).join('\n  ')).join('\n'),
-    fromMicros === undefined && toMicros === undefined ? '' : periodText(story),
-    notesOf(story).map(visible).join('\n'),
+    fromMicros === undefined && toMicros === undefined ? '' : periodText(history),
+    notesOf(history).map(visible).join('\n'),
     ...(isWhole
-      ? [tableText(lineTable(story, 'Records', lines))]
-      : [changesText(story), tableText(totalTable(story, 'use')), tableText(totalTable(story, 'refusal'))]),
-    tableText(dependantTable(story, shown), dependants.length - shown.length),
+      ? [tableText(lineTable(history, 'Records', lines))]
+      : [changesText(history), tableText(totalTable(history, 'use')), tableText(totalTable(history, 'refusal'))]),
+    tableText(dependantTable(history, listed), dependants.length - listed.length),
   ]
-    .filter((part) => part !== '')
+    .filter((section) => section !== '')
     .join('\n\n')
 }
 
-/** A row for each line, then one for each dependant. */
-export function* storyCsv({
+/** Yields a CSV row for each record of the history, and then for each resource that depends on the key. */
+export function* keyHistoryCsv({
   lines,
   dependants = [],
 }: Pick<KeyHistory, 'lines'> & Partial<KeyHistory>): Generator<string> {
@@ -61,8 +61,8 @@ export function* storyCsv({
     yield csvLine(['', reference, 'dependant', '', '', '', kind, 1, name])
 }
 
-/** JSON with a line of text for each record: a long story is more than one string can hold. */
-export function* storyJson({ lines, ...rest }: KeyHistory): Generator<string> {
+/** Yields the JSON one record at a time, because a long history can exceed the maximum length of a string. */
+export function* keyHistoryJson({ lines, ...rest }: KeyHistory): Generator<string> {
   yield `${JSON.stringify(rest, undefined, 2).slice(0, -2)},\n  "lines": [`
   for (const [at, line] of lines.entries()) yield `${at === 0 ? '' : ','}\n    ${JSON.stringify(line)}`
   yield '\n  ]\n}\n'
@@ -70,7 +70,7 @@ export function* storyJson({ lines, ...rest }: KeyHistory): Generator<string> {
 
 const CHUNK_CHARACTERS = 65_536
 
-/** Joins small texts, so that each write is worth its call. */
+/** Joins small strings into chunks, to reduce the number of writes. */
 export function* inChunks(texts: Iterable<string>): Generator<string> {
   let chunk = ''
   for (const text of texts) {

@@ -5,11 +5,11 @@ import { type Exercise, isOwnProduct } from '@hsmlab/learn'
 import type { Problem } from '@hsmlab/protocol/local'
 import { startDetached } from '../detach.ts'
 
-/** The data folder in which an exercise is done. `usual`: the one that other commands would use. */
+/** The data folder for an exercise. `usual`: the folder that other commands would use. */
 export const folderOf = (exercise: Exercise, usual: string): string =>
   exercise.own === undefined || isOwnProduct(exercise, usual) ? usual : resolve(exercise.own.folder)
 
-/** Starts the product of an exercise that needs its own, unless it runs already. */
+/** Starts a separate instance for an exercise that needs one, unless it is already running. */
 export const startOwnProduct = async (
   { own }: Exercise,
   folder: string,

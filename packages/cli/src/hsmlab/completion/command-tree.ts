@@ -1,6 +1,6 @@
 import type { Argument, Command, Option } from 'commander'
 
-/** The possible values of an option or argument: some words, files, or unknown. */
+/** The possible values of an option or argument: a list of choices, file names, or anything. */
 export type Value = ReadonlyArray<string> | 'file' | 'any'
 
 export type CompletedOption = Readonly<{
@@ -10,7 +10,7 @@ export type CompletedOption = Readonly<{
   value?: Value
 }>
 
-/** The words that can follow a command, such as `chaos list`. `words` is empty for the program itself. */
+/** The completions that can follow a command such as `chaos list`. `path` is empty for the program itself. */
 export type CompletedCommand = Readonly<{
   path: ReadonlyArray<string>
   commands: ReadonlyArray<Readonly<{ name: string; summary: string }>>
@@ -31,7 +31,7 @@ const optionOf = (option: Option): CompletedOption => {
 
 const argumentOf = (argument: Argument): Value => valueOf(argument.argChoices, argument.name())
 
-/** `command` and all its subcommands, in the order of the help. */
+/** Lists `command` and all its subcommands, in the order of the help. */
 export const completedCommands = (
   command: Command,
   path: ReadonlyArray<string> = [],
@@ -48,13 +48,13 @@ export const completedCommands = (
   return [own, ...below.flatMap((each) => completedCommands(each, [...path, each.name()]))]
 }
 
-/** The name of a command in the scripts: each word with a space before it. */
+/** The key of a command in the completion scripts: each element of its path, preceded by a space. */
 export const placeOf = (path: ReadonlyArray<string>): string => path.map((word) => ` ${word}`).join('')
 
 export const placesOf = (commands: ReadonlyArray<CompletedCommand>): ReadonlyArray<string> =>
   commands.filter(({ path }) => path.length > 0).map(({ path }) => placeOf(path))
 
-/** The options that take a value, by their possible values: ` up --log-level`. */
+/** Groups the options that take a value by their possible values. An option is written as ` up --log-level`. */
 export const valuePlaces = (
   commands: ReadonlyArray<CompletedCommand>,
 ): ReadonlyArray<Readonly<{ places: ReadonlyArray<string>; value: Value }>> => {

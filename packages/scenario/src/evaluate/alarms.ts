@@ -1,18 +1,18 @@
 import { closest } from '@hsmlab/event-sourcing'
 import type { AlarmView } from '@hsmlab/protocol/local'
-import { causeOf, cureOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
+import { causeOf, healingStepOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
-import type { JudgedAssertion } from './assertions.ts'
-import { many, minutes } from './words.ts'
+import type { AssertionResult } from './assertions.ts'
+import { many, minutes } from '../judge/format.ts'
 
-/** What a run has seen of the alarms. Moments are microseconds of the Region's time. */
+/** The alarm data that a run collected. Times are in microseconds of the Region's clock. */
 export type AlarmFacts = Readonly<{
   alarms: ReadonlyArray<AlarmView>
-  /** When the alarms had had their periods of healthy data. */
+  /** The time at which the alarms had received healthy data for all their evaluation periods. */
   fromMicros: number
   begun: ReadonlyMap<Step, number>
-  /** When a fault was healed. Any other step ends as it begins. */
+  /** The time at which each fault was healed. For other steps, this is their start time. */
   ended: ReadonlyMap<Step, number>
 }>
 
@@ -30,7 +30,7 @@ const stateAt = ({ changes, state }: AlarmView, micros: number): AlarmView['stat
 const firingsAfter = ({ changes }: AlarmView, micros: number): ReadonlyArray<Change> =>
   changes.filter(({ atMicros, to }) => atMicros > micros && to === 'ALARM')
 
-/** The change that ends the ALARM of `fired`, or a later ALARM that is on at the healing. */
+/** Finds the state change that clears the ALARM of `fired`, or a later ALARM that is active when the fault is healed. */
 const clearingOf = (alarm: AlarmView, fired: Change, healed: number): Change | undefined => {
   const ends = alarm.changes.filter(({ atMicros, from }) => atMicros > fired.atMicros && from === 'ALARM')
   const isOn = fired.atMicros > healed || stateAt(alarm, healed) === 'ALARM'
@@ -38,11 +38,11 @@ const clearingOf = (alarm: AlarmView, fired: Change, healed: number): Change | u
 }
 
 const momentsOf = (scenario: Scenario, fires: Fires, { begun, ended }: AlarmFacts) => {
-  const [cause, cure] = [causeOf(scenario, fires), cureOf(scenario, fires)]
-  return { caused: cause && begun.get(cause), healed: cure && ended.get(cure) }
+  const [cause, healStep] = [causeOf(scenario, fires), healingStepOf(scenario, fires)]
+  return { caused: cause && begun.get(cause), healed: healStep && ended.get(healStep) }
 }
 
-/** Until when the Region's time must go on to decide an assertion, as far as its steps have been taken. 0: no further. */
+/** The time that the Region's clock must reach to decide an assertion, given the steps so far. 0: no further time is needed. */
 export const undecidedUntil = (scenario: Scenario, fires: Fires, facts: AlarmFacts): number => {
   const [alarm] = alarmsNamed(facts, fires.name)
   const { caused, healed } = momentsOf(scenario, fires, facts)
@@ -53,33 +53,34 @@ export const undecidedUntil = (scenario: Scenario, fires: Fires, facts: AlarmFac
   return clearingOf(alarm, fired, healed) === undefined ? healed + fires.clearsWithin * 1000 : 0
 }
 
-const NAMES_SHOWN_MAX = 10
+const LISTED_NAMES_MAX = 10
 
 const missingText = (wanted: string | undefined, { alarms }: AlarmFacts): string => {
   if (wanted === undefined || alarms.length === 0)
     return 'there are no alarms. Make them in a first step, such as { at: 0s, do: run, command: terraform apply -auto-approve }'
   const names = alarms.map(({ name }) => name)
   const near = closest(wanted, names)
-  const hint = near === undefined ? `There are: ${names.slice(0, NAMES_SHOWN_MAX).join(', ')}` : `Did you mean ${near}?`
+  const hint =
+    near === undefined ? `There are: ${names.slice(0, LISTED_NAMES_MAX).join(', ')}` : `Did you mean ${near}?`
   return `there is no alarm ${wanted}. ${hint}`
 }
 
-const flawsText = ({ flaws }: AlarmView): string => flaws.map(({ message, cure }) => ` ${message} ${cure}`).join('')
+const problemsText = ({ flaws }: AlarmView): string => flaws.map(({ message, cure }) => ` ${message} ${cure}`).join('')
 
-/** What happened, then the flaws, the rule and the reason for the state at that moment. */
+/** Appends the alarm's configuration problems, its rule and the reason for its state at `micros` to a message. */
 const explained = (what: string, alarm: AlarmView, micros: number): string => {
   const { reason } = alarm.changes.findLast(({ atMicros }) => atMicros <= micros) ?? alarm.changes[0] ?? alarm
-  return `${what}.${flawsText(alarm)} Its rule: ${alarm.rule}. Its last reason: ${reason}`
+  return `${what}.${problemsText(alarm)} Its rule: ${alarm.rule}. Its last reason: ${reason}`
 }
 
 const between = (from: number, to: number): string => minutes((to - from) / 1000)
 
-export const judgeFires = (scenario: Scenario, fires: Fires, facts: AlarmFacts): JudgedAssertion => {
+export const evaluateFires = (scenario: Scenario, fires: Fires, facts: AlarmFacts): AssertionResult => {
   const { name, within, after = 'the fault', clearsWithin, healedBy } = fires
   const healing = healedBy ?? (causeOf(scenario, fires)?._tag === 'fault' ? 'the healing' : after)
   const clears = clearsWithin === undefined ? '' : `, and clears within ${minutes(clearsWithin)} of ${healing}`
   const text = `alarm ${name} fires within ${minutes(within)} of ${after}${clears}`
-  const broken = (found: string): JudgedAssertion => ({ text, holds: false, found })
+  const broken = (found: string): AssertionResult => ({ text, holds: false, found })
 
   const [alarm, ...others] = alarmsNamed(facts, name)
   if (alarm === undefined) return broken(missingText(name, facts))
@@ -108,7 +109,7 @@ export const judgeFires = (scenario: Scenario, fires: Fires, facts: AlarmFacts):
   return { text, holds: true, found: `${found}, and was ${cleared.to} ${when} ${healing}` }
 }
 
-/** Why an alarm was not quiet. A firing that `alarmFires` asks for does not count. */
+/** Explains why an alarm was not quiet. Firings that an `alarmFires` assertion expects are ignored. */
 const noiseOf = (scenario: Scenario, alarm: AlarmView, facts: AlarmFacts): ReadonlyArray<string> => {
   const { fromMicros, begun } = facts
   if (stateAt(alarm, fromMicros) === 'ALARM')
@@ -124,19 +125,19 @@ const noiseOf = (scenario: Scenario, alarm: AlarmView, facts: AlarmFacts): Reado
   return [explained(`${alarm.name} fired${when}`, alarm, fired.atMicros)]
 }
 
-export const judgeQuiet = (scenario: Scenario, { name }: Quiet, facts: AlarmFacts): JudgedAssertion => {
+export const evaluateQuiet = (scenario: Scenario, { name }: Quiet, facts: AlarmFacts): AssertionResult => {
   const isExcepted = firesOf(scenario).some((fires) => name === undefined || fires.name === name)
   const text = `${name === undefined ? 'all alarms stay' : `alarm ${name} stays`} quiet${isExcepted ? ' otherwise' : ''}`
   const alarms = alarmsNamed(facts, name)
   if (alarms.length === 0) return { text, holds: false, found: missingText(name, facts) }
   const noise = alarms.flatMap((alarm) => noiseOf(scenario, alarm, facts))
   if (noise.length > 0) return { text, holds: false, found: noise.join(' ') }
-  const flawed = alarms
+  const problems = alarms
     .filter(({ flaws }) => flaws.length > 0)
-    .map((alarm) => `. But ${alarm.name} has a flaw:${flawsText(alarm)}`)
+    .map((alarm) => `. But ${alarm.name} has a flaw:${problemsText(alarm)}`)
   return {
     text,
     holds: true,
-    found: `${name === undefined ? `${many(alarms.length, 'alarm')} did` : 'it did'}${flawed.join('')}`,
+    found: `${name === undefined ? `${many(alarms.length, 'alarm')} did` : 'it did'}${problems.join('')}`,
   }
 }

@@ -1,17 +1,17 @@
-import type { MissedCounts } from './statistics.ts'
+import type { MissedCounts } from '../evaluate/statistics.ts'
 
 /** A duration as text: `12 ms`, `1.50 s`. */
 export const seconds = (millis: number): string =>
   millis < 1000 ? `${Math.round(millis)} ms` : `${(millis / 1000).toFixed(2)} s`
 
-/** A span of the Region's time, to the second: `40 s`, `2 min`, `2 min 30 s`. */
+/** Formats a duration of the Region's clock, rounded to seconds: `40 s`, `2 min`, `2 min 30 s`. */
 export const minutes = (millis: number): string => {
   const all = Math.round(millis / 1000)
   if (all < 60) return `${all} s`
   return `${Math.floor(all / 60)} min${all % 60 === 0 ? '' : ` ${all % 60} s`}`
 }
 
-/** A share that a scenario asks for, as it is written there. */
+/** Formats a required share with the precision that it has in the scenario file. */
 export const exactPercent = (share: number): string => `${Math.round(share * 1_000_000) / 10_000} %`
 
 /** A measured share with one decimal, or more above 99.9 %. Never rounded up: 99.99999 % is not 100 %. */
@@ -20,10 +20,10 @@ export const percent = (share: number): string => {
   return `${Math.floor(share * 100 * steps + 1e-9) / steps} %`
 }
 
-/** The calls that were due and never made, to follow the count of those that were. */
+/** Describes the scheduled calls that were never sent. The text is appended to the number of sent calls. */
 export const missedText = ({ whileFailing, behind }: MissedCounts): string =>
   (whileFailing === 0 ? '' : `; ${whileFailing} fell due during a failure, were never made and count as failed`) +
   (behind === 0 ? '' : `; ${behind} more were due and never made, because calls were too slow for the rate`)
 
-/** `3 keys`, `1 key`. */
+/** Formats a count with its noun: `3 keys`, `1 key`. */
 export const many = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`

@@ -6,10 +6,10 @@ import type { LedgerFacts } from '../load/ledger.ts'
 import type { Missed, Sample } from '../load/samples.ts'
 import type { InjectedFault, RunEvent } from '../run/events.ts'
 import type { HsmContent, Verified } from '../run/product.ts'
-import type { Sight } from '../run/watch.ts'
+import type { Observation } from '../run/watch.ts'
 import type { AlarmFacts } from './alarms.ts'
 
-/** A PKCS#11 or AWS call as the product saw it. */
+/** A PKCS#11 or AWS call that hsmlab recorded. */
 export type SeenCall = Omit<ProgramCall, 'api' | 'atMicros' | 'micros'> & Readonly<{ at: number; millis: number }>
 
 /** Everything that was measured in a run. Times are in milliseconds from the start of the load. */
@@ -26,7 +26,7 @@ export type Evidence = Readonly<{
   isStrict: boolean
   /** When the load ended. */
   endedAt: number
-  sights: ReadonlyArray<Sight>
+  observations: ReadonlyArray<Observation>
   spans: ReadonlyArray<InjectedFault>
   events: ReadonlyArray<RunEvent>
   alarms: AlarmFacts
@@ -42,7 +42,7 @@ export type Evidence = Readonly<{
   convergedMillis: number | undefined
   replay: Verified
   audit: Verified
-  /** `undefined`: the files of the product are out of reach. */
+  /** `undefined`: this run cannot read the instance's files. */
   files: Verified | undefined
   /** How many passwords this run created. */
   passwords: number

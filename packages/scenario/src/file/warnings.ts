@@ -1,23 +1,23 @@
 import { closest } from '@hsmlab/event-sourcing'
 import { CKR } from '@hsmlab/pkcs11'
 import { faultKind, isFaultName, unknownAction } from '@hsmlab/protocol/local'
-import { doubtPace } from './alarms.ts'
+import { paceWarnings } from './alarms.ts'
 import type { Assertion } from './assertions.ts'
 import { type Mistake, mistakeIf, twice, unknown } from './mistake.ts'
 import type { Command } from './own-programs.ts'
 import type { LoadKind, Scenario } from './scenario.ts'
 import type { KeyType, Step } from './steps.ts'
 
-/** What a scenario is held against, beside itself. */
+/** Facts about hsmlab and this machine against which a scenario is checked. */
 export type Surroundings = Readonly<{
-  /** As IAM names them: `kms:Decrypt`. */
+  /** IAM action names, such as `kms:Decrypt`. */
   awsActions: ReadonlyArray<string>
   awsErrors: ReadonlyArray<string>
   /** Whether a program of this name or path can be started. */
   canStart: (program: string) => boolean
 }>
 
-const doubtFault = (
+const faultWarnings = (
   fault: Readonly<Record<string, unknown>>,
   path: Mistake['path'],
   known: Surroundings,
@@ -26,7 +26,7 @@ const doubtFault = (
   if (typeof action !== 'string') return []
   const wrongAction = unknownAction(action, known.awsActions)
   const near = typeof error === 'string' && !known.awsErrors.includes(error) && closest(error, known.awsErrors)
-  // Any code may be injected. One that is as long as a known one, give or take a letter, is taken for a slip.
+  // Any code may be injected. A code is reported as a typo only if a similar known code differs in length by at most one letter.
   const isSlip = typeof near === 'string' && Math.abs(near.length - String(error).length) <= 1
   return [
     ...mistakeIf(wrongAction !== undefined, [...path, 'action'], wrongAction ?? ''),
@@ -34,7 +34,7 @@ const doubtFault = (
   ]
 }
 
-const doubtCommand = (command: Command | undefined, path: Mistake['path'], { canStart }: Surroundings): Mistake[] =>
+const commandWarnings = (command: Command | undefined, path: Mistake['path'], { canStart }: Surroundings): Mistake[] =>
   typeof command === 'object'
     ? mistakeIf(!canStart(command[0]), [...path, 'command'], `there is no program ${command[0]} here`)
     : []
@@ -42,12 +42,12 @@ const doubtCommand = (command: Command | undefined, path: Mistake['path'], { can
 const lasts = (step: Step): boolean =>
   step._tag === 'fault' && isFaultName(step.fault['fault']) && !faultKind(step.fault['fault']).atOnce
 
-const doubtStep = (scenario: Scenario, step: Step, i: number, known: Surroundings): Mistake[] => {
+const stepWarnings = (scenario: Scenario, step: Step, i: number, known: Surroundings): Mistake[] => {
   const path = ['timeline', String(i)]
   const before = (scenario.timeline ?? []).slice(0, i)
   if (step._tag === 'fault') {
     return [
-      ...doubtFault(step.fault, path, known),
+      ...faultWarnings(step.fault, path, known),
       ...mistakeIf(
         step.for !== undefined && !lasts(step),
         [...path, 'for'],
@@ -60,7 +60,7 @@ const doubtStep = (scenario: Scenario, step: Step, i: number, known: Surrounding
     return mistakeIf(!isThere, [...path, 'heal'], 'no earlier step has begun a fault that this one could heal')
   }
   const { action } = step
-  if (action.do === 'run') return doubtCommand(action.command, path, known)
+  if (action.do === 'run') return commandWarnings(action.command, path, known)
   if (action.do !== 'restore-cluster') return []
   const made = [
     ...(scenario.setup?.keys ?? []),
@@ -70,14 +70,14 @@ const doubtStep = (scenario: Scenario, step: Step, i: number, known: Surrounding
   return unknown([...path, 'before'], 'earlier KMS key', action.before, keys)
 }
 
-/** With a key of another type, a client of these kinds makes its own. */
+/** The key type that each kind of client needs. If the given key has another type, the client creates its own key. */
 const KEY_TYPE: Partial<Readonly<Record<LoadKind, KeyType>>> = {
   'sign-p256': 'ec',
   'sign-rsa': 'rsa',
   'encrypt-aes-gcm': 'aes',
 }
 
-const doubtAssertion = ({ _tag, params }: Assertion, i: number): Mistake[] => {
+const assertionWarnings = ({ _tag, params }: Assertion, i: number): Mistake[] => {
   const path = ['assertions', String(i), _tag]
   if (_tag !== 'errors') return []
   const { only, atLeast } = params
@@ -89,8 +89,8 @@ const doubtAssertion = ({ _tag, params }: Assertion, i: number): Mistake[] => {
   ]
 }
 
-/** Finds the mistakes with which a run would not test what its author meant, and those that depend on this machine. */
-export const doubtsOf = (scenario: Scenario, known: Surroundings): ReadonlyArray<Mistake> => {
+/** Finds settings with which a run would not test what its author intended, and problems that are specific to this machine. */
+export const warningsOf = (scenario: Scenario, known: Surroundings): ReadonlyArray<Mistake> => {
   const { setup, program, load = [], timeline = [], assertions = [] } = scenario
   const keys = setup?.keys ?? []
   return [
@@ -99,19 +99,19 @@ export const doubtsOf = (scenario: Scenario, known: Surroundings): ReadonlyArray
       'key',
       keys.map(({ name }) => name),
     ),
-    ...doubtCommand(program?.command, ['program'], known),
+    ...commandWarnings(program?.command, ['program'], known),
     ...load.flatMap(({ kind, key, command }, i) => {
       const path = ['load', String(i)]
       const named = keys.find(({ name }) => name === key)
       const wanted = KEY_TYPE[kind]
       const isUnused = named !== undefined && wanted !== undefined && wanted !== (named.type ?? 'ec')
       return [
-        ...doubtCommand(command, path, known),
+        ...commandWarnings(command, path, known),
         ...mistakeIf(isUnused, [...path, 'key'], `${kind} needs a key of type ${wanted}, and would not use this one`),
       ]
     }),
-    ...timeline.flatMap((step, i) => doubtStep(scenario, step, i, known)),
-    ...assertions.flatMap(doubtAssertion),
-    ...doubtPace(scenario),
+    ...timeline.flatMap((step, i) => stepWarnings(scenario, step, i, known)),
+    ...assertions.flatMap(assertionWarnings),
+    ...paceWarnings(scenario),
   ]
 }

@@ -1,29 +1,29 @@
 import type { ProgramCall } from '@hsmlab/protocol/local'
 
-/** A call as faults address it: the `nth` of its name. */
+/** Identifies the target of a fault: the `nth` call with this name. */
 export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth'>
 
-/** The ways in which a call can fail, in the order in which they are tried. All pass, so a correct program survives them. */
-export const WAYS = ['error', 'lost-answer', 'sessions', 'stall', 'throttled', 'login', 'handles'] as const
-export type Way = (typeof WAYS)[number]
+/** The failure modes of a call, in the order in which they are tried. All are transient, so a correct program survives them. */
+export const FAILURE_MODES = ['error', 'lost-answer', 'sessions', 'stall', 'throttled', 'login', 'handles'] as const
+export type FailureMode = (typeof FAILURE_MODES)[number]
 
-/** A fault as a step of a scenario has it, without the address of its call. */
-export type Strike = Readonly<{ error?: string; status?: number; after?: true; latency?: string; lose?: string }>
+/** The parameters of a fault as a scenario step writes them, without the target call. */
+export type FaultParams = Readonly<{ error?: string; status?: number; after?: true; latency?: string; lose?: string }>
 
-/** The longest delay of a fault. */
+/** The longest delay that a fault can inject. */
 const STALL = '60s'
 
-/** A client library answers these without an HSM. */
+/** The client library handles these calls without an HSM, so they get no faults. */
 const LOCAL = /^C_(?:Finalize|Get(?:Info|Slot|Token|Mechanism|Session)|Digest|FindObjectsFinal)/
 const WITHOUT_SESSION = /^C_(?:Initialize|OpenSession|CloseAllSessions)$/
 const WITHOUT_LOGIN = /^C_(?:Login|Logout|CloseSession|GenerateRandom)$/
 const WITH_HANDLE =
   /^C_(?:(?:Encrypt|Decrypt|Sign|Verify)Init|[GS]etAttributeValue|(?:Copy|Destroy)Object|(?:Wrap|Unwrap|Derive)Key)$/
-/** For other calls a program cannot tell a lost answer from an error before the effect. */
+/** Calls that change state. For all other calls, a lost response looks the same as a plain error. */
 const WITH_EFFECT =
   /^C_(?:Log(?:in|out)|SetAttributeValue|(?:Create|Copy|Destroy)Object|(?:Generate|Unwrap|Derive)Key(?:Pair)?)$/
 
-const pkcs11Strikes = (name: string): Partial<Record<Way, Strike>> => {
+const pkcs11Faults = (name: string): Partial<Record<FailureMode, FaultParams>> => {
   if (LOCAL.test(name)) return {}
   const error = { error: 'CKR_DEVICE_ERROR' }
   if (WITHOUT_SESSION.test(name)) return { error }
@@ -37,11 +37,11 @@ const pkcs11Strikes = (name: string): Partial<Record<Way, Strike>> => {
   }
 }
 
-type AwsErrors = Readonly<{ internal: string; throttled: Strike }>
+type AwsErrors = Readonly<{ internal: string; throttled: FaultParams }>
 const QUERY_ERRORS: AwsErrors = { internal: 'InternalFailure', throttled: { error: 'Throttling', status: 400 } }
 const JSON_ERRORS: AwsErrors = { internal: 'InternalFailure', throttled: { error: 'ThrottlingException', status: 400 } }
 
-/** By the service's name in IAM, from the errors in its API reference. */
+/** Error codes by IAM service prefix, taken from each service's API reference. */
 const AWS_ERRORS: Readonly<Record<string, AwsErrors>> = {
   kms: { ...JSON_ERRORS, internal: 'KMSInternalException' },
   s3: { internal: 'InternalError', throttled: { error: 'SlowDown', status: 503 } },
@@ -53,20 +53,21 @@ const AWS_ERRORS: Readonly<Record<string, AwsErrors>> = {
 
 const WITHOUT_EFFECT = /:(?:Get|List|Describe|Head|Lookup|Filter|Encrypt|Decrypt|ReEncrypt|Sign|Verify|Generate|Derive)/
 
-const awsStrikes = (action: string): Partial<Record<Way, Strike>> => {
+const awsFaults = (action: string): Partial<Record<FailureMode, FaultParams>> => {
   const { internal, throttled } = AWS_ERRORS[action.split(':')[0] ?? ''] ?? JSON_ERRORS
   const error = { error: internal, status: 500 }
   return {
     error,
     throttled,
-    // With the error the request has no effect, which would come after the program's retry.
+    // The stalled request also fails. Otherwise it would take effect after the program's retry.
     stall: { ...error, latency: STALL },
     ...(!WITHOUT_EFFECT.test(action) && { 'lost-answer': { ...error, after: true } }),
   }
 }
 
-/** How a call fails in each way that applies to it. */
-export const strikesOf = ({ api, name }: Call): Partial<Record<Way, Strike>> =>
-  api === 'pkcs11' ? pkcs11Strikes(name) : awsStrikes(name)
+/** Returns the fault parameters for each failure mode that applies to a call. */
+export const faultsByMode = ({ api, name }: Call): Partial<Record<FailureMode, FaultParams>> =>
+  api === 'pkcs11' ? pkcs11Faults(name) : awsFaults(name)
 
-export const waysOf = (call: Call): ReadonlyArray<Way> => WAYS.filter((way) => way in strikesOf(call))
+export const failureModesOf = (call: Call): ReadonlyArray<FailureMode> =>
+  FAILURE_MODES.filter((mode) => mode in faultsByMode(call))

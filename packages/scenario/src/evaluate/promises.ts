@@ -3,31 +3,31 @@ import { isOwnClient } from '../file/uses.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import { NO_ANSWER, OK } from '../load/samples.ts'
 import type { Evidence } from './evidence.ts'
-import { many, seconds } from './words.ts'
+import { many, seconds } from '../judge/format.ts'
 
 /** A promise of hsmlab, and whether this run kept it. */
-export type JudgedPromise = Readonly<{
+export type PromiseResult = Readonly<{
   id: 'P1' | 'P2' | 'P3' | 'P4' | 'P5' | 'P6' | 'P7' | 'P8'
   text: string
   verdict: 'held' | 'broken' | 'not checked'
   found: string
 }>
-type Finding = Pick<JudgedPromise, 'verdict' | 'found'>
+type Finding = Pick<PromiseResult, 'verdict' | 'found'>
 
 /** HSMs compare their keys once per second. */
 const SYNC_PERIOD_MILLIS = 1000
-/** Added to two sync periods, for a loaded machine and for the time between two looks. */
+/** Added to two sync periods, to allow for a busy machine and for the polling interval. */
 const GRACE_MILLIS = 8000
-const NAMES_SHOWN = 5
+const LISTED_NAMES_MAX = 5
 
 const held = (found: string): Finding => ({ verdict: 'held', found })
 const broken = (found: string): Finding => ({ verdict: 'broken', found })
 const notChecked = (found: string): Finding => ({ verdict: 'not checked', found })
 
-const shown = (names: ReadonlyArray<string>): string =>
-  names.length <= NAMES_SHOWN
+const listText = (names: ReadonlyArray<string>): string =>
+  names.length <= LISTED_NAMES_MAX
     ? names.join(', ')
-    : `${names.slice(0, NAMES_SHOWN).join(', ')} and ${names.length - NAMES_SHOWN} more`
+    : `${names.slice(0, LISTED_NAMES_MAX).join(', ')} and ${names.length - LISTED_NAMES_MAX} more`
 
 const withState = (facts: ReadonlyMap<string, string>, state: string): ReadonlyArray<string> =>
   [...facts].filter(([, each]) => each === state).map(([name]) => name)
@@ -49,23 +49,23 @@ const p1 = (evidence: Evidence): Finding => {
   const lost = [...made.filter((label) => !there.has(label)), ...users.filter((user) => !known.has(user))]
   const acknowledged = `${many(made.length, 'key')} and ${many(users.length, 'user')} were acknowledged`
   if (lost.length === 0) return held(`${acknowledged}, and all still exist`)
-  const found = `${acknowledged}; lost: ${shown(lost)}`
+  const found = `${acknowledged}; lost: ${listText(lost)}`
   const destroyed = spans.filter(({ fault }) => DESTRUCTIVE.includes(fault.fault)).map(({ text }) => text)
   const alone = scenario.setup?.availabilityCheck === 'off'
   if (destroyed.length > 0 && alone) {
     return notChecked(
-      `${found}. This is not promised: one HSM was enough to acknowledge them, and its storage was destroyed (${shown(destroyed)})`,
+      `${found}. This is not promised: one HSM was enough to acknowledge them, and its storage was destroyed (${listText(destroyed)})`,
     )
   }
   return broken(found)
 }
 
 /** Zones with a fault or with an HSM that did not answer, between `from` and `to`. */
-const disturbedZones = ({ spans, sights }: Evidence, from: number, to: number): ReadonlySet<string> => {
+const disturbedZones = ({ spans, observations }: Evidence, from: number, to: number): ReadonlySet<string> => {
   const zones = new Set(
     spans.filter((span) => span.from <= to && (span.to ?? Infinity) >= from).flatMap((span) => span.zones),
   )
-  for (const { at, hsms } of sights) {
+  for (const { at, hsms } of observations) {
     if (at < from || at > to) continue
     for (const { availabilityZone, answers } of hsms) if (!answers) zones.add(availabilityZone)
   }
@@ -88,10 +88,10 @@ const RECOVERY_MILLIS = 3000
 
 /** With HSMs in three zones, single-part operations on token keys do not fail when one zone is lost. */
 const p2 = (evidence: Evidence): Finding => {
-  const { scenario, samples, sights, spans } = evidence
+  const { scenario, samples, observations, spans } = evidence
   const kinds = (scenario.load ?? []).map(({ kind }) => TOKEN_KEY_KINDS.has(kind))
   const own = samples.filter(({ client }) => kinds[client] === true)
-  const zones = new Set((sights[0]?.hsms ?? []).map(({ availabilityZone }) => availabilityZone))
+  const zones = new Set((observations[0]?.hsms ?? []).map(({ availabilityZone }) => availabilityZone))
   if (zones.size < 3) return notChecked(`it needs HSMs in three zones; this cluster had them in ${zones.size}`)
   if (own.length === 0) return notChecked('no client used a token key')
   if (evidence.isStrict) return notChecked('in a strict run, calls under way on a lost HSM fail, as on AWS')
@@ -108,7 +108,9 @@ const p2 = (evidence: Evidence): Finding => {
   }
   const [first] = counted
   const codes = [...new Set(counted.map(({ code }) => code))]
-  return broken(`${many(counted.length, 'call')} failed with ${shown(codes)}, the first at ${seconds(first?.at ?? 0)}`)
+  return broken(
+    `${many(counted.length, 'call')} failed with ${listText(codes)}, the first at ${seconds(first?.at ?? 0)}`,
+  )
 }
 
 /** Within two sync periods after all faults are healed, all HSMs hold the same keys. A deleted key never comes back. */
@@ -116,7 +118,7 @@ const p3 = (evidence: Evidence): Finding => {
   const { scenario, convergedMillis, ledger } = evidence
   const there = labelsOnHsms(evidence)
   const back = withState(ledger.keys, 'deleted').filter((label) => there.has(label))
-  if (back.length > 0) return broken(`deleted keys came back: ${shown(back)}`)
+  if (back.length > 0) return broken(`deleted keys came back: ${listText(back)}`)
   if (scenario.convergence === 'none') return notChecked('the scenario ends with HSMs that cannot agree')
   if (convergedMillis === undefined) return broken('the HSMs do not hold the same keys')
   const limit = 2 * SYNC_PERIOD_MILLIS + GRACE_MILLIS
@@ -141,7 +143,7 @@ const p7 = ({ scenario, samples: all, spans, pidBefore, pidAfter }: Evidence): F
 }
 
 /** Checks all promises against one run. */
-export const judgePromises = (evidence: Evidence): ReadonlyArray<JudgedPromise> => {
+export const evaluatePromises = (evidence: Evidence): ReadonlyArray<PromiseResult> => {
   const { replay, audit, files, passwords } = evidence
   const verified = ({ holds, found }: Readonly<{ holds: boolean; found: string }>): Finding =>
     holds ? held(found) : broken(found)

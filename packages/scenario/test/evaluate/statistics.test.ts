@@ -1,12 +1,12 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
-import { latencies, longestPause, percentile, successRate } from '../../src/judge/statistics.ts'
+import { latencies, longestPause, percentile, successRate } from '../../src/evaluate/statistics.ts'
 import { calls } from '../support/evidence.ts'
 
 const ofMillis = (millis: ReadonlyArray<number>) =>
   millis.map((each, i) => ({ client: 0, at: i, millis: each, code: 'CKR_OK' }))
 
-test('percentiles are those of the nearest rank', (t) => {
+test('percentiles use the nearest-rank method', (t) => {
   const hundred = Array.from({ length: 100 }, (_, i) => i + 1)
   t.deepEqual(latencies(ofMillis(hundred)), { p50: 50, p99: 99, max: 100 })
   t.deepEqual(latencies(ofMillis([7])), { p50: 7, p99: 7, max: 7 })
@@ -14,7 +14,7 @@ test('percentiles are those of the nearest rank', (t) => {
 })
 
 testProp(
-  'a percentile is one of the values, and no fewer than its share are at most that',
+  'a percentile is one of the values, and at least its share of the values do not exceed it',
   [fc.array(fc.nat(), { minLength: 1 }), fc.double({ min: 0.01, max: 1, noNaN: true })],
   (t, values, share) => {
     const sorted = values.toSorted((a, b) => a - b)
@@ -26,7 +26,7 @@ testProp(
 
 const call = (at: number, millis: number, code = 'CKR_OK') => ({ client: 0, at, millis, code })
 
-test('a pause lasts while somebody waits and nothing succeeds', (t) => {
+test('a pause lasts while calls are waiting and none succeeds', (t) => {
   t.is(longestPause([], 5000), 0)
   t.is(longestPause([call(0, 10), call(4000, 30)], 10_000), 30, 'who has nothing to do does not wait')
   t.is(longestPause([call(0, 700), call(100, 200)], 10_000), 400, 'another call succeeded meanwhile')
@@ -34,7 +34,7 @@ test('a pause lasts while somebody waits and nothing succeeds', (t) => {
   t.is(longestPause([call(1000, 10, 'CKR_DEVICE_ERROR')], 5000), 4000, 'nothing succeeded any more')
 })
 
-test('there is no success rate where nothing was called', (t) => {
+test('the success rate is undefined without calls', (t) => {
   t.is(successRate([]), undefined)
   t.is(successRate(calls(1)), 1)
 })

@@ -1,13 +1,13 @@
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
 import type { Sample } from '../load/samples.ts'
-import { judgeFires, judgeQuiet } from './alarms.ts'
+import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import type { Evidence } from './evidence.ts'
 import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, type Window } from './statistics.ts'
-import { exactPercent, many, missedText, percent, seconds } from './words.ts'
+import { exactPercent, many, missedText, percent, seconds } from '../judge/format.ts'
 
-/** One assertion in words, whether it holds, and the measured value. */
-export type JudgedAssertion = Readonly<{ text: string; holds: boolean; found: string }>
+/** The description of an assertion, whether it holds, and the measured value. */
+export type AssertionResult = Readonly<{ text: string; holds: boolean; found: string }>
 
 type Selected = Readonly<{ of?: string; from?: number; to?: number }>
 
@@ -36,7 +36,7 @@ const codesText = (samples: ReadonlyArray<Sample>): string => {
   return counts.length === 0 ? 'no errors' : counts.join(', ')
 }
 
-const judgeSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): JudgedAssertion => {
+const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): AssertionResult => {
   const samples = select(params, evidence)
   const missed = missedIn(ofClient(evidence.missed, params, evidence), windowOf(params, evidence))
   const rate = successRate(samples, missed.whileFailing)
@@ -46,21 +46,21 @@ const judgeSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): 
   return { text, holds: rate !== undefined && rate >= params.atLeast, found }
 }
 
-const judgeLongestPause = (params: ParamsOf<'longestPause'>, evidence: Evidence): JudgedAssertion => {
+const evaluateLongestPause = (params: ParamsOf<'longestPause'>, evidence: Evidence): AssertionResult => {
   const samples = select(params, evidence)
   const millis = longestPause(samples, windowOf(params, evidence).to)
   const text = `no pause of ${clientsText(params)} is longer than ${seconds(params.atMost)}`
   return { text, holds: samples.length > 0 && millis <= params.atMost, found: `the longest was ${seconds(millis)}` }
 }
 
-const judgeSlowestCall = (params: ParamsOf<'slowestCall'>, evidence: Evidence): JudgedAssertion => {
+const evaluateSlowestCall = (params: ParamsOf<'slowestCall'>, evidence: Evidence): AssertionResult => {
   const max = latencies(select(params, evidence))?.max
   const text = `no call of ${clientsText(params)} takes longer than ${seconds(params.atMost)}`
   const found = max === undefined ? 'no calls' : `the slowest took ${seconds(max)}`
   return { text, holds: max !== undefined && max <= params.atMost, found }
 }
 
-const judgeErrors = (params: ParamsOf<'errors'>, evidence: Evidence): JudgedAssertion => {
+const evaluateErrors = (params: ParamsOf<'errors'>, evidence: Evidence): AssertionResult => {
   const samples = select(params, evidence)
   const counts = errorCounts(samples)
   const all = Object.values(counts).reduce((sum, count) => sum + count, 0)
@@ -76,7 +76,7 @@ const judgeErrors = (params: ParamsOf<'errors'>, evidence: Evidence): JudgedAsse
 
 const members = ({ contents }: Evidence) => contents.filter(({ isMember }) => isMember)
 
-const judgeKey = (key: string, on: 'all' | 'none' | number, evidence: Evidence): JudgedAssertion => {
+const evaluateKey = (key: string, on: 'all' | 'none' | number, evidence: Evidence): AssertionResult => {
   const label = evidence.labelOf(key)
   const all = members(evidence)
   const holders = all.filter(({ keys }) => keys.some((each) => each.label === label)).length
@@ -87,11 +87,11 @@ const judgeKey = (key: string, on: 'all' | 'none' | number, evidence: Evidence):
   return { text: `key ${key} is on at least ${on} HSMs`, holds: holders >= on, found }
 }
 
-const judgeUser = (
+const evaluateUser = (
   user: string,
   is: 'everywhere' | 'inconsistent' | 'nowhere',
   evidence: Evidence,
-): JudgedAssertion => {
+): AssertionResult => {
   const all = members(evidence)
   const holders = all.filter(({ users }) => users.includes(user)).length
   const state = holders === 0 ? 'nowhere' : holders === all.length ? 'everywhere' : 'inconsistent'
@@ -99,7 +99,7 @@ const judgeUser = (
   return { text: `user ${user} is ${is}`, holds: state === is, found }
 }
 
-const judgeLeftovers = (limits: Partial<Inventory>, { inventory }: Evidence): JudgedAssertion => {
+const evaluateLeftovers = (limits: Partial<Inventory>, { inventory }: Evidence): AssertionResult => {
   const kinds = RESOURCE_KINDS.filter((kind) => limits[kind] !== undefined)
   const listed = (counts: Partial<Inventory> = {}): string =>
     kinds.map((kind) => `${counts[kind] ?? 0} ${RESOURCES[kind]}`).join(', ')
@@ -107,44 +107,44 @@ const judgeLeftovers = (limits: Partial<Inventory>, { inventory }: Evidence): Ju
   return { text: `the run leaves at most ${listed(limits)}`, holds, found: listed(inventory) }
 }
 
-const judgeHsms = ({ active }: ParamsOf<'hsms'>, { sights }: Evidence): JudgedAssertion => {
-  const found = (sights.at(-1)?.hsms ?? []).filter(({ state, answers }) => state === 'ACTIVE' && answers).length
+const evaluateHsms = ({ active }: ParamsOf<'hsms'>, { observations }: Evidence): AssertionResult => {
+  const found = (observations.at(-1)?.hsms ?? []).filter(({ state, answers }) => state === 'ACTIVE' && answers).length
   return { text: `${active} HSMs are ACTIVE`, holds: found === active, found: `${found} are` }
 }
 
-const judgeConvergence = ({ within }: ParamsOf<'converges'>, { convergedMillis }: Evidence): JudgedAssertion => ({
+const evaluateConvergence = ({ within }: ParamsOf<'converges'>, { convergedMillis }: Evidence): AssertionResult => ({
   text: `all HSMs hold the same keys within ${seconds(within)} after all faults are healed`,
   holds: convergedMillis !== undefined && convergedMillis <= within,
   found: convergedMillis === undefined ? 'they did not' : `after ${seconds(convergedMillis)}`,
 })
 
-export const judgeAssertion = (assertion: Assertion, evidence: Evidence): JudgedAssertion => {
+export const evaluateAssertion = (assertion: Assertion, evidence: Evidence): AssertionResult => {
   switch (assertion._tag) {
     case 'successRate':
-      return judgeSuccessRate(assertion.params, evidence)
+      return evaluateSuccessRate(assertion.params, evidence)
     case 'longestPause':
-      return judgeLongestPause(assertion.params, evidence)
+      return evaluateLongestPause(assertion.params, evidence)
     case 'slowestCall':
-      return judgeSlowestCall(assertion.params, evidence)
+      return evaluateSlowestCall(assertion.params, evidence)
     case 'errors':
-      return judgeErrors(assertion.params, evidence)
+      return evaluateErrors(assertion.params, evidence)
     case 'key':
-      return judgeKey(assertion.params.key, assertion.params.on, evidence)
+      return evaluateKey(assertion.params.key, assertion.params.on, evidence)
     case 'user':
-      return judgeUser(assertion.params.user, assertion.params.is, evidence)
+      return evaluateUser(assertion.params.user, assertion.params.is, evidence)
     case 'hsms':
-      return judgeHsms(assertion.params, evidence)
+      return evaluateHsms(assertion.params, evidence)
     case 'leaves':
-      return judgeLeftovers(assertion.params, evidence)
+      return evaluateLeftovers(assertion.params, evidence)
     case 'alarmFires':
-      return judgeFires(evidence.scenario, assertion.params, evidence.alarms)
+      return evaluateFires(evidence.scenario, assertion.params, evidence.alarms)
     case 'alarmQuiet':
-      return judgeQuiet(evidence.scenario, assertion.params, evidence.alarms)
+      return evaluateQuiet(evidence.scenario, assertion.params, evidence.alarms)
     case 'audit':
       return { text: 'the audit log is complete', ...evidence.audit }
     case 'replay':
       return { text: 'replay gives the live state', ...evidence.replay }
     case 'converges':
-      return judgeConvergence(assertion.params, evidence)
+      return evaluateConvergence(assertion.params, evidence)
   }
 }

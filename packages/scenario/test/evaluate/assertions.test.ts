@@ -1,0 +1,87 @@
+import test from 'ava'
+import type { Assertion } from '../../src/file/assertions.ts'
+import { evaluateAssertion } from '../../src/evaluate/assertions.ts'
+import { calls, content, evidence, observation } from '../support/evidence.ts'
+
+const failing = evidence({ samples: calls(10, (at) => (at >= 4000 && at < 6000 ? 'CKR_DEVICE_ERROR' : 'CKR_OK')) })
+
+const planted: ReadonlyArray<readonly [title: string, assertion: Assertion, found: RegExp]> = [
+  ['a success rate', { _tag: 'successRate', params: { atLeast: 0.9 } }, /^80 % of 100 calls; 20 CKR_DEVICE_ERROR$/],
+  ['a longest pause', { _tag: 'longestPause', params: { atMost: 1000 } }, /2\.00 s/],
+  ['a list of codes', { _tag: 'errors', params: { only: ['CKR_FUNCTION_FAILED'] } }, /20 CKR_DEVICE_ERROR/],
+  ['a number of failures', { _tag: 'errors', params: { atLeast: 21 } }, /20 CKR_DEVICE_ERROR/],
+  ['a slowest call', { _tag: 'slowestCall', params: { atMost: 4 } }, /5 ms/],
+]
+
+for (const [title, assertion, found] of planted) {
+  test(`the assertion ${title} fails when its condition is not met`, (t) => {
+    const evaluated = evaluateAssertion(assertion, failing)
+    t.false(evaluated.holds, evaluated.text)
+    t.regex(evaluated.found, found)
+  })
+}
+
+test('assertions hold in a time window without failures', (t) => {
+  const window = { from: 0, to: 4000 }
+  t.true(evaluateAssertion({ _tag: 'successRate', params: { atLeast: 1, ...window } }, failing).holds)
+  t.true(evaluateAssertion({ _tag: 'longestPause', params: { atMost: 1000, ...window } }, failing).holds)
+  t.true(evaluateAssertion({ _tag: 'errors', params: { only: [], ...window } }, failing).holds)
+})
+
+test('an assertion about calls fails when there were no calls', (t) => {
+  const idle = evidence({ samples: [] })
+  t.false(evaluateAssertion({ _tag: 'successRate', params: { atLeast: 0 } }, idle).holds)
+  t.false(evaluateAssertion({ _tag: 'longestPause', params: { atMost: 60_000 } }, idle).holds)
+  t.false(evaluateAssertion({ _tag: 'errors', params: {} }, idle).holds)
+})
+
+test("a key assertion holds only for the key's actual placement", (t) => {
+  const partly = evidence({ contents: [content(0, ['k1']), content(1, ['k1']), content(2, [])] })
+  const on = (where: 'all' | 'none' | number) =>
+    evaluateAssertion({ _tag: 'key', params: { key: 'k1', on: where } }, partly)
+  t.false(on('all').holds)
+  t.false(on('none').holds)
+  t.false(on(3).holds)
+  t.true(on(2).holds)
+  t.is(on(3).found, '2 of 3 HSMs have it')
+  const lost = evidence({ contents: [content(0, []), content(1, [])] })
+  t.like(evaluateAssertion({ _tag: 'key', params: { key: 'k1', on: 'none' } }, lost), {
+    holds: true,
+    found: 'no HSM has it: the key is lost',
+  })
+})
+
+test('a user that exists on only some HSMs is inconsistent', (t) => {
+  const partly = evidence({ contents: [content(0, [], ['bob']), content(1, [], [])] })
+  const is = (state: 'everywhere' | 'inconsistent' | 'nowhere') =>
+    evaluateAssertion({ _tag: 'user', params: { user: 'bob', is: state } }, partly).holds
+  t.deepEqual([is('everywhere'), is('inconsistent'), is('nowhere')], [false, true, false])
+})
+
+test('assertions about HSMs, convergence, audit and replay follow the evidence', (t) => {
+  const bad = evidence({
+    observations: [observation(0, [1])],
+    convergedMillis: 5000,
+    audit: { holds: false, found: 'a gap' },
+    replay: { holds: false, found: 'differs' },
+  })
+  for (const evaluated of [
+    evaluateAssertion({ _tag: 'hsms', params: { active: 3 } }, bad),
+    evaluateAssertion({ _tag: 'converges', params: { within: 4999 } }, bad),
+    evaluateAssertion({ _tag: 'audit', params: 'complete' }, bad),
+    evaluateAssertion({ _tag: 'replay', params: 'verifies' }, bad),
+  ]) {
+    t.false(evaluated.holds, evaluated.text)
+  }
+  t.true(evaluateAssertion({ _tag: 'hsms', params: { active: 2 } }, bad).holds)
+})
+
+test('calls missed during a failure count as failed, and calls missed by a slow client are only reported', (t) => {
+  const missed = [
+    { client: 0, first: 1000, every: 10, count: 100, whileFailing: true },
+    { client: 0, first: 9000, every: 10, count: 7, whileFailing: false },
+  ]
+  const { holds, found } = evaluateAssertion({ _tag: 'successRate', params: { atLeast: 0.6 } }, evidence({ missed }))
+  t.false(holds)
+  t.regex(found, /^50 % of 200 calls; no errors; 100 fell due during a failure.*; 7 more were due and never made/)
+})
