@@ -4,7 +4,7 @@ import { causeOf, healingStepOf, type Fires, firesOf, type Quiet } from '../file
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
 import type { AssertionResult } from './assertions.ts'
-import { many, minutes } from '../judge/format.ts'
+import { many, minutes } from './format.ts'
 
 /** The alarm data that a run collected. Times are in microseconds of the Region's clock. */
 export type AlarmFacts = Readonly<{

@@ -4,7 +4,7 @@ import type { Sample } from '../load/samples.ts'
 import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import type { Evidence } from './evidence.ts'
 import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, type Window } from './statistics.ts'
-import { exactPercent, many, missedText, percent, seconds } from '../judge/format.ts'
+import { exactPercent, many, missedText, percent, seconds } from './format.ts'
 
 /** The description of an assertion, whether it holds, and the measured value. */
 export type AssertionResult = Readonly<{ text: string; holds: boolean; found: string }>

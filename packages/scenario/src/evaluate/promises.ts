@@ -3,7 +3,7 @@ import { isOwnClient } from '../file/uses.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import { NO_ANSWER, OK } from '../load/samples.ts'
 import type { Evidence } from './evidence.ts'
-import { many, seconds } from '../judge/format.ts'
+import { many, seconds } from './format.ts'
 
 /** A promise of hsmlab, and whether this run kept it. */
 export type PromiseResult = Readonly<{
