@@ -44,8 +44,8 @@ test.serial('outside FIPS mode openssl verifies Ed25519 and ML-DSA, and opens a 
 
   await pair('lattice', 'ml-dsa --mldsa-algorithm ML-DSA-65')
   await signed('lattice', 'ml-dsa --data-type raw --hash-function shake256')
-  const said = await verifyMlDsa(t, product)
-  if (said !== undefined) t.regex(said, /Signature Verified Successfully/)
+  const output = await verifyMlDsa(t, product)
+  if (output !== undefined) t.regex(output, /Signature Verified Successfully/)
 
   await openssl('genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out there.pem')
   await openssl('pkey -in there.pem -pubout -out there-pub.pem')

@@ -145,7 +145,7 @@ test.serial(
     await createHsm(bench, clusterId, 'us-east-1a')
     const cluster = await until(
       () => describe(clusterId),
-      (shown) => activeHsms(shown) === 1,
+      (status) => activeHsms(status) === 1,
     )
     await writeCertificates(bench, cluster)
     await makeCa(bench, 'root', EC)

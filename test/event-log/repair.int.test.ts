@@ -30,7 +30,7 @@ test.before(async () => {
   sound = product
 })
 
-const copyOfSound = async (t: ExecutionContext): Promise<Home> => {
+const copyOfIntact = async (t: ExecutionContext): Promise<Home> => {
   const home = await makeHome(t)
   await cp(sound.data, home.data, { recursive: true })
   return home
@@ -48,7 +48,7 @@ const filesBelow = async (folder: string): Promise<number> =>
 const listsKeys = async (home: Home): Promise<boolean> => (await home.cloudhsmCli(USER1, 'key', 'list')).status === 0
 
 test.serial('a flipped bit stops S3 alone, and repair keeps its sound records', async (t) => {
-  const home = await copyOfSound(t)
+  const home = await copyOfIntact(t)
   await flipBit(home, 's3', 1)
   const damaged = await up(t, home)
   const before = clientsAt(damaged)
@@ -81,7 +81,7 @@ test.serial(
   async (t) => {
     const records = await valuesOf(join(sound.data, 'controller'))
     const position = records.findIndex((record) => record.includes('ClusterInitializationStarted'))
-    const home = await copyOfSound(t)
+    const home = await copyOfIntact(t)
     await flipBit(home, 'controller', position)
     t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired controller\. No record is lost/)
     t.is(await servesOrExplains(t, home), undefined)
@@ -91,7 +91,7 @@ test.serial(
 )
 
 test.serial('repair --reset empties one service, and the others keep their data', async (t) => {
-  const home = await copyOfSound(t)
+  const home = await copyOfIntact(t)
   t.regex((await home.hsmlab('repair')).text, /^No log is damaged/)
   t.regex((await home.hsmlab('repair', 'S4')).text, /no log of S4\. Choose one of: controller, kms, s3/)
   t.regex((await home.hsmlab('repair', '--reset')).text, /needs one of these services: kms, s3/)
@@ -109,7 +109,7 @@ test.serial('repair --reset empties one service, and the others keep their data'
 })
 
 test.serial('while EBS and KMS are stopped, networks are tagged and other objects are read', async (t) => {
-  const home = await copyOfSound(t)
+  const home = await copyOfIntact(t)
   for (const log of ['ebs', 'kms']) await flipBit(home, log, 0)
   await writeFile(home.file('fixtures.yaml'), 'kms:\n  - id: 1234abcd-12ab-34cd-56ef-1234567890ab\n')
   const { ec2, read } = clientsAt(await up(t, home, '--fixtures', home.file('fixtures.yaml')))
@@ -122,7 +122,7 @@ test.serial('while EBS and KMS are stopped, networks are tagged and other object
 })
 
 test.serial('the product starts when every log has lost its head file, and one repair brings all back', async (t) => {
-  const home = await copyOfSound(t)
+  const home = await copyOfIntact(t)
   const logs = ['controller', ...REGION_LOGS]
   for (const log of logs) await rm(join(home.data, log, 'head'))
   const damaged = await up(t, home)
@@ -144,7 +144,7 @@ test.serial('the product starts when every log has lost its head file, and one r
 test.serial(
   'a store of backups that cannot be opened stops the controller alone, and is repaired with it',
   async (t) => {
-    const home = await copyOfSound(t)
+    const home = await copyOfIntact(t)
     await writeFile(join(home.data, 'controller/backups/log/CURRENT'), 'damaged')
     t.is(await clientsAt(await up(t, home)).read('a'), 'first')
     t.regex((await home.hsmlab('status')).text, /The controller is stopped\. The store of its backups is damaged/)
@@ -155,7 +155,7 @@ test.serial(
 )
 
 test.serial('status names the backups that the store of backups has lost', async (t) => {
-  const home = await copyOfSound(t)
+  const home = await copyOfIntact(t)
   await rm(join(home.data, 'controller/backups'), { recursive: true })
   await up(t, home)
   t.regex((await home.hsmlab('status')).text, /These backups are damaged or missing on the disk.*: backup-\w+/)

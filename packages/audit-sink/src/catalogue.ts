@@ -6,7 +6,7 @@ import type { AuditSinkEvent } from './codec.ts'
 
 type Run = Readonly<{ from: number; position: number }>
 
-/** Records `from` (inclusive) to `to` (exclusive) that stand behind a gap. */
+/** A run of records after a gap, from `from` (inclusive) to `to` (exclusive). */
 export const KeptRun = t.strict({
   from: t.number,
   to: t.number,
@@ -17,22 +17,22 @@ export const KeptRun = t.strict({
 type KeptRun = t.TypeOf<typeof KeptRun>
 
 type Shelf = { stream: AuditStream; readonly runs: Run[]; readonly kept: KeptRun[] }
-/** What there is of one HSM, and where. */
+/** The index of one HSM's records in the sink's log. */
 export type KnownShelf = Readonly<{
   stream: AuditStream
   runs: ReadonlyArray<Run>
-  /** Nothing where none were written down. */
+  /** `undefined` if the snapshot has no such runs. */
   kept: ReadonlyArray<KeptRun> | undefined
 }>
 
-/** Where the records of each HSM stand on the sink's log, so that a few of many are read without the others. */
+/** Maps each HSM's sequence numbers to positions in the sink's log, so that a range can be read without a full scan. */
 export interface AuditCatalogue {
-  /** An event that the sink's log has at `position`; to be told in order. */
+  /** Indexes the event at `position` of the sink's log. Events must be added in order. */
   readonly add: (position: number, event: AuditSinkEvent) => void
   readonly streams: () => ReadonlyArray<AuditStream>
-  /** From where on the sink's log holds what an HSM recorded from `sequence` on. */
+  /** The position in the sink's log at which to start reading an HSM's records from `sequence`. */
   readonly positionOf: (hsmId: HsmId, sequence: number) => number
-  /** Where records stand behind a gap: `from` is the first that is not there without one. */
+  /** The positions of the runs that follow a gap. `from` is the run's first record that is not also stored contiguously. */
   readonly behindGaps: (hsmId?: HsmId) => ReadonlyArray<Readonly<{ hsmId: HsmId; from: number; position: number }>>
   /** The gaps between the stored records. */
   readonly gaps: () => ReadonlyArray<AuditGap>
@@ -48,7 +48,7 @@ const emptyStream = (clusterId: ClusterId, hsmId: HsmId, firstMicros: number): A
   lastMicros: firstMicros,
 })
 
-/** A run is listed only this many records after the one before. Readers skip the rest, and the list stays short. */
+/** The index is sparse: its entries are at least this many records apart, and readers skip the records in between. */
 const RUN_DISTANCE_MIN = 32
 
 const addRun = (runs: Run[], run: Run): Run[] => {
@@ -56,11 +56,11 @@ const addRun = (runs: Run[], run: Run): Run[] => {
   return runs
 }
 
-// Texts are ASCII.
+// Audit texts are ASCII, so their length equals their size in bytes.
 const textBytesOf = (records: ReadonlyArray<ChainedAuditRecord>): number =>
   records.reduce((sum, { record }) => sum + auditText(record).length, 0)
 
-/** The records that have not been taken in again since. */
+/** The runs after a gap that have not been refetched since the repair. */
 const stillApart = ({ stream, kept }: Shelf): ReadonlyArray<KeptRun> =>
   kept.filter(({ to }) => to > stream.records).sort((a, b) => a.from - b.from)
 
@@ -84,7 +84,7 @@ const gapsIn = (shelf: Shelf): ReadonlyArray<AuditGap> => {
   })
 }
 
-/** `known`: the shelves of a catalogue that was written down. */
+/** `known` is the content of a catalogue that was read from a snapshot. */
 export const auditCatalogue = (known: ReadonlyArray<KnownShelf> = []): AuditCatalogue => {
   const shelves = new Map<HsmId, Shelf>(
     known.map(

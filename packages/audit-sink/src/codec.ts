@@ -19,7 +19,7 @@ import { AuditRepair, SignedAuditHead } from '@hsmlab/protocol/local'
 const LogTaken = t.strict({
   clusterId: ClusterIdCodec,
   hsmId: HsmIdCodec,
-  /** The records of the HSM's log that were taken in: `from` inclusive, `to` exclusive; `hash` is the chain's after them. */
+  /** The range of the HSM's log that this event covers: `from` inclusive, `to` exclusive. `hash` is the chain hash at `to`. */
   from: t.number,
   to: t.number,
   hash: Base64Codec,
@@ -27,21 +27,21 @@ const LogTaken = t.strict({
   audit: t.readonlyArray(ChainedAuditRecord),
 })
 
-/** Sound audit records behind a damaged place, and not joined to what lies before it. */
+/** Intact audit records that a repair found after damaged ones, and that are not contiguous with the earlier records. */
 const RecordsKept = t.strict({
   clusterId: ClusterIdCodec,
   hsmId: HsmIdCodec,
   audit: t.readonlyArray(ChainedAuditRecord),
 })
 
-/** What an audit sink keeps: audit records as they came off the HSMs' logs, and what the HSMs signed. */
+/** The events of the sink's log: audit records derived from the HSMs' logs, and the heads that the HSMs signed. */
 export type AuditSinkEvent =
   | Message<'LogTaken', t.TypeOf<typeof LogTaken>>
   | Message<'AuditHeadSigned', SignedAuditHead>
-  /** An HSM showed another history than the one it had shown before. `from` is the first record that differs, if known. */
+  /** An HSM contradicted a history that it had signed earlier. `from` is the first record that differs, if known. */
   | Message<'LogForked', { hsmId: t.TypeOf<typeof HsmIdCodec>; from: number; length: number }>
   | Message<'RecordsKept', t.TypeOf<typeof RecordsKept>>
-  /** This log was made in the place of a damaged one, of which the events before this one are left. */
+  /** This log replaces a damaged log. The events before this one were salvaged from it. */
   | Message<'LogRepaired', AuditRepair>
 
 const events = eventCodec<AuditSinkEvent>([

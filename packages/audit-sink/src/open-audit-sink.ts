@@ -10,7 +10,7 @@ import { auditSinkFold } from './sink-fold.ts'
 
 export type AuditSinkOpenFailure =
   | Tagged<'AuditLogFailed', { cause: OpenFailure }>
-  /** The log holds what this version cannot read. */
+  /** The log contains an event that this version cannot decode. */
   | Tagged<'AuditLogUnreadable'>
 
 /** One sentence for the operator. */
@@ -22,20 +22,20 @@ export const describeAuditSinkFailure = (failure: AuditSinkOpenFailure): string 
 export type AuditSinkOptions = Readonly<{
   /** 32 bytes, for the sink's log only. */
   logMacKey: Uint8Array
-  /** Ed25519, raw: who signs memberships. */
+  /** The raw Ed25519 public key that verifies memberships. */
   controllerKey: Uint8Array
-  /** True once, when the product instance is made. */
+  /** True only when the instance is created. */
   create: boolean
-  /** How often the sink looks for new HSMs, gaps and signed heads, in milliseconds. */
+  /** The interval between polls for new HSMs, gaps and signed heads. */
   periodMillis: number
-  /** How a damaged log is replaced by a log of its sound records. Without it a damaged log is a failure. */
+  /** Used to replace a damaged log with a log of its intact records. Without it, a damaged log fails to open. */
   replacement?: DiskReplacement
 }>
 
 type Env = HasBus & HasClock & HasCryptoEngine & HasDisk & HasLogger & HasRandom
 type Listener = (records: ReadonlyArray<ChainedAuditRecord>) => void
 
-/** Between two attempts to open a log that could not be written: the first, and the longest they grow to. */
+/** The first and the longest delay between attempts to reopen a log after a failed write. */
 const RETRY_MILLIS = 1000
 const RETRY_MILLIS_MAX = 30_000
 
@@ -55,15 +55,16 @@ const startOn = async (
   if (E.isLeft(store)) return E.left<AuditSinkOpenFailure>({ _tag: 'AuditLogFailed', cause: store.left })
   const folded = fold.result()
   if (folded === undefined) {
-    await store.right.close()()
+    // The caller gets the first failure, even if closing fails too.
+    void (await store.right.close()())
     return E.left<AuditSinkOpenFailure>({ _tag: 'AuditLogUnreadable' })
   }
   store.right.onStopped(onStopped)
-  const part = { store: store.right, folded, covered: fold.covered(), controllerKey, periodMillis, wasRepaired }
-  return E.right(startAuditSink(env, part))
+  const sinkOptions = { store: store.right, folded, covered: fold.covered(), controllerKey, periodMillis, wasRepaired }
+  return E.right(startAuditSink(env, sinkOptions))
 }
 
-/** Makes the log anew from its sound records. False: that failed, and nothing has changed. */
+/** Rebuilds the log from its intact records. Returns false if that failed, in which case nothing has changed. */
 const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskReplacement, why: string) => {
   const { logger } = env
   const owner = { macKey: options.logMacKey, identity: AUDIT_LOG_IDENTITY }
@@ -82,7 +83,7 @@ const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskRepl
   return true
 }
 
-/** Starts the sink on its log, and on a new one when that is damaged. */
+/** Starts the sink on its log. A damaged log is repaired first. */
 const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: () => void): Started => {
   const { replacement } = options
   if (replacement === undefined) return startOn(env, options, create, false, onStopped)
@@ -96,9 +97,9 @@ const start = async (env: Env, options: AuditSinkOptions, create: boolean, onSto
 }
 
 /**
- * The audit sink on its log. The first write that fails stops a log; the sink is then started anew on what its disk
- * holds, again and again while that may pass: a disk that was full costs no record, for the HSMs have them all. A log that
- * is damaged, at the start or when it is read, is made anew from its sound records.
+ * Opens the audit sink. A failed write stops its log, and the sink then restarts from the disk, retrying while the failure is transient. A
+ * full disk loses no records, because the HSMs still have them. If the log is found damaged, at start or during a read, it is rebuilt from
+ * its intact records.
  */
 export const openAuditSink = async (
   env: Env,
@@ -143,7 +144,7 @@ export const openAuditSink = async (
   }
   adopt(sink)
 
-  /** For damage that only reading finds: a start goes by the newest snapshot. */
+  /** A start reads only from the newest snapshot on, so older damage is first found by a read. */
   let repairing: Promise<boolean> | undefined
   const repairNow = async (why: string): Promise<boolean> => {
     const { replacement } = options

@@ -23,7 +23,7 @@ export type RepairFailure = OpenFailure | AppendRefusal
 
 type EventOf<Type extends AuditSinkEvent['type']> = Extract<AuditSinkEvent, Readonly<{ type: Type }>>
 
-/** The HSM that a damaged text names most often: one of the places may be the damaged one. */
+/** The HSM id that occurs most often in a damaged text. A single occurrence may itself be damaged. */
 const namedHsm = (text: string): HsmId | undefined => {
   const counts = new Map<HsmId, number>()
   for (const [name] of text.matchAll(/hsm-[a-z2-7]{11}/g)) {
@@ -34,7 +34,7 @@ const namedHsm = (text: string): HsmId | undefined => {
 
 type Claim = Readonly<{ of: 'records' | 'signature'; gap: AuditGap }>
 
-/** What stood in bytes that are no record any more. They are not to be trusted, only to be named. */
+/** Guesses which records the damaged bytes contained. The result is unauthenticated, and is used only in reports. */
 const claimOf = (left: Uint8Array): Claim | undefined => {
   const text = left.reduce((before, byte) => before + String.fromCharCode(byte), '')
   const hsmId = namedHsm(text)
@@ -58,8 +58,8 @@ const contiguous = (records: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<R
 }
 
 /**
- * Sorts the records of a damaged log: what joins on to what lies before it stays as it was, and is followed on from;
- * what lies behind a gap is kept apart, until the HSM has given the rest or for good.
+ * Sorts the records of a damaged log. Contiguous records are kept unchanged, and the sink resumes after them. Records after a gap are
+ * stored separately until the HSM sends the missing ones, which may never happen.
  */
 const sorting = () => {
   const state = emptyAuditSink()
@@ -102,13 +102,13 @@ const sorting = () => {
     return audit.length === 0 ? [] : [put({ type: 'RecordsKept', clusterId, hsmId, audit })]
   }
 
-  /** Records that an earlier repair had kept, and that are nowhere else. */
+  /** Records that an earlier repair stored separately, and that have not been refetched. */
   const rest = (): ReadonlyArray<AuditSinkEvent> =>
     keptBefore.flatMap(({ type, clusterId, hsmId, audit }) =>
       contiguous(audit.filter((each) => !isThere(each))).map((run) => put({ type, clusterId, hsmId, audit: run })),
     )
 
-  /** The gaps tell exactly what was there; the damaged bytes tell of an end behind which nothing comes. */
+  /** Gaps identify lost records exactly. For losses at the end of a chain, the damaged bytes are the only evidence. */
   const findings = (): AuditDamage => {
     const gaps = catalogue.gaps()
     const hasGap = new Set<HsmId>(gaps.map(({ hsmId }) => hsmId))
@@ -125,7 +125,7 @@ const sorting = () => {
   return { sort, rest, findings }
 }
 
-/** What stood in the damaged records of a log that nobody runs. Nothing is changed. */
+/** Reports which audit records are damaged in a closed log. Changes nothing. */
 export const findAuditDamage = async (env: SalvageEnv, owner: LogOwner): Promise<AuditDamage | undefined> => {
   const salvaged = await salvageLog(env, owner)
   if (E.isLeft(salvaged)) return undefined
@@ -136,8 +136,8 @@ export const findAuditDamage = async (env: SalvageEnv, owner: LogOwner): Promise
 }
 
 /**
- * Makes the audit sink's log anew from all that is sound of a damaged one, and keeps that. `why` says what was found.
- * Answers what was damaged.
+ * Rebuilds the sink's log from the intact records of a damaged one, and keeps the damaged log. `why` describes the detected damage. Returns
+ * the report of the repair.
  */
 export const repairAuditLog = async (
   env: HasDisk & HasSha256 & HasClock,

@@ -33,10 +33,10 @@ const Snapshot = t.strict({
   repairs: orNothing(t.readonlyArray(AuditRepair)),
 })
 
-/** What the records of a sink's log fold to. */
+/** The result of folding the sink's log. */
 export type FoldedSink = Readonly<{ state: AuditSinkState; catalogue: AuditCatalogue }>
 
-/** The bytes of a snapshot, which `auditSinkFold` begins with. */
+/** Encodes a snapshot, from which `auditSinkFold` can resume. */
 export const encodeSinkSnapshot = ({ state, catalogue }: FoldedSink): Uint8Array =>
   utf8Bytes(
     canonicalJson(
@@ -52,12 +52,12 @@ const decodeSinkSnapshot = (bytes: Uint8Array): FoldedSink | undefined => {
   return { state, catalogue: auditCatalogue(shelves) }
 }
 
-/** The fold of a sink's log, made while the log is verified: each record is read once. */
+/** Folds the sink's log while it is being verified, so that each record is read once. */
 export interface SinkFold {
   readonly replay: Replay
-  /** `undefined`: the log holds what this version cannot read. */
+  /** `undefined` if the log contains an event that this version cannot decode. */
   readonly result: () => FoldedSink | undefined
-  /** How many records the snapshot covers that it began with. */
+  /** The number of records covered by the snapshot from which the fold started. */
   readonly covered: () => number
 }
 

@@ -7,7 +7,7 @@ import type { AuditSinkEvent } from './codec.ts'
 /** How far the sink has followed one HSM. */
 export type FollowedLog = Readonly<{
   hsmId: HsmId
-  /** Records of the HSM's log that are taken in, and the chain's hash after them. */
+  /** The number of records of the HSM's log that the sink has processed, and the chain hash after them. */
   length: number
   hash: Base64 | undefined
   cursor: AuditCursor

@@ -24,20 +24,20 @@ import {
 import type { AuditSinkEvent } from './codec.ts'
 import type { FollowedLog } from './state.ts'
 
-/** Audit records in one event of the sink: it stays below the largest record of a log. */
+/** The maximum number of audit records in one event, which keeps the event below the log's record size limit. */
 const AUDIT_RECORDS_MAX = 400
 
 export type RunRefusal =
-  /** Not signed by that HSM, or its records are no chain: dropped. */
+  /** The HSM did not sign the run, or its records do not form a chain. The run is dropped. */
   | Tagged<'RunForged'>
-  /** It begins behind the sink's end: what lies between is asked for. */
+  /** The run starts after the sink's last record, so the sink must request the records in between. */
   | Tagged<'RunAhead'>
-  /** Signed, and yet not the history that was signed before. */
+  /** The run is validly signed, but contradicts the history that the HSM signed earlier. */
   | Tagged<'RunForked', { from: number; length: number }>
 
 type Source = Readonly<{ clusterId: ClusterId; identityKey: Uint8Array }>
 
-/** As published, or as answered to the question that bore `nonce`. */
+/** Verifies the signature of a published run, or of the reply to the request with `nonce`. */
 const isSigned = (
   engine: CryptoEngine,
   { head }: LogRun,
@@ -52,9 +52,8 @@ const isSigned = (
 }
 
 /**
- * The events by which a run that follows the sink's end is taken in; empty when it brings nothing new. `nonce`: it
- * answers the question that bore it, so a log that is shorter than before went back; a published run may simply be late,
- * or be said again by somebody else.
+ * Returns the events that store a run's new records, or none if it has nothing new. With `nonce`, the run is a fresh reply, so a shorter
+ * log proves a rollback. A published run proves nothing of the kind: it may be late, or replayed by a third party.
  */
 export const takeRun = (
   engine: CryptoEngine,
@@ -82,7 +81,7 @@ export const takeRun = (
     : E.left({ _tag: 'RunForked', from: log.length, length })
 }
 
-/** The head is signed: records that do not lead to it, every one of them, are a stranger's. */
+/** Only the head is signed, so the records are authentic only if their hash chain ends at that head. */
 const leadsToHead = (env: HasSha256, { from, records, head }: LogRun): boolean => {
   if (from + records.length !== head.length) return false
   const [first] = records

@@ -11,7 +11,7 @@ import { realCluster } from '@hsmlab/hsm-node/testing'
 import { interfering } from '@hsmlab/event-store/testing'
 import { CLUSTER, recordsOf, sinkOf } from './sink-of.ts'
 
-test('every audited command of every HSM is in the sink, chained and vouched for', async (t) => {
+test('the sink stores every audited command of every HSM, with a hash chain and a signed head', async (t) => {
   const cluster = await realCluster()
   const audit = await sinkOf(cluster)
   await cluster.clock.advance(1000)
@@ -68,7 +68,7 @@ test('a signed head is not stored while its records cannot be fetched', async (t
   }
 })
 
-test('a sink that was away asks for what it missed', async (t) => {
+test('a restarted sink requests the records that it missed', async (t) => {
   const cluster = await realCluster()
   const before = await sinkOf(cluster)
   await cluster.clock.advance(1000)
@@ -86,14 +86,14 @@ test('a sink that was away asks for what it missed', async (t) => {
   }
 })
 
-test('a sink whose disk was full goes on when there is room again, and misses nothing', async (t) => {
+test('a sink resumes without loss after its disk was full', async (t) => {
   const cluster = await realCluster()
   let isFull = false
   const disk = interfering(memoryDisk(), ({ what }) => (isFull && what === 'batch' ? { _tag: 'StoreFull' } : undefined))
   const audit = await sinkOf(cluster, disk)
   await cluster.clock.advance(1000)
-  const told: ChainedAuditRecord[] = []
-  audit.sink.onRecords((records) => void told.push(...records))
+  const received: ChainedAuditRecord[] = []
+  audit.sink.onRecords((records) => void received.push(...records))
   const before = (await recordsOf(audit)).length
   isFull = true
   const user = await cluster.loggedIn()
@@ -107,7 +107,7 @@ test('a sink whose disk was full goes on when there is room again, and misses no
     t.deepEqual(verifyAuditChain(hsmId, own), [])
     t.is(own.at(-1)?.record.opcode, 'CN_LOGOUT')
   }
-  t.is(told.length, all.length - before, 'whoever listens hears of each')
+  t.is(received.length, all.length - before, 'whoever listens hears of each')
   await audit.close()
 })
 
@@ -136,7 +136,7 @@ test('runs that no HSM signed are dropped, and change nothing', async (t) => {
   t.is(canonicalAuditSinkState(audit.sink.state), before)
 })
 
-test('an HSM that answers nonsense is not taken for one that went back', async (t) => {
+test('a malformed reply from an HSM is not recorded as a rollback', async (t) => {
   const cluster = await realCluster()
   const audit = await sinkOf(cluster)
   await cluster.clock.advance(1000)

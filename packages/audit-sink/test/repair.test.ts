@@ -9,7 +9,6 @@ import { openEventStore, recordKey, payloadOf } from '@hsmlab/event-store'
 import { realCluster } from '@hsmlab/hsm-node/testing'
 import { LOG_MAC_KEY, recordsOf, sinkOf } from './sink-of.ts'
 
-/** A disk whose content can be replaced. `kept` holds the replaced contents. */
 const right = <Result>(result: E.Either<{ readonly _tag: string }, Result>): Result => {
   if (E.isLeft(result)) throw new Error(`unexpected ${JSON.stringify(result.left)}`)
   return result.right
@@ -39,7 +38,7 @@ const replaceable = () => {
   return { disk, replacement, kept }
 }
 
-/** Changes one byte in the `n`th record that holds audit records of the HSM; answers how many there are. */
+/** Changes one byte in the `n`th log record that has audit records of the HSM. Returns the number of such records. */
 const damage = async (disk: Disk, hsmId: string, n: number): Promise<number> => {
   const store = right(await disk.open(false)())
   const found: number[] = []
@@ -58,7 +57,7 @@ const damage = async (disk: Disk, hsmId: string, n: number): Promise<number> => 
   return found.length
 }
 
-/** A cluster with a sink that took each HSM's log in several runs, and was closed. */
+/** A cluster and a closed sink that has stored each HSM's log in several runs. */
 const audited = async () => {
   const cluster = await realCluster()
   const { disk, replacement, kept } = replaceable()
@@ -75,7 +74,7 @@ const audited = async () => {
   return { cluster, disk, replacement, kept, records }
 }
 
-test('a changed byte is named by HSM and number, and the HSM gives its records again', async (t) => {
+test('a repair reports a changed byte by HSM and sequence number, and refetches the records', async (t) => {
   const { cluster, disk, replacement, kept, records } = await audited()
   const { hsmId } = cluster.hsms[0]!
   t.true((await damage(disk, hsmId, 1)) > 3)
@@ -103,7 +102,7 @@ test('a changed byte is named by HSM and number, and the HSM gives its records a
   await after.close()
 })
 
-test('of an HSM that has left, everything sound is kept, and what is lost is told; also after another repair', async (t) => {
+test('repairs keep the intact records of a removed HSM and report the lost ones', async (t) => {
   const { cluster, disk, replacement, records } = await audited()
   const { hsmId } = cluster.hsms[2]!
   const mine = records.filter(({ record }) => record.hsmId === hsmId)
@@ -132,7 +131,7 @@ test('of an HSM that has left, everything sound is kept, and what is lost is tol
   await again.close()
 })
 
-test('damage that a start does not see, for it goes by a snapshot, is found and repaired when the log is read', async (t) => {
+test('damage before the newest snapshot is detected and repaired when the log is read', async (t) => {
   const { cluster, disk, replacement, records } = await audited()
   const fold = auditSinkFold()
   const owner = { macKey: LOG_MAC_KEY, identity: 'audit-sink', replay: fold.replay }

@@ -14,12 +14,12 @@ export const LOG_MAC_KEY = new Uint8Array(32).fill(3)
 export type SinkOptions = Readonly<{
   create?: boolean
   replacement?: DiskReplacement
-  /** So many of the cluster's HSMs are its members still. */
+  /** The number of the cluster's HSMs that are still members. */
   members?: number
   periodMillis?: number
 }>
 
-/** An audit sink on `disk`, and the controller that tells it of the cluster's HSMs. */
+/** An audit sink on `disk`, with a stub controller that serves the cluster's membership. */
 export const sinkOf = async (
   cluster: Awaited<ReturnType<typeof realCluster>>,
   disk = memoryDisk(),

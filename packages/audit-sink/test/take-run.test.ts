@@ -20,7 +20,7 @@ const source = { clusterId: CLUSTER, identityKey: keys.publicKey }
 
 const NONCE = new Uint8Array(16).fill(9)
 
-/** A log of `length` logins, as an HSM would keep and sign it; `seed` makes another history. */
+/** A signed HSM log of `length` logins. A different `seed` gives a different history. */
 const logOf = (length: number, seed = 0, nonce?: Uint8Array) => {
   let head = emptyLog(env, HSM)
   const records: Uint8Array[] = []
@@ -42,7 +42,7 @@ const runOf = (length: number, from: number, seed = 0, nonce?: Uint8Array): LogR
   return { from, records: records.slice(from), head }
 }
 
-/** What the HSM says when it is asked with `NONCE`. */
+/** The HSM's reply to a request with `NONCE`. */
 const answerOf = (length: number, from: number, seed = 0): LogRun => runOf(length, from, seed, NONCE)
 
 const takenUpTo = (length: number) => {
@@ -55,25 +55,25 @@ const takenUpTo = (length: number) => {
 const tagOf = (result: ReturnType<typeof takeRun>): string =>
   E.isLeft(result) ? result.left._tag : `taken ${result.right.length}`
 
-test('a run that follows is taken in', (t) => {
+test('a run that continues the stored log is accepted', (t) => {
   t.is(takenUpTo(3).length, 3)
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, runOf(5, 3))), 'taken 1')
 })
 
-test('a run that overlaps brings its new records only', (t) => {
+test('only the new records of an overlapping run are stored', (t) => {
   const taken = takeRun(engine, takenUpTo(3), source, runOf(5, 1))
   t.like(E.isRight(taken) ? taken.right[0] : undefined, { from: 3, to: 5 })
 })
 
-test('a run that is late brings nothing, and proves nothing', (t) => {
+test('a late run adds no records and is not a fork', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(5), source, runOf(3, 0))), 'taken 0')
 })
 
-test('an HSM that answers with a shorter log than it had signed went back', (t) => {
+test('a fresh reply with a shorter log than the HSM had signed is a rollback', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(5), source, answerOf(3, 3), NONCE)), 'RunForked')
 })
 
-test('what an HSM said before is no answer: whoever says it again accuses nobody', (t) => {
+test('a replayed old reply does not count as a rollback', (t) => {
   const other = new Uint8Array(16).fill(8)
   for (const older of [runOf(3, 3), runOf(3, 3, 0, other), runOf(5, 5)]) {
     t.is(tagOf(takeRun(engine, takenUpTo(5), source, older, NONCE)), 'RunForged')
@@ -85,11 +85,11 @@ test('another history of the same length is a fork', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, answerOf(3, 3, 1), NONCE)), 'RunForked')
 })
 
-test('a longer history that does not follow is a fork', (t) => {
+test('a longer history that does not continue the stored one is a fork', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, answerOf(6, 3, 1), NONCE)), 'RunForked')
 })
 
-test('a run that leaves a gap says so', (t) => {
+test('a run that leaves a gap is reported as ahead', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, runOf(9, 5))), 'RunAhead')
 })
 
@@ -108,7 +108,7 @@ test('records that do not lead to the signed head are forged', (t) => {
   t.is(tagOf(takeRun(engine, takenUpTo(0), source, mixed, NONCE)), 'RunForged')
 })
 
-test('a run of which one record was altered is forged, and accuses nobody', (t) => {
+test('a run with an altered record counts as forged, not as a fork', (t) => {
   for (const altered of [3, 4, 5]) {
     const run = answerOf(6, 3)
     const records = run.records.map((record, i) =>
@@ -118,12 +118,12 @@ test('a run of which one record was altered is forged, and accuses nobody', (t) 
   }
 })
 
-test('a run that stops before its head, or goes beyond, is forged', (t) => {
+test('a run that ends before or after its head is forged', (t) => {
   const run = answerOf(6, 3)
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, { ...run, records: run.records.slice(0, 2) }, NONCE)), 'RunForged')
   t.is(tagOf(takeRun(engine, takenUpTo(3), source, { ...run, from: 4 }, NONCE)), 'RunForged')
 })
 
-test('base64 of the head is what the sink keeps', (t) => {
+test("the sink stores the head's hash in base64", (t) => {
   t.is(takenUpTo(2).hash, toBase64(logOf(2).head.hash))
 })

@@ -42,7 +42,7 @@ export interface BackupRequests {
     accountRegion: AccountRegion,
     request: OfBackup & Readonly<{ neverExpires: boolean }>,
   ) => Answer<ClusterBackup>
-  /** Answers with the copy before it is complete. */
+  /** Returns the copy while it is still being created. */
   readonly copyBackupToRegion: (accountRegion: AccountRegion, request: CopyBackupRequest) => Answer<ClusterBackup>
   /** ModifyCluster with a BackupRetentionPolicy. */
   readonly modifyBackupRetention: (
@@ -69,7 +69,7 @@ export interface BackupRequests {
     accountRegion: AccountRegion,
     request: OfBackup & Readonly<{ policy: string }>,
   ) => Answer<void>
-  /** Answers with the deleted policy. */
+  /** Returns the deleted policy. */
   readonly deleteResourcePolicy: (accountRegion: AccountRegion, request: OfBackup) => Answer<string | undefined>
 }
 

@@ -8,20 +8,26 @@ import type { BackupStep } from './plan-backups.ts'
 import type { StepOutcome } from './step-runner.ts'
 import type { Vault } from './vault.ts'
 
-type Tools = Readonly<{ env: ControllerEnv; part: ControllerIdentity; log: ControllerLog; vault: Vault }>
+type Tools = Readonly<{ env: ControllerEnv; identity: ControllerIdentity; log: ControllerLog; vault: Vault }>
 
 /** If the controller dies before this removes the bytes, the next `openVault` removes them. */
 export const forgetUnneeded = async (
   { log, vault }: Pick<Tools, 'log' | 'vault'>,
   backupId: BackupId,
 ): Promise<void> => {
-  if (!neededBackups(log.durable().plane).has(backupId)) await vault.remove(backupId)()
+  // A failed removal is repeated by the next `openVault`.
+  if (!neededBackups(log.durable().plane).has(backupId)) void (await vault.remove(backupId)())
 }
 
 /** Copies, expires or deletes a backup, and records the result on the log. */
-export const backupStepExecutor = ({ env, part, log, vault }: Tools): ((step: BackupStep) => Promise<StepOutcome>) => {
+export const backupStepExecutor = ({
+  env,
+  identity,
+  log,
+  vault,
+}: Tools): ((step: BackupStep) => Promise<StepOutcome>) => {
   const { logger } = env
-  const dayMicros = part.settings.backupDayMillis * 1000
+  const dayMicros = identity.settings.backupDayMillis * 1000
 
   const submit = async (report: BackupReport): Promise<StepOutcome> => {
     const submitted = await log.submit(report)()

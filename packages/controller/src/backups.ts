@@ -85,7 +85,7 @@ export const copyBackup = async (
   return E.isLeft(bytes) ? bytes : vault.put(copyId, bytes.right)()
 }
 
-/** One sentence for the log and for `StateMessage`. It contains nothing of the backup. */
+/** One sentence for the log and for `StateMessage`. It contains no data from the backup. */
 export const describeBackupFailure = (failure: BackupFailure): string => {
   switch (failure._tag) {
     case 'ControlRefused':

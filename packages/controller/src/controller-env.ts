@@ -22,7 +22,7 @@ export type ControllerEnv = HasBus &
   Readonly<{
     /** The controller's log with its head file. Its lock keeps a second controller out. */
     disk: Disk
-    /** Given: a repair of that log that was cut short is finished first. */
+    /** If set, an interrupted repair of that log is completed first. */
     replacement?: DiskReplacement
     /** Backups, encrypted by the HSMs. */
     vault: Disk
@@ -45,28 +45,28 @@ export type TransitionDelays = Readonly<{
 export type ControllerSettings = Readonly<{
   limits: Limits
   delays: TransitionDelays
-  /** True: DescribeClusters shows UPDATE_IN_PROGRESS and DEGRADED. False: ACTIVE instead. */
+  /** True: DescribeClusters reports UPDATE_IN_PROGRESS and DEGRADED. False: it reports ACTIVE instead. */
   showsTransitions: boolean
   /** Time between two `describeHsmNode` requests to an hsm-node. */
   pollMillis: number
-  /** After this silence an HSM is DEGRADED. */
+  /** An HSM that does not respond for this long becomes DEGRADED. */
   silenceMillis: number
-  /** After this silence an HSM that is being deleted does not hand over, if other HSMs have its keys. */
+  /** If an HSM that is being deleted does not respond for this long, its handover is skipped, provided that other HSMs have its keys. */
   giveUpMillis: number
-  /** A new HSM that something hinders for this long is DEGRADED. */
+  /** A new HSM whose creation is blocked for this long becomes DEGRADED. */
   hindranceMillisMax: number
-  /** After this silence an HSM is replaced. Undefined: never. A broken HSM is replaced at once. */
+  /** An HSM that does not respond for this long is replaced. `undefined`: never. A broken HSM is replaced at once. */
   replaceAfterMillis: number | undefined
-  /** Pauses between attempts at a step: the first one, and the longest while it makes progress or is refused. */
+  /** Delays between attempts at a step: the first, the longest while the step is in progress, and the longest while it is refused. */
   retryMillis: Readonly<{ first: number; mostWaiting: number; most: number }>
-  /** Time limits for a command to an hsm-node, and for a question about its HSMs. */
+  /** Timeouts for a command to an hsm-node, and for a query about its HSMs. */
   commandMillis: number
   describeMillis: number
   /** If one HSM takes longer than this to change its type, the whole cluster returns to the old type. */
   typeChangeMillisMax: number
   /** For this long, DescribeClusters shows a deleted cluster and DescribeBackups a deleted backup. */
   deletedShownMillis: number
-  /** Length of a day for backups: they are made daily, and kept and recoverable for a number of days. */
+  /** The length of a day for backups. It scales the daily schedule, the retention period and the recovery period. */
   backupDayMillis: number
 }>
 
@@ -106,7 +106,7 @@ export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
   replaceAfterMillis: 10 * MINUTE,
 }
 
-/** Limits that AWS lifts on request, or did not have earlier. */
+/** Limits that AWS raises on request, or that it did not enforce in the past. */
 export type Allowances = Readonly<{
   /** HSMs of an account in a Region ("AWS CloudHSM quotas": adjustable); default: the limit in the settings. */
   hsmQuota?: number | undefined
@@ -138,11 +138,13 @@ export type ControllerIdentity = Readonly<{
   controllerKey: X25519KeyPair
   /** Raw X25519 public key of each zone's hsm-node; no other is accepted. */
   hsmNodes: ReadonlyMap<AvailabilityZone, Uint8Array>
-  /** Starts the hsm-node of a further zone, and gives its key. Left: why it did not start. Left out: there are no others. */
+  /**
+   * Starts the hsm-node of an additional zone, and returns its public key or the reason for the failure. If omitted, no zones can be added.
+   */
   startHsmNode?: ((zone: AvailabilityZone) => Promise<Either<string, Uint8Array>>) | undefined
   /** 32 bytes. Authenticates the controller's log. */
   logMacKey: Uint8Array
-  /** True only when the product instance is created. */
+  /** True only when the instance is created. */
   create: boolean
   settings: ControllerSettings
 }>

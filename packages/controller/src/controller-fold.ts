@@ -8,12 +8,12 @@ import {
 } from '@hsmlab/domain/cluster'
 import type { StateFold } from '@hsmlab/event-store'
 
-/** The name of the controller's log, and what messages call its owner. */
+/** The name of the controller's log, and the title of its owner in messages. */
 export const CONTROLLER_LOG = { name: 'controller', title: 'The controller' } as const
 
 export const VAULT_DAMAGED = 'The store of its backups is damaged.'
 
-/** How the controller's log folds. The live controller and `hsmlab replay` both use it. */
+/** The fold of the controller's log, shared by the live controller and `hsmlab replay`. */
 export const controllerFold: StateFold<ControlPlane, ControlEvent> = {
   empty: () => emptyControlPlane,
   evolve: evolveControl,

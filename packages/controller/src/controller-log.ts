@@ -28,28 +28,28 @@ import type { ControllerUnavailable } from './refusal.ts'
 
 export type ControllerOpenFailure = OpenFailure | RecordUnreadable | Tagged<'VaultUnavailable', { cause: StoreFailure }>
 
-/** The controller's log and its state. Commands are decided on the newest state; answers wait for the disk. */
+/** The controller's log and its state. Commands are decided on the newest state, and return once their events are durable. */
 export interface ControllerLog {
-  /** Answers with the state after the command, once it is durable. A command may change nothing. */
+  /** Returns the state after the command, once it is durable. A command may change nothing. */
   readonly submit: (
     command: ClusterCommand,
     cause?: CauseOf,
   ) => TaskEither<ClusterRejection | ControllerUnavailable, ControlPlane>
-  /** The same for commands about networks. */
+  /** Like `submit`, for network commands. */
   readonly submitNetwork: (
     command: NetworkCommand,
     cause?: CauseOf,
   ) => TaskEither<NetworkRejection | ControllerUnavailable, ControlPlane>
   /**
-   * The Region's time, in microseconds since 1970: the machine's clock, and what it was moved forward. It is never earlier
-   * than the newest record. If the machine's clock is set back, the Region's time waits for it.
+   * The Region's time in microseconds since 1970: the machine's clock plus the offset from `clock forward`. It is never earlier than the
+   * newest record: if the machine's clock is set back, the Region's time stands still until the clock catches up.
    */
   readonly now: () => number
   /** Moves the Region's time forward. An earlier moment changes nothing. False: the log cannot be written. */
   readonly moveTimeTo: (atMicros: number) => Promise<boolean>
   /** Decides a command without recording anything. */
   readonly probe: (command: ClusterCommand) => E.Either<ClusterRejection, void>
-  /** Causes on the disk whose calls may lack their records. */
+  /** The durable causes whose API calls may still lack a CloudTrail record. */
   readonly causes: () => ReadonlyArray<Cause>
   readonly speculative: () => ControlPlane
   readonly durable: () => Readonly<{ plane: ControlPlane; position: number }>
@@ -65,22 +65,22 @@ export interface ControllerLog {
 const unavailable = E.left<ControllerUnavailable>({ _tag: 'ControllerUnavailable' })
 
 type LogEnv = Pick<ControllerEnv, 'disk' | 'replacement' | 'engine' | 'clock' | 'logger'>
-type LogPart = Pick<ControllerIdentity, 'create' | 'logMacKey' | 'settings'>
+type LogOptions = Pick<ControllerIdentity, 'create' | 'logMacKey' | 'settings'>
 
 const logOver = (
   { clock }: LogEnv,
-  { settings }: LogPart,
+  { settings }: LogOptions,
   log: StateLog<ControlPlane, ControlEvent>,
 ): ControllerLog => {
   const decider = clusterDecider(settings.limits)
   let durable = { plane: log.state(), position: log.store.durableHead().revision }
   log.onDurable(({ state, length }) => void (durable = { plane: state, position: length }))
   const now = (): number => Math.max(log.lastAt(), clock.wallMicros() + (log.state().aheadMicros ?? 0))
-  /** A command that was made before the newest record gets its time. */
+  /** A command whose time is earlier than the newest record gets that record's time. */
   const inOrder = <Command extends Readonly<{ at: number }>>(command: Command): Command =>
     command.at < log.lastAt() ? { ...command, at: log.lastAt() } : command
 
-  /** The facts of one decision have one time. */
+  /** All facts of one decision have the same time. */
   const commit = async <Rejection extends Tagged<string>>(
     decide: (plane: ControlPlane) => E.Either<Rejection, ReadonlyArray<ControlFact>>,
     cause?: CauseOf,
@@ -126,9 +126,9 @@ const logOver = (
 }
 
 export const openControllerLog =
-  (env: LogEnv, part: LogPart): TaskEither<ControllerOpenFailure, ControllerLog> =>
+  (env: LogEnv, options: LogOptions): TaskEither<ControllerOpenFailure, ControllerLog> =>
   async () => {
-    const { create, logMacKey: macKey, settings } = part
+    const { create, logMacKey: macKey, settings } = options
     const opened = await openStateLog(
       { ...env, primitives: env.engine, create },
       {
@@ -139,5 +139,5 @@ export const openControllerLog =
         retryMillis: settings.retryMillis,
       },
     )
-    return E.isLeft(opened) ? opened : E.right(logOver(env, part, opened.right))
+    return E.isLeft(opened) ? opened : E.right(logOver(env, options, opened.right))
   }

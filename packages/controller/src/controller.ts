@@ -43,7 +43,7 @@ export type CreateHsmRequest = Readonly<{
 /** PEM texts. */
 export type InitializeClusterRequest = Readonly<{ clusterId: ClusterId; signedCert: string; trustAnchor: string }>
 
-/** The last description of an HSM from its hsm-node. It is on no log. */
+/** The latest description of an HSM from its hsm-node. It is kept in memory only. */
 export type HsmSighting = Readonly<{
   /** `undefined` before the first answer of its hsm-node. */
   description: HsmDescription | undefined
@@ -52,15 +52,15 @@ export type HsmSighting = Readonly<{
 }>
 
 /**
- * The control plane of one product instance. Requests are named as in the AWS CloudHSM API Reference. They answer with the
- * changed cluster, once the change is on the disk.
+ * The control plane of one instance. Requests are named as in the AWS CloudHSM API Reference. They return the changed cluster once the
+ * change is durable.
  */
 export interface Controller extends BackupRequests {
   readonly createCluster: (
     accountRegion: AccountRegion,
     request: CreateClusterRequest,
   ) => TaskEither<ControllerRefusal, Cluster>
-  /** Also answers with the id of the new HSM. */
+  /** Also returns the id of the new HSM. */
   readonly createHsm: (
     accountRegion: AccountRegion,
     request: CreateHsmRequest,
@@ -92,23 +92,23 @@ export interface Controller extends BackupRequests {
   readonly vpc: (accountRegion: AccountRegion) => Vpc
   /** All networks that the log knows, with the default VPC of this Region. */
   readonly networks: (accountRegion: AccountRegion) => Networks
-  /** Applies a request to EC2 or RAM, and answers with the changed networks. */
+  /** Applies an EC2 or RAM request, and returns the changed networks. */
   readonly changeNetwork: (
     accountRegion: AccountRegion,
     request: NetworkRequest,
   ) => TaskEither<NetworkRejection | ControllerUnavailable, Networks>
 
-  /** The same controller, which writes `cause` with the changes of its requests. */
+  /** A view of this controller that records `cause` with every change that its requests make. */
   readonly causedBy: (cause: CauseOf) => Controller
-  /** Causes on the log whose calls may lack their records in CloudTrail. */
+  /** The causes in the log whose API calls may still lack a CloudTrail record. */
   readonly causes: () => ReadonlyArray<Cause>
-  /** What is wrong with its log, if anything. */
+  /** The current problems of the controller's log. */
   readonly problems: () => ReadonlyArray<LogProblem>
 
-  /** Backups that are made, expire or are deleted at a date, and state changes that take their time. */
+  /** Scheduled work: the creation, expiry and deletion of backups, and delayed state transitions. */
   readonly dueWork: DueWork
 
-  /** A cluster of `state` as `clusters` lists it. */
+  /** Converts a cluster from `state` into the view that `clusters` returns. */
   readonly shown: (cluster: Cluster) => Cluster
   /** The state on the disk, and the length of its log. */
   readonly state: () => Readonly<{ plane: ControlPlane; position: number }>
@@ -117,12 +117,12 @@ export interface Controller extends BackupRequests {
   readonly sighting: (hsmId: HsmId) => HsmSighting | undefined
   /** The newest signed membership of a cluster. */
   readonly membership: (clusterId: ClusterId) => SignedMembership | undefined
-  /** Asks a zone's hsm-node about its HSMs now. */
+  /** Polls a zone's hsm-node immediately. */
   readonly look: (availabilityZone: AvailabilityZone) => void
   /** Called when the state on the disk or a sighting has changed. */
   readonly onChange: (listener: () => void) => Unsubscribe
-  /** Called once, when the log stops for good. The owner then closes this controller and opens another one. */
+  /** Called once, when the log stops permanently. The owner then closes this controller and opens a new one. */
   readonly onStopped: (listener: () => void) => Unsubscribe
-  /** Does not wait for steps under way. The next controller repeats them. */
+  /** Does not wait for running steps. The next controller repeats them. */
   readonly close: () => Promise<void>
 }

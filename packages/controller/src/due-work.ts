@@ -13,17 +13,19 @@ import type { ControllerLog } from './controller-log.ts'
 import type { Step } from './plan.ts'
 import { backupDates } from './plan-backups.ts'
 
-type DueWorkParts = Readonly<{
+const LOG_UNREADABLE = "This list may be incomplete: the controller's log could not be read."
+
+type DueWorkDeps = Readonly<{
   log: ControllerLog
   settings: ControllerSettings
-  /** The steps to do now or after a wait. */
+  /** The planned steps, both due and waiting. */
   plan: () => ReadonlyMap<string, Step>
   planAgain: () => void
   /** Calls the listener when a step may have ended. */
   onChange: (listener: () => void) => Unsubscribe
 }>
 
-/** What happened, in a sentence. `undefined`: nothing that has a date. */
+/** Describes an event in one sentence. `undefined` for events that are not scheduled work. */
 const sentenceOf = (event: ControlEvent): string | undefined => {
   switch (event.type) {
     case 'BackupTaken':
@@ -51,14 +53,14 @@ const sentenceOf = (event: ControlEvent): string | undefined => {
   }
 }
 
-/** The work of the controller that has a date. The plan does it; this waits for it. */
+/** The controller's scheduled work. The step runner executes it, and `forwardTo` waits for the result. */
 export const controllerDueWork = (
   { clock }: HasClock,
-  { log, settings, plan, planAgain, onChange }: DueWorkParts,
+  { log, settings, plan, planAgain, onChange }: DueWorkDeps,
 ): DueWork => {
   const dayMicros = settings.backupDayMillis * 1000
 
-  /** Resolves when `holds`, or after the time of a command to an hsm-node: it may be down. */
+  /** Resolves when `holds` is true, or after the command timeout, because an hsm-node may be down. */
   const settled = (holds: () => boolean): Promise<void> =>
     new Promise((resolve) => {
       const end = (): void => {
@@ -77,7 +79,7 @@ export const controllerDueWork = (
   const started = (): ReadonlyArray<readonly [key: string, step: Step]> =>
     [...plan()].filter(([, { waitMillis }]) => waitMillis === 0)
 
-  /** A change of type has a time limit. It would reach the limit if the time moved now. */
+  /** An HSM type change has a time limit, which it would exceed if the clock moved forward now. */
   const isChangingType = (): boolean => {
     const { clusters } = log.durable().plane
     return started().some(([, { clusterId }]) => {
@@ -88,11 +90,12 @@ export const controllerDueWork = (
 
   const sentencesFrom = async (position: number): Promise<ReadonlyArray<string>> => {
     const sentences: string[] = []
-    await log.store.read(position, log.durable().position, (_, record) => {
+    const read = await log.store.read(position, log.durable().position, (_, record) => {
       const fact = decodeControlFact(payloadOf(record))
       const sentence = E.isRight(fact) ? sentenceOf(fact.right.event) : undefined
       if (sentence !== undefined) sentences.push(sentence)
     })()
+    if (E.isLeft(read)) sentences.push(LOG_UNREADABLE)
     return sentences
   }
 
@@ -109,7 +112,7 @@ export const controllerDueWork = (
       if (atMicros <= log.now()) return []
       await settled(() => !isChangingType())
       const { position } = log.durable()
-      // These steps are under way, or wait for an HSM that is down.
+      // These steps are already running, or are waiting for an HSM that is down.
       const before = new Set(started().map(([key]) => key))
       if (!(await log.moveTimeTo(atMicros))) return []
       planAgain()

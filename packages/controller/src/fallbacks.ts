@@ -1,7 +1,7 @@
 import { allClusters, type Cluster, type ControlPlane, findBackup, type Hsm, hsmsOf } from '@hsmlab/domain/cluster'
 import type { LogProblem } from '@hsmlab/protocol/local'
 
-/** Whether the HSM replaced another one, and got a backup that is older than that failure because no HSM had the cluster's content. */
+/** Whether the HSM is a replacement that was restored from a backup older than the failure, because no HSM had the cluster's content. */
 const hasFallenBack = (plane: ControlPlane, cluster: Cluster, hsm: Hsm): boolean => {
   const { isReplacement, restoredFrom, backupsBefore, hsmType } = hsm
   const backup = isReplacement === true && restoredFrom !== undefined ? findBackup(plane, restoredFrom) : undefined

@@ -8,14 +8,14 @@ export const STATE_MESSAGE_LENGTH_MAX = 300
 
 const REPLACEMENT_WAITS = 'This HSM replaces another one. It cannot be made yet, and is tried again.'
 
-/** The `StateMessage` of a new HSM that has been hindered for too long. `undefined`: it has not. */
+/** The `StateMessage` of a new HSM whose creation has been blocked for too long, or `undefined`. */
 export const whyNotMade = ({ hsmId, isReplacement }: Hsm, { sight, settings }: Context): string | undefined => {
   const { hindrance } = sight(hsmId)
   if (hindrance === undefined || hindrance.millis < settings.hindranceMillisMax) return undefined
   return `${isReplacement ? REPLACEMENT_WAITS : CREATION_FAILED} ${hindrance.why}`.slice(0, STATE_MESSAGE_LENGTH_MAX)
 }
 
-const shownHsm = (hsm: Hsm, context: Context): Hsm => {
+const hsmView = (hsm: Hsm, context: Context): Hsm => {
   const { hindrance } = context.sight(hsm.hsmId)
   if (hsm.state !== 'CREATE_IN_PROGRESS' || hindrance === undefined) return hsm
   const stateMessage = whyNotMade(hsm, context)
@@ -26,10 +26,10 @@ const shownHsm = (hsm: Hsm, context: Context): Hsm => {
 }
 
 /**
- * The cluster as customers see it: each new HSM says why its creation waits. One that waits too long is DEGRADED, also where
- * the log does not say so: it is a replacement, or the log cannot be written.
+ * The customer's view of the cluster: each new HSM reports why its creation is delayed. An HSM that has waited too long is DEGRADED, even
+ * if the log does not record that because the HSM is a replacement or the log is not writable.
  */
 export const withHindrances = (cluster: Cluster, context: Context): Cluster => ({
   ...cluster,
-  hsms: Object.fromEntries(hsmsOf(cluster).map((hsm) => [hsm.hsmId, shownHsm(hsm, context)])),
+  hsms: Object.fromEntries(hsmsOf(cluster).map((hsm) => [hsm.hsmId, hsmView(hsm, context)])),
 })

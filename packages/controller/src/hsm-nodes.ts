@@ -9,7 +9,7 @@ import type { ControllerRefusal } from './refusal.ts'
 /** Control channels to the hsm-nodes of all zones. */
 export interface HsmNodes {
   readonly zones: () => ReadonlyArray<AvailabilityZone>
-  /** Whether a zone has an hsm-node, or can get one. */
+  /** Whether a zone has an hsm-node, or one can be started there. */
   readonly canHave: (zone: AvailabilityZone) => boolean
   /** Starts the hsm-node of a zone that has none. */
   readonly have: (zone: AvailabilityZone) => Promise<E.Either<ControllerRefusal, void>>

@@ -11,18 +11,18 @@ import type { HsmDescription } from '@hsmlab/protocol'
 import type { LogProblem } from '@hsmlab/protocol/local'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 
-/**
- * Finds what the controller's log lacks after a repair, or after an older copy was restored. None of these conditions can
+/*
+ * Detects records that are missing from the controller's log after a repair, or after an older copy was restored. None of these conditions can
  * occur with a complete log.
  */
 
-const WAY_BACK =
+const RECOVERY_HINT =
   'To get it back, restore a copy of the data folder, or start a new one from a saved state: hsmlab up --from FILE. To start over: hsmlab reset --stop'
 
 const lacksCertificate = ({ phase, trustAnchor }: Cluster): boolean =>
   (phase === 'INITIALIZED' || phase === 'ACTIVE') && trustAnchor === undefined
 
-/** What the log lacks so that clients can use an HSM that it calls ACTIVE. */
+/** Names the missing record that keeps clients from using an HSM that the log lists as ACTIVE. */
 const lackOf = (cluster: Cluster, { state, identityKey }: Hsm): string | undefined => {
   if (state !== 'ACTIVE') return undefined
   if (lacksCertificate(cluster)) return "its cluster's certificate"
@@ -31,12 +31,12 @@ const lackOf = (cluster: Cluster, { state, identityKey }: Hsm): string | undefin
 
 /** The cluster as customers see it: an HSM that no client can use is DEGRADED. */
 export const withLogGaps = (cluster: Cluster): Cluster => {
-  const shown = (hsm: Hsm): Hsm => {
+  const hsmView = (hsm: Hsm): Hsm => {
     const lack = lackOf(cluster, hsm)
     const stateMessage = `No program can use this HSM: the controller's log has lost ${lack}.`
     return lack === undefined ? hsm : { ...hsm, state: 'DEGRADED', stateMessage }
   }
-  return { ...cluster, hsms: Object.fromEntries(hsmsOf(cluster).map((hsm) => [hsm.hsmId, shown(hsm)])) }
+  return { ...cluster, hsms: Object.fromEntries(hsmsOf(cluster).map((hsm) => [hsm.hsmId, hsmView(hsm)])) }
 }
 
 const gapsOfCluster = (cluster: Cluster): ReadonlyArray<string> => {
@@ -72,14 +72,14 @@ export const logGapProblems = (
     ...running.flatMap((hsm) => gapsOfHsm(plane, hsm)),
   ])
   if (gaps.size === 0) return []
-  const message = [...[...gaps].map((gap) => `The controller's log has lost ${gap}.`), `  ${WAY_BACK}`].join('\n')
+  const message = [...[...gaps].map((gap) => `The controller's log has lost ${gap}.`), `  ${RECOVERY_HINT}`].join('\n')
   return [{ log: CONTROLLER_LOG.name, kind: 'history-damaged', message }]
 }
 
 export const readyBackups = (plane: ControlPlane): ReadonlyArray<ClusterBackup> =>
   allClusters(plane).flatMap(({ backups }) => backups.filter(({ state }) => state === 'READY'))
 
-/** The backups that the log calls READY although their bytes are `damaged`, as a problem for `status`. */
+/** Reports backups that the log lists as READY although their bytes are `damaged`, as a problem for `status`. */
 export const lostBackupProblems = (plane: ControlPlane, damaged: ReadonlySet<BackupId>): ReadonlyArray<LogProblem> => {
   const lost = readyBackups(plane).flatMap(({ backupId }) => (damaged.has(backupId) ? [backupId] : []))
   if (lost.length === 0) return []

@@ -29,9 +29,14 @@ import { watchHsmNodes } from './watch.ts'
 /** Clients can connect to the cluster: its HSMs have a cluster certificate. */
 const isReachable = ({ phase }: Cluster): boolean => phase === 'INITIALIZED' || phase === 'ACTIVE'
 
-const runController = (env: ControllerEnv, part: ControllerIdentity, log: ControllerLog, vault: Vault): Controller => {
+const runController = (
+  env: ControllerEnv,
+  identity: ControllerIdentity,
+  log: ControllerLog,
+  vault: Vault,
+): Controller => {
   const { bus, clock, engine, logger } = env
-  const { settings, signingKey } = part
+  const { settings, signingKey } = identity
   const seen = sightings(clock, settings.pollMillis)
   const listeners = new Set<() => void>()
   const sight = seen.of
@@ -39,14 +44,14 @@ const runController = (env: ControllerEnv, part: ControllerIdentity, log: Contro
   const planNow = () => plan(log.durable().plane, { sight, settings, nowMicros: log.now() })
   const hsmNodes = connectHsmNodes(
     env,
-    part,
+    identity,
     (zone, { hsmId, what }) => {
       logger.log('info', 'notification from an hsm-node', { hsmId, what })
       watch.look(zone)
     },
     (zone) => watch.look(zone),
   )
-  const execute = stepExecutor({ env, part, log, hsmNodes, vault, sightings: seen })
+  const execute = stepExecutor({ env, identity, log, hsmNodes, vault, sightings: seen })
   const runner = stepRunner(clock, settings.retryMillis, execute, planNow)
   const changed = (): void => {
     runner.follow(planNow())
@@ -93,7 +98,7 @@ const runController = (env: ControllerEnv, part: ControllerIdentity, log: Contro
 
   const requestsTo = (to: ControllerLog) => ({
     ...controllerRequests(env, to, vault, networks, seen, hsmNodes),
-    ...backupRequests(env, part, to, networks.sharedThroughRam),
+    ...backupRequests(env, identity, to, networks.sharedThroughRam),
     ...controllerNetworks(hsmNodes, to).face,
   })
 
@@ -148,17 +153,17 @@ const runController = (env: ControllerEnv, part: ControllerIdentity, log: Contro
 }
 
 /**
- * Opens the controller on its log, continues interrupted work, and serves `subjects.memberships` and `subjects.reach`. A
- * second controller on the log gets `StoreLocked`. The head file shows when the log is an older copy.
+ * Opens the controller on its log, resumes interrupted work, and serves `subjects.memberships` and `subjects.reach`. A second controller on
+ * the same log gets `StoreLocked`. The head file detects a log that was replaced by an older copy.
  */
 export const openController =
-  (env: ControllerEnv, part: ControllerIdentity): TaskEither<ControllerOpenFailure, Controller> =>
+  (env: ControllerEnv, identity: ControllerIdentity): TaskEither<ControllerOpenFailure, Controller> =>
   async () => {
-    const log = await openControllerLog(env, part)()
+    const log = await openControllerLog(env, identity)()
     if (E.isLeft(log)) return log
     const { plane } = log.right.durable()
     const vault = await openVault(env.vault, env.engine, neededBackups(plane), readyBackups(plane))()
-    if (E.isRight(vault)) return E.right(runController(env, part, log.right, vault.right))
+    if (E.isRight(vault)) return E.right(runController(env, identity, log.right, vault.right))
     await log.right.close()
     return E.left({ _tag: 'VaultUnavailable', cause: vault.left })
   }

@@ -12,9 +12,7 @@ export type BackupStep =
 
 export type BackupTime = Readonly<{ at: number; dayMicros: number }>
 
-/**
- * Backup steps that are due now. None has to wait: the controller plans at least once a second.
- */
+/** The backup steps that are due now. Future steps are not scheduled, because the controller plans at least once a second. */
 export const backupSteps = (cluster: Cluster, time: BackupTime): ReadonlyArray<BackupStep> =>
   cluster.backups.flatMap((backup): ReadonlyArray<BackupStep> => {
     const { clusterId, backupId, state, deletesAt = Infinity } = backup
@@ -24,7 +22,7 @@ export const backupSteps = (cluster: Cluster, time: BackupTime): ReadonlyArray<B
     return (expiryOf(cluster, backup, time.dayMicros) ?? Infinity) <= time.at ? [{ kind: 'expireBackup', ...of }] : []
   })
 
-/** When an active cluster with HSMs is due its daily backup ("AWS CloudHSM cluster backups"). `undefined`: never. */
+/** The time of the next daily backup of an active cluster with HSMs ("AWS CloudHSM cluster backups"). `undefined`: never. */
 const dailyBackupAt = (cluster: Cluster, dayMicros: number): number | undefined => {
   if (cluster.phase !== 'ACTIVE' || hsmsOf(cluster).length === 0) return undefined
   const last = cluster.backups.filter(({ copy }) => copy === undefined).at(-1)?.takenAt ?? cluster.since
@@ -34,7 +32,7 @@ const dailyBackupAt = (cluster: Cluster, dayMicros: number): number | undefined 
 export const isBackupDue = (cluster: Cluster, { at, dayMicros }: BackupTime): boolean =>
   (cluster.phase === 'ACTIVE' && cluster.backupDue) || (dailyBackupAt(cluster, dayMicros) ?? Infinity) <= at
 
-/** The dates of all planned work on the backups of a cluster: to make, expire and delete them. */
+/** The times at which a cluster's backups are due to be created, expired or deleted. */
 export const backupDates = (cluster: Cluster, dayMicros: number): ReadonlyArray<number> => {
   const dates = cluster.backups.map((backup) =>
     backup.state === 'PENDING_DELETION' ? backup.deletesAt : expiryOf(cluster, backup, dayMicros),

@@ -2,13 +2,13 @@ import { type Cluster, type Hsm, hsmsOf, mustChange, targetType } from '@hsmlab/
 import type { Step } from './plan.ts'
 import { type PlanContext, remaining, stepOn } from './plan-context.ts'
 
-/** All HSMs have the membership that limits writes. */
+/** True if all HSMs have installed the membership that limits writes. */
 const isLimited = (cluster: Cluster, { sight }: PlanContext): boolean =>
   hsmsOf(cluster).every(({ hsmId }) => sight(hsmId).membershipVersion === cluster.membership.version)
 
 const isTurningBack = ({ typeChange }: Cluster): boolean => typeChange?.underWay === 'ROLLBACK_IN_PROGRESS'
 
-/** On the way back to the old type, an HSM that already drains is replaced too. */
+/** During a rollback to the old type, an HSM that is already draining is replaced too. */
 const hasToGo = (cluster: Cluster, hsm: Hsm, { sight }: PlanContext): boolean =>
   mustChange(cluster, hsm) || (isTurningBack(cluster) && sight(hsm.hsmId).description?.condition === 'draining')
 

@@ -22,8 +22,8 @@ type OfCluster = Readonly<{ clusterId: ClusterId }>
 type OfHsm = OfCluster & Readonly<{ hsmId: HsmId; zone: AvailabilityZone }>
 
 /**
- * A step that the controller has to do next. Repeating a step is harmless, and its report on the log removes it from the
- * plan. So a new controller continues where the old one died: it folds the log and plans again.
+ * A step that the controller must execute next. Steps are idempotent, and a step leaves the plan when its report is in the log. A restarted
+ * controller therefore resumes by folding the log and planning again.
  */
 export type Step = (
   | Readonly<{ kind: 'completeClusterCreation' } & OfCluster>
@@ -33,7 +33,7 @@ export type Step = (
   | Readonly<{ kind: 'provision' } & OfHsm>
   | Readonly<{ kind: 'takeBackup' } & OfHsm>
   | Readonly<{ kind: 'restore'; backupId: BackupId } & OfHsm>
-  /** The new HSM needs a backup, and no HSM is well enough to give one. */
+  /** The new HSM needs a backup, and no HSM is healthy enough to create one. */
   | Readonly<{ kind: 'awaitSource' } & OfHsm>
   | Readonly<{ kind: 'admit' } & OfHsm>
   | Readonly<{ kind: 'failCreation'; reason: string } & OfHsm>
@@ -62,7 +62,7 @@ const stepKey = (step: Step): string => {
 const isBroken = ({ description }: Sighting): boolean =>
   description?.condition === 'failed' || description?.condition === 'zeroized'
 
-/** Another HSM has users and keys. A broken HSM has lost them, a silent one has not. */
+/** True if another HSM has users and keys. A broken HSM has lost them, but an unresponsive HSM has not. */
 const othersHaveContent = (cluster: Cluster, hsm: Hsm, { sight }: PlanContext): boolean =>
   hsmsOf(cluster).some((other) => other.hsmId !== hsm.hsmId && hasContent(other) && !isBroken(sight(other.hsmId)))
 
@@ -73,8 +73,8 @@ const backupSource = (cluster: Cluster, context: PlanContext, except?: HsmId): H
 }
 
 /**
- * Gives a new HSM its users and keys. While another HSM has content, the backup must be newer than the new HSM. If no HSM
- * has content, the newest backup serves, or the one that the cluster was created from; that starts a new incarnation.
+ * The step that gives a new HSM its users and keys. If another HSM has content, the backup must be newer than the new HSM. Otherwise the
+ * newest backup is used, or the cluster's source backup, which starts a new incarnation.
  */
 const contentStep = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
   const { backupId } = cluster.typeChange ?? {}
@@ -126,7 +126,7 @@ const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
   return [{ kind: 'admit', ...stepOn(cluster, hsm), waitMillis }]
 }
 
-/** The HSM has no content, is broken, or is silent for so long that its deletion no longer waits for it. */
+/** True if the HSM has no content, is broken, or has been unresponsive for so long that its deletion stops waiting. */
 const isLost = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
   const sighting = context.sight(hsm.hsmId)
   const isSilent = sighting.silentMillis > context.settings.giveUpMillis
@@ -145,7 +145,7 @@ const leavingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonl
   return [{ kind: 'decommission', ...stepOn(cluster, hsm), mayGiveUp, waitMillis }]
 }
 
-/** The HSM is broken, silent for too long, or of the wrong type. HSMs are replaced one at a time. */
+/** True if the HSM is broken, unresponsive for too long, or of the wrong type. HSMs are replaced one at a time. */
 const mustBeReplaced = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext): boolean => {
   const others = hsmsOf(cluster).filter(({ hsmId }) => hsmId !== hsm.hsmId)
   if (others.some(({ state }) => state === 'CREATE_IN_PROGRESS')) return false
@@ -160,7 +160,7 @@ const hsmSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArr
   if (mustBeReplaced(cluster, hsm, context)) return [{ kind: 'replace', ...stepOn(cluster, hsm) }]
   if (hsm.state === 'CREATE_IN_PROGRESS') return comingSteps(cluster, hsm, context)
   if (hsm.state === 'DELETE_IN_PROGRESS') return leavingSteps(cluster, hsm, context)
-  // An HSM that failed on its way in must learn that it is no member. One that never had content serves nobody.
+  // An HSM whose creation failed must learn that it is not a member, unless it never had content and so cannot serve clients.
   if (hsm.creationFailed && hsm.restoredFrom === undefined) return []
   const isBehind = context.sight(hsm.hsmId).membershipVersion !== cluster.membership.version
   return isBehind ? [{ kind: 'pushMembership', ...stepOn(cluster, hsm) }] : []
@@ -194,7 +194,7 @@ const remainsSteps = ({ clusterId, gone }: Cluster): ReadonlyArray<Step> =>
     .filter(({ decommissioned }) => !decommissioned)
     .map(({ hsmId, availabilityZone: zone }) => ({ kind: 'clearRemains', clusterId, hsmId, zone, waitMillis: 0 }))
 
-/** All steps to do now or after a wait. A started step stays on the plan until its report is on the log. */
+/** All steps that are due or waiting. A started step stays in the plan until its report is in the log. */
 export const plan = (plane: ControlPlane, context: PlanContext): ReadonlyMap<string, Step> => {
   const steps = new Map<string, Step>()
   for (const cluster of allClusters(plane)) {

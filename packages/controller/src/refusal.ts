@@ -10,7 +10,7 @@ export type ControllerRefusal =
   | ClusterRejection
   | CertificateRejection
   | ControllerUnavailable
-  /** No HSM can stand in this zone. `why`: its hsm-node did not start; left out: none can be started. */
+  /** No HSM can be created in this zone. `why` is the reason that its hsm-node did not start. It is omitted if none can be started. */
   | Tagged<'ZoneWithoutHsmNode', { availabilityZone: string; why?: string }>
   /** The bytes in the vault do not match the digest on the log. */
   | Tagged<'BackupDamaged', { backupId: BackupId }>

@@ -30,7 +30,7 @@ import type { Vault } from './vault.ts'
 
 /** API Reference: BackupRetentionPolicy. */
 const RETENTION_DAYS_DEFAULT = 90
-/** Attempts to draw unused ids. Collisions are rare: ids have 55 bits, lanes 24. */
+/** The number of attempts to generate unused ids. Collisions are rare: ids have 55 bits, and lanes have 24. */
 const DRAWS_MAX = 8
 
 const isDrawnBefore = (refusal: ClusterRejection | ControllerUnavailable): boolean =>
@@ -55,7 +55,7 @@ type Requests = Pick<
   'createCluster' | 'createHsm' | 'initializeCluster' | 'deleteHsm' | 'deleteCluster' | 'changeHsmType'
 >
 
-/** Turns API requests into commands: draws ids, verifies certificates and adds the time. */
+/** Turns API requests into commands: generates ids, verifies certificates and adds the time. */
 export const controllerRequests = (
   { clock, random, certificates }: Pick<ControllerEnv, 'clock' | 'random' | 'certificates'>,
   log: ControllerLog,
@@ -65,8 +65,8 @@ export const controllerRequests = (
   hsmNodes: Pick<HsmNodes, 'canHave' | 'have'>,
 ): Requests => {
   /**
-   * Refuses a command whose backup cannot be read from the vault. A command that the log refuses anyway passes, so that
-   * the customer gets the log's reason.
+   * Refuses a command whose backup cannot be read from the vault. The check is skipped if the decider refuses the command anyway, so that
+   * the customer gets the decider's reason.
    */
   const proveBackup = async (
     command: ClusterCommand,
@@ -85,10 +85,10 @@ export const controllerRequests = (
   }
 
   /** The backup for a cluster's return to its old HSM type. It must be readable before the first HSM is replaced. */
-  const wayBackOf = (clusterId: ClusterId, hsmType: string): StoredBackup | undefined => {
+  const rollbackBackupOf = (clusterId: ClusterId, hsmType: string): StoredBackup | undefined => {
     const cluster = clusterIn(log.speculative(), clusterId)
-    const isWayBack = cluster.typeChange?.from === hsmType && hsmsOf(cluster).length > 0
-    return isWayBack ? rollbackBackup(cluster) : undefined
+    const isRollback = cluster.typeChange?.from === hsmType && hsmsOf(cluster).length > 0
+    return isRollback ? rollbackBackup(cluster) : undefined
   }
 
   const sourceOf = ({ account }: AccountRegion, source: BackupReference | undefined) => {
@@ -98,7 +98,7 @@ export const controllerRequests = (
     return { ...source, isSharedThroughRam }
   }
 
-  /** Draws again when an id or lane is in use. */
+  /** Submits a command with random ids, and retries with new ones if an id or lane is already in use. */
   const submitDrawn = async (draw: () => ClusterCommand) => {
     let submitted = await log.submit(draw())()
     for (let i = 1; i < DRAWS_MAX && E.isLeft(submitted) && isDrawnBefore(submitted.left); i++) {
@@ -220,7 +220,7 @@ export const controllerRequests = (
         const isInUse = hsms.some(({ hsmId }) => (sight(hsmId).description?.served ?? 0) > 0)
         const at = log.now()
         const command = { type: 'ChangeHsmType', at, ...accountRegion, clusterId, hsmType, isInUse } as const
-        const proven = await proveBackup(command, () => wayBackOf(clusterId, hsmType))
+        const proven = await proveBackup(command, () => rollbackBackupOf(clusterId, hsmType))
         if (E.isLeft(proven)) return proven
         const submitted = await log.submit(command)()
         return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))

@@ -26,8 +26,8 @@ const conditionOf = async (
 }
 
 /**
- * Saves the keys of an HSM that was silent when it left its cluster, and answers again. `fence` tells the HSM that it is no
- * member, so that it serves no client. Then all active HSMs take in its keys and tombstones. `done`: nothing is left to save.
+ * Recovers the keys of an HSM that was unresponsive when it was removed, and now responds again. `fence` installs the membership without
+ * the HSM, so that it serves no clients. All active HSMs then replicate its keys and tombstones. `done`: nothing is left to recover.
  */
 export const salvage = async (
   hsmNodes: HsmNodes,

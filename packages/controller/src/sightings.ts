@@ -2,17 +2,17 @@ import type { HsmId } from '@hsmlab/domain'
 import type { Clock } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 
-/** Facts about an HSM that are on no log. After a restart the controller asks for them again. */
+/** Observations of an HSM that are kept in memory only. After a restart, the controller collects them again. */
 export type Sighting = Readonly<{
   description: HsmDescription | undefined
   /** Version of the newest membership that the HSM has confirmed. */
   membershipVersion: number | undefined
   silentMillis: number
-  /** `silentMillis` without the time in which no hsm-node answered: the controller may have been cut off then. */
+  /** `silentMillis` minus the time in which no hsm-node responded, because the controller itself may have been disconnected then. */
   missedMillis: number
   /** Failed backups since the last good one. */
   troubles: number
-  /** Why its next step does not succeed, and for how long none has. */
+  /** Why the HSM's next step fails, and for how long no step has succeeded. */
   hindrance: Readonly<{ why: string; millis: number }> | undefined
 }>
 
@@ -37,15 +37,15 @@ type Kept = {
   hindrance?: Readonly<{ why: string; since: number }> | undefined
 }
 
-/** After this many polls without an answer the hsm-nodes count as unheard. */
+/** After this many polls without any reply, the controller assumes that it is disconnected from all hsm-nodes. */
 const BREAK_POLLS = 2
 
-/** `pollMillis`: time between two questions to an hsm-node. */
+/** `pollMillis` is the interval between polls of an hsm-node. */
 export const sightings = (clock: Clock, pollMillis: number): Sightings => {
-  /** Silence is counted from the start at the earliest. */
+  /** No HSM counts as unresponsive for longer than the controller has been running. */
   const startedAt = clock.monotonicMillis()
   let hsmNodeHeardAt = startedAt
-  /** Start of the time in which hsm-nodes have answered without a gap. */
+  /** The start of the current period of uninterrupted replies from hsm-nodes. */
   let hearingSince = startedAt
   const kept = new Map<HsmId, Kept>()
   const keptOf = (hsmId: HsmId): Kept => {

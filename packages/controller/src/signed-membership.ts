@@ -35,7 +35,7 @@ export const signedMembership = (
   return { document, signature: toBase64(ed25519.sign(privateKey, utf8Bytes(document))) }
 }
 
-/** The CAs of initialized clusters that a question asks for, each signed. */
+/** The signed trust anchors of the initialized clusters that a request names. */
 export const signedTrustAnchors = (
   { ed25519 }: Pick<Primitives, 'ed25519'>,
   { privateKey }: Ed25519KeyPair,

@@ -2,13 +2,13 @@ import type { Clock } from '@hsmlab/ports'
 import type { ControllerSettings } from './controller-env.ts'
 import type { Step } from './plan.ts'
 
-/** `done`: reported on the log. `soon`: under way, try again after a short pause. `later`: refused or not answered. */
+/** `done`: the result is in the log. `soon`: in progress, retry after a short delay. `later`: refused, or no reply. */
 export type StepOutcome = 'done' | 'soon' | 'later'
 
 export interface StepRunner {
   /** Starts the planned steps that do not run yet, and cancels waiting steps that are no longer planned. */
   readonly follow: (planned: ReadonlyMap<string, Step>) => void
-  /** Plans all waiting steps anew, because the Region's time has moved. */
+  /** Reschedules all waiting steps, because the Region's time has moved. */
   readonly planAgain: () => void
   readonly isIdle: () => boolean
   readonly stop: () => void
@@ -16,10 +16,7 @@ export interface StepRunner {
 
 type Entry = { attempts: number; isRunning: boolean; cancel: (() => void) | undefined }
 
-/**
- * Runs the steps of a plan in parallel. A step that is not done is tried again as long as it is planned, after a pause that
- * doubles up to a limit.
- */
+/** Runs the steps of a plan in parallel. An unfinished step is retried with capped exponential backoff for as long as it is planned. */
 export const stepRunner = (
   clock: Clock,
   pause: ControllerSettings['retryMillis'],
@@ -49,7 +46,7 @@ export const stepRunner = (
     return millis
   }
 
-  /** Takes the step from a new plan after the wait, because it may have changed or be gone. */
+  /** After the wait, the step is looked up in a fresh plan, because it may have changed or been removed. */
   const schedule = (key: string, entry: Entry, waitMillis: number): void => {
     entry.cancel = clock.after(waitMillis, () => {
       entry.cancel = undefined

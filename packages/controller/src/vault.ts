@@ -14,7 +14,7 @@ export type VaultFailure =
 
 /** Stores backups, encrypted by the HSMs. `get` checks them against the digest on the controller's log. */
 export interface Vault {
-  /** Answers when the backup is on the disk. */
+  /** Returns when the backup is durable. */
   readonly put: (backupId: BackupId, bytes: Uint8Array) => TaskEither<VaultFailure, void>
   readonly get: (backup: Pick<Backup, 'backupId' | 'size' | 'digest'>) => TaskEither<VaultFailure, Uint8Array>
   readonly remove: (backupId: BackupId) => TaskEither<VaultFailure, void>
@@ -23,7 +23,7 @@ export interface Vault {
   readonly close: () => Promise<void>
 }
 
-/** Size of a stored value. It keeps batches small. */
+/** The size of one stored piece of a backup. It keeps write batches small. */
 const PIECE_BYTES = 262_144
 const SEPARATOR = '/'
 /** The character after `/`: ends the range of keys that begin with a backup's id and `/`. */
@@ -71,7 +71,8 @@ export const openVault =
     if (E.isLeft(opened)) return opened
     const swept = await removePieces(opened.right, EVERYTHING, (backupId) => !needed.has(backupId))
     if (E.isLeft(swept)) {
-      await opened.right.close()()
+      // The caller gets the first failure, even if closing fails too.
+      void (await opened.right.close()())
       return swept
     }
     let store: KeyValueStore | undefined = opened.right
@@ -85,7 +86,8 @@ export const openVault =
       }
       const used = await use(store)
       if (E.isLeft(used) && used.left._tag !== 'BackupDamaged') {
-        await store.close()()
+        // The caller gets the first failure, even if closing fails too.
+        void (await store.close()())
         store = undefined
       }
       return used

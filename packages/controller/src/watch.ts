@@ -46,12 +46,12 @@ const reportsOn = (
 }
 
 export interface Watch {
-  /** Asks a zone's hsm-node now. */
+  /** Polls a zone's hsm-node immediately. */
   readonly look: (zone: AvailabilityZone) => void
   readonly stop: () => void
 }
 
-type WatchPart = Readonly<{
+type WatchOptions = Readonly<{
   log: ControllerLog
   hsmNodes: HsmNodes
   sightings: Sightings
@@ -60,10 +60,10 @@ type WatchPart = Readonly<{
   onSight: () => void
 }>
 
-/** Asks each hsm-node about its HSMs at regular intervals, and records changes on the log. */
+/** Polls each hsm-node about its HSMs, and records changes in the log. */
 export const watchHsmNodes = (
   { clock }: Pick<ControllerEnv, 'clock'>,
-  { log, hsmNodes, sightings, settings, onSight }: WatchPart,
+  { log, hsmNodes, sightings, settings, onSight }: WatchOptions,
 ): Watch => {
   const underWay = new Set<AvailabilityZone>()
   const again = new Set<AvailabilityZone>()
@@ -71,7 +71,10 @@ export const watchHsmNodes = (
   const overtaken = new Set<ClusterId>()
   let isStopped = false
 
-  /** Once for each cluster and start, so that two copies of the controller do not overtake each other for ever. */
+  /**
+   * Raises the membership version above that of an HSM. It runs once per cluster and start, so that two controllers cannot outbid each
+   * other forever.
+   */
   const overtake = async (clusterId: ClusterId, version: number): Promise<void> => {
     const submitted = await log.submit({ type: 'ReportNewerMembership', at: log.now(), clusterId, version })()
     if (E.isRight(submitted)) overtaken.add(clusterId)
@@ -85,7 +88,8 @@ export const watchHsmNodes = (
         if (membershipVersion > own && !overtaken.has(cluster.clusterId))
           await overtake(cluster.clusterId, membershipVersion)
         const reports = reportsOn(cluster, hsm, sightings.of(hsm.hsmId), settings, log.now())
-        for (const each of reports) await log.submit(each)()
+        // A report that is refused or not stored is derived again at the next poll.
+        for (const each of reports) void (await log.submit(each)())
       }
     }
   }
@@ -93,6 +97,7 @@ export const watchHsmNodes = (
   const ask = async (zone: AvailabilityZone): Promise<void> => {
     const answer = await hsmNodes.ask(zone, 'describeHsmNode', {})
     if (E.isRight(answer)) sightings.hearHsmNode()
+    // Without a reply there is no new sighting, so the zone's HSMs count as silent.
     const seen: ReadonlyArray<HsmDescription> = E.isRight(answer) ? answer.right.hsms : []
     for (const description of seen) sightings.describe(description)
     if (isStopped) return

@@ -38,7 +38,7 @@ const readyBackups = (lab: VirtualLab, clusterId: ClusterId): number =>
   lab.cluster(clusterId).backups.filter(({ state, copy }) => state === 'READY' && copy === undefined).length
 
 testProp(
-  'the vault has every needed backup, complete, whatever is requested and however often the controller dies',
+  'the vault has every needed backup intact after any sequence of requests and controller crashes',
   [fc.array(action, { maxLength: 25, size: 'max' }), fc.integer()],
   async (t, actions, seed) => {
     const lab = await virtualLab({ settings: { backupDayMillis: 300 } }, seed)

@@ -47,7 +47,7 @@ test('a cluster from a backup is ACTIVE without HSMs, and its first HSM gets the
   await lab.close()
 })
 
-test('a damaged backup is refused by name, and changes nothing', async (t) => {
+test("a request that needs a damaged backup is refused with the backup's id, and changes nothing", async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   right(await lab.controller().deleteHsm(LAB_REGION, { clusterId, which: { by: 'HsmId', value: first } })())
@@ -127,7 +127,7 @@ test('backups are made daily, expire, and leave the vault seven days later, acro
   t.false(seen.has(first))
 })
 
-test('a cluster without HSMs keeps its last backup for good', async (t) => {
+test('a cluster without HSMs keeps its last backup indefinitely', async (t) => {
   const lab = await virtualLab({ settings: { backupDayMillis: 10 } })
   const { clusterId, first } = await activeCluster(lab)
   right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 })())

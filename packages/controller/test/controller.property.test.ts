@@ -41,7 +41,7 @@ const perform = async (
 }
 
 testProp(
-  'once all hsm-nodes answer, they have exactly the HSMs on the log, whatever was requested, cut off and killed',
+  'the hsm-nodes converge to the HSMs in the log after any sequence of requests, outages and crashes',
   [fc.array(action, { maxLength: 25, size: 'max' }), fc.integer()],
   async (t, actions, seed) => {
     const lab = await virtualLab({}, seed)

@@ -32,7 +32,7 @@ const timesOnLog = async (lab: VirtualLab): Promise<ReadonlyArray<number>> => {
 
 const isInOrder = (times: ReadonlyArray<number>): boolean => times.every((at, i) => at >= (times[i - 1] ?? 0))
 
-test('from date to date, backups are made, expire and are deleted', async (t) => {
+test('moving the clock forward creates, expires and deletes backups on schedule', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   right(await lab.controller().modifyBackupRetention(LAB_REGION, { clusterId, backupRetentionDays: 7 })())
@@ -61,7 +61,7 @@ test('from date to date, backups are made, expire and are deleted', async (t) =>
   await lab.close()
 })
 
-test('state changes that take their time end at their dates', async (t) => {
+test('moving the clock forward completes delayed state transitions', async (t) => {
   const lab = await virtualLab({ settings: REAL_TIME_CONTROLLER_SETTINGS })
   const request = { hsmType: 'hsm2m.medium', mode: 'FIPS', subnetIds: subnetIds(lab) } as const
   const { clusterId, since } = right(await lab.controller().createCluster(LAB_REGION, request)())
@@ -72,7 +72,7 @@ test('state changes that take their time end at their dates', async (t) => {
   await lab.close()
 })
 
-test('a change of HSM type ends before the time moves', async (t) => {
+test('a running HSM type change completes before the clock moves', async (t) => {
   const lab = await virtualLab({ settings: { limits: { ...DEFAULT_LIMITS, allowsRetiredTypes: true } } })
   const { clusterId } = await activeCluster(lab, 'hsm1.medium')
   right(await lab.controller().changeHsmType(LAB_REGION, { clusterId, hsmType: 'hsm2m.medium' })())
@@ -82,7 +82,7 @@ test('a change of HSM type ends before the time moves', async (t) => {
   await lab.close()
 })
 
-test("the log remembers the Region's time", async (t) => {
+test("the Region's time survives a restart", async (t) => {
   const lab = await virtualLab()
   const clusterId = await createCluster(lab)
   const goal = lab.controller().dueWork.now() + 8 * DAY_MICROS
@@ -98,7 +98,7 @@ test("the log remembers the Region's time", async (t) => {
   await lab.close()
 })
 
-test("no record goes back in time when the machine's clock does", async (t) => {
+test("record times never decrease when the machine's clock is set back", async (t) => {
   const lab = await virtualLab()
   await createCluster(lab)
   lab.clock.shiftWall(-3_600_000_000)
@@ -110,7 +110,7 @@ test("no record goes back in time when the machine's clock does", async (t) => {
   await lab.close()
 })
 
-test('a day without any HSM that answers passes, and its backup is made later', async (t) => {
+test('the clock moves forward while no HSM responds, and the daily backup is created later', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const { dueWork } = lab.controller()

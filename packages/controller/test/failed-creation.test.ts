@@ -8,7 +8,7 @@ import { activeCluster, createCluster, createHsm, right, type VirtualLab, virtua
 const FAILED = 'HSM creation failed. Please delete this HSM and try again.'
 const FULL = { code: 'damaged', message: 'The disk is full.' } as const
 
-/** Begins a fault, and returns how to end it. */
+/** Starts a fault, and returns a function that stops it. */
 type Fault = (lab: VirtualLab) => () => void
 
 const down =
@@ -52,10 +52,10 @@ const remove = async (lab: VirtualLab, clusterId: ClusterId, hsmId: HsmId): Prom
   await lab.clock.advance(1000)
 }
 
-const shown = (lab: VirtualLab, clusterId: ClusterId) => lab.controller().shown(lab.cluster(clusterId))
+const viewOf = (lab: VirtualLab, clusterId: ClusterId) => lab.controller().shown(lab.cluster(clusterId))
 
 for (const [cause, fault, message] of CAUSES) {
-  test(`a new HSM ends DEGRADED when ${cause}, and can be deleted and made again`, async (t) => {
+  test(`a new HSM becomes DEGRADED when ${cause}, and can be deleted and created again`, async (t) => {
     const lab = await virtualLab()
     const { clusterId } = await activeCluster(lab)
     const heal = fault(lab)
@@ -78,7 +78,7 @@ for (const [cause, fault, message] of CAUSES) {
   })
 }
 
-test('an HSM that could not be made stays DEGRADED after the fault and after a restart, and is not replaced', async (t) => {
+test('an HSM whose creation failed stays DEGRADED after the fault and a restart, and is not replaced', async (t) => {
   const lab = await virtualLab({ settings: { replaceAfterMillis: 5000 } })
   const { clusterId } = await activeCluster(lab)
   const heal = refusing(zoneB, 'restoreBackup')(lab)
@@ -94,7 +94,7 @@ test('an HSM that could not be made stays DEGRADED after the fault and after a r
   await lab.close()
 })
 
-test('the first HSM of a cluster can fail and be made again', async (t) => {
+test('the first HSM of a cluster can be created again after it failed', async (t) => {
   const lab = await virtualLab()
   const clusterId = await createCluster(lab)
   const heal = refusing(zoneB, 'installMembership')(lab)
@@ -107,28 +107,28 @@ test('the first HSM of a cluster can fail and be made again', async (t) => {
   await lab.close()
 })
 
-test('a replacement that cannot be made is shown DEGRADED, and comes when it can', async (t) => {
+test('a blocked replacement HSM is reported as DEGRADED, and is created once the fault ends', async (t) => {
   const lab = await virtualLab({ settings: { replaceAfterMillis: 5000 } })
   const { clusterId } = await activeCluster(lab)
   await createHsm(lab, clusterId, zoneB)
   const heal = down(zoneB)(lab)
   await lab.clock.advance(70_000)
-  t.is(stateOf(shown(lab, clusterId)), 'DEGRADED')
-  t.regex(hsmsOf(shown(lab, clusterId))[1]?.stateMessage ?? '', /is tried again.*us-east-1b does not answer/)
+  t.is(stateOf(viewOf(lab, clusterId)), 'DEGRADED')
+  t.regex(hsmsOf(viewOf(lab, clusterId))[1]?.stateMessage ?? '', /is tried again.*us-east-1b does not answer/)
   heal()
-  await lab.until(() => stateOf(shown(lab, clusterId)) === 'ACTIVE')
+  await lab.until(() => stateOf(viewOf(lab, clusterId)) === 'ACTIVE')
   await lab.close()
 })
 
-test("a new HSM is shown DEGRADED when the controller's own disk is full", async (t) => {
+test("a new HSM is reported as DEGRADED when the controller's disk is full", async (t) => {
   let isFull = false
   const lab = await virtualLab({}, 1, (disk) => interfering(disk, () => (isFull ? { _tag: 'StoreFull' } : undefined)))
   const { clusterId } = await activeCluster(lab)
   const hsmId = await begin(lab, clusterId)
   isFull = true
   await lab.clock.advance(55_000)
-  t.is(shown(lab, clusterId).hsms[hsmId]?.state, 'DEGRADED')
-  t.regex(shown(lab, clusterId).hsms[hsmId]?.stateMessage ?? '', /disk .* is full/)
+  t.is(viewOf(lab, clusterId).hsms[hsmId]?.state, 'DEGRADED')
+  t.regex(viewOf(lab, clusterId).hsms[hsmId]?.stateMessage ?? '', /disk .* is full/)
   isFull = false
   await lab.until(() => lab.cluster(clusterId).hsms[hsmId]?.state === 'DEGRADED')
   await lab.close()

@@ -22,7 +22,7 @@ import {
 
 test('a second controller on the same log is refused by its lock', async (t) => {
   const lab = await virtualLab()
-  const second = await openController({ ...lab.env, certificates: scriptedCertificates }, lab.part)()
+  const second = await openController({ ...lab.env, certificates: scriptedCertificates }, lab.identity)()
   t.is(E.isLeft(second) ? second.left._tag : 'opened', 'StoreLocked')
   await lab.close()
 })
@@ -51,7 +51,7 @@ test('a missing hsm-node delays the creation of an HSM', async (t) => {
 })
 
 for (const name of ['provisionHsm', 'takeBackup', 'writeBackup', 'restoreBackup', 'installMembership'] as const) {
-  test(`an HSM comes although ${name} is refused at first`, async (t) => {
+  test(`an HSM is created although ${name} is refused at first`, async (t) => {
     const lab = await virtualLab()
     const { clusterId } = await activeCluster(lab)
     for (const zone of [zoneA, zoneB]) lab.hsmNode(zone).refuse(name, { code: 'unready', message: 'Not yet.' }, 3)
@@ -75,7 +75,7 @@ test('an HSM whose hsm-node is silent is DEGRADED, and ACTIVE again when it answ
   await lab.close()
 })
 
-test('a zeroized HSM is replaced: a new identity at its address, restored from a live one', async (t) => {
+test('a zeroized HSM is replaced by a new HSM at the same address, restored from a live peer', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
@@ -125,7 +125,7 @@ test('an HSM that is zeroized before it has joined is replaced too, and does not
   t.is(hsmsOf(lab.cluster(clusterId)).length, 3)
 })
 
-test('a silent HSM is replaced only if the settings have a time for it', async (t) => {
+test('an unresponsive HSM is replaced only if a replacement timeout is configured', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
@@ -135,7 +135,7 @@ test('a silent HSM is replaced only if the settings have a time for it', async (
   await lab.close()
 })
 
-test('an HSM that is deleted while its zone is down is given up, and cleared when the zone returns', async (t) => {
+test('an HSM is deleted while its zone is down, and its storage is cleared when the zone returns', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
@@ -151,7 +151,7 @@ test('an HSM that is deleted while its zone is down is given up, and cleared whe
   await lab.close()
 })
 
-test('a replaced HSM that returns is cleared only after the others have taken in its keys', async (t) => {
+test('a replaced HSM that returns is cleared only after its peers have replicated its keys', async (t) => {
   const lab = await virtualLab({ settings: { replaceAfterMillis: 20_000 } })
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
@@ -169,7 +169,7 @@ test('a replaced HSM that returns is cleared only after the others have taken in
   await lab.close()
 })
 
-test('the last HSM is never given up while it is silent, because no other has its content', async (t) => {
+test('deleting the last HSM waits while it is unresponsive, because no other HSM has its content', async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   lab.hsmNode(zoneA).down()
@@ -251,7 +251,7 @@ test('folding the raw log gives the live state and every earlier one, byte for b
 })
 
 testProp(
-  'three HSMs are created wherever the controller dies meanwhile',
+  'three HSMs are created no matter when the controller crashes',
   [fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 4 }), fc.integer()],
   async (t, deaths, seed) => {
     const lab = await virtualLab({}, seed)

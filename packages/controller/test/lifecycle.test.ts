@@ -7,7 +7,7 @@ import { ClusterMemberships, subjects } from '@hsmlab/protocol'
 import { LAB_REGION } from '../src/lab/controller-lab.ts'
 import { activeCluster, createCluster, createHsm, initialize, right, virtualLab, zoneA, zoneB, zoneC } from './lab.ts'
 
-test('an HSM that cannot be created yet says why, and is created later', async (t) => {
+test('a delayed HSM reports the reason, and is created later', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   lab.hsmNode(zoneB).refuse('provisionHsm', { code: 'unready', message: 'No device is free.' }, Infinity)
@@ -96,7 +96,7 @@ test('the controller notices an activation without a notification too', async (t
   await lab.close()
 })
 
-test('another HSM gets a fresh backup of a live one, and all get the new membership', async (t) => {
+test('an additional HSM is restored from a fresh backup, and all HSMs get the new membership', async (t) => {
   const lab = await virtualLab()
   const { clusterId, first } = await activeCluster(lab)
   const source = lab.hsmNode(zoneA).hsms.get(first)
@@ -154,7 +154,7 @@ test('a new HSM of a cluster without HSMs gets the newest backup, and another ad
   await lab.close()
 })
 
-test('a cluster is deleted once it has no HSMs, and is shown for a while', async (t) => {
+test('a cluster without HSMs can be deleted, and stays listed for a while', async (t) => {
   const lab = await virtualLab({ settings: { deletedShownMillis: 60_000 } })
   const clusterId = await createCluster(lab)
   right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
@@ -184,14 +184,14 @@ test('every client can ask for the signed memberships', async (t) => {
   const answer = right(await lab.bus.request(subject(subjects.memberships), new Uint8Array(0), 1000)())
   const { memberships } = right(ClusterMemberships.decode(JSON.parse(Buffer.from(answer).toString())))
   const [membership] = memberships
-  const { publicKey } = lab.part.signingKey
+  const { publicKey } = lab.identity.signingKey
   const signature = fromBase64(membership?.signature ?? ('' as never))
   t.true(lab.env.engine.ed25519.verify(publicKey, utf8Bytes(membership?.document ?? ''), signature))
   t.is((JSON.parse(membership?.document ?? '{}') as { clusterId: string }).clusterId, clusterId)
   await lab.close()
 })
 
-test('accounts and Regions do not see each other', async (t) => {
+test('clusters are isolated by account and Region', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const stranger = { account: '111111111111', region: 'us-east-1' }

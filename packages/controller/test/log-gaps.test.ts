@@ -37,7 +37,7 @@ test('a complete log has no gap at any length', (t) => {
   }
 })
 
-test('without any one record the controller can plan, and shows no HSM as ACTIVE that clients cannot verify', (t) => {
+test('with any one record missing, the controller still plans and reports no unverifiable HSM as ACTIVE', (t) => {
   for (const path of ['cluster/golden/v1.jsonl', 'network/golden/v1.jsonl', 'network/golden/surroundings-v1.jsonl']) {
     const facts = goldenLog(path)
     for (const [position, lost] of facts.entries()) {

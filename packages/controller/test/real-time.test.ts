@@ -6,7 +6,7 @@ import { right, subnetIds, type VirtualLab, virtualLab, zoneA } from './lab.ts'
 
 const STEP_MILLIS = 5000
 
-/** Duration of a state in minutes. Ends one minute after the longest transition. */
+/** Measures how many minutes a state lasts. Gives up one minute after the longest transition. */
 const minutesOf = async ({ clock }: VirtualLab, lasts: () => boolean): Promise<number> => {
   const begin = clock.monotonicMillis()
   while (lasts() && clock.monotonicMillis() - begin < 7 * 60_000) await clock.advance(STEP_MILLIS)

@@ -6,7 +6,7 @@ import { sightings } from '../src/sightings.ts'
 const HSM = 'hsm-aaaaaaaaaaa' as HsmId
 const POLL_MILLIS = 100
 
-test('an HSM counts as missing only while the controller hears others', async (t) => {
+test('an HSM counts as missing only while other hsm-nodes respond', async (t) => {
   const clock = virtualClock()
   const seen = sightings(clock, POLL_MILLIS)
   const missed = (): number => seen.of(HSM).missedMillis

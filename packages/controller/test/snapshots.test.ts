@@ -29,7 +29,7 @@ test('a start from a snapshot after any record gives the same state as a replay'
   t.deepEqual(revived.map(canonicalControlPlane), states((plane) => plane).map(canonicalControlPlane))
 })
 
-test('the version of snapshots is raised when they change', (t) => {
+test('the snapshot version is raised when the snapshot format changes', (t) => {
   const texts = states((plane) => plane).map((plane) => stringify(plane))
   const digest = createHash('sha256').update(texts.join('\n')).digest('hex')
   t.deepEqual([version, digest], [2, '15a7f2c4550bdc43a3e3f79db10e7c11bd0f62235bbf4870e71ce97bcb16b499'])

@@ -87,7 +87,7 @@ test('a restarted controller continues the change', async (t) => {
   await lab.close()
 })
 
-test('a change that takes too long is rolled back, and the cluster says why', async (t) => {
+test('a type change that takes too long is rolled back, and the cluster reports the reason', async (t) => {
   const { lab, clusterId } = await oldCluster({ typeChangeMillisMax: 60_000 })
   lab.hsmNode(zoneB).refuse('provisionHsm', { code: 'unready', message: 'No device is free.' }, Infinity)
   await modify(lab, clusterId, 'hsm2m.medium')

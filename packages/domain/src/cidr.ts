@@ -1,9 +1,9 @@
-/** IPv4 addresses as numbers: `base` and the `size - 1` that follow it (RFC 4632). */
+/** A block of `size` consecutive IPv4 addresses that starts at `base` (RFC 4632). */
 export type Cidr = Readonly<{ base: number; size: number }>
 
 const ADDRESS_COUNT = 2 ** 32
 
-/** `undefined`: the text is no IPv4 address in dotted form without leading zeros. */
+/** Returns `undefined` unless the text is a dotted IPv4 address without leading zeros. */
 export const addressNumber = (text: string): number | undefined => {
   const octets = text.split('.')
   const numbers = octets.map(Number)
@@ -15,7 +15,7 @@ export const addressNumber = (text: string): number | undefined => {
 export const addressText = (address: number): string =>
   [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.')
 
-/** `undefined`: the text is no CIDR block, or its address is not the first of the block. */
+/** Returns `undefined` if the text is not a CIDR block, or if its address is not the first of the block. */
 export const parseCidr = (text: string): Cidr | undefined => {
   const [address = '', length = '', ...rest] = text.split('/')
   const base = addressNumber(address)
@@ -24,7 +24,7 @@ export const parseCidr = (text: string): Cidr | undefined => {
   return base % size === 0 ? { base, size } : undefined
 }
 
-/** The block that EC2 makes of a text: 100.68.0.18/18 is 100.68.0.0/18. `undefined`: the text is no IPv4 CIDR block. */
+/** Normalizes a block as EC2 does: 100.68.0.18/18 becomes 100.68.0.0/18. Returns `undefined` if the text is not an IPv4 CIDR block. */
 export const canonicalCidr = (text: string): string | undefined => {
   const [address = '', ...length] = text.split('/')
   const [number, range] = [addressNumber(address), parseCidr(['0.0.0.0', ...length].join('/'))]
@@ -39,5 +39,5 @@ export const isWithin = (inner: Cidr, outer: Cidr): boolean =>
 
 export const overlaps = (one: Cidr, other: Cidr): boolean => isWithin(one, other) || isWithin(other, one)
 
-/** The range of one address. */
+/** The block that contains a single address. */
 export const only = (address: number): Cidr => ({ base: address, size: 1 })

@@ -9,13 +9,13 @@ import type { NetworkEvent } from './network/messages.ts'
 import { noNetworks } from './network/networks.ts'
 import { type TimeEvent, TIME_EVENTS } from './region-time.ts'
 
-/** What lies on the controller's log: facts of clusters, of the networks in which they stand, and of the Region's time. */
+/** The events of the controller's log: clusters, their networks, and the Region's time. */
 export type ControlEvent = ClusterEvent | NetworkEvent | TimeEvent
 export type ControlFact = Fact<ControlEvent>
 
 const facts = tableFacts('ControlFact', { ...CLUSTER_EVENTS, ...NETWORK_EVENTS, ...TIME_EVENTS })
 
-/** A fact as it lies on the controller's log. It holds no secret. */
+/** Encodes a fact for the controller's log. It contains no secrets. */
 export const encodeControlFact: FactCodec<ControlEvent>['encode'] = facts.encode
 
 /** Reads every version that was ever written. */
@@ -24,7 +24,7 @@ export const decodeControlFact: FactCodec<ControlEvent>['decode'] = facts.decode
 const networkTypes = new Set(Object.keys(NETWORK_EVENTS))
 const isOfNetwork = (event: ControlEvent): event is NetworkEvent => networkTypes.has(event.type)
 
-/** Total: a fact on the log is applied, never questioned. */
+/** A total function: every fact in the log is applied without validation. */
 export const evolveControl = (plane: ControlPlane, { at, event }: ControlFact): ControlPlane => {
   if (event.type === 'TimeMoved') return { ...plane, aheadMicros: event.aheadMicros }
   if (isOfNetwork(event)) {

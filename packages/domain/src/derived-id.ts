@@ -4,9 +4,9 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 
 export const hexDigest = (text: string): string => bytesToHex(sha256(utf8Bytes(text)))
 
-/** Hex digits of the ids that EC2 gives. */
+/** The number of hex digits in an EC2 id. */
 const EC2_ID_LENGTH = 17
 
-/** An id as EC2 gives them, of what nobody made: the same text has the same one. */
+/** A deterministic id in EC2's format, for a resource that exists by default. The same text always gives the same id. */
 export const derivedId = (prefix: string, text: string): string =>
   `${prefix}-${hexDigest(text).slice(0, EC2_ID_LENGTH)}`

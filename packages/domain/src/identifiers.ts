@@ -11,9 +11,9 @@ export type BackupId = string & { readonly BackupId: unique symbol }
 export type AvailabilityZone = string & { readonly AvailabilityZone: unique symbol }
 /** Lower case, 1 to 31 letters, digits and underscores; CloudHSM compares user names without regard to case. */
 export type Username = string & { readonly Username: unique symbol }
-/** Made by the first sender of a command; a retry carries the same one. 1 to 64 characters of `[A-Za-z0-9_-]`. */
+/** Chosen by the first sender of a command, and reused for retries. 1 to 64 characters of `[A-Za-z0-9_-]`. */
 export type CommandId = string & { readonly CommandId: unique symbol }
-/** A key's number on every HSM of its cluster: (lane << 24) | counter. Public half H, private half H + 1. */
+/** A key's number on every HSM of its cluster: (lane << 24) | counter. In a pair, the public key has H and the private key H + 1. */
 export type KeyHandle = number & { readonly KeyHandle: unique symbol }
 /** A hybrid logical clock reading: 13 hex digits of wall microseconds, 4 of counter, `-`, the HSM that stamped. */
 export type Stamp = string & { readonly Stamp: unique symbol }

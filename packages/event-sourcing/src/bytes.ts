@@ -3,23 +3,23 @@ import * as t from 'io-ts'
 import { utf8Text } from './utf8.ts'
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-/** By character code. */
+/** The value of each base64 character, indexed by character code. */
 const VALUES = new Uint8Array(128)
 for (let value = 0; value < ALPHABET.length; value++) VALUES[ALPHABET.charCodeAt(value)] = value
-/** By character code: 1 for what is not in the alphabet. */
+/** 1 for each character code that is not in the alphabet. */
 const FOREIGN = Uint8Array.from(VALUES, (_, code) => Number(!ALPHABET.includes(String.fromCharCode(code))))
-/** The last character before padding has no bits to spare: a byte string has one text (RFC 4648 §3.5). */
+/** The unused bits of the last character before the padding must be zero, so that the encoding is canonical (RFC 4648 §3.5). */
 const LAST_GROUP = /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/
 
 const isBase64 = (u: unknown): u is Base64 => {
   if (typeof u !== 'string' || u.length % 4 !== 0) return false
-  // On random characters, a table takes a quarter of the time of a pattern.
+  // On random characters, a lookup table is four times as fast as a regular expression.
   let foreign = 0
   for (let at = 0; at < u.length - 4; at += 1) foreign |= FOREIGN[u.charCodeAt(at)] ?? 1
   return foreign === 0 && LAST_GROUP.test(u.slice(-4))
 }
 
-/** Bytes as RFC 4648 §4 base64 text: the one way in which bytes stand in an event or a message. */
+/** Bytes as base64 text (RFC 4648 §4). Events and messages always represent bytes this way. */
 export type Base64 = string & { readonly Base64: unique symbol }
 
 const CODES = Uint8Array.from(ALPHABET, (character) => character.charCodeAt(0))
@@ -28,7 +28,7 @@ const PADDING = '='.charCodeAt(0)
 /** Base64 text of `bytes`, with padding. */
 export const toBase64 = (bytes: Uint8Array): Base64 => {
   const { length } = bytes
-  // Logs are sent by the hundred megabytes. Making one text at the end takes a quarter of the time of adding characters.
+  // Logs can be hundreds of megabytes. Building the string once at the end is four times as fast as appending characters.
   const codes = new Uint8Array(Math.ceil(length / 3) * 4)
   for (let i = 0, o = 0; i < length; i += 3, o += 4) {
     const chunk = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
@@ -45,7 +45,7 @@ export const fromBase64 = (text: Base64): Uint8Array => {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0
   const bytes = new Uint8Array((text.length / 4) * 3 - padding)
   const valueAt = (place: number): number => VALUES[text.charCodeAt(place)] ?? 0
-  // Writing past the end of a byte array does nothing: that is where the padding goes.
+  // Writes past the end of a byte array are ignored, which discards the padding.
   for (let i = 0, o = 0; i < text.length; i += 4, o += 3) {
     const chunk = (valueAt(i) << 18) | (valueAt(i + 1) << 12) | (valueAt(i + 2) << 6) | valueAt(i + 3)
     bytes[o] = chunk >> 16
@@ -55,7 +55,7 @@ export const fromBase64 = (text: Base64): Uint8Array => {
   return bytes
 }
 
-/** The codec of every `Base64` that comes from outside. */
+/** The codec that validates external `Base64` input. */
 export const Base64Codec = new t.Type<Base64, string>(
   'Base64',
   isBase64,
@@ -63,7 +63,7 @@ export const Base64Codec = new t.Type<Base64, string>(
   (text) => text,
 )
 
-/** The parts one after another, in new memory. Unlike a function with a spread, it takes any number of parts. */
+/** Concatenates the parts into a new array. It uses no spread, so the number of parts is unlimited. */
 export const joinBytes = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   const whole = new Uint8Array(parts.reduce((size, part) => size + part.length, 0))
   let at = 0

@@ -1,20 +1,20 @@
 import { invariant } from './invariant.ts'
 
-/** What canonical JSON can hold. Bytes travel as base64 text, big numbers as decimal text. */
+/** The values that canonical JSON can represent. Bytes are base64 text, and big numbers are decimal text. */
 export type Json = null | boolean | number | string | ReadonlyArray<Json> | { readonly [key: string]: Json | undefined }
 
 /**
- * The one text of a value: keys sorted by UTF-16 code unit, no white space, members that are undefined left out
- * (RFC 8785 for the values we use). Two states are the same if and only if their canonical texts are the same.
+ * The canonical text of a value: keys sorted by UTF-16 code unit, no white space, and no undefined members (RFC 8785 for the values used
+ * here). Two states are equal if and only if their canonical texts are equal.
  */
 export const canonicalJson = (value: Json): string => (isInOrder(value) ? JSON.stringify(value) : sortedJson(value))
 
 const FINITE = 'canonical JSON holds finite numbers only'
-/** Nothing in it that JSON would have to escape. */
+/** Matches strings that need no escaping in JSON. */
 const PLAIN = /^[ !#-[\]-~]*$/
 const textOf = (text: string): string => (PLAIN.test(text) ? `"${text}"` : JSON.stringify(text))
 
-/** Members of a list in one part of `canonicalJsonParts`. */
+/** The number of list elements in one chunk of `canonicalJsonParts`. */
 const PART_MEMBERS = 100
 
 const listParts = function* (list: ReadonlyArray<Json>): Generator<string> {
@@ -26,7 +26,7 @@ const listParts = function* (list: ReadonlyArray<Json>): Generator<string> {
   }
 }
 
-/** `canonicalJson` of an object with long lists, part by part: the writer can yield the thread between parts. */
+/** `canonicalJson` of an object with long lists, in chunks, so that the writer can yield to the event loop between them. */
 export const canonicalJsonParts = function* (value: { readonly [key: string]: Json | undefined }): Generator<string> {
   let before = '{'
   for (const key of sortedNames(value)) {
@@ -44,7 +44,7 @@ export const canonicalJsonParts = function* (value: { readonly [key: string]: Js
   yield before === '{' ? '{}' : '}'
 }
 
-/** Whether the members already come in canonical order, as in all that was read from canonical text: then JSON's is it. */
+/** Whether all members are already in canonical order, as after parsing canonical text. `JSON.stringify` is then sufficient. */
 const isInOrder = (value: Json): boolean => {
   if (typeof value === 'number') invariant(Number.isFinite(value), FINITE)
   if (typeof value !== 'object' || value === null) return true
@@ -65,7 +65,7 @@ const sortedNames = (value: object): ReadonlyArray<string> => {
   return names
 }
 
-/** Written in one pass: what holds members out of order mostly holds more of them. */
+/** Sorts at every level without checking first, because a value with one unsorted object usually has more. */
 const sortedJson = (value: Json): string => {
   if (typeof value === 'string') return textOf(value)
   if (typeof value === 'number') invariant(Number.isFinite(value), FINITE)

@@ -2,15 +2,15 @@ import * as t from 'io-ts'
 import type { Json } from './canonical-json.ts'
 
 /**
- * The call that caused a change. It is written in one record with the change, because the call's own record goes to another log
- * later, and a crash may come between the two.
+ * The API call that caused a change. It is stored in the same record as the change, because the call's own record is written to another log
+ * later, and a crash may occur in between.
  */
 export const Cause = t.strict({
   /** Names the call in the other log. */
   id: t.string,
   /** The call's records for that log, as far as they are known when the change is decided. */
   records: t.string,
-  /** How long that log was when the call began. */
+  /** The length of that log when the call began. */
   position: t.number,
   /** Every call that began at an earlier position than this is on that log. */
   oldest: t.number,
@@ -19,13 +19,13 @@ export const Cause = t.strict({
 })
 export type Cause = t.TypeOf<typeof Cause>
 
-/** Answers the cause of a decision with this reply; `undefined`: the call has ended, and has its record. */
+/** Returns the cause for a decision with this reply, or `undefined` if the call has finished and already has its record. */
 export type CauseOf = (reply?: unknown) => Cause | undefined
 
 const CHANGES_MAX = 20
 const NAMES_SOMETHING = /^(type|arn)$|(Id|Arn)$/
 
-/** Ids stand at the top of an event, or in the thing that it made. */
+/** Ids are members of the event itself, or of the resource that it created. */
 const idsIn = (value: unknown, depth: number): ReadonlyArray<readonly [string, string]> =>
   typeof value !== 'object' || value === null || depth === 0
     ? []
@@ -34,7 +34,7 @@ const idsIn = (value: unknown, depth: number): ReadonlyArray<readonly [string, s
         return NAMES_SOMETHING.test(name) ? [[name, each] as const] : []
       })
 
-/** The facts of one decision, the first of them with its cause. */
+/** Attaches the cause to the first fact of a decision. */
 export const withCause = <Each extends Readonly<{ event: unknown }>>(
   facts: ReadonlyArray<Each>,
   cause: Cause | undefined,

@@ -1,4 +1,4 @@
-/** How many letters must be added, removed or exchanged to make `a` of `b` (Levenshtein). */
+/** The Levenshtein distance between `a` and `b`. */
 const distance = (a: string, b: string): number => {
   let row = Array.from({ length: b.length + 1 }, (_, place) => place)
   for (const [i, letter] of [...a].entries()) {
@@ -12,7 +12,7 @@ const distance = (a: string, b: string): number => {
   return row[b.length] ?? 0
 }
 
-/** The candidate that `word` was probably meant to be; `undefined` when none is near. */
+/** The candidate of which `word` is probably a misspelling, or `undefined` if none is close. */
 export const closest = (word: string, candidates: ReadonlyArray<string>): string | undefined => {
   const begun = candidates.filter((candidate) => candidate.startsWith(word))
   if (begun.length === 1) return begun[0]

@@ -3,7 +3,7 @@ import { type FactCodec, factCodec } from './fact.ts'
 import type { Message } from './message.ts'
 import { eventCodec, type Upcast, versioned } from './versioned.ts'
 
-/** The events of a log: today's codec of each, by its type. */
+/** The current codec of each event of a log, by event type. */
 type EventTable = Readonly<Record<string, t.Mixed>>
 
 export type EventOf<Table extends EventTable, Type extends keyof Table = keyof Table> = Type extends string
@@ -12,13 +12,13 @@ export type EventOf<Table extends EventTable, Type extends keyof Table = keyof T
 
 export type TableFacts<Event> = FactCodec<Event> &
   Readonly<{
-    /** The version that is written today, by type. */
+    /** The current version of each event type. */
     versions: ReadonlyMap<string, number>
   }>
 
 /**
- * The codec of a log's facts. `upcasts` has the old versions of an event, oldest first. Today's version is the one after them, or 1.
- * `name` stands in the errors of records that are no facts.
+ * The codec of a log's facts. `upcasts` has the old versions of an event, oldest first. The current version follows them, or is 1. `name`
+ * appears in the errors for malformed records.
  */
 export const tableFacts = <Table extends EventTable>(
   name: string,

@@ -7,7 +7,7 @@ import { quickDecoder } from './quick-decoder.ts'
 import { utf8Bytes } from './utf8.ts'
 import type { DecodeError, EventCodec } from './versioned.ts'
 
-/** What happened, and when: `at` in microseconds of Unix time. `cause`: the call that made it happen. */
+/** An event with its time, in microseconds of Unix time. `cause` is the API call that caused it. */
 export type Fact<Event> = Readonly<{ at: number; event: Event; cause?: Cause }>
 
 export type FactCodec<Event> = Readonly<{
@@ -21,7 +21,7 @@ const decodeStored = quickDecoder(
   t.strict({ at: t.number, cause: t.union([t.undefined, Cause]), type: t.string, version: t.number, data: t.unknown }),
 )
 
-/** How facts lie on a log; `name` stands in the errors of records that are none. */
+/** The codec of the facts in a log. `name` appears in the errors for malformed records. */
 export const factCodec = <Event>(name: string, events: EventCodec<Event>): FactCodec<Event> => ({
   encode: ({ at, event, cause }) => {
     const { type, version, data } = events.encode(event)

@@ -1,3 +1,3 @@
-/** An object as JSON has them: not `null`, and not an array. */
+/** Whether the value is a JSON object: not `null`, and not an array. */
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

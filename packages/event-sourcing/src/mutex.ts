@@ -1,4 +1,4 @@
-/** Runs work after all work that was handed in before it has ended, well or badly. */
+/** Runs work after all earlier work has settled, whether it succeeded or failed. */
 type Mutex = <Result>(work: () => Promise<Result>) => Promise<Result>
 
 export const mutex = (): Mutex => {

@@ -14,10 +14,10 @@ export const parseJson = (text: string | undefined): Json | undefined => {
   }
 }
 
-/** The same for UTF-8 bytes. */
+/** Like `parseJson`, for UTF-8 bytes. */
 export const parseJsonBytes = (bytes: Uint8Array): Json | undefined => parseJson(utf8Text(bytes))
 
-/** `undefined`: the text is not JSON of this form. */
+/** Returns `undefined` if the text is not JSON, or does not match the codec. */
 export const decodeJson = <A>(codec: t.Type<A, unknown>, text: string): A | undefined => {
   const decoded = decodeQuickly(codec, parseJson(text))
   return E.isRight(decoded) ? decoded.right : undefined

@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
 import { isObject } from './is-object.ts'
 
-/** Whether a value comes out of a codec as it went in: nothing missing, nothing wrong, nothing beyond it. */
+/** Whether a codec would return the value unchanged: no member is missing, invalid or extra. */
 type Fit = (value: unknown) => boolean
 
 type Member = Readonly<{ key: string; fit: Fit; isRequired: boolean }>
-/** What kind of codec this is, as io-ts tells it; codecs made by hand have no tag. */
+/** io-ts's tag for the kind of codec. Custom codecs have no tag. */
 type Tagged = t.Any &
   Readonly<{
     _tag?: string
@@ -32,7 +32,7 @@ const isLeaf = ({ _tag }: Tagged): boolean => LEAVES.includes(_tag)
 const isBare = (value: unknown): boolean =>
   typeof value !== 'object' || value === null || Object.keys(value).length === 0
 
-/** The members of a codec that keeps no others; `undefined` for a codec of any other kind. */
+/** The members of an exact codec, which drops all others. `undefined` for any other codec. */
 const exactMembers = (codec: Tagged): ReadonlyArray<Member> | undefined => {
   if (codec._tag === 'IntersectionType') {
     const parts = (codec.types ?? []).map(exactMembers)
@@ -46,7 +46,7 @@ const exactMembers = (codec: Tagged): ReadonlyArray<Member> | undefined => {
   return Object.entries(inner.props ?? {}).map(([key, member]) => ({ key, fit: exactFit(member), isRequired }))
 }
 
-/** Goes by the members of the value, because a partial codec has many more. */
+/** Iterates over the value's members, because a partial codec has many more. */
 const fitMembers = (members: ReadonlyArray<Member>): Fit => {
   const byKey = new Map(members.map((member) => [member.key, member]))
   const required = members.filter(({ isRequired }) => isRequired).length
@@ -64,11 +64,11 @@ const fitMembers = (members: ReadonlyArray<Member>): Fit => {
   }
 }
 
-/** A plain walk that says yes only where `codec.decode` would give its input back unchanged. */
+/** A fast structural check that succeeds only if `codec.decode` would return its input unchanged. */
 const exactFit = (codec: t.Any): Fit => {
   const tagged = codec as Tagged
   if (isLeaf(tagged)) return tagged.is
-  // Made by hand: what it would take away can only stand in an object that holds something.
+  // A custom codec could drop members only from a non-empty object.
   if (tagged._tag === undefined) return (value) => isBare(value) && tagged.is(value)
   const members = exactMembers(tagged)
   if (members !== undefined) return fitMembers(members)
@@ -85,16 +85,14 @@ const exactFit = (codec: t.Any): Fit => {
     const fit = exactFit(codomain)
     return (value) => isObject(value) && Object.values(value).every(fit)
   }
-  // An object may fit a later member of a union, and yet be cut down to an earlier one.
+  // An object may match a later member of a union, although decoding would strip it down to an earlier one.
   if (_tag === 'UnionType' && types?.every(isLeaf) === true) return (value) => types.some((each) => each.is(value))
   return NEVER
 }
 
 /**
- * `codec.decode`, in a fraction of its time for a value that comes out as it went in: as nearly all do of a log that is
- * read by the hundred thousand. Decoding itself has the word where something is missing, wrong or too much, and where
- * the kind of codec is not known here. Asks of codecs made by hand that whatever satisfies their `is` passes their
- * `decode` unchanged.
+ * A faster `codec.decode` for values that decode to themselves, as nearly all log records do. It falls back to `codec.decode` for missing,
+ * invalid or extra members, and for unknown kinds of codec. A custom codec must decode every value that satisfies its `is` unchanged.
  */
 export const quickDecoder = <A>(codec: t.Type<A, unknown>): ((value: unknown) => E.Either<t.Errors, A>) => {
   const fits = exactFit(codec)
@@ -103,7 +101,7 @@ export const quickDecoder = <A>(codec: t.Type<A, unknown>): ((value: unknown) =>
 
 const decoders = new WeakMap<t.Any, (value: unknown) => E.Either<t.Errors, unknown>>()
 
-/** `quickDecoder` of a codec that is at hand only where it is used; it is made once. */
+/** `quickDecoder` with a cache, for a codec that is known only at the call site. */
 export const decodeQuickly = <A>(codec: t.Type<A, unknown>, value: unknown): E.Either<t.Errors, A> => {
   const decode = decoders.get(codec) ?? quickDecoder(codec)
   decoders.set(codec, decode)

@@ -1,4 +1,4 @@
-/** The result, or `undefined` where a library refuses its input by an exception: a wrong tag, a malformed key. */
+/** Returns the result, or `undefined` if a library throws on invalid input such as a wrong tag or a malformed key. */
 export const unlessThrown = <A>(compute: () => A): A | undefined => {
   try {
     return compute()

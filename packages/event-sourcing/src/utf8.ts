@@ -1,4 +1,4 @@
-// Pure, and part of every JavaScript host, but not of the `es2023` library that keeps hosts out of the pure floors.
+// Every JavaScript host has these pure classes, but the `es2023` type library, which keeps host APIs out of pure packages, lacks them.
 declare const TextEncoder: new () => { encode: (text: string) => Uint8Array }
 declare const TextDecoder: new (
   label: string,
@@ -6,7 +6,7 @@ declare const TextDecoder: new (
 ) => { decode: (bytes: Uint8Array) => string }
 
 const encoder = new TextEncoder()
-// Without `ignoreBOM` a leading U+FEFF would be swallowed, and other bytes written than were read.
+// Without `ignoreBOM`, a leading U+FEFF would be dropped, and the bytes would not survive a round trip.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 export const utf8Bytes = (text: string): Uint8Array => encoder.encode(text)

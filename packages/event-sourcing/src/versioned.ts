@@ -4,7 +4,7 @@ import type { Json } from './canonical-json.ts'
 import type { Message, Tagged } from './message.ts'
 import { quickDecoder } from './quick-decoder.ts'
 
-/** An event as it lies on the log. */
+/** An event as it is stored in the log. */
 export type StoredEvent = Readonly<{ type: string; version: number; data: Json }>
 
 export type DecodeError =
@@ -13,7 +13,7 @@ export type DecodeError =
   /** `paths` name the members that do not fit, never their values. */
   | Tagged<'Malformed', { type: string; paths: ReadonlyArray<string> }>
 
-/** How a shape that is no longer written becomes the next one. */
+/** Converts an old version of an event to the next version. */
 export type Upcast = Readonly<{ from: number; read: (data: unknown) => E.Either<t.Errors, unknown> }>
 
 export const upcast = <Old, New>(from: number, codec: t.Type<Old, unknown>, change: (old: Old) => New): Upcast => ({
@@ -24,7 +24,7 @@ export const upcast = <Old, New>(from: number, codec: t.Type<Old, unknown>, chan
   },
 })
 
-/** The codec of one event type: writes today's version, reads every version there ever was. */
+/** The codec of one event type. It writes the current version, and reads all versions. */
 export type VersionedCodec<Type extends string, Data> = Readonly<{
   type: Type
   version: number
@@ -69,7 +69,7 @@ export type EventCodec<Event> = Readonly<{
   decode: (stored: StoredEvent) => E.Either<DecodeError, Event>
 }>
 
-/** The codec of one of `Event`'s members, of which only the name is known. */
+/** The codec of any one member of the `Event` union. */
 type AnyVersionedCodec<Event> = Readonly<{
   type: string
   encode: (event: never) => StoredEvent

@@ -14,32 +14,32 @@ const VECTORS = [
   ['foobar', 'Zm9vYmFy'],
 ] as const
 
-test('bytes are written as RFC 4648 writes them', (t) => {
+test('encoding matches the RFC 4648 test vectors', (t) => {
   for (const [text, expected] of VECTORS) t.is<string, string>(toBase64(utf8Bytes(text)), expected)
 })
 
-test('and read back', (t) => {
+test('decoding matches the RFC 4648 test vectors', (t) => {
   for (const [text, encoded] of VECTORS) t.deepEqual(fromBase64(encoded as never), utf8Bytes(text))
 })
 
-testProp('every byte string survives', [fc.uint8Array()], (t, bytes) => {
+testProp('every byte string survives a round trip', [fc.uint8Array()], (t, bytes) => {
   const text = toBase64(bytes)
   t.is<string, string>(text, Buffer.from(bytes).toString('base64'))
   t.true(Base64Codec.is(text))
   t.deepEqual(fromBase64(text), bytes)
 })
 
-testProp('a text that the codec takes is the only one of its bytes', [fc.base64String()], (t, text) => {
+testProp('every accepted text is the canonical encoding of its bytes', [fc.base64String()], (t, text) => {
   const decoded = Base64Codec.decode(text)
   t.true(E.isLeft(decoded) || toBase64(fromBase64(decoded.right)) === text)
 })
 
-testProp('no other text is taken', [fc.string()], (t, text) => {
+testProp('texts that are not canonical base64 are refused', [fc.string()], (t, text) => {
   const decoded = Base64Codec.decode(text)
   t.true(E.isLeft(decoded) || toBase64(fromBase64(decoded.right)) === text)
 })
 
-test('padding that is missing, misplaced or has bits before it is refused', (t) => {
+test('missing or misplaced padding, and nonzero padding bits, are refused', (t) => {
   for (const text of [
     'Zg',
     'Zg=',
@@ -59,6 +59,6 @@ test('padding that is missing, misplaced or has bits before it is refused', (t) 
   }
 })
 
-test('what is no text is refused', (t) => {
+test('a value that is not a string is refused', (t) => {
   for (const value of [undefined, null, 0, [], {}, new Uint8Array(3)]) t.true(E.isLeft(Base64Codec.decode(value)))
 })

@@ -2,11 +2,11 @@ import test from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import { canonicalJson, canonicalJsonParts, type Json } from '../src/index.ts'
 
-test('members stand in the order of their UTF-16 code units', (t) => {
+test('members are sorted by UTF-16 code unit', (t) => {
   t.is(canonicalJson({ b: 1, a: 2, B: 3, 'a b': 4, '': 5 }), '{"":5,"B":3,"a":2,"a b":4,"b":1}')
 })
 
-test('the order of RFC 8785 §3.2.3', (t) => {
+test('members are sorted as in RFC 8785 §3.2.3', (t) => {
   const value = {
     '\u20ac': 'Euro Sign',
     '\r': 'Carriage Return',
@@ -28,7 +28,7 @@ test('the order of RFC 8785 §3.2.3', (t) => {
   ])
 })
 
-test('the numbers, strings and literals of RFC 8785 §3.2.2', (t) => {
+test('numbers, strings and literals are written as in RFC 8785 §3.2.2', (t) => {
   const value = {
     numbers: [Number('333333333.33333329'), 1e30, 4.5, 2e-3, 0.000000000000000000000000001],
     string: '\u20ac$\u000f\u000aA\'\u0042\u0022\u005c\\"/',
@@ -45,18 +45,18 @@ test('members that look like numbers are sorted as text, though objects list the
   t.is(canonicalJson({ 9: 'nine', 10: 'ten' }), '{"10":"ten","9":"nine"}')
 })
 
-test('members that are undefined are left out, wherever they stand', (t) => {
+test('undefined members are omitted at any depth', (t) => {
   t.is(canonicalJson({ a: undefined, b: 1, c: undefined }), '{"b":1}')
   t.is(canonicalJson({ b: undefined, a: 1 }), '{"a":1}')
   t.is(canonicalJson([{ a: undefined }]), '[{}]')
 })
 
-test('a member called __proto__ is a member', (t) => {
+test('a member called __proto__ is preserved', (t) => {
   const parsed = JSON.parse('{"z":1,"__proto__":{"b":1,"a":2}}') as Json
   t.is(canonicalJson(parsed), '{"__proto__":{"a":2,"b":1},"z":1}')
 })
 
-test('numbers that JSON cannot say break an invariant, however deep they stand', (t) => {
+test('numbers that JSON cannot represent violate an invariant at any depth', (t) => {
   for (const value of [
     Number.NaN,
     Infinity,
@@ -84,7 +84,7 @@ testProp('the text does not depend on the order in which members were set', [jso
   t.is(canonicalJson(shuffle(value)), canonicalJson(value))
 })
 
-testProp('the text says the value', [json], (t, value) => {
+testProp('the text parses back to the original value', [json], (t, value) => {
   t.deepEqual(JSON.parse(canonicalJson(value)), JSON.parse(JSON.stringify(value)))
 })
 
@@ -98,6 +98,6 @@ const object = fc.dictionary(
   fc.oneof(json, fc.array(json, { minLength: 90, maxLength: 210, size: 'max' })),
 )
 
-testProp('parts of an object are the text of the whole', [object], (t, value) => {
+testProp('the chunks of an object concatenate to its canonical text', [object], (t, value) => {
   t.is([...canonicalJsonParts(value)].join(''), canonicalJson(value))
 })

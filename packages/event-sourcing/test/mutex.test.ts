@@ -1,7 +1,7 @@
 import test from 'ava'
 import { mutex } from '../src/mutex.ts'
 
-test('work waits for the work before it, also if that fails', async (t) => {
+test('work waits for earlier work, even if that fails', async (t) => {
   const inTurn = mutex()
   const steps: string[] = []
   const first = inTurn(async () => {

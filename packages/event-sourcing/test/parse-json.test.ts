@@ -7,7 +7,7 @@ test('JSON is read from text and from its UTF-8 bytes', (t) => {
   t.is(parseJson('null'), null)
 })
 
-test('what is no JSON, no UTF-8 or not there at all is undefined', (t) => {
+test('invalid JSON, invalid UTF-8 and missing input give undefined', (t) => {
   t.is(parseJson('{"a":'), undefined)
   t.is(parseJson(''), undefined)
   t.is(parseJson(undefined), undefined)

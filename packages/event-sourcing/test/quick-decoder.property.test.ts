@@ -13,7 +13,7 @@ const Name = new t.Type<string, string>(
 )
 
 type Cut = Readonly<{ a?: unknown }>
-/** A codec made by hand whose `is` does not tell that its `decode` takes members away. */
+/** A custom codec whose `decode` drops members that its `is` accepts. */
 const Cut = new t.Type<Cut, Cut>(
   'Cut',
   t.UnknownRecord.is,
@@ -31,7 +31,7 @@ const Whole = t.strict({
   byName: t.record(t.string, t.strict({ on: t.boolean })),
   cut: Cut,
   one: t.union([t.string, t.null]),
-  /** A member that the first fits would be cut down to it. */
+  /** A value that matches the first alternative would be stripped down to it. */
   either: t.union([t.strict({ x: t.number }), t.strict({ x: t.number, y: t.number })]),
   rest: t.unknown,
 })
@@ -51,7 +51,7 @@ const whole = fc.record({
   rest: fc.jsonValue(),
 })
 
-/** Puts `stray` at one place of a JSON value, where something else, or nothing, was before. */
+/** Replaces or adds one member of a JSON value with `stray`. */
 const spoilt = (value: unknown, stray: unknown, choose: (count: number) => number): unknown => {
   if (typeof value !== 'object' || value === null || choose(4) === 0) return stray
   const entries = Object.entries(value)
@@ -61,12 +61,12 @@ const spoilt = (value: unknown, stray: unknown, choose: (count: number) => numbe
   return Object.fromEntries(at === entries.length ? [...changed, ['more', stray]] : changed)
 }
 
-testProp('a quick decoder says what its codec says, of what fits', [whole], (assert, value) => {
+testProp('a quick decoder agrees with its codec on valid values', [whole], (assert, value) => {
   assert.deepEqual(decode(value), Whole.decode(value))
 })
 
 testProp(
-  'and of what fits nearly',
+  'a quick decoder agrees with its codec on nearly valid values',
   [whole, fc.oneof(fc.jsonValue(), part), fc.infiniteStream(fc.nat())],
   (assert, value, stray, choices) => {
     const choose = (count: number): number => Number(choices.next().value) % count
@@ -80,7 +80,7 @@ testProp(
 
 const pathsOf = (errors: t.Errors) => errors.map(({ context }) => context.map(({ key }) => key).join('.'))
 
-test('what fits is handed on, not copied', (assert) => {
+test('a valid value is returned without being copied', (assert) => {
   const value = { kind: 'a', parts: [], byName: {}, cut: {}, one: null, either: { x: 1 }, rest: 1 }
   const simple = { size: 1, name: 'n' }
   assert.is(E.toUnion(quickDecoder(Part)(simple)), simple)

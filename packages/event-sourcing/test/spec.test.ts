@@ -23,8 +23,11 @@ const deposited = (amount: number) => ({ type: 'Deposited', amount }) as const
 const withdrawn = (amount: number) => ({ type: 'Withdrawn', amount }) as const
 
 test('a command gives events', given().when(deposit(5)).thenEvents(deposited(5)))
-test('a command may give none', given().when(deposit(0)).thenEvents())
-test('the history decides', given(deposited(5), withdrawn(2)).when(withdraw(3)).thenEvents(withdrawn(3)))
+test('a command may give no events', given().when(deposit(0)).thenEvents())
+test(
+  'the given history affects the decision',
+  given(deposited(5), withdrawn(2)).when(withdraw(3)).thenEvents(withdrawn(3)),
+)
 test('a command may be rejected', given(deposited(5)).when(withdraw(6)).thenRejected({ _tag: 'Overdrawn', balance: 5 }))
 
 test('a specification that does not hold fails', (t) => {

@@ -15,11 +15,11 @@ const labelled = versioned('KeyLabelled', 3, LabelledV3, [
 ])
 const today = { handle: 1, label: 'a', extractable: true }
 
-test('an event is written in the version of today', (assert) => {
+test('an event is written in the current version', (assert) => {
   assert.deepEqual(labelled.encode(today), { type: 'KeyLabelled', version: 3, data: today })
 })
 
-test('every version there ever was is read as the shape of today', (assert) => {
+test('every old version is upcast to the current shape', (assert) => {
   const read = (version: number, data: object) => labelled.decode({ type: 'KeyLabelled', version, data: { ...data } })
   assert.deepEqual(read(3, today), E.right({ type: 'KeyLabelled', ...today }))
   assert.deepEqual(
@@ -29,25 +29,25 @@ test('every version there ever was is read as the shape of today', (assert) => {
   assert.deepEqual(read(1, { handle: 1 }), E.right({ type: 'KeyLabelled', handle: 1, label: '', extractable: false }))
 })
 
-test('a version newer than the reader is named, not guessed at', (assert) => {
+test('a version newer than the reader is reported as unknown', (assert) => {
   const unknown = (version: number) => E.left({ _tag: 'UnknownVersion', type: 'KeyLabelled', version } as const)
   for (const version of [4, 0, -1, 2.5]) {
     assert.deepEqual(labelled.decode({ type: 'KeyLabelled', version, data: today }), unknown(version))
   }
 })
 
-test('what does not fit is named by its path, never by its value', (assert) => {
+test('a decoding error names the path, never the value', (assert) => {
   const decoded = labelled.decode({ type: 'KeyLabelled', version: 3, data: { ...today, label: 42 } })
   assert.deepEqual(decoded, E.left({ _tag: 'Malformed', type: 'KeyLabelled', paths: ['.label'] }))
   assert.false(JSON.stringify(decoded).includes('42'))
 })
 
-test('an old version is checked before it is changed', (assert) => {
+test('an old version is validated before it is upcast', (assert) => {
   const decoded = labelled.decode({ type: 'KeyLabelled', version: 1, data: { label: 'a' } })
   assert.deepEqual(decoded, E.left({ _tag: 'Malformed', type: 'KeyLabelled', paths: ['.handle'] }))
 })
 
-test('members that no version knows are dropped', (assert) => {
+test('unknown members of an event are dropped', (assert) => {
   const decoded = labelled.decode({ type: 'KeyLabelled', version: 3, data: { ...today, more: 1 } })
   assert.deepEqual(decoded, E.right({ type: 'KeyLabelled', ...today }))
 })
@@ -61,7 +61,7 @@ test('an aggregate reads its events by their type', (assert) => {
   assert.deepEqual(events.decode({ type: 'KeyDeleted', version: 1, data: { handle: 7 } }), E.right(deleted))
 })
 
-test('a type that the aggregate does not have is named', (assert) => {
+test('an unknown event type is reported by name', (assert) => {
   const decoded = events.decode({ type: 'KeyLost', version: 1, data: {} })
   assert.deepEqual(decoded, E.left({ _tag: 'UnknownType', type: 'KeyLost' }))
 })

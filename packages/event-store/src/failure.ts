@@ -2,25 +2,28 @@ import type { DecodeError, Tagged } from '@hsmlab/event-sourcing'
 import type { StoreFailure } from '@hsmlab/ports'
 
 /**
- * `gap`: records are missing from here on. `chain`: a record does not follow the one before it. `mac`: a record was
- * altered, or not written by its owner. `malformed`: these bytes are no record. `head`: the end of the log is not where
- * its head says. `fork`: the log does not match its head file.
+ * - `gap`: records are missing from this position on.
+ * - `chain`: a record does not follow its predecessor.
+ * - `mac`: a record was altered, or was not written by the log's owner.
+ * - `malformed`: the bytes are not a record.
+ * - `head`: the log does not end at its stored head.
+ * - `fork`: the log does not match its head file.
  */
-export type LogFlaw = 'gap' | 'chain' | 'mac' | 'malformed' | 'head' | 'fork'
+export type LogDefect = 'gap' | 'chain' | 'mac' | 'malformed' | 'head' | 'fork'
 
 /** `position` is the first record that cannot be trusted, counted from 0. */
-export type LogDamaged = Tagged<'LogDamaged', { position: number; what: LogFlaw }>
+export type LogDamaged = Tagged<'LogDamaged', { position: number; what: LogDefect }>
 
 /** The log ends before records that were acknowledged: an older copy, or a lost tail. Revisions count records. */
 export type LogRolledBack = Tagged<'LogRolledBack', { remembered: number; found: number }>
 
-/** The head file remembers a log of `remembered` records, and there is none. */
+/** The head file records a log of `remembered` records, but the log does not exist. */
 export type LogMissing = Tagged<'LogMissing', { remembered: number }>
 
-/** The log of another owner lies in this one's place. */
+/** The store contains the log of another owner. */
 export type LogForeign = Tagged<'LogForeign', { expected: string; found: string }>
 
-/** The head file beside the log is gone, damaged, another's, or older than the log allows. */
+/** The log's head file is missing, damaged, from another log, or too old for the log. */
 export type HeadFileDamaged = Tagged<
   'HeadFileDamaged',
   { what: 'missing' | 'malformed' | 'mac' | 'foreign' | 'rolled-back' }
@@ -31,7 +34,7 @@ export type OpenFailure = StoreFailure | LogDamaged | LogRolledBack | LogMissing
 /** The record at `position` cannot be read: a later version of hsmlab wrote it. */
 export type RecordUnreadable = Tagged<'RecordUnreadable', { position: number; cause: DecodeError }>
 
-/** What may pass: a full disk, a lock that is not free yet, a log that stopped. Everything else is damage. */
+/** Whether a failure is transient: a full disk, a held lock or a stopped log. Every other failure is damage. */
 export const mayPass = ({ _tag }: Readonly<{ _tag: string }>): boolean =>
   _tag === 'StoreFull' || _tag === 'StoreLocked' || _tag === 'StoreStopped' || _tag === 'StoreUnavailable'
 
@@ -44,12 +47,12 @@ export type RevisionConflict = Tagged<'RevisionConflict', { expected: number; ac
 
 export type PayloadTooLarge = Tagged<'PayloadTooLarge', { bytes: number; limit: number }>
 
-/** More waits for the disk than is allowed to: try again later. Nothing was appended. */
+/** Too many bytes are waiting for the disk. Nothing was appended, and the caller should retry later. */
 export type LogBusy = Tagged<'LogBusy', { pendingBytes: number; limit: number }>
 
 /**
- * The log takes no more: a write failed (or it was closed), and what lies on the disk is not known before it is opened
- * and verified anew. `unknown`: this append was under way then and may be on the disk. `not-written`: it is not.
+ * The log accepts no more appends, because a write failed or it was closed. The disk's content is unknown until the log is reopened.
+ * `unknown`: this append was in progress, and may be on disk. `not-written`: it is not on disk.
  */
 export type StoreStopped = Tagged<
   'StoreStopped',
@@ -59,7 +62,7 @@ export type StoreStopped = Tagged<
 export type AppendRefusal = RevisionConflict | PayloadTooLarge | LogBusy | StoreStopped
 export type ReadFailure = StoreFailure | LogDamaged | StoreStopped
 
-const describeFlaw = (what: LogFlaw, position: number): string => {
+const describeDefect = (what: LogDefect, position: number): string => {
   switch (what) {
     case 'gap':
       return `record ${position} is missing`
@@ -92,7 +95,7 @@ const describeHeadFile = (what: HeadFileDamaged['what']): string => {
 
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
-/** The system's code, such as EPERM. A message could quote what was written. */
+/** The system's error code, such as EPERM. The message is not used, because it could quote the written data. */
 const codeOf = (cause: unknown): string =>
   cause instanceof Error && 'code' in cause && typeof cause.code === 'string' ? ` (${cause.code})` : ''
 
@@ -112,7 +115,7 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
     case 'StoreUnavailable':
       return `The files of ${identity}'s log cannot be read or written${codeOf(failure.cause)}.`
     case 'LogDamaged':
-      return `The log of ${identity} is damaged: ${describeFlaw(failure.what, failure.position)}.`
+      return `The log of ${identity} is damaged: ${describeDefect(failure.what, failure.position)}.`
     case 'LogRolledBack':
       return `The log of ${identity} went back in time: it holds ${records(failure.found)} where ${records(failure.remembered)} had been acknowledged. An older copy, or a lost tail.`
     case 'LogMissing':

@@ -1,17 +1,17 @@
 import type { ByteFiles } from '@hsmlab/ports'
 
-/** Removes files that no log names any more, once nobody reads them. */
+/** Removes files that the log no longer references, once they have no readers. */
 export interface FilesInUse {
-  /** The files stay until `release` is called as often. */
+  /** Keeps the files until `release` has been called as often as `hold`. */
   readonly hold: (ids: ReadonlyArray<string>) => void
   readonly release: (ids: ReadonlyArray<string>) => void
   readonly drop: (ids: Iterable<string>) => void
-  /** Resolves when all that was dropped is removed. */
+  /** Resolves when all dropped files have been removed. */
   readonly settled: () => Promise<unknown>
 }
 
 export const filesInUse = (files: Pick<ByteFiles, 'remove'>): FilesInUse => {
-  /** How many readings need a file. */
+  /** The number of readers of each file. */
   const inUse = new Map<string, number>()
   const waiting = new Set<string>()
   let removing: Promise<unknown> = Promise.resolve()

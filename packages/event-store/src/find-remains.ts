@@ -1,12 +1,12 @@
 import type { StoreFile } from '@hsmlab/ports'
 import { type Mark, markBytes, openMark } from './mark.ts'
-import type { Parts } from './parts.ts'
+import type { LogContext } from './log-context.ts'
 import { isWellFormed, type LogRecord, macOf, positionOf, RECORD_OVERHEAD_BYTES } from './record.ts'
 import { DOMAIN, HASH_BYTES, sameBytes } from './seal.ts'
 import { openSnapshot, type Snapshot } from './snapshot.ts'
 import { recordVerifier } from './verify.ts'
 
-/** What was found of a damaged log. */
+/** The data recovered from a damaged log. */
 export type Remains = Readonly<{
   /** Records with a valid MAC, by position. A position has several if a write was torn, and its position used again. */
   records: Map<number, ReadonlyArray<LogRecord>>
@@ -17,17 +17,20 @@ export type Remains = Readonly<{
   head: Mark | undefined
 }>
 
-/** Collects the records, heads and snapshots of one log. Only the MAC decides what is one: no index, checksum or key has to be intact. */
+/**
+ * Collects the records, heads and snapshots of one log. It recognizes them by their MAC alone, so indexes, checksums and keys may be
+ * damaged.
+ */
 export interface RemainsFinder {
-  /** False: the value is no intact record. */
+  /** Returns false if the value is not an intact record. */
   readonly addRecord: (value: Uint8Array) => boolean
-  /** False: the value is no intact head. */
+  /** Returns false if the value is not an intact head. */
   readonly addHead: (value: Uint8Array) => boolean
   readonly scan: (file: StoreFile) => void
   readonly found: () => Remains
 }
 
-/** The search for a length that was damaged: all short lengths, and all that end close to the next intact value. */
+/** Limits of the search for a record whose length is damaged. It tries all short lengths, and all that end near the next intact value. */
 const SEARCH = { shortBytesMax: 4096, gapBytesMax: 256, perFileMax: 16 }
 const POSITION_MAX = 2 ** 32
 /** More zeros than this in a MAC and a hash have a probability below 10^-13. */
@@ -44,8 +47,8 @@ const lengthsUpTo = (room: number): ReadonlyArray<number> => {
   return [...nearEnd, ...short]
 }
 
-export const remainsFinder = (parts: Parts): RemainsFinder => {
-  const { mac, seal, identity, genesis } = parts
+export const remainsFinder = (context: LogContext): RemainsFinder => {
+  const { mac, seal, identity, genesis } = context
   const records: Remains['records'] = new Map()
   const altered: Remains['altered'] = new Map()
   const snapshots: Snapshot[] = []
@@ -57,7 +60,7 @@ export const remainsFinder = (parts: Parts): RemainsFinder => {
     const revision = positionOf(value)
     const known = records.get(revision) ?? []
     if (known.some((record) => sameBytes(record, value))) return true
-    if (recordVerifier(parts, mac, { revision }).check(value) !== undefined) return false
+    if (recordVerifier(context, mac, { revision }).check(value) !== undefined) return false
     records.set(revision, [...known, value])
     return true
   }
@@ -72,7 +75,7 @@ export const remainsFinder = (parts: Parts): RemainsFinder => {
   const scan = ({ bytes, lengthsAt }: StoreFile): void => {
     const recordAt = (at: number, lengths: ReadonlyArray<number>): number | undefined =>
       lengths.find((length) => at + length <= bytes.length && addRecord(bytes.subarray(at, at + length)))
-    /** Offsets since the last intact value that look like a record, but are none with the stated length. */
+    /** Offsets since the last intact value that look like a record, but have no valid MAC at the stated length. */
     let suspects: number[] = []
     let searches = 0
     const searchSuspects = (end: number): void => {

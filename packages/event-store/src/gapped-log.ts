@@ -2,8 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { HEAD_KEY, recordKey, snapshotKey } from './layout.ts'
 import { sealMark } from './mark.ts'
-import { type LogOwner, partsOf } from './open-event-store.ts'
-import type { HasDisk } from './parts.ts'
+import { type LogOwner, contextOf } from './open-event-store.ts'
+import type { HasDisk } from './log-context.ts'
 import { hashRecord, type Head, type LogRecord, previousHashOf } from './record.ts'
 import type { SalvagedLog } from './salvage.ts'
 import { DOMAIN, type HasSha256, sameBytes } from './seal.ts'
@@ -14,7 +14,7 @@ export type GappedLog = Readonly<{ records: ReadonlyMap<number, LogRecord>; snap
 
 const BATCH_RECORDS = 1000
 
-/** `undefined`: no snapshot that `isUsable` covers every lost record. */
+/** Returns `undefined` unless a snapshot that satisfies `isUsable` covers every lost record. */
 export const gappedLog = (
   env: HasSha256,
   { records, snapshots }: SalvagedLog,
@@ -33,13 +33,13 @@ export const gappedLog = (
   return snapshot && { records: intact, snapshot, head }
 }
 
-/** Writes such a log to an empty disk. Its owner starts from the snapshot, and reports the gaps in its history. */
+/** Writes a log with gaps to an empty disk. Its owner starts from the snapshot, and reports the gaps in its history. */
 export const writeGappedLog = async (
   env: HasDisk & HasSha256,
   owner: LogOwner,
   { records, snapshot, head }: GappedLog,
 ): Promise<E.Either<StoreFailure, void>> => {
-  const { seal, genesis, identity } = partsOf(env, owner)
+  const { seal, genesis, identity } = contextOf(env, owner)
   const mark = { ...head, previousRevision: head.revision, bootCounter: 1, identity }
   const operations: ReadonlyArray<StoreOperation> = [
     ...[...records].map(([position, value]) => ({ type: 'put', key: recordKey(position), value }) as const),

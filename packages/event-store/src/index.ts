@@ -5,7 +5,7 @@ export {
   describeReadFailure,
   isDamage,
   mayPass,
-  type LogFlaw,
+  type LogDefect,
   type OpenFailure,
   type ReadFailure,
   type RecordUnreadable,
@@ -19,7 +19,7 @@ export { claimedHead } from './mark.ts'
 export { checkFiles, type FilesChecked, type FileState, type NamedFile, stateAfter } from './named-file.ts'
 export { inspectLog, type LogOwner, openEventStore } from './open-event-store.ts'
 export { type LogStorage, openStateLog } from './open-state-log.ts'
-export type { HasDisk } from './parts.ts'
+export type { HasDisk } from './log-context.ts'
 export {
   emptyLog,
   encodeRecord,

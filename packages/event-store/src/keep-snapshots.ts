@@ -2,15 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { EventStore } from './event-store.ts'
 import type { ReadFailure } from './failure.ts'
 
-/** The state that the first `revision` records fold to, in its owner's bytes. */
+/** The state after the first `revision` records, in the owner's encoding. */
 export type TakenSnapshot = Readonly<{ revision: number; state: Uint8Array }>
 
 export type SnapshotPlan = Readonly<{
   /** How many records the newest snapshot covers. */
   covered: number
-  /** A snapshot is taken when so many records have come since the one before. */
+  /** The number of new records after which a snapshot is taken. */
   everyRecords: () => number
-  /** `undefined`: none is to be saved now. */
+  /** Returns `undefined` to skip this snapshot. */
   take: () => Promise<TakenSnapshot | undefined>
   failed: (why: ReadFailure) => void
 }>
@@ -18,11 +18,11 @@ export type SnapshotPlan = Readonly<{
 export interface SnapshotKeeper {
   /** Before an orderly stop: completes the current snapshot, and takes a last one if that shortens the next start. */
   readonly finish: () => Promise<void>
-  /** Takes no more, and keeps none that is being taken. */
+  /** Stops taking snapshots, and discards one that is in progress. */
   readonly close: () => void
 }
 
-/** Folding fewer records than this costs a start less than a snapshot costs the stop. */
+/** Below this number of records, replaying them at the next start is cheaper than a snapshot at the stop. */
 const LAST_SNAPSHOT_AFTER_RECORDS = 1000
 
 /** Takes snapshots while the log grows, one at a time, so that no start has to fold a long history. */
@@ -35,7 +35,7 @@ export const keepSnapshots = (
   let closed = false
 
   const save = async (): Promise<void> => {
-    // One that fails is not tried again with every record.
+    // A failed snapshot is not retried for every new record.
     newest = store.durableHead().revision
     const taken = await take()
     if (closed || taken === undefined) return
@@ -47,7 +47,7 @@ export const keepSnapshots = (
   const takeAfter = (records: number): void => {
     if (closed || store.durableHead().revision - newest < records) return
     taking ??= save()
-      // A log that stops meanwhile is its owner's matter: here it costs a snapshot, and no more.
+      // The owner handles a log that stops meanwhile. Here it only causes a failed snapshot.
       .catch((cause: unknown) => failed({ _tag: 'StoreUnavailable', cause }))
       .finally(() => {
         taking = undefined

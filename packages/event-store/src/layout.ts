@@ -1,6 +1,6 @@
 /**
- * Where things lie in the store: records under `e` ‖ position, snapshots under `s` ‖ revision (both 64 bits,
- * big-endian, so that byte order is log order), the head under `m/head`. Nothing else belongs there.
+ * The key layout of the store: records under `e` ‖ position, snapshots under `s` ‖ revision, and the head under `m/head`. Numbers are
+ * 64-bit big-endian, so that byte order is log order. The store has no other keys.
  */
 const RECORDS = 0x65
 const SNAPSHOTS = 0x73
@@ -16,7 +16,7 @@ export const writePosition = (into: Uint8Array, offset: number, position: number
   view.setUint32(4, position >>> 0)
 }
 
-/** Beyond 2^53 the result is rounded, which is never a position that is looked for. */
+/** Results above 2^53 are rounded, but no real position is that large. */
 export const readPosition = (from: Uint8Array, offset: number): number => {
   let position = 0
   for (let i = offset; i < offset + POSITION_BYTES; i++) position = position * 256 + (from[i] ?? 0)
@@ -43,7 +43,7 @@ export const revisionOfKey = (key: Uint8Array): number | undefined =>
 
 const AFTER_ALL_KEYS = new Uint8Array(KEY_BYTES + 1).fill(0xff)
 
-/** Every record from position `from` on, and whatever else lies between. */
+/** The key range of all records from position `from` on. It includes any malformed keys between them. */
 export const recordsFrom = (from: number) => ({
   from: from === 0 ? Uint8Array.of(RECORDS) : recordKey(from),
   to: Uint8Array.of(RECORDS + 1),

@@ -1,6 +1,6 @@
 import type { Unsubscribe } from '@hsmlab/ports'
 
-/** Listeners that can be told apart even when they are the same function. */
+/** A set of listeners in which the same function can be registered more than once. */
 export const listenersOf = <Value>() => {
   const listeners = new Map<symbol, (value: Value) => void>()
   return {
@@ -9,7 +9,7 @@ export const listenersOf = <Value>() => {
       listeners.set(key, listener)
       return () => void listeners.delete(key)
     },
-    tell: (value: Value): void => {
+    emit: (value: Value): void => {
       for (const listener of listeners.values()) listener(value)
     },
   }

@@ -4,8 +4,8 @@ import type { Head } from './record.ts'
 import { DOMAIN, HASH_BYTES, type Seal } from './seal.ts'
 
 /**
- * What the head in the store and the cell in the head file both say: whose log this is, where it ends, where it ended
- * before its last batch, and how often it was opened.
+ * The content of both the head in the store and the cell in the head file: the log's owner, its end, its end before the last batch, and the
+ * number of times that it was opened.
  */
 export type Mark = Head & Readonly<{ previousRevision: number; bootCounter: number; identity: string }>
 
@@ -47,7 +47,7 @@ export const openMark = (seal: Seal, domain: MarkDomain, sealed: Uint8Array): Ma
   return typeof body === 'string' ? body : decodeMark(body)
 }
 
-/** Whom a mark names that is not sealed under our key: a claim, to be checked against the log's genesis. */
+/** The owner named in a mark whose seal is invalid. The name is unauthenticated, and must be checked against the log's genesis. */
 export const claimedIdentity = (sealed: Uint8Array): string | undefined =>
   utf8Text(sealed.subarray(HASH_BYTES + IDENTITY_AT))
 

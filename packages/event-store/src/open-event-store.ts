@@ -6,7 +6,7 @@ import type { EventStore, Replay } from './event-store.ts'
 import type { OpenFailure } from './failure.ts'
 import { HEAD_KEY } from './layout.ts'
 import { type Mark, sealMark } from './mark.ts'
-import type { HasDisk, Parts } from './parts.ts'
+import type { HasDisk, LogContext } from './log-context.ts'
 import { genesisHash, type Head } from './record.ts'
 import { DOMAIN, type HasSha256, macUnder, sealUnder } from './seal.ts'
 import type { Survey } from './survey.ts'
@@ -14,15 +14,15 @@ import { verifiedStore } from './verified-store.ts'
 import { IDENTITY, type Opening, readCell, verifyLog } from './verify-log.ts'
 
 export type LogOwner = Readonly<{
-  /** 32 bytes, for this log only; apart from the keys that seal, so that history stays verifiable without them. */
+  /** 32 bytes, for this log only. It is separate from the sealing keys, so that the history stays verifiable without them. */
   macKey: Uint8Array
-  /** Whose log this is; bound into the chain. 1 to 64 printable ASCII characters. */
+  /** The log's owner, which is bound into the hash chain. 1 to 64 printable ASCII characters. */
   identity: string
 }>
 
 export type OpenOptions = LogOwner &
   Readonly<{
-    /** True once, when the HSM is made: later a missing log is a failure, never an empty one. */
+    /** True only when the log's owner is created. Afterwards, a missing log is a failure and never an empty log. */
     create: boolean
     replay?: Replay
   }>
@@ -33,7 +33,7 @@ export type InspectedLog = Readonly<{
   bootCounter: number
 }>
 
-/** The store as it lies on the disk, made only when there never was one. */
+/** Opens the store on disk. It is created only if no log has ever existed there. */
 const openStore = async (disk: Disk, create: boolean, remembered: () => Opening<Mark | undefined>) => {
   const found = await disk.open(false)()
   if (E.isRight(found) || found.left._tag !== 'StoreMissing') return found
@@ -43,8 +43,8 @@ const openStore = async (disk: Disk, create: boolean, remembered: () => Opening<
   return create ? await disk.open(true)() : found
 }
 
-/** Writes down that the log was opened once more, and removes what nobody can use. */
-const recordBoot = async ({ disk, seal }: Parts, store: KeyValueStore, mark: Mark, strays: Survey['strays']) => {
+/** Increments the stored boot counter, and deletes unusable entries. */
+const recordBoot = async ({ disk, seal }: LogContext, store: KeyValueStore, mark: Mark, strays: Survey['strays']) => {
   const remembered = await disk.nvram.write(sealMark(seal, DOMAIN.cell, mark))()
   if (E.isLeft(remembered)) return remembered
   return await store.batch([
@@ -53,18 +53,18 @@ const recordBoot = async ({ disk, seal }: Parts, store: KeyValueStore, mark: Mar
   ])()
 }
 
-const openVerified = async (parts: Parts, store: KeyValueStore, options: OpenOptions): Opening<EventStore> => {
-  const sound = await verifyLog(parts, store, options)
+const openVerified = async (context: LogContext, store: KeyValueStore, options: OpenOptions): Opening<EventStore> => {
+  const sound = await verifyLog(context, store, options)
   if (E.isLeft(sound)) return sound
   const { head, snapshots, strays } = sound.right
   const bootCounter = sound.right.bootCounter + 1
-  const mark = { ...head, previousRevision: head.revision, bootCounter, identity: parts.identity }
-  const booted = await recordBoot(parts, store, mark, strays)
+  const mark = { ...head, previousRevision: head.revision, bootCounter, identity: context.identity }
+  const booted = await recordBoot(context, store, mark, strays)
   if (E.isLeft(booted)) return booted
-  return E.right(verifiedStore(parts, store, { head, bootCounter, snapshots, snapshotsDropped: strays.length }))
+  return E.right(verifiedStore(context, store, { head, bootCounter, snapshots, snapshotsDropped: strays.length }))
 }
 
-export const partsOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, macKey }: LogOwner): Parts => {
+export const contextOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, macKey }: LogOwner): LogContext => {
   invariant(IDENTITY.test(identity), 'an identity is 1 to 64 printable ASCII characters')
   const env = { primitives }
   const genesis = genesisHash(env, identity)
@@ -72,23 +72,24 @@ export const partsOf = ({ disk, primitives }: HasDisk & HasSha256, { identity, m
 }
 
 /**
- * Opens `identity`'s log and verifies it: from its newest sound snapshot (or its genesis) to its head, and against the
- * head file. Nothing is repaired: a log that is not what this HSM acknowledged is a failure that names the damage.
+ * Opens `identity`'s log and verifies it from its newest intact snapshot (or its genesis) to its head, and against the head file. Nothing
+ * is repaired: if the log differs from what its owner acknowledged, the failure names the damage.
  */
 export const openEventStore =
   (env: HasDisk & HasSha256, options: OpenOptions): TaskEither<OpenFailure, EventStore> =>
   async () => {
-    const parts = partsOf(env, options)
-    const store = await openStore(env.disk, options.create, () => readCell(parts))
+    const context = contextOf(env, options)
+    const store = await openStore(env.disk, options.create, () => readCell(context))
     if (E.isLeft(store)) return store
-    const opened = await openVerified(parts, store.right, options)
-    if (E.isLeft(opened)) await store.right.close()()
+    const opened = await openVerified(context, store.right, options)
+    // The caller gets the first failure, even if closing fails too.
+    if (E.isLeft(opened)) void (await store.right.close()())
     return opened
   }
 
 /**
- * Verifies a closed log as `openEventStore` does, and changes nothing: it is no boot, and drops no snapshot. For
- * a tool that replays the history while its owner is not running.
+ * Verifies a closed log as `openEventStore` does, but leaves the boot counter and damaged snapshots unchanged. It is for tools that replay
+ * the history while the owner is not running.
  */
 export const inspectLog =
   (
@@ -96,10 +97,10 @@ export const inspectLog =
     options: LogOwner & Readonly<{ replay?: Replay }>,
   ): TaskEither<OpenFailure, InspectedLog> =>
   async () => {
-    const parts = partsOf(env, options)
-    const store = await openStore(env.disk, false, () => readCell(parts))
+    const context = contextOf(env, options)
+    const store = await openStore(env.disk, false, () => readCell(context))
     if (E.isLeft(store)) return store
-    const sound = await verifyLog(parts, store.right, { ...options, create: false })
+    const sound = await verifyLog(context, store.right, { ...options, create: false })
     const closed = await store.right.close()()
     if (E.isLeft(sound)) return sound
     if (E.isLeft(closed)) return closed

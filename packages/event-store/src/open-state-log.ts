@@ -5,20 +5,20 @@ import type { EventStore } from './event-store.ts'
 import { mayPass, type OpenFailure, type RecordUnreadable } from './failure.ts'
 import { listenersOf } from './listeners.ts'
 import { type LogOwner, openEventStore } from './open-event-store.ts'
-import type { HasDisk } from './parts.ts'
+import type { HasDisk } from './log-context.ts'
 import type { HasSha256 } from './seal.ts'
 import { type Folded, foldFact, folding, type StateFold } from './state-fold.ts'
 import { type Decision, type LogTrouble, type LogUnavailable, type StateLog, UNAVAILABLE } from './state-log.ts'
 import { startUpkeep, type Upkeep } from './upkeep.ts'
 
-/** Where one log lies. */
+/** The storage of one log. */
 export type LogStorage = HasDisk &
   Readonly<{
-    /** True once, when the log is made. */
+    /** True only when the log is created. */
     create: boolean
-    /** Left out: the log writes until a write fails. */
+    /** If omitted, free space is not checked, and the log writes until a write fails. */
     space?: DiskSpace | undefined
-    /** Left out: the log is never repaired. */
+    /** If omitted, the log is never repaired. */
     replacement?: DiskReplacement | undefined
   }>
 
@@ -29,7 +29,7 @@ export type StateLogOptions<State, Event> = LogOwner &
     fold: StateFold<State, Event>
     /** Time of new records in microseconds. A record is never older than the one before it. */
     now: () => number
-    /** Whether an event makes room on the disk. Such a change is written into the reserve when the disk is full. */
+    /** Whether an event frees disk space. Such an event may use the reserve when the disk is full. */
     makesRoom?: ((event: Event) => boolean) | undefined
     /** Pauses between attempts to open the log again. */
     retryMillis?: Readonly<{ first: number; most: number }>
@@ -50,7 +50,8 @@ const openFolded = async <State, Event>(
   if (E.isLeft(store)) return store
   const folded = result()
   if (E.isRight(folded)) return E.right({ store: store.right, folded: folded.right })
-  await store.right.close()()
+  // The caller gets the first failure, even if closing fails too.
+  void (await store.right.close()())
   return folded
 }
 
@@ -58,8 +59,8 @@ const isSynced = async (store: EventStore, revision: number): Promise<boolean> =
   E.isRight(await store.whenDurable(revision)())
 
 /**
- * Opens, verifies and folds a log. The first failed write stops it, because the content of the disk is unknown then. The state goes
- * back to the confirmed records, so that reads go on. Commands are refused until the log has been opened and verified again.
+ * Opens, verifies and folds a log. The first failed write stops the log, because the disk's content is then unknown. The state rolls back
+ * to the confirmed records, so that reads continue. Commands are refused until the log has been reopened and verified.
  */
 export const openStateLog = async <State, Event>(
   env: StateLogEnv,
@@ -86,7 +87,7 @@ export const openStateLog = async <State, Event>(
     const opened = await openFolded(env, options, false)
     if (E.isRight(opened)) {
       adopt(opened.right)
-      durable.tell({ state: folded.state, length: store.durableHead().revision })
+      durable.emit({ state: folded.state, length: store.durableHead().revision })
     } else if (mayPass(opened.left)) {
       clock.after(Math.min(retryMillis.most, retryMillis.first * 2 ** Math.min(attempt, 30)), () => {
         reopening = reopen(attempt + 1)
@@ -94,7 +95,7 @@ export const openStateLog = async <State, Event>(
     } else {
       logger.log('error', 'log: damaged, not opened again', { log: identity, why: opened.left._tag })
       ;[stopped, isRolledBack] = [{ kind: 'damaged', cause: opened.left }, false]
-      damaged.tell()
+      damaged.emit()
     }
   }
   const stop = async (cause: StoreFailure): Promise<void> => {
@@ -105,7 +106,8 @@ export const openStateLog = async <State, Event>(
     const read = await store.replay(replay)()
     const confirmed = result()
     if (E.isRight(read) && E.isRight(confirmed)) [folded, isRolledBack] = [confirmed.right, true]
-    await store.close()()
+    // A failed close loses nothing: every acknowledged record is durable.
+    void (await store.close()())
     // LevelDB writes while it opens.
     if (cause._tag === 'StoreFull') space?.releaseReserve()
     await reopen(0)
@@ -156,7 +158,7 @@ export const openStateLog = async <State, Event>(
     const { state } = folded
     if (E.isLeft(await appended.right.durable())) return UNAVAILABLE
     if (makesRoom !== undefined) space?.keepReserve()
-    if (asked === store) durable.tell({ state, length: revision + facts.length })
+    if (asked === store) durable.emit({ state, length: revision + facts.length })
     return E.right(reply)
   }
 
@@ -181,7 +183,8 @@ export const openStateLog = async <State, Event>(
       if (stopped === undefined) await upkeep.finish()
       // The last snapshot may have failed.
       await reopening
-      await store.close()()
+      // A failed close loses nothing: every acknowledged record is durable.
+      void (await store.close()())
     },
   })
 }

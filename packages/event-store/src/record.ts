@@ -3,7 +3,7 @@ import { POSITION_BYTES, readPosition, writePosition } from './layout.ts'
 import { DOMAIN, HASH_BYTES, type HasSha256, type Mac } from './seal.ts'
 
 /**
- * A record as it lies on the disk and travels on the feed:
+ * A record as it is stored on disk and sent on the feed:
  *
  *     MAC(32) ‖ 0x01 ‖ hash of the record before(32) ‖ position(8, big-endian) ‖ payload
  *     hash = SHA-256(0x01 ‖ hash before ‖ position ‖ payload)      MAC = HMAC-SHA-256(log's MAC key, hash)
@@ -21,7 +21,7 @@ const PAYLOAD_AT = POSITION_AT + POSITION_BYTES
 export const RECORD_OVERHEAD_BYTES = PAYLOAD_AT
 export const PAYLOAD_BYTES_MAX = 1 << 20
 
-/** A place in a log: how many records lie before it, and the hash of the last of them. */
+/** A position in a log: the number of records before it, and the hash of the last of them. */
 export type Head = Readonly<{ revision: number; hash: Uint8Array }>
 
 /** The hash that the first record of `identity`'s log follows. */
@@ -30,11 +30,11 @@ export const genesisHash = ({ primitives }: HasSha256, identity: string): Uint8A
 
 export const emptyLog = (env: HasSha256, identity: string): Head => ({ revision: 0, hash: genesisHash(env, identity) })
 
-/** The hash that stands for a record, and for all records before it. The record must be well formed. */
+/** The chain hash of a record, which also commits to all earlier records. The record must be well formed. */
 export const hashRecord = ({ primitives }: HasSha256, record: LogRecord): Uint8Array =>
   primitives.sha256(record.subarray(DOMAIN_AT))
 
-/** The record that follows `head`, and the head that it makes. */
+/** Encodes the record that follows `head`, and returns it with the new head. */
 export const encodeRecord = (
   env: HasSha256,
   mac: Mac,

@@ -6,8 +6,8 @@ import { type SalvageEnv, salvageLog } from './salvage.ts'
 import { writeLog } from './write-log.ts'
 
 /**
- * Replaces a damaged log by an identical one, if every record that its head file counts is intact. Returns the folder with the
- * damaged files. `undefined`: a record is lost or may be, and nothing has changed.
+ * Replaces a damaged log with an identical one, if every record that its head file counts is intact. Returns the folder with the damaged
+ * files. Returns `undefined`, and changes nothing, if a record may be lost.
  */
 export const restoreLog = async (
   env: SalvageEnv & Readonly<{ replacement: DiskReplacement }>,

@@ -7,12 +7,12 @@ import type { LogOwner } from './open-event-store.ts'
 import { type SalvageEnv, salvageLog } from './salvage.ts'
 import { folding, type StateFold } from './state-fold.ts'
 
-/** What can be kept of a damaged log. */
+/** The recoverable content of a damaged log. */
 export type SalvagedState = Readonly<{
   payloads: ReadonlyArray<Uint8Array>
   /** Records that are known to be missing or altered. */
   lost: number
-  /** Intact records that cannot be applied without those: an object of a bucket whose creation is lost. */
+  /** Intact records that depend on lost ones, such as an object in a bucket whose creation is lost. */
   dropped: number
   /** More records may be missing at the end. */
   isLossUnknown: boolean
@@ -20,7 +20,9 @@ export type SalvagedState = Readonly<{
   gapped: GappedLog | undefined
 }>
 
-/** The payloads that fold. `evolve` may have changed the state before it threw, so the rest is folded again until none throws. */
+/**
+ * Selects the payloads that can be applied. `evolve` may change the state before it throws, so the fold is repeated until nothing throws.
+ */
 const thoseThatFold = <State, Event>(
   fold: StateFold<State, Event>,
   payloads: ReadonlyArray<Uint8Array>,
@@ -38,7 +40,7 @@ const thoseThatFold = <State, Event>(
   return kept.length === payloads.length ? kept : thoseThatFold(fold, kept)
 }
 
-/** Reads the intact records of a damaged log. `RecordUnreadable`: a later version wrote the log, and has to repair it. */
+/** Reads the intact records of a damaged log. `RecordUnreadable` means that a later version wrote the log, and must do the repair. */
 export const salvageState = async <State, Event>(
   env: SalvageEnv,
   { fold, ...owner }: LogOwner & Readonly<{ fold: StateFold<State, Event> }>,

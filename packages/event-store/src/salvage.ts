@@ -4,14 +4,14 @@ import { mayPass } from './failure.ts'
 import { type Remains, remainsFinder, type RemainsFinder } from './find-remains.ts'
 import { HEAD_KEY, positionOfKey, recordsFrom } from './layout.ts'
 import type { Mark } from './mark.ts'
-import { type LogOwner, partsOf } from './open-event-store.ts'
-import type { HasDisk } from './parts.ts'
+import { type LogOwner, contextOf } from './open-event-store.ts'
+import type { HasDisk } from './log-context.ts'
 import { hashRecord, type LogRecord, payloadOf, previousHashOf } from './record.ts'
 import { type HasSha256, sameBytes } from './seal.ts'
 import type { Snapshot } from './snapshot.ts'
 import { readCell } from './verify-log.ts'
 
-/** One record of a damaged log: its payload if it is intact, else the bytes that are left of it, if any. */
+/** One record of a damaged log: its payload if it is intact, or else any remaining bytes. */
 export type Salvaged = Readonly<{ position: number }> &
   (
     | Readonly<{ sound: true; record: LogRecord; payload: Uint8Array }>
@@ -27,7 +27,7 @@ export type SalvagedLog = Readonly<{
   lost: number
   /** The head file is damaged too, so any number of records may be missing after these. */
   isLossUnknown: boolean
-  /** The highest count of openings that the log remembers. */
+  /** The highest boot counter found in the log. */
   bootCounter: number
 }>
 
@@ -36,23 +36,24 @@ export type SalvageEnv = HasDisk & HasSha256 & Readonly<{ replacement: Pick<Disk
 /** A sentence for the record of a repair with `isLossUnknown`. */
 export const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head file, the newest records may be missing.'
 
-/** Adds what the store itself still returns, such as the values of a table that another tool has compressed. */
+/** Adds the values that the store can still read, such as those of a table that another tool has compressed. */
 const readStore = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Either<StoreFailure, void>> => {
   const opened = await disk.open(false)()
   if (E.isLeft(opened)) return mayPass(opened.left) ? opened : E.right(undefined)
   const store = opened.right
-  await store.iterate(recordsFrom(0), (entries) => {
+  // A damaged store may fail part-way. The scan of its files has already found the other records.
+  void (await store.iterate(recordsFrom(0), (entries) => {
     for (const { key, value } of entries) {
       const position = positionOfKey(key)
       if (!finder.addRecord(value) && position !== undefined) finder.found().altered.set(position, value)
     }
-  })()
+  })())
   const head = await store.get(HEAD_KEY)()
   if (E.isRight(head) && head.right !== undefined) finder.addHead(head.right)
   return store.close()()
 }
 
-/** Follows the chain backwards, so that a record of a torn write is not taken for the one that replaced it. */
+/** Follows the chain backwards, so that a record from a torn write is not mistaken for the record that replaced it. */
 const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, end: Mark | undefined) => {
   const chain: Salvaged[] = []
   let next: LogRecord | undefined
@@ -71,19 +72,20 @@ const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, 
 }
 
 /**
- * Reads every intact record of the closed, damaged log on `env.disk` into memory. A record with a valid MAC is intact, whatever
- * lies around it. Left: the files cannot be read now.
+ * Reads every intact record of the closed, damaged log on `env.disk` into memory. Any record with a valid MAC counts as intact. Returns
+ * `Left` if the files cannot be read.
  */
 export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Either<StoreFailure, SalvagedLog>> => {
-  const parts = partsOf(env, owner)
-  const finder = remainsFinder(parts)
+  const context = contextOf(env, owner)
+  const finder = remainsFinder(context)
   const remains = await env.replacement.salvage()()
   if (E.isLeft(remains)) return remains
   remains.right.files.forEach(finder.scan)
   const read = await readStore(env, finder)
   if (E.isLeft(read)) return read
 
-  const cell = E.getOrElseW(() => undefined)(await readCell(parts))
+  // An unreadable head file is reported through `isLossUnknown`.
+  const cell = E.getOrElseW(() => undefined)(await readCell(context))
   const found = finder.found()
   const { head } = found
   let length = Math.max(cell?.revision ?? 0, head?.revision ?? 0)

@@ -1,16 +1,13 @@
 import type { Primitives } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 
-/** The one primitive a log is made of. */
+/** SHA-256 is the only primitive that a log needs. */
 export type HasSha256 = Readonly<{ primitives: Pick<Primitives, 'sha256'> }>
 
 export const HASH_BYTES = 32
 const BLOCK_BYTES = 64
 
-/**
- * The first byte of everything that is hashed or sealed, so that none of it can stand for another: no record is ever a
- * snapshot, no head a cell.
- */
+/** Domain separation: the first byte of all hashed or sealed data, so that a record cannot pass as a snapshot, or a head as a cell. */
 export const DOMAIN = { genesis: 0, record: 1, snapshot: 2, head: 3, cell: 4 } as const
 
 export const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
@@ -22,10 +19,7 @@ export const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
 /** HMAC-SHA-256 of a hash. */
 export type Mac = (hash: Uint8Array) => Uint8Array
 
-/**
- * HMAC-SHA-256 (RFC 2104) of 32-byte hashes under one key, the padded keys laid out once: two one-shot hashes a record
- * are half the price of an HMAC object.
- */
+/** HMAC-SHA-256 (RFC 2104) of 32-byte hashes, with precomputed padded keys. Two one-shot hashes cost half as much as an HMAC object. */
 export const macUnder = ({ primitives }: HasSha256, macKey: Uint8Array): Mac => {
   invariant(macKey.length === HASH_BYTES, 'a MAC key has 32 bytes')
   const inner = new Uint8Array(BLOCK_BYTES + HASH_BYTES).fill(0x36, 0, BLOCK_BYTES)
@@ -41,10 +35,10 @@ export const macUnder = ({ primitives }: HasSha256, macKey: Uint8Array): Mac => 
   }
 }
 
-/** What seals small documents: MAC(32) ‖ body, where the body begins with its domain byte. */
+/** Authenticates small documents as MAC(32) ‖ body. The body starts with its domain byte. */
 export type Seal = Readonly<{
   seal: (body: Uint8Array) => Uint8Array
-  /** The body, or why it is none: not of this domain and shape, or not sealed under this key. */
+  /** Returns the body, `malformed` for a wrong domain or size, or `mac` for an invalid MAC. */
   open: (sealed: Uint8Array, domain: number, bodyBytesMin: number) => Uint8Array | 'malformed' | 'mac'
 }>
 

@@ -4,14 +4,14 @@ import type { HasRandom } from '@hsmlab/ports'
 
 const NONCE_BYTES = 12
 
-/** Seals secrets that lie beside a log or in it. `name` is bound into the seal: no secret can take another one's place. */
+/** Encrypts secrets that are stored in or beside a log. `name` is authenticated, so one secret cannot be substituted for another. */
 export interface SealedSecrets {
   readonly seal: (name: string, secret: Uint8Array) => Uint8Array
   /** `undefined`: these bytes were not sealed here under this name. */
   readonly open: (name: string, sealed: Uint8Array) => Uint8Array | undefined
 }
 
-/** `rootKey`: 32 bytes. `purpose` keeps the seals of one log from being those of another. */
+/** `rootKey` has 32 bytes. `purpose` separates the sealed secrets of different logs. */
 export const sealedSecrets = (
   { engine, random }: HasRandom & Readonly<{ engine: Pick<Primitives, 'aesGcm' | 'hkdfSha256'> }>,
   rootKey: Uint8Array,

@@ -2,7 +2,7 @@ import { POSITION_BYTES, readPosition, revisionOfKey, writePosition } from './la
 import type { Head } from './record.ts'
 import { DOMAIN, HASH_BYTES, type Seal, sameBytes } from './seal.ts'
 
-/** The state that the first `revision` records fold to, in the bytes its owner made. Only ever a shortcut. */
+/** The state after the first `revision` records, in the owner's encoding. A snapshot only speeds up a replay. */
 export type Snapshot = Head & Readonly<{ state: Uint8Array }>
 
 const GENESIS_AT = 1
@@ -20,7 +20,7 @@ export const sealSnapshot = (seal: Seal, genesis: Uint8Array, snapshot: Snapshot
   return seal.seal(body)
 }
 
-/** `undefined`: the bytes are damaged, or of another log. */
+/** Returns `undefined` if the bytes are damaged or belong to another log. */
 export const openSnapshot = (seal: Seal, genesis: Uint8Array, sealed: Uint8Array): Snapshot | undefined => {
   const body = seal.open(sealed, DOMAIN.snapshot, STATE_AT)
   if (typeof body === 'string' || !sameBytes(body.subarray(GENESIS_AT, REVISION_AT), genesis)) return undefined
@@ -31,8 +31,10 @@ export const openSnapshot = (seal: Seal, genesis: Uint8Array, sealed: Uint8Array
   }
 }
 
-/** The snapshot of an entry; `undefined` when it is damaged, of another log, or under another key than its own. */
-export const soundSnapshot = (
+/**
+ * Decodes the snapshot in a store entry. Returns `undefined` if it is damaged, belongs to another log, or is stored under the wrong key.
+ */
+export const intactSnapshot = (
   seal: Seal,
   genesis: Uint8Array,
   key: Uint8Array,

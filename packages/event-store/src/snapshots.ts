@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyValueStore, StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { ALL_SNAPSHOTS, snapshotKey } from './layout.ts'
 import type { Seal } from './seal.ts'
-import { soundSnapshot, type Snapshot } from './snapshot.ts'
+import { intactSnapshot, type Snapshot } from './snapshot.ts'
 
 const SNAPSHOTS_KEPT = 2
 
-/** The newest sound snapshot in the store. */
+/** The newest intact snapshot in the store. */
 export const newestSnapshot = async (
   store: KeyValueStore,
   seal: Seal,
@@ -15,14 +15,14 @@ export const newestSnapshot = async (
   let newest: Snapshot | undefined
   const result = await store.iterate({ ...ALL_SNAPSHOTS, reverse: true }, (entries) => {
     newest = entries
-      .map(({ key, value }) => soundSnapshot(seal, genesis, key, value))
+      .map(({ key, value }) => intactSnapshot(seal, genesis, key, value))
       .find((snapshot) => snapshot !== undefined)
     return newest === undefined
   })()
   return E.isLeft(result) ? result : E.right(newest)
 }
 
-/** Puts `sealed` beside the newest of the `kept` ones, and removes the rest. */
+/** The operations that store `sealed`, retain the newest of the `kept` snapshots, and delete the rest. */
 export const snapshotOperations = (
   revision: number,
   sealed: Uint8Array,

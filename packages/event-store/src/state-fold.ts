@@ -12,27 +12,27 @@ import type { Replay } from './event-store.ts'
 import type { RecordUnreadable } from './failure.ts'
 import { payloadOf } from './record.ts'
 
-/** How a state stands in a snapshot. */
+/** The encoding of a state in a snapshot. */
 export type SnapshotCodec<State> = Readonly<{
-  /** Raise it when the same records fold to another state: snapshots of other versions are passed over. */
+  /** Raise the version when the same records fold to a different state. Snapshots of other versions are ignored. */
   version: number
   /** The state as JSON text. */
   stringify: (state: State) => string
-  /** The state from that text, parsed. It may change `json`. */
+  /** Rebuilds the state from the parsed text. It may mutate `json`. */
   revive: (json: unknown) => State
 }>
 
 /** How a log folds to its state. */
 export type StateFold<State, Event> = Readonly<{
   empty: () => State
-  /** Answers the state after `fact`. It may change `state` and answer the same object. */
+  /** Returns the state after `fact`. It may mutate and return `state`. */
   evolve: (state: State, fact: Fact<Event>) => State
   facts: FactCodec<Event>
-  /** Left out: the log is folded from its first record. */
+  /** If omitted, the log is always folded from its first record. */
   snapshots?: SnapshotCodec<State> | undefined
 }>
 
-/** All that is kept of a log in memory. */
+/** The in-memory representation of a log. */
 export type Folded<State> = {
   state: State
   /** The time of the newest record, in microseconds. */
@@ -59,7 +59,7 @@ export const foldFact = <State, Event>(
   folded.causes.add(fact.cause)
 }
 
-/** A snapshot is sealed by the log's key, so its content needs no check. */
+/** A snapshot is authenticated by the log's key, so its content needs no validation. */
 type Stored = Readonly<{ version: number; at: number; causes: ReadonlyArray<Cause>; state: unknown }>
 
 export const snapshotOf = <State>(
@@ -98,7 +98,7 @@ export const folding = <State, Event>(
 /** Where a replay ends: after `length` records, or at a moment in microseconds. */
 export type FoldEnd = Readonly<{ length?: number; atMicros?: number }>
 
-/** Folds a log from its first record. `apply` takes the next payload, and answers false when it takes no more. */
+/** Folds a log from its first record. `apply` takes the next payload, and returns false when the replay has ended. */
 export const replaying = <State, Event>(
   { empty, evolve, facts }: StateFold<State, Event>,
   { length: last = Infinity, atMicros = Infinity }: FoldEnd = {},

@@ -7,25 +7,25 @@ import { emptyLog } from './record.ts'
 import type { HasSha256 } from './seal.ts'
 import type { StateFold } from './state-fold.ts'
 
-/** A command was not confirmed. `isDiskLow`: it was refused for lack of space, and has not happened. Otherwise it may have. */
+/** A command was not confirmed. With `isDiskLow`, it was refused for lack of space and had no effect. Otherwise its outcome is unknown. */
 export type LogUnavailable = Tagged<'LogUnavailable', { isDiskLow?: true }>
 
 /**
  * - `damaged`: the log cannot be used until it is repaired.
- * - `not-writable`: commands are refused until the cause passes. The state can be read.
- * - `history-damaged`: a record before the newest snapshot is damaged. The state is whole.
+ * - `not-writable`: commands are refused until the cause is gone. The state can be read.
+ * - `history-damaged`: a record before the newest snapshot is damaged. The state is intact.
  */
 export type LogTrouble = Readonly<{
   kind: 'damaged' | 'not-writable' | 'history-damaged'
   cause: OpenFailure | RecordUnreadable
 }>
 
-/** The events of a command, and what it answers once they are on the disk. `at`: when they happened, if not now. */
+/** The events of a command, and its reply once they are durable. `at` is the time of the events, and defaults to now. */
 export type Decision<Event, Reply> = Readonly<{ events: ReadonlyArray<Event>; reply: Reply; at?: number | undefined }>
 
-/** A log and the state that it folds to. Commands are decided on the newest state; answers wait for the disk. */
+/** A log and its folded state. Commands are decided on the newest state, and return once their events are durable. */
 export interface StateLog<State, Event> {
-  /** The newest state. Its last records may not be on the disk yet: answer after `readable`. */
+  /** The newest state. Its last records may not be durable yet, so await `readable` before replying. */
   readonly state: () => State
   /** The number of records that `state` is folded from. */
   readonly length: () => number
@@ -36,26 +36,29 @@ export interface StateLog<State, Event> {
     decide: (state: State) => E.Either<Refusal, Decision<Event, Reply>>,
     cause?: CauseOf,
   ) => Promise<E.Either<Refusal | LogUnavailable, Reply>>
-  /** Whether everything that `state` shows is on the disk; a promise while it is being written. */
+  /** Whether everything in `state` is durable. Returns a promise while a write is in progress. */
   readonly readable: () => boolean | Promise<boolean>
-  /** The same, and the disk holds nothing more. Ask before a file is removed: a failed write may still name it. */
+  /**
+   * Like `readable`, and also checks that the disk has no further records. Call it before removing a file, which a failed write may
+   * reference.
+   */
   readonly settled: () => boolean | Promise<boolean>
-  /** Causes on the log whose calls may lack their records. */
+  /** The causes in the log whose API calls may still lack their records. */
   readonly causes: () => ReadonlyArray<Cause>
   readonly isDamaged: () => boolean
   readonly trouble: () => LogTrouble | undefined
   /** The log, read-only. */
   readonly store: Pick<EventStore, 'durableHead' | 'read'>
-  /** Told when the first `length` records are on the disk, which fold to `state`, and when the log was opened again. */
+  /** Calls the listener when the first `length` records, which fold to `state`, are durable, and after the log is reopened. */
   readonly onDurable: (listener: (durable: Readonly<{ state: State; length: number }>) => void) => Unsubscribe
-  /** Told once, when the log is found damaged after a failed write. */
+  /** Calls the listener once, if the log is found damaged after a failed write. */
   readonly onDamaged: (listener: () => void) => Unsubscribe
   readonly close: () => Promise<void>
 }
 
 export const UNAVAILABLE: E.Either<LogUnavailable, never> = E.left({ _tag: 'LogUnavailable' })
 
-/** The same service on a log that writes `cause` with everything that is submitted to it. */
+/** A view of the service whose log records `cause` with every submitted change. */
 export const causedBy = <State, Event, Service extends Readonly<{ log: StateLog<State, Event> }>>(
   service: Service & Readonly<{ log: StateLog<State, Event> }>,
   cause: CauseOf | undefined,
@@ -65,7 +68,7 @@ export const causedBy = <State, Event, Service extends Readonly<{ log: StateLog<
   return cause === undefined ? service : { ...service, log: { ...log, submit } }
 }
 
-/** Stands for a log that could not be opened. Its state is empty, and it refuses everything. */
+/** A placeholder for a log that could not be opened. Its state is empty, and it refuses every command. */
 export const damagedLog = <State, Event>(
   env: HasSha256,
   { identity, fold }: Readonly<{ identity: string; fold: StateFold<State, Event> }>,
@@ -90,7 +93,7 @@ export const damagedLog = <State, Event>(
   }
 }
 
-/** A trouble as people are told of it: what is wrong, what that means for the service `title`, and the cure. */
+/** Describes a log's trouble for users: the cause, its effect on the service `title`, and a hint. */
 export const logProblem = (
   { kind, cause }: LogTrouble,
   log: string,

@@ -2,19 +2,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import { AFTER_RECORDS, BEFORE_RECORDS, HEAD_KEY, recordsFrom } from './layout.ts'
 import { type Seal, sameBytes } from './seal.ts'
-import { type Snapshot, soundSnapshot } from './snapshot.ts'
+import { type Snapshot, intactSnapshot } from './snapshot.ts'
 
-/** What a store holds beside records. */
+/** The entries of a store other than its records. */
 export type Survey = Readonly<{
   sealedHead: Uint8Array | undefined
   /** Newest first. */
   snapshots: ReadonlyArray<Snapshot>
-  /** Keys of damaged snapshots, and of what nobody put there. */
+  /** The keys of damaged snapshots and of unknown entries. */
   strays: ReadonlyArray<Uint8Array>
   holdsRecords: boolean
 }>
 
-/** Looks at everything in `store` but the records. */
+/** Reads all entries of `store` except the records. */
 export const survey = async (
   store: KeyValueStore,
   seal: Seal,
@@ -29,7 +29,7 @@ export const survey = async (
       sealedHead = value
       return
     }
-    const snapshot = soundSnapshot(seal, genesis, key, value)
+    const snapshot = intactSnapshot(seal, genesis, key, value)
     if (snapshot !== undefined) snapshots.unshift(snapshot)
     else strays.push(key)
   }

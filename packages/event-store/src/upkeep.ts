@@ -8,7 +8,7 @@ import type { LogTrouble } from './state-log.ts'
 
 /** The background work on an open log. */
 export interface Upkeep {
-  /** Damage in the records that the start has not read. */
+  /** Damage that the scrub has found in records that the start skipped. */
   readonly trouble: () => LogTrouble | undefined
   /** Takes a last snapshot if that shortens the next start, and stops. */
   readonly finish: () => Promise<void>
@@ -18,10 +18,10 @@ export interface Upkeep {
 const SNAPSHOT_RECORDS_MIN = 2000
 /** A large state is saved less often, so that snapshots add the same cost to each record at every size. */
 const SNAPSHOT_BYTES_PER_RECORD = 1000
-/** The scrub leaves the processor to the start, and to calls. */
+/** The scrub is delayed and throttled, so that it does not slow the start or requests. */
 const SCRUB = { afterMillis: 2000, sliceRecords: 500, pauseMillis: 20 }
 
-/** Takes snapshots of `folded` while the log grows, and verifies the records that the start skipped by a snapshot. */
+/** Takes snapshots of `folded` while the log grows, and verifies the records that the start skipped because of a snapshot. */
 export const startUpkeep = <State>(
   { clock, logger, space }: HasClock & HasLogger & Readonly<{ space?: DiskSpace | undefined }>,
   store: EventStore,

@@ -3,7 +3,7 @@ import type { KeyValueStore } from '@hsmlab/ports'
 import type { EventStore, Replay, ScrubPlan, VisitRecord } from './event-store.ts'
 import type { ReadFailure } from './failure.ts'
 import { recordsBetween } from './layout.ts'
-import type { Parts } from './parts.ts'
+import type { LogContext } from './log-context.ts'
 import type { Head } from './record.ts'
 import { newestSnapshot, snapshotOperations } from './snapshots.ts'
 import { sealSnapshot, type Snapshot } from './snapshot.ts'
@@ -11,11 +11,11 @@ import { recordVerifier, type Start } from './verify.ts'
 import { damaged, headAt, walk } from './walk.ts'
 import { startWriter, type Writer } from './writer.ts'
 
-/** What opening found out about a log. */
+/** The result of verifying a log when it is opened. */
 export type Verified = Readonly<{
   head: Head
   bootCounter: number
-  /** Revisions of the sound snapshots. */
+  /** The revisions of the intact snapshots. */
   snapshots: ReadonlyArray<number>
   snapshotsDropped: number
 }>
@@ -24,15 +24,15 @@ type Reading<Result> = Promise<E.Either<ReadFailure, Result>>
 
 const SCRUB_SLICE_RECORDS = 1000
 
-/** Verifies and visits the records from `start` to `to`; answers the head it came to, or nothing when `visit` had enough. */
+/** Verifies and visits the records from `start` to `to`. Returns the head that it reached, or `undefined` if `visit` stopped early. */
 const readFrom = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   start: Start,
   to: number,
   visit: VisitRecord,
 ): Reading<Head | undefined> => {
-  const verifier = recordVerifier(parts, parts.mac, start)
+  const verifier = recordVerifier(context, context.mac, start)
   const walked = await walk(store, recordsBetween(start.revision, to), verifier, visit)
   if (E.isLeft(walked)) return walked
   if (!walked.right) return E.right(undefined)
@@ -41,18 +41,18 @@ const readFrom = async (
 }
 
 const scrub = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   writer: Writer,
   { sliceRecords = SCRUB_SLICE_RECORDS, between }: ScrubPlan,
 ): Reading<Head> => {
   const goal = writer.durableHead()
-  let verified: Head = { revision: 0, hash: parts.genesis }
+  let verified: Head = { revision: 0, hash: context.genesis }
   while (verified.revision < goal.revision) {
     const stopped = writer.stopped()
     if (stopped !== undefined) return E.left(stopped)
     const to = Math.min(goal.revision, verified.revision + sliceRecords)
-    const slice = await readFrom(parts, store, verified, to, () => true)
+    const slice = await readFrom(context, store, verified, to, () => true)
     if (E.isLeft(slice)) return slice
     verified = slice.right ?? verified
     await between?.()
@@ -60,16 +60,16 @@ const scrub = async (
   return E.right(verified)
 }
 
-/** The face of a log that was just verified. */
-export const verifiedStore = (parts: Parts, store: KeyValueStore, verified: Verified): EventStore => {
-  const { disk, seal, genesis, identity } = parts
+/** Implements `EventStore` on a log that has just been verified. */
+export const verifiedStore = (context: LogContext, store: KeyValueStore, verified: Verified): EventStore => {
+  const { disk, seal, genesis, identity } = context
   const { bootCounter, snapshotsDropped } = verified
-  const writer = startWriter({ ...parts, ...verified, store, nvram: disk.nvram })
+  const writer = startWriter({ ...context, ...verified, store, nvram: disk.nvram })
   let kept = verified.snapshots
   let closed = false
 
-  /** After a failed write nobody knows what the store holds, so nothing is read from it either. */
-  const whileSound =
+  /** After a failed write the store's content is unknown, so reads are refused too. */
+  const whileHealthy =
     <Result>(run: () => Reading<Result>) =>
     async (): Reading<Result> => {
       const stopped = writer.stopped()
@@ -79,7 +79,7 @@ export const verifiedStore = (parts: Parts, store: KeyValueStore, verified: Veri
   const saveSnapshot = async (revision: number, state: Uint8Array): Reading<void> => {
     const durable = await writer.whenDurable(revision)()
     if (E.isLeft(durable)) return durable
-    const head = await headAt(parts, store, revision)
+    const head = await headAt(context, store, revision)
     if (E.isLeft(head)) return head
     const next = snapshotOperations(revision, sealSnapshot(seal, genesis, { ...head.right, state }), kept)
     const written = await writer.write(next.operations)()
@@ -92,7 +92,7 @@ export const verifiedStore = (parts: Parts, store: KeyValueStore, verified: Veri
     if (E.isLeft(newest)) return newest
     const base = newest.right && fromSnapshot(newest.right.revision, newest.right.state) ? newest.right : undefined
     const start = { revision: base?.revision ?? 0, hash: base?.hash ?? genesis }
-    const read = await readFrom(parts, store, start, writer.durableHead().revision, record)
+    const read = await readFrom(context, store, start, writer.durableHead().revision, record)
     return E.isLeft(read) ? read : E.right(undefined)
   }
 
@@ -105,17 +105,17 @@ export const verifiedStore = (parts: Parts, store: KeyValueStore, verified: Veri
     append: writer.append,
     whenDurable: writer.whenDurable,
     read: (from, to, visit) =>
-      whileSound(async () => {
+      whileHealthy(async () => {
         const end = Math.min(to, writer.durableHead().revision)
         if (from >= end) return E.right(undefined)
         const start = from === 0 ? { revision: 0, hash: genesis } : { revision: from }
-        const read = await readFrom(parts, store, start, end, visit)
+        const read = await readFrom(context, store, start, end, visit)
         return E.isLeft(read) ? read : E.right(undefined)
       }),
     replay: (replay) => () => replayDurable(replay),
-    scrub: (plan = {}) => whileSound(() => scrub(parts, store, writer, plan)),
-    saveSnapshot: (revision, state) => whileSound(() => saveSnapshot(revision, state)),
-    latestSnapshot: () => whileSound((): Reading<Snapshot | undefined> => newestSnapshot(store, seal, genesis)),
+    scrub: (plan = {}) => whileHealthy(() => scrub(context, store, writer, plan)),
+    saveSnapshot: (revision, state) => whileHealthy(() => saveSnapshot(revision, state)),
+    latestSnapshot: () => whileHealthy((): Reading<Snapshot | undefined> => newestSnapshot(store, seal, genesis)),
     onCommitted: writer.onCommitted,
     onStopped: writer.onStopped,
     close: () => async () => {

@@ -4,7 +4,7 @@ import type { Replay, VisitRecord } from './event-store.ts'
 import type { HeadFileDamaged, LogDamaged, LogForeign, LogRolledBack, OpenFailure } from './failure.ts'
 import { HEAD_KEY, recordKey, recordsFrom } from './layout.ts'
 import { claimedIdentity, type Mark, openMark, sealMark } from './mark.ts'
-import type { Parts } from './parts.ts'
+import type { LogContext } from './log-context.ts'
 import { genesisHash, type Head, previousHashOf } from './record.ts'
 import { DOMAIN, sameBytes } from './seal.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -12,13 +12,13 @@ import { survey, type Survey } from './survey.ts'
 import { recordVerifier } from './verify.ts'
 import { damaged, headAt, walk } from './walk.ts'
 
-/** Printable ASCII, so that it can stand in a message as it is. */
+/** Printable ASCII only, so that an identity can appear in messages without escaping. */
 export const IDENTITY = /^[\x21-\x7e]{1,64}$/
 
 export type Opening<Result> = Promise<E.Either<OpenFailure, Result>>
 
 /** The mark in the head file; `undefined` when nothing was ever written there. */
-export const readCell = async ({ disk, seal, identity }: Parts): Opening<Mark | undefined> => {
+export const readCell = async ({ disk, seal, identity }: LogContext): Opening<Mark | undefined> => {
   const cell = await disk.nvram.read()()
   if (E.isLeft(cell)) {
     return cell.left._tag === 'StoreDamaged' ? E.left({ _tag: 'HeadFileDamaged', what: 'malformed' }) : cell
@@ -29,29 +29,29 @@ export const readCell = async ({ disk, seal, identity }: Parts): Opening<Mark | 
   return mark.identity === identity ? E.right(mark) : E.left({ _tag: 'HeadFileDamaged', what: 'foreign' })
 }
 
-/** Whose log this is when its head is not sealed under our key: the genesis that its first record follows tells. */
+/** Diagnoses a head with an invalid seal. The genesis hash in the first record shows whether the log belongs to another owner. */
 const blameHead = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   sealedHead: Uint8Array,
 ): Promise<E.Either<StoreFailure | LogForeign | LogDamaged, never>> => {
   const claimed = claimedIdentity(sealedHead)
-  if (claimed === undefined || claimed === parts.identity || !IDENTITY.test(claimed)) return damaged(0, 'head')
+  if (claimed === undefined || claimed === context.identity || !IDENTITY.test(claimed)) return damaged(0, 'head')
   const first = await store.get(recordKey(0))()
   if (E.isLeft(first)) return first
-  const follows = first.right !== undefined && sameBytes(previousHashOf(first.right), genesisHash(parts, claimed))
-  return follows ? E.left({ _tag: 'LogForeign', expected: parts.identity, found: claimed }) : damaged(0, 'head')
+  const follows = first.right !== undefined && sameBytes(previousHashOf(first.right), genesisHash(context, claimed))
+  return follows ? E.left({ _tag: 'LogForeign', expected: context.identity, found: claimed }) : damaged(0, 'head')
 }
 
-/** The log's end as its head says. An empty store is a new log, unless the head file remembers one. */
+/** Reads the log's stored head. An empty store is a new log, unless the head file records an existing one. */
 const readHead = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   found: Survey,
   cell: Mark | undefined,
   create: boolean,
 ): Opening<Mark> => {
-  const { seal, identity, genesis } = parts
+  const { seal, identity, genesis } = context
   if (found.sealedHead === undefined) {
     if (found.holdsRecords) return damaged(0, 'head')
     if (cell !== undefined) return E.left({ _tag: 'LogMissing', remembered: cell.revision })
@@ -61,18 +61,17 @@ const readHead = async (
     return E.isLeft(begun) ? begun : E.right(first)
   }
   const head = openMark(seal, DOMAIN.head, found.sealedHead)
-  if (typeof head === 'string') return await blameHead(parts, store, found.sealedHead)
+  if (typeof head === 'string') return await blameHead(context, store, found.sealedHead)
   return head.identity === identity
     ? E.right(head)
     : E.left({ _tag: 'LogForeign', expected: identity, found: head.identity })
 }
 
-/** A log that was made, but never opened: nothing was ever acknowledged on it. */
+/** True for a log that was created but never opened, so that it has no acknowledged records. */
 const isUntouched = (head: Mark): boolean => head.revision === 0 && head.bootCounter === 0
 
 /**
- * Holds the head in the store against the cell in the head file. The cell is written after each batch, so it is as
- * new as the head or one batch behind.
+ * Compares the head in the store with the cell in the head file. The cell is written after each batch, so it is at most one batch behind.
  */
 const compare = (head: Mark, cell: Mark | undefined): E.Either<LogDamaged | LogRolledBack | HeadFileDamaged, Mark> => {
   if (cell === undefined)
@@ -93,17 +92,17 @@ const compare = (head: Mark, cell: Mark | undefined): E.Either<LogDamaged | LogR
 const chooseBase = (snapshots: ReadonlyArray<Snapshot>, replay: Replay | undefined): Snapshot | undefined =>
   snapshots.find(({ revision, state }) => replay?.fromSnapshot(revision, state) ?? true)
 
-/** Follows the records from the newest usable snapshot to the head. */
+/** Verifies the records from the newest usable snapshot to the head. */
 const verifyToHead = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   head: Mark,
   snapshots: ReadonlyArray<Snapshot>,
   replay: Replay | undefined,
 ): Opening<void> => {
-  const { mac, genesis } = parts
+  const { mac, genesis } = context
   const base = chooseBase(snapshots, replay)
-  const verifier = recordVerifier(parts, mac, { revision: base?.revision ?? 0, hash: base?.hash ?? genesis })
+  const verifier = recordVerifier(context, mac, { revision: base?.revision ?? 0, hash: base?.hash ?? genesis })
   const visit: VisitRecord = (position, record) => {
     if (position < head.revision) replay?.record(position, record)
   }
@@ -115,33 +114,33 @@ const verifyToHead = async (
   return endsThere ? E.right(undefined) : damaged(head.revision, 'head')
 }
 
-/** A log that is what its head and its head file say. */
-type SoundLog = Readonly<{
+/** A log that matches its head and its head file. */
+type IntactLog = Readonly<{
   head: Head
   bootCounter: number
   snapshots: ReadonlyArray<number>
   strays: Survey['strays']
 }>
 
-/** Everything that opening checks, from what lies in the store to what the head file remembers of it. */
+/** Runs all checks of opening a log: on the store's content, and against the head file. */
 export const verifyLog = async (
-  parts: Parts,
+  context: LogContext,
   store: KeyValueStore,
   { create, replay }: Readonly<{ create: boolean; replay?: Replay | undefined }>,
-): Opening<SoundLog> => {
-  const { genesis, seal } = parts
-  const cell = await readCell(parts)
+): Opening<IntactLog> => {
+  const { genesis, seal } = context
+  const cell = await readCell(context)
   if (E.isLeft(cell)) return cell
   const found = await survey(store, seal, genesis)
   if (E.isLeft(found)) return found
-  const head = await readHead(parts, store, found.right, cell.right, create)
+  const head = await readHead(context, store, found.right, cell.right, create)
   if (E.isLeft(head)) return head
   const remembered = compare(head.right, cell.right)
   if (E.isLeft(remembered)) return remembered
   const { snapshots, strays } = found.right
-  const verified = await verifyToHead(parts, store, head.right, snapshots, replay)
+  const verified = await verifyToHead(context, store, head.right, snapshots, replay)
   if (E.isLeft(verified)) return verified
-  const known = await headAt(parts, store, remembered.right.revision)
+  const known = await headAt(context, store, remembered.right.revision)
   if (E.isLeft(known)) return known
   if (!sameBytes(known.right.hash, remembered.right.hash)) return damaged(Math.max(0, known.right.revision - 1), 'fork')
   const { revision, hash } = head.right

@@ -1,22 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { LogDamaged, LogFlaw } from './failure.ts'
+import type { LogDamaged, LogDefect } from './failure.ts'
 import { type Head, hashRecord, isWellFormed, type LogRecord, macOf, positionOf, previousHashOf } from './record.ts'
 import { type HasSha256, type Mac, sameBytes } from './seal.ts'
 
-/** Where a check begins. Without a hash, the first record's word is taken for what came before: its MAC vouches. */
+/** The position at which verification starts. Without a hash, the first record's previous hash is trusted, because its MAC covers it. */
 export type Start = Readonly<{ revision: number; hash?: Uint8Array }>
 
 const NO_HASH = new Uint8Array(0)
 
-/** Follows a log record by record; not for use after its first flaw. */
+/** Verifies a log record by record. Do not use it after it has reported a defect. */
 export interface RecordVerifier {
-  readonly check: (record: LogRecord) => LogFlaw | undefined
+  readonly check: (record: LogRecord) => LogDefect | undefined
   readonly revision: () => number
-  /** Where the log has come to. Before the first record of a start without a hash, the hash is empty. */
+  /** The head after the last verified record. After a start without a hash, its hash is empty until the first record. */
   readonly head: () => Head
 }
 
-/** Without `mac` (an auditor has no key) only the chain is followed. */
+/** Without `mac`, as for an auditor who has no key, only the hash chain is verified. */
 export const recordVerifier = (env: HasSha256, mac: Mac | undefined, start: Start): RecordVerifier => {
   let { revision, hash } = start
   return {
@@ -35,7 +35,7 @@ export const recordVerifier = (env: HasSha256, mac: Mac | undefined, start: Star
   }
 }
 
-/** Checks that `records` follow `head` without a gap, and gives the head that they lead to. */
+/** Checks that `records` follow `head` without a gap, and returns the new head. */
 export const verifyRecords = (
   env: HasSha256,
   head: Head,

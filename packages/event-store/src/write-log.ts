@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AppendRefusal, OpenFailure } from './failure.ts'
 import { sealMark } from './mark.ts'
-import { type LogOwner, openEventStore, partsOf } from './open-event-store.ts'
-import type { HasDisk } from './parts.ts'
+import { type LogOwner, openEventStore, contextOf } from './open-event-store.ts'
+import type { HasDisk } from './log-context.ts'
 import { DOMAIN, type HasSha256 } from './seal.ts'
 
-/** Records that are appended at once. */
+/** The size of the runs of records that are appended together. */
 const RUN_BYTES = 4 << 20
 
-/** Makes a log of `payloads` on an empty disk. `bootCounter`: how often the log that it replaces was opened. */
+/** Writes a log of `payloads` to an empty disk. `bootCounter` is the boot counter of the log that it replaces. */
 export const writeLog = async (
   env: HasDisk & HasSha256,
   owner: LogOwner,
@@ -36,5 +36,5 @@ export const writeLog = async (
   if (failure !== undefined) return failure
   if (E.isLeft(closed) || bootCounter <= store.bootCounter) return closed
   const mark = { ...head, previousRevision: head.revision, bootCounter, identity: owner.identity }
-  return env.disk.nvram.write(sealMark(partsOf(env, owner).seal, DOMAIN.cell, mark))()
+  return env.disk.nvram.write(sealMark(contextOf(env, owner).seal, DOMAIN.cell, mark))()
 }

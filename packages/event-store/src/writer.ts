@@ -10,9 +10,9 @@ import { sealMark } from './mark.ts'
 import { encodeRecord, type Head, type LogRecord, PAYLOAD_BYTES_MAX } from './record.ts'
 import { DOMAIN, type HasSha256, type Mac, type Seal } from './seal.ts'
 
-/** One batch takes no more commands once it holds this much. */
+/** A batch accepts no more commands once it reaches this size. */
 const BATCH_BYTES_MAX = 4 << 20
-/** What may wait for the disk. */
+/** The maximum number of bytes that may wait for the disk. */
 export const PENDING_BYTES_MAX = 64 << 20
 
 type Command = Readonly<{ _tag: 'command'; records: ReadonlyArray<LogRecord>; head: Head; bytes: number }>
@@ -25,7 +25,7 @@ type Upkeep = Readonly<{
 type Waiter = Readonly<{ revision: number; settle: (result: E.Either<StoreStopped, void>) => void }>
 type Stop = Readonly<{ reason: StoreFailure | Tagged<'StoreClosed'>; unknownUpTo: number }>
 
-export type WriterParts = HasSha256 &
+export type WriterOptions = HasSha256 &
   Readonly<{
     store: KeyValueStore
     nvram: Nvram
@@ -42,29 +42,29 @@ export interface Writer {
   readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => E.Either<AppendRefusal, Appended>
   readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
   readonly write: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreStopped, void>
-  /** Why nothing is taken any more, as what has not been written sees it. */
+  /** The failure for appends that were not written, once the writer has stopped. */
   readonly stopped: () => StoreStopped | undefined
   readonly onCommitted: (listener: (run: CommittedRun) => void) => Unsubscribe
   readonly onStopped: (listener: (reason: StoreFailure) => void) => Unsubscribe
-  /** Takes nothing more, and answers when all that was taken is on the disk or refused. */
+  /** Refuses further appends, and resolves when all accepted ones are durable or have failed. */
   readonly drain: () => Promise<void>
 }
 
 /**
- * The one writer of a log. At most one batch is under way; records that are appended meanwhile share the next. Each batch
- * brings the head in the store along, then the head file follows, then the appenders are answered. The first write that
- * fails is the last: LevelDB would acknowledge later ones and forget them.
+ * The single writer of a log, with group commit: one batch is written at a time, and records appended meanwhile share the next batch. Each
+ * batch also updates the head in the store. Then the head file is written, and then the appenders are notified. The writer stops at the
+ * first failed write, because LevelDB would acknowledge later writes and lose them.
  */
-export const startWriter = (parts: WriterParts): Writer => {
-  const { store, nvram, mac, seal, identity, bootCounter } = parts
+export const startWriter = (context: WriterOptions): Writer => {
+  const { store, nvram, mac, seal, identity, bootCounter } = context
   const committed = listenersOf<CommittedRun>()
   const stops = listenersOf<StoreFailure>()
   const queue: Array<Command | Upkeep> = []
   let waiters: Array<Waiter> = []
-  let speculative = parts.head
-  let durable = parts.head
+  let speculative = context.head
+  let durable = context.head
   let pendingBytes = 0
-  let underWay = parts.head.revision
+  let underWay = context.head.revision
   let stop: Stop | undefined
   let pump: Promise<void> | undefined
 
@@ -82,7 +82,7 @@ export const startWriter = (parts: WriterParts): Writer => {
     waiters = []
     for (const { revision, settle } of waiting) settle(E.left(refusalAt(why, revision)))
     for (const job of queue.splice(0)) if (job._tag === 'upkeep') job.settle(E.left(refusal(why)))
-    stops.tell(reason)
+    stops.emit(reason)
   }
 
   const settleUpTo = (revision: number): void => {
@@ -117,7 +117,7 @@ export const startWriter = (parts: WriterParts): Writer => {
     const remembered = await nvram.write(sealMark(seal, DOMAIN.cell, mark))()
     if (E.isLeft(remembered)) return failStop(remembered.left)
     durable = head
-    committed.tell({ from, records })
+    committed.emit({ from, records })
     settleUpTo(head.revision)
   }
 
@@ -129,7 +129,7 @@ export const startWriter = (parts: WriterParts): Writer => {
   }
 
   const runQueue = async (): Promise<void> => {
-    await Promise.resolve() // Whatever else is appended in this turn shares the first batch.
+    await Promise.resolve() // Wait a microtask, so that other appends of this turn share the first batch.
     for (let job = queue[0]; job !== undefined; job = queue[0]) {
       if (job._tag === 'command') await commit(takeCommands())
       else {
@@ -171,7 +171,7 @@ export const startWriter = (parts: WriterParts): Writer => {
     let head = speculative
     let bytes = 0
     for (const payload of payloads) {
-      const encoded = encodeRecord(parts, mac, head, payload)
+      const encoded = encodeRecord(context, mac, head, payload)
       head = encoded.head
       bytes += encoded.record.length
       records.push(encoded.record)

@@ -8,7 +8,7 @@ import { append, create, left, open, payload, reopen, right, texts } from './fix
 
 const full: StoreFailure = { _tag: 'StoreFull' }
 
-test('what was appended is read back in order, also after closing and opening', async (t) => {
+test('appended records are read back in order, also after reopening', async (t) => {
   const disk = memoryDisk()
   const log = await create(disk)
   await append(log, 'a', 'b')
@@ -31,7 +31,7 @@ test('a reader may stop early', async (t) => {
   t.deepEqual(seen, [0, 1])
 })
 
-test('the head moves at once for those who decide, and when synced for those who answer', async (t) => {
+test('the speculative head advances at once, and the durable head after the sync', async (t) => {
   const log = await create(memoryDisk())
   const appended = right(log.append(0, [payload('a'), payload('b')]))
   t.is(appended.from, 0)
@@ -42,7 +42,7 @@ test('the head moves at once for those who decide, and when synced for those who
   t.deepEqual(log.durableHead(), appended.head)
 })
 
-test('who expects another revision than there is learns which there is, and appends nothing', async (t) => {
+test('an append with the wrong expected revision is refused with the actual one', async (t) => {
   const log = await create(memoryDisk())
   await append(log, 'a')
   t.deepEqual(left(log.append(0, [payload('b')])), { _tag: 'RevisionConflict', expected: 0, actual: 1 })
@@ -50,7 +50,7 @@ test('who expects another revision than there is learns which there is, and appe
   t.deepEqual(await texts(log), ['a'])
 })
 
-test('nothing to append is durable when all before it is', async (t) => {
+test('an empty append is durable when all earlier records are', async (t) => {
   const log = await create(memoryDisk())
   const first = right(log.append(0, [payload('a')]))
   const nothing = right(log.append(1, []))
@@ -58,13 +58,13 @@ test('nothing to append is durable when all before it is', async (t) => {
   t.is(log.durableHead().revision, 1)
 })
 
-test('commands that come while a batch is under way share the next one', async (t) => {
+test('commands that arrive during a write share the next batch', async (t) => {
   const batches: Array<number> = []
   const { opened, release } = gate()
   let held = false
   const disk = interfering(memoryDisk(), ({ what, operations }) => {
     if (what === 'cell') return undefined
-    batches.push(operations.length - 1) // One of them is the head.
+    batches.push(operations.length - 1) // One of the operations writes the head.
     return held ? opened : undefined
   })
   const log = await create(disk)
@@ -80,7 +80,7 @@ test('commands that come while a batch is under way share the next one', async (
   t.deepEqual(batches, [2, 3])
 })
 
-test('the head file is written after the batch, and the answer leaves after both', async (t) => {
+test('the head file is written after the batch, and before the acknowledgement', async (t) => {
   const steps: Array<string> = []
   const disk = interfering(memoryDisk(), ({ what }) => void steps.push(what))
   const log = await create(disk)
@@ -91,7 +91,7 @@ test('the head file is written after the batch, and the answer leaves after both
   t.deepEqual(steps, ['batch', 'cell', 'committed', 'answered'])
 })
 
-test('committed runs come in order, whole, and until the listener leaves', async (t) => {
+test('a listener receives complete committed runs in order until it unsubscribes', async (t) => {
   const log = await create(memoryDisk())
   const runs: Array<ReadonlyArray<number>> = []
   const leave = log.onCommitted(({ from, records }) => void runs.push([from, records.length]))
@@ -107,7 +107,7 @@ test('committed runs come in order, whole, and until the listener leaves', async
   ])
 })
 
-test('the first failed write is the last: later ones are refused though the disk would take them', async (t) => {
+test('after a failed write, later appends are refused even if the disk recovers', async (t) => {
   let failure: StoreFailure | undefined
   const disk = memoryDisk()
   const log = await create(interfering(disk, () => failure))
@@ -129,7 +129,7 @@ test('the first failed write is the last: later ones are refused though the disk
   t.deepEqual(await texts(await reopen(disk)), ['kept'])
 })
 
-test('what waited behind the failed write was not written, and is told so', async (t) => {
+test('appends queued behind a failed write are reported as not written', async (t) => {
   const { opened, release } = gate()
   let broken = false
   const disk = interfering(memoryDisk(), async () => {
@@ -150,7 +150,7 @@ test('what waited behind the failed write was not written, and is told so', asyn
   t.like(left(await snapshot), { _tag: 'StoreStopped', outcome: 'not-written' })
 })
 
-test('a head file that cannot be written stops the log; the batch before it counts at the next opening', async (t) => {
+test('a failed head file write stops the log, and its batch is present after reopening', async (t) => {
   let failing = false
   const disk = memoryDisk()
   const log = await create(interfering(disk, ({ what }) => (failing && what === 'cell' ? full : undefined)))
@@ -162,7 +162,7 @@ test('a head file that cannot be written stops the log; the batch before it coun
   t.deepEqual(await texts(await reopen(disk)), ['kept', 'stored, unknown'])
 })
 
-test('closing waits for what was appended and takes nothing more', async (t) => {
+test('closing waits for pending appends and refuses new ones', async (t) => {
   const disk = memoryDisk()
   const log = await create(disk)
   const appended = right(log.append(0, [payload('a')]))
@@ -174,7 +174,7 @@ test('closing waits for what was appended and takes nothing more', async (t) => 
   t.deepEqual(await texts(await reopen(disk)), ['a'])
 })
 
-test('a payload has a limit', async (t) => {
+test('a payload above the size limit is refused', async (t) => {
   const log = await create(memoryDisk())
   right(await right(log.append(0, [new Uint8Array(PAYLOAD_BYTES_MAX)])).durable())
   const tooLarge = new Uint8Array(PAYLOAD_BYTES_MAX + 1)
@@ -186,7 +186,7 @@ test('a payload has a limit', async (t) => {
   t.is(log.speculativeHead().revision, 1)
 })
 
-test('a disk that does not keep up refuses more, and takes it again later', async (t) => {
+test('appends are refused while too much waits for a slow disk, and accepted again later', async (t) => {
   const { opened, release } = gate()
   let held = false
   const log = await create(interfering(memoryDisk(), () => (held ? opened : undefined)))

@@ -16,7 +16,7 @@ const diskOf = async (entries: ReadonlyArray<StoreEntry>, cell: Uint8Array): Pro
   return disk
 }
 
-/** A closed log of a few batches, as the bytes it left: with a snapshot, or without. */
+/** The stored bytes of a closed log with a few batches, and optionally a snapshot. */
 const logBytes = async (batches: ReadonlyArray<ReadonlyArray<string>>, snapshotAt: number | undefined) => {
   const disk = memoryDisk()
   const log = await create(disk)
@@ -57,7 +57,7 @@ const withByte = (bytes: Uint8Array, at: number, change: number): Uint8Array => 
 }
 
 testProp(
-  'any single byte changed in any key or value is noticed and named, and nothing altered is served',
+  'a changed byte in any key or value is reported, and no altered record is returned',
   [batches, fc.boolean(), fc.boolean(), fc.boolean(), fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 })],
   async (t, written, withSnapshot, fromSnapshot, inKey, entrySeed, byteSeed, change) => {
     const truth = written.flat()
@@ -80,7 +80,7 @@ testProp(
 )
 
 testProp(
-  'any entry that is gone, doubled or swapped with another is noticed and named',
+  'any deleted, duplicated or swapped entry is reported',
   [batches, fc.constantFrom('gone', 'doubled', 'swapped'), fc.nat(), fc.nat()],
   async (t, written, how, first, second) => {
     const { entries, cell } = await logBytes(written, undefined)
@@ -99,7 +99,7 @@ testProp(
 )
 
 testProp(
-  'any single byte changed in the cell is noticed and named',
+  'any changed byte in the head file is reported',
   [batches, fc.nat(), fc.integer({ min: 1, max: 255 })],
   async (t, written, byteSeed, change) => {
     const { entries, cell } = await logBytes(written, undefined)
@@ -109,7 +109,7 @@ testProp(
 )
 
 testProp(
-  'an older copy of the store is a rollback, of the cell a damaged head file',
+  'an older store is reported as a rollback, and an older head file as damaged',
   [batches, fc.nat()],
   async (t, written, seed) => {
     fc.pre(written.length > 2)

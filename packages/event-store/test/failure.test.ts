@@ -1,25 +1,34 @@
 import test from 'ava'
 import { describeOpenFailure, type OpenFailure } from '../src/failure.ts'
 
-const said = (failure: OpenFailure): string => describeOpenFailure(failure, 'hsm-one')
+const messageOf = (failure: OpenFailure): string => describeOpenFailure(failure, 'hsm-one')
 
-test('a failure is told in a sentence that says what happened and where', (t) => {
-  t.is(said({ _tag: 'StoreLocked' }), 'The log of hsm-one is open in another process.')
-  t.is(said({ _tag: 'StoreMissing' }), 'There is no log of hsm-one here.')
-  t.is(said({ _tag: 'LogDamaged', position: 41, what: 'gap' }), 'The log of hsm-one is damaged: record 41 is missing.')
+test('a failure message says what happened and where', (t) => {
+  t.is(messageOf({ _tag: 'StoreLocked' }), 'The log of hsm-one is open in another process.')
+  t.is(messageOf({ _tag: 'StoreMissing' }), 'There is no log of hsm-one here.')
   t.is(
-    said({ _tag: 'LogRolledBack', remembered: 12, found: 1 }),
+    messageOf({ _tag: 'LogDamaged', position: 41, what: 'gap' }),
+    'The log of hsm-one is damaged: record 41 is missing.',
+  )
+  t.is(
+    messageOf({ _tag: 'LogRolledBack', remembered: 12, found: 1 }),
     'The log of hsm-one went back in time: it holds 1 record where 12 records had been acknowledged. An older copy, or a lost tail.',
   )
-  t.is(said({ _tag: 'LogMissing', remembered: 3 }), 'The log of hsm-one is gone: its head file remembers 3 records.')
   t.is(
-    said({ _tag: 'LogForeign', expected: 'hsm-one', found: 'hsm-two' }),
+    messageOf({ _tag: 'LogMissing', remembered: 3 }),
+    'The log of hsm-one is gone: its head file remembers 3 records.',
+  )
+  t.is(
+    messageOf({ _tag: 'LogForeign', expected: 'hsm-one', found: 'hsm-two' }),
     'The log in the folder of hsm-one belongs to hsm-two.',
   )
-  t.is(said({ _tag: 'HeadFileDamaged', what: 'rolled-back' }), "The head file of hsm-one's log is older than the log.")
+  t.is(
+    messageOf({ _tag: 'HeadFileDamaged', what: 'rolled-back' }),
+    "The head file of hsm-one's log is older than the log.",
+  )
 })
 
-test('no failure is told like another', (t) => {
+test('every failure has a distinct message', (t) => {
   const failures: ReadonlyArray<OpenFailure> = [
     ...(['StoreLocked', 'StoreMissing', 'StoreDamaged', 'StoreFull', 'StoreUnavailable'] as const).map((_tag) => ({
       _tag,
@@ -34,11 +43,11 @@ test('no failure is told like another', (t) => {
       (what) => ({ _tag: 'HeadFileDamaged', what }) as const,
     ),
   ]
-  t.is(new Set(failures.map(said)).size, failures.length)
+  t.is(new Set(failures.map(messageOf)).size, failures.length)
 })
 
-test('of the cause of a failure only its code is said', (t) => {
+test('a failure message includes only the error code of its cause', (t) => {
   const cause = Object.assign(new Error('password1'), { code: 'EPERM' })
-  t.is(said({ _tag: 'StoreUnavailable', cause }), "The files of hsm-one's log cannot be read or written (EPERM).")
-  t.false(said({ _tag: 'StoreUnavailable', cause: new Error('password1') }).includes('password1'))
+  t.is(messageOf({ _tag: 'StoreUnavailable', cause }), "The files of hsm-one's log cannot be read or written (EPERM).")
+  t.false(messageOf({ _tag: 'StoreUnavailable', cause: new Error('password1') }).includes('password1'))
 })

@@ -3,10 +3,10 @@ import type { Disk, KeyValueStore, StoreFailure, StoreOperation } from '@hsmlab/
 
 type Write = Readonly<{ what: 'batch' | 'cell'; operations: ReadonlyArray<StoreOperation> }>
 
-/** Asked before each write: a failure answers in its place, a promise holds it back. */
+/** Called before each write. A returned failure replaces the write's result, and a promise delays the write. */
 export type Interference = (write: Write) => StoreFailure | undefined | Promise<StoreFailure | undefined>
 
-/** `disk` with a hand on its writes. */
+/** Wraps `disk` so that its writes can be failed or delayed. */
 export const interfering = (disk: Disk, interfere: Interference): Disk => {
   const store = (inner: KeyValueStore): KeyValueStore => ({
     ...inner,
@@ -30,7 +30,7 @@ export const interfering = (disk: Disk, interfere: Interference): Disk => {
   }
 }
 
-/** Held back until `release` is called. */
+/** A promise that stays pending until `release` is called. */
 export const gate = () => {
   let release = (): void => undefined
   const opened = new Promise<undefined>((resolve) => {

@@ -14,7 +14,7 @@ export const macKey = new Uint8Array(32).fill(7)
 export const open = (disk: Disk, options: Partial<OpenOptions> = {}): Promise<Either<OpenFailure, EventStore>> =>
   openEventStore({ disk, primitives }, { create: false, macKey, identity: 'hsm-one', ...options })()
 
-/** The right value, for steps that a test takes for granted. */
+/** Unwraps the result of a step that must succeed. */
 export const right = <Result>(result: Either<{ readonly _tag: string }, Result>): Result => {
   if (E.isLeft(result)) throw new Error(`unexpected ${JSON.stringify(result.left)}`)
   return result.right

@@ -8,7 +8,7 @@ const storeOf = (revision: number) => ({
   saveSnapshot: () => async () => E.right(undefined),
 })
 
-test('a log that stops while a snapshot is taken costs the snapshot, and its owner closes in peace', async (t) => {
+test('a log that stops during a snapshot loses only the snapshot, and closes normally', async (t) => {
   const failures: string[] = []
   const keeper = keepSnapshots(storeOf(10), {
     covered: 0,

@@ -17,20 +17,20 @@ const closedLog = async (identity: string, ...batches: ReadonlyArray<string>): P
   return disk
 }
 
-/** As above, written on a disk that forgets the cell from batch `rememberedUntil` on. */
+/** Like `closedLog`, but the head file is not updated from batch `rememberedUntil` on. */
 const withOldCell = async (rememberedUntil: number, ...batches: ReadonlyArray<string>): Promise<Disk> => {
   const older = await closedLog('hsm-one', ...batches.slice(0, rememberedUntil))
   return mixed(await closedLog('hsm-one', ...batches), older)
 }
 
-test('a log is not made unless its owner says so', async (t) => {
+test('a log is created only on request', async (t) => {
   const disk = memoryDisk()
   t.deepEqual(left(await open(disk)), { _tag: 'StoreMissing' })
   right(await (await create(disk)).close()())
   await reopen(disk)
 })
 
-test('asking to make a log that is there opens it', async (t) => {
+test('creating a log that already exists opens it', async (t) => {
   const disk = await closedLog('hsm-one', 'a')
   t.deepEqual(await texts(await create(disk)), ['a'])
 })
@@ -47,20 +47,20 @@ test('a log that could not be opened is not kept locked', async (t) => {
   t.deepEqual(await texts(await reopen(disk)), ['a'])
 })
 
-test('a store that is gone is missed, even when its owner asks to make one', async (t) => {
+test('a deleted store is reported as missing, even with create set', async (t) => {
   const disk = mixed(memoryDisk(), await closedLog('hsm-one', 'a', 'b'))
   t.deepEqual(left(await open(disk, { create: true })), { _tag: 'LogMissing', remembered: 2 })
   t.deepEqual(left(await open(disk)), { _tag: 'LogMissing', remembered: 2 })
 })
 
-test('an emptied store is missed as well', async (t) => {
+test('an emptied store is reported as missing', async (t) => {
   const emptied = memoryDisk()
   right(await right(await emptied.open(true)()).close()())
   const disk = mixed(emptied, await closedLog('hsm-one', 'a', 'b'))
   t.deepEqual(left(await open(disk, { create: true })), { _tag: 'LogMissing', remembered: 2 })
 })
 
-test('an older copy of the store is told with what it should hold and what it holds', async (t) => {
+test('an older copy of the store is reported with the expected and the actual length', async (t) => {
   const disk = mixed(await closedLog('hsm-one', 'a'), await closedLog('hsm-one', 'a', 'b', 'c'))
   t.deepEqual(left(await open(disk)), { _tag: 'LogRolledBack', remembered: 3, found: 1 })
 })
@@ -75,7 +75,7 @@ test('another history that is longer is a fork', async (t) => {
   t.deepEqual(left(await open(disk)), { _tag: 'LogDamaged', position: 0, what: 'fork' })
 })
 
-test('the log of another HSM is named, under the same MAC key and under its own', async (t) => {
+test('the log of another HSM is reported as foreign, with either MAC key', async (t) => {
   const mine = await closedLog('hsm-one', 'a')
   t.deepEqual(left(await open(mixed(await closedLog('hsm-two', 'a'), mine))), {
     _tag: 'LogForeign',
@@ -89,27 +89,27 @@ test('the log of another HSM is named, under the same MAC key and under its own'
   t.deepEqual(left(await open(mixed(other, mine))), { _tag: 'LogForeign', expected: 'hsm-one', found: 'hsm-two' })
 })
 
-test('a head file that is gone is noticed', async (t) => {
+test('a missing head file is detected', async (t) => {
   const disk = mixed(await closedLog('hsm-one', 'a'), memoryDisk())
   t.deepEqual(left(await open(disk, { create: true })), { _tag: 'HeadFileDamaged', what: 'missing' })
 })
 
-test('a head file that is gone is noticed before the first record, too', async (t) => {
+test('a missing head file is detected even for an empty log', async (t) => {
   const disk = mixed(await closedLog('hsm-one'), memoryDisk())
   t.deepEqual(left(await open(disk)), { _tag: 'HeadFileDamaged', what: 'missing' })
 })
 
-test('a head file one batch behind is what a crash leaves, two batches behind it is an older copy', async (t) => {
+test('a head file may be one batch behind, as after a crash, but not two', async (t) => {
   t.deepEqual(await texts(await reopen(await withOldCell(2, 'a', 'b', 'c'))), ['a', 'b', 'c'])
   t.deepEqual(left(await open(await withOldCell(1, 'a', 'b', 'c'))), { _tag: 'HeadFileDamaged', what: 'rolled-back' })
 })
 
-test('the wrong MAC key opens nothing', async (t) => {
+test('a log cannot be opened with the wrong MAC key', async (t) => {
   const disk = await closedLog('hsm-one', 'a')
   t.deepEqual(left(await open(disk, { macKey: new Uint8Array(32) })), { _tag: 'HeadFileDamaged', what: 'mac' })
 })
 
-test('making a log may fail at any write and be tried again', async (t) => {
+test('creating a log can be retried after a failure at any write', async (t) => {
   for (let failing = 1; failing <= 3; failing++) {
     const disk = memoryDisk()
     let writes = 0
@@ -134,7 +134,7 @@ test('an inspection sees the whole history and changes nothing, not even the boo
   t.is((await reopen(disk)).bootCounter, 2)
 })
 
-test('an inspection names what opening would name', async (t) => {
+test('an inspection reports the same damage as opening', async (t) => {
   const inspect = (disk: Disk) => inspectLog({ disk, ...env }, { macKey, identity: 'hsm-one' })()
   const rolledBack = mixed(await closedLog('hsm-one', 'a'), await closedLog('hsm-one', 'a', 'b', 'c'))
   t.deepEqual(left(await inspect(rolledBack)), { _tag: 'LogRolledBack', remembered: 3, found: 1 })

@@ -48,7 +48,7 @@ test('the hash of a record is SHA-256 over 01, the hash before, the position and
   t.is(record.length, RECORD_OVERHEAD_BYTES + 5)
 })
 
-test('the parts of a record are what it was made of, up to positions of 53 bits', (t) => {
+test('the fields of a record are read back, for positions of up to 53 bits', (t) => {
   const revision = Number.MAX_SAFE_INTEGER - 1
   const { record, head } = encodeRecord(env, mac, { revision, hash: genesis.hash }, payload('event'))
   t.is(positionOf(record), revision)
@@ -61,7 +61,7 @@ test('each identity has a genesis of its own', (t) => {
   t.notDeepEqual(genesisHash(env, 'hsm-one'), genesisHash(env, 'hsm-two'))
 })
 
-test('a run of records is verified without the MAC key, from wherever it begins', (t) => {
+test('a run of records is verified from any position without the MAC key', (t) => {
   const { records, head } = chainOf(['a', 'b', 'c', 'd'])
   t.deepEqual(right(verifyRecords(env, genesis, records)), head)
   const middle = right(verifyRecords(env, genesis, records.slice(0, 2)))
@@ -75,16 +75,16 @@ test('a changed, removed, reordered, foreign or shortened record is located', (t
   const altered = Uint8Array.from(b)
   altered[RECORD_OVERHEAD_BYTES] = 0x78
   const foreign = chainOf(['a'], emptyLog(env, 'hsm-two')).records
-  const flaw = (run: ReadonlyArray<LogRecord>, key = macUnder(env, macKey)) =>
+  const defect = (run: ReadonlyArray<LogRecord>, key = macUnder(env, macKey)) =>
     left(verifyRecords(env, genesis, run, key))
-  t.deepEqual(flaw([a, altered, c, d]), { _tag: 'LogDamaged', position: 1, what: 'mac' })
+  t.deepEqual(defect([a, altered, c, d]), { _tag: 'LogDamaged', position: 1, what: 'mac' })
   t.deepEqual(left(verifyRecords(env, genesis, [a, altered, c])), { _tag: 'LogDamaged', position: 2, what: 'chain' })
-  t.deepEqual(flaw([a, c, d]), { _tag: 'LogDamaged', position: 1, what: 'chain' })
-  t.deepEqual(flaw([a, b, d, c]), { _tag: 'LogDamaged', position: 2, what: 'chain' })
-  t.deepEqual(flaw([a, b, b]), { _tag: 'LogDamaged', position: 2, what: 'chain' })
-  t.deepEqual(flaw(foreign), { _tag: 'LogDamaged', position: 0, what: 'chain' })
-  t.deepEqual(flaw([a.subarray(0, 72)]), { _tag: 'LogDamaged', position: 0, what: 'malformed' })
-  t.deepEqual(flaw([a], macUnder(env, new Uint8Array(32))), { _tag: 'LogDamaged', position: 0, what: 'mac' })
+  t.deepEqual(defect([a, c, d]), { _tag: 'LogDamaged', position: 1, what: 'chain' })
+  t.deepEqual(defect([a, b, d, c]), { _tag: 'LogDamaged', position: 2, what: 'chain' })
+  t.deepEqual(defect([a, b, b]), { _tag: 'LogDamaged', position: 2, what: 'chain' })
+  t.deepEqual(defect(foreign), { _tag: 'LogDamaged', position: 0, what: 'chain' })
+  t.deepEqual(defect([a.subarray(0, 72)]), { _tag: 'LogDamaged', position: 0, what: 'malformed' })
+  t.deepEqual(defect([a], macUnder(env, new Uint8Array(32))), { _tag: 'LogDamaged', position: 0, what: 'mac' })
 })
 
 testProp(

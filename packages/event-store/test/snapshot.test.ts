@@ -32,7 +32,7 @@ const revisionsIn = async (disk: Disk): Promise<ReadonlyArray<number>> => {
   return found
 }
 
-/** What a replay is handed when `disk` is opened; it takes only snapshots that `accept` accepts. */
+/** Opens `disk`, and returns the snapshot and records that the replay received. `accept` selects the usable snapshots. */
 const replayed = async (disk: Disk, accept: (revision: number) => boolean = () => true) => {
   const steps: Array<string | number> = []
   const replay = {
@@ -52,13 +52,13 @@ test('a replay starts from the newest snapshot', async (t) => {
   t.deepEqual((await replayed(await logWithSnapshots(2, 4))).steps, ['state at 4', 4])
 })
 
-test('a snapshot that its owner cannot read any more is passed over', async (t) => {
+test('a snapshot that its owner cannot decode is skipped', async (t) => {
   const disk = await logWithSnapshots(2, 4)
   t.deepEqual((await replayed(disk, (revision) => revision < 4)).steps, ['state at 2', 2, 3, 4])
   t.deepEqual((await replayed(disk, () => false)).steps, [0, 1, 2, 3, 4])
 })
 
-test('a damaged snapshot is dropped, and the one before it serves', async (t) => {
+test('a damaged snapshot is dropped, and the previous one is used', async (t) => {
   const disk = await logWithSnapshots(2, 4)
   await damage(disk, snapshotKey(4))
   t.deepEqual(await replayed(disk), { steps: ['state at 2', 2, 3, 4], dropped: 1 })
@@ -70,12 +70,12 @@ test('two snapshots are kept', async (t) => {
   t.deepEqual(await revisionsIn(await logWithSnapshots(5, 5, 5)), [5])
 })
 
-test('a snapshot of the empty log and one at the head are sound', async (t) => {
+test('snapshots of the empty log and at the head are valid', async (t) => {
   t.deepEqual((await replayed(await logWithSnapshots(0))).steps, ['state at 0', 0, 1, 2, 3, 4])
   t.deepEqual((await replayed(await logWithSnapshots(5))).steps, ['state at 5'])
 })
 
-test('the latest snapshot is told with its place in the log', async (t) => {
+test('the latest snapshot is returned with its revision', async (t) => {
   const disk = await logWithSnapshots(2, 4)
   const log = await reopen(disk)
   const latest = right(await log.latestSnapshot()())

@@ -1,6 +1,6 @@
 import { type CallError, type HasClock, type HasRandom, inTime, type ProgramLoss, type Strike } from '@hsmlab/ports'
 import { type Fault, type FaultState, faultArguments, millisOf, namesAction, percentOf } from '@hsmlab/protocol/local'
-import { diceOf } from './dice.ts'
+import { rngOf } from './rng.ts'
 
 export type Api = 'pkcs11' | 'aws'
 
@@ -15,7 +15,7 @@ type Given = Readonly<{
   after?: boolean
 }>
 
-/** One fault, and how far it has counted. */
+/** One fault and its counters. */
 type Rule = {
   readonly pattern: string
   readonly percent: number
@@ -23,12 +23,12 @@ type Rule = {
   readonly error: CallError | undefined
   readonly loss: ProgramLoss | undefined
   readonly isAfter: boolean
-  /** It has `nth` or `times`. */
+  /** True if the fault has `nth` or `times`. */
   readonly isCounting: boolean
-  /** The matching calls that still pass before the first strike. */
+  /** The number of matching calls that still pass before the fault first applies. */
   passing: number
   strikesLeft: number
-  /** Each ends the delay of one struck call. */
+  /** One function for each delayed call, which ends its delay. */
   readonly waiting: Set<() => void>
 }
 
@@ -58,31 +58,31 @@ const ruleIn = (api: Api, fault: Fault): Rule | undefined => {
 }
 
 export interface CallFaults {
-  /** A fault that was in the last list too keeps its count. */
+  /** A fault that was also in the previous list keeps its counters. */
   readonly set: (state: FaultState) => void
   readonly isAny: () => boolean
-  /** Counts the call, unless a service has made it. */
+  /** Returns the faults that apply to a call. Calls that another service made are not counted. */
   readonly strikes: (name: string, isDirect: boolean) => Readonly<Record<'before' | 'after', Strike | undefined>>
 }
 
-/** Decides which calls `hsmlab chaos call` or `hsmlab chaos aws` strikes. */
+/** Decides which calls `hsmlab chaos call` and `hsmlab chaos aws` affect. */
 export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): CallFaults => {
-  const dice = diceOf(random)
+  const rng = rngOf(random)
   let rules: ReadonlyMap<string, Rule> = new Map()
 
-  /** Each fault counts for itself, so that no other one moves its address. */
+  /** Each fault has its own counter, so that other faults cannot change which call it hits. */
   const isDue = (rule: Rule, name: string, isDirect: boolean): boolean => {
     if (rule.strikesLeft === 0 || (rule.isCounting && !isDirect) || !namesAction(rule.pattern, name)) return false
     if (rule.passing > 0) {
       rule.passing -= 1
       return false
     }
-    if (!dice.happens(rule.percent)) return false
+    if (!rng.happens(rule.percent)) return false
     rule.strikesLeft -= 1
     return true
   }
 
-  /** Healing a fault that counts calls lets its calls go on, so that the product need not wait for them to stop. */
+  /** Healing a counting fault releases its delayed calls, so that hsmlab does not wait for them when it stops. */
   const delay = async ({ latencyMillis, isCounting, waiting }: Rule): Promise<void> => {
     let end = (): void => undefined
     const healed = new Promise<void>((resolve) => (end = resolve))
@@ -91,7 +91,7 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
     waiting.delete(end)
   }
 
-  /** Delays add up as far as the first error. */
+  /** Delays are summed up to the first fault with an error. */
   const strikeOf = (due: ReadonlyArray<Rule>): Strike | undefined => {
     if (due.length === 0) return undefined
     const failing = due.findIndex(({ error }) => error !== undefined)

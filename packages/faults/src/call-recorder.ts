@@ -2,7 +2,7 @@ import type { Clock, WatchedCall } from '@hsmlab/ports'
 import type { ProgramCall, Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
-/** A recording keeps this many calls, and after them this many more that failed or were struck. */
+/** A recording keeps this many calls, and then up to as many more that failed or were hit by a fault. */
 export const RECORDED_MAX = 10_000
 export const FAILED_MAX = 1_000
 const REASON_LENGTH_MAX = 300
@@ -15,7 +15,7 @@ export interface CallRecorder {
   readonly stop: () => void
   readonly isOn: () => boolean
   readonly recording: () => Recording
-  /** Notes that a call has arrived. Answers with the function for its end. */
+  /** Records the start of a call. Returns the function that records its end. */
   readonly note: (name: string, isStruck: boolean) => WatchedCall['end']
 }
 

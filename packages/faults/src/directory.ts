@@ -1,14 +1,14 @@
 import type { Subject } from '@hsmlab/ports'
 import { type HsmAddress, isServiceName, type Place } from '@hsmlab/protocol/local'
 
-/** One end of a link, by all its names: an HSM and its zone. */
+/** One end of a link, as all the places that it belongs to, such as an HSM and its zone. */
 export type End = ReadonlyArray<Place>
 
 const NOWHERE: End = []
 
 /**
- * Finds the end that serves a subject. Subjects name HSMs and hsm-nodes (`rack`); `hsms` tells the HSM of an address. Unknown subjects
- * and the feed are at no place: only faults between a place and everything else affect them.
+ * Finds the end that serves a subject. Subjects name HSMs and hsm-nodes (`rack`), and `hsms` maps addresses to HSMs. Unknown subjects and
+ * the feed belong to no place, so only faults between a place and everything else affect them.
  */
 export const directoryOf = (hsms: ReadonlyArray<HsmAddress>): ((at: Subject) => End) => {
   const byAddress = new Map<string, End>(

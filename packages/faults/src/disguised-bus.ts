@@ -2,16 +2,19 @@ import { canonicalJson, parseJson, utf8Bytes, utf8Text } from '@hsmlab/event-sou
 import type { Bus } from '@hsmlab/ports'
 
 const withCertificate = (hello: Uint8Array, clusterCertificate: string): Uint8Array => {
-  const told = parseJson(utf8Text(hello))
-  return typeof told === 'object' && told !== null ? utf8Bytes(canonicalJson({ ...told, clusterCertificate })) : hello
+  const parsed = parseJson(utf8Text(hello))
+  return typeof parsed === 'object' && parsed !== null
+    ? utf8Bytes(canonicalJson({ ...parsed, clusterCertificate }))
+    : hello
 }
 
 /** The bus of an HSM that shows clients a foreign certificate while `disguised` is true. */
 export const disguisedBus = (bus: Bus, disguised: () => boolean, foreignCertificate: () => string): Bus => {
-  const shown = (hello: Uint8Array): Uint8Array => (disguised() ? withCertificate(hello, foreignCertificate()) : hello)
+  const disguise = (hello: Uint8Array): Uint8Array =>
+    disguised() ? withCertificate(hello, foreignCertificate()) : hello
   return {
     ...bus,
     serve: (at, answer) =>
-      bus.serve(at, at.endsWith('.hello') ? async (message) => shown(await answer(message)) : answer),
+      bus.serve(at, at.endsWith('.hello') ? async (message) => disguise(await answer(message)) : answer),
   }
 }

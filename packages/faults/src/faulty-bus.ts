@@ -20,7 +20,7 @@ export type BusFault = Readonly<{
   feedDown: boolean
 }>
 
-export type FaultyBusPart = Readonly<{ fault: () => BusFault; gate: Gate; clock: Clock }>
+export type FaultyBusOptions = Readonly<{ fault: () => BusFault; gate: Gate; clock: Clock }>
 
 /** A follower checks this often whether the feed is back. */
 const FEED_POLL_MILLIS = 50
@@ -51,7 +51,7 @@ const askThrough =
       there.carry(question, (copy) => void arrived(copy))
     })
 
-const faultyRequests = (bus: Bus, { fault, gate, clock }: FaultyBusPart): Requests => {
+const faultyRequests = (bus: Bus, { fault, gate, clock }: FaultyBusOptions): Requests => {
   const ask = (to: Subject, message: Uint8Array, timeoutMillis: number): TaskEither<RequestFailure, Uint8Array> => {
     const links = fault().links?.to(to)
     if (links === undefined) return bus.request(to, message, timeoutMillis)
@@ -94,7 +94,7 @@ const through = (link: Link, message: Uint8Array, clock: Clock): Promise<Uint8Ar
   })
 
 /** A lost publication fails. Followers get every message, some of them late. */
-const faultyFeed = (bus: Bus, { fault, gate, clock }: FaultyBusPart): Feed => ({
+const faultyFeed = (bus: Bus, { fault, gate, clock }: FaultyBusOptions): Feed => ({
   lasting: bus.lasting,
   reachOf: (stream) => (isCutOff(fault()) ? async () => E.left(DOWN) : bus.reachOf(stream)),
   publish: (stream, entry) => {
@@ -121,17 +121,17 @@ const faultyFeed = (bus: Bus, { fault, gate, clock }: FaultyBusPart): Feed => ({
     }),
 })
 
-/** The bus of one end, with its faults. Without a fault it costs one or two looks at a variable. */
-export const faultyBus = (bus: Bus, part: FaultyBusPart): Bus => {
-  const { fault, gate } = part
+/** Wraps the bus of one end with its faults. Without a fault, the overhead is one or two variable reads. */
+export const faultyBus = (bus: Bus, options: FaultyBusOptions): Bus => {
+  const { fault, gate } = options
   const send = (to: Subject, message: Uint8Array): void => {
     const links = fault().links?.to(to)
     if (links === undefined) bus.send(to, message)
     else links.there.carry(message, (copy) => bus.send(to, copy))
   }
   return {
-    ...faultyRequests(bus, part),
-    ...faultyFeed(bus, part),
+    ...faultyRequests(bus, options),
+    ...faultyFeed(bus, options),
     afterInput: bus.afterInput,
     send: (to, message) => {
       if (gate.isClosed()) {

@@ -2,7 +2,7 @@ import type { CryptoEngine } from '@hsmlab/crypto'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
 import type { Fault, FaultState, Place, ServicePlace } from '@hsmlab/protocol/local'
-import { type Dice, diceOf } from './dice.ts'
+import { type Rng, rngOf } from './rng.ts'
 import { directoryOf, type End } from './directory.ts'
 import { type BusFault, faultyBus } from './faulty-bus.ts'
 import { type ClockFault, clockFaultOf, faultyClock } from './faulty-clock.ts'
@@ -60,7 +60,7 @@ type Stand = Readonly<{
   own: () => ReadonlyArray<Fault>
 }>
 
-const standAt = (own: End, { bus, clock }: FaultyPorts, dice: Dice): Stand => {
+const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
   const held = gate()
   let clockFault: ClockFault = { skewMicros: 0, frozenAtMicros: undefined }
   let busFault = CALM
@@ -71,7 +71,7 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, dice: Dice): Stand => {
       faults = state.faults.filter((fault) => isAt(fault, own))
       clockFault = clockFaultOf(faults, clock, clockFault)
       busFault = {
-        links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), clock, dice),
+        links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), clock, rng),
         feedDown: state.faults.some(({ fault }) => fault === 'feed-down'),
       }
       held.set(state.faults.some((fault) => pauses(fault, own)))
@@ -85,9 +85,9 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, dice: Dice): Stand => {
   }
 }
 
-/** Wraps the ports of a service. They pass everything on until `set` brings a fault. */
+/** Wraps the ports of a service. They are transparent until `set` injects a fault. */
 export const faultyService = (place: ServicePlace, ports: FaultyPorts & HasRandom): FaultyService => {
-  const stand = standAt([place], ports, diceOf(ports.random))
+  const stand = standAt([place], ports, rngOf(ports.random))
   return {
     set: stand.set,
     ports: stand.ports,
@@ -97,15 +97,15 @@ export const faultyService = (place: ServicePlace, ports: FaultyPorts & HasRando
 }
 
 /**
- * Wraps the ports of a zone's hsm-node. Each HSM can have faults of its own. `foreignCertificate`: a certificate in PEM from a
- * CA that no customer of this product uses.
+ * Wraps the ports of a zone's hsm-node. Each HSM can have its own faults. `foreignCertificate` returns a PEM certificate from a CA that no
+ * cluster of this instance uses.
  */
 export const faultyHsmNode = (
   zone: AvailabilityZone,
   ports: FaultyPorts & HasRandom,
   foreignCertificate: () => string,
 ): FaultyHsmNode => {
-  const dice = diceOf(ports.random)
+  const rng = rngOf(ports.random)
   const service = faultyService(zone, ports)
   const stands = new Map<string, Stand>()
   let state = NOTHING
@@ -113,7 +113,7 @@ export const faultyHsmNode = (
   const standOf = (hsmId: string): Stand => {
     const known = stands.get(hsmId)
     if (known !== undefined) return known
-    const stand = standAt([zone, hsmId as Place], ports, dice)
+    const stand = standAt([zone, hsmId as Place], ports, rng)
     stand.set(state)
     stands.set(hsmId, stand)
     return stand

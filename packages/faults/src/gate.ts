@@ -2,13 +2,13 @@
 export interface Gate {
   readonly isClosed: () => boolean
   readonly set: (closed: boolean) => void
-  /** Runs `run` when the gate opens. The result cancels it. Call this only while the gate is closed. */
+  /** Runs `run` when the gate opens, and returns a function that cancels it. Call this only while the gate is closed. */
   readonly hold: (run: () => void) => () => void
   /** Resolves when the gate is open. */
   readonly passed: () => Promise<void>
 }
 
-/** Tasks that can wait. Further ones are lost, as from a full socket buffer. */
+/** The maximum number of waiting tasks. Further tasks are dropped, as with a full socket buffer. */
 const HELD_MAX = 10_000
 
 export const gate = (): Gate => {

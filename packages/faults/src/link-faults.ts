@@ -8,7 +8,7 @@ export const isLinkFault = (fault: Fault): fault is LinkFault => LINK_FAULTS.som
 
 const isIn = (end: End, places: ReadonlyArray<Place>): boolean => end.some((place) => places.includes(place))
 
-/** The fault affects messages from `sender` to `receiver`, in the direction in which it was given. */
+/** Whether the fault, in its given direction, applies to messages from `sender` to `receiver`. */
 const joins = ({ places, from }: LinkFault, sender: End, receiver: End): boolean =>
   isIn(sender, places) && (from === undefined ? !isIn(receiver, places) : isIn(receiver, from))
 

@@ -1,12 +1,12 @@
 import type { Clock } from '@hsmlab/ports'
-import type { Dice } from './dice.ts'
+import type { Rng } from './rng.ts'
 import type { LinkFault } from './link-faults.ts'
 
 /** One direction of the connection between two ends, with its faults. */
 export interface Link {
   /** Calls `deliver` for each copy that arrives: none, one or two. Only reordered messages change their order. */
   readonly carry: (message: Uint8Array, deliver: (arrived: Uint8Array) => void) => void
-  /** The link passes no messages now. */
+  /** True while the link passes no messages. */
   readonly isCut: () => boolean
 }
 
@@ -23,7 +23,7 @@ const isDown = (fault: LinkFault, wallMillis: number): boolean => {
 
 type Waiting = Readonly<{ at: number; deliver: () => void }>
 
-export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, dice: Dice): Link => {
+export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, rng: Rng): Link => {
   const queue: Waiting[] = []
   let lastArrival = 0
   /** With limited bandwidth: the time at which the link can take the next message. */
@@ -35,13 +35,13 @@ export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, dice:
   }
 
   const happens = (name: LinkFault['fault']): boolean =>
-    faults.some((fault) => fault.fault === name && 'percent' in fault && dice.happens(fault.percent))
+    faults.some((fault) => fault.fault === name && 'percent' in fault && rng.happens(fault.percent))
 
-  /** Milliseconds until a message arrives on a link without others. */
+  /** The delay of a message in milliseconds, ignoring other messages on the link. */
   const travel = (bits: number, now: number): number => {
     let millis = 0
     for (const fault of faults) {
-      if (fault.fault === 'latency') millis += fault.millis + dice.below((fault.jitter ?? 0) + 1)
+      if (fault.fault === 'latency') millis += fault.millis + rng.below((fault.jitter ?? 0) + 1)
       if (fault.fault === 'bandwidth') {
         freeAt = Math.max(freeAt, now) + bits / fault.kbit
         millis += freeAt - now
@@ -52,7 +52,7 @@ export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, dice:
 
   const lateness = (): number => {
     for (const fault of faults) {
-      if (fault.fault === 'reorder' && dice.happens(fault.percent)) return fault.millis ?? REORDER_MILLIS
+      if (fault.fault === 'reorder' && rng.happens(fault.percent)) return fault.millis ?? REORDER_MILLIS
     }
     return 0
   }
@@ -76,8 +76,8 @@ export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, dice:
   const altered = (message: Uint8Array): Uint8Array => {
     const bytes = message.slice()
     if (bytes.length === 0 || !happens('alter')) return bytes
-    const at = dice.below(bytes.length)
-    bytes[at] = (bytes[at] ?? 0) ^ (1 << dice.below(8))
+    const at = rng.below(bytes.length)
+    bytes[at] = (bytes[at] ?? 0) ^ (1 << rng.below(8))
     return bytes
   }
 

@@ -1,5 +1,5 @@
 import type { Clock, Subject } from '@hsmlab/ports'
-import type { Dice } from './dice.ts'
+import type { Rng } from './rng.ts'
 import type { End } from './directory.ts'
 import { type Link, faultyLink } from './link.ts'
 import { concerns, type LinkFault } from './link-faults.ts'
@@ -21,7 +21,7 @@ export const linksFrom = (
   faults: ReadonlyArray<LinkFault>,
   endOf: (at: Subject) => End,
   clock: Clock,
-  dice: Dice,
+  rng: Rng,
 ): LinksFrom | undefined => {
   if (faults.length === 0) return undefined
   const known = new Map<string, Links | undefined>()
@@ -30,7 +30,7 @@ export const linksFrom = (
     const there = faults.filter((fault) => concerns(fault, own, other))
     const back = faults.filter((fault) => concerns(fault, other, own))
     if (there.length === 0 && back.length === 0) return undefined
-    return { there: faultyLink(there, clock, dice), back: faultyLink(back, clock, dice) }
+    return { there: faultyLink(there, clock, rng), back: faultyLink(back, clock, rng) }
   }
 
   const kept = (name: string, other: End): Links | undefined => {

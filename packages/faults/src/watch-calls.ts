@@ -5,9 +5,9 @@ import { type Api, callFaults } from './call-faults.ts'
 import { callRecorder } from './call-recorder.ts'
 
 export type WatchedCalls = Readonly<{
-  /** For the service that programs call. */
+  /** The hook for the service that receives the calls. */
   watch: CallWatch
-  /** For the operator. */
+  /** The remaining members are for the operator. */
   set: (state: FaultState) => void
   recorder: ProgramCallRecorder
 }>

@@ -15,7 +15,7 @@ const asked = (...faults: ReadonlyArray<object>) => {
   return { clock, faultFor }
 }
 
-test('a fault without a status leaves it to the service, and aws-error answers 400', async (t) => {
+test("a fault without a status uses the service's default, and aws-error returns 400", async (t) => {
   const { faultFor } = asked(
     { fault: 'aws', action: 'kms:Decrypt', error: 'KMSInternalException' },
     { fault: 'aws-error', action: 'kms:Encrypt', code: 'KMSInternalException' },
@@ -33,7 +33,7 @@ for (const [action, called] of [
   ['*:Describe*', ['kms:DescribeKey', 'ec2:DescribeVpcs']],
   ['kms:decrypt', ['kms:Decrypt']],
 ] as const) {
-  test(`${action} names the actions ${called.join(', ')}`, async (t) => {
+  test(`${action} matches the actions ${called.join(', ')}`, async (t) => {
     const { faultFor } = asked({ fault: 'aws', action, error: 'ThrottlingException' })
     const actions = ['kms:Decrypt', 'kms:DescribeKey', 'ec2:DescribeVpcs']
     const failed = await Promise.all(actions.map(async (each) => ((await faultFor(each)) === undefined ? [] : [each])))

@@ -44,7 +44,7 @@ test('a zone that is cut one way still receives', async (t) => {
   t.deepEqual([atZone, atProxy], [[0, 1], []])
 })
 
-test('a cut between two places leaves their other links alone', async (t) => {
+test('a cut between two places does not affect their other links', async (t) => {
   const { clock, room } = rooms()
   const [proxy, controller, zone] = [room('proxy'), room('controller'), room('us-east-1a')]
   const got = heard(zone.ports.bus, HSM_A)
@@ -56,7 +56,7 @@ test('a cut between two places leaves their other links alone', async (t) => {
 })
 
 for (const at of [HELLO, BY_ADDRESS]) {
-  test(`a request to ${at.split('.')[0]} that cannot get there, or whose answer cannot get back, times out`, async (t) => {
+  test(`a request to ${at.split('.')[0]} times out if the request or its reply is cut off`, async (t) => {
     const { clock, room } = rooms()
     const [proxy, zone] = [room('proxy'), room('us-east-1a')]
     let answered = 0
@@ -202,7 +202,7 @@ test('a feed that is down refuses messages, and delivers the stored ones when it
   t.deepEqual(got, [3])
 })
 
-test('a process that is cut from everything does not reach the feed; one that is cut from one place does', async (t) => {
+test('a process loses the feed when it is cut from everything, but not when it is cut from one place', async (t) => {
   const { room } = rooms()
   const zone = room('us-east-1a')
   const stream = subject('log.us-east-1a.cluster-a.hsm-aaaaaaaaaaa')
@@ -225,7 +225,7 @@ test('followers get every message of the feed over a lossy link', async (t) => {
   t.deepEqual(got, FIRST_TEN)
 })
 
-test('a paused service does nothing, and then its waiting work in order', async (t) => {
+test('a paused service does nothing, and runs its queued work in order when it resumes', async (t) => {
   const { clock, room } = rooms()
   const [proxy, audit] = [room('proxy'), room('audit')]
   const got = heard(proxy.ports.bus, PROXY)
@@ -247,7 +247,7 @@ test('a paused service does nothing, and then its waiting work in order', async 
   t.true(E.isRight(await asking))
 })
 
-test('telling a paused service the same faults again loses no work', async (t) => {
+test('setting the same faults again on a paused service loses no work', async (t) => {
   const { clock, room } = rooms()
   const proxy = room('proxy')
   const got = heard(proxy.ports.bus, PROXY)

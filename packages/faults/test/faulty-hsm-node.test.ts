@@ -32,7 +32,7 @@ const tagOf = async (written: Promise<E.Either<{ _tag: string }, unknown>>): Pro
   return E.isLeft(answer) ? answer.left._tag : 'written'
 }
 
-test('one HSM is paused while its neighbour goes on', async (t) => {
+test('one HSM is paused while its neighbour keeps running', async (t) => {
   const { clock, bus, hsmNode } = hsmNodeIn()
   const got = heard(bus, PROXY)
   const [a, b] = [hsmNode.device(A, engine), hsmNode.device(B, engine)]
@@ -149,7 +149,7 @@ test('an HSM shows clients a foreign certificate during the fault, and then its 
   t.is(await ask(), utf8Text(hello))
 })
 
-test('the crypto processor with the self-test fault gives wrong digests; others do not', (t) => {
+test('only the HSM with the self-test fault computes wrong digests', (t) => {
   const { hsmNode } = hsmNodeIn()
   const digesting = { digest: () => E.right(Uint8Array.of(4, 2)) } as never
   const [a, b] = [hsmNode.device(A, digesting).engine, hsmNode.device(B, digesting).engine]
@@ -158,7 +158,7 @@ test('the crypto processor with the self-test fault gives wrong digests; others 
   t.deepEqual([digest(a), digest(b)], [E.right(Uint8Array.of(5, 2)), E.right(Uint8Array.of(4, 2))])
 })
 
-test('the random numbers of the HSM with the fault repeat themselves; those of others do not', (t) => {
+test('only the HSM with the random fault repeats its random numbers', (t) => {
   const { hsmNode } = hsmNodeIn()
   const [a, b] = [hsmNode.device(A, engine).random, hsmNode.device(B, engine).random]
   t.notDeepEqual(a.bytes(16), a.bytes(16))

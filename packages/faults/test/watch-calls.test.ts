@@ -10,7 +10,7 @@ const watching = (...faults: ReadonlyArray<object>) => {
   const clock = virtualClock({ settle: () => new Promise(setImmediate) })
   const calls = watchCalls('pkcs11', { clock, random: seededRandom(1) })
   calls.set(faultsOf(...faults))
-  /** `x` for each of so many calls that fails. */
+  /** Makes `count` calls, and marks each failed call with `x`. */
   const failures = (name: string, count: number): string =>
     Array.from({ length: count }, () => (calls.watch.begin(name).before?.error === undefined ? '.' : 'x')).join('')
   return { ...calls, failures }
@@ -24,14 +24,14 @@ for (const [choice, expected] of [
   [{ times: 2 }, 'xx....'],
   [{ nth: 2, times: 3 }, '.xxx..'],
 ] as const) {
-  test(`${JSON.stringify(choice)} strikes the calls ${expected}`, (t) => {
+  test(`${JSON.stringify(choice)} affects the calls ${expected}`, (t) => {
     const { failures } = watching({ ...SIGN, ...choice })
     t.is(failures('C_SignInit', 2), '..')
     t.is(failures('C_Sign', 6), expected)
   })
 }
 
-test('with a rate, times counts the struck calls', (t) => {
+test('with a rate, times counts only the affected calls', (t) => {
   const struck = watching({ ...SIGN, rate: '10%', times: 3 }).failures('C_Sign', 500)
   t.is(struck.replaceAll('.', ''), 'xxx')
   t.false(struck.startsWith('xxx'))
@@ -49,11 +49,11 @@ test('a pattern counts the calls of all its functions together', (t) => {
   t.is(failures('C_SignInit', 1) + failures('C_Login', 1) + failures('C_Sign', 2), '...x')
 })
 
-test('a fault counts the calls that another one has failed', (t) => {
+test('a fault also counts calls that another fault has failed', (t) => {
   t.is(watching({ ...SIGN, nth: 1 }, { ...SIGN, nth: 3 }).failures('C_Sign', 4), 'x.x.')
 })
 
-test('a fault keeps its count while it is told again, and loses it when it ends', (t) => {
+test('a fault keeps its count when it is set again, and loses it when it is healed', (t) => {
   const fault = { ...SIGN, nth: 2 }
   const { failures, set, watch } = watching(fault)
   t.is(failures('C_Sign', 1), '.')
@@ -79,7 +79,7 @@ test('a full recording keeps further failures up to a limit, and counts the rest
   t.like(read.right.calls[RECORDED_MAX], { nth: RECORDED_MAX + 6, result: 'CKR_DEVICE_ERROR', reason: 'why' })
 })
 
-test('a call under way is recorded without a result, and stays out of the next recording', async (t) => {
+test('an unfinished call is recorded without a result, and is not part of the next recording', async (t) => {
   const { watch, recorder } = watching()
   const results = async () =>
     E.map(({ calls }: { calls: ReadonlyArray<{ result?: string }> }) => calls.map(({ result }) => result))(

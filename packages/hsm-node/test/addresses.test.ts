@@ -15,7 +15,7 @@ const lab = () => {
   return { answering, hsm, addresses: zoneAddresses() }
 }
 
-test('an HSM that comes back after it was replaced finds its successor at its address', (t) => {
+test('a replaced HSM that returns does not take the address from its successor', (t) => {
   const { answering, hsm, addresses } = lab()
   addresses.claim(ADDRESS, hsm('successor', 5))
   const leave = addresses.claim(ADDRESS, hsm('replaced', 3))
@@ -24,7 +24,7 @@ test('an HSM that comes back after it was replaced finds its successor at its ad
   t.deepEqual(answering, ['successor'])
 })
 
-test('a successor takes the address from an HSM that still runs, and leaves it to nobody else', (t) => {
+test('a successor takes over the address of a running HSM, and keeps it', (t) => {
   const { answering, hsm, addresses } = lab()
   const leaveOld = addresses.claim(ADDRESS, hsm('replaced', 3))
   const leaveNew = addresses.claim(ADDRESS, hsm('successor', 5))

@@ -6,7 +6,7 @@ import { backupTransfers } from '../src/backup/backup-transfers.ts'
 
 const bytes = (...values: ReadonlyArray<number>) => Uint8Array.from(values)
 
-test('pieces come in order, one again changes nothing, and the whole is taken once', (t) => {
+test('an upload accepts pieces in order, ignores repeated ones, and can be taken once', (t) => {
   const transfers = backupTransfers()
   t.true(E.isRight(transfers.write('a', 'b', 0, bytes(1, 2))))
   t.true(E.isRight(transfers.write('a', 'b', 0, bytes(1, 2))))
@@ -16,7 +16,7 @@ test('pieces come in order, one again changes nothing, and the whole is taken on
   t.is(transfers.take('a', 'b'), undefined)
 })
 
-test('two HSMs that are restored from one backup at a time do not mix their pieces', (t) => {
+test('two HSMs that are restored from one backup at the same time do not mix their pieces', (t) => {
   const transfers = backupTransfers()
   transfers.write('a', 'backup', 0, bytes(1))
   transfers.write('b', 'backup', 0, bytes(1))
@@ -26,7 +26,7 @@ test('two HSMs that are restored from one backup at a time do not mix their piec
   t.deepEqual(transfers.take('b', 'backup'), bytes(1, 2))
 })
 
-test('transfers that were given up make room, and nothing grows beyond the largest backup', (t) => {
+test('abandoned uploads are evicted, and an upload cannot exceed the largest backup size', (t) => {
   const transfers = backupTransfers()
   for (let i = 0; i < 5; i += 1) transfers.write(`hsm ${i}`, 'backup', 0, bytes(i))
   t.is(transfers.take('hsm 0', 'backup'), undefined)
@@ -34,7 +34,7 @@ test('transfers that were given up make room, and nothing grows beyond the large
   t.true(E.isLeft(transfers.write('a', 'backup', BACKUP_SIZE_MAX, bytes(1))))
 })
 
-test('a backup is read in pieces while it is the newest, and goes with its HSM', (t) => {
+test('a backup is readable in pieces until a newer one replaces it or its HSM is removed', (t) => {
   const transfers = backupTransfers()
   transfers.offer('a', 'first', bytes(1, 2, 3))
   t.deepEqual(transfers.read('first', 1), E.right(bytes(2, 3)))
@@ -45,7 +45,7 @@ test('a backup is read in pieces while it is the newest, and goes with its HSM',
   t.true(E.isLeft(transfers.read('second', 0)))
 })
 
-testProp('no number is a place that it is not', [fc.double()], (t, offset) => {
+testProp('invalid offsets are refused', [fc.double()], (t, offset) => {
   const transfers = backupTransfers()
   transfers.offer('a', 'b', bytes(1, 2, 3))
   const isPlace = Number.isSafeInteger(offset) && offset >= 0

@@ -41,15 +41,15 @@ const content: BackupContent = {
 }
 const backup = writeBackup(maker, label, content)
 
-test('a backup is read back by an HSM of the same maker', (t) => {
+test('an HSM of the same manufacturer can read a backup', (t) => {
   t.deepEqual(readBackup(maker, backup), { label, content })
 })
 
-test("another maker's HSM cannot open it", (t) => {
+test('an HSM of another manufacturer cannot read a backup', (t) => {
   t.is(readBackup(makerOf(2), backup), undefined)
 })
 
-test('nothing of its content stands in it in the clear', (t) => {
+test('a backup contains none of its content in plaintext', (t) => {
   const bytes = Buffer.from(backup)
   for (const secret of ['the masking key', 'the cluster key', 'verifier']) {
     t.is(bytes.indexOf(secret), -1)
@@ -57,21 +57,21 @@ test('nothing of its content stands in it in the clear', (t) => {
   }
 })
 
-testProp('one changed bit anywhere refuses it', [fc.nat({ max: backup.length * 8 - 1 })], (t, bit) => {
+testProp('a backup with any changed bit is refused', [fc.nat({ max: backup.length * 8 - 1 })], (t, bit) => {
   const altered = Uint8Array.from(backup)
   altered[bit >> 3] = (altered[bit >> 3] ?? 0) ^ (1 << (bit & 7))
   t.is(readBackup(maker, altered), undefined)
 })
 
-testProp('a cut backup is refused', [fc.nat({ max: backup.length - 1 })], (t, length) => {
+testProp('a truncated backup is refused', [fc.nat({ max: backup.length - 1 })], (t, length) => {
   t.is(readBackup(maker, backup.slice(0, length)), undefined)
 })
 
-testProp('random bytes are no backup', [fc.uint8Array({ maxLength: 300 })], (t, bytes) => {
+testProp('random bytes are refused as a backup', [fc.uint8Array({ maxLength: 300 })], (t, bytes) => {
   t.is(readBackup(maker, bytes), undefined)
 })
 
-test('an HSM that has content takes no other, and a damaged backup changes nothing', async (t) => {
+test('an HSM with content refuses other content, and a damaged backup changes nothing', async (t) => {
   const cluster = await realCluster()
   const [first, second] = cluster.hsms
   const taken = await cluster.settled(first!.takeBackup('backup-bbbbbbbbbbb' as BackupId))
@@ -81,13 +81,13 @@ test('an HSM that has content takes no other, and a damaged backup changes nothi
   altered[altered.length - 1] = (altered[altered.length - 1] ?? 0) ^ 1
   const refused = await cluster.settled(second!.restoreBackup(altered))
   t.is(E.isLeft(refused) ? refused.left.code : 'taken', 'damaged')
-  // The same content again is what it has already.
+  // Restoring the content that the HSM already has succeeds.
   t.true(E.isRight(await cluster.settled(second!.restoreBackup(taken.right.backup))))
   t.deepEqual(await cluster.settled(second!.canonicalState()), before)
   await cluster.close()
 })
 
-test('a backup carries certificates, and keys whatever way they came', async (t) => {
+test('a backup includes certificates and keys of every origin', async (t) => {
   const cluster = await realCluster()
   const { engine, settled } = cluster
   const application = await cluster.loggedIn()

@@ -17,7 +17,7 @@ const BUSY = {
   cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
 } as const
 
-test('a processor does its work one after the other, each as long as it costs', async (t) => {
+test('a processor runs its tasks one at a time, each for its cost', async (t) => {
   const clock = virtualClock()
   const work = processor(clock, 2)
   const done: number[] = []
@@ -30,7 +30,7 @@ test('a processor does its work one after the other, each as long as it costs', 
   t.deepEqual(done, [10, 15, 30])
 })
 
-test('what comes when the queue is full is not taken, and what comes when it has moved on is', async (t) => {
+test('a full queue refuses tasks, and accepts them again when it has room', async (t) => {
   const clock = virtualClock()
   const work = processor(clock, 2)
   const taken = (): boolean => work(10, () => undefined) !== undefined
@@ -51,7 +51,7 @@ const makeKey = async (application: Application): Promise<KeyHandle> => {
 
 const ECDSA = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }
 
-/** `workers` at once sign `each` times, one after the other. */
+/** Runs `workers` in parallel, each of which signs `each` times in sequence. */
 const load = async (cluster: Awaited<ReturnType<typeof realCluster>>, workers: number, each: number) => {
   const application = await cluster.loggedIn()
   const handle = await cluster.settled(makeKey(application))
@@ -69,7 +69,7 @@ const load = async (cluster: Awaited<ReturnType<typeof realCluster>>, workers: n
 const wasThrottled = (cluster: Awaited<ReturnType<typeof realCluster>>): boolean =>
   cluster.logged().includes('Received error response code from Server. Response Code: 187')
 
-test('three HSMs together sign three times what one may, and queue what comes faster', async (t) => {
+test('three HSMs sign three times as fast as one, and queue excess requests', async (t) => {
   const cluster = await realCluster(1, undefined, { capacity: { ...CAPACITY, p256Sign: 20, queueMax: 4 } })
   const { millis, failures } = await load(cluster, 12, 5)
   t.deepEqual(failures, [])
@@ -78,7 +78,7 @@ test('three HSMs together sign three times what one may, and queue what comes fa
   await cluster.close()
 })
 
-test('more programs than the queues hold are throttled, and fail when they were so four times', async (t) => {
+test('requests beyond the queue limit are throttled, and fail after four throttled attempts', async (t) => {
   const cluster = await realCluster(1, undefined, { capacity: { ...CAPACITY, p256Sign: 2, queueMax: 1 } })
   const { failures } = await load(cluster, 20, 1)
   t.true(failures.length > 0 && failures.length < 20, `${failures.length} of 20`)
@@ -87,7 +87,7 @@ test('more programs than the queues hold are throttled, and fail when they were 
   await cluster.close()
 })
 
-test('certificates are stored once a second, and read ten times, beside what else is done', async (t) => {
+test('certificates have their own limits of one write and ten reads a second', async (t) => {
   const cluster = await realCluster(1, undefined, { capacity: CAPACITY })
   const application = await cluster.loggedIn()
   const text = (value: string) => toBase64(utf8Bytes(value))
@@ -105,7 +105,7 @@ test('certificates are stored once a second, and read ten times, beside what els
   await cluster.close()
 })
 
-test('without a capacity nobody is throttled', async (t) => {
+test('without a capacity, no request is throttled', async (t) => {
   const cluster = await realCluster()
   const { millis, failures } = await load(cluster, 20, 1)
   t.deepEqual(failures, [])

@@ -14,7 +14,7 @@ import {
   type SessionRequest,
   subjects,
 } from '@hsmlab/protocol'
-import { type ChannelServerPart, serveChannels } from '../src/channel/channel-server.ts'
+import { type ChannelServerOptions, serveChannels } from '../src/channel/channel-server.ts'
 import { PROOF_MILLIS, PROXY_TIMEOUT_MILLIS, UNHEARD_MILLIS } from '../src/channel/heartbeats.ts'
 import { zoneAddresses } from '../src/node/addresses.ts'
 import type { HsmEnv } from '../src/device/hsm-env.ts'
@@ -26,7 +26,7 @@ const PLACE = { hsmId: HSM, availabilityZone: 'us-east-1a' }
 const CLUSTER = 'cluster-aaaaaaaaaaa'
 const empty = new Uint8Array(0)
 
-const lab = (part: Partial<ChannelServerPart> = {}) => {
+const lab = (options: Partial<ChannelServerOptions> = {}) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const bus = memoryBus({ clock })
   const random = seededRandom('channels')
@@ -52,7 +52,7 @@ const lab = (part: Partial<ChannelServerPart> = {}) => {
     beat: () => ({ membershipVersion: 1, position: 1, serving: true, outstanding: 0 }),
     isInUse: (id) => inUse.has(id),
     ended: (id) => void ended.push(id),
-    ...part,
+    ...options,
   })
   const settled = async <A>(promise: Promise<A>): Promise<A> => {
     let done = false
@@ -78,7 +78,7 @@ const lab = (part: Partial<ChannelServerPart> = {}) => {
 
 const ckrOf = ({ ckr }: SessionReply): string => nameOf(CKR, ckr)
 
-test('handshakes that are repeated take no place from those who speak, and none for long', async (t) => {
+test('replayed handshakes do not evict active channels, and expire soon', async (t) => {
   const { bus, clock, settled, connected, replay, channels, ended } = lab({ channelsMax: 4 })
   const honest = await connected()
   await settled(honest.post(OPERATION.random, 1, empty))
@@ -92,7 +92,7 @@ test('handshakes that are repeated take no place from those who speak, and none 
   t.is(ended.length, 10)
 })
 
-test('a newcomer gets the place of whoever has been silent longest, but of nobody who is logged in', async (t) => {
+test('a new channel evicts the longest-silent channel, but never one with a login', async (t) => {
   const { settled, connect, connected, channels, ended, inUse, clock } = lab({ channelsMax: 3 })
   const names: string[] = []
   for (let i = 0; i < 3; i += 1) {
@@ -107,7 +107,7 @@ test('a newcomer gets the place of whoever has been silent longest, but of nobod
   t.is(await connect(), undefined)
 })
 
-test('a proxy that has not shown itself hears nothing', async (t) => {
+test('a proxy gets no heartbeats before its first authentic frame', async (t) => {
   const { clock, connected, settled } = lab()
   const silent = await connected()
   await clock.advance(500)
@@ -117,7 +117,7 @@ test('a proxy that has not shown itself hears nothing', async (t) => {
   t.true(silent.beats.length >= 9)
 })
 
-test('an idle proxy gets answers and announcements, and steady heartbeats once it serves again', async (t) => {
+test('an idle proxy gets only replies and announcements, and regular heartbeats once it is active again', async (t) => {
   const { clock, connected, server } = lab()
   const proxy = await connected()
   const say = (serving: boolean): void => {
@@ -137,7 +137,7 @@ test('an idle proxy gets answers and announcements, and steady heartbeats once i
   t.is(proxy.beats.length, 13)
 })
 
-test('a proxy that is not heard any more hears nothing until it is', async (t) => {
+test('heartbeats to a silent proxy stop until it sends again', async (t) => {
   const { clock, connected, settled } = lab()
   const proxy = await connected()
   await settled(proxy.post(OPERATION.random, 1, empty))
@@ -150,7 +150,7 @@ test('a proxy that is not heard any more hears nothing until it is', async (t) =
   t.true(proxy.beats.length > before)
 })
 
-test('a proxy that falls silent ends after a minute, and not before', async (t) => {
+test("a silent proxy's channel is closed after exactly one minute", async (t) => {
   const { clock, connected, settled, ended } = lab()
   const proxy = await connected()
   await settled(proxy.post(OPERATION.random, 1, empty))
@@ -163,7 +163,7 @@ test('a proxy that falls silent ends after a minute, and not before', async (t) 
   t.is(ended.length, 1)
 })
 
-test('what is sent again is answered again and not done again; reads are done again', async (t) => {
+test('a repeated write gets the cached reply, and a repeated read runs again', async (t) => {
   const { connected, settled, asked } = lab()
   const proxy = await connected()
   for (const operation of [OPERATION.createUser, OPERATION.insertKey, OPERATION.adoptKey, OPERATION.openSession]) {
@@ -179,7 +179,7 @@ test('what is sent again is answered again and not done again; reads are done ag
   t.is(asked.length, before + 2)
 })
 
-test('an operation that throws harms nobody, whether at once or later', async (t) => {
+test('an operation that throws, synchronously or later, does not affect others', async (t) => {
   const { connected, settled } = lab({
     answer: (_channel, { operation }) => {
       if (operation === OPERATION.sign) throw new Error('at once')
@@ -192,7 +192,7 @@ test('an operation that throws harms nobody, whether at once or later', async (t
   t.is(ckrOf(await settled(proxy.post(OPERATION.random, 1, empty))), 'CKR_OK')
 })
 
-test('more requests at once than an HSM takes are told that it is busy, and so are answers that nobody could hold', async (t) => {
+test('too many outstanding requests, or too many unsent replies, give the busy code', async (t) => {
   const held = new Promise<Answer>(() => undefined)
   const { connected, clock } = lab({
     answer: (_channel, { operation }) => (operation === OPERATION.sign ? held : E.right(new Uint8Array(300_000))),
@@ -213,7 +213,7 @@ test('more requests at once than an HSM takes are told that it is busy, and so a
   t.true(codes.includes(187))
 })
 
-test('frames stay below the largest that a bus carries, whatever is in them', async (t) => {
+test("frames never exceed the bus's message size limit", async (t) => {
   const { connected, clock, settled } = lab({
     answer: (_channel, { operation }) =>
       E.right(
@@ -235,7 +235,7 @@ test('frames stay below the largest that a bus carries, whatever is in them', as
   t.true(Math.max(...proxy.frameSizes) < 1_000_000)
 })
 
-test('no password stays behind, whatever becomes of the request', async (t) => {
+test('a password is wiped from memory whatever the outcome of its request', async (t) => {
   const bodies: Uint8Array[] = []
   const { connected, settled } = lab({
     answer: (_channel, request) => {
@@ -253,7 +253,7 @@ test('no password stays behind, whatever becomes of the request', async (t) => {
   for (const each of bodies) t.true(each.every((byte) => byte === 0))
 })
 
-test('frames that are forged, repeated or of no channel are dropped and counted', async (t) => {
+test('forged frames, replayed frames and frames for unknown channels are dropped and counted', async (t) => {
   const { bus, server, connected, settled, clock, asked } = lab()
   const captured: Uint8Array[] = []
   bus.listen(subject(subjects.hsmFrames(PLACE)), (frame) => void captured.push(frame.slice()))

@@ -35,7 +35,7 @@ const handleIn = ({ ckr, body }: SessionReply): KeyHandle | string =>
 const create = (raw: RawChannel, session: number, request: CreateKeyRequest) =>
   raw.post(OPERATION.createKey, session, encodeCreateKeyRequest(request)).then(handleIn)
 
-test('a key is brought in once, however often the command comes', async (t) => {
+test('a repeated command creates its key only once', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -53,7 +53,7 @@ test('a key is brought in once, however often the command comes', async (t) => {
   await cluster.close()
 })
 
-test('an unwrapping whose key is deleted meanwhile brings nothing in', async (t) => {
+test('an unwrap creates no key if the unwrapping key is deleted meanwhile', async (t) => {
   const cluster = await realCluster()
   const { engine, settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -82,7 +82,7 @@ test('an unwrapping whose key is deleted meanwhile brings nothing in', async (t)
   await cluster.close()
 })
 
-test('no answer and no event tells the value of a key that came in the clear', async (t) => {
+test('no reply or event contains the value of a key imported in plaintext', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -92,8 +92,8 @@ test('no answer and no event tells the value of a key that came in the clear', a
     raw.post(OPERATION.createKey, session, encodeCreateKeyRequest(imported({ value: value.slice() }))),
   )
   const secret = Buffer.from(value).toString('base64').slice(0, 40)
-  const told = `${utf8Text(reply.body)}${JSON.stringify(await loggedEvents(cluster, 0))}`
-  t.true(told.includes('KeyCreated'))
-  t.false(told.includes(secret) || told.includes('nobody else'))
+  const output = `${utf8Text(reply.body)}${JSON.stringify(await loggedEvents(cluster, 0))}`
+  t.true(output.includes('KeyCreated'))
+  t.false(output.includes(secret) || output.includes('nobody else'))
   await cluster.close()
 })

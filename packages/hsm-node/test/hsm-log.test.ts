@@ -32,7 +32,7 @@ const membership = (version: number, length: number): HsmEvent => ({
   membershipVersion: version,
 })
 
-/** A log whose disk is held up with all that may wait for it. */
+/** A log whose disk is stalled and whose write queue is full. */
 const busyLog = async () => {
   const disk = memoryDisk()
   let held: ReturnType<typeof gate> | undefined
@@ -40,7 +40,7 @@ const busyLog = async () => {
   held = gate()
   const first = opened.log.append([membership(0, 10)])
   const taken = first._tag === 'Taken' ? [first.durable] : []
-  await new Promise((resolve) => void setImmediate(resolve)) // The first batch is under way; what follows waits.
+  await new Promise((resolve) => void setImmediate(resolve)) // The first batch is now being written, so later appends wait.
   for (let version = 1; ; version += 1) {
     const appending = opened.log.append([membership(version, 1_000_000)])
     if (appending._tag !== 'Taken') break
@@ -54,7 +54,7 @@ const busyLog = async () => {
   return { ...opened, disk, release }
 }
 
-test('what a busy log does not take changes nothing, is refused as CloudHSM throttles, and gives no handle away', async (t) => {
+test("a busy log refuses with CloudHSM's throttling code, changes nothing and allocates no handle", async (t) => {
   const { log, disk, release, close } = await busyLog()
   const handles = handleAllocator(log)
   const before = log.revision()
@@ -84,7 +84,7 @@ test('what a busy log does not take changes nothing, is refused as CloudHSM thro
   await again.close()
 })
 
-test('a change that is too large for the log is refused, and nothing else with it', async (t) => {
+test('a change that is too large for the log is refused without affecting others', async (t) => {
   const { log, close } = await openLog(memoryDisk())
   const decision = { events: [membership(1, 2_000_000)], reply: E.right('done') }
   t.like(await log.commit(decision), { left: { _tag: 'CKR_FUNCTION_FAILED' } })
@@ -93,7 +93,7 @@ test('a change that is too large for the log is refused, and nothing else with i
   await close()
 })
 
-test('a restored HSM skips the handles of its own keys that peers gave back', async (t) => {
+test('a restored HSM skips the handles of its own keys that peers replicated back', async (t) => {
   const { log, close } = await openLog(memoryDisk())
   const handleAt = (counter: number) => (3 * 0x1_00_0000 + counter) as KeyHandle
   const used = Array.from({ length: 600 }, (_, i) => i + 1).filter((counter) => counter !== 300)
@@ -104,7 +104,7 @@ test('a restored HSM skips the handles of its own keys that peers gave back', as
   await close()
 })
 
-test('a lane that is spent gives no handle', async (t) => {
+test('an exhausted lane allocates no handle', async (t) => {
   const { log, close } = await openLog(memoryDisk())
   log.append([{ type: 'HandlesReserved', upTo: 0xff_ffff }])
   const handles = handleAllocator(log)
@@ -114,7 +114,7 @@ test('a lane that is spent gives no handle', async (t) => {
   await close()
 })
 
-test('the phase that others are told is the one that the disk knows', async (t) => {
+test('only the durable phase is reported to other services', async (t) => {
   const disk = memoryDisk()
   let held: ReturnType<typeof gate> | undefined
   const { log, close } = await openLog(interfering(disk, () => held?.opened))

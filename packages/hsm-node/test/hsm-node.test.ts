@@ -15,7 +15,7 @@ const hsmId = 'hsm-aaaaaaaaaaa' as HsmId
 const availabilityZone = 'us-east-1a' as AvailabilityZone
 const full: E.Either<StoreFailure, never> = E.left({ _tag: 'StoreFull' })
 
-/** A disk of which the batches that `isFull` names by their number, counted from 0, fail. */
+/** A disk that fails the batches for which `isFull` is true. Batches are numbered from 0. */
 const fullDisk = (disk: Disk, isFull: (batch: number) => boolean): Disk => {
   let batches = 0
   return {
@@ -112,7 +112,7 @@ const lab = () => {
 
 const homeOn = (disk: Disk): DeviceHome => ({ disk, deviceKey: memoryDisk().nvram })
 
-test('an HSM is restarted and crashed in the order in which that is asked', async (t) => {
+test('restarts and crashes of an HSM run in the order in which they were requested', async (t) => {
   const { provision, start } = lab()
   const home = homeOn(memoryDisk())
   t.true(E.isRight(await provision(home)))
@@ -127,7 +127,7 @@ test('an HSM is restarted and crashed in the order in which that is asked', asyn
   await hsmNode.stop()
 })
 
-test('an HSM whose disk is full when it notes its start does not run, and gives its log free', async (t) => {
+test('an HSM that cannot log its start on a full disk does not run, and releases its log', async (t) => {
   const { env, provision } = lab()
   const disk = memoryDisk()
   const home = homeOn(disk)
@@ -140,8 +140,8 @@ test('an HSM whose disk is full when it notes its start does not run, and gives 
   if (E.isRight(again)) await again.right.stop()
 })
 
-// Seeds 2737 and 3830 of the simulation: what waited for a slow disk was told as state when the disk then failed.
-test('an HSM that cannot write its log does not tell as its state what is not on it', async (t) => {
+// Simulation seeds 2737 and 3830: events waiting for a slow disk were reported as state although the disk then failed.
+test('an HSM that cannot write its log does not report unwritten events as its state', async (t) => {
   const { env, provision } = lab()
   const disk = memoryDisk()
   const home = homeOn(disk)
@@ -160,7 +160,7 @@ test('an HSM that cannot write its log does not tell as its state what is not on
   await opened.right.crash()
 })
 
-test('an HSM that could not be made gives its log free', async (t) => {
+test('an HSM whose creation failed releases its log', async (t) => {
   const { provision } = lab()
   const disk = memoryDisk()
   const failed = await provision(homeOn(fullDisk(disk, (batch) => batch === 2)))
@@ -204,7 +204,7 @@ test('an HSM that was switched off while its disk is full stays off', async (t) 
   await hsmNode.stop()
 })
 
-/** Takes a record out of the middle of a log, as a flipped bit in LevelDB's own log does. */
+/** Removes a record from the middle of a log, as a flipped bit in LevelDB's write-ahead log would. */
 const damage = async (disk: Disk): Promise<void> => {
   const store = await disk.open(false)()
   if (E.isLeft(store)) throw new Error(store.left._tag)
@@ -221,7 +221,7 @@ const isKeyGone = async ({ deviceKey }: DeviceHome): Promise<boolean> => {
   return E.isRight(cell) && cell.right !== undefined && cell.right.subarray(32).every((byte) => byte === 0)
 }
 
-/** A cell that takes nothing while `isStuck`. */
+/** A cell that refuses writes while `isStuck` is true. */
 const stuckCell = (cell: Nvram, isStuck: () => boolean): Nvram => ({
   ...cell,
   write: (bytes) => async () => (isStuck() ? full : await cell.write(bytes)()),
@@ -229,7 +229,7 @@ const stuckCell = (cell: Nvram, isStuck: () => boolean): Nvram => ({
 
 const decommission = { commandId: 'd' as CommandId, hsmId }
 
-test('an HSM whose storage is damaged is described as failed, and its key goes when it is decommissioned', async (t) => {
+test('an HSM with damaged storage is reported as failed, and decommissioning destroys its key', async (t) => {
   const { clock, provision, start } = lab()
   const disk = memoryDisk()
   const home = homeOn(disk)
@@ -248,7 +248,7 @@ test('an HSM whose storage is damaged is described as failed, and its key goes w
   await hsmNode.stop()
 })
 
-test('an HSM whose key could not be destroyed is not said to be gone, and loses it at its next start', async (t) => {
+test('an HSM whose key could not be destroyed is not reported as removed, and destroys the key at its next start', async (t) => {
   const { provision, start } = lab()
   let isStuck = false
   const home = homeOn(memoryDisk())
@@ -269,7 +269,7 @@ test('an HSM whose key could not be destroyed is not said to be gone, and loses 
   await again.stop()
 })
 
-test('a zeroised HSM says that it is one, after a restart too, and runs no more', async (t) => {
+test('a zeroized HSM stays zeroized after a restart, and does not run', async (t) => {
   const { provision, start } = lab()
   const home = homeOn(memoryDisk())
   t.true(E.isRight(await provision(home)))
@@ -283,7 +283,7 @@ test('a zeroised HSM says that it is one, after a restart too, and runs no more'
   await again.stop()
 })
 
-test('an HSM that is there is not made anew, even when it is switched off', async (t) => {
+test('an existing HSM is not provisioned again, even when it is switched off', async (t) => {
   const { provision, start, request, removed } = lab()
   const home = homeOn(memoryDisk())
   t.true(E.isRight(await provision(home)))
@@ -296,7 +296,7 @@ test('an HSM that is there is not made anew, even when it is switched off', asyn
   await hsmNode.stop()
 })
 
-test('an HSM that was left half made is made', async (t) => {
+test('an HSM whose provisioning was interrupted is provisioned again', async (t) => {
   const { provision, start, request, removed } = lab()
   for (const failing of [0, 1, 2]) {
     const disk = memoryDisk()
@@ -320,7 +320,7 @@ test('an HSM that was left half made is made', async (t) => {
   }
 })
 
-test('an HSM whose generator repeats itself is not made before it is sound', async (t) => {
+test('an HSM is not provisioned while its random number generator repeats itself', async (t) => {
   const { generator, start, request } = lab()
   let home = homeOn(memoryDisk())
   const hsmNode = await start({

@@ -37,7 +37,7 @@ const textOf = (bytes: Uint8Array) => {
   return snapshot && { state: canonicalHsmState(snapshot.state), position: snapshot.audited?.position }
 }
 
-test('a snapshot gives back the state and the progress of the audit log', async (t) => {
+test('a snapshot restores the state and the progress of the audit log', async (t) => {
   for (const state of [withKeys(0), withKeys(600)]) {
     const expected = canonicalHsmState(state)
     t.deepEqual(textOf(await encodeHsmSnapshot(clock, state, audited)), { state: expected, position: 7 })
@@ -51,12 +51,12 @@ test('snapshots of earlier versions are read, with and without the progress', (t
   t.deepEqual(textOf(utf8Bytes(`${state}\n${canonicalJson(audited)}`)), { state, position: 7 })
 })
 
-test('earlier versions do not take a snapshot for a state without keys', async (t) => {
+test('earlier versions do not mistake a snapshot for a state without keys', async (t) => {
   const [first = ''] = utf8Text(await encodeHsmSnapshot(clock, withKeys(3), audited))?.split('\n') ?? []
   t.is(readHsmSnapshot(first), undefined)
 })
 
-test('a snapshot with unreadable keys is refused whole', async (t) => {
+test('a snapshot with unreadable keys is refused entirely', async (t) => {
   const bytes = await encodeHsmSnapshot(clock, withKeys(3), audited)
   t.is(decodeHsmSnapshot(bytes.subarray(0, -1)), undefined)
 })

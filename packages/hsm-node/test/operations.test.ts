@@ -73,7 +73,7 @@ const requests = (handle: KeyHandle, commandId: CommandId): Requests => {
 }
 
 /** These judge a record or a signature before the login. Other tests show their refusals. */
-const JUDGED_BY_CONTENT: ReadonlyArray<OperationName> = ['insertKey', 'adoptKey', 'adoptUser', 'registerQuorumKey']
+const VALIDATED_BEFORE_LOGIN: ReadonlyArray<OperationName> = ['insertKey', 'adoptKey', 'adoptUser', 'registerQuorumKey']
 
 test('an HSM refuses each operation on a session without the login that the table asks for', async (t) => {
   const cluster = await realCluster()
@@ -90,7 +90,7 @@ test('an HSM refuses each operation on a session without the login that the tabl
   }
   const withLogin = OPERATION_NAMES.filter((name) => !['anybody', 'session'].includes(OPERATIONS[name].asker))
   const [nobody, admin] = [await raw.openSession(), await raw.loggedIn('admin', 'admin')]
-  for (const name of withLogin.filter((each) => !JUDGED_BY_CONTENT.includes(each))) {
+  for (const name of withLogin.filter((each) => !VALIDATED_BEFORE_LOGIN.includes(each))) {
     const { asker } = OPERATIONS[name]
     t.is(await ask(name, nobody), 'CKR_USER_NOT_LOGGED_IN', `nobody: ${name}`)
     if (asker === 'crypto-user') t.is(await ask(name, admin), 'CKR_USER_NOT_LOGGED_IN', `admin: ${name}`)

@@ -39,7 +39,7 @@ const lab = () => {
         busTo((question) => (older = answerTo(question, length, fill))),
         PEER,
       ),
-    saidBefore: () =>
+    reportedBefore: () =>
       heads.ask(
         busTo(() => older ?? new Uint8Array(0)),
         PEER,
@@ -67,8 +67,8 @@ test('a peer whose log is shorter than it signed before, or another one, went ba
 })
 
 test('what a peer said before is not what it says now, and accuses nobody', async (t) => {
-  const { says, saidBefore, accusations } = lab()
+  const { says, reportedBefore, accusations } = lab()
   await says(3)
-  t.is(await saidBefore(), undefined)
+  t.is(await reportedBefore(), undefined)
   t.is(accusations(), 0)
 })

@@ -22,7 +22,7 @@ import type { RealCluster } from './real-cluster.ts'
 import { shakeHands } from './shake-hands.ts'
 
 /** A reply as a test reads it: `ckr` by its name, the body decoded. */
-export type Told<A> = Readonly<{ ckr: string; hsmReturn: number; reply: A | undefined; message: string }>
+export type RawReply<A> = Readonly<{ ckr: string; hsmReturn: number; reply: A | undefined; message: string }>
 
 const nothing = (): undefined => undefined
 
@@ -52,9 +52,9 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
   if (channel === undefined) throw new Error('the HSM takes no channel')
   const { post } = channel
 
-  const told =
+  const decoded =
     <A>(read: (body: Uint8Array) => A | undefined) =>
-    ({ ckr, hsmReturn, body }: SessionReply): Told<A> => ({
+    ({ ckr, hsmReturn, body }: SessionReply): RawReply<A> => ({
       ckr: nameOf(CKR, ckr),
       hsmReturn,
       reply: ckr === 0 ? read(body) : undefined,
@@ -66,9 +66,9 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
     name: Name,
     session: number,
     request: RequestOf<Name>,
-  ): Promise<Told<ReplyOf<Name>>> => {
+  ): Promise<RawReply<ReplyOf<Name>>> => {
     const { request: requests, reply } = bodiesOf(name)
-    return post(OPERATION[name], session, requests.encode(request)).then(told(reply.decode))
+    return post(OPERATION[name], session, requests.encode(request)).then(decoded(reply.decode))
   }
   const withPassword = (
     operation: 'login' | 'createUser' | 'changePassword',
@@ -79,12 +79,12 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
     commandId: string = freshId(),
   ) => {
     const body = encodePasswordRequest({ commandId, role, username, password: utf8Bytes(password) })
-    return post(OPERATION[operation], session, body).then(told(nothing))
+    return post(OPERATION[operation], session, body).then(decoded(nothing))
   }
   const sign = (session: number, handle: number, message = utf8Bytes('to be signed')) => {
     const mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
     const body = encodeCryptoRequest({ handle, mechanism, input: message, signature: new Uint8Array(0) })
-    return post(OPERATION.sign, session, body).then(told((bytes) => bytes))
+    return post(OPERATION.sign, session, body).then(decoded((bytes) => bytes))
   }
 
   const openSession = async (): Promise<number> =>

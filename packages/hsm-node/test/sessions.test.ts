@@ -139,13 +139,13 @@ test('a user is listed when it is on the disk', async (t) => {
   const raw = await rawChannel(cluster, 0)
   const admin = await raw.loggedIn('admin', 'admin')
   held = gate()
-  let told = ''
-  void raw.withPassword('createUser', admin, 'crypto-user', 'user2').then(() => (told += 'made '))
+  let order = ''
+  void raw.withPassword('createUser', admin, 'crypto-user', 'user2').then(() => (order += 'made '))
   await clock.advance(100)
   const list = raw.json('listUsers', admin, {})
-  void list.then(() => (told += 'listed '))
+  void list.then(() => (order += 'listed '))
   await clock.advance(100)
-  t.is(told, '')
+  t.is(order, '')
   held.release()
   held = undefined
   t.true((await settled(list)).reply?.users.some(({ username }) => username === 'user2'))

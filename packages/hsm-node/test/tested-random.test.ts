@@ -34,9 +34,9 @@ test('it is sound again when two draws differ', (t) => {
   state.stuck = true
   random.bytes(12)
   random.bytes(12)
-  t.false(random.isSound())
+  t.false(random.isHealthy())
   state.stuck = false
-  t.true(random.isSound())
+  t.true(random.isHealthy())
   random.bytes(12)
   t.is(state.alarms, 1)
 })
@@ -44,7 +44,7 @@ test('it is sound again when two draws differ', (t) => {
 test('one that never repeated itself is not asked for more than is wanted', (t) => {
   const { state, random } = lab()
   random.bytes(12)
-  t.true(random.isSound())
+  t.true(random.isHealthy())
   t.is(state.drawn, 1)
 })
 

@@ -26,7 +26,7 @@ export type SimulateOptions = Readonly<{
   /** The run ends after this many failures; default 5. */
   failuresMax?: number
   /** Seeds that run at the same time. More than one needs a `runSeed` that uses other threads. */
-  lanes?: number
+  concurrency?: number
   runSeed?: RunSeed
   /** Breaks the cluster on purpose, for tests of the checks. */
   cluster?: Partial<ClusterOptions>
@@ -71,7 +71,7 @@ const total = (reports: ReadonlyArray<SeedReport>, of: (report: SeedReport) => n
  * users while processes die, networks break and disks fail; afterwards the promises of the product are checked.
  */
 export const simulate = async (options: SimulateOptions): Promise<SimulationReport> => {
-  const { seed: firstSeed, runs, millisMax = Infinity, onProgress, signal, lanes = 1 } = options
+  const { seed: firstSeed, runs, millisMax = Infinity, onProgress, signal, concurrency = 1 } = options
   const { failuresMax = FAILURES_MAX, shrinkTrials = SHRINK_TRIALS_MAX, runSeed = simulateSeed, cluster = {} } = options
   const startedAt = systemClock.monotonicMillis()
   const elapsed = (): number => systemClock.monotonicMillis() - startedAt
@@ -82,7 +82,7 @@ export const simulate = async (options: SimulateOptions): Promise<SimulationRepo
   const isOver = (): boolean =>
     begun >= runs || failures.length >= failuresMax || signal?.aborted === true || elapsed() >= millisMax
 
-  const runLane = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     await eventLoopTurn() // Lets signals and the progress display run.
     if (isOver()) return
     const seed = firstSeed + begun
@@ -94,10 +94,10 @@ export const simulate = async (options: SimulateOptions): Promise<SimulationRepo
     reports.push(report)
     if (report.failure !== undefined) failures.push(report.failure)
     onProgress?.({ done: reports.length, runs, seed, failures: failures.length })
-    await runLane()
+    await runWorker()
   }
 
-  await Promise.all(Array.from({ length: lanes }, runLane))
+  await Promise.all(Array.from({ length: concurrency }, runWorker))
   const elapsedMillis = elapsed()
   const seconds = Math.max(elapsedMillis, 1) / 1000
   const steps = total(reports, (report) => report.steps)

@@ -21,7 +21,7 @@ const planOf = (syncPeriodMillis: number, faultsEndAt: number, ...happenings: Re
   seed: 1, // For decisions that the plan leaves open. Tests that need another seed set it.
   syncPeriodMillis,
   faultsEndAt,
-  sufferer: undefined,
+  faultyZone: undefined,
   fromNothing: false,
   waived: false,
   replaceAfterMillis: undefined,

@@ -8,7 +8,7 @@ const planOf = (count: number): Plan => ({
   cryptography: 'stand-in',
   syncPeriodMillis: 1000,
   faultsEndAt: 1000,
-  sufferer: undefined,
+  faultyZone: undefined,
   fromNothing: false,
   waived: false,
   replaceAfterMillis: undefined,

@@ -12,9 +12,9 @@ const NOTHING_DONE = {
 }
 
 test('progress is reported after each history, and the sums are right', async (t) => {
-  const told: number[] = []
-  const report = await simulate({ seed: 21, runs: 2, onProgress: ({ done }) => void told.push(done) })
-  t.deepEqual(told, [1, 2])
+  const progress: number[] = []
+  const report = await simulate({ seed: 21, runs: 2, onProgress: ({ done }) => void progress.push(done) })
+  t.deepEqual(progress, [1, 2])
   t.like(report, { runs: 2, repeated: 1, failures: [], stopped: false })
   t.true(report.steps > 1000 && report.stepsPerSecond > 0 && report.historiesPerMinute > 0)
 })

@@ -75,7 +75,7 @@ export const runSimulation = async (
   const pool = simulationPool(jobs)
   let report: SimulationReport
   const millisMax = seconds === undefined ? Infinity : seconds * 1000
-  const work = { seed, runs, millisMax, signal, lanes: jobs, runSeed: pool.runSeed, onProgress: bar.update }
+  const work = { seed, runs, millisMax, signal, concurrency: jobs, runSeed: pool.runSeed, onProgress: bar.update }
   try {
     report = await simulate(work)
   } finally {

@@ -23,7 +23,7 @@ export const faultsBetween = (): Readonly<{ between: Between; set: (state: Fault
         hsmNodes.set(zone, faulty)
         const own = { ...env, ...faulty.ports }
         const envOf = (hsmId: Parameters<typeof faulty.device>[0]) => ({ ...own, ...faulty.device(hsmId, env.engine) })
-        return { env: own, part: { storage: faulty.storage(storage), envOf } }
+        return { env: own, options: { storage: faulty.storage(storage), envOf } }
       },
       proxy: (ports) => {
         proxy = faultyService('proxy', ports)

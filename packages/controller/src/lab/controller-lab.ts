@@ -43,7 +43,7 @@ export type LabOptions = Readonly<{
 export interface ControllerLab {
   readonly hsmNodes: ReadonlyMap<AvailabilityZone, ScriptedHsmNode>
   readonly hsmNode: (zone: AvailabilityZone) => ScriptedHsmNode
-  readonly part: ControllerIdentity
+  readonly identity: ControllerIdentity
   readonly controller: () => Controller
   readonly open: () => Promise<Controller>
   readonly close: () => Promise<void>
@@ -70,7 +70,7 @@ export const controllerLab = async (base: LabEnv, options: LabOptions = {}): Pro
       }),
     ]),
   )
-  const part: ControllerIdentity = {
+  const identity: ControllerIdentity = {
     signingKey: engine.ed25519.generate(),
     controllerKey,
     hsmNodes: new Map([...hsmNodeKeys].map(([zone, { publicKey }]) => [zone, publicKey] as const)),
@@ -81,7 +81,7 @@ export const controllerLab = async (base: LabEnv, options: LabOptions = {}): Pro
   let current: Controller | undefined
 
   const open = async (): Promise<Controller> => {
-    const opened = await openController(env, part)()
+    const opened = await openController(env, identity)()
     invariant(E.isRight(opened), 'the controller opens on its log')
     current = opened.right
     return current
@@ -99,7 +99,7 @@ export const controllerLab = async (base: LabEnv, options: LabOptions = {}): Pro
       invariant(hsmNode !== undefined, 'a lab has an hsm-node in every zone')
       return hsmNode
     },
-    part,
+    identity,
     controller,
     open,
     close: async () => {

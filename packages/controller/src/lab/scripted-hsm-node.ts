@@ -25,13 +25,13 @@ export type ScriptedHsm = {
   membership: string | undefined
   membershipVersion: number
   certificate: string | undefined
-  /** The content of the HSM. Backups carry it. */
+  /** A stand-in for the HSM's users and keys. Backups contain it. */
   content: string
 }
 
 export type ScriptedHsmNode = Readonly<{
   hsms: Map<HsmId, ScriptedHsm>
-  /** Names of the received commands in order, without questions about HSMs. */
+  /** The names of the received commands in order, excluding describe requests. */
   commands: ControlOperationName[]
   /** Refuses the next `times` commands of this name. */
   refuse: (name: ControlOperationName, refusal: ControlRefusal, times: number) => void
@@ -43,7 +43,7 @@ export type ScriptedHsmNode = Readonly<{
   up: () => void
 }>
 
-export type ScriptedHsmNodePart = Readonly<{
+export type ScriptedHsmNodeOptions = Readonly<{
   availabilityZone: AvailabilityZone
   hsmNodeKey: X25519KeyPair
   controllerKey: Uint8Array
@@ -56,7 +56,7 @@ const refusal = (code: ControlRefusal['code'], message: string) => E.left<Contro
 /** An hsm-node that obeys every command at once, for tests of the controller. */
 export const scriptedHsmNode = (
   env: HasBus & HasCryptoEngine & HasRandom & HasLogger,
-  { availabilityZone, hsmNodeKey, controllerKey, certificatesOf }: ScriptedHsmNodePart,
+  { availabilityZone, hsmNodeKey, controllerKey, certificatesOf }: ScriptedHsmNodeOptions,
 ): ScriptedHsmNode => {
   const { engine } = env
   const hsms = new Map<HsmId, ScriptedHsm>()

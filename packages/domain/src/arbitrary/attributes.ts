@@ -47,14 +47,14 @@ export const mutableAttributes: fc.Arbitrary<MutableAttributes> = fc.oneof(
   fc.record({ ...MUTABLE, CKA_UNWRAP_TEMPLATE: templateText }),
 )
 
-/** New values for any of them. */
+/** New values for all mutable attributes. */
 export const changedAttributes: fc.Arbitrary<Required<MutableAttributes>> = fc.record({
   ...MUTABLE,
   CKA_WRAP_TEMPLATE: templateText,
   CKA_UNWRAP_TEMPLATE: templateText,
 })
 
-/** Of a token key. */
+/** The fixed attributes of a token key. */
 export const fixedAttributes: fc.Arbitrary<FixedAttributes> = fc.record(
   {
     CKA_CLASS: fc.constantFrom('CKO_SECRET_KEY', 'CKO_PUBLIC_KEY', 'CKO_PRIVATE_KEY'),
@@ -85,7 +85,7 @@ export const fixedAttributes: fc.Arbitrary<FixedAttributes> = fc.record(
   },
 )
 
-/** Templates as programs send them, most of them wrong in some way. */
+/** Arbitrary key templates. Most of them are invalid. */
 export const keyTemplate: fc.Arbitrary<KeyTemplate> = fc.record(
   {
     CKA_CLASS: fc.constantFrom('CKO_SECRET_KEY', 'CKO_PUBLIC_KEY', 'CKO_PRIVATE_KEY'),

@@ -13,7 +13,7 @@ import { closeStamp, hsmId, keyHandle, username } from './names.ts'
 
 const macKey = utf8Bytes('a MAC key for tests: no secret')
 
-/** The lineage of every record and tombstone made here. */
+/** The lineage of all records and tombstones that these arbitraries generate. */
 export const sampleLineage: Lineage = {
   maskingKeyId: 'masking-key-1',
   hmac: (message) => hmac(sha256, macKey, message),
@@ -23,7 +23,7 @@ const SUBJECT = toBase64(utf8Bytes('CN=subject'))
 
 const GENERATION_MAX = 3
 
-/** What makes a key that key: the same in all of its copies. */
+/** The fields that identify a key. They are equal in all of its replicas. */
 type Identity = Pick<KeyRecord, 'handle' | 'generation' | 'maskingKeyId' | 'owner' | 'fixed' | 'sealed'> &
   Readonly<{ made: MutableAttributes }>
 
@@ -38,7 +38,7 @@ const identity = (handle: KeyHandle, generation: number): fc.Arbitrary<Identity>
     made: mutableAttributes,
   })
 
-/** `values` of the attributes that were changed, each with the stamp of its change. */
+/** The changed attributes, each with the stamp of its change. */
 type Changes = Readonly<{
   values: Required<MutableAttributes>
   stamps: ReadonlyArray<readonly [MutableAttributeName, Stamp]>
@@ -69,7 +69,7 @@ const seen: fc.Arbitrary<ReadonlyArray<readonly [HsmId, Stamp]>> = fc
 
 const withStamper = (at: Stamp, id: HsmId): Stamp => `${at.slice(0, 17)}-${id}` as Stamp
 
-/** A copy of a key on which changes were made that other copies may not know of. */
+/** A replica of a key with changes that other replicas may lack. */
 const copyOf = ({ made, ...rest }: Identity): fc.Arbitrary<KeyRecord> =>
   fc.record({ changes, shares, seen }).map((copy) => {
     const changed = copy.changes.stamps.map(([name]) => [name, copy.changes.values[name]] as const)
@@ -93,8 +93,8 @@ const tombstoneAt = (handle: KeyHandle, generation: number): fc.Arbitrary<Tombst
   )
 
 /**
- * Entries of one handle as HSMs that lost sight of each other may hold them: copies of the same key and its
- * tombstones, over three generations, their stamps close together and often equal.
+ * Entries for one handle, as partitioned HSMs may have them: replicas and tombstones of the same key over three generations. Their stamps
+ * are close together and often equal.
  */
 export const entriesOfOneHandle = (count: number): fc.Arbitrary<ReadonlyArray<KeyEntry>> =>
   keyHandle
@@ -114,7 +114,7 @@ export const entriesOfOneHandle = (count: number): fc.Arbitrary<ReadonlyArray<Ke
       ),
     )
 
-/** Copies of one certificate, each as it was changed last. */
+/** Versions of one certificate, each with the stamp of its last change. */
 const certificateAt = (handle: KeyHandle): fc.Arbitrary<CertificateRecord> =>
   fc.record({ changed: closeStamp, CKA_LABEL: base64(2) }).map(({ changed, CKA_LABEL }) =>
     signed<CertificateRecord>(sampleLineage.hmac, {
@@ -126,7 +126,7 @@ const certificateAt = (handle: KeyHandle): fc.Arbitrary<CertificateRecord> =>
     }),
   )
 
-/** The same for a certificate, which is one generation only, and its tombstones. */
+/** Like `entriesOfOneHandle`, for a certificate and its tombstones. A certificate has only one generation. */
 export const certificatesOfOneHandle = (count: number): fc.Arbitrary<ReadonlyArray<KeyEntry>> =>
   keyHandle.chain((handle) =>
     fc.array(
@@ -147,7 +147,7 @@ const keyEntry: fc.Arbitrary<KeyEntry> = fc.oneof(keyRecord, certificateRecord, 
 export const keyEntries = (maxLength: number): fc.Arbitrary<ReadonlyArray<KeyEntry>> =>
   fc.uniqueArray(keyEntry, { selector: ({ handle }) => handle, maxLength, size: 'max' })
 
-/** A small record, quickly made: for tables with many keys. */
+/** A small record that is cheap to create, for tables with many keys. */
 export const plainRecord = (handle: KeyHandle, label = ''): KeyRecord =>
   signed<KeyRecord>(sampleLineage.hmac, {
     handle,

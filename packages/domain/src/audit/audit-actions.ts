@@ -1,7 +1,7 @@
 import type { AuditRecord } from './audit-record.ts'
 import type { AuditOpcode } from './opcodes.ts'
 
-/** What somebody did, as the end of a sentence. */
+/** A verb phrase for each opcode, which completes a sentence that starts with the user. */
 export const AUDIT_ACTIONS: Readonly<Record<AuditOpcode, string>> = {
   CN_INIT_TOKEN: 'began to initialize the HSM',
   CN_CREATE_USER: 'created a crypto user',
@@ -44,7 +44,7 @@ export const AUDIT_ACTIONS: Readonly<Record<AuditOpcode, string>> = {
   CN_ZEROIZE: 'erased the HSM',
 }
 
-/** The same for a record. An HSM records refused logins. */
+/** The verb phrase for a record. Refused logins, which the HSM also records, have their own. */
 export const auditActionText = ({ opcode, responseCode }: Pick<AuditRecord, 'opcode' | 'responseCode'>): string => {
   if (responseCode === 0) return AUDIT_ACTIONS[opcode]
   return opcode === 'CN_LOGIN' ? 'failed to log in' : `failed: ${AUDIT_ACTIONS[opcode]}`

@@ -8,29 +8,29 @@ import { AuditRecord, Count } from './audit-record.ts'
 /** SHA-256 in lower-case hex. */
 const Hash = t.refinement(t.string, (text) => /^[0-9a-f]{64}$/.test(text), 'Hash')
 
-/** A record in its HSM's chain. Both hashes stand with it, so that a record can be judged when its neighbour is gone. */
+/** A record in its HSM's hash chain. It carries both hashes, so that it can be verified even if its neighbour is missing. */
 export const ChainedAuditRecord = t.strict({ record: AuditRecord, previousHash: Hash, hash: Hash })
 export type ChainedAuditRecord = t.TypeOf<typeof ChainedAuditRecord>
 
-/** How far a chain had come: `length` records, the last of them with `hash`. */
+/** The end of a chain: `length` records, of which the last has `hash`. */
 export const AuditHead = t.strict({ hsmId: HsmIdCodec, length: Count, hash: Hash })
 export type AuditHead = t.TypeOf<typeof AuditHead>
 
-/** The head of a chain that has no record yet; binds the chain to its HSM. */
+/** The head of an empty chain. It binds the chain to its HSM. */
 export const emptyAuditHead = (hsmId: HsmId): AuditHead => ({
   hsmId,
   length: 0,
   hash: bytesToHex(pureSha256(utf8Bytes(`hsmlab audit chain 1\n${hsmId}\n`))),
 })
 
-/** A caller with a crypto engine lets it hash, which is much faster. */
+/** A caller with a crypto engine passes its SHA-256, which is much faster than the pure implementation. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
 /** SHA-256 over the previous hash (as 64 hex digits), a line end, and the record's canonical JSON. */
 export const auditHash = (previousHash: string, record: AuditRecord, sha256: Sha256 = pureSha256): string =>
   bytesToHex(sha256(utf8Bytes(`${previousHash}\n${canonicalJson(record)}`)))
 
-/** Puts `record` behind `head`. Its `sequence` is `head.length`. */
+/** Appends `record` to the chain that ends at `head`. The record's `sequence` is `head.length`. */
 export const chainAuditRecord = (
   head: AuditHead,
   record: AuditRecord,
@@ -43,6 +43,6 @@ export const chainAuditRecord = (
   }
 }
 
-/** The text that an HSM signs: so far my audit log had come. */
+/** The text that an HSM signs to attest the length and hash of its audit log. */
 export const auditHeadStatement = ({ hsmId, length, hash }: AuditHead): string =>
   `hsmlab audit head 1\n${hsmId}\n${length}\n${hash}\n`

@@ -7,12 +7,11 @@ import { AUDIT_OPCODE, LOG_TYPE, USER_TYPE } from './opcodes.ts'
 export const Count = t.refinement(t.number, (value) => Number.isSafeInteger(value) && value >= 0, 'Count')
 
 /**
- * One audit event of one HSM ("Interpreting AWS CloudHSM audit logs"). `sequence` counts the HSM's audited events from
- * 0 without a gap; `timeMicros` is wall time; `session` the HSM's session handle; `response` the HSM's return code with
- * its text (0: `SUCCESS`). Users stand in user events, handles in key events; `publicKeyHandle` is 0 where there is none.
+ * One audit event of one HSM ("Interpreting AWS CloudHSM audit logs"). `sequence` numbers the HSM's audited events from 0 without gaps.
+ * `timeMicros` is wall time, `session` is the HSM's session handle, and `response` is the HSM's return code with its text (0: `SUCCESS`).
+ * User events name users, and key events name handles. `publicKeyHandle` is 0 if there is no public key.
  *
- * A record is hashed as it was first written. So a changed shape is a further member of a union, told apart by
- * `version`, and old records are never upcast.
+ * A record is hashed in its original form, so old records are never upcast. A new shape becomes a new union member with its own `version`.
  */
 export const AuditRecord = struct(
   {

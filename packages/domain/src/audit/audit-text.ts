@@ -8,8 +8,8 @@ const response = ({ responseCode, responseText }: AuditRecord): string =>
   responseCode === 0 ? `0:HSM Return: ${responseText}` : `${responseCode}:HSM Error: ${responseText}`
 
 /**
- * The record as CloudHSM writes it to CloudWatch Logs ("Interpreting AWS CloudHSM audit logs"): lines of `Name : value`,
- * without a line end at the end. Events are parted by an empty line.
+ * Formats a record as CloudHSM writes it to CloudWatch Logs ("Interpreting AWS CloudHSM audit logs"): lines of `Name : value`, without a
+ * trailing newline. Events are separated by an empty line.
  */
 export const auditText = (record: AuditRecord): string => {
   const lines = [

@@ -5,7 +5,7 @@ const digits = (value: number, width: number): string => String(value).padStart(
 
 /** Year, month and day (UTC) of a day counted from 1970-01-01, in the proleptic Gregorian calendar (ISO 8601). */
 export const civilDate = (day: number): Readonly<{ year: number; month: number; dayOfMonth: number }> => {
-  const shifted = day + 719_468 // From 0000-03-01: the leap day then ends a year.
+  const shifted = day + 719_468 // Days since 0000-03-01, so that the leap day is the last day of a year.
   const era = Math.floor(shifted / 146_097)
   const dayOfEra = shifted - era * 146_097
   const yearOfEra = Math.floor(

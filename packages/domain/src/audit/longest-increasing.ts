@@ -1,6 +1,6 @@
-/** Places (ascending) of a longest strictly increasing subsequence of `values`: what stayed in order when others moved. */
+/** The ascending indexes of a longest strictly increasing subsequence of `values`. These values stayed in order while others moved. */
 export const longestIncreasing = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
-  const tails: number[] = [] // tails[k]: place of the smallest value that ends an increasing run of k + 1 values.
+  const tails: number[] = [] // tails[k] is the index of the smallest value that ends an increasing subsequence of length k + 1.
   const previous = new Map<number, number | undefined>()
   const valueAt = (place: number | undefined): number => values[place ?? -1] ?? Number.POSITIVE_INFINITY
   for (const [place, value] of values.entries()) {

@@ -1,4 +1,4 @@
-/** How much an audit event tells ("Interpreting AWS CloudHSM audit logs"). */
+/** The log types, which determine the fields of an audit event ("Interpreting AWS CloudHSM audit logs"). */
 export const LOG_TYPE = {
   MINIMAL_LOG_ENTRY: 0,
   MGMT_KEY_DETAILS_LOG: 1,
@@ -23,8 +23,8 @@ const key = (code: number): Opcode => ({ code, logType: 'MGMT_KEY_DETAILS_LOG' }
 const user = (code: number): Opcode => ({ code, logType: 'MGMT_USER_DETAILS_LOG' })
 
 /**
- * The audited commands ("AWS CloudHSM audit log reference"; numbers from its samples). AWS publishes no number for some
- * of the names: those have one of ours, from 0x8000 on.
+ * The audited commands ("AWS CloudHSM audit log reference"), with the numbers from its samples. Commands for which AWS publishes no number
+ * are numbered from 0x8000.
  */
 export const AUDIT_OPCODE = {
   CN_INIT_TOKEN: minimal(0x1),

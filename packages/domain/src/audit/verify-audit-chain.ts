@@ -5,19 +5,19 @@ import { auditHash, type AuditHead, type ChainedAuditRecord, emptyAuditHead, typ
 
 /** A finding in an audit log. Sequence numbers are those of CloudHSM's `Sequence No`; ranges are inclusive. */
 export type AuditFinding =
-  /** The record is not the one that was chained. */
+  /** The record does not match its hash. */
   | Tagged<'RecordChanged', { sequence: number }>
   | Tagged<'RecordsRemoved', { from: number; to: number }>
-  /** Records that a head vouches for are missing at the end. */
+  /** Records that a signed head covers are missing at the end. */
   | Tagged<'LogCut', { from: number; to: number }>
   /** The record is out of order. */
   | Tagged<'RecordMoved', { sequence: number }>
   | Tagged<'RecordRepeated', { sequence: number }>
-  /** Each record is sound, yet it does not follow its predecessor: one of the two was exchanged. */
+  /** The record and its predecessor each match their hash, but are not linked. One of the two was replaced. */
   | Tagged<'LinkBroken', { sequence: number }>
-  /** The record is another HSM's. */
+  /** The record belongs to another HSM. */
   | Tagged<'RecordForeign', { sequence: number; hsmId: HsmId }>
-  /** The chain is whole, but it is not the one that the HSM vouched for: records of this range were written anew. */
+  /** The chain is consistent, but differs from the chain that the HSM signed. Records in this range were rewritten. */
   | Tagged<'LogRewritten', { from: number; to: number }>
   /** The HSM's own log does not continue the history that it signed. Its records from this number on cannot be collected. */
   | Tagged<'HistoryForked', { from: number }>
@@ -43,7 +43,7 @@ const recordFinding = (
   return auditHash(previousHash, record, sha256) === hash ? undefined : { _tag: 'RecordChanged', sequence }
 }
 
-/** What holds between a record and the one before it in the order of their numbers. */
+/** Checks the link between a record and its predecessor by sequence number. */
 const linkFinding = (
   before: ChainedAuditRecord | undefined,
   genesis: AuditHead,
@@ -55,7 +55,7 @@ const linkFinding = (
   return sequence < expected || previousHash === hashBefore ? undefined : { _tag: 'LinkBroken', sequence }
 }
 
-/** Each head against the record it vouches for. */
+/** Compares each signed head with the last record that it covers. */
 const headFindings = (
   bySequence: ReadonlyMap<number, ChainedAuditRecord>,
   highest: number,
@@ -76,8 +76,8 @@ const headFindings = (
 }
 
 /**
- * Checks one HSM's audit log as it was found. `heads` are those the HSM signed, their signatures already verified: they
- * alone show that a log was cut at its end, or chained anew. No findings: complete and unaltered as far as they reach.
+ * Verifies one HSM's stored audit log. `heads` are the HSM's signed heads, whose signatures the caller has verified. Only they can reveal a
+ * truncated or rechained log. No findings means that the log is complete and unaltered up to the newest head.
  */
 export const verifyAuditChain = (
   hsmId: HsmId,
@@ -94,7 +94,7 @@ export const verifyAuditChain = (
     const changed = recordFinding(hsmId, chained, sha256)
     const unlinked = linkFinding(before, genesis, chained)
     if (changed !== undefined) findings.push(changed)
-    if (changed !== undefined && unlinked?._tag === 'RecordsRemoved') continue // Its number proves nothing.
+    if (changed !== undefined && unlinked?._tag === 'RecordsRemoved') continue // The sequence number of a changed record cannot be trusted.
     if (unlinked !== undefined) findings.push(unlinked)
     if (!bySequence.has(chained.record.sequence)) bySequence.set(chained.record.sequence, chained)
     before = chained
@@ -106,7 +106,6 @@ export const verifyAuditChain = (
 const range = (from: number, to: number): string =>
   from === to ? `record 0x${from.toString(16)}` : `records 0x${from.toString(16)} to 0x${to.toString(16)}`
 
-/** The finding in words. */
 export const describeAuditFinding = (finding: AuditFinding): string => {
   switch (finding._tag) {
     case 'RecordChanged':

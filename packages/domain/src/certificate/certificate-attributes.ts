@@ -13,11 +13,11 @@ const OPTIONAL = {
   CKA_PUBLIC_KEY_INFO: Base64Codec,
 }
 
-/** An X.509 certificate in DER and what it is found by ("Certificate storage attributes", PKCS #11 library). */
+/** An X.509 certificate in DER, and its search attributes ("Certificate storage attributes", PKCS #11 library). */
 export const CertificateTemplate = struct(MANDATORY, OPTIONAL)
 export type CertificateTemplate = t.TypeOf<typeof CertificateTemplate>
 
-/** New values of attributes of a certificate that there is; all but the certificate itself may change. */
+/** New attribute values for an existing certificate. Every attribute except the certificate itself may change. */
 export const CertificateChanges = t.exact(t.partial({ CKA_SUBJECT: Base64Codec, ...OPTIONAL }))
 export type CertificateChanges = t.TypeOf<typeof CertificateChanges>
 
@@ -36,7 +36,7 @@ export const CERTIFICATE_CONSTANTS = {
 const ObjectClass = t.keyof({ ...KeyClass.keys, CKO_CERTIFICATE: null })
 export type ObjectClass = t.TypeOf<typeof ObjectClass>
 
-/** What users see of a key or of a certificate, and what they search by. */
+/** The attributes of a key or certificate that users can read and search by. */
 export type ObjectAttributes = Partial<
   Omit<KeyAttributes, 'CKA_CLASS'> &
     CertificateTemplate &

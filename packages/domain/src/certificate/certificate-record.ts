@@ -4,15 +4,15 @@ import { KeyHandleCodec, StampCodec } from '../identifiers.ts'
 import { CertificateTemplate } from './certificate-attributes.ts'
 
 /**
- * A certificate object as HSMs copy it among each other, on the road of keys. It is no secret and belongs to nobody; of
- * two copies the one that was changed last stands as a whole. `mac` as in a `KeyRecord`.
+ * A certificate object, which HSMs replicate in the same way as keys. It is not secret and has no owner. In a merge, the most recently
+ * changed version wins as a whole. `mac` is computed as for a `KeyRecord`.
  */
 export const CertificateRecord = t.strict({
   handle: KeyHandleCodec,
   generation: t.number,
   maskingKeyId: t.string,
   certificate: CertificateTemplate,
-  /** Of its last change, or of its making. */
+  /** The stamp of the last change, or of the creation. */
   changed: StampCodec,
   mac: Base64Codec,
 })

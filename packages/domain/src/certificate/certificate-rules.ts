@@ -3,10 +3,12 @@ import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { ID_BYTES_MAX, LABEL_BYTES_MAX } from '../key/template-rules.ts'
 import type { CertificateTemplate } from './certificate-attributes.ts'
 
-/** "Certificate storage limits": in one cluster, whose HSMs all hold the same ones. */
+/** The limit for each cluster ("Certificate storage limits"). All HSMs of a cluster store the same certificates. */
 export const CERTIFICATES_MAX = 60
 
-/** Bytes ("Certificate storage attributes"); where AWS names no limit, as much as the certificate itself may have. */
+/**
+ * Size limits in bytes ("Certificate storage attributes"). Attributes for which AWS gives no limit use the limit of the certificate itself.
+ */
 const VALUE_BYTES_MAX = 32 * 1024
 const BYTES_MAX: Readonly<Record<keyof CertificateTemplate, number>> = {
   CKA_VALUE: VALUE_BYTES_MAX,
@@ -20,7 +22,7 @@ const BYTES_MAX: Readonly<Record<keyof CertificateTemplate, number>> = {
   CKA_END_DATE: 8,
 }
 
-/** Why an HSM stores no such certificate; `undefined`: it does. What stands in its DER is not looked at. */
+/** Why an HSM refuses to store this certificate, or `undefined` if it is accepted. The DER content is not parsed. */
 export const certificateRefusal = (certificate: CertificateTemplate): Rejection | undefined => {
   const names = Object.keys(BYTES_MAX) as ReadonlyArray<keyof CertificateTemplate>
   const tooLong = names.find((name) => {

@@ -5,22 +5,22 @@ import type { BackupState, Tag, AccountRegion } from './messages.ts'
 
 type Moment = Readonly<{ at: number }>
 type OfCluster = Readonly<{ clusterId: ClusterId }>
-/** `clusterId` is always the cluster that was backed up; of copies too, which belong to none. */
+/** `clusterId` is always the cluster that was backed up, even for a copy, which belongs to no cluster. */
 type OfBackup = OfCluster & Readonly<{ backupId: BackupId }>
-/** How long a day lasts for backups, in microseconds: retention and recovery are counted in days. */
+/** The length of a day for backups, in microseconds. Retention and recovery periods are counted in these days. */
 type OfDays = Readonly<{ dayMicros: number }>
 
-/** What has tags: a cluster or a backup (API Reference: TagResource, `ResourceId`). */
+/** A taggable resource: a cluster or a backup (API Reference: TagResource, `ResourceId`). */
 export type ResourceId = ClusterId | BackupId
 
-/** What a customer asks about backups, tags and resource policies, under the names of the API. */
+/** Customer requests about backups, tags and resource policies, named as in the API. */
 export type BackupRequest = Moment &
   AccountRegion &
   (
     | Message<'DeleteBackup', OfDays & { backupId: BackupId }>
     | Message<'RestoreBackup', { backupId: BackupId }>
     | Message<'ModifyBackupAttributes', { backupId: BackupId; neverExpires: boolean }>
-    /** `tags` undefined: those of the source. */
+    /** If `tags` is undefined, the copy gets the tags of the source. */
     | Message<
         'CopyBackupToRegion',
         { backupId: BackupId; copyId: BackupId; destinationRegion: string; tags: ReadonlyArray<Tag> | undefined }
@@ -33,12 +33,12 @@ export type BackupRequest = Moment &
     | Message<'DeleteResourcePolicy', { backupId: BackupId }>
   )
 
-/** What the controller's own processes report about backups. Outdated and repeated reports change nothing. */
+/** Reports about backups from the controller's background steps. Outdated and repeated reports change nothing. */
 export type BackupReport = Moment &
   OfBackup &
   (
     | Message<'CompleteBackupCopy'>
-    /** What was to be copied is damaged or gone. */
+    /** The source of the copy is damaged or deleted. */
     | Message<'FailBackupCopy'>
     | Message<'ExpireBackup', OfDays>
     | Message<'CompleteBackupDeletion'>
@@ -49,7 +49,7 @@ export type BackupEvent = EventOf<typeof BACKUP_EVENTS>
 export type BackupRejection =
   | Tagged<'BackupNotFound', { backupId: string }>
   | Tagged<'BackupStateForbids', { backupId: string; state: BackupState; operation: string }>
-  /** It is another account's, and not shared with the caller. */
+  /** The backup belongs to another account, and is not shared with the caller. */
   | Tagged<'BackupAccessDenied', { backupId: string }>
   | Tagged<'DestinationIsSource', { region: string }>
   | Tagged<'PartitionsDiffer', { region: string; destinationRegion: string }>

@@ -3,7 +3,7 @@ import { decide, type Principal, readDocument, type ResourcePolicy, ResourcePoli
 import { backupArn } from './backup-arn.ts'
 import type { ClusterBackup } from './cluster.ts'
 
-/** What an owner can let other accounts do with a backup ("Working with shared backups"). */
+/** The actions on a backup that its owner can grant to other accounts ("Working with shared backups"). */
 const GRANTABLE_ACTIONS: ReadonlyArray<string> = ['cloudhsm:CreateCluster', 'cloudhsm:DescribeBackups']
 
 type Statement = ResourcePolicy[number]
@@ -21,7 +21,7 @@ const statementProblem = ({ actions, principals, resources, conditions }: Statem
   return Object.keys(conditions).length > 0 ? 'Conditions are not supported.' : undefined
 }
 
-/** Why a text is not a policy for the backup with this ARN; `undefined`: it is one. */
+/** Why a text is not a valid policy for the backup with this ARN, or `undefined` if it is valid. */
 export const policyProblem = (policy: string, arn: string): string | undefined => {
   const read = readDocument(ResourcePolicyCodec, policy)
   if (E.isLeft(read)) return `Line ${read.left.line}: ${read.left.message}.`
@@ -38,8 +38,8 @@ const principalsOf = (account: string, policy: ResourcePolicy): ReadonlyArray<Pr
 }
 
 /**
- * Whether the policy of a backup lets a user or role of another account create a cluster from it. Which of them may is decided
- * where requests are signed.
+ * Whether a backup's policy lets any user or role of another account create a cluster from it. The specific principal is authorized where
+ * request signatures are checked.
  */
 export const isSharedByPolicy = (backup: ClusterBackup, account: string): boolean => {
   const read = readDocument(ResourcePolicyCodec, backup.policy ?? '')

@@ -20,11 +20,11 @@ export const foreignBackups = (
     (backup) => backup.account !== account && backup.region === region && backup.state === 'READY',
   )
 
-/** The newest backup of the cluster's own that can be restored. */
+/** The cluster's newest restorable backup. */
 export const newestBackup = ({ backups }: Pick<Cluster, 'backups'>): ClusterBackup | undefined =>
   backups.filter(({ state, copy }) => state === 'READY' && copy === undefined).at(-1)
 
-/** What the first HSM of a cluster that has none gets: its newest backup, or the one that the cluster was made from. */
+/** The backup for the first HSM of a cluster without HSMs: the cluster's newest backup, or else its source backup. */
 export const restorableFrom = (cluster: Cluster): Pick<M.Backup, 'backupId' | 'size' | 'digest'> | undefined =>
   newestBackup(cluster) ?? (cluster.backupsTaken === 0 ? cluster.source : undefined)
 
@@ -37,11 +37,11 @@ export const neededBackups = (plane: ControlPlane): ReadonlySet<BackupId> => {
   return new Set([...kept, ...sources].map(({ backupId }) => backupId))
 }
 
-/** The cluster in which the keys of this one were first made. */
+/** The cluster in which this cluster's keys were originally generated. */
 export const lineageOf = ({ clusterId, source }: Pick<Cluster, 'clusterId' | 'source'>): ClusterId =>
   source?.lineage ?? clusterId
 
-/** Clones hold the same keys under the same handles: what one of them makes anew must not meet what another makes. */
+/** Clones share keys and handles, so a lane must be unique among all clones. Otherwise their new keys could get the same handle. */
 export const isLaneTaken = (plane: ControlPlane, cluster: Cluster, lane: number): boolean => {
   const lineage = lineageOf(cluster)
   return allClusters(plane).some((other) => lineageOf(other) === lineage && other.lanes.includes(lane))

@@ -7,18 +7,20 @@ import type * as M from './messages.ts'
 
 type CreateCluster = Extract<M.ClusterRequest, { type: 'CreateCluster' }>
 
-/** "AWS CloudHSM cluster modes": hsm1.medium, which is always FIPS, fits hsm2m.medium too; never the other way round. */
+/**
+ * A backup of hsm1.medium, which is always FIPS, can also be restored to hsm2m.medium, but not vice versa ("AWS CloudHSM cluster modes").
+ */
 const fits = (from: M.HsmKind, to: M.HsmKind): boolean =>
   from.mode === to.mode && (from.hsmType === to.hsmType || from.hsmType === 'hsm1.medium')
 
 /**
- * Another account's backup: by its resource policy, or by a share of AWS RAM, as long as its owner has not deleted it
- * ("Working with shared backups").
+ * A backup of another account is usable through its resource policy or an AWS RAM share, until its owner deletes it ("Working with shared
+ * backups").
  */
 const mayUse = ({ account, source }: CreateCluster, backup: ClusterBackup | undefined): backup is ClusterBackup =>
   backup?.state === 'READY' && (source?.isSharedThroughRam === true || isSharedByPolicy(backup, account))
 
-/** The backup that the command names, if the caller may have a cluster made from it. */
+/** The backup that the command names, if the caller may create a cluster from it. */
 const findSource = (command: CreateCluster, plane: ControlPlane): E.Either<M.ClusterRejection, ClusterBackup> => {
   const { account, region, source } = command
   const backupId = source?.backupId ?? ('' as BackupId)
@@ -34,7 +36,7 @@ const findSource = (command: CreateCluster, plane: ControlPlane): E.Either<M.Clu
   return E.left({ _tag: 'BackupStateForbids', backupId, state, operation: 'CreateCluster' })
 }
 
-/** What the new cluster has of the backup that it is to be made from; `undefined`: it begins with nothing. */
+/** The data that a new cluster inherits from its source backup, or `undefined` if it has no source. */
 export const chooseSource = (
   command: CreateCluster,
   mode: M.ClusterMode,

@@ -51,7 +51,7 @@ const decide =
     }
   }
 
-/** The clusters of every Region in one aggregate: quotas and addresses bind clusters of a Region to each other. */
+/** The clusters of all Regions form one aggregate, because the clusters of a Region share quotas and addresses. */
 export const clusterDecider = (
   limits: Limits = DEFAULT_LIMITS,
 ): Decider<M.ClusterCommand, ControlPlane, M.ClusterFact, M.ClusterRejection> => ({

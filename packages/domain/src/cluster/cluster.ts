@@ -10,31 +10,31 @@ export type Hsm = Readonly<{
   lane: number
   createdAt: number
   state: M.HsmLifecycleState
-  /** When it came into this state, wall microseconds. */
+  /** When the HSM entered this state, in wall microseconds. */
   since: number
   stateMessage?: string | undefined
   origin: M.HsmOrigin
-  /** It came in the place of another one. No customer has asked for it. */
+  /** The HSM replaces another one automatically. No customer requested it. */
   isReplacement?: true | undefined
-  /** Its creation was given up. It is no member, and can only be deleted. */
+  /** The HSM's creation was abandoned. It is not a member, and can only be deleted. */
   creationFailed?: true | undefined
-  /** How many backups the cluster had when it came: the one for it must be a later one, where any HSM has content. */
+  /** The cluster's backup count when this HSM was created. If any HSM has content, this HSM must be restored from a later backup. */
   backupsBefore: number
   serialNumber?: string | undefined
   identityKey?: Base64 | undefined
   restoredFrom?: BackupId | undefined
-  /** On its way out: has given its peers what they lacked, and then been backed up. */
+  /** Progress of the deletion: the HSM has replicated its keys to its peers, and has then been backed up. */
   handedOver: boolean
   backedUp: boolean
-  /** Where it is another than its cluster's: it came while that changed. */
+  /** Set if the HSM was created during a type change, so that its type may differ from the cluster's. */
   hsmType?: string | undefined
   incarnation?: number | undefined
 }>
 
-/** AWS's `StateMessage` of an HSM that could not be made (aws-samples/aws-cloudhsm-cloudformation-template, issue 17). */
+/** AWS's `StateMessage` of an HSM whose creation failed (aws-samples/aws-cloudhsm-cloudformation-template, issue 17). */
 export const CREATION_FAILED = 'HSM creation failed. Please delete this HSM and try again.'
 
-/** An HSM that is deleted or replaced; its hsm-node may still have something of it. */
+/** A deleted or replaced HSM. Its hsm-node may still have its storage. */
 export type GoneHsm = Readonly<{
   hsmId: HsmId
   availabilityZone: AvailabilityZone
@@ -48,19 +48,19 @@ export type ClusterBackup = M.Backup &
   Readonly<{
     /** The cluster that was backed up. */
     clusterId: ClusterId
-    /** Its how manieth it is, from 1 on. */
+    /** The backup's number within its cluster, starting at 1. */
     number: number
     takenAt: number
     state: M.BackupState
-    /** When it came into this state, wall microseconds. */
+    /** When the backup entered this state, in wall microseconds. */
     since: number
-    /** In PENDING_DELETION: when it is gone for good. */
+    /** In PENDING_DELETION: the time of the permanent deletion. */
     deletesAt?: number | undefined
     neverExpires: boolean
     tags: ReadonlyArray<M.Tag>
     /** The resource policy as its owner wrote it. */
     policy?: string | undefined
-    /** Only of a copy in another Region: it belongs to no cluster any more. */
+    /** Set only for a copy in another Region, which belongs to no cluster. */
     copy?: Readonly<{ copiedAt: number; sourceRegion: string; sourceBackup: BackupId }> | undefined
   }>
 
@@ -79,43 +79,43 @@ export type Cluster = M.AccountRegion &
     securityGroup: string
     backupRetentionDays: number
     tags: ReadonlyArray<M.Tag>
-    /** Of its first HSM, until the cluster is initialized or loses it. */
+    /** The certificates of the first HSM, until the cluster is initialized or loses that HSM. */
     identity?: Readonly<{ hsmId: HsmId; certificates: M.IdentityCertificateTexts }> | undefined
-    /** While it is being initialized, and for good afterwards. */
+    /** Set from the start of the initialization. */
     certificate?: string | undefined
     trustAnchor?: string | undefined
     hsms: Readonly<Record<HsmId, Hsm>>
     gone: Readonly<Record<HsmId, GoneHsm>>
-    /** Lanes that were ever given: never again (a handle is lane and counter). */
+    /** All lanes ever assigned to HSMs. They are never reused, because a key handle consists of a lane and a counter. */
     lanes: ReadonlyArray<number>
     membership: Readonly<{ version: number; members: ReadonlyArray<HsmId> }>
-    /** The backup that it was made from. */
+    /** The backup from which the cluster was created. */
     source?: M.ClusterSource | undefined
-    /** Oldest first; copies of them in other Regions stand among them. */
+    /** Oldest first. Includes the copies in other Regions. */
     backups: ReadonlyArray<ClusterBackup>
-    /** How many it ever had. */
+    /** The number of backups ever created, including deleted ones. */
     backupsTaken: number
-    /** Activation is due a backup ("AWS CloudHSM cluster backups"). */
+    /** True after activation, which triggers a backup ("AWS CloudHSM cluster backups"). */
     backupDue: boolean
     typeChange?: TypeChange | undefined
-    /** How often it went back to what it had held before: HSMs of an earlier time have nothing to tell it. */
+    /** The number of times that the cluster was reset to an older backup. HSMs of an earlier incarnation must not replicate to it. */
     incarnation?: number | undefined
   }>
 
 /** All clusters of all accounts and Regions. */
 export type ControlPlane = Readonly<{
   clusters: Readonly<Record<ClusterId, Cluster>>
-  /** Host number given last in each subnet. */
+  /** The most recently assigned host number of each subnet. */
   lastHosts: Readonly<Record<string, number>>
-  /** Once somebody has changed one of them. */
+  /** Set after the first change to a network. */
   networks?: Networks | undefined
-  /** How far the Region's time is ahead of the machine's clock, once somebody has moved it. */
+  /** How far the Region's time is ahead of the machine's clock. Set after the clock was first moved. */
   aheadMicros?: number | undefined
 }>
 
 export const emptyControlPlane: ControlPlane = { clusters: {}, lastHosts: {} }
 
-/** A record read from a snapshot has lost its order: the order is that of creation. */
+/** Sorts by creation time, because a map that was read from a snapshot has lost its insertion order. */
 const byCreation =
   <A extends Readonly<{ createdAt: number }>>(idOf: (a: A) => string) =>
   (a: A, b: A): number =>
@@ -124,13 +124,13 @@ const byCreation =
 export const hsmsOf = (cluster: Cluster): ReadonlyArray<Hsm> =>
   Object.values(cluster.hsms).sort(byCreation(({ hsmId }) => hsmId))
 
-/** It has users and keys that the cluster relies on: those of a new cluster, or those of a backup. */
+/** True if the HSM has the cluster's users and keys, as its first HSM or from a backup. */
 export const hasContent = ({ origin, serialNumber, restoredFrom, creationFailed }: Hsm): boolean =>
   creationFailed !== true && (restoredFrom !== undefined || (origin === 'first' && serialNumber !== undefined))
 
 /**
- * The state as DescribeClusters prints it. AWS does not say what UPDATE_IN_PROGRESS and DEGRADED stand for; here: HSMs of
- * an ACTIVE cluster come or go, or one of them is not well. `showsTransitions` false: ACTIVE throughout.
+ * The state that DescribeClusters reports. AWS does not define UPDATE_IN_PROGRESS and DEGRADED. Here they mean that an ACTIVE cluster is
+ * adding or removing HSMs, or has an unhealthy HSM. If `showsTransitions` is false, the cluster stays ACTIVE.
  */
 export const stateOf = (cluster: Cluster, showsTransitions = true): M.ClusterState => {
   if (cluster.phase === 'ACTIVE' && cluster.typeChange?.underWay !== undefined) return cluster.typeChange.underWay
@@ -148,5 +148,5 @@ export const allClusters = (plane: ControlPlane): ReadonlyArray<Cluster> =>
 export const clustersOf = (plane: ControlPlane, { account, region }: M.AccountRegion): ReadonlyArray<Cluster> =>
   allClusters(plane).filter((cluster) => cluster.account === account && cluster.region === region)
 
-/** The one text of a state: two folds agree if and only if these do. */
+/** The canonical JSON of a state. Two states are equal if and only if their texts are equal. */
 export const canonicalControlPlane = (plane: ControlPlane): string => canonicalJson(plane)

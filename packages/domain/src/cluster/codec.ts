@@ -73,7 +73,7 @@ const HsmReplacementStartedV1 = eventStruct(
 
 const HsmTypeRollbackStartedV1 = eventStruct(OfCluster, { reason: t.string })
 
-/** `clusterId` is always the cluster that was backed up; of copies too, which belong to none. */
+/** `clusterId` is always the cluster that was backed up, even for a copy, which belongs to no cluster. */
 const OfBackup = { ...OfCluster, backupId: BackupIdCodec }
 /** A backup of the cluster, or the cluster itself. */
 const OfTagged = { backupId: BackupIdCodec }
@@ -93,7 +93,7 @@ export const BACKUP_EVENTS = {
   ResourcePolicyDeleted: t.strict(OfBackup),
 }
 
-/** The events of clusters and their backups, as they lie on the log. */
+/** The stored events of clusters and their backups. */
 export const CLUSTER_EVENTS = {
   ClusterCreationStarted: ClusterCreationStartedV1,
   ClusterCreated: t.strict(OfCluster),
@@ -112,30 +112,30 @@ export const CLUSTER_EVENTS = {
   HsmDeletionStarted: t.strict(OfHsm),
   HsmHandedOver: t.strict(OfHsm),
   HsmDeleted: t.strict(OfHsm),
-  /** Its hsm-node has destroyed what was left of it. */
+  /** The HSM's hsm-node has destroyed its remaining storage. */
   HsmDecommissioned: t.strict(OfHsm),
-  /** It is DEGRADED until it is deleted. */
+  /** The HSM stays DEGRADED until it is deleted. */
   HsmCreationFailed: t.strict({ ...OfHsm, reason: t.string }),
   HsmDegraded: t.strict({ ...OfHsm, reason: t.string }),
   HsmRecovered: t.strict(OfHsm),
-  /** The network interface passes on; the old identity is fenced. `hsmType`: the new one is of this type. */
+  /** The new HSM inherits the network interface, and the old identity is fenced. `hsmType` is the type of the new HSM. */
   HsmReplacementStarted: HsmReplacementStartedV1,
   ClusterDeletionStarted: t.strict(OfCluster),
   ClusterDeleted: t.strict(OfCluster),
-  /** All HSMs are to be of this type, one after the other. */
+  /** All HSMs will be replaced by HSMs of this type, one at a time. */
   HsmTypeChangeStarted: t.strict({ ...OfCluster, hsmType: t.string }),
-  /** `reason`: the service turned back by itself. */
+  /** `reason` is set if the service started the rollback automatically. */
   HsmTypeRollbackStarted: HsmTypeRollbackStartedV1,
-  /** All HSMs are of the type that they were to have, there or back. */
+  /** All HSMs have the target type, after a change or a rollback. */
   HsmTypeChanged: t.strict(OfCluster),
-  /** A cluster from a backup is ACTIVE, without any HSM. */
+  /** A cluster created from a backup has become ACTIVE. It has no HSMs yet. */
   ClusterRestored: t.strict(OfCluster),
   ...BACKUP_EVENTS,
 }
 
 const facts = tableFacts('ClusterFact', CLUSTER_EVENTS)
 
-/** A fact as it lies on the controller's log. It holds no secret. */
+/** Encodes a fact for the controller's log. It contains no secrets. */
 export const encodeClusterFact: FactCodec<EventOf<typeof CLUSTER_EVENTS>>['encode'] = facts.encode
 
 /** Reads every version that was ever written. */

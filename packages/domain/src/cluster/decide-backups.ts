@@ -11,7 +11,7 @@ import { isNeededForChange } from './type-change.ts'
 type RequestOf<Type extends BackupRequest['type']> = Extract<BackupRequest, { type: Type }>
 type OwnBackup = M.AccountRegion & Readonly<{ backupId: BackupId }>
 
-/** "Deleting and restoring backups": so long a backup can be had back. */
+/** The number of days for which a deleted backup can be restored ("Deleting and restoring backups"). */
 export const RECOVERY_DAYS = 7
 
 /** The caller's own backup. A backup that is deleted permanently is not found. */
@@ -24,7 +24,7 @@ export const findOwnBackup = (
   return isOwn ? E.right(backup) : E.left({ _tag: 'BackupNotFound', backupId })
 }
 
-/** The caller's own backup in the state that the operation asks for. */
+/** The caller's own backup, if it is in the state that the operation requires. */
 export const findOwnBackupIn = (
   plane: ControlPlane,
   command: OwnBackup & Readonly<{ type: string }>,
@@ -82,8 +82,8 @@ export const copyBackupToRegion = (command: RequestOf<'CopyBackupToRegion'>, pla
 }
 
 /**
- * When the retention policy of its cluster lets a backup go. `undefined`: never, as the newest, one that is marked to stay,
- * and a copy ("Configuring AWS CloudHSM backup retention policy"); nor while a change of type needs it.
+ * When a backup expires under its cluster's retention policy ("Configuring AWS CloudHSM backup retention policy"). Returns `undefined` for
+ * the newest backup, a backup marked as never expiring, a copy, and a backup that a type change needs.
  */
 export const expiryOf = (cluster: Cluster, backup: ClusterBackup, dayMicros: number): number | undefined => {
   const mayGo = backup.state === 'READY' && !backup.neverExpires && backup.copy === undefined
@@ -91,7 +91,7 @@ export const expiryOf = (cluster: Cluster, backup: ClusterBackup, dayMicros: num
   return backup.takenAt + cluster.backupRetentionDays * dayMicros
 }
 
-/** Reports come at least once and late: what no longer applies is no news. */
+/** Reports may arrive late or more than once. An outdated report produces no events. */
 export const decideBackupReport = (report: BackupReport, plane: ControlPlane): Decision => {
   const { at, clusterId, backupId } = report
   const cluster = plane.clusters[clusterId]

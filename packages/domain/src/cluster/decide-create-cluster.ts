@@ -9,7 +9,7 @@ import type * as M from './messages.ts'
 type CreateCluster = Extract<M.ClusterRequest, { type: 'CreateCluster' }>
 type Refusal = Tagged<M.ClusterRejection['_tag']> & M.ClusterRejection
 
-/** The mode the cluster will have; hsm2m.medium must be told, hsm1.medium knows only FIPS. */
+/** The mode of the new cluster. hsm2m.medium requires an explicit mode, and hsm1.medium supports only FIPS. */
 const modeOf = (
   { hsmType, mode, networkType }: CreateCluster,
   { allowsRetiredTypes = false }: Limits,
@@ -24,7 +24,7 @@ const modeOf = (
   return E.right(chosen)
 }
 
-/** All of the VPC, one in a zone. */
+/** All subnets must belong to the VPC, with at most one in each zone. */
 const chosenSubnets = ({ subnetIds, vpc }: CreateCluster): E.Either<Refusal, ReadonlyArray<M.Subnet>> => {
   const chosen: M.Subnet[] = []
   for (const subnetId of subnetIds) {
@@ -39,7 +39,7 @@ const chosenSubnets = ({ subnetIds, vpc }: CreateCluster): E.Either<Refusal, Rea
   return E.right(chosen)
 }
 
-/** CreateCluster is not idempotent: each call makes a cluster (API Reference: CreateCluster). */
+/** CreateCluster is not idempotent: each call creates a cluster (API Reference: CreateCluster). */
 export const decideCreateCluster = (command: CreateCluster, plane: ControlPlane, limits: Limits): Decision => {
   const { at, account, region, clusterId, hsmType, networkType, vpc, securityGroup, backupRetentionDays, tags } =
     command

@@ -11,9 +11,9 @@ type CreateHsm = Extract<M.ClusterRequest, { type: 'CreateHsm' }>
 const HSM_COUNT_MAX = 28
 
 /**
- * The first HSM of an uninitialized cluster makes the cluster's keys; every other one takes a backup of one that has
- * content, or the newest there is. AWS does not say what an INITIALIZED cluster without HSMs may do; here it may come
- * back from the backup that DeleteHsm made.
+ * The first HSM of an uninitialized cluster generates the cluster's keys. Every other HSM is restored from a fresh backup of an HSM with
+ * content, or else from the newest backup. AWS does not document an INITIALIZED cluster without HSMs. Here it is restored from the backup
+ * that DeleteHsm created.
  */
 const originFor = (cluster: Cluster): E.Either<M.ClusterRejection, M.HsmOrigin> => {
   const { clusterId, phase } = cluster
@@ -39,7 +39,7 @@ export const takenHosts = (plane: ControlPlane, subnet: M.Subnet): ReadonlySet<n
   return new Set([...hosts, ...interfaces].filter((host) => host !== undefined))
 }
 
-/** The address asked for when it is free, else the next one that is. */
+/** The requested address, which must be free. Without a request, the next free address. */
 const hostFor = (command: CreateHsm, plane: ControlPlane, subnet: M.Subnet): E.Either<M.ClusterRejection, number> => {
   const { subnetId } = subnet
   const { ipAddress } = command
@@ -66,7 +66,7 @@ const quotaFor = (plane: ControlPlane, cluster: Cluster, limits: Limits): M.Clus
 export const isIdTaken = (plane: ControlPlane, hsmId: CreateHsm['hsmId']): boolean =>
   Object.values(plane.clusters).some(({ hsms, gone }) => hsmId in hsms || hsmId in gone)
 
-/** CreateHsm is not idempotent: each call makes an HSM (API Reference: CreateHsm). */
+/** CreateHsm is not idempotent: each call creates an HSM (API Reference: CreateHsm). */
 export const decideCreateHsm = (command: CreateHsm, plane: ControlPlane, limits: Limits): Decision => {
   const { at, clusterId, hsmId, eniId, lane, availabilityZone } = command
   const found = findCluster(plane, command)

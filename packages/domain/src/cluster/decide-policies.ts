@@ -17,7 +17,7 @@ export const putResourcePolicy = (command: RequestOf<'PutResourcePolicy'>, plane
   return facts(at, { type: 'ResourcePolicyPut', clusterId: found.right.clusterId, backupId, policy })
 }
 
-/** Clusters that were created under the policy stay. */
+/** Clusters that were created under the policy are not affected. */
 export const deleteResourcePolicy = (command: RequestOf<'DeleteResourcePolicy'>, plane: ControlPlane): Decision => {
   const { at, backupId } = command
   const found = findOwnBackup(plane, command)

@@ -11,7 +11,9 @@ type ReportOf<Type extends M.ClusterReport['type']> = Extract<M.ClusterReport, {
 type HsmReport = Extract<M.ClusterReport, { hsmId: HsmId }>
 type ClusterWideReport = Exclude<M.ClusterReport, HsmReport>
 
-/** HSMs and clients ignore older memberships, and some may have a still newer one than the HSM that was asked. */
+/**
+ * The margin by which the version is raised. HSMs and clients ignore older memberships, and some may have a newer one than the polled HSM.
+ */
 const VERSION_LEAD = 1000
 
 const membershipWith = ({ clusterId, membership }: Cluster, hsmId: HsmId): M.ClusterEvent => ({
@@ -58,7 +60,7 @@ const failed = (
   return isMember(cluster, hsmId) ? facts(at, event, membershipWithout(cluster, hsmId)) : facts(at, event)
 }
 
-/** DEGRADED after it was ACTIVE: it may recover, or be replaced. */
+/** True if the HSM became DEGRADED after it was ACTIVE. It may recover or be replaced. */
 const isUnwell = ({ state, creationFailed }: Hsm): boolean => state === 'DEGRADED' && creationFailed !== true
 
 const dismissed = ({ at, hsmId }: ReportOf<'DismissHsm'>, cluster: Cluster, hsm: Hsm): Decision => {
@@ -66,10 +68,10 @@ const dismissed = ({ at, hsmId }: ReportOf<'DismissHsm'>, cluster: Cluster, hsm:
   return facts(at, membershipWithout(cluster, hsmId))
 }
 
-/** In the same place under a new name; only where its content can come from somewhere else. */
+/** Replaces an HSM by a new one with the same address, provided that another HSM or a backup has the content. */
 const replaced = (report: ReportOf<'ReplaceHsm'>, plane: ControlPlane, cluster: Cluster, hsm: Hsm): Decision => {
   const { at, clusterId, hsmId, replacementId, lane } = report
-  // What breaks on its way takes nothing with it that others do not have.
+  // An HSM that breaks during its creation has no keys that the others lack.
   const isComing = hsm.state === 'CREATE_IN_PROGRESS'
   const mayGo = isUnwell(hsm) || isComing || mayBeRetired(cluster, hsm)
   if (!mayGo || isIdTaken(plane, replacementId) || isLaneTaken(plane, cluster, lane)) return nothingNew
@@ -97,7 +99,7 @@ const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): 
     return isLeft ? facts(at, { type: 'HsmDecommissioned', clusterId, hsmId }) : nothingNew
   }
   const hsm = cluster.hsms[hsmId]
-  // A backup is a fact of the cluster: it stays one when its HSM is gone.
+  // A backup belongs to the cluster, so it is recorded even if its HSM has been deleted.
   if (report.type === 'RecordBackup') {
     if (cluster.backups.some(({ backupId }) => backupId === report.backupId)) return nothingNew
     const { backupId, size, digest, position } = report
@@ -168,7 +170,7 @@ const decideOnCluster = (report: ClusterWideReport, cluster: Cluster): Decision 
   }
 }
 
-/** Reports come at least once and late: what no longer applies is no news, never an error. */
+/** Reports may arrive late or more than once. An outdated report produces no events, and is never an error. */
 export const decideReport = (report: M.ClusterReport, plane: ControlPlane): Decision => {
   const cluster = plane.clusters[report.clusterId]
   if (cluster === undefined) return nothingNew

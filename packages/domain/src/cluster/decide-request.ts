@@ -9,7 +9,7 @@ import { isChangingForward } from './type-change.ts'
 
 type RequestOf<Type extends M.ClusterRequest['type']> = Extract<M.ClusterRequest, { type: Type }>
 
-/** The handler has verified the certificates. This checks whether the cluster waits for them. */
+/** The handler has already verified the certificates. This checks only that the cluster is ready for them. */
 const initialize = (command: RequestOf<'InitializeCluster'>, plane: ControlPlane): Decision => {
   const { at, clusterId, certificate, trustAnchor } = command
   const found = findCluster(plane, command)
@@ -33,8 +33,8 @@ const matches = (which: M.HsmReference, { hsmId, place }: Hsm): boolean => {
 }
 
 /**
- * An HSM that is on its way out already stays there; while the cluster takes its certificate, or its HSMs change their
- * type, none may go. From a cluster that turns back they may: whatever it lacks, it can be deleted.
+ * Deletion is refused for an HSM that is already being deleted, during the initialization, and during a type change. It is allowed during a
+ * rollback, so that a cluster whose rollback is blocked can still be deleted.
  */
 const deleteHsm = (command: RequestOf<'DeleteHsm'>, plane: ControlPlane): Decision => {
   const { at, clusterId, which } = command

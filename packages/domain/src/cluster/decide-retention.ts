@@ -3,7 +3,7 @@ import type { BackupRequest } from './backup-messages.ts'
 import type { ControlPlane } from './cluster.ts'
 import { type Decision, facts, findCluster, nothingNew } from './decision.ts'
 
-/** Backups that there are follow the new policy too ("Configuring AWS CloudHSM backup retention policy"). */
+/** The new policy also applies to existing backups ("Configuring AWS CloudHSM backup retention policy"). */
 export const modifyBackupRetention = (
   command: Extract<BackupRequest, { type: 'ModifyBackupRetention' }>,
   plane: ControlPlane,

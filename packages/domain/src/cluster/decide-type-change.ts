@@ -9,11 +9,11 @@ import { mustChange, rollbackBackup, rollbackExpiration } from './type-change.ts
 type ChangeHsmType = Extract<M.ClusterRequest, { type: 'ChangeHsmType' }>
 type TypeChangeReport = Extract<M.ClusterReport, { type: 'CompleteHsmTypeChange' | 'FailHsmTypeChange' }>
 
-/** One HSM more than there may be is needed for the change ("Migrating from hsm1.medium to hsm2m.medium"). */
+/** The change needs room for one additional HSM ("Migrating from hsm1.medium to hsm2m.medium"). */
 const CHANGING_HSMS_MAX = 27
 const UNUSED_DAYS_MAX = 7
 
-/** The same members in a new document: what it says of writing has changed. */
+/** A new version of the membership with the same members, because its limited-write flag has changed. */
 const membershipAgain = ({ clusterId, membership }: Cluster): M.ClusterEvent => ({
   type: 'MembershipChanged',
   clusterId,
@@ -32,7 +32,7 @@ const preconditionMissing = (command: ChangeHsmType, cluster: Cluster): M.Cluste
   return isUnused ? { _tag: 'ClusterUnused', clusterId, days: UNUSED_DAYS_MAX } : undefined
 }
 
-/** ModifyCluster with another HsmType: forwards, or back to where a change began less than a day ago. */
+/** ModifyCluster with a different HsmType. It starts a change, or rolls back a change that began less than a day ago. */
 export const decideChangeHsmType = (command: ChangeHsmType, plane: ControlPlane): Decision => {
   const { at, clusterId, hsmType } = command
   const found = findCluster(plane, command)
@@ -56,7 +56,7 @@ export const decideChangeHsmType = (command: ChangeHsmType, plane: ControlPlane)
   return facts(at, { type: 'HsmTypeChangeStarted', clusterId, hsmType }, membershipAgain(cluster))
 }
 
-/** Reports of a change that is over, or has turned back by now, are no news. */
+/** Reports about a change that has completed or is being rolled back produce no events. */
 export const decideTypeChangeReport = (report: TypeChangeReport, cluster: Cluster): Decision => {
   const { at, clusterId } = report
   const underWay = cluster.typeChange?.underWay

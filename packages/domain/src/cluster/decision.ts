@@ -9,7 +9,7 @@ export type Decision = E.Either<M.ClusterRejection, ReadonlyArray<M.ClusterFact>
 export type Limits = Readonly<{
   clustersPerRegion: number
   hsmsPerRegion: number
-  /** New clusters of HSM types that AWS makes no clusters of any more. */
+  /** Allows new clusters of HSM types that AWS has retired. */
   allowsRetiredTypes?: boolean
 }>
 export const DEFAULT_LIMITS: Limits = { clustersPerRegion: 4, hsmsPerRegion: 6 }
@@ -17,14 +17,14 @@ export const DEFAULT_LIMITS: Limits = { clustersPerRegion: 4, hsmsPerRegion: 6 }
 export const facts = (at: number, ...events: ReadonlyArray<M.ClusterEvent>): Decision =>
   E.right(events.map((event) => ({ at, event })))
 
-/** The fact is on the log already, or the moment for it has passed. */
+/** The decision for a repeated or outdated command. */
 export const nothingNew: Decision = E.right([])
 
-/** The cluster is not in a state for this. */
+/** The rejection for an operation that the cluster's state does not allow. */
 export const forbids = (cluster: Cluster, operation: string): E.Either<M.ClusterRejection, never> =>
   E.left({ _tag: 'ClusterStateForbids', clusterId: cluster.clusterId, state: stateOf(cluster), operation })
 
-/** The caller's own cluster; one of another account or Region is not found, and neither is a deleted one. */
+/** The caller's own cluster. Deleted clusters, and clusters of other accounts or Regions, are not found. */
 export const findCluster = (
   plane: ControlPlane,
   { account, region, clusterId }: M.AccountRegion & Readonly<{ clusterId: ClusterId }>,

@@ -5,7 +5,7 @@ import { withoutTags, withTags } from './tags.ts'
 
 type EventOf<Type extends BackupEvent['type']> = Extract<BackupEvent, { type: Type }>
 
-/** Deleted backups can be described for so long. */
+/** How long deleted backups can still be described. */
 const DELETED_KEPT_MICROS = 24 * 3_600_000_000
 
 const withoutForgotten = (backups: ReadonlyArray<ClusterBackup>, at: number): ReadonlyArray<ClusterBackup> =>

@@ -19,7 +19,7 @@ export const typeChangeStarted = (cluster: Cluster, event: EventOf<'HsmTypeChang
   },
 })
 
-/** Nothing was written during a change that failed; what was written after one that had succeeded is given up. */
+/** Rolling back a failed change loses nothing, because writes were blocked. Rolling back a completed change discards later writes. */
 export const rollbackStarted = (
   cluster: Cluster,
   { reason }: EventOf<'HsmTypeRollbackStarted'>,
@@ -33,7 +33,7 @@ export const rollbackStarted = (
   )
 }
 
-/** After a rollback there is nothing to go back to, and the newest backup is of the type that was given up. */
+/** After a rollback, no further rollback is possible. A new backup is due, because the newest one has the abandoned type. */
 export const typeChanged = (cluster: Cluster): Cluster => {
   const hsmType = targetType(cluster) ?? cluster.hsmType
   return cluster.typeChange?.underWay === 'ROLLBACK_IN_PROGRESS'
@@ -41,7 +41,7 @@ export const typeChanged = (cluster: Cluster): Cluster => {
     : withTypeChange({ ...cluster, hsmType }, { underWay: undefined })
 }
 
-/** What an HSM of the old type held: nothing is written during the change, so it is what all of them hold. */
+/** Remembers a backup of an HSM of the old type. Writes are blocked during the change, so it has the content of all HSMs. */
 export const backedUpBefore = (cluster: Cluster, { hsmId, backupId }: EventOf<'BackupTaken'>): Cluster => {
   const { typeChange } = cluster
   const source = cluster.hsms[hsmId]
@@ -49,6 +49,6 @@ export const backedUpBefore = (cluster: Cluster, { hsmId, backupId }: EventOf<'B
   return isOld && typeChange?.underWay !== undefined ? withTypeChange(cluster, { backupId }) : cluster
 }
 
-/** The next HSM has its turn from now on. */
+/** Restarts the time limit for the next HSM. */
 export const hsmChanged = (cluster: Cluster, at: number): Cluster =>
   cluster.typeChange?.underWay === undefined ? cluster : withTypeChange(cluster, { since: at })

@@ -62,7 +62,7 @@ const inPhase = (cluster: Cluster, phase: M.ClusterPhase, at: number, stateMessa
   stateMessage,
 })
 
-/** Without the HSM, but with the memory of it; an uninitialized cluster loses the CSR with it. */
+/** Moves the HSM to `gone`. An uninitialized cluster loses its CSR with the HSM. */
 const withoutHsm = (cluster: Cluster, hsmId: HsmId): Cluster => {
   const { [hsmId]: hsm, ...hsms } = cluster.hsms
   if (hsm === undefined) return cluster
@@ -84,7 +84,7 @@ const creationStarted = (cluster: Cluster, event: EventOf<'HsmCreationStarted'>,
   return withHsm({ ...cluster, lanes: [...cluster.lanes, lane] }, freshHsm(cluster, { hsmId, place, lane, origin }, at))
 }
 
-/** A cluster that stands on the backup it was made from is due one of its own. */
+/** A cluster whose HSM was restored from the source backup is due for a backup of its own. */
 const created = (cluster: Cluster, hsmId: HsmId, at: number): Cluster => {
   const backupDue = cluster.backupDue || (cluster.source !== undefined && cluster.backupsTaken === 0)
   return changeHsm({ ...cluster, backupDue }, hsmId, { state: 'ACTIVE', since: at, stateMessage: undefined })
@@ -199,7 +199,7 @@ const change = (cluster: Cluster, event: ClusterChange, at: number): Cluster => 
   }
 }
 
-/** Remembers the address, so that the next one is another. */
+/** Remembers the assigned address, so that the next HSM gets a different one. */
 const lastHostAfter = (plane: ControlPlane, cluster: Cluster, event: ClusterChange): ControlPlane['lastHosts'] => {
   if (event.type !== 'HsmCreationStarted') return plane.lastHosts
   const subnet = cluster.subnets.find(({ subnetId }) => subnetId === event.subnetId)
@@ -212,7 +212,7 @@ const withCluster = (plane: ControlPlane, clusterId: ClusterId, cluster: Cluster
   clusters: { ...plane.clusters, [clusterId]: cluster },
 })
 
-/** Total: a fact on the log is applied, never questioned. */
+/** A total function: every fact in the log is applied without validation. */
 export const evolveControlPlane = (plane: ControlPlane, { at, event }: M.ClusterFact): ControlPlane => {
   if (event.type === 'ClusterCreationStarted') return withCluster(plane, event.clusterId, started(event, at))
   const cluster = plane.clusters[event.clusterId]

@@ -6,7 +6,7 @@ type HsmTypeRule = Readonly<{
   /** The type that its clusters can change to. */
   successor?: string
   modes: ReadonlyArray<ClusterMode>
-  /** Without one, CreateCluster must say which. */
+  /** Without a default, CreateCluster must specify the mode. */
   defaultMode?: ClusterMode
   networkTypes: ReadonlyArray<NetworkType>
 }>

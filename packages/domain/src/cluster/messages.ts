@@ -17,7 +17,7 @@ export type ClusterState =
   | 'DEGRADED'
   | 'DELETE_IN_PROGRESS'
   | 'DELETED'
-/** Where the cluster itself stands; an ACTIVE one shows the other states while its HSMs change or are not well. */
+/** The cluster's own life-cycle phase. An ACTIVE cluster reports other states while its HSMs change or are unhealthy. */
 export type ClusterPhase = Exclude<
   ClusterState,
   'UPDATE_IN_PROGRESS' | 'MODIFY_IN_PROGRESS' | 'ROLLBACK_IN_PROGRESS' | 'DEGRADED'
@@ -25,14 +25,14 @@ export type ClusterPhase = Exclude<
 export type HsmLifecycleState = 'CREATE_IN_PROGRESS' | 'ACTIVE' | 'DEGRADED' | 'DELETE_IN_PROGRESS'
 
 export type ClusterMode = 'FIPS' | 'NON_FIPS'
-/** What decides whether a backup fits. */
+/** The properties that decide whether a backup is compatible with a cluster. */
 export type HsmKind = Readonly<{ hsmType: string; mode: ClusterMode }>
 export type NetworkType = 'IPV4' | 'DUALSTACK'
 export type Tag = Readonly<{ key: string; value: string }>
 
-/** A Region of an account: clusters, addresses and quotas of one know nothing of another's. */
+/** An account and a Region. Clusters, addresses and quotas are scoped to this pair. */
 export type AccountRegion = Readonly<{ account: string; region: string }>
-/** `networkPrefix` is the first three octets of its /24, with the dot; `cidr` says which one it is where it is another. */
+/** `networkPrefix` is the first three octets of a /24 subnet, with the trailing dot. `cidr` is set for other blocks. */
 export type Subnet = Readonly<{
   subnetId: string
   availabilityZone: AvailabilityZone
@@ -45,7 +45,7 @@ export type Vpc = Readonly<{ vpcId: string; subnets: ReadonlyArray<Subnet> }>
 /** PEM; shown until the cluster is initialized ("Verify the identity and authenticity of your cluster's HSM …"). */
 export type IdentityCertificateTexts = Readonly<TypeOf<typeof Certificates>>
 
-/** Where an HSM's content comes from: it is the first of its cluster, or a backup is restored on it. */
+/** The source of an HSM's content: it is the first HSM of its cluster, or it is restored from a backup. */
 export type HsmOrigin = 'first' | 'backup'
 export type HsmPlace = Readonly<{
   availabilityZone: AvailabilityZone
@@ -55,15 +55,15 @@ export type HsmPlace = Readonly<{
   eniIpV6?: string | undefined
 }>
 export type HsmNaming = Readonly<{ hsmId: HsmId; eniId: string; lane: number }>
-/** `digest` (SHA-256) and `size` are of the encrypted bytes; `position` that of the log of `hsmId` they hold. */
+/** `digest` (SHA-256) and `size` describe the encrypted bytes. `position` is the log position of `hsmId` at the time of the backup. */
 export type Backup = Readonly<{ backupId: BackupId; hsmId: HsmId; size: number; digest: Base64; position: number }>
 /** API Reference: Backup, `BackupState`. */
 export type BackupState = 'CREATE_IN_PROGRESS' | 'READY' | 'PENDING_DELETION' | 'DELETED'
-/** A backup as it is referred to: a bare id means one of the caller's own, an ARN tells whose it is. */
+/** A reference to a backup. A bare id means the caller's own backup, and an ARN also names the owner. */
 export type BackupReference = Readonly<{ backupId: BackupId; owner?: AccountRegion | undefined }>
 /**
- * The backup that a cluster is made from. What comes with it is the cluster's for good, whatever becomes of the backup.
- * `lineage` is the cluster in which the keys were first made: its clones share masking key and CA.
+ * The backup from which a cluster is created. The cluster keeps this data even if the backup is deleted. `lineage` is the cluster in which
+ * the keys were originally generated. Its clones share the masking key and the CA.
  */
 export type ClusterSource = Readonly<TypeOf<typeof Source>>
 
@@ -71,7 +71,7 @@ type Moment = Readonly<{ at: number }>
 type OfCluster = Readonly<{ clusterId: ClusterId }>
 type OfHsm = OfCluster & Readonly<{ hsmId: HsmId }>
 
-/** What a customer asks through the API. Ids and lanes are drawn by the handler; `at` is in wall microseconds. */
+/** Customer requests through the API. The handler generates ids and lanes. `at` is in wall microseconds. */
 export type ClusterRequest =
   | Message<
       'CreateCluster',
@@ -99,7 +99,7 @@ export type ClusterRequest =
   | Message<'InitializeCluster', Moment & AccountRegion & OfCluster & { certificate: string; trustAnchor: string }>
   | Message<'DeleteHsm', Moment & AccountRegion & OfCluster & { which: HsmReference }>
   | Message<'DeleteCluster', Moment & AccountRegion & OfCluster>
-  /** ModifyCluster with HsmType; `isInUse`: clients are known to use its HSMs. */
+  /** ModifyCluster with HsmType. `isInUse` is true if clients are known to use the cluster's HSMs. */
   | Message<'ChangeHsmType', Moment & AccountRegion & OfCluster & { hsmType: string; isInUse: boolean }>
 
 export type HsmReference =
@@ -107,7 +107,7 @@ export type HsmReference =
   | Readonly<{ by: 'EniId'; value: string }>
   | Readonly<{ by: 'EniIp'; value: string }>
 
-/** What the controller's own processes report. Outdated and repeated reports change nothing. */
+/** Reports from the controller's background steps. Outdated and repeated reports change nothing. */
 export type ClusterReport =
   | Message<'CompleteClusterCreation', Moment & OfCluster>
   | Message<
@@ -170,13 +170,13 @@ export type ClusterRejection =
   | Tagged<'HsmTypeChangeUnsupported', { from: string; to: string }>
   | Tagged<'HsmTypeRollbackExpired', { clusterId: ClusterId; hsmType: string }>
   | Tagged<'HsmCountForbids', { clusterId: ClusterId; count: number; limit: number }>
-  /** No client has used it for so many days. */
+  /** No client has used the cluster for `days` days. */
   | Tagged<'ClusterUnused', { clusterId: ClusterId; days: number }>
-  /** Drawn before, for another HSM of the cluster: draw again. */
+  /** Another HSM of the cluster has had this lane. The handler retries with a new one. */
   | Tagged<'LaneTaken', { lane: number }>
-  /** Drawn before: draw again. */
+  /** The id is already in use. The handler retries with a new one. */
   | Tagged<'IdTaken', { id: string }>
   | Tagged<'BackupIncompatible', { backupId: string; from: HsmKind; to: HsmKind }>
   | BackupRejection
-  /** A cluster has its subnets in one VPC. */
+  /** All subnets of a cluster must be in the same VPC. */
   | Tagged<'SubnetOfOtherVpc', { subnetId: string; vpcId: string }>

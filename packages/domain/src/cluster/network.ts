@@ -3,17 +3,17 @@ import { hexDigest } from '../derived-id.ts'
 import type { AvailabilityZone } from '../identifiers.ts'
 import type { Subnet, Vpc, AccountRegion } from './messages.ts'
 
-/** AWS keeps the first four and the last address of a subnet for itself (Amazon VPC: "Subnet CIDR blocks"). */
+/** AWS reserves the first four addresses and the last address of a subnet (Amazon VPC: "Subnet CIDR blocks"). */
 const HOST_MIN = 4
-/** Where a subnet that never had an HSM begins, so that addresses look like those of a network in use. */
+/** The first host number assigned in a subnet, chosen so that addresses look like those of a network in use. */
 const HOST_FIRST = 10
 
 /** us-east-1a is number 1: the third octet of its subnet. */
 const zoneNumber = (zone: AvailabilityZone): number => zone.charCodeAt(zone.length - 1) - 96
 
 /**
- * The default VPC of a Region: one subnet in each of its Availability Zones, `10.0.<zone>.0/24`. Its ids follow from
- * account, Region and zone, so that nobody has to ask EC2 for them: 12 digits of account, 4 of the Region, 1 of the zone.
+ * The default VPC of a Region, with the subnet `10.0.<zone>.0/24` in each Availability Zone. Its ids are derived, so that no EC2 call is
+ * needed to find them: 12 digits from the account, 4 from the Region and 1 from the zone.
  */
 export const defaultVpc = ({ account, region }: AccountRegion, zones: ReadonlyArray<AvailabilityZone>): Vpc => {
   const prefix = `${account}${hexDigest(region).slice(0, 4)}`
@@ -43,7 +43,7 @@ export const hostIn = (subnet: Subnet, ipAddress: string): number | undefined =>
 
 export const addressIn = (subnet: Subnet, host: number): string => addressText(rangeOf(subnet).base + host)
 
-/** The next free host of `subnet` after `lastHost`, from the start again at the end; `undefined` when all are taken. */
+/** The next free host of `subnet` after `lastHost`, wrapping around at the end. `undefined` if all are taken. */
 export const nextHost = (
   subnet: Subnet,
   lastHost: number | undefined,
@@ -58,7 +58,7 @@ export const nextHost = (
   return undefined
 }
 
-/** The address that a DUALSTACK interface has beside its IPv4 one: unique local, RFC 4193. */
+/** The IPv6 address of a DUALSTACK interface: a unique local address (RFC 4193) derived from its IPv4 address. */
 export const ipV6Of = (ipAddress: string): string => {
   const [, , third = '0', host = '0'] = ipAddress.split('.')
   return `fd00:0:0:${third}::${Number(host).toString(16)}`

@@ -21,7 +21,7 @@ export const DEFAULT_REGIONS: ReadonlyArray<string> = [
   'us-west-2',
 ]
 
-/** Letters that some account has in these Regions (the table of the npm package aws-regions). All others have three zones. */
+/** The zone letters that exist in these Regions, from the npm package aws-regions. All other Regions have three zones. */
 const LETTERS: ReadonlyMap<string, string> = new Map([
   ['us-east-1', 'abcdef'],
   ['us-west-2', 'abcd'],
@@ -34,6 +34,6 @@ const LETTERS: ReadonlyMap<string, string> = new Map([
 export const zonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
   Array.from(LETTERS.get(region) ?? 'abc', (letter) => `${region}${letter}` as AvailabilityZone)
 
-/** The zones that a Region lists, and that have a default subnet. In us-east-1 programs count on three, each with an HSM node. */
+/** The zones that a Region lists, each with a default subnet. In us-east-1, programs expect exactly three, each with an HSM node. */
 export const listedZonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
   zonesOf(region).slice(0, region === 'us-east-1' ? 3 : undefined)

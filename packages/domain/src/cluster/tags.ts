@@ -1,9 +1,9 @@
 import type { Tag } from './messages.ts'
 
-/** Tags of one resource, in all services ("Tagging AWS resources"). */
+/** The maximum number of tags on one resource, in all services ("Tagging AWS resources"). */
 export const TAGS_MAX = 50
 
-/** `tags` in place of those of the same keys, and behind the others. */
+/** Appends `tags`, and removes existing tags with the same keys. */
 export const withTags = (before: ReadonlyArray<Tag>, tags: ReadonlyArray<Tag>): ReadonlyArray<Tag> => {
   const merged = new Map([...before, ...tags].map(({ key, value }) => [key, value]))
   return [...merged].map(([key, value]) => ({ key, value }))

@@ -3,7 +3,7 @@ import { AUDIT_OPCODE, type AuditOpcode, type UserType } from '../audit/opcodes.
 import type { HsmId } from '../identifiers.ts'
 import type { HsmFact, HsmRole, KeyOrigin } from './messages.ts'
 
-/** Where an HSM's audit log stands: what the next record needs to know of those before it. */
+/** The state that is needed to derive an HSM's next audit record. */
 export type AuditCursor = Readonly<{ hsmId: HsmId | undefined; sequence: number; rebootCounter: number }>
 
 export const firstAuditCursor: AuditCursor = { hsmId: undefined, sequence: 0, rebootCounter: 0 }
@@ -39,8 +39,8 @@ const keyEntry = (opcode: AuditOpcode, session: number, keyHandle: number): Entr
 })
 
 /**
- * An AES wrapping is a step of its own, which names the wrapping key. What comes in the clear comes as a wrapped key too,
- * but for public keys ("AWS CloudHSM audit log reference").
+ * AES unwrapping has its own audit record, which names the wrapping key. A plaintext import is logged as an unwrap too, except for public
+ * keys ("AWS CloudHSM audit log reference").
  */
 const creationEntries = (
   session: number,
@@ -56,7 +56,7 @@ const creationEntries = (
 
 const creationOf = (role: HsmRole): AuditOpcode => (role === 'admin' ? 'CN_CREATE_CO' : 'CN_CREATE_USER')
 
-/** The audited commands behind one fact: none for what the service does by itself, several for an initialisation. */
+/** The audited commands for one fact. Automatic actions of the service have none, and an initialization has several. */
 const entriesOf = ({ event }: HsmFact): ReadonlyArray<Entry> => {
   switch (event.type) {
     case 'HsmInitialized':
@@ -130,7 +130,7 @@ const entriesOf = ({ event }: HsmFact): ReadonlyArray<Entry> => {
     case 'KeyExtracted':
       return [keyEntry('CN_EXTRACT_MASKED_OBJECT_USER', event.session, event.handle)]
     case 'KeyInserted':
-      // What the service repairs by itself never stands in the audit log.
+      // Automatic replication and restores never appear in the audit log.
       if (event.source !== 'client') return []
       return [keyEntry('CN_INSERT_MASKED_OBJECT_USER', event.session, event.record.handle)]
     case 'KeyChanged':
@@ -168,7 +168,7 @@ const entriesOf = ({ event }: HsmFact): ReadonlyArray<Entry> => {
   }
 }
 
-/** Its members come in canonical order: so it is hashed and written without being sorted. */
+/** The members are in canonical order, so that the record can be hashed and written without sorting. */
 const recordOf = (cursor: AuditCursor, hsmId: HsmId, timeMicros: number, entry: Entry): AuditRecord => {
   const { opcode, session = 0, hsmReturn: responseCode = 0, keyHandle, publicKeyHandle = 0, user } = entry
   return {
@@ -188,7 +188,7 @@ const recordOf = (cursor: AuditCursor, hsmId: HsmId, timeMicros: number, entry: 
   }
 }
 
-/** The audit records that `fact` adds to its HSM's audit log, and where the log stands after it. */
+/** The audit records that `fact` adds to its HSM's audit log, and the cursor after them. */
 export const auditOf = (
   cursor: AuditCursor,
   fact: HsmFact,

@@ -21,8 +21,8 @@ const KeySourceCodec = t.keyof({ client: null, peer: null, backup: null })
 
 const Signer = t.exact(t.partial({ signer: SigningKey }))
 /**
- * When a client changed an account on all HSMs, in microseconds of Unix time. Each HSM keeps the time that the client
- * gives, so that one which was away is known by an older one. Accounts of older logs have none.
+ * When a client changed an account, in microseconds of Unix time. All HSMs store the client's time, so an HSM that missed a change has an
+ * older one. Accounts in older logs have none.
  */
 const ChangedAt = t.exact(t.partial({ changedAt: t.number }))
 
@@ -52,25 +52,25 @@ export const HsmIdentityCodec = t.strict({
   mode: HsmModeCodec,
   serialNumber: t.string,
   identityKey: Base64Codec,
-  /** Ed25519: signs the memberships that this HSM obeys. */
+  /** The Ed25519 public key that verifies memberships. */
   controllerKey: Base64Codec,
   sealedIdentityKey: Base64Codec,
   staticKey: Base64Codec,
   sealedStaticKey: Base64Codec,
 })
 
-/** The events of an HSM, as they lie on its log. */
+/** The stored events of an HSM. */
 export const HSM_EVENTS = {
   HsmProvisioned: HsmIdentityCodec,
   HsmBooted: t.strict({ bootCounter: t.number }),
-  /** The first HSM of a cluster: masking key, cluster key, PRECO and appliance user come into being. */
+  /** The first HSM of a cluster has created the masking key, the cluster key, the PRECO and the appliance user. */
   HsmInitialized: t.strict({
     maskingKeyId: t.string,
     sealedMaskingKey: Base64Codec,
     sealedClusterKey: Base64Codec,
     precoVerifier: Base64Codec,
   }),
-  /** `staticSignature`: the cluster key's word that this HSM's channel key is one of the cluster's; made when the HSM gets that key. */
+  /** `staticSignature` is the cluster key's signature on this HSM's channel key. It is created when the HSM gets the cluster key. */
   ClusterCertificateStored: t.strict({
     clusterCertificate: t.string,
     trustAnchor: t.string,
@@ -97,26 +97,26 @@ export const HSM_EVENTS = {
   ApplicationFinalized: t.strict(Person),
   UserCreated: t.intersection([t.strict({ ...Person, commandId: CommandIdCodec, verifier: Base64Codec }), ChangedAt]),
   UserDeleted: t.intersection([t.strict({ ...Person, commandId: CommandIdCodec }), ChangedAt]),
-  /** `signer` is what the user has from then on; left out: none. */
+  /** `signer` is the user's signing key after the change. If it is omitted, the user has none. */
   PasswordChanged: t.intersection([
     t.strict({ ...Person, commandId: CommandIdCodec, verifier: Base64Codec }),
     Signer,
     ChangedAt,
   ]),
-  /** Counters below `upTo` are spent, used or not. */
+  /** Handle counters below `upTo` are never assigned again, even if they were not used. */
   HandlesReserved: t.strict({ upTo: t.number }),
   KeyGenerated: t.strict({ ...Command, record: KeyRecord }),
   KeyPairGenerated: t.strict({ ...Command, publicRecord: KeyRecord, privateRecord: KeyRecord }),
-  /** Session keys live in memory; the log keeps only that they were made and destroyed, for the audit. */
+  /** Session keys exist in memory only. The log records their creation and destruction for the audit. */
   SessionKeyGenerated: t.strict({ ...Session, handle: KeyHandleCodec }),
   SessionKeyPairGenerated: t.strict({ ...Session, publicHandle: KeyHandleCodec, privateHandle: KeyHandleCodec }),
   KeyCreated: t.strict({ ...Command, origin: KeyOriginCodec, record: KeyRecord }),
   SessionKeyCreated: t.strict({ ...Session, origin: KeyOriginCodec, handle: KeyHandleCodec }),
-  /** `handle` left the HSM under the key `through`. */
+  /** The key `handle` was exported, wrapped with the key `through`. */
   KeyWrapped: t.strict({ ...Session, handle: KeyHandleCodec, through: KeyHandleCodec, aesWrap: t.boolean }),
   SessionKeyDestroyed: t.strict({ ...Session, handle: KeyHandleCodec }),
   KeyExtracted: t.strict({ ...Session, handle: KeyHandleCodec }),
-  /** A copy arrived, or a merge changed what stood here: `record` is what stands now. */
+  /** A replica arrived, or a merge changed the local record. `record` is the result. */
   KeyInserted: t.strict({
     ...Session,
     source: KeySourceCodec,
@@ -124,7 +124,7 @@ export const HSM_EVENTS = {
     record: KeyRecord,
     superseded: t.readonlyArray(t.string),
   }),
-  /** Its owner, or for `CKA_TRUSTED` an admin, changed it: `record` is what stands now. */
+  /** The key's owner, or an admin for `CKA_TRUSTED`, changed the key. `record` is the result. */
   KeyChanged: t.strict({
     ...Command,
     what: t.keyof({ attributes: null, share: null }),
@@ -132,12 +132,12 @@ export const HSM_EVENTS = {
     superseded: t.readonlyArray(t.string),
   }),
   KeyDeleted: t.strict({ ...Session, source: KeySourceCodec, commandId: t.string, tombstone: Tombstone }),
-  /** Made, changed, or copied from another HSM: `record` is what stands now. */
+  /** A certificate was created, changed or replicated. `record` is the result. */
   CertificateStored: t.strict({ ...Session, source: KeySourceCodec, commandId: t.string, record: CertificateRecord }),
   CertificateDeleted: t.strict({ ...Session, source: KeySourceCodec, commandId: t.string, tombstone: Tombstone }),
-  /** An account as it is on a clone of this cluster. */
+  /** An account was replicated from a clone of this cluster. */
   UserReplicated: t.strict({ ...Command, user: UserRecordCodec }),
-  /** Quorum tokens live in memory; the log keeps only that they were asked for, approved and deleted, for the audit. */
+  /** Quorum tokens exist in memory only. The log records their issue, approval and deletion for the audit. */
   QuorumTokenIssued: t.strict({ ...Person, service: QuorumService }),
   QuorumTokenApproved: t.strict({ ...Person, service: QuorumService, approvals: t.number }),
   QuorumTokensDeleted: t.strict(Person),
@@ -153,7 +153,7 @@ export const HSM_EVENTS = {
 
 const facts = tableFacts('HsmFact', HSM_EVENTS)
 
-/** A fact as it lies on an HSM's log. It holds no secret in the clear. */
+/** Encodes a fact for an HSM's log. It contains no plaintext secrets. */
 export const encodeHsmFact: FactCodec<EventOf<typeof HSM_EVENTS>>['encode'] = facts.encode
 
 /** Reads every version that was ever written. */

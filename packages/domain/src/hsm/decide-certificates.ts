@@ -11,7 +11,7 @@ import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
 import { NEWER_TYPE, typeRules } from './type-rules.ts'
 
-/** Certificates are nobody's, and anybody's to store, change and delete, even without login ("Certificate storage"). */
+/** Certificates have no owner. Any client may store, change and delete them, even without a login ("Certificate storage"). */
 export type CertificateCommand = Readonly<{ session: number; commandId: CommandId; stamp: Stamp }>
 
 type Decision = HsmDecision<CertificateRecord>
@@ -30,7 +30,7 @@ const stored = ({ session, commandId }: CertificateCommand, record: CertificateR
   reply: E.right(record),
 })
 
-/** `at`: the handle of the new object, and the lineage that it is made in. */
+/** `at` has the handle and the lineage of the new object. */
 export const decideCreateCertificate = (
   state: HsmState,
   command: CertificateCommand,

@@ -16,12 +16,12 @@ import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
 import { NEWER_TYPE, typeRules } from './type-rules.ts'
 
-/** New values of attributes, or a user with whom the key is shared from now on, or no longer. */
+/** New attribute values, or a user with whom the key is shared or unshared. */
 type RecordChange =
   | Readonly<{ attributes: Partial<MutableAttributes> }>
   | Readonly<{ share: Readonly<{ username: Username; shared: boolean }> }>
 
-/** `token`: a session key becomes a token key, which is the one change that it knows. */
+/** `token` converts a session key into a token key. Session keys allow no other change. */
 export type KeyChange = RecordChange | Readonly<{ token: true }>
 
 type Command<Change> = Readonly<{ caller: Caller; commandId: CommandId; handle: KeyHandle; change: Change }>
@@ -54,7 +54,7 @@ const shareRefusal = (state: HsmState, record: KeyRecord, { user }: Caller, user
   return rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'A key is shared with other crypto users of this HSM.')
 }
 
-/** What a retry of a change answers: the key as it stands. `undefined`: it is none. */
+/** The reply to a retried change, which is the current key. `undefined` if the command is not a retry. */
 const repeatedChange = (
   state: HsmState,
   commandId: CommandId,
@@ -66,7 +66,7 @@ const repeatedChange = (
   return { events: [], reply: record === undefined ? E.left(NO_OBJECT) : E.right(record) }
 }
 
-/** The owner's change, stamped here: this HSM is the first to hear of it. */
+/** Decides the owner's change on the first HSM that receives it, which assigns the stamp. */
 export const decideChangeKey = (
   state: HsmState,
   { caller, commandId, handle, change }: ChangeCommand,
@@ -93,13 +93,13 @@ export const decideChangeKey = (
 
 const ADMINS_OWN: Clearance = E.right(undefined)
 
-/** Trust is an admin's to give: the users of a key approve what crypto users do with it. */
+/** Only admins set `CKA_TRUSTED`, so the key's quorum does not apply to them. It applies to crypto users. */
 const managementClearance = ({ fixed, handle }: KeyRecord, caller: Caller): Clearance =>
   caller.user?.role === 'admin' ? ADMINS_OWN : keyClearance(fixed, caller, 'key-management', handle)
 
 /**
- * The same change on another HSM: `brought` is what the first one made of the key. Who may change it has been judged
- * there; here it counts that it was sealed in this cluster, and what stands is the merge of both.
+ * Applies the same change on a further HSM. `brought` is the record that the first HSM produced, and that HSM has authorized the change.
+ * This HSM checks only that the record was sealed in this cluster, and merges it with its own.
  */
 export const decideBroughtChange = (
   state: HsmState,
@@ -121,7 +121,7 @@ export const decideBroughtChange = (
   return changedBy(caller, commandId, change, record, superseded)
 }
 
-/** `record` is the session key as it is to stand on all HSMs ("Modifying PKCS #11 library attributes": CKA_TOKEN). */
+/** Converts a session key. `record` is the token key to store on all HSMs ("Modifying PKCS #11 library attributes": CKA_TOKEN). */
 export const decideKeepKey = (
   state: HsmState,
   { caller, commandId, handle }: Omit<ChangeCommand, 'change'>,

@@ -16,7 +16,7 @@ const MAKE_ROOM = 'Delete keys. Session keys count too, until their session is c
 
 export const ONE_PAIR: KeyCount = { keys: 2, asymmetric: 2 }
 
-/** What one key of this class adds to what an HSM holds. */
+/** How one key of this class counts towards the quotas. */
 export const oneKey = (keyClass: KeyClass): KeyCount => ({
   keys: 1,
   asymmetric: keyClass === 'CKO_SECRET_KEY' ? 0 : 1,
@@ -29,8 +29,8 @@ const asymmetricKeys = (state: HsmState): number => {
 }
 
 /**
- * Why this HSM takes no `more` keys from the caller; `undefined`: it does. `volatile` are the session keys of all sessions:
- * they count, and are not in the state. Quotas bind creation only: a copy from another HSM is never refused for them.
+ * Why this HSM refuses `more` keys from the caller, or `undefined` if it accepts them. `volatile` counts the session keys of all sessions,
+ * which are not in the state. Quotas apply only to creation, never to replication from another HSM.
  */
 export const creationRefusal = (
   state: HsmState,
@@ -46,7 +46,7 @@ export const creationRefusal = (
     return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${keysMax} keys.`, MAKE_ROOM)
   }
   const room = asymmetricKeysMax - volatile.asymmetric - more.asymmetric
-  // Counting looks at every key, so it is done only when the keys may be too many.
+  // Counting scans every key, so it is done only if the quota could be exceeded.
   if (more.asymmetric > 0 && state.keys.size > room && asymmetricKeys(state) > room) {
     return rejection('CKR_DEVICE_MEMORY', `The HSM holds at most ${asymmetricKeysMax} asymmetric keys.`, MAKE_ROOM)
   }
@@ -55,12 +55,12 @@ export const creationRefusal = (
 
 type KeyCommand = Readonly<{ caller: Caller; commandId: CommandId; volatile: KeyCount }>
 
-/** What makes keys: of each the event of its token keys, by which a retry finds them again. */
+/** The event types that create token keys. A retry uses them to find the keys of its first attempt. */
 type Creation = 'KeyGenerated' | 'KeyPairGenerated' | 'KeyCreated'
 
 /**
- * What a retry of a creation answers, the handles of a pair in the order public, private; `undefined`: it is none. Asked
- * before a key is made in vain, and by `decide`.
+ * The reply to a retried creation, or `undefined` if the command is not a retry. A pair's handles are in the order public, private. It is
+ * called before key generation, to avoid wasted work, and again by `decide`.
  */
 export const repeatedCreation = (
   state: HsmState,
@@ -68,7 +68,7 @@ export const repeatedCreation = (
   creation: Creation,
 ): HsmDecision<ReadonlyArray<KeyHandle>> | undefined => repetition(state, commandId, creation, (handles) => handles)
 
-/** The keys were made and sealed off the loop: whether they may be is decided again. */
+/** The keys were generated and sealed asynchronously, so the creation is checked again against the current state. */
 const decideCreation = (
   state: HsmState,
   { caller, commandId, volatile }: KeyCommand,
@@ -115,7 +115,7 @@ export const decideCreateKey = (
   return decideCreation(state, command, oneKey(record.fixed.CKA_CLASS), event, [record.handle])
 }
 
-/** A user who sees a key may copy it to another HSM of the cluster: the copy is sealed, and belongs to its owner there. */
+/** Any user who can see a key may replicate it to another HSM of the cluster. The replica is sealed, and keeps its owner. */
 export const decideExtractKey = (state: HsmState, caller: Caller, handle: KeyHandle): HsmDecision<KeyRecord> => {
   if (caller.user === undefined) return refusedAs('CKR_USER_NOT_LOGGED_IN', 'Only a logged-in user replicates keys.')
   const record = state.keys.get(handle)
@@ -126,8 +126,8 @@ export const decideExtractKey = (state: HsmState, caller: Caller, handle: KeyHan
 }
 
 /**
- * `tombstone` is signed off this decision and carries the stamp of the change: one that the caller brought from the HSM
- * asked first, or one made here. A key that is gone already answers the tombstone that stands.
+ * `tombstone` is authenticated outside this decision, and carries the stamp of the deletion. The stamp comes from the first HSM that the
+ * caller asked, or is assigned here. For a key that is already deleted, the reply is the existing tombstone.
  */
 export const decideDestroyKey = (
   state: HsmState,
@@ -157,7 +157,7 @@ export const decideDestroyKey = (
   }
 }
 
-/** The generation that a deletion of `handle` kills; `undefined`: there is nothing to delete. */
+/** The key generation that a deletion of `handle` removes, or `undefined` if there is nothing to delete. */
 export const deletableGeneration = (
   state: HsmState,
   caller: Caller,

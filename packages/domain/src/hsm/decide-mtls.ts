@@ -24,8 +24,8 @@ const freeReference = (anchors: ReadonlyArray<TrustAnchor>, wanted = 1): number 
 }
 
 /**
- * Repeating it where some HSMs have the anchor brings it to the others: that is how it is repaired. `reference` is the one
- * that the client would like, because it is free on the other HSMs, or the anchor's own there.
+ * Repeating the command repairs a cluster in which only some HSMs have the anchor. `reference` is the client's preferred reference: either
+ * one that is free on the other HSMs, or the one that the anchor has there.
  */
 export const decideRegisterTrustAnchor = (
   state: HsmState,
@@ -70,7 +70,7 @@ export const decideDeregisterTrustAnchor = (
   }
 }
 
-/** `isMutual`: the caller himself has shown a certificate, so he does not lock himself out. */
+/** `isMutual` is true if the caller has presented a client certificate, so that enforcing mTLS cannot lock the caller out. */
 export const decideSetMtlsLevel = (
   state: HsmState,
   caller: Caller,
@@ -83,7 +83,7 @@ export const decideSetMtlsLevel = (
   if (user?.role !== 'admin' || user.username !== 'admin') {
     return refused(rejection('CKR_USER_NOT_LOGGED_IN', 'Only the user admin sets the enforcement of mTLS.'))
   }
-  // Repeating it brings it to HSMs that were away: here it needs no second approval.
+  // A repetition updates HSMs that missed the change. An HSM that already has the level needs no second approval.
   if (mtlsPolicyOf(state).level === level) return already(undefined)
   if (!isMutual) {
     return refused(rejection('CKR_FUNCTION_FAILED', 'Enforcement is set over a connection that uses mTLS itself.'))

@@ -17,15 +17,15 @@ const NO_ADMIN = rejection('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.
 const adminCount = ({ users }: HsmState): number => [...users.values()].filter(({ role }) => role === 'admin').length
 
 /**
- * "Change the quorum minimum value": what has been set changes only with a token of the service `quorum`, and such a token
- * there is only when that service has a value itself.
+ * Changing an existing value needs a token of the service `quorum` ("Change the quorum minimum value"). Such tokens exist only once that
+ * service has a value itself.
  */
 const valueClearance = (state: HsmState, caller: Caller, service: AdminService): Clearance => {
   const { values } = quorumPolicyOf(state)
   return values.quorum < 2 && values[service] >= 2 ? E.left(APPROVAL_REQUIRED) : adminClearance(state, caller, 'quorum')
 }
 
-/** No service asks for more approvals than `quorum`, once that has a value: AWS's own example sets `user` before it. */
+/** Once `quorum` has a value, no service may require more approvals than it. AWS's own example sets `user` before `quorum`. */
 const isInOrder = ({ user, quorum, cluster }: QuorumValues): boolean => quorum >= user && quorum >= cluster
 
 export const decideSetQuorumValue = (
@@ -40,7 +40,7 @@ export const decideSetQuorumValue = (
   const unknown = service === 'cluster' ? mtlsRefusal(state) : undefined
   if (unknown !== undefined) return refused(unknown)
   const { values } = quorumPolicyOf(state)
-  // Repeating it brings it to HSMs that were away: here it needs no second approval.
+  // A repetition updates HSMs that missed the change. An HSM that already has the value needs no second approval.
   if (values[service] === value) return { events: [], reply: E.right(undefined) }
   const cleared = valueClearance(state, caller, service)
   if (E.isLeft(cleared)) return refused(cleared.left)
@@ -50,7 +50,7 @@ export const decideSetQuorumValue = (
   return done({ type: 'QuorumValueSet', session, ...user, commandId, service, value }, cleared.right)
 }
 
-/** A day. AWS names no limit. */
+/** One day. AWS documents no limit. */
 const TOKEN_SECONDS_MAX = 86_400
 
 export const decideSetTokenTimeouts = (
@@ -89,10 +89,10 @@ export const decideRegisterQuorumKey = (
   return done({ type: 'QuorumKeyRegistered', session, ...user, commandId, publicKey })
 }
 
-/** Tokens that an HSM keeps ("Notes about quorum authentication for CloudHSM CLI"). */
+/** The maximum number of tokens on an HSM ("Notes about quorum authentication for CloudHSM CLI"). */
 const QUORUM_TOKENS_MAX = 1024
 
-/** `key`: what the token is for, as its users see it. `held`: how many tokens the HSM has, and for what the user has one. */
+/** `key` is the key that the token is for. `held` has the HSM's token count, and the services for which the user already has a token. */
 export type TokenWish = Readonly<{
   service: QuorumService
   key: Readonly<{ quorum?: KeyQuorum | undefined }> | undefined
@@ -120,7 +120,7 @@ const tokenRefusal = (state: HsmState, { user }: Caller, { service, key, held }:
     : undefined
 }
 
-/** One active token for a user and a service of admins; any number for keys ("quorum token-sign generate"). */
+/** A user may have one active token for each admin service, and any number for keys ("quorum token-sign generate"). */
 export const decideIssueToken = (state: HsmState, caller: Caller, wish: TokenWish): HsmDecision<void> => {
   const refusal = tokenRefusal(state, caller, wish)
   const { session, user } = caller

@@ -9,8 +9,8 @@ import type { HsmState } from './state.ts'
 import { typeRules } from './type-rules.ts'
 
 /**
- * Why a key from a clone of this cluster is not taken in; `undefined`: it is ("Replicate a key with CloudHSM CLI"). All
- * who may use it must be known here.
+ * Why a key from a clone of this cluster is refused, or `undefined` if it is accepted ("Replicate a key with CloudHSM CLI"). All of the
+ * key's users must exist here.
  */
 export const adoptionRefusal = ({ users }: HsmState, { user }: Caller, record: KeyRecord): Rejection | undefined => {
   const isOwner = user?.role === 'crypto-user' && user.username === record.owner
@@ -22,7 +22,7 @@ export const adoptionRefusal = ({ users }: HsmState, { user }: Caller, record: K
   return rejection('CKR_FUNCTION_FAILED', `The crypto user ${missing} does not exist on the destination cluster.`)
 }
 
-/** The account that an admin takes to a clone of this cluster ("Replicate a user with CloudHSM CLI"). */
+/** The account that an admin replicates to a clone of this cluster ("Replicate a user with CloudHSM CLI"). */
 export const replicableUser = (
   { users }: HsmState,
   { user: caller }: Caller,
@@ -34,7 +34,7 @@ export const replicableUser = (
   return user?.role === role ? E.right(user) : E.left(rejection('CKR_FUNCTION_FAILED', 'User does not exist.'))
 }
 
-/** An account takes the place of the one with its name and role, so that a replication can be repeated. */
+/** A replicated account replaces an account with the same name and role, so that the replication is idempotent. */
 export const decideReplicateUser = (
   state: HsmState,
   { session, user: caller }: Caller,

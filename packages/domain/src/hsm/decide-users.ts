@@ -15,10 +15,7 @@ export const LOGIN_FAILURES_MAX = 5
 
 export const isLocked = (user: UserRecord): boolean => user.failures > LOGIN_FAILURES_MAX
 
-/**
- * What the check of the password and, for MFA, of the signature found, made off the loop; `verifier` is the one it was
- * checked against.
- */
+/** The result of the asynchronous check of the password and, with MFA, the signature. `verifier` is the verifier that was used. */
 export type PasswordVerdict = Readonly<{ matches: boolean; verifier: SealedVerifier }>
 
 type LoginReply = Readonly<{ username: Username; role: HsmRole }>
@@ -61,8 +58,8 @@ export const findUser = (
 }
 
 /**
- * A refusal is a fact too: it counts towards the lock. `verdict` undefined: there was no such account to check. A
- * password that was changed during the check refuses the login.
+ * A refused login is logged too, and counts towards the lockout. `verdict` is undefined if the account does not exist. The login is refused
+ * if the password changed during the check.
  */
 export const decideLogin = (
   state: HsmState,
@@ -84,7 +81,7 @@ export const decideLogin = (
 
 const isAdmin = ({ user }: Caller): boolean => user?.role === 'admin'
 
-/** What HSMs say that have an account already, or have none: it tells a client which of them repeat a change. */
+/** The refusals for an account that already exists or does not exist. Clients use them to recognize HSMs that already have a change. */
 export const USER_EXISTS = 'User already exists.'
 export const USER_UNKNOWN = 'User does not exist.'
 
@@ -98,7 +95,7 @@ type UserCommand = Readonly<{
 
 const withChangedAt = ({ changedAt }: UserCommand) => (changedAt === undefined ? {} : { changedAt })
 
-/** Admins only; a name belongs to one user of an HSM, whatever the role. */
+/** Only admins can create users. A username is unique on an HSM across all roles. */
 export const decideCreateUser = (
   state: HsmState,
   caller: Caller,
@@ -153,8 +150,8 @@ export const decideDeleteUser = (
 const OWN: Clearance = E.right(undefined)
 
 /**
- * Everybody changes their own password, admins anybody's, if others approve where that is asked for; the PRECO's, without
- * login, activates the cluster.
+ * Users change their own password. Admins can change any password, with quorum approval if that is required. Changing the PRECO's password
+ * needs no login, and activates the cluster.
  */
 export const decideChangePassword = (
   state: HsmState,

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { rejection } from '@hsmlab/pkcs11'
 import type { HsmDecision, HsmEvent } from './messages.ts'
 
-/** Whether a client's wish would change what all HSMs of the cluster have to hold. Session keys are no such thing. */
+/** Whether a client's event would change state that all HSMs of the cluster must share. Session keys are not shared. */
 const isHeldBack = (event: HsmEvent): boolean => {
   switch (event.type) {
     case 'UserCreated':
@@ -65,8 +65,8 @@ const HELD_BACK = E.left(
 )
 
 /**
- * What becomes of a decision while the HSMs of a cluster change their type: token keys, their attributes, users, quorum and
- * mTLS stay as they are; everything else goes on ("Migrating from hsm1.medium to hsm2m.medium").
+ * Restricts a decision during an HSM type change. Changes to token keys, their attributes, users, quorum and mTLS are refused. All other
+ * operations continue ("Migrating from hsm1.medium to hsm2m.medium").
  */
 export const inLimitedWrite = <Reply>(decision: HsmDecision<Reply>): HsmDecision<Reply> =>
   decision.events.some(isHeldBack) ? { events: [], reply: HELD_BACK } : decision

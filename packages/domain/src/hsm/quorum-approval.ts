@@ -6,20 +6,20 @@ import type { AdminService, KeyService } from '../quorum/quorum-service.ts'
 import type { Approval, Caller } from './messages.ts'
 import { type HsmState, quorumPolicyOf } from './state.ts'
 
-/** The approval that a command uses up, if it needs one; `Left`: it needs one, and the caller has none. */
+/** The approval that a command consumes, if it needs one. `Left` if the caller lacks a required approval. */
 export type Clearance = E.Either<Rejection, Approval | undefined>
 
-const approvalCure = (what: string): string =>
+const approvalHint = (what: string): string =>
   `Other users must approve ${what}: run cloudhsm-cli quorum token-sign generate, let them sign, and give --approval FILE.`
 
-/** "User management with quorum authentication enabled", word for word. */
+/** The exact text from "User management with quorum authentication enabled". */
 export const APPROVAL_REQUIRED = rejection(
   'CKR_FUNCTION_FAILED',
   'Quorum approval is required for this operation',
-  approvalCure('the operation'),
+  approvalHint('the operation'),
 )
-/** "Key management and usage with quorum authentication enabled", word for word. */
-const QUORUM_FAILED = rejection('CKR_FUNCTION_FAILED', 'Quorum Failed', approvalCure('this use of the key'))
+/** The exact text from "Key management and usage with quorum authentication enabled". */
+const QUORUM_FAILED = rejection('CKR_FUNCTION_FAILED', 'Quorum Failed', approvalHint('this use of the key'))
 
 const NONE_NEEDED: Clearance = E.right(undefined)
 

@@ -5,8 +5,8 @@ import type { HsmDecision, HsmEvent } from './messages.ts'
 import type { HsmState } from './state.ts'
 
 /**
- * The decision on a command whose id the log knows: the answer of the first time, and no second fact. `undefined`: the
- * command is new. An id that belongs to a command of another kind is refused: "done" would be said of what was not.
+ * The decision for a command whose id is already in the log: the original reply, and no new events. Returns `undefined` for a new command.
+ * An id that belongs to another kind of command is refused, because success would be reported for work that was never done.
  */
 export const repetition = <Reply>(
   { commands }: HsmState,

@@ -3,11 +3,11 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { SigningKey } from '../quorum/signing-key.ts'
 
-/** What becomes of a user's signing key when the password changes. */
+/** How a user's signing key changes together with the password. */
 export type SignerChange = Readonly<{
-  /** From now on each login needs a signature of this key, whose owner has shown that he has it. */
+  /** Each later login needs a signature from this key. The user has proved possession of it. */
   publicKey?: Base64
-  /** It may take the place of another key with which the user approves. */
+  /** Allows the key to replace a different key that the user has registered for quorum approvals. */
   changesQuorum?: boolean
   leavesQuorum?: boolean
 }>
@@ -18,8 +18,8 @@ const OTHER_KEY = rejection(
 )
 
 /**
- * "Quorum authentication and MFA": a new password ends MFA, and with it the registration for quorum. Who only approves
- * goes on with that, unless he leaves.
+ * A new password turns off MFA, and with it the quorum registration ("Quorum authentication and MFA"). A user with only a quorum key keeps
+ * it, unless the user opts out.
  */
 export const signerAfter = (
   signer: SigningKey | undefined,

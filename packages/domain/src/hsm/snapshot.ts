@@ -34,7 +34,7 @@ const CanonicalState = t.strict({
   lastStamp: optional(StampCodec),
 })
 
-/** What there are thousands of is read in a fraction of the time. */
+/** A snapshot has thousands of these records, so they use the fast decoder. */
 const decodeKey = quickDecoder(KeyRecord)
 const decodeTombstone = quickDecoder(Tombstone)
 const decodeCommands = quickDecoder(
@@ -54,7 +54,7 @@ const byHandle = <A extends Readonly<{ handle: KeyHandle }>>(
   return entries
 }
 
-/** The state that `canonicalHsmState` wrote; `undefined` for anything else: then the log is folded from its start. */
+/** Decodes the output of `canonicalHsmState`. Returns `undefined` for any other text, and the log is then replayed from the start. */
 export const readHsmSnapshot = (canonical: string): HsmState | undefined => {
   const decoded = CanonicalState.decode(parseJson(canonical))
   if (E.isLeft(decoded)) return undefined

@@ -11,15 +11,15 @@ import type { HsmEvent, HsmFact, HsmProvisioned, UserRecord } from './messages.t
 /** How many finished commands an HSM remembers, so that a retry gets the same answer. */
 export const REMEMBERED_COMMANDS_MAX = 4096
 
-/** How many deleted accounts an HSM remembers, so that one that did not hear of a deletion is overruled. */
+/** The number of deleted accounts that an HSM remembers, so that it can overrule an HSM that missed a deletion. */
 const DELETED_USERS_MAX = 4096
 
-/** An HSM that was never initialised, has no cluster certificate yet, serves, or has lost all its keys. */
+/** In order: never initialized, without a cluster certificate, certified but not activated, serving, and erased. */
 export type HsmPhase = 'BLANK' | 'UNINITIALIZED' | 'INITIALIZED' | 'ACTIVE' | 'ZEROIZED'
 
 export type HsmIdentity = Omit<HsmProvisioned, 'type'>
 
-/** What a finished command answered, in as few words as the answer can be made from again. */
+/** The minimum data from which the reply to a finished command can be rebuilt. */
 export type CommandOutcome = Readonly<{ type: string; handles: ReadonlyArray<number> }>
 
 /**
@@ -29,7 +29,7 @@ export type CommandOutcome = Readonly<{ type: string; handles: ReadonlyArray<num
 export type HsmState = {
   identity: HsmIdentity | undefined
   phase: HsmPhase
-  /** How often it was started: the audit log's reboot counter. */
+  /** The number of starts. It is the reboot counter of the audit log. */
   bootCounter: number
   maskingKeyId: string | undefined
   sealedMaskingKey: Base64 | undefined
@@ -38,18 +38,18 @@ export type HsmState = {
   trustAnchor: string | undefined
   staticSignature: Base64 | undefined
   membership: Readonly<{ document: string; signature: Base64; version: number }> | undefined
-  /** `undefined`: as it was when the HSM was made. */
+  /** `undefined` while the initial policy applies. */
   quorum: QuorumPolicy | undefined
   mtls: MtlsPolicy | undefined
   readonly users: Map<Username, UserRecord>
-  /** When accounts that are no more were deleted; the oldest are forgotten. */
+  /** The deletion times of deleted accounts. The oldest entries are evicted. */
   readonly deletedUsers: Map<Username, number>
   readonly keys: Map<KeyHandle, KeyRecord>
   readonly certificates: Map<KeyHandle, CertificateRecord>
   readonly tombstones: Map<KeyHandle, Tombstone>
-  /** Commands in the order in which they were finished; the oldest are forgotten. */
+  /** Finished commands in order of completion. The oldest entries are evicted. */
   readonly commands: Map<string, CommandOutcome>
-  /** Handle counters below this one are spent. */
+  /** Handle counters below this value are never assigned again. */
   reservedUpTo: number
   lastStamp: Stamp | undefined
 }
@@ -77,7 +77,7 @@ export const blankHsm = (): HsmState => ({
   lastStamp: undefined,
 })
 
-/** The state as it is now. Later facts change only one of the two. */
+/** An independent copy of the state. Applying a fact to either does not change the other. */
 export const copyHsmState = (state: HsmState): HsmState => ({
   ...state,
   users: new Map(state.users),
@@ -95,7 +95,7 @@ export const mtlsPolicyOf = ({ mtls }: HsmState): MtlsPolicy => mtls ?? INITIAL_
 const PRECO_NAME = 'admin' as Username
 const APPLIANCE_NAME = 'app_user' as Username
 
-/** Iterators that stand behind what was forgotten: a new one would walk past all of it, thousands at a time. */
+/** Cached iterators, positioned after the evicted entries. A new iterator would have to skip thousands of deleted slots. */
 const oldestIn = new WeakMap<HsmState['commands'], Iterator<string>>()
 
 const forgetOldest = (commands: HsmState['commands']): void => {
@@ -139,14 +139,14 @@ const removeUser = ({ users, deletedUsers }: HsmState, username: Username, chang
 const withChangedAt = ({ changedAt }: Readonly<{ changedAt?: number }>) =>
   changedAt === undefined ? {} : { changedAt }
 
-/** Only a wrong password counts: an account that does not exist (157) is not the one of the same name. */
+/** Only a wrong password counts towards the lockout. An unknown account (code 157) does not affect a user with the same name. */
 const countFailure = (state: HsmState, username: string, hsmReturn: number): void => {
   const user = state.users.get(username as Username)
   if (user === undefined || hsmReturn !== HSM_RETURN.loginFailure) return
   putUser(state, { ...user, failures: user.failures + 1 })
 }
 
-/** Events that the log keeps for the audit alone. */
+/** Events that are logged only for the audit. */
 const FOR_AUDIT = {
   BackupTaken: true,
   ChannelOpened: true,
@@ -163,13 +163,11 @@ const FOR_AUDIT = {
   QuorumTokensDeleted: true,
 } as const satisfies Partial<Record<HsmEvent['type'], true>>
 
-/** Whether the event leaves the state of its HSM as it is, whatever that state is. */
+/** Whether the event never changes an HSM's state. */
 export const isForAuditOnly = (event: HsmEvent): event is Extract<HsmEvent, { type: keyof typeof FOR_AUDIT }> =>
   Object.hasOwn(FOR_AUDIT, event.type)
 
-/**
- * Applies one fact in place. Total: a fact on the log is applied, never questioned. The result is `state` itself.
- */
+/** Applies one fact in place, without validation, and returns `state` itself. */
 export const evolveHsm = (state: HsmState, { event }: HsmFact): HsmState => {
   if (isForAuditOnly(event)) return state
   switch (event.type) {
@@ -355,19 +353,19 @@ const canonicalFields = (state: HsmState) => ({
   ...state,
   users: sorted(state.users, byText),
   keys: sorted(state.keys, byNumber),
-  // Left out where there are none, as in what was written before there could be any.
+  // Omitted if empty, so that the text equals that of versions without this member.
   deletedUsers:
     state.deletedUsers.size === 0
       ? undefined
       : [...state.deletedUsers].map(([username, changedAt]) => ({ username, changedAt })),
   certificates: state.certificates.size === 0 ? undefined : sorted(state.certificates, byNumber),
   tombstones: sorted(state.tombstones, byNumber),
-  // In the order in which they are forgotten.
+  // In order of eviction.
   commands: [...state.commands].map(([commandId, outcome]) => ({ commandId, ...outcome })),
 })
 
-/** The one text of a state: two HSMs' states, or a live and a replayed one, are the same if these are. */
+/** The canonical JSON of a state. Two states, such as a live and a replayed one, are equal if their texts are equal. */
 export const canonicalHsmState = (state: HsmState): string => canonicalJson(canonicalFields(state))
 
-/** The same text, part by part. It is of the state as it is now, whatever changes while it is written. */
+/** The canonical JSON in chunks. It reflects the state at the time of the call, even if the state changes during iteration. */
 export const canonicalHsmStateParts = (state: HsmState): Iterable<string> => canonicalJsonParts(canonicalFields(state))

@@ -2,17 +2,17 @@ import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyType, MutableAttributeName } from '../key/attributes.ts'
 import type { HsmState } from './state.ts'
 
-/** What an HSM can hold and do by its type. */
+/** The capacity and features of an HSM type. */
 export type TypeRules = Readonly<{
   /** Token and session keys together, both halves of a pair counted. */
   keysMax: number
   asymmetricKeysMax: number
   usersMax: number
   storesCertificates: boolean
-  /** Trust anchors, and the quorum service `cluster` that guards them. */
+  /** Whether the type supports trust anchors, and the quorum service `cluster` that guards them. */
   hasMtls: boolean
   unknownKeyTypes: ReadonlyArray<KeyType>
-  /** Attributes that stay as the key was made with them. */
+  /** Attributes that cannot be changed after the key is created. */
   settled: ReadonlyArray<MutableAttributeName>
 }>
 
@@ -45,13 +45,13 @@ export const typeRules = ({ identity }: Pick<HsmState, 'identity'>): TypeRules =
 
 export const NEWER_TYPE = 'Use a cluster of hsm2m.medium.'
 
-/** Why an HSM of this type has nothing to do with mTLS; `undefined`: it has. */
+/** The refusal if this HSM type does not support mTLS, or `undefined`. */
 export const mtlsRefusal = (state: HsmState): Rejection | undefined =>
   typeRules(state).hasMtls
     ? undefined
     : rejection('CKR_FUNCTION_FAILED', `HSMs of type ${state.identity?.hsmType} have no mTLS.`, NEWER_TYPE)
 
-/** Why an HSM of this type makes no such key; `undefined`: it does. */
+/** The refusal if this HSM type does not support the key type, or `undefined`. */
 export const keyTypeRefusal = (state: HsmState, keyType: KeyType): Rejection | undefined =>
   typeRules(state).unknownKeyTypes.includes(keyType)
     ? rejection(

@@ -4,7 +4,7 @@ import type { FixedAttributes, MutableAttributeName, MutableAttributes } from '.
 import { cliName, keyName } from './key-name.ts'
 import type { Shares } from './key-record.ts'
 
-/** What access depends on; token keys and session keys alike. */
+/** The fields of a token or session key that access control reads. */
 export type GuardedKey = Readonly<{
   owner: Username
   shares: Shares
@@ -12,12 +12,12 @@ export type GuardedKey = Readonly<{
   mutable: MutableAttributes
 }>
 
-/** Who asks; `undefined`: nobody is logged in. */
+/** The requesting user, or `undefined` if nobody is logged in. */
 export type KeyUser = Readonly<{ username: string; role: string }> | undefined
 
 /**
- * The requested use of a key. `extract` is to be wrapped by another key, `copy` to make another key of the same value, `read` to
- * show attributes, `modify` to change attributes or shares.
+ * The requested use of a key. `extract` exports it under a wrapping key, `copy` creates another key with the same value, `read` returns its
+ * attributes, and `modify` changes its attributes or shares.
  */
 export type KeyFunction =
   | 'sign'
@@ -59,13 +59,13 @@ const FLAG_OF: Readonly<Partial<Record<KeyFunction, MutableAttributeName>>> = {
 }
 
 const NOT_VISIBLE = 'This HSM has no such key.'
-const VISIBILITY_CURE =
+const VISIBILITY_HINT =
   'A user sees only own, shared and public keys. Find the key again, or let its owner run: cloudhsm-cli key share'
 
-/** A hidden key and a missing key have the same answer: this one where a key is used. */
-export const NO_KEY_TO_USE = rejection('CKR_KEY_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_CURE)
-/** The same where an object is read, copied, changed or deleted. */
-export const NO_OBJECT = rejection('CKR_OBJECT_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_CURE)
+/** The refusal for an operation with a missing key. A hidden key gets the same refusal. */
+export const NO_KEY_TO_USE = rejection('CKR_KEY_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_HINT)
+/** Like `NO_KEY_TO_USE`, for reading, copying, changing or deleting an object. */
+export const NO_OBJECT = rejection('CKR_OBJECT_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_HINT)
 
 const invisible = (wanted: KeyFunction): Rejection =>
   wanted === 'read' || wanted === 'copy' || wanted === 'modify' || wanted === 'delete' ? NO_OBJECT : NO_KEY_TO_USE
@@ -76,8 +76,8 @@ export const NO_CRYPTO_USER = rejection(
   'Log in as a crypto user. The PIN of PKCS#11 is USER:PASSWORD.',
 )
 
-const isFalse = (code: CkrName, key: Partial<MutableAttributes>, flag: string, cure: string): Rejection =>
-  rejection(code, `The ${keyName(key)} has ${flag} false.`, cure)
+const isFalse = (code: CkrName, key: Partial<MutableAttributes>, flag: string, hint: string): Rejection =>
+  rejection(code, `The ${keyName(key)} has ${flag} false.`, hint)
 
 const settable = (flag: string): string =>
   `Make the key with ${flag} true, or run: cloudhsm-cli key set-attribute --filter ... --name ${cliName(flag)} --value true`
@@ -92,10 +92,11 @@ const final = (code: CkrName, { mutable }: GuardedKey, flag: MutableAttributeNam
     : isFalse(code, mutable, flag, `That cannot be undone. Make a new key with ${flag} true.`)
 
 /**
- * Why `user` may not do this with `key`; `undefined`: may ("Ownership and sharing": "Share a key using CloudHSM CLI",
- * "Delete a key using CloudHSM CLI"). A key that a user cannot see answers like one that is not there. Those with whom
- * a key is shared use it and read it, and do nothing else; public keys are usable by every crypto user. Admins use none:
- * CKR_USER_NOT_LOGGED_IN, as for nobody. What they may change, `CKA_TRUSTED`, is `mayTrust`'s.
+ * Why `user` may not use `key` in this way, or `undefined` if the use is allowed ("Ownership and sharing": "Share a key using CloudHSM
+ * CLI", "Delete a key using CloudHSM CLI").
+ * - A key that the user cannot see is refused like a missing key.
+ * - Users with whom a key is shared may only use and read it. Every crypto user may use public keys.
+ * - Admins cannot use keys, and get CKR_USER_NOT_LOGGED_IN. `mayTrust` covers their changes of `CKA_TRUSTED`.
  */
 export const mayUse = (key: GuardedKey, user: KeyUser, wanted: KeyFunction): Rejection | undefined => {
   const seen = visibility(key, user)
@@ -132,9 +133,9 @@ const deniedToOthers = (key: GuardedKey, wanted: KeyFunction): Rejection | undef
   return rejection(code, message, `Log in as ${key.owner}.`)
 }
 
-const TRUST_CURE = 'An admin runs: cloudhsm-cli key set-attribute --filter ... --name trusted --value true'
+const TRUST_HINT = 'An admin runs: cloudhsm-cli key set-attribute --filter ... --name trusted --value true'
 
-/** Whether `wrapping` may wrap `payload`: `CKA_WRAP_WITH_TRUSTED` wants a key that an admin trusts. */
+/** Whether `wrapping` may wrap `payload`. `CKA_WRAP_WITH_TRUSTED` requires a wrapping key that an admin has marked as trusted. */
 export const mayWrapWith = (
   { mutable: payload }: GuardedKey,
   { mutable: wrapping }: GuardedKey,
@@ -143,17 +144,17 @@ export const mayWrapWith = (
     ? rejection(
         'CKR_KEY_NOT_WRAPPABLE',
         `The ${keyName(payload)} has CKA_WRAP_WITH_TRUSTED true, and the wrapping ${keyName(wrapping)} has CKA_TRUSTED false.`,
-        TRUST_CURE,
+        TRUST_HINT,
       )
     : undefined
 
 export const TRUST_IS_FOR_ADMINS = rejection(
   'CKR_ATTRIBUTE_READ_ONLY',
   'CKA_TRUSTED is set by an admin, after a key was made.',
-  TRUST_CURE,
+  TRUST_HINT,
 )
 
-/** `CKA_TRUSTED` of any key is an admin's to set, both ways, and nobody else's ("Trusted keys"). */
+/** Only admins may set or clear `CKA_TRUSTED`, on any key ("Trusted keys"). */
 export const mayTrust = (key: GuardedKey, user: KeyUser): Rejection | undefined => {
   if (user?.role === 'admin') return final('CKR_ACTION_PROHIBITED', key, 'CKA_MODIFIABLE')
   return visibility(key, user) === 'none' ? NO_OBJECT : TRUST_IS_FOR_ADMINS

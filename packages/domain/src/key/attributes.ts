@@ -23,7 +23,7 @@ const ALWAYS_FIXED = {
   CKA_PRIVATE: t.boolean,
   CKA_LOCAL: t.boolean,
   CKA_SENSITIVE: t.boolean,
-  /** `CKA_ALWAYS_SENSITIVE` as it was made. */
+  /** The value of `CKA_ALWAYS_SENSITIVE` when the key was created. */
   CKA_ALWAYS_SENSITIVE: t.boolean,
   CKA_NEVER_EXTRACTABLE: t.boolean,
   /** `CKM_` value of the generation, or 0xffffffff. */
@@ -60,7 +60,7 @@ const MUTABLE = {
   CKA_WRAP_WITH_TRUSTED: t.boolean,
 }
 
-/** A template that is the value of an attribute; it holds no further ones. */
+/** A template that is the value of an attribute. It cannot contain further templates. */
 const InnerTemplate = t.exact(t.partial({ ...ALWAYS_FIXED, ...SOMETIMES_FIXED, ...MUTABLE }))
 export type InnerTemplate = t.TypeOf<typeof InnerTemplate>
 
@@ -85,28 +85,28 @@ const TemplateTextCodec = new t.Type<TemplateText, string>(
   (text) => text,
 )
 
-/** What keys must have that a wrapping key wraps, and what those get that an unwrapping key brings in. */
+/** The attributes that a wrapping key requires of the keys it wraps, and that an unwrapping key imposes on the keys it unwraps. */
 const TEMPLATES = { CKA_WRAP_TEMPLATE: TemplateTextCodec, CKA_UNWRAP_TEMPLATE: TemplateTextCodec }
 
-/** Sealed with the key like its attributes, but none that PKCS#11 knows. */
+/** Properties that are sealed with the key like its attributes, but are not PKCS#11 attributes. */
 const BESIDE = { quorum: KeyQuorum }
 
 /**
- * Attributes that are fixed when a key is made, and sealed with it as associated data. `CKA_MODULUS`, `CKA_PUBLIC_EXPONENT` and
- * `CKA_EC_POINT` (the DER OCTET STRING, PKCS#11 v2.40 §2.3.3) stand on both halves of a pair: the HSM needs them;
- * which half shows them is the client's table.
+ * Attributes that are fixed when a key is created, and sealed with it as associated data. Both keys of a pair have `CKA_MODULUS`,
+ * `CKA_PUBLIC_EXPONENT` and `CKA_EC_POINT` (the DER OCTET STRING, PKCS#11 v2.40 §2.3.3), because the HSM needs them. A table in the client
+ * decides which of the two exposes them.
  */
 export const FixedAttributes = struct(ALWAYS_FIXED, { ...SOMETIMES_FIXED, ...BESIDE })
 export type FixedAttributes = t.TypeOf<typeof FixedAttributes>
 
-/** What may change after a key was made. Each stands with the stamp of its last change. */
+/** Attributes that may change after the key is created. Each is stored with the stamp of its last change. */
 export const MutableAttributes = struct(MUTABLE, TEMPLATES)
 export type MutableAttributes = t.TypeOf<typeof MutableAttributes>
 export type MutableAttributeName = keyof MutableAttributes
 
 export type KeyAttributes = Omit<FixedAttributes, keyof typeof BESIDE> & MutableAttributes
 
-/** New values of attributes of a key that there is. */
+/** New attribute values for an existing key. */
 export const AttributeChanges: t.Type<Partial<MutableAttributes>, unknown> = t.exact(
   t.partial({ ...MUTABLE, ...TEMPLATES }),
 )
@@ -115,6 +115,6 @@ export const isMutable = (name: string): name is MutableAttributeName => name in
 
 export const KEY_ATTRIBUTES = { ...ALWAYS_FIXED, ...SOMETIMES_FIXED, ...MUTABLE, ...TEMPLATES }
 
-/** What a caller asks for; what it leaves out gets CloudHSM's default ("Key attributes", PKCS #11 library). */
+/** The attributes that a caller requests. Omitted ones get CloudHSM's defaults ("Key attributes", PKCS #11 library). */
 export type KeyTemplate = Partial<KeyAttributes>
 export const KeyTemplate: t.Type<KeyTemplate, unknown> = t.exact(t.partial(KEY_ATTRIBUTES))

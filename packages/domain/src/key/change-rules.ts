@@ -5,8 +5,8 @@ import type { KeyRecord } from './key-record.ts'
 import { templateRefusal } from './template-rules.ts'
 
 /**
- * Attributes that change one way only: once they have this value, nothing takes it from them ("Key attributes", CloudHSM
- * CLI). Of two changes that did not see each other this value stands, whatever their times.
+ * One-way attributes: once an attribute has this value, it cannot change again ("Key attributes", CloudHSM CLI). In a merge of concurrent
+ * changes, this value wins regardless of their stamps.
  */
 export const FINAL: Partial<Readonly<Record<MutableAttributeName, boolean>>> = {
   CKA_EXTRACTABLE: false,
@@ -14,14 +14,14 @@ export const FINAL: Partial<Readonly<Record<MutableAttributeName, boolean>>> = {
   CKA_WRAP_WITH_TRUSTED: true,
 }
 
-/** The words of AWS's client for an attribute that has its final value. */
+/** The message of AWS's client for an attribute that has its final value. */
 const finalText = (name: MutableAttributeName, value: boolean): string =>
   `Attribute ${cliName(name)} cannot be set to the value ${value} by the user for this operation`
 
 /**
- * Why the attributes of this key do not change so, for any user; `undefined`: they do. CKR_ATTRIBUTE_READ_ONLY for what
- * has come to its final value, else as for the template of a new key of its kind. `CKA_TRUSTED` fits secret and public
- * keys ("Supported attributes by template", PKCS #11 library).
+ * Why no user may make this change, or `undefined` if it is allowed. An attribute with its final value gives CKR_ATTRIBUTE_READ_ONLY.
+ * Otherwise the rules for the template of a new key apply. `CKA_TRUSTED` is valid for secret and public keys ("Supported attributes by
+ * template", PKCS #11 library).
  */
 export const changeRefusal = (
   { fixed, mutable }: Pick<KeyRecord, 'fixed' | 'mutable'>,

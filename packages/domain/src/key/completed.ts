@@ -5,7 +5,7 @@ import type { KeyKind } from './template-rules.ts'
 /** All attributes of a key except the derived ones: point, modulus, check value. */
 export type NewKey = Readonly<{ fixed: FixedAttributes; mutable: MutableAttributes }>
 
-/** What a key's attributes say of the time before it had any. */
+/** The attributes that describe a key's origin. */
 export type KeyPast = Readonly<{
   local: boolean
   /** `CKM_` value of the generation, or `NO_MECHANISM`. */
@@ -24,7 +24,7 @@ export const generatedBy = (mechanism: number): KeyPast => ({
   neverExtractable: true,
 })
 
-/** Nobody knows who else has the value of a key that came from outside. */
+/** The origin of an imported key, whose value others may know. */
 export const FROM_OUTSIDE: KeyPast = {
   local: false,
   mechanism: NO_MECHANISM,
@@ -33,8 +33,8 @@ export const FROM_OUTSIDE: KeyPast = {
 }
 
 /**
- * A derived key has been as secret as the one that it follows from (PKCS#11 v2.40 §5.14.5). CKA_LOCAL is true ("PKCS #11
- * library attributes tables", DeriveKey), where PKCS#11 has false.
+ * A derived key inherits the secrecy history of its base key (PKCS#11 v2.40 §5.14.5). CloudHSM sets CKA_LOCAL to true ("PKCS #11 library
+ * attributes tables", DeriveKey), although PKCS#11 specifies false.
  */
 export const derivedFrom = ({ fixed }: Pick<NewKey, 'fixed'>): KeyPast => ({
   local: true,
@@ -52,7 +52,7 @@ export type ValueAttributes = Partial<
   >
 >
 
-/** A template that passed the rules, with PKCS#11's and CloudHSM's defaults for what it leaves out. */
+/** Fills a valid template with the defaults of PKCS#11 and CloudHSM. */
 export const completed = (
   template: KeyTemplate,
   kind: KeyKind,

@@ -15,19 +15,19 @@ import type { NewSecretKey } from './new-key.ts'
 import { secretLength } from './secret-length.ts'
 import { type KeyKind, templateRefusal } from './template-rules.ts'
 
-/** How a key comes to an HSM that does not generate it. */
+/** The ways to create a key other than generating it. */
 export type KeyRoute = 'import' | 'unwrap' | 'derive'
 
 const SECRETS: ReadonlyArray<KeyType> = ['CKK_AES', 'CKK_DES3', 'CKK_GENERIC_SECRET']
 
-/** Which keys come on which route ("PKCS #11 library attributes tables"): ML-DSA keys are not imported in the clear. */
+/** The key types that each route supports ("PKCS #11 library attributes tables"). ML-DSA keys cannot be imported in plaintext. */
 const KINDS: Readonly<Record<KeyRoute, Partial<Readonly<Record<KeyClass, ReadonlyArray<KeyType>>>>>> = {
   import: { CKO_SECRET_KEY: SECRETS, CKO_PRIVATE_KEY: ['CKK_EC', 'CKK_RSA'], CKO_PUBLIC_KEY: ['CKK_EC', 'CKK_RSA'] },
   unwrap: { CKO_SECRET_KEY: SECRETS, CKO_PRIVATE_KEY: ['CKK_EC', 'CKK_RSA', 'CKK_CLOUDHSM_ML_DSA'] },
   derive: { CKO_SECRET_KEY: SECRETS },
 }
 
-/** The template names the kind of key: no mechanism says it, as that of a generation does. */
+/** The template must name the key's class and type, because no generation mechanism implies them. */
 const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE }: KeyTemplate, route: KeyRoute): E.Either<Rejection, KeyKind> => {
   if (CKA_CLASS === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_CLASS is missing')
   if (CKA_KEY_TYPE === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_KEY_TYPE is missing')
@@ -37,8 +37,8 @@ const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE }: KeyTemplate, route: KeyRoute): E.Ei
 }
 
 /**
- * The caller's template and what CKA_UNWRAP_TEMPLATE adds to it; of two values for one attribute neither is taken
- * (PKCS#11 v2.40 §5.14.4; "Using trusted keys to control key unwraps").
+ * Merges the caller's template with CKA_UNWRAP_TEMPLATE. Conflicting values for an attribute are refused (PKCS#11 v2.40 §5.14.4; "Using
+ * trusted keys to control key unwraps").
  */
 const withTemplateOf = (text: TemplateText | undefined, template: KeyTemplate): E.Either<Rejection, KeyTemplate> => {
   if (text === undefined) return E.right(template)
@@ -51,7 +51,7 @@ const withTemplateOf = (text: TemplateText | undefined, template: KeyTemplate): 
     : refuse('CKR_TEMPLATE_INCONSISTENT', `${conflict} contradicts the unwrapping key's template`)
 }
 
-/** What C_CreateObject makes of a template. The value that comes with it says how long the key is. */
+/** The attributes of a key from C_CreateObject. The imported value determines the key's length. */
 export const importedKey = (template: KeyTemplate): E.Either<Rejection, NewKey> => {
   const kind = kindOf(template, 'import')
   if (E.isLeft(kind)) return kind
@@ -59,7 +59,7 @@ export const importedKey = (template: KeyTemplate): E.Either<Rejection, NewKey> 
   return refusal === undefined ? E.right(completed(template, kind.right, FROM_OUTSIDE)) : E.left(refusal)
 }
 
-/** What C_UnwrapKey makes of a template, under the one that the unwrapping key prescribes. */
+/** The attributes of a key from C_UnwrapKey, constrained by the unwrapping key's template. */
 export const unwrappedKey = (
   template: KeyTemplate,
   { mutable }: Pick<NewKey, 'mutable'>,
@@ -72,7 +72,7 @@ export const unwrappedKey = (
   return refusal === undefined ? E.right(completed(whole.right, kind.right, FROM_OUTSIDE)) : E.left(refusal)
 }
 
-/** What C_DeriveKey makes of a template. Derived keys are sensitive, whatever the base key is. */
+/** The attributes of a key from C_DeriveKey. Derived keys are always sensitive. */
 export const derivedKey = (template: KeyTemplate, base: Pick<NewKey, 'fixed'>): E.Either<Rejection, NewSecretKey> => {
   const kind = kindOf(template, 'derive')
   if (E.isLeft(kind)) return kind
@@ -86,12 +86,12 @@ export const derivedKey = (template: KeyTemplate, base: Pick<NewKey, 'fixed'>): 
   return E.right({ ...completed(template, kind.right, derivedFrom(base)), lengthBytes: length.right })
 }
 
-/** Attributes of a copy that are its own, however little its original may change. */
+/** Attributes that a copy may set even if its original is not modifiable. */
 const OWN: ReadonlyArray<keyof KeyTemplate> = ['CKA_TOKEN', 'CKA_LABEL', 'CKA_ID']
 
 /**
- * What C_CopyObject makes of a key and a template: another key with the same value that may do no more than its
- * original could be changed to (PKCS#11 v2.40 §5.7). An admin's trust is in a key and not in its copies.
+ * The attributes of a key from C_CopyObject. The template may make only changes that the original would allow (PKCS#11 v2.40 §5.7). A copy
+ * does not inherit `CKA_TRUSTED`.
  */
 export const copiedKey = ({ fixed, mutable }: NewKey, template: KeyTemplate): E.Either<Rejection, NewKey> => {
   const { CKA_CLASS, CKA_KEY_TYPE, CKA_PRIVATE: _private, CKA_TOKEN = false, CKA_SENSITIVE, ...values } = template

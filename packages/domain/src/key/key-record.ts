@@ -4,22 +4,22 @@ import { KeyHandleCodec, StampCodec, UsernameCodec } from '../identifiers.ts'
 import { FixedAttributes, MutableAttributes } from './attributes.ts'
 import { namedRecord } from './named-record.ts'
 
-/** Who may use the key beside its owner; a share that was taken back stays, with its stamp. */
+/** The users other than the owner who may use the key. A revoked share stays in the record with its stamp. */
 export const Shares = namedRecord(t.strict({ shared: t.boolean, stamp: StampCodec }))
 export type Shares = t.TypeOf<typeof Shares>
 
-/** The stamp of each mutable attribute's last change; an attribute that stands as it was made has none. */
+/** The stamp of each mutable attribute's last change. An attribute that was never changed has none. */
 export const Stamps = t.record(t.string, StampCodec)
 export type Stamps = t.TypeOf<typeof Stamps>
 
-/** Of each HSM the latest change of this key that went into this copy: tells what its last changer knew of. */
+/** A version vector: for each HSM, the stamp of its latest change that this replica includes. */
 export const Seen = t.record(t.string, StampCodec)
 export type Seen = t.TypeOf<typeof Seen>
 
 /**
- * A key as HSMs copy it among each other: the masked object (`sealed`: key bytes under the cluster's masking key, with
- * `fixed`, handle, generation and masking-key id as associated data), and beside it owner, shares and mutable
- * attributes with their stamps. `mac` is HMAC-SHA-256 under the masking key over the canonical JSON of all else.
+ * A key as HSMs replicate it. `sealed` is the masked object: the key bytes encrypted under the cluster's masking key, with `fixed`, the
+ * handle, the generation and the masking key's id as associated data. The owner, shares and mutable attributes are stored beside it, with
+ * their stamps. `mac` is an HMAC-SHA-256 under the masking key, over the canonical JSON of all other members.
  */
 export const KeyRecord = t.strict({
   handle: KeyHandleCodec,
@@ -36,7 +36,7 @@ export const KeyRecord = t.strict({
 })
 export type KeyRecord = t.TypeOf<typeof KeyRecord>
 
-/** A deleted key: wins over inserts of its own and older generations, and is never collected. */
+/** The marker of a deleted key. It wins over inserts of its own and older generations, and is never garbage-collected. */
 export const Tombstone = t.strict({
   handle: KeyHandleCodec,
   generation: t.number,

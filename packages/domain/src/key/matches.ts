@@ -1,8 +1,8 @@
 import type { ObjectAttributes } from '../certificate/certificate-attributes.ts'
 
 /**
- * Whether a key has every attribute that the filter names, with just that value (C_FindObjectsInit, PKCS#11 v2.40
- * §5.7). The empty filter matches every key. Bytes are compared as their base64 text, which is one for one.
+ * Whether a key has every attribute of the filter with exactly that value (C_FindObjectsInit, PKCS#11 v2.40 §5.7). The empty filter matches
+ * every key. Bytes are compared as base64 text, which is canonical.
  */
 export const matches = (filter: ObjectAttributes, attributes: ObjectAttributes): boolean => {
   for (const name in filter) {

@@ -2,8 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 
 /**
- * Members by name, whatever the names are: io-ts' own record assigns them, and so loses the one called `__proto__`,
- * which is a valid user name.
+ * A record codec that accepts any member name. io-ts's own `record` assigns members, and so loses `__proto__`, which is a valid username.
  */
 export const namedRecord = <A, O>(
   member: t.Type<A, O>,

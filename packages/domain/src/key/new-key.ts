@@ -11,7 +11,7 @@ import { type KeyKind, losesItsUsage, templateRefusal, USAGE_FLAGS } from './tem
 export type NewSecretKey = NewKey & Readonly<{ lengthBytes: number }>
 export type NewKeyPair = Readonly<{ public: NewKey; private: NewKey; parameters: KeyPairParameters }>
 
-/** The type of key that a mechanism makes in a cluster of this mode, by the table of mechanisms. */
+/** The key type that a mechanism generates in a cluster of this mode, according to the mechanism table. */
 const madeBy = (
   mechanism: number,
   mode: RuleMode,
@@ -25,10 +25,9 @@ const madeBy = (
 }
 
 /**
- * What C_GenerateKey makes of a template. `CKA_PRIVATE` false is taken, as pkcs11-tool sends it, and the key is private
- * all the same. Refusals: CKR_MECHANISM_INVALID, CKR_FUNCTION_FAILED (3DES in FIPS mode), CKR_TEMPLATE_INCOMPLETE (no
- * length), CKR_ATTRIBUTE_VALUE_INVALID (length, label or id out of range), CKR_ATTRIBUTE_READ_ONLY,
- * CKR_TEMPLATE_INCONSISTENT.
+ * The attributes of a key from C_GenerateKey. `CKA_PRIVATE` false is accepted because pkcs11-tool sends it, but the key is still private.
+ * Refusals: CKR_MECHANISM_INVALID, CKR_FUNCTION_FAILED (3DES in FIPS mode), CKR_TEMPLATE_INCOMPLETE (no length),
+ * CKR_ATTRIBUTE_VALUE_INVALID (length, label or id out of range), CKR_ATTRIBUTE_READ_ONLY, CKR_TEMPLATE_INCONSISTENT.
  */
 export const newSecretKey = (
   template: KeyTemplate,
@@ -51,10 +50,9 @@ export const newSecretKey = (
 const NO_USAGE: KeyTemplate = Object.fromEntries(USAGE_FLAGS.map((name) => [name, false]))
 
 /**
- * What C_GenerateKeyPair makes of two templates. A public key is as private as its template says (pkcs11-tool says
- * false; CloudHSM's default is true) and visible to everybody either way; both halves live on the token, or both in the
- * session. Refusals: CKR_MECHANISM_INVALID, CKR_TEMPLATE_INCOMPLETE, CKR_ATTRIBUTE_VALUE_INVALID,
- * CKR_ATTRIBUTE_READ_ONLY, CKR_TEMPLATE_INCONSISTENT.
+ * The attributes of a pair from C_GenerateKeyPair. The public key takes `CKA_PRIVATE` from its template (pkcs11-tool sends false, and
+ * CloudHSM's default is true), but is always visible to everybody. Both keys must be token keys, or both session keys. Refusals:
+ * CKR_MECHANISM_INVALID, CKR_TEMPLATE_INCOMPLETE, CKR_ATTRIBUTE_VALUE_INVALID, CKR_ATTRIBUTE_READ_ONLY, CKR_TEMPLATE_INCONSISTENT.
  */
 export const newKeyPair = (
   publicTemplate: KeyTemplate,
@@ -69,7 +67,7 @@ export const newKeyPair = (
   const privateKind: KeyKind = { keyClass: 'CKO_PRIVATE_KEY', keyType }
   const refusal = templateRefusal(publicTemplate, publicKind) ?? templateRefusal(privateTemplate, privateKind)
   if (refusal !== undefined) return E.left(refusal)
-  // ML-DSA keys, and imported keys, may say otherwise; the value of a private key is shown to nobody either way.
+  // ML-DSA keys and imported keys may be non-sensitive. Even then, the value of a private key is never revealed.
   if (keyType !== 'CKK_CLOUDHSM_ML_DSA' && privateTemplate.CKA_SENSITIVE === false) {
     return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'private keys of a new pair are sensitive: CKA_SENSITIVE must be true')
   }

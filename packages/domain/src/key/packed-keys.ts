@@ -6,13 +6,13 @@ import { FixedAttributes, MutableAttributes } from './attributes.ts'
 import { type KeyRecord, Seen, Shares, Stamps } from './key-record.ts'
 
 /**
- * Key records for a snapshot, in a quarter of the bytes of their JSON. Most keys differ only in a few values. What they
- * have in common is their kind, which is written and checked once.
+ * Packs key records for a snapshot into a quarter of their JSON size. Most keys differ in only a few values. Their common part, the kind,
+ * is written and validated once.
  */
 
 /** Fixed attributes that differ from key to key. */
 const OWN_FIXED = ['CKA_CHECK_VALUE', 'CKA_EC_POINT', 'CKA_MODULUS'] as const
-/** Stands in a kind for a value of the row. */
+/** A placeholder in a kind for a value that each row supplies. */
 const OWN = '' as Base64
 
 const Kind = t.strict({
@@ -88,7 +88,7 @@ const isRow = (row: unknown): row is Row =>
   (row[2] === null || Changes.is(row[2])) &&
   hasTexts(row)
 
-/** Members are in canonical order, in which a record is written fastest. */
+/** The members are in canonical order, so that the record can be serialized without sorting. */
 const recordOf = (kind: Kind, ownFixed: ReturnType<typeof ownFixedOf>, row: Row): KeyRecord => {
   const fixed = { ...kind.fixed }
   let at = FIRST_FIXED

@@ -3,7 +3,7 @@ import type { KeyPairParameters } from './pair-parameters.ts'
 
 type Pair = Readonly<{ publicMaterial: KeyMaterial; privateMaterial: KeyMaterial }>
 
-/** Makes the two halves of a pair. Rejects when the engine cannot make such a key, as noble for most RSA keys. */
+/** Generates a key pair. Rejects if the engine does not support the parameters, as with noble for most RSA keys. */
 export const pairMaterial = async (engine: CryptoEngine, parameters: KeyPairParameters): Promise<Pair> => {
   switch (parameters._tag) {
     case 'ec': {

@@ -20,7 +20,7 @@ const RSA_EXPONENT_MIN = 65_537n
 /** FIPS 186-5 §A.1.1: the exponent is below 2^256. */
 const RSA_EXPONENT_BYTES_MAX = 32
 
-/** What an engine makes a pair of. */
+/** The input for an engine's key pair generation. */
 export type KeyPairParameters =
   | Readonly<{ _tag: 'ec'; curve: CurveName }>
   | Readonly<{ _tag: 'ed25519' }>
@@ -28,10 +28,10 @@ export type KeyPairParameters =
   /** `publicExponent` big-endian, without leading zeros. */
   | Readonly<{ _tag: 'rsa'; modulusBits: number; publicExponent: Uint8Array }>
 
-/** The parameters, and the attributes in which they stand on both halves. */
+/** The generation parameters, and the attributes that record them on both keys. */
 type PairValue = Readonly<{ parameters: KeyPairParameters; value: ValueAttributes }>
 
-/** What the public template says of the pair's value. */
+/** Reads the generation parameters from the public key's template. */
 export const pairParameters = (
   keyType: KeyType,
   template: KeyTemplate,

@@ -3,16 +3,16 @@ import { allowsKeySize } from '@hsmlab/crypto'
 import { CKM, refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
 
-/** Three DES keys with their parity bits: the one length that there is. */
+/** The only valid length: three DES keys with their parity bits. */
 const DES3_BYTES = 24
 
 const isLength = (keyType: KeyType, bytes: number): boolean =>
   allowsKeySize(keyType === 'CKK_AES' ? CKM.CKM_AES_KEY_GEN : CKM.CKM_GENERIC_SECRET_KEY_GEN, bytes)
 
-/** The length in bytes that a template asks for, of a secret key that is generated or derived. */
+/** The length in bytes that a template requests for a generated or derived secret key. */
 export const secretLength = ({ CKA_VALUE_LEN }: KeyTemplate, keyType: KeyType): E.Either<Rejection, number> => {
   if (keyType === 'CKK_DES3') return E.right(DES3_BYTES)
-  // What C_GetMechanismInfo allows, the HSM does not make (seen on hsm2m.medium).
+  // C_GetMechanismInfo allows this length, but the HSM refuses it (observed on hsm2m.medium).
   if (keyType === 'CKK_GENERIC_SECRET' && CKA_VALUE_LEN === 1) {
     return refuse('CKR_FUNCTION_FAILED', 'The HSM makes no secret of one byte')
   }

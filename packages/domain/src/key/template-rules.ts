@@ -25,10 +25,10 @@ export const USAGE_FLAGS: ReadonlyArray<UsageFlag> = [
   'CKA_DERIVE',
 ]
 
-/** The new key: one half of a pair or a secret key, of one type. */
+/** The class and type of the new key. */
 export type KeyKind = Readonly<{ keyClass: KeyClass; keyType: KeyType }>
 
-/** No mechanism encrypts with such keys; CloudHSM CLI's page on them sets the flag all the same. */
+/** No mechanism encrypts with generic secrets, but CloudHSM CLI's page about them sets that flag anyway. */
 const GENERIC_SECRET_USAGE: ReadonlyArray<UsageFlag> = [
   'CKA_ENCRYPT',
   'CKA_DECRYPT',
@@ -50,7 +50,7 @@ const usageOf = ({ keyClass, keyType }: KeyKind): ReadonlyArray<UsageFlag> => {
   }
 }
 
-/** What the HSM computes itself. */
+/** Attributes that the HSM computes. */
 const READ_ONLY: ReadonlyArray<TemplateAttribute> = [
   'CKA_LOCAL',
   'CKA_ALWAYS_SENSITIVE',
@@ -59,7 +59,7 @@ const READ_ONLY: ReadonlyArray<TemplateAttribute> = [
   'CKA_CHECK_VALUE',
 ]
 
-/** What describes a key's value: each kind of template takes its own and no other. */
+/** Attributes that describe a key's value. Each kind of key accepts only its own. */
 const PARAMETERS: ReadonlyArray<TemplateAttribute> = [
   'CKA_VALUE_LEN',
   'CKA_MODULUS_BITS',
@@ -71,12 +71,12 @@ const PARAMETERS: ReadonlyArray<TemplateAttribute> = [
 ]
 
 /**
- * A private RSA template with the public key's numbers is a mistake that CloudHSM accepts, and answers with a key of no
- * use ("Known issues for the PKCS #11 library").
+ * CloudHSM accepts the public key's numbers in a private RSA template, and then generates an unusable key ("Known issues for the PKCS #11
+ * library").
  */
 const RSA_NUMBERS: ReadonlyArray<TemplateAttribute> = ['CKA_MODULUS_BITS', 'CKA_PUBLIC_EXPONENT']
 
-/** What the template of a generation may say of the value. */
+/** The value parameters that a generation template may contain for this kind of key. */
 const parametersOf = ({ keyClass, keyType }: KeyKind): ReadonlyArray<TemplateAttribute> => {
   if (keyClass === 'CKO_SECRET_KEY') return ['CKA_VALUE_LEN']
   if (keyType === 'CKK_CLOUDHSM_ML_DSA') return ['CKA_CLOUDHSM_PARAMETER_SET']
@@ -88,9 +88,9 @@ export const losesItsUsage = (template: KeyTemplate, { keyClass, keyType }: KeyK
   keyClass === 'CKO_PRIVATE_KEY' && keyType === 'CKK_RSA' && RSA_NUMBERS.some((name) => template[name] !== undefined)
 
 /**
- * Why the HSM makes no key from this template; `undefined`: it does. `parameters` may say what the value is to be. It
- * refuses what contradicts itself or weakens a key. What CloudHSM's PKCS #11 library is stricter about, the library refuses; so a flag that does not fit the kind of
- * key may be given as false. `CKA_PRIVATE` is not judged: see `newSecretKey`.
+ * Why the HSM refuses this template, or `undefined` if it is valid. `parameters` lists the allowed value parameters. Only contradictory or
+ * weakening templates are refused here. The PKCS #11 library applies its own stricter rules, so a flag that does not fit the kind of key
+ * may still be given as false. `CKA_PRIVATE` is not checked: see `newSecretKey`.
  */
 export const templateRefusal = (
   template: KeyTemplate,
@@ -108,7 +108,7 @@ export const templateRefusal = (
   return misplaced(template, kind, parameters) ?? weakening(template, kind) ?? tooLong(template)
 }
 
-/** A template within a template is for keys that can wrap, or unwrap. */
+/** Nested templates are allowed only on keys that can wrap or unwrap. */
 const INNER_TEMPLATES = [
   ['CKA_WRAP_TEMPLATE', 'CKA_WRAP'],
   ['CKA_UNWRAP_TEMPLATE', 'CKA_UNWRAP'],
@@ -145,7 +145,7 @@ const LENGTHS_MAX = [
   ['CKA_ID', ID_BYTES_MAX],
 ] as const
 
-/** Characters of a template within a template: AWS names no limit, and every HSM keeps it with the key. */
+/** The maximum length of a nested template, in characters. AWS documents no limit, but every HSM stores the template with the key. */
 const INNER_TEMPLATE_LENGTH_MAX = 4096
 
 const tooLong = (template: KeyTemplate): Rejection | undefined => {

@@ -5,13 +5,13 @@ import type { NewKey } from './completed.ts'
 import { keyName } from './key-name.ts'
 import { matches } from './matches.ts'
 
-/** A key with its attributes and who may use it: token keys and session keys alike. */
+/** A token or session key with its attributes and its users. */
 export type AttributedKey = GuardedKey & NewKey
 
 /**
- * Why `user` does not get `payload` out of the HSM under `wrapping`; `undefined`: he does ("Using trusted keys to control
- * key unwraps"). It is for the owner alone, of an extractable key, and of public keys for nobody. CKR_KEY_HANDLE_INVALID:
- * the key is none that CKA_WRAP_TEMPLATE describes (PKCS#11 v2.40 §5.14.3).
+ * Why `user` may not wrap `payload` with `wrapping`, or `undefined` if that is allowed ("Using trusted keys to control key unwraps"). Only
+ * the owner may wrap a key, it must be extractable, and public keys cannot be wrapped. CKR_KEY_HANDLE_INVALID means that the key does not
+ * match CKA_WRAP_TEMPLATE (PKCS#11 v2.40 §5.14.3).
  */
 export const wrapRefusal = (payload: AttributedKey, wrapping: AttributedKey, user: KeyUser): Rejection | undefined => {
   const access = mayUse(wrapping, user, 'wrap') ?? mayUse(payload, user, 'extract')
@@ -37,8 +37,8 @@ export const sensitiveRefusal = (key: Parameters<typeof keyName>[0]): Rejection 
   )
 
 /**
- * Why `user` does not read the clear value of a key; `undefined`: he does, and everybody that of a public key. One code,
- * whatever stands in the way.
+ * Why `user` may not read a key's plaintext value, or `undefined` if that is allowed. Everybody may read public keys. All refusals have the
+ * same code.
  */
 export const revealRefusal = (key: AttributedKey, user: KeyUser): Rejection | undefined => {
   const seen = mayUse(key, user, 'read')

@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 
-/** `cluster`: clients must show a certificate that chains to a trust anchor. */
+/** `cluster`: clients must present a certificate that chains to a trust anchor. */
 export const MtlsLevel = t.keyof({ none: null, cluster: null })
 export type MtlsLevel = t.TypeOf<typeof MtlsLevel>
 

@@ -12,7 +12,7 @@ const allowAll = (isEgress: boolean): AclEntry => ({
   cidr: '0.0.0.0/0',
 })
 
-/** Every VPC has one, which lets everything pass until somebody changes it ("Default network ACL"). */
+/** Every VPC has a default ACL, which initially allows all traffic ("Default network ACL"). */
 const defaultAcl = ({ account, region, vpcId }: AccountRegion & Readonly<{ vpcId: string }>): NetworkAcl => ({
   account,
   region,
@@ -39,13 +39,13 @@ type InVpc = Readonly<{ subnetId: string; vpcId: string }>
 export const aclIdOfSubnet = ({ aclsOfSubnets = {} }: Networks, { subnetId, vpcId }: InVpc): string =>
   aclsOfSubnets[subnetId] ?? derivedId('acl', vpcId)
 
-/** It changes with the ACL. */
+/** The id of a subnet's ACL association. It changes when the subnet gets another ACL. */
 export const aclAssociationId = (networks: Networks, subnet: InVpc): string =>
   derivedId('aclassoc', `${subnet.subnetId} ${aclIdOfSubnet(networks, subnet)}`)
 
 const TCP = '6'
 
-/** ACLs keep no state: answers need an entry of their own. The entry with the lowest number that fits decides. */
+/** ACLs are stateless, so replies need their own entry. The matching entry with the lowest number decides. */
 export const aclLetsPass = (
   { entries }: NetworkAcl,
   isEgress: boolean,

@@ -58,7 +58,7 @@ const Entry = eventStruct(
   { from: t.number, to: t.number },
 )
 
-/** What networks have beside what CloudHSM needs. */
+/** Events for network features that CloudHSM itself does not need. */
 export const SURROUNDING_EVENTS = {
   NetworkSettingsChanged: t.strict({ resourceId: t.string, settings: Settings }),
   NetworkTagged: t.strict({ resourceIds: texts, tags: Tags }),
@@ -66,10 +66,10 @@ export const SURROUNDING_EVENTS = {
   SecurityGroupRulesModified: t.strict({ groupId: t.string, rules: t.readonlyArray(Rule) }),
   RouteTableCreated: t.strict({ ...OfRegion, routeTableId: t.string, vpcId: t.string, tags: Tags }),
   RouteTableDeleted: t.strict({ routeTableId: t.string }),
-  /** `subnetId` missing: it is the main table of its VPC now. */
+  /** Without `subnetId`, the table becomes the main table of its VPC. */
   RouteTableAssociated: AssociationV1,
   RouteTableDisassociated: t.strict({ associationId: t.string }),
-  /** Beside `RouteCreated`, which leads over a peering connection. */
+  /** A route to a gateway. `RouteCreated` is for routes over a peering connection. */
   GatewayRouteCreated: t.strict({ routeTableId: t.string, cidr: t.string, gatewayId: t.string }),
   GatewayCreated: Gateway,
   GatewayAttached: GatewayOfVpc,
@@ -82,7 +82,7 @@ export const SURROUNDING_EVENTS = {
   NetworkAclAssociated: t.strict({ aclId: t.string, subnetId: t.string }),
 }
 
-/** Facts of networks as they lie on the controller's log, beside those of clusters. */
+/** The stored network events. They share the controller's log with the cluster events. */
 export const NETWORK_EVENTS = {
   /** Precedes the first change in a Region, and records its default VPC. */
   DefaultVpcKept: t.strict({ ...OfRegion, vpcId: t.string, subnets: t.readonlyArray(Subnet) }),
@@ -94,7 +94,7 @@ export const NETWORK_EVENTS = {
   SecurityGroupDeleted: t.strict({ groupId: t.string }),
   SecurityGroupRulesAuthorized: t.strict({ groupId: t.string, rules: t.readonlyArray(Rule) }),
   SecurityGroupRulesRevoked: t.strict({ groupId: t.string, ruleIds: texts }),
-  /** `isPossible` false: the VPCs have addresses in common, and the connection has failed. */
+  /** If `isPossible` is false, the VPCs' address ranges overlap and the connection has failed. */
   VpcPeeringRequested: VpcPeeringRequestedV1,
   VpcPeeringAccepted: t.strict({ peeringId: t.string }),
   VpcPeeringDeleted: t.strict({ peeringId: t.string }),

@@ -54,7 +54,7 @@ export const decideAttachGateway = (command: CommandOf<'AttachGateway'>, ground:
   return events({ type: 'GatewayAttached', gatewayId, vpcId })
 }
 
-/** Public addresses behind it have to go before. */
+/** Public addresses in the VPC must be removed first. */
 export const decideDetachGateway = (command: CommandOf<'DetachGateway'>, ground: Ground): NetworkDecision => {
   const { gatewayId, vpcId } = command
   const { networks } = ground

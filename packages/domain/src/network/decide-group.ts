@@ -16,7 +16,7 @@ import type { GroupRule } from './messages.ts'
 import { isOf, type Networks, usableSubnets } from './networks.ts'
 import { isNeeded } from './resources.ts'
 
-/** In a VPC of the account, or one of which a subnet is shared with it. */
+/** The VPC must belong to the account, or have a subnet that is shared with it. */
 export const decideCreateGroup = (command: CommandOf<'CreateSecurityGroup'>, { networks }: Ground): NetworkDecision => {
   const { account, region, groupId, vpcId, name, description, tags } = command
   const vpc = networks.vpcs[vpcId]
@@ -58,7 +58,7 @@ const saysTheSame = (one: GroupRule, other: GroupRule): boolean =>
   one.toPort === other.toPort &&
   one.peer === other.peer
 
-/** A peer that is neither a range of addresses nor a group. */
+/** Finds a peer that is neither a CIDR block nor an existing group. */
 const strangerAmong = (rules: ReadonlyArray<GroupRule>, { groups }: Networks): string | undefined =>
   rules.map(({ peer }) => peer).find((peer) => !peer.includes('/') && groups[peer] === undefined)
 
@@ -83,7 +83,7 @@ export const decideAuthorize = (
     : events(authorized, { type: 'NetworkTagged', resourceIds: rules.map(({ ruleId }) => ruleId), tags })
 }
 
-/** All that are named are revoked, or none. */
+/** Revokes all named rules, or none. */
 export const decideRevoke = (command: CommandOf<'RevokeSecurityGroup'>, { networks }: Ground): NetworkDecision => {
   const { groupId, isEgress } = command
   const group = ownOf(networks.groups, command, 'group', groupId)
@@ -98,7 +98,7 @@ export const decideRevoke = (command: CommandOf<'RevokeSecurityGroup'>, { networ
   return events({ type: 'SecurityGroupRulesRevoked', groupId, ruleIds: found.map(({ ruleId }) => ruleId) })
 }
 
-/** A rule keeps its id and its way, in or out. */
+/** A modified rule keeps its id and its direction. */
 export const decideModifyRules = (
   command: CommandOf<'ModifySecurityGroupRules'>,
   { networks }: Ground,
@@ -121,7 +121,7 @@ export const decideModifyRules = (
   return events({ type: 'SecurityGroupRulesModified', groupId, rules: modified })
 }
 
-/** By their ids, or by what they say. */
+/** Rules are identified by their ids or by their content. */
 export const decideDescribeRules = (
   command: CommandOf<'DescribeSecurityGroupRules'>,
   { networks }: Ground,

@@ -64,7 +64,7 @@ export const decideReplaceAssociation = (
   return events(subnetId === undefined ? event : { ...event, subnetId })
 }
 
-/** A VPC is never without a main table: another can only take its place. */
+/** A VPC always has a main table, so the main association can be replaced but not removed. */
 export const decideDisassociate = (
   command: CommandOf<'DisassociateRouteTable'>,
   { networks }: Ground,
@@ -81,7 +81,7 @@ export const decideDisassociate = (
 
 type CreateRoute = CommandOf<'CreateRoute'>
 
-/** What the route leads to: a peering connection of the VPC, its internet gateway, or a NAT gateway in it. */
+/** The route's target: a peering connection, the internet gateway or a NAT gateway of the VPC. */
 const targetOf = (
   { routeTableId, cidr, peeringId, gatewayId = '' }: CreateRoute,
   { vpcId, account, region }: RouteTable,
@@ -112,7 +112,7 @@ export const decideCreateRoute = (command: CreateRoute, ground: Ground): Network
   const target = targetOf(command, table.right, ground)
   if (E.isLeft(target)) return target
   if (parseCidr(cidr) === undefined) return refused({ _tag: 'CidrUnfit', resource: 'route', cidr })
-  // The route to the VPC itself is always there.
+  // The local route to the VPC itself always exists.
   const isLocal = networks.vpcs[vpcId]?.cidr === cidr
   const isKnown = routes.some((route) => route.cidr === cidr)
   if (replaces) {

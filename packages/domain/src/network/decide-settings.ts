@@ -15,7 +15,7 @@ export const decideSettings = (command: CommandOf<'ChangeNetworkSettings'>, grou
   return events({ type: 'NetworkSettingsChanged', resourceId, settings })
 }
 
-/** All that are named get the tags, or none. */
+/** Tags all named resources, or none. */
 export const decideTag = (command: CommandOf<'TagNetwork'>, ground: Ground): NetworkDecision => {
   const { resourceIds, tags } = command
   const stranger = resourceIds.find((id) => !isOwn(command, id, ground))
@@ -27,7 +27,7 @@ export const decideTag = (command: CommandOf<'TagNetwork'>, ground: Ground): Net
   )
 }
 
-/** Tags that are not there are none to remove. */
+/** Tags that do not exist are ignored. */
 export const decideUntag = (command: CommandOf<'UntagNetwork'>, ground: Ground): NetworkDecision => {
   const { resourceIds, tags } = command
   const stranger = resourceIds.find((id) => !isOwn(command, id, ground))

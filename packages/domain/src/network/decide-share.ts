@@ -9,7 +9,7 @@ type ShareCommand = CommandOf<
   'CreateResourceShare' | 'AssociateResourceShare' | 'DisassociateResourceShare' | 'DeleteResourceShare'
 >
 
-/** The caller's subnets, and backups that can be restored: nothing else of CloudHSM's can be shared. */
+/** Finds a resource that cannot be shared. Only the caller's subnets and restorable backups can. */
 const strangerAmong = (
   {
     resourceArns,

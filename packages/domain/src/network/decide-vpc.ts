@@ -40,7 +40,7 @@ export const decideCreateVpc = (command: CommandOf<'CreateVpc'>, { networks }: G
     : events(created, { type: 'NetworkSettingsChanged', resourceId: vpcId, settings })
 }
 
-/** Its peering connections end with it; what people made in it has to be deleted before. */
+/** Deletes the VPC's peering connections too. Resources that customers created in it must be deleted first. */
 export const decideDeleteVpc = (command: CommandOf<'DeleteVpc'>, ground: Ground): NetworkDecision => {
   const { vpcId } = command
   const vpc = ownVpc(ground, command, vpcId)
@@ -87,7 +87,7 @@ export const decideCreateSubnet = (command: CommandOf<'CreateSubnet'>, ground: G
   return full ?? events({ type: 'SubnetCreated', account, region, subnetId, vpcId, cidr, availabilityZone, tags })
 }
 
-/** While an HSM has its network interface there, a subnet stays. */
+/** A subnet that contains an HSM's network interface cannot be deleted. */
 export const decideDeleteSubnet = (
   command: CommandOf<'DeleteSubnet'>,
   { networks, plane }: Ground,

@@ -98,7 +98,7 @@ const decideOn = (command: NetworkCommand, ground: Ground): NetworkDecision => {
   }
 }
 
-/** What a customer changes about networks. The first change in a Region keeps what was there by itself before it. */
+/** Decides a customer's network change. The first change in a Region also records that Region's default VPC. */
 export const decideNetwork = (
   command: NetworkCommand,
   plane: ControlPlane,

@@ -6,7 +6,7 @@ import type { Networks, OwnedVpc } from './networks.ts'
 
 export type CommandOf<Type extends NetworkRequest['type']> = Extract<NetworkCommand, { type: Type }>
 
-/** The state with everything that the command's Regions have by themselves. */
+/** The state, including the default resources of the command's Regions. */
 export type Ground = Readonly<{ networks: Networks; plane: ControlPlane }>
 
 export type NetworkDecision = E.Either<NetworkRejection, ReadonlyArray<NetworkEvent>>
@@ -21,7 +21,7 @@ export const notFound = (resource: NetworkResource, id: string): E.Either<Networ
 export const inUse = (resource: NetworkResource, id: string): E.Either<NetworkRejection, never> =>
   refused({ _tag: 'ResourceInUse', resource, id })
 
-/** The caller's own, by its id; another account's is not found. */
+/** Finds the caller's own resource by id. Resources of other accounts are not found. */
 export const ownOf = <A extends AccountRegion>(
   all: Readonly<Record<string, A>>,
   { account, region }: AccountRegion,
@@ -48,12 +48,12 @@ export const LIMITS = {
   routeTable: 200,
   route: 50,
   internetGateway: 5,
-  /** In each zone on AWS. */
+  /** On AWS, this quota applies to each zone. */
   natGateway: 5,
   address: 5,
   interface: 5000,
   acl: 200,
-  /** Each way. */
+  /** For each direction. */
   aclEntry: 20,
   tag: 50,
   share: 5000,

@@ -59,7 +59,7 @@ const withoutEntry = (
   { ruleNumber, isEgress }: Readonly<{ ruleNumber: number; isEgress: boolean }>,
 ): NetworkAcl['entries'] => entries.filter((one) => one.ruleNumber !== ruleNumber || one.isEgress !== isEgress)
 
-/** A subnet has one table, and a VPC one main table: the former association ends. */
+/** A subnet has one table and a VPC has one main table, so the previous association is removed. */
 const associated = (networks: Networks, event: EventOf<'RouteTableAssociated'>): Networks => {
   const { associationId, routeTableId, subnetId } = event
   const vpcId = networks.routeTables[routeTableId]?.vpcId ?? ''
@@ -69,7 +69,7 @@ const associated = (networks: Networks, event: EventOf<'RouteTableAssociated'>):
   return { ...networks, routeAssociations: { ...rest, [associationId]: association } }
 }
 
-/** Total: a fact on the log is applied, never questioned. */
+/** A total function: every fact in the log is applied without validation. */
 export const evolveSurroundings = (networks: Networks, event: SurroundingEvent, at: number): Networks => {
   const { vpcs, subnets, groups, routeTables, routeAssociations = {}, gateways = {}, acls = {} } = networks
   switch (event.type) {

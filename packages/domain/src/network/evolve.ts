@@ -17,7 +17,7 @@ import {
 
 type EventOf<Type extends NetworkEvent['type']> = Extract<NetworkEvent, { type: Type }>
 
-/** Around the subnets `10.0.<zone>.0/24`. */
+/** Contains the default subnets `10.0.<zone>.0/24`. */
 const DEFAULT_VPC_CIDR = '10.0.0.0/16'
 
 const withGroup = (networks: Networks, group: SecurityGroup): Networks => ({
@@ -56,7 +56,7 @@ const withDefaultVpc = (networks: Networks, kept: DefaultVpc, plane: ControlPlan
   })
 }
 
-/** Its default group, its first route table and its default ACL go with it. */
+/** Also removes the VPC's default group, first route table and default ACL. */
 const withoutVpc = (networks: Networks, { vpcId }: EventOf<'VpcDeleted'>): Networks => {
   const isOther = ([, owned]: readonly [string, Readonly<{ vpcId: string }>]): boolean => owned.vpcId !== vpcId
   const { acls, routeAssociations } = networks
@@ -107,7 +107,7 @@ const evolveShares = ({ shares }: Networks, event: ShareEvent, at: number): Netw
   }
 }
 
-/** Its route table and its ACL serve it no more. */
+/** Also removes the subnet's associations with its route table and ACL. */
 const withoutSubnet = (networks: Networks, { subnetId }: EventOf<'SubnetDeleted'>): Networks => {
   const { subnets, routeAssociations, aclsOfSubnets } = networks
   const isOther = ([, one]: readonly [string, RouteAssociation]): boolean => one.subnetId !== subnetId
@@ -121,7 +121,7 @@ const withoutSubnet = (networks: Networks, { subnetId }: EventOf<'SubnetDeleted'
   }
 }
 
-/** Total: a fact on the log is applied, never questioned. */
+/** A total function: every fact in the log is applied without validation. */
 export const evolveNetworks = (networks: Networks, { at, event }: NetworkFact, plane: ControlPlane): Networks => {
   switch (event.type) {
     case 'DefaultVpcKept':
@@ -192,7 +192,7 @@ export const evolveNetworks = (networks: Networks, { at, event }: NetworkFact, p
   }
 }
 
-/** A cluster's security group comes and goes with it. */
+/** A cluster's security group is created and deleted with the cluster. */
 export const afterClusterEvent = (networks: Networks, event: ClusterEvent, plane: ControlPlane): Networks => {
   if (event.type !== 'ClusterCreationStarted' && event.type !== 'ClusterDeleted') return networks
   const cluster = plane.clusters[event.clusterId]
@@ -213,7 +213,7 @@ export const defaultsToKeep = (
   defaultVpcs: ReadonlyArray<DefaultVpc>,
 ): ReadonlyArray<NetworkEvent> => missing(networks, defaultVpcs).map((vpc) => ({ type: 'DefaultVpcKept', ...vpc }))
 
-/** The networks as they are, with those of `defaultVpcs` that nobody has changed yet. */
+/** The current networks, plus those of `defaultVpcs` that are not in the log yet. */
 export const networksWith = (plane: ControlPlane, defaultVpcs: ReadonlyArray<DefaultVpc>): Networks =>
   defaultsToKeep(plane, defaultVpcs).reduce(
     (networks, event) => evolveNetworks(networks, { at: 0, event }, plane),

@@ -20,7 +20,7 @@ const allOut = (groupId: string): GroupRule =>
 
 type Naming = AccountRegion & Pick<SecurityGroup, 'groupId' | 'vpcId' | 'name' | 'description' | 'tags'>
 
-/** A group lets everything out and nothing in until it is told otherwise. */
+/** A new group allows all outbound traffic and no inbound traffic. */
 export const newGroup = ({ account, region, groupId, vpcId, name, description, tags }: Naming): SecurityGroup => ({
   account,
   region,
@@ -34,7 +34,7 @@ export const newGroup = ({ account, region, groupId, vpcId, name, description, t
 
 export const DEFAULT_GROUP = 'default'
 
-/** Every VPC has one, which goes with it. Its members reach each other. */
+/** Every VPC has a default group, which is deleted with it. The group's members can reach each other. */
 export const defaultGroup = ({
   account,
   region,
@@ -55,7 +55,7 @@ export const defaultGroup = ({
 
 type OfCluster = AccountRegion & Readonly<{ clusterId: string; vpcId: string; securityGroup: string }>
 
-/** CreateCluster makes it: TCP 2223 to 2225 among its members, the HSMs and their clients. */
+/** The group that CreateCluster creates. It allows TCP 2223 to 2225 among its members, the HSMs and their clients. */
 export const clusterGroup = ({ account, region, clusterId, vpcId, securityGroup }: OfCluster): SecurityGroup => {
   const inside = { protocol: 'tcp', ...PORTS, peer: securityGroup }
   return {

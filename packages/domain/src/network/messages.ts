@@ -4,7 +4,7 @@ import type { AvailabilityZone } from '../identifiers.ts'
 import type { NETWORK_EVENTS } from './codec.ts'
 import type { NetworkSettings, SurroundingRequest } from './surrounding-messages.ts'
 
-/** Of a security group: stateful, so answers pass by themselves (Amazon VPC: "Security group rules"). */
+/** A security group rule. Rules are stateful, so replies are always allowed (Amazon VPC: "Security group rules"). */
 export type GroupRule = Readonly<{
   ruleId: string
   isEgress: boolean
@@ -13,10 +13,10 @@ export type GroupRule = Readonly<{
   /** Missing where the protocol has no ports, and for all protocols. */
   fromPort?: number | undefined
   toPort?: number | undefined
-  /** A CIDR block, or the id of a security group: all its members. IPv6 blocks are kept, but no address here is in one. */
+  /** A CIDR block, or a security group id that stands for the group's members. IPv6 blocks are stored, but never match. */
   peer: string
   description?: string | undefined
-  /** Set by events of their own. */
+  /** Tags are set by separate events. */
   tags?: ReadonlyArray<Tag> | undefined
 }>
 
@@ -38,7 +38,7 @@ export type NetworkRequest =
         subnetId: string
         vpcId: string
         cidr: string
-        /** `undefined`: any. */
+        /** `undefined` means any zone. */
         availabilityZone: string | undefined
         zones: ReadonlyArray<AvailabilityZone>
         tags: ReadonlyArray<Tag>
@@ -50,9 +50,9 @@ export type NetworkRequest =
       { groupId: string; vpcId: string; name: string; description: string; tags: ReadonlyArray<Tag> }
     >
   | Message<'DeleteSecurityGroup', { groupId: string }>
-  /** `tags`: of each of these rules. */
+  /** `tags` apply to each of the rules. */
   | Message<'AuthorizeSecurityGroup', { groupId: string; rules: ReadonlyArray<GroupRule>; tags?: ReadonlyArray<Tag> }>
-  /** By their ids, or by what they say. */
+  /** Rules are identified by their ids or by their content. */
   | Message<
       'RevokeSecurityGroup',
       { groupId: string; isEgress: boolean; ruleIds: ReadonlyArray<string>; rules: ReadonlyArray<GroupRule> }
@@ -63,7 +63,7 @@ export type NetworkRequest =
     >
   | Message<'AcceptVpcPeeringConnection', { peeringId: string }>
   | Message<'DeleteVpcPeeringConnection', { peeringId: string }>
-  /** To a peering connection or a gateway. `replaces`: in place of the route that has this range. */
+  /** A route to a peering connection or a gateway. With `replaces`, it replaces the route for the same range. */
   | Message<
       'CreateRoute',
       { routeTableId: string; cidr: string; peeringId?: string; gatewayId?: string; replaces?: boolean }
@@ -75,12 +75,12 @@ export type NetworkRequest =
   | Message<'DeleteResourceShare', { shareArn: string }>
   | SurroundingRequest
 
-/** What a customer asks of EC2 and RAM. Ids are drawn by the handler; `at` is in wall microseconds. */
+/** A customer's request to EC2 or RAM. The handler generates ids. `at` is in wall microseconds. */
 export type NetworkCommand = NetworkRequest &
   AccountRegion &
   Readonly<{
     at: number
-    /** Those of all Regions that the request speaks of. */
+    /** The default VPCs of all Regions that the request mentions. */
     defaultVpcs: ReadonlyArray<DefaultVpc>
   }>
 
@@ -104,7 +104,7 @@ export type NetworkResource =
   | 'aclAssociation'
   | 'share'
   | 'shareable'
-  /** What no prefix of an id says. */
+  /** A resource whose id has no known prefix. */
   | 'resource'
 
 export type NetworkRejection =
@@ -121,7 +121,7 @@ export type NetworkRejection =
   | Tagged<'PeeringStateForbids', { peeringId: string; status: string }>
   | Tagged<'RouteExists', { cidr: string }>
   | Tagged<'RouteNotFound', { routeTableId: string; cidr: string }>
-  /** The one may have only one of the other, and has it. */
+  /** The resource allows only one association of this kind, and already has it. */
   | Tagged<'AlreadyAssociated', { id: string; with: string }>
   | Tagged<'NotAttached', { gatewayId: string; vpcId: string }>
   | Tagged<'MainAssociationStays', { associationId: string }>

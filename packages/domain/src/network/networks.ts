@@ -39,9 +39,9 @@ export type Peering = Readonly<{
   status: PeeringStatus
   tags: ReadonlyArray<Tag>
 }>
-/** It leads over a peering connection, or to a gateway, behind which there is nothing. */
+/** A route over a peering connection or to a gateway. No traffic beyond a gateway is simulated. */
 export type Route = Readonly<{ cidr: string; peeringId?: string; gatewayId?: string }>
-/** What the VPC has itself needs no route here. */
+/** The local route within the VPC is implicit. */
 export type RouteTable = AccountRegion &
   Readonly<{
     routeTableId: string
@@ -70,7 +70,7 @@ type ById<A> = Readonly<Record<string, A>>
 
 /** The networks of all accounts and Regions in which anything was changed. */
 export type Networks = Readonly<{
-  /** Regions whose default VPC is among them, or was deleted: `<account> <region>`. */
+  /** The Regions whose default VPC is in the log or was deleted, as `<account> <region>`. */
   accountRegions: ReadonlyArray<string>
   vpcs: ById<OwnedVpc>
   subnets: ById<OwnedSubnet>
@@ -78,10 +78,10 @@ export type Networks = Readonly<{
   peerings: ById<Peering>
   routeTables: ById<RouteTable>
   shares: ById<ResourceShare>
-  /** From here on: left out until somebody makes one. Where a subnet has none, the main table of its VPC serves it. */
+  /** The remaining members are omitted until first used. A subnet without an association uses its VPC's main table. */
   routeAssociations?: ById<RouteAssociation>
   gateways?: ById<Gateway>
-  /** Default ones are here once they were changed. */
+  /** A default ACL is stored only after it has been changed. */
   acls?: ById<NetworkAcl>
   /** The ACLs of subnets that are not under the default one of their VPC. */
   aclsOfSubnets?: ById<string>
@@ -108,7 +108,7 @@ export const isOf =
 export const subnetArn = ({ subnetId, ...accountRegion }: AccountRegion & Readonly<{ subnetId: string }>): string =>
   arnOf('ec2', accountRegion, `subnet/${subnetId}`)
 
-/** An account may be named by its number or by an ARN that holds it, such as that of one of its users. */
+/** A principal is an account number, or an ARN that contains the number, such as a user's ARN. */
 const namesAccount = (principal: string, account: string): boolean =>
   principal === account || parseArn(principal)?.account === account
 

@@ -7,10 +7,10 @@ import type { DefaultVpc, GroupRule } from './messages.ts'
 import { isSharedWith, type Networks, type OwnedSubnet, subnetArn } from './networks.ts'
 import { tableOfSubnet } from './route-tables.ts'
 
-/** Stands for the security group of each cluster: AWS tells customers to put clients in it. */
+/** A placeholder for each cluster's own security group, to which AWS tells customers to add their clients. */
 export const CLUSTER_GROUP = 'cluster'
 
-/** Where a client of HSMs stands, as a network interface in EC2 does. The subnet tells the VPC. */
+/** The network location of an HSM client, like that of an EC2 network interface. The subnet determines the VPC. */
 export type ClientPlace = Readonly<{
   subnetId: string
   /** IPv4 address in the subnet; default: its last one, because HSMs get the first ones. */
@@ -21,7 +21,7 @@ export type ClientPlace = Readonly<{
   account?: string | undefined
 }>
 
-/** How people write the parts of a place. */
+/** The syntax of each component of a client location. */
 export const PLACE_PATTERNS = {
   subnetId: /^subnet-[0-9a-f]{8,17}$/,
   address: /^(25[0-5]|2[0-4]\d|1?\d?\d)(\.(25[0-5]|2[0-4]\d|1?\d?\d)){3}$/,
@@ -57,7 +57,7 @@ const lets = ({ groups }: Networks, own: End, isEgress: boolean, other: End): bo
   )
 }
 
-/** A VPC routes all its own traffic. To another VPC leads the most specific route, over an active peering connection. */
+/** A VPC routes all of its internal traffic. Traffic to another VPC follows the most specific route, over an active peering connection. */
 const routes = (networks: Networks, from: End, to: End): boolean => {
   const [vpcId, target] = [from.subnet.vpcId, to.subnet.vpcId]
   if (vpcId === target) return true
@@ -69,7 +69,7 @@ const routes = (networks: Networks, from: End, to: End): boolean => {
   return peering?.status === 'active' && [peering.requester.vpcId, peering.accepter.vpcId].includes(target)
 }
 
-/** A network ACL filters all traffic between its subnet and others, answers too. */
+/** A network ACL filters all traffic between its subnet and others, including replies. */
 const aclLets = (networks: Networks, client: End, hsm: End): boolean => {
   if (client.subnet.subnetId === hsm.subnet.subnetId) return true
   const aclOf = ({ subnet }: End) => findAcl(networks, aclIdOfSubnet(networks, subnet))

@@ -17,7 +17,7 @@ const KINDS: Readonly<Record<string, NetworkResource>> = {
   acl: 'acl',
 }
 
-/** EC2's ids say what they are of. */
+/** The prefix of an EC2 id identifies the kind of resource. */
 export const kindOf = (id: string): NetworkResource => KINDS[id.slice(0, id.indexOf('-'))] ?? 'resource'
 
 type Resource = Readonly<{ accountRegions: ReadonlyArray<AccountRegion>; tags: ReadonlyArray<Tag> }>
@@ -55,6 +55,6 @@ export const findResource = (networks: Networks, id: string): Resource | undefin
   }
 }
 
-/** Is a gateway there that needs this? */
+/** Whether any gateway depends on this resource. */
 export const isNeeded = ({ gateways = {} }: Networks, id: string): boolean =>
   Object.values(gateways).some(({ needs }) => needs.includes(id))

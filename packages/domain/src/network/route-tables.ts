@@ -1,10 +1,10 @@
 import { derivedId } from '../derived-id.ts'
 import type { Networks, RouteTable } from './networks.ts'
 
-/** How a route table serves a subnet, or (`subnetId` missing) all subnets of its VPC that have no table of their own. */
+/** Associates a route table with a subnet. Without `subnetId`, it applies to all subnets of the VPC that have no table of their own. */
 export type Association = Readonly<{ associationId: string; routeTableId: string; subnetId?: string | undefined }>
 
-/** The table that a VPC is made with. */
+/** The id of the table that is created with the VPC. */
 export const firstTableId = (vpcId: string): string => derivedId('rtb', vpcId)
 
 const explicitIn = ({ routeAssociations = {}, routeTables }: Networks, vpcId: string): ReadonlyArray<Association> =>
@@ -12,7 +12,7 @@ const explicitIn = ({ routeAssociations = {}, routeTables }: Networks, vpcId: st
     .map(([associationId, one]) => ({ associationId, ...one }))
     .filter(({ routeTableId }) => routeTables[routeTableId]?.vpcId === vpcId)
 
-/** Every VPC has a main table: the one it was made with, until another takes its place. */
+/** Every VPC has a main table. It is the VPC's first table until another one replaces it. */
 export const associationsIn = (networks: Networks, vpcId: string): ReadonlyArray<Association> => {
   const explicit = explicitIn(networks, vpcId)
   if (explicit.some(({ subnetId }) => subnetId === undefined)) return explicit

@@ -3,10 +3,10 @@ import type { Tag } from '../cluster/messages.ts'
 import type { SURROUNDING_EVENTS } from './codec.ts'
 import type { GroupRule } from './messages.ts'
 
-/** Settings of a VPC or subnet under EC2's own names, such as `enableDnsHostnames`. What was never set is at its default. */
+/** Settings of a VPC or subnet under EC2's names, such as `enableDnsHostnames`. Missing settings have their default values. */
 export type NetworkSettings = Readonly<Record<string, boolean | string>>
 
-/** An entry of a network ACL. `cidr` may be an IPv6 range, which no address here is in. */
+/** An entry of a network ACL. `cidr` may be an IPv6 range, which never matches. */
 export type AclEntry = Readonly<{
   ruleNumber: number
   isEgress: boolean
@@ -20,33 +20,33 @@ export type AclEntry = Readonly<{
 }>
 
 /**
- * An internet gateway, a NAT gateway, an Elastic IP address or a network interface: the prefix of its id says which. They
- * are kept and shown. `needs` are the ids of resources that cannot be deleted while this uses them.
+ * An internet gateway, NAT gateway, Elastic IP address or network interface, as the prefix of its id indicates. These resources are only
+ * stored and described. `needs` lists the resources that cannot be deleted while this one exists.
  */
 export type GatewayText = Readonly<{
   gatewayId: string
   needs: ReadonlyArray<string>
-  /** What else EC2 shows of it, such as `publicIp`. */
+  /** Other properties that EC2 reports, such as `publicIp`. */
   facts: Readonly<Record<string, string>>
 }>
 
-/** `value` missing: the tag is removed with any value. */
+/** Without `value`, the tag is removed whatever its value is. */
 export type TagToRemove = Readonly<{ key: string; value?: string | undefined }>
 
-/** What people ask of EC2 about a network beside what CloudHSM needs: Terraform's files are full of it. */
+/** EC2 requests that CloudHSM itself does not need, but that Terraform configurations commonly make. */
 export type SurroundingRequest =
   | Message<'ChangeNetworkSettings', { resourceId: string; settings: NetworkSettings }>
   | Message<'TagNetwork', { resourceIds: ReadonlyArray<string>; tags: ReadonlyArray<Tag> }>
-  /** No tags named: all go. */
+  /** An empty list of tags removes all tags. */
   | Message<'UntagNetwork', { resourceIds: ReadonlyArray<string>; tags: ReadonlyArray<TagToRemove> }>
-  /** Each takes the place of the one with its id. */
+  /** Each rule replaces the rule with the same id. */
   | Message<'ModifySecurityGroupRules', { groupId: string; rules: ReadonlyArray<GroupRule> }>
-  /** Rules that say the same, or have the id where `peer` is empty, get these descriptions. */
+  /** Sets the descriptions of the rules with the same content, or with the same id if `peer` is empty. */
   | Message<'DescribeSecurityGroupRules', { groupId: string; isEgress: boolean; rules: ReadonlyArray<GroupRule> }>
   | Message<'CreateRouteTable', { routeTableId: string; vpcId: string; tags: ReadonlyArray<Tag> }>
   | Message<'DeleteRouteTable', { routeTableId: string }>
   | Message<'AssociateRouteTable', { associationId: string; routeTableId: string; subnetId: string }>
-  /** The subnet, or the VPC whose main table it was, goes over to this table. */
+  /** Moves a subnet's association, or a VPC's main association, to this table. */
   | Message<'ReplaceRouteTableAssociation', { associationId: string; newId: string; routeTableId: string }>
   | Message<'DisassociateRouteTable', { associationId: string }>
   | Message<'CreateGateway', GatewayText & { tags: ReadonlyArray<Tag> }>

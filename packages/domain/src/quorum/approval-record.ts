@@ -5,7 +5,7 @@ import type { QuorumService } from './quorum-service.ts'
 /** What one HSM contributes to the `approval_data` of a token file. */
 export type ApprovalRecord = Readonly<{
   service: QuorumService
-  /** Counts the tokens of the HSM. */
+  /** The token's serial number on this HSM. */
   serial: number
   /** Handle of the key that the token is for; 0 for the services of admins. */
   key: number
@@ -17,7 +17,7 @@ export type ApprovalRecord = Readonly<{
 const APPROVAL_RECORD_SIZE = 80
 export const APPROVAL_NONCE_SIZE = 16
 
-/** First and second field of a record. AWS's samples show 3 for users and 5 for the use of keys; the rest is ours. */
+/** The first two fields of a record. AWS's samples show 3 for `user` and 5 for `key-usage`. The other numbers are hsmlab's own. */
 const SERVICE_NUMBERS: Readonly<Record<QuorumService, readonly [kind: number, number: number]>> = {
   user: [1, 3],
   quorum: [1, 4],
@@ -50,7 +50,7 @@ export const approvalRecord = ({
   return bytes
 }
 
-/** The records of all HSMs, one after the other; none where the bytes are no approval data. */
+/** Splits approval data into the records of all HSMs. Returns none for bytes that are not approval data. */
 export const approvalRecords = (approvalData: Uint8Array): ReadonlyArray<Uint8Array> => {
   if (approvalData.length % APPROVAL_RECORD_SIZE !== 0) return []
   return Array.from({ length: approvalData.length / APPROVAL_RECORD_SIZE }, (_, i) =>
@@ -58,6 +58,6 @@ export const approvalRecords = (approvalData: Uint8Array): ReadonlyArray<Uint8Ar
   )
 }
 
-/** The key that a record is about; 0: it is one of admins. */
+/** The handle of the record's key, or 0 for an admin service. */
 export const keyOfRecord = (record: Uint8Array): number =>
   Number(new DataView(record.buffer, record.byteOffset, record.byteLength).getBigUint64(AT.key))

@@ -1,10 +1,10 @@
 import * as t from 'io-ts'
 
-/** What admins do only together, where they have said so ("Supported service names and types for quorum authentication"). */
+/** The admin services that can require a quorum ("Supported service names and types for quorum authentication"). */
 export const AdminService = t.keyof({ user: null, quorum: null, cluster: null })
 export type AdminService = t.TypeOf<typeof AdminService>
 
-/** What the users of one key do only together. */
+/** The key services that can require a quorum of the key's users. */
 export const KeyService = t.keyof({ 'key-management': null, 'key-usage': null })
 export type KeyService = t.TypeOf<typeof KeyService>
 

@@ -5,7 +5,7 @@ import { type Hmac, signed } from './entry.ts'
 import { withSeen } from './seen.ts'
 import { laterStamp } from './stamp.ts'
 
-/** `record` with new values, all of them set by the HSM in `stamp` at that moment. */
+/** Returns `record` with new attribute values, all stamped with `stamp`. */
 export const changeAttributes = (
   hmac: Hmac,
   record: KeyRecord,
@@ -18,7 +18,7 @@ export const changeAttributes = (
   return signed<KeyRecord>(hmac, { ...record, mutable, stamps, seen: withSeen(record.seen, stamp) })
 }
 
-/** `record` shared with `username`, or no longer. */
+/** Returns `record` shared with or unshared from `username`. */
 export const changeShare = (
   hmac: Hmac,
   record: KeyRecord,
@@ -32,11 +32,11 @@ export const changeShare = (
     seen: withSeen(record.seen, stamp),
   })
 
-/** What stands in the place of a deleted key. */
+/** The tombstone that replaces a deleted key. */
 export const tombstoneOf = (hmac: Hmac, { handle, generation, maskingKeyId }: KeyRecord, stamp: Stamp): Tombstone =>
   signed<Tombstone>(hmac, { handle, generation, stamp, maskingKeyId })
 
-/** The highest stamp that a record bears: the next change has to lie above it. */
+/** The highest stamp in a record. The next change must have a higher one. */
 export const latestStamp = ({ stamps, shares, seen }: KeyRecord): Stamp | undefined => {
   let latest: Stamp | undefined
   for (const name in stamps) latest = laterStamp(latest, stamps[name])

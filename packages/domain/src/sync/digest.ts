@@ -8,13 +8,12 @@ export const BUCKET_COUNT = 256
 export const LEAF_SIZE = 32
 
 /**
- * A bucket: how many entries it holds, and the sum of their leaves modulo 2^256. A sum does not depend on the order, an
- * entry goes in and out of it in one step, and unlike XOR it is no linear map over bits, where any 257 entries hold a
- * subset that cancels out.
+ * The number of entries in a bucket, and the sum of their leaves modulo 2^256. The sum is independent of order, and can be updated in
+ * constant time. XOR would be unsafe: it is linear over bits, so any 257 leaves contain a subset that cancels out.
  */
 export type Bucket = Readonly<{ count: number; sum: Uint8Array }>
 
-/** What an HSM holds, in 256 buckets: two HSMs hold the same entries if and only if these are equal. */
+/** A digest of an HSM's entries in 256 buckets. Two HSMs have the same entries if and only if their digests are equal. */
 export type KeyDigest = Readonly<{ buckets: ReadonlyArray<Bucket> }>
 
 /** The bucket of a handle: the top byte of a Fibonacci hash, which spreads counters and lanes alike. */
@@ -24,9 +23,8 @@ export const bucketOf = (handle: KeyHandle): number => {
 }
 
 /**
- * What stands for an entry in sums and listings: its MAC. The MAC is a pseudorandom function of the entry's bytes, the
- * same on every HSM of the lineage and known beforehand to nobody outside, so nobody can choose keys whose sum comes
- * out as wanted; and it costs nothing, for the entry carries it.
+ * An entry's leaf in sums and listings is its MAC, which the entry already carries. The MAC is the same on every HSM of the lineage, and is
+ * unpredictable without the masking key, so an attacker cannot choose keys that produce a given sum.
  */
 export const leafOf = (entry: KeyEntry): Uint8Array => fromBase64(entry.mac)
 
@@ -34,7 +32,7 @@ export const EMPTY_BUCKET: Bucket = { count: 0, sum: new Uint8Array(LEAF_SIZE) }
 
 export const emptyDigest = (): KeyDigest => ({ buckets: Array.from({ length: BUCKET_COUNT }, () => EMPTY_BUCKET) })
 
-/** Adds a leaf to the 32 bytes at `at`, or takes it away again, in place, modulo 2^256, big-endian. */
+/** Adds a leaf to the 32 bytes at `at`, or subtracts it. It works in place, modulo 2^256, big-endian. */
 export const addLeaf = (sums: Uint8Array, at: number, leaf: Uint8Array, sign: 1 | -1): void => {
   let carry = 0
   for (let i = LEAF_SIZE - 1; i >= 0; i--) {
@@ -52,10 +50,10 @@ const withChange = ({ buckets }: KeyDigest, entry: KeyEntry, sign: 1 | -1): KeyD
   return { buckets: buckets.with(index, { count: before.count + sign, sum }) }
 }
 
-/** The digest once `entry` has come. What stood under its handle goes first, with `withoutEntry`. */
+/** The digest after adding `entry`. Remove any previous entry for the handle first, with `withoutEntry`. */
 export const withEntry = (digest: KeyDigest, entry: KeyEntry): KeyDigest => withChange(digest, entry, 1)
 
-/** The digest once `entry`, which it covers, has gone. */
+/** The digest after removing `entry`, which it must include. */
 export const withoutEntry = (digest: KeyDigest, entry: KeyEntry): KeyDigest => withChange(digest, entry, -1)
 
 export const equalBuckets = (a: Bucket, b: Bucket): boolean => {
@@ -64,7 +62,7 @@ export const equalBuckets = (a: Bucket, b: Bucket): boolean => {
   return true
 }
 
-/** The bytes of one bucket on the wire and under the root: count as u32, sum. */
+/** The encoded size of one bucket, on the wire and in the root hash: a u32 count and the sum. */
 const BUCKET_SIZE = 4 + LEAF_SIZE
 
 const ROOT_CONTEXT = utf8Bytes('hsmlab key digest 1\n')
@@ -83,7 +81,7 @@ const computeRoot = ({ buckets }: KeyDigest): Uint8Array => {
 
 const roots = new WeakMap<KeyDigest, Uint8Array>()
 
-/** SHA-256 over all buckets, kept as long as the digest is: one value that tells whether two HSMs hold the same token keys and tombstones. */
+/** SHA-256 over all buckets, cached for each digest. Equal roots mean that two HSMs have the same token keys and tombstones. */
 export const rootDigest = (digest: KeyDigest): Uint8Array => {
   const root = roots.get(digest) ?? computeRoot(digest)
   roots.set(digest, root)

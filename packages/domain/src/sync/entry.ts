@@ -6,9 +6,9 @@ import type { Username } from '../identifiers.ts'
 import { KeyRecord, type Seen, type Shares, Tombstone } from '../key/key-record.ts'
 import { withSeen } from './seen.ts'
 
-/** What stands under a handle: a key or a certificate or, once it was deleted, its tombstone. */
+/** The object stored for a handle: a key, a certificate, or the tombstone of either. */
 export type KeyEntry = KeyRecord | CertificateRecord | Tombstone
-/** Tombstones last: what they consist of stands in the others too. */
+/** Tombstone comes last in the union, because the other types have all of its members. */
 export const KeyEntryCodec: t.Type<KeyEntry, unknown> = t.union([KeyRecord, CertificateRecord, Tombstone])
 export type Unsigned<Entry extends KeyEntry = KeyEntry> = Entry extends KeyEntry ? Omit<Entry, 'mac'> : never
 
@@ -22,8 +22,8 @@ export const isTombstone = (entry: KeyEntry): entry is Tombstone => !isKey(entry
 const MAC_CONTEXT = 'hsmlab key entry 1\n'
 
 /**
- * The bytes that HSMs compare and that the MAC covers: a context, so that no other MAC under the same key fits, and the
- * canonical JSON of all but the MAC. Two HSMs hold the same key if and only if these are equal.
+ * The bytes that the MAC covers and that HSMs compare: a context string for domain separation, and the canonical JSON without the MAC. Two
+ * HSMs have the same key if and only if these bytes are equal.
  */
 export const entryBytes = (entry: Unsigned): Uint8Array =>
   utf8Bytes(MAC_CONTEXT + canonicalJson({ ...entry, mac: undefined }))
@@ -34,11 +34,11 @@ export const entryMac = (hmac: Hmac, entry: Unsigned): Base64 => toBase64(hmac(e
 export const signed = <Entry extends KeyEntry>(hmac: Hmac, entry: Omit<Entry, 'mac'>): Entry =>
   ({ ...entry, mac: entryMac(hmac, entry as Unsigned) }) as Entry
 
-/** Whether the MAC was made by someone who has the masking key. */
+/** Whether the entry's MAC is valid, which proves that its author has the masking key. */
 export const macHolds = (hmac: Hmac, entry: KeyEntry): boolean =>
   equalBytes(fromBase64(entry.mac), hmac(entryBytes(entry)))
 
-/** The record of a key that was just made: no attribute has changed yet; shares given at creation bear its stamp. */
+/** The record of a new key. No attribute has a stamp yet, and initial shares have the creation stamp. */
 export const newKeyRecord = (
   hmac: Hmac,
   made: Omit<KeyRecord, 'stamps' | 'shares' | 'seen' | 'mac'>,

@@ -3,20 +3,20 @@ import type { KeyHandle } from '../identifiers.ts'
 import type { Tombstone } from '../key/key-record.ts'
 import { isCertificate, isTombstone, type KeyEntry } from './entry.ts'
 
-/** Attributes that programs search by. A search that names none of them looks at every object. */
+/** The attributes that programs usually search by. A search without any of them scans every object. */
 const INDEXED = ['CKA_LABEL', 'CKA_ID', 'CKA_CLASS', 'CKA_KEY_TYPE'] as const
 type Indexed = (typeof INDEXED)[number]
 
-/** The token objects of an HSM by the values that they are searched by. Changed in place; tombstones are left out. */
+/** A mutable index of an HSM's token objects by attribute value. It excludes tombstones. */
 export interface KeyIndex {
-  /** Handles, rising, among which are all objects that have the attributes of the filter. */
+  /** Ascending handles that include every object matching the filter, and possibly others. */
   readonly candidates: (filter: ObjectAttributes) => ReadonlyArray<KeyHandle>
-  /** `entry` stands under its handle from now on, in the place of `before`. */
+  /** Replaces `before` with `entry`, which has the same handle. */
   readonly replace: (before: KeyEntry | undefined, entry: KeyEntry) => void
   readonly clear: () => void
 }
 
-/** The place of the first handle that is not below `handle`, in a rising list. */
+/** Binary search: the index of the first element that is not below `handle`, in an ascending list. */
 export const placeOf = (handles: ReadonlyArray<number>, handle: number): number => {
   let [low, high] = [0, handles.length]
   while (low < high) {
@@ -49,7 +49,7 @@ const valueOf = (entry: IndexedEntry | undefined, name: Indexed): string | undef
   return name === 'CKA_CLASS' || name === 'CKA_KEY_TYPE' ? entry.fixed[name] : entry.mutable[name]
 }
 
-/** A tombstone is found by nobody. */
+/** Searches never return tombstones. */
 const indexed = (entry: KeyEntry | undefined): IndexedEntry | undefined =>
   entry === undefined || isTombstone(entry) ? undefined : entry
 

@@ -13,19 +13,19 @@ import {
 import type { KeyEntry } from './entry.ts'
 import { keyIndex } from './key-index.ts'
 
-/** The token objects of an HSM and their tombstones, one entry per handle: what anti-entropy and searches read. */
+/** An HSM's token objects and tombstones, one entry for each handle. Anti-entropy and searches read this table. */
 export interface KeyTable {
   readonly get: (handle: KeyHandle) => KeyEntry | undefined
   readonly digest: () => KeyDigest
-  /** All buckets as one: two tables with the same total hold the same. */
+  /** The sum of all buckets. Two tables with the same total have the same entries. */
   readonly total: () => Bucket
   /** The entries of one bucket, in any order. */
   readonly bucket: (index: number) => Iterable<KeyEntry>
-  /** Handles, rising, among which are all keys and certificates that have these attributes. */
+  /** Ascending handles that include every key and certificate with these attributes, and possibly others. */
   readonly candidates: (filter: ObjectAttributes) => ReadonlyArray<KeyHandle>
 }
 
-/** A table that is changed in place, entry by entry, and keeps its digest as it goes: for a fold over the log. */
+/** A mutable table that updates its digest incrementally, for the fold over the log. */
 export interface MutableKeyTable extends KeyTable {
   /** Replaces the entry with the same handle. */
   readonly put: (entry: KeyEntry) => void
@@ -33,23 +33,23 @@ export interface MutableKeyTable extends KeyTable {
 }
 
 export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
-  /** A bucket is made for its first entry: 256 empty ones and their sums take 130 KiB. */
+  /** Buckets are allocated lazily, because 256 empty buckets and their sums take 130 KiB. */
   const buckets = Array.from<Map<KeyHandle, KeyEntry> | undefined>({ length: BUCKET_COUNT })
   const sums = new Uint8Array(BUCKET_COUNT * LEAF_SIZE)
   const totalSum = new Uint8Array(LEAF_SIZE)
-  /** Buckets as they were told last, unless they have changed since. */
-  const told = new Map<number, Bucket>()
+  /** The most recently returned value of each bucket that has not changed since. */
+  const cached = new Map<number, Bucket>()
   const searched = keyIndex()
   let count = 0
   let digest: KeyDigest | undefined
 
-  const tell = (index: number, size: number): Bucket => {
-    const bucket = told.get(index) ?? { count: size, sum: sums.slice(index * LEAF_SIZE, (index + 1) * LEAF_SIZE) }
-    told.set(index, bucket)
+  const bucketAt = (index: number, size: number): Bucket => {
+    const bucket = cached.get(index) ?? { count: size, sum: sums.slice(index * LEAF_SIZE, (index + 1) * LEAF_SIZE) }
+    cached.set(index, bucket)
     return bucket
   }
   const currentDigest = (): KeyDigest => ({
-    buckets: buckets.map((bucket, index) => (bucket === undefined ? EMPTY_BUCKET : tell(index, bucket.size))),
+    buckets: buckets.map((bucket, index) => (bucket === undefined ? EMPTY_BUCKET : bucketAt(index, bucket.size))),
   })
   const change = (index: number, entry: KeyEntry, sign: 1 | -1): void => {
     const leaf = leafOf(entry)
@@ -72,7 +72,7 @@ export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
       change(index, entry, 1)
       bucket.set(entry.handle, entry)
       searched.replace(before, entry)
-      told.delete(index)
+      cached.delete(index)
       digest = undefined
     },
     clear: () => {
@@ -80,7 +80,7 @@ export const keyTable = (entries: Iterable<KeyEntry> = []): MutableKeyTable => {
       searched.clear()
       sums.fill(0)
       totalSum.fill(0)
-      told.clear()
+      cached.clear()
       count = 0
       digest = undefined
     },

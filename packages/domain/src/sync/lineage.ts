@@ -4,7 +4,7 @@ import type { Hmac } from './entry.ts'
 
 type KeyDerivation = Pick<Primitives, 'hkdfSha256' | 'hmacSha256'>
 
-/** A cluster and its clones: who shares a masking key. `hmac` makes and checks the MACs of records and tombstones. */
+/** A cluster and its clones, which share a masking key. `hmac` computes the MACs of records and tombstones. */
 export type Lineage = Readonly<{ maskingKeyId: string; hmac: Hmac }>
 
 const hmacUnder = (maskingKey: Uint8Array, info: string, primitives: KeyDerivation): Hmac => {
@@ -12,7 +12,7 @@ const hmacUnder = (maskingKey: Uint8Array, info: string, primitives: KeyDerivati
   return (message) => primitives.hmacSha256(key, message)
 }
 
-/** The masking key itself seals; MACs are made under keys derived from it (RFC 5869), one per purpose. */
+/** The masking key itself only encrypts. Each purpose has its own MAC key, derived from it (RFC 5869). */
 export const lineage = (maskingKeyId: string, maskingKey: Uint8Array, primitives: KeyDerivation): Lineage => ({
   maskingKeyId,
   hmac: hmacUnder(maskingKey, 'hsmlab key entries 1', primitives),

@@ -5,8 +5,8 @@ import type { KeyRecord } from '../key/key-record.ts'
 import { joinSeen, knew } from './seen.ts'
 
 /**
- * A change that lost against one that its author did not know of. `what` is an attribute's name, or `share` and the
- * user's name; `value` what was lost, `stamp` when, `by` the stamp of the change that stands.
+ * A change that lost to a concurrent change. `what` is an attribute name, or `share` and a username. `value` and `stamp` describe the
+ * losing change, and `by` is the stamp of the winning one.
  */
 export type Superseded = Readonly<{ what: string; value: string; stamp: Stamp; by: Stamp }>
 
@@ -14,10 +14,10 @@ export type Superseded = Readonly<{ what: string; value: string; stamp: Stamp; b
 export const supersededText = ({ what, value, stamp, by }: Superseded): string =>
   `${what} ${value} of ${stamp} by ${by}`
 
-/** Before any stamp: the value that a key was made with. */
+/** The stamp of a key's initial values. It sorts before every other stamp. */
 const NEVER = '' as Stamp
 
-/** A value and when it was set. Of two, the greater in the order (final, stamp, value) stands. */
+/** A value and the stamp of its change. In a merge, the greater register in the order (final, stamp, value) wins. */
 type Register<A extends string | boolean> = Readonly<{ value: A; stamp: Stamp }>
 
 const isGreater = <A extends string | boolean>(a: Register<A>, b: Register<A>, final: A | undefined): boolean => {
@@ -27,9 +27,8 @@ const isGreater = <A extends string | boolean>(a: Register<A>, b: Register<A>, f
 }
 
 /**
- * The join of two copies of one key, without its MAC: attribute by attribute and share by share the greater register,
- * and the union of what both had seen. Each is the maximum of a total order, so the join is commutative, associative
- * and idempotent.
+ * Joins two replicas of a key, without the MAC. It takes the greater register of each attribute and share, and merges the version vectors.
+ * Each step is the maximum of a total order, so the join is commutative, associative and idempotent.
  */
 export const joinRecords = (
   mine: KeyRecord,
@@ -60,7 +59,7 @@ export const joinRecords = (
     if (joined.stamp !== NEVER) stamps[name] = joined.stamp
   }
 
-  // Not by assignment: `__proto__` is a valid user name.
+  // Assignment would not work, because `__proto__` is a valid username.
   const shares = Object.fromEntries(
     Object.keys({ ...mine.shares, ...theirs.shares }).flatMap((username) => {
       const joined = joinRegister(`share ${username}`, share(mine, username), share(theirs, username))

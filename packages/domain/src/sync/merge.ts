@@ -5,30 +5,30 @@ import { entryMac, isCertificate, isKey, isTombstone, type KeyEntry, macHolds } 
 import type { Lineage } from './lineage.ts'
 import { joinRecords, type Superseded } from './merge-record.ts'
 
-/** Why a copy is not taken; what stands stays as it is. */
+/** Why an incoming entry is refused. The local entry stays unchanged. */
 export type MergeRefusal =
   /** Sealed under the masking key of another cluster. */
   | Tagged<'ForeignLineage', { maskingKeyId: string }>
   /** Altered, or made by someone without the masking key. */
   | Tagged<'MacInvalid'>
-  /** Another key than the one that has this handle and generation. */
+  /** A different key already has this handle and generation. */
   | Tagged<'HandleTaken', { handle: number; generation: number }>
-  /** Session keys stay on the HSM that made them. */
+  /** Session keys are never replicated. */
   | Tagged<'NotATokenKey', { handle: number }>
 
 export type Merge =
   | Readonly<{ kind: 'unchanged' }>
-  /** `entry` is what stands under the handle from now on: the only thing, be it record or tombstone. */
+  /** `entry` is the handle's new record or tombstone. */
   | Readonly<{ kind: 'changed'; entry: KeyEntry; superseded: ReadonlyArray<Superseded> }>
   | Readonly<{ kind: 'refused'; why: MergeRefusal }>
 
 const UNCHANGED: Merge = { kind: 'unchanged' }
 
 /**
- * What becomes of a handle when a copy from another HSM arrives. The newer generation stands; within a generation a
- * tombstone ends the key, of two tombstones the first one stands, and two records are joined change by change. Merging
- * is commutative, associative and idempotent, so HSMs that have exchanged everything hold the same bytes, in whatever
- * order it came. Copies are checked first: see `MergeRefusal`. `mine` has been checked when it came.
+ * Merges an entry from another HSM with the local one. The newer generation wins. Within a generation, a tombstone wins over a record, the
+ * earlier of two tombstones wins, and two records are joined attribute by attribute. The merge is commutative, associative and idempotent,
+ * so HSMs converge to the same bytes in any order of exchange. `theirs` is validated first (see `MergeRefusal`), and `mine` was validated
+ * when it arrived.
  */
 export const mergeEntry = (mine: KeyEntry | undefined, theirs: KeyEntry, { maskingKeyId, hmac }: Lineage): Merge => {
   invariant(mine === undefined || mine.handle === theirs.handle, 'what stands under one handle is merged')
@@ -69,13 +69,13 @@ const handleTaken = ({ handle, generation }: KeyEntry): Merge => ({
 const isSameCertificate = (mine: CertificateRecord, theirs: CertificateRecord): boolean =>
   mine.certificate.CKA_VALUE === theirs.certificate.CKA_VALUE
 
-/** The last change stands; of two with one stamp, which only a forger of stamps makes, any one that all agree on. */
+/** The latest change wins. Equal stamps can only be forged, and that tie is broken deterministically. */
 const mergeCertificates = (mine: CertificateRecord, theirs: CertificateRecord): Merge => {
   const isLater = theirs.changed === mine.changed ? theirs.mac > mine.mac : theirs.changed > mine.changed
   return isLater ? taken(theirs) : UNCHANGED
 }
 
-/** All that never changes in a generation: two records are copies of one key if and only if these are equal. */
+/** The immutable part of a generation. Two records are replicas of one key if and only if this text is equal. */
 const identity = ({ owner, fixed, sealed, maskingKeyId }: KeyRecord): string =>
   canonicalJson({ owner, fixed, sealed, maskingKeyId })
 

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { HsmId, Stamp } from '../identifiers.ts'
 
-/** A stamp that a client shows may lie this far ahead of what the HSM knows of time: one day. */
+/** How far a client's stamp may be ahead of the HSM's clock and log: one day. */
 export const STAMP_SKEW_MICROS_MAX = 86_400_000_000
 const COUNTER_MAX = 0xffff
 const MICROS_MAX = 0xf_ffff_ffff_ffff
@@ -11,7 +11,7 @@ const COUNTER_DIGITS = 4
 
 export type StampRejection = Tagged<'StampTooFarAhead', { skewMicrosMax: number }> | Tagged<'StampsExhausted'>
 
-/** A stamp's parts: wall microseconds, a counter within them, and who stamped. */
+/** A decoded stamp: wall microseconds, a counter within that microsecond, and the HSM that issued it. */
 export type Reading = Readonly<{ micros: number; counter: number; hsmId: HsmId }>
 
 export const readStamp = (stamp: Stamp): Reading => ({
@@ -23,16 +23,16 @@ export const readStamp = (stamp: Stamp): Reading => ({
 export const writeStamp = ({ micros, counter, hsmId }: Reading): Stamp =>
   `${micros.toString(16).padStart(MICROS_DIGITS, '0')}${counter.toString(16).padStart(COUNTER_DIGITS, '0')}-${hsmId}` as Stamp
 
-/** The order of stamps: time, counter, then the stamper's name. Negative when `a` is the earlier one. */
+/** Orders stamps by time, counter and HSM id. The result is negative if `a` is earlier. */
 export const compareStamps = (a: Stamp, b: Stamp): number => (a < b ? -1 : a > b ? 1 : 0)
 
 export const laterStamp = (a: Stamp | undefined, b: Stamp | undefined): Stamp | undefined =>
   a === undefined || (b !== undefined && b > a) ? b : a
 
 /**
- * The next reading of an HSM's hybrid logical clock (Kulkarni et al., 2014): above `last`, the highest stamp on its log,
- * above `seen`, the highest that the client has met, and not before the wall clock. `StampTooFarAhead`: `seen` is more
- * than `STAMP_SKEW_MICROS_MAX` ahead of both clock and log, and would drag this HSM's clock along.
+ * The next reading of an HSM's hybrid logical clock (Kulkarni et al., 2014). It is above `last`, the highest stamp in the log, above
+ * `seen`, the client's highest stamp, and not before the wall clock. Fails with `StampTooFarAhead` if `seen` is more than
+ * `STAMP_SKEW_MICROS_MAX` ahead of both the clock and the log, because it would drag this HSM's clock forward.
  */
 export const nextStamp = (
   last: Stamp | undefined,

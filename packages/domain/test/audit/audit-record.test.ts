@@ -7,7 +7,7 @@ import { chainOf, hsmId } from './chain-of.ts'
 
 const golden = readFileSync(new URL('../../../test/audit/golden/v1.jsonl', import.meta.url), 'utf8')
 
-test('a log written by version 1 is read, and its chain holds', (t) => {
+test('a log written by version 1 is decoded, and its chain verifies', (t) => {
   const log = golden
     .trimEnd()
     .split('\n')
@@ -17,7 +17,7 @@ test('a log written by version 1 is read, and its chain holds', (t) => {
   t.deepEqual(verifyAuditChain(hsmId, chainOf(6).log), [])
 })
 
-test('what is no record of a known version, opcode or HSM is not read', (t) => {
+test('a record with an unknown version or opcode, or an invalid HSM id, is refused', (t) => {
   const [entry] = chainOf(1).log
   const refused = [
     { version: 2 },
@@ -33,7 +33,7 @@ test('what is no record of a known version, opcode or HSM is not read', (t) => {
   }
 })
 
-test('members that no version knows are dropped', (t) => {
+test('unknown members of a record are dropped', (t) => {
   const [entry] = chainOf(1).log
   const read = ChainedAuditRecord.decode({ ...entry, more: 1, record: { ...entry?.record, password: 'x' } })
   t.deepEqual(read, E.right(entry))

@@ -29,7 +29,7 @@ const record = (sequence: number): AuditRecord => ({
   ...(kinds[sequence % kinds.length] ?? kinds[0]),
 })
 
-/** A sound log of `length` records, and the head after each of them. */
+/** An intact log of `length` records, and the head after each of them. */
 export const chainOf = (
   length: number,
   change: (record: AuditRecord) => AuditRecord = (unchanged) => unchanged,

@@ -32,35 +32,39 @@ const changeOf = (entry: ChainedAuditRecord): fc.Arbitrary<ChainedAuditRecord> =
 
 const mutation = place.chain((at) => changeOf(log[at]!).map((changed) => [at, changed] as const))
 
-testProp('any one changed member of any record is found and the record named', [mutation], (t, [at, changed]) => {
+testProp('a change to any member of any record is reported with that record', [mutation], (t, [at, changed]) => {
   fc.pre(JSON.stringify(changed) !== JSON.stringify(log[at]))
   const tampered = log.map((entry, index) => (index === at ? changed : entry))
   t.true(named(verifyAuditChain(hsmId, tampered, signed), at))
 })
 
-testProp('any removed run is named, all of it', [place, fc.integer({ min: 1, max: LENGTH })], (t, from, count) => {
-  const to = Math.min(from + count, LENGTH) - 1
-  const findings = verifyAuditChain(
-    hsmId,
-    log.filter((_, index) => index < from || index > to),
-    signed,
-  )
-  t.is(findings.length, 1)
-  for (let sequence = from; sequence <= to; sequence += 1) t.true(named(findings, sequence))
-})
+testProp(
+  'every record of a removed range is reported',
+  [place, fc.integer({ min: 1, max: LENGTH })],
+  (t, from, count) => {
+    const to = Math.min(from + count, LENGTH) - 1
+    const findings = verifyAuditChain(
+      hsmId,
+      log.filter((_, index) => index < from || index > to),
+      signed,
+    )
+    t.is(findings.length, 1)
+    for (let sequence = from; sequence <= to; sequence += 1) t.true(named(findings, sequence))
+  },
+)
 
-testProp('any two records that changed places are found and one of them named', [place, place], (t, a, b) => {
+testProp('swapping any two records is reported with one of them', [place, place], (t, a, b) => {
   fc.pre(a !== b)
   const swapped = log.map((entry, index) => (index === a ? log[b]! : index === b ? log[a]! : entry))
   const findings = verifyAuditChain(hsmId, swapped, signed)
   t.true(named(findings, a) || named(findings, b))
 })
 
-testProp('any cut is found, and named from its first record on', [place], (t, length) => {
+testProp('any truncation is reported from the first missing record', [place], (t, length) => {
   t.deepEqual(verifyAuditChain(hsmId, log.slice(0, length), signed), [{ _tag: 'LogCut', from: length, to: LENGTH - 1 }])
 })
 
-testProp('any repeated record is found and named', [place, fc.nat({ max: LENGTH })], (t, which, where) => {
+testProp('any duplicated record is reported', [place, fc.nat({ max: LENGTH })], (t, which, where) => {
   const repeated = [...log.slice(0, where), log[which]!, ...log.slice(where)]
   t.true(named(verifyAuditChain(hsmId, repeated, signed), which))
 })

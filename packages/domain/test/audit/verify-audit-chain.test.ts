@@ -6,36 +6,36 @@ import { chainOf, hsmId } from './chain-of.ts'
 const { log, heads } = chainOf(8)
 const last = heads.slice(-1)
 
-test('a whole log has no findings, with and without a head', (t) => {
+test('an intact log has no findings, with or without a head', (t) => {
   t.deepEqual(verifyAuditChain(hsmId, log), [])
   t.deepEqual(verifyAuditChain(hsmId, log, last), [])
   t.deepEqual(verifyAuditChain(hsmId, log, heads), [])
   t.deepEqual(verifyAuditChain(hsmId, []), [])
 })
 
-test('a log that grew after the head was signed is sound', (t) => {
+test('a log that grew after the head was signed is intact', (t) => {
   t.deepEqual(verifyAuditChain(hsmId, log, heads.slice(2, 4)), [])
 })
 
-test('a changed record is the only one named', (t) => {
+test('only the changed record is reported', (t) => {
   const changed = log.map((entry, place) =>
     place === 3 ? { ...entry, record: { ...entry.record, userName: 'mallory' } } : entry,
   )
   t.deepEqual(verifyAuditChain(hsmId, changed, last), [{ _tag: 'RecordChanged', sequence: 3 }])
 })
 
-test('removed records are named as a range', (t) => {
+test('removed records are reported as a range', (t) => {
   const removed = log.filter((_, place) => place !== 2 && place !== 3)
   t.deepEqual(verifyAuditChain(hsmId, removed, last), [{ _tag: 'RecordsRemoved', from: 2, to: 3 }])
   t.deepEqual(verifyAuditChain(hsmId, log.slice(1), last), [{ _tag: 'RecordsRemoved', from: 0, to: 0 }])
 })
 
-test('a log cut at its end is noticed by a head that reached further', (t) => {
+test('a truncated log is detected by a head that covers more records', (t) => {
   t.deepEqual(verifyAuditChain(hsmId, log.slice(0, 5), last), [{ _tag: 'LogCut', from: 5, to: 7 }])
   t.deepEqual(verifyAuditChain(hsmId, [], last), [{ _tag: 'LogCut', from: 0, to: 7 }])
 })
 
-test('two records that changed places are both named', (t) => {
+test('two swapped records are both reported', (t) => {
   const [a, b, c, d, e, ...others] = log
   const swapped = [a, e, c, d, b, ...others].flatMap((entry) => (entry === undefined ? [] : [entry]))
   t.deepEqual(verifyAuditChain(hsmId, swapped, last), [
@@ -44,11 +44,11 @@ test('two records that changed places are both named', (t) => {
   ])
 })
 
-test('a record that stands twice is named', (t) => {
+test('a duplicated record is reported', (t) => {
   t.deepEqual(verifyAuditChain(hsmId, [...log, ...log.slice(4, 5)], last), [{ _tag: 'RecordRepeated', sequence: 4 }])
 })
 
-test('a log that was chained anew is told from the signed one, between two heads', (t) => {
+test('a rechained log is reported as rewritten between two signed heads', (t) => {
   const forged = chainOf(8, (record) => (record.sequence === 5 ? { ...record, userName: 'mallory' } : record))
   t.deepEqual(verifyAuditChain(hsmId, forged.log), [])
   t.deepEqual(
@@ -70,7 +70,7 @@ test('a record exchanged for one of another chain breaks the links on both sides
   ])
 })
 
-test('the log of one HSM does not pass for that of another, empty or not', (t) => {
+test("one HSM's log does not verify as another's, even if it is empty", (t) => {
   const other = 'hsm-bbbbbbbbbbb' as HsmId
   const findings = verifyAuditChain(other, log.slice(0, 1))
   t.deepEqual(findings, [

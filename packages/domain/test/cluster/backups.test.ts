@@ -39,7 +39,7 @@ const stranger = '111111111111'
 
 const ask = <Type extends BackupRequest['type']>(type: Type, more: object): BackupRequest =>
   ({ type, at: 1, ...accountRegion, ...more }) as unknown as BackupRequest
-const tell = <Type extends BackupReport['type']>(type: Type, at: number, more: object = {}): BackupReport =>
+const reportOf = <Type extends BackupReport['type']>(type: Type, at: number, more: object = {}): BackupReport =>
   ({ type, at, clusterId, backupId, dayMicros: DAY, ...more }) as unknown as BackupReport
 
 const pending = fact({ type: 'BackupDeletionStarted', clusterId, backupId, deletesAt: 701 })
@@ -57,31 +57,31 @@ const copied = fact({ type: 'BackupCopied', clusterId, backupId: copyId })
 
 // Deleting, restoring, keeping
 test(
-  'a deleted backup can be had back for seven days',
+  'a deleted backup is recoverable for seven days',
   given(...active)
     .when(ask('DeleteBackup', { backupId, dayMicros: DAY }))
     .thenEvents(pending),
 )
 test(
-  'a backup is deleted once',
+  'a backup cannot be deleted twice',
   given(...active, pending)
     .when(ask('DeleteBackup', { backupId, dayMicros: DAY }))
     .thenRejected({ _tag: 'BackupStateForbids', backupId, state: 'PENDING_DELETION', operation: 'DeleteBackup' }),
 )
 test(
-  'a backup that is pending deletion comes back',
+  'a backup that is pending deletion can be restored',
   given(...active, pending)
     .when(ask('RestoreBackup', { backupId }))
     .thenEvents(fact({ type: 'BackupRecovered', clusterId, backupId })),
 )
 test(
-  'a backup that is ready has nothing to come back from',
+  'a READY backup cannot be undeleted',
   given(...active)
     .when(ask('RestoreBackup', { backupId }))
     .thenRejected({ _tag: 'BackupStateForbids', backupId, state: 'READY', operation: 'RestoreBackup' }),
 )
 test(
-  'a backup that is gone for good is not found',
+  'a permanently deleted backup is not found',
   given(...active, pending, deleted)
     .when(ask('RestoreBackup', { backupId }))
     .thenRejected({ _tag: 'BackupNotFound', backupId }),
@@ -93,15 +93,15 @@ test(
     .thenRejected({ _tag: 'BackupNotFound', backupId }),
 )
 test(
-  'seven days are not over before they are',
+  'a backup is not permanently deleted before seven days have passed',
   given(...active, pending)
-    .when(tell('CompleteBackupDeletion', 700))
+    .when(reportOf('CompleteBackupDeletion', 700))
     .thenEvents(),
 )
 test(
-  'after seven days a backup is gone',
+  'a backup is permanently deleted after seven days',
   given(...active, pending)
-    .when(tell('CompleteBackupDeletion', 701))
+    .when(reportOf('CompleteBackupDeletion', 701))
     .thenEvents(deleted),
 )
 
@@ -110,40 +110,40 @@ const expired = 1 + 90 * DAY
 test(
   'the newest backup never expires',
   given(...active)
-    .when(tell('ExpireBackup', expired))
+    .when(reportOf('ExpireBackup', expired))
     .thenEvents(),
 )
 test(
-  'an older one expires when its days are over, and is pending deletion then',
+  'an older backup becomes PENDING_DELETION when its retention ends',
   given(...active, newerTaken)
-    .when(tell('ExpireBackup', expired))
+    .when(reportOf('ExpireBackup', expired))
     .thenEvents({
       at: expired,
       event: { type: 'BackupDeletionStarted', clusterId, backupId, deletesAt: expired + 7 * DAY },
     }),
 )
 test(
-  'a backup does not expire before its time',
+  'a backup does not expire before its retention ends',
   given(...active, newerTaken)
-    .when(tell('ExpireBackup', expired - 1))
+    .when(reportOf('ExpireBackup', expired - 1))
     .thenEvents(),
 )
 test(
-  'a backup that is to stay does not expire',
+  'a backup marked as never expiring does not expire',
   given(...active, newerTaken, fact({ type: 'BackupAttributesModified', clusterId, backupId, neverExpires: true }))
-    .when(tell('ExpireBackup', expired))
+    .when(reportOf('ExpireBackup', expired))
     .thenEvents(),
 )
 test(
   'a copy does not expire',
   given(...active, copyStarted, copied, newerTaken)
-    .when(tell('ExpireBackup', expired, { backupId: copyId }))
+    .when(reportOf('ExpireBackup', expired, { backupId: copyId }))
     .thenEvents(),
 )
 test(
-  'a shorter retention is that of backups that there are, too',
+  'a shorter retention also applies to existing backups',
   given(...active, newerTaken, fact({ type: 'BackupRetentionModified', clusterId, backupRetentionDays: 7 }))
-    .when(tell('ExpireBackup', 1 + 7 * DAY))
+    .when(reportOf('ExpireBackup', 1 + 7 * DAY))
     .thenEvents({
       at: 1 + 7 * DAY,
       event: { type: 'BackupDeletionStarted', clusterId, backupId, deletesAt: 1 + 14 * DAY },
@@ -152,19 +152,19 @@ test(
 
 // Copies
 test(
-  'a copy begins in its own Region, with the tags of its source',
+  'a copy is created in the destination Region, with the tags of its source',
   given(...active)
     .when(ask('CopyBackupToRegion', { backupId, copyId, destinationRegion: 'eu-west-1', tags: undefined }))
     .thenEvents(copyStarted),
 )
 test(
-  'a backup is not copied to where it is',
+  'a backup cannot be copied to its own Region',
   given(...active)
     .when(ask('CopyBackupToRegion', { backupId, copyId, destinationRegion: 'us-east-1', tags: undefined }))
     .thenRejected({ _tag: 'DestinationIsSource', region: 'us-east-1' }),
 )
 test(
-  'a backup does not leave its partition',
+  'a backup cannot be copied to another partition',
   given(...active)
     .when(ask('CopyBackupToRegion', { backupId, copyId, destinationRegion: 'us-gov-west-1', tags: undefined }))
     .thenRejected({ _tag: 'PartitionsDiffer', region: 'us-east-1', destinationRegion: 'us-gov-west-1' }),
@@ -172,10 +172,10 @@ test(
 test(
   'a copy that fails is deleted',
   given(...active, copyStarted)
-    .when(tell('FailBackupCopy', 1, { backupId: copyId }))
+    .when(reportOf('FailBackupCopy', 1, { backupId: copyId }))
     .thenEvents(fact({ type: 'BackupDeleted', clusterId, backupId: copyId })),
 )
-test('a copy does not bring its source’s cluster back', (t) => {
+test('a copy is not used to restore an HSM of its source cluster', (t) => {
   const cluster = replay(decider, [...active, copyStarted, copied, pending]).clusters[clusterId]
   t.is(newestBackup(cluster ?? { backups: [] }), undefined)
 })
@@ -195,7 +195,7 @@ const cloneEvents = (history: ReadonlyArray<ClusterFact>): ReadonlyArray<Cluster
 const restoring = [...active, ...cloneEvents(active), fact({ type: 'ClusterCreated', clusterId: clone })]
 const restored = [...restoring, fact({ type: 'ClusterRestored', clusterId: clone })]
 
-test('a cluster from a backup takes certificate, CA and lineage from it', (t) => {
+test('a cluster from a backup inherits its certificate, CA and lineage', (t) => {
   t.like(cloneEvents(active)[0]?.event, { type: 'ClusterCreationStarted', clusterId: clone, source })
 })
 test('a cluster from a backup becomes ACTIVE without HSM, certificate or activation', (t) => {
@@ -203,25 +203,25 @@ test('a cluster from a backup becomes ACTIVE without HSM, certificate or activat
   t.like(replay(decider, restored).clusters[clone], { phase: 'ACTIVE', certificate: 'CERT', trustAnchor: 'CA' })
 })
 test(
-  'its creation ends by itself',
+  'the creation of a cluster from a backup completes automatically',
   given(...restoring)
     .when(report('CompleteClusterRestore', { clusterId: clone }))
     .thenEvents(fact({ type: 'ClusterRestored', clusterId: clone })),
 )
 test(
-  'its first HSM is restored from that backup',
+  'the first HSM of a cluster from a backup is restored from that backup',
   given(...restored)
     .when(createHsm(second, 2, { clusterId: clone }))
     .thenEvents(fact({ ...hsmStarted(second, 2, 11, 'backup'), clusterId: clone })),
 )
 test(
-  'a lane of a clone is none of its source, for keys of both have handles alike',
+  'a clone cannot use a lane of its source cluster',
   given(...restored)
     .when(createHsm(second, 1, { clusterId: clone }))
     .thenRejected({ _tag: 'LaneTaken', lane: 1 }),
 )
 test(
-  'nor is a lane of the source one of a clone',
+  'a source cluster cannot use a lane of its clone',
   given(...restored, fact({ ...hsmStarted(second, 2, 11, 'backup'), clusterId: clone }))
     .when(createHsm('hsm-ccccccccccc' as never, 2))
     .thenRejected({ _tag: 'LaneTaken', lane: 2 }),
@@ -237,14 +237,14 @@ test(
       to: { hsmType: 'hsm2m.medium', mode: 'NON_FIPS' },
     }),
 )
-test('a backup of hsm1.medium fits hsm2m.medium in FIPS mode', (t) => {
+test('a backup of hsm1.medium can be restored to hsm2m.medium in FIPS mode', (t) => {
   const old = active.map((each): ClusterFact =>
     each.event.type === 'ClusterCreationStarted' ? { ...each, event: { ...each.event, hsmType: 'hsm1.medium' } } : each,
   )
   t.is(cloneEvents(old).length, 1)
 })
 test(
-  'a backup that is pending deletion makes no cluster',
+  'no cluster can be created from a backup that is pending deletion',
   given(...active, pending)
     .when(fromBackup)
     .thenRejected({ _tag: 'BackupStateForbids', backupId, state: 'PENDING_DELETION', operation: 'CreateCluster' }),
@@ -269,30 +269,30 @@ const policy = JSON.stringify({
 })
 const shared = [...active, fact({ type: 'ResourcePolicyPut', clusterId, backupId, policy })]
 test(
-  'another account needs leave',
+  'another account cannot use a backup that is not shared',
   given(...active)
     .when(theirs)
     .thenRejected({ _tag: 'BackupAccessDenied', backupId }),
 )
-test('a resource policy gives it, and so does a share of RAM', (t) => {
+test('a resource policy or a RAM share lets another account use a backup', (t) => {
   t.true(E.isRight(decider.decide(theirs, replay(decider, shared))))
   const throughRam = { ...theirs, source: { ...theirs.source, isSharedThroughRam: true } }
   t.true(E.isRight(decider.decide(throughRam, replay(decider, active))))
 })
 test(
-  'a shared backup that its owner deletes is shared no more',
+  'a shared backup stops being shared when its owner deletes it',
   given(...shared, pending)
     .when(theirs)
     .thenRejected({ _tag: 'BackupAccessDenied', backupId }),
 )
 test(
-  'a shared backup is named by its ARN',
+  'a shared backup must be referenced by its ARN',
   given(...shared)
     .when({ ...theirs, source: { ...theirs.source, owner: undefined } })
     .thenRejected({ _tag: 'BackupNotFound', backupId }),
 )
 test(
-  'a policy grants nothing but what can be granted',
+  'a backup policy may contain only grantable actions',
   given(...active)
     .when(ask('PutResourcePolicy', { backupId, policy: policy.replace('CreateCluster', 'DeleteBackup') }))
     .thenRejected({
@@ -333,14 +333,14 @@ for (const [what, statements, isShared] of [
     t.is(E.isRight(decider.decide(theirs, replay(decider, history))), isShared)
   })
 }
-test('a policy that is taken back leaves nothing', (t) => {
+test('deleting a backup policy revokes the access', (t) => {
   const history = [...shared, fact({ type: 'ResourcePolicyDeleted', clusterId, backupId })]
   t.is(findBackup(replay(decider, history), backupId)?.policy, undefined)
 })
 
 // Tags
 const stage = (value: string) => ({ key: 'stage', value })
-test('a tag takes the place of the one with its key, and the others stay', (t) => {
+test('a tag replaces the tag with the same key, and leaves the others', (t) => {
   const history = [
     fact({ type: 'ResourceTagged', clusterId, backupId, tags: [stage('test'), { key: 'team', value: 'a' }] }),
     fact({ type: 'ResourceTagged', clusterId, backupId, tags: [stage('live')] }),
@@ -362,13 +362,13 @@ test(
     .thenRejected({ _tag: 'TagLimitExceeded', limit: 50 }),
 )
 test(
-  'keys that are not there are not taken away',
+  'removing tags that do not exist changes nothing',
   given(...active)
     .when(ask('UntagResource', { resourceId: backupId, keys: ['stage'] }))
     .thenEvents(),
 )
 test(
-  'an HSM is not tagged',
+  'an HSM cannot be tagged',
   given(...active)
     .when(ask('TagResource', { resourceId: first, tags: [] }))
     .thenRejected({ _tag: 'ClusterNotFound', clusterId: first }),

@@ -131,7 +131,7 @@ const command: fc.Arbitrary<ClusterCommand> = fc.oneof(
 )
 const manyCommands = fc.array(command, { maxLength: 120, size: 'max' })
 
-/** The log that `commands` leave behind; a rejected command leaves nothing. */
+/** The log that `commands` produce. A rejected command adds no events. */
 const logAfter = (
   commands: ReadonlyArray<ClusterCommand>,
   before: ReadonlyArray<ClusterFact> = [],
@@ -150,7 +150,7 @@ const logAfter = (
 
 const changing = logAfter([changeHsmType('hsm2m.medium')], ofHsm1(withSecondHsm))
 
-/** Random walks rarely get as far as an active cluster: some begin there. */
+/** Random command sequences rarely reach an active cluster, so some start from one. */
 const history = fc
   .record({
     before: fc.constantFrom([], withFirstHsm, active, withSecondHsm, ofHsm1(withSecondHsm), changing),
@@ -158,7 +158,7 @@ const history = fc
   })
   .map(({ before, commands }) => logAfter(commands, before))
 
-testProp('no commands push a accountRegion past its quotas, or two HSMs onto one address', [history], (t, log) => {
+testProp("no command sequence exceeds a Region's quotas or gives two HSMs the same address", [history], (t, log) => {
   const { clusters } = replay(decider, log)
   for (const region of ['us-east-1', 'eu-west-1']) {
     const own = Object.values(clusters).filter((cluster) => cluster.region === region)
@@ -169,7 +169,7 @@ testProp('no commands push a accountRegion past its quotas, or two HSMs onto one
   }
 })
 
-testProp('a lane is given once in the life of a cluster, an HSM id once at all', [history], (t, log) => {
+testProp('a cluster never reuses a lane, and HSM ids are never reused', [history], (t, log) => {
   const names = log.flatMap(({ event }) => {
     if (event.type === 'HsmCreationStarted') return [{ id: event.hsmId, lane: `${event.clusterId} ${event.lane}` }]
     if (event.type !== 'HsmReplacementStarted') return []
@@ -186,29 +186,30 @@ testProp('clusters with the same keys never share a lane', [history], (t, log) =
   t.is(new Set(given).size, given.length)
 })
 
-testProp('a report that comes again adds no event', [history, report], (t, log, again) => {
+testProp('a repeated report adds no event', [history, report], (t, log, again) => {
   const once = logAfter([again], log)
   // A recovery may follow a degradation again, but no report follows itself.
   t.deepEqual(logAfter([again], once), once)
 })
 
 testProp('membership versions grow by one, and members are HSMs of their cluster', [history], (t, log) => {
-  const flaws: string[] = []
+  const violations: string[] = []
   let state = replay(decider, [])
   for (const fact of log) {
     const before = state.clusters[fact.event.clusterId]?.membership.version ?? 0
     state = decider.evolve(state, fact)
-    if (fact.event.type === 'MembershipChanged' && fact.event.version !== before + 1) flaws.push('version')
+    if (fact.event.type === 'MembershipChanged' && fact.event.version !== before + 1) violations.push('version')
   }
   for (const cluster of Object.values(state.clusters)) {
-    if (!cluster.membership.members.every((member) => member in cluster.hsms)) flaws.push('stranger')
-    if (hsmsOf(cluster).some((hsm) => hsm.state === 'ACTIVE' && !isMember(cluster, hsm.hsmId))) flaws.push('outsider')
-    if (cluster.phase === 'ACTIVE' && cluster.certificate === undefined) flaws.push('uncertified')
+    if (!cluster.membership.members.every((member) => member in cluster.hsms)) violations.push('stranger')
+    if (hsmsOf(cluster).some((hsm) => hsm.state === 'ACTIVE' && !isMember(cluster, hsm.hsmId)))
+      violations.push('outsider')
+    if (cluster.phase === 'ACTIVE' && cluster.certificate === undefined) violations.push('uncertified')
   }
-  t.deepEqual(flaws, [])
+  t.deepEqual(violations, [])
 })
 
-testProp('a log that is written and read again folds to the same bytes', [history], (t, log) => {
+testProp('a log folds to the same state after encoding and decoding', [history], (t, log) => {
   const again = log.map((fact) => decodeClusterFact(encodeClusterFact(fact)))
   const read = again.flatMap((decoded) => (E.isRight(decoded) ? [decoded.right] : []))
   t.is(canonicalControlPlane(replay(decider, read)), canonicalControlPlane(replay(decider, log)))

@@ -52,19 +52,19 @@ test(
     .thenEvents(...creating),
 )
 test(
-  'hsm2m.medium must be told its mode',
+  'hsm2m.medium requires an explicit mode',
   given()
     .when({ ...createCluster, mode: undefined })
     .thenRejected({ _tag: 'ModeRequired', hsmType: 'hsm2m.medium' }),
 )
 test(
-  'hsm1.medium makes no new clusters',
+  'new hsm1.medium clusters are refused',
   given()
     .when({ ...createCluster, hsmType: 'hsm1.medium' })
     .thenRejected({ _tag: 'HsmTypeRetired', hsmType: 'hsm1.medium' }),
 )
 test(
-  'an unknown HSM type is refused with the known ones',
+  'an unknown HSM type is refused with a list of the known types',
   given()
     .when({ ...createCluster, hsmType: 'hsm9.huge' })
     .thenRejected({ _tag: 'HsmTypeUnknown', hsmType: 'hsm9.huge', known: ['hsm1.medium', 'hsm2m.medium'] }),
@@ -77,12 +77,12 @@ test(
 )
 const subnetA = vpc.subnets[0]?.subnetId ?? ''
 test(
-  'a cluster has one subnet in a zone',
+  'a cluster has at most one subnet in each zone',
   given()
     .when({ ...createCluster, subnetIds: [subnetA, subnetA] })
     .thenRejected({ _tag: 'SubnetsShareZone', availabilityZone: 'us-east-1a' as never }),
 )
-test('a fifth cluster exceeds the account', (t) => {
+test("a fifth cluster exceeds the account's quota", (t) => {
   const tight = clusterDecider({ clustersPerRegion: 1, hsmsPerRegion: 6 })
   const state = replay(tight, uninitialized)
   t.deepEqual(
@@ -93,7 +93,7 @@ test('a fifth cluster exceeds the account', (t) => {
   t.true(E.isRight(tight.decide(elsewhere, state)))
 })
 test(
-  'an id that was drawn before is not used again',
+  'a cluster id that is already in use is refused',
   given(...creating)
     .when(createCluster)
     .thenRejected({ _tag: 'IdTaken', id: clusterId }),
@@ -105,7 +105,7 @@ test(
     .thenEvents(fact({ type: 'ClusterCreated', clusterId })),
 )
 test(
-  'the creation is completed once',
+  "completing a cluster's creation twice adds no event",
   given(...uninitialized)
     .when(report('CompleteClusterCreation'))
     .thenEvents(),
@@ -113,37 +113,37 @@ test(
 
 // CreateHsm
 test(
-  'an uninitialized cluster takes its first HSM',
+  'an uninitialized cluster accepts its first HSM',
   given(...uninitialized)
     .when(createHsm(first, 1))
     .thenEvents(fact(hsmStarted(first, 1, 10, 'first'))),
 )
 test(
-  'a second HSM waits for activation',
+  'an uninitialized cluster refuses a second HSM',
   given(...withFirstHsm)
     .when(createHsm(second, 2))
     .thenRejected({ _tag: 'ClusterNotActivated', clusterId }),
 )
 test(
-  'a second HSM of an initialized cluster waits for activation too',
+  'an initialized cluster refuses a second HSM until it is activated',
   given(...initialized)
     .when(createHsm(second, 2))
     .thenRejected({ _tag: 'ClusterNotActivated', clusterId }),
 )
 test(
-  'a cluster that is being created takes no HSM',
+  'a cluster that is being created refuses HSMs',
   given(...creating)
     .when(createHsm(first, 1))
     .thenRejected({ _tag: 'ClusterStateForbids', clusterId, state: 'CREATE_IN_PROGRESS', operation: 'CreateHsm' }),
 )
 test(
-  'an active cluster takes a second HSM at the next address',
+  'an active cluster accepts a second HSM at the next address',
   given(...active)
     .when(createHsm(second, 2))
     .thenEvents(fact(hsmStarted(second, 2, 11, 'backup'))),
 )
 test(
-  'the address asked for is given',
+  'an HSM gets the requested address',
   given(...active)
     .when(createHsm(second, 2, { ipAddress: '10.0.1.77' }))
     .thenEvents(fact(hsmStarted(second, 2, 77, 'backup'))),
@@ -156,7 +156,7 @@ test(
 )
 for (const ipAddress of ['10.0.2.10', '10.0.1.3', '10.0.1.255', '10.0.1.256', '10.0.1.010', '010.0.1.10']) {
   test(
-    `the address ${ipAddress} is not one of 10.0.1.0/24 that an ENI may have`,
+    `the address ${ipAddress} is refused because it is not assignable in 10.0.1.0/24`,
     given(...active)
       .when(createHsm(second, 2, { ipAddress }))
       .thenRejected({ _tag: 'AddressOutsideSubnet', ipAddress, subnetId: subnetA, cidr: '10.0.1.0/24' }),
@@ -169,7 +169,7 @@ test(
     .thenRejected({ _tag: 'ZoneNotInCluster', clusterId, availabilityZone: 'us-east-1f' as never }),
 )
 test(
-  'a lane is never given twice',
+  'a lane is never assigned twice',
   given(...active)
     .when(createHsm(second, 1))
     .thenRejected({ _tag: 'LaneTaken', lane: 1 }),
@@ -186,7 +186,7 @@ test(
     .when({ ...createHsm(second, 2), region: 'eu-west-1' })
     .thenRejected({ _tag: 'ClusterNotFound', clusterId }),
 )
-test('the account has six HSMs', (t) => {
+test('an account is limited to six HSMs', (t) => {
   const tight = clusterDecider({ clustersPerRegion: 4, hsmsPerRegion: 1 })
   t.deepEqual(
     tight.decide(createHsm(second, 2), replay(tight, active)),
@@ -236,7 +236,7 @@ test(
     .thenRejected({ _tag: 'ClusterHasNoHsm', clusterId }),
 )
 test(
-  'a cluster is initialized once',
+  'a cluster cannot be initialized twice',
   given(...initialized)
     .when(initialize)
     .thenRejected({ _tag: 'ClusterStateForbids', clusterId, state: 'INITIALIZED', operation: 'InitializeCluster' }),
@@ -257,7 +257,7 @@ test('an initialized cluster shows its certificate and no longer those of the HS
   t.is(cluster.identity, undefined)
 })
 test(
-  'activation is seen on an initialized cluster only',
+  'an activation is recorded only for an initialized cluster',
   given(...active)
     .when(report('RecordActivation', { hsmId: first }))
     .thenEvents(),
@@ -288,13 +288,13 @@ test(
 )
 const deleting = [...withSecondHsm, fact({ type: 'HsmDeletionStarted', clusterId, hsmId: first })]
 test(
-  'an HSM on its way out cannot be deleted again',
+  'an HSM that is being deleted cannot be deleted again',
   given(...deleting)
     .when(deleteHsm(first))
     .thenRejected({ _tag: 'HsmStateForbids', hsmId: first, state: 'DELETE_IN_PROGRESS' }),
 )
 test(
-  'no HSM goes while the cluster takes its certificate',
+  'an HSM cannot be deleted while its cluster is being initialized',
   given(...initializing)
     .when(deleteHsm(first))
     .thenRejected({ _tag: 'ClusterStateForbids', clusterId, state: 'INITIALIZE_IN_PROGRESS', operation: 'DeleteHsm' }),
@@ -306,12 +306,12 @@ test(
     .thenEvents(),
 )
 test(
-  'a dismissed HSM is no member',
+  'a dismissed HSM is not a member',
   given(...deleting)
     .when(report('DismissHsm', { hsmId: first }))
     .thenEvents(fact(members(3, second))),
 )
-test('a cluster whose last HSM is deleted stays ACTIVE and takes a new HSM from its backup', (t) => {
+test('a cluster whose last HSM is deleted stays ACTIVE, and restores a new HSM from its backup', (t) => {
   const emptied = [
     ...active,
     ...[
@@ -357,7 +357,7 @@ test(
 
 // Health and replacement
 const degraded = [...withSecondHsm, fact({ type: 'HsmDegraded', clusterId, hsmId: second, reason: 'silent' })]
-test('a cluster is DEGRADED while one of its HSMs is, and UPDATE_IN_PROGRESS while one comes or goes', (t) => {
+test('a cluster is DEGRADED while an HSM is, and UPDATE_IN_PROGRESS while an HSM is added or removed', (t) => {
   t.is(stateOf(clusterAfter(withSecondHsm)), 'ACTIVE')
   t.is(stateOf(clusterAfter(degraded)), 'DEGRADED')
   t.is(stateOf(clusterAfter(deleting)), 'UPDATE_IN_PROGRESS')
@@ -371,12 +371,12 @@ test(
 )
 const replaceSecond = report('ReplaceHsm', { hsmId: second, replacementId: third, lane: 3 })
 test(
-  'an HSM that is well is not replaced',
+  'a healthy HSM is not replaced',
   given(...withSecondHsm)
     .when(replaceSecond)
     .thenEvents(),
 )
-test('a replacement has a new name and lane at the old address', (t) => {
+test('a replacement has a new id and lane, and the old address', (t) => {
   const decision = decider.decide(replaceSecond, replay(decider, degraded))
   const events = E.isRight(decision) ? decision.right : []
   const cluster = clusterAfter([...degraded, ...events])
@@ -398,12 +398,12 @@ test(
     .thenEvents(),
 )
 test(
-  'a backup of an HSM that is gone meanwhile is still one',
+  'a backup is recorded even if its HSM has been deleted',
   given(...initialized.slice(0, -1), fact({ type: 'HsmDeleted', clusterId, hsmId: first }))
     .when(report('RecordBackup', backup))
     .thenEvents(fact(backupTaken)),
 )
-test('addresses of a accountRegion go round, so that a new HSM gets another address', (t) => {
+test('addresses are assigned round-robin, so that a new HSM gets a different address', (t) => {
   const state = replay(decider, [...active, fact(hsmStarted(second, 2, 254, 'backup'))])
   const decision = decider.decide(createHsm(third, 3, { availabilityZone: 'us-east-1a' as never }), state)
   t.deepEqual(decision, E.right([fact(hsmStarted(third, 3, 4, 'backup'))]))

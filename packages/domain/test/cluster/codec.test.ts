@@ -9,7 +9,7 @@ import { canonicalControlPlane, clusterDecider } from '../../src/cluster/index.t
 const golden = (name: string) => readFileSync(new URL(`../../../test/cluster/golden/${name}`, import.meta.url), 'utf8')
 const lines = golden('v1.jsonl').trim().split('\n')
 
-test('a log that version 1 wrote is read as it was meant', (t) => {
+test('the golden log of version 1 folds to the recorded state', (t) => {
   const facts = lines.map((line) => decodeClusterFact(utf8Bytes(line)))
   const read = facts.flatMap((fact) => (E.isRight(fact) ? [fact.right] : []))
   t.is(read.length, lines.length)
@@ -21,14 +21,14 @@ test('the golden log holds every type of event', (t) => {
   t.is(types.size, 37)
 })
 
-test('today writes what version 1 wrote', (t) => {
+test('the current encoder reproduces the golden log of version 1', (t) => {
   for (const line of lines) {
     const fact = decodeClusterFact(utf8Bytes(line))
     t.is(E.isRight(fact) ? utf8Text(encodeClusterFact(fact.right)) : undefined, line)
   }
 })
 
-test('an event of a later version is not guessed at', (t) => {
+test('an event of a later version is refused', (t) => {
   const later = JSON.stringify({
     at: 1,
     data: { clusterId: 'cluster-aaaaaaaaaaa' },
@@ -41,6 +41,6 @@ test('an event of a later version is not guessed at', (t) => {
   )
 })
 
-testProp('random bytes are malformed, and never more than that', [fc.uint8Array({ maxLength: 200 })], (t, bytes) => {
+testProp('decoding random bytes reports them as malformed', [fc.uint8Array({ maxLength: 200 })], (t, bytes) => {
   t.true(E.isLeft(decodeClusterFact(bytes)))
 })

@@ -116,7 +116,7 @@ export const members = (version: number, ...hsmIds: ReadonlyArray<HsmId>): Clust
 export const backup = { backupId, hsmId: first, size: 3, digest: base64('AAAA'), position: 7 }
 export const backupTaken: ClusterEvent = { type: 'BackupTaken', clusterId, ...backup }
 
-/** A cluster's life in chapters; each test takes as many as it needs. */
+/** A cluster's history in stages. Each test starts from the stage that it needs. */
 export const creating: ReadonlyArray<ClusterFact> = [fact(creationStarted)]
 export const uninitialized: ReadonlyArray<ClusterFact> = [...creating, fact({ type: 'ClusterCreated', clusterId })]
 export const withFirstHsm: ReadonlyArray<ClusterFact> = [
@@ -152,7 +152,7 @@ export const withSecondHsm: ReadonlyArray<ClusterFact> = [
   ].map(fact),
 ]
 
-/** The same life, of a cluster of the type that came before. */
+/** The same history for an hsm1.medium cluster. */
 export const ofHsm1 = (history: ReadonlyArray<ClusterFact>): ReadonlyArray<ClusterFact> =>
   history.map(({ at, event }) =>
     event.type === 'ClusterCreationStarted' ? { at, event: { ...event, hsmType: 'hsm1.medium' } } : { at, event },

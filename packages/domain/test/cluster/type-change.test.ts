@@ -38,7 +38,7 @@ const clusterAfter = (history: ReadonlyArray<ClusterFact>) => {
   if (cluster === undefined) throw new Error('the sample has no cluster')
   return cluster
 }
-/** What the log is after all these, each of which has to be taken. */
+/** The log after these commands, all of which must be accepted. */
 const after = (history: ReadonlyArray<ClusterFact>, ...commands: ReadonlyArray<ClusterCommand>) =>
   commands.reduce<ReadonlyArray<ClusterFact>>((log, next) => {
     const decision = decider.decide(next, replay(decider, log))
@@ -50,14 +50,14 @@ const after = (history: ReadonlyArray<ClusterFact>, ...commands: ReadonlyArray<C
 const allowing = specify(clusterDecider({ clustersPerRegion: 4, hsmsPerRegion: 6, allowsRetiredTypes: true }))
 const hsm1 = { ...createCluster, hsmType: 'hsm1.medium', mode: undefined }
 test(
-  'where it is allowed, hsm1.medium makes new clusters in FIPS mode',
+  'if retired types are allowed, an hsm1.medium cluster is created in FIPS mode',
   allowing
     .given()
     .when(hsm1)
     .thenEvents(...ofHsm1(creating)),
 )
 test(
-  'hsm1.medium knows no other mode',
+  'hsm1.medium supports only FIPS mode',
   allowing
     .given()
     .when({ ...hsm1, mode: 'NON_FIPS' })
@@ -79,25 +79,25 @@ test(
     .thenEvents(fact(started), fact(members(2, first))),
 )
 test(
-  'the type that a cluster has is no change',
+  'changing a cluster to its current type changes nothing',
   given(...old)
     .when(changeHsmType('hsm1.medium'))
     .thenEvents(),
 )
 test(
-  'an hsm2m.medium does not become an hsm1.medium',
+  'hsm2m.medium cannot be changed to hsm1.medium',
   given(...active)
     .when(changeHsmType('hsm1.medium'))
     .thenRejected({ _tag: 'HsmTypeChangeUnsupported', from: 'hsm2m.medium', to: 'hsm1.medium' }),
 )
 test(
-  'a cluster that nobody has used for a week is not changed',
+  'a type change is refused for a cluster that has been unused for a week',
   given(...old)
     .when(changeHsmType('hsm2m.medium', 8 * DAY, false))
     .thenRejected({ _tag: 'ClusterUnused', clusterId, days: 7 }),
 )
 test(
-  'one HSM less than a cluster may have is the most for a change',
+  'a type change needs room for one more HSM in the cluster',
   given(
     ...old,
     ...Array.from({ length: 27 }, (_, i) => {
@@ -113,19 +113,19 @@ const modifying = after(old, changeHsmType('hsm2m.medium'))
 const forbidden = (operation: string) =>
   ({ _tag: 'ClusterStateForbids', clusterId, state: 'MODIFY_IN_PROGRESS', operation }) as const
 test(
-  'while the HSMs change none is added',
+  'no HSM can be added during a type change',
   given(...modifying)
     .when(createHsm(third, 9))
     .thenRejected(forbidden('CreateHsm')),
 )
 test(
-  'while the HSMs change none is deleted',
+  'no HSM can be deleted during a type change',
   given(...modifying)
     .when(deleteHsm(first))
     .thenRejected(forbidden('DeleteHsm')),
 )
 test(
-  'a change under way is not changed',
+  'a type change is refused while another is running',
   given(...modifying)
     .when(changeHsmType('hsm1.medium'))
     .thenRejected(forbidden('ModifyCluster')),
@@ -133,7 +133,7 @@ test(
 
 const takenFrom = (hsmId: HsmId, letter: string) =>
   report('RecordBackup', { ...backup, hsmId, backupId: `backup-${letter.repeat(11)}` as BackupId })
-/** All that one HSM goes through: leave, backup, successor, and its coming. */
+/** The steps for one HSM: handover, backup, replacement, and the creation of its successor. */
 const change = (hsmId: HsmId, replacementId: HsmId, lane: number): ReadonlyArray<ClusterCommand> => [
   report('RecordHandOver', { hsmId }),
   takenFrom(hsmId, String.fromCharCode(97 + (lane % 26))),
@@ -144,7 +144,7 @@ const change = (hsmId: HsmId, replacementId: HsmId, lane: number): ReadonlyArray
 ]
 const fourth = 'hsm-ddddddddddd' as HsmId
 
-test('an HSM gives way only after it has taken leave and was backed up', (t) => {
+test('an HSM is replaced only after its handover and backup', (t) => {
   const replace = report('ReplaceHsm', { hsmId: first, replacementId: third, lane: 9 })
   t.deepEqual(after(modifying, replace), modifying)
   const left = after(modifying, report('RecordHandOver', { hsmId: first }))
@@ -152,7 +152,7 @@ test('an HSM gives way only after it has taken leave and was backed up', (t) => 
   t.true(third in clusterAfter(after(left, takenFrom(first, 'b'), replace)).hsms)
 })
 
-test('a successor has the address of the HSM before it, and the new type', (t) => {
+test("a successor has its predecessor's address and the new type", (t) => {
   const cluster = clusterAfter(after(modifying, ...change(first, third, 9)))
   const [hsm] = hsmsOf(cluster)
   t.is(hsm?.hsmId, third)
@@ -173,7 +173,7 @@ test('the cluster has the new type when all HSMs have it', (t) => {
   t.is(cluster.typeChange?.startedAt, 1)
 })
 
-test('a change that fails turns back, with the reason', (t) => {
+test('a failed type change is rolled back with the reason', (t) => {
   const half = after(two, ...change(first, third, 9))
   const log = after(half, report('FailHsmTypeChange', { reason: 'It took too long.' }))
   const cluster = clusterAfter(log)
@@ -187,20 +187,20 @@ test('a change that fails turns back, with the reason', (t) => {
   t.deepEqual(new Set(hsmsOf(done).map((hsm) => typeOfHsm(done, hsm))), new Set(['hsm1.medium']))
 })
 
-test('within a day the customer goes back, to what the HSMs held before', (t) => {
+test('a customer can roll back to the earlier content within a day', (t) => {
   const cluster = clusterAfter(after(changed, changeHsmType('hsm1.medium', DAY)))
   t.is(stateOf(cluster), 'ROLLBACK_IN_PROGRESS')
   t.is(cluster.incarnation, 1)
   t.is(cluster.typeChange?.backupId, `backup-${'k'.repeat(11)}` as BackupId, 'of the last HSM of the old type')
 })
 test(
-  'after a day there is no way back',
+  'a rollback is refused after a day',
   given(...changed)
     .when(changeHsmType('hsm1.medium', DAY + 1))
     .thenRejected({ _tag: 'HsmTypeRollbackExpired', clusterId, hsmType: 'hsm1.medium' }),
 )
 
-test('a change of type is read again as it was written', (t) => {
+test('the events of a type change survive encoding and decoding', (t) => {
   const log = after(changed, changeHsmType('hsm1.medium'), report('RecordHandOver', { hsmId: third }))
   const read = log.map((each) => decodeClusterFact(encodeClusterFact(each)))
   t.deepEqual(

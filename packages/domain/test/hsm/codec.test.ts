@@ -21,7 +21,7 @@ const facts = lines.flatMap((line) => {
   return E.isRight(fact) ? [fact.right] : []
 })
 
-test('a log that version 1 wrote folds to the state it had', (t) => {
+test('the golden log of version 1 folds to the recorded state', (t) => {
   t.is(facts.length, lines.length)
   const state = blankHsm()
   for (const fact of facts) evolveHsm(state, fact)
@@ -32,14 +32,14 @@ test('the golden log holds every type of event', (t) => {
   t.is(new Set(facts.map(({ event }) => event.type)).size, 44)
 })
 
-test('today writes what version 1 wrote', (t) => {
+test('the current encoder reproduces the golden log of version 1', (t) => {
   t.deepEqual(
     facts.map((fact) => utf8Text(encodeHsmFact(fact))),
     lines,
   )
 })
 
-test('the audit log of the golden log reads as it did', (t) => {
+test('the golden log produces the recorded audit log', (t) => {
   let cursor = firstAuditCursor
   const texts = facts.flatMap((fact) => {
     const audited = auditOf(cursor, fact)
@@ -49,17 +49,17 @@ test('the audit log of the golden log reads as it did', (t) => {
   t.is(texts.join('\n\n'), golden('v1.audit.txt').trim())
 })
 
-test('an event of a later version is not guessed at', (t) => {
+test('an event of a later version is refused', (t) => {
   const later = JSON.stringify({ at: 1, data: { bootCounter: 2 }, type: 'HsmBooted', version: 2 })
   const failure = E.left({ _tag: 'UnknownVersion' as const, type: 'HsmBooted', version: 2 })
   t.deepEqual(decodeHsmFact(utf8Bytes(later)), failure)
 })
 
-test('an event that this version does not know is named', (t) => {
+test('an unknown event type is reported by name', (t) => {
   const unknown = JSON.stringify({ at: 1, data: {}, type: 'HsmPainted', version: 1 })
   t.deepEqual(decodeHsmFact(utf8Bytes(unknown)), E.left({ _tag: 'UnknownType' as const, type: 'HsmPainted' }))
 })
 
-testProp('random bytes are malformed, and never more than that', [fc.uint8Array({ maxLength: 200 })], (t, bytes) => {
+testProp('decoding random bytes reports them as malformed', [fc.uint8Array({ maxLength: 200 })], (t, bytes) => {
   t.true(E.isLeft(decodeHsmFact(bytes)))
 })

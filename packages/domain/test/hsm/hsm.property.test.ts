@@ -77,7 +77,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
 const BEGIN: ReadonlyArray<HsmEvent> = [provisioned, initialized, certified, activated]
 const acts = fc.array(act, { maxLength: 80, size: 'max' })
 
-/** The log that a row of commands leaves behind. */
+/** The log that a sequence of commands produces. */
 const logAfter = (row: ReadonlyArray<Act>): ReadonlyArray<HsmEvent> => {
   const state = stateAfter(...BEGIN)
   const log = [...BEGIN]
@@ -90,7 +90,7 @@ const logAfter = (row: ReadonlyArray<Act>): ReadonlyArray<HsmEvent> => {
 }
 
 testProp(
-  'a log folds to the same bytes each time, and over a snapshot at any place',
+  'a log always folds to the same state, also from a snapshot at any position',
   [acts, fc.nat()],
   (t, row, at) => {
     const log = facts(logAfter(row))
@@ -107,7 +107,7 @@ testProp(
   },
 )
 
-testProp('no key stands beside its tombstone', [acts], (t, row) => {
+testProp('no handle has both a key and a tombstone', [acts], (t, row) => {
   const { keys, tombstones } = stateAfter(...logAfter(row))
   t.deepEqual(
     [...tombstones.keys()].filter((each) => keys.has(each)),
@@ -115,12 +115,12 @@ testProp('no key stands beside its tombstone', [acts], (t, row) => {
   )
 })
 
-testProp('every key that was made here has an owner that exists', [acts], (t, row) => {
+testProp('every key created on an HSM has an existing owner', [acts], (t, row) => {
   const { keys, users } = stateAfter(...logAfter(row))
   t.true([...keys.values()].every(({ owner }) => users.has(owner)))
 })
 
-testProp('a user is locked exactly when more than five wrong passwords stand in a row', [acts], (t, row) => {
+testProp('a user is locked exactly after more than five consecutive wrong passwords', [acts], (t, row) => {
   const inARow = new Map<string, number>()
   const log = logAfter(row)
   for (const event of log) {
@@ -134,7 +134,7 @@ testProp('a user is locked exactly when more than five wrong passwords stand in 
   }
 })
 
-testProp('audit sequence numbers count without a gap', [acts], (t, row) => {
+testProp('audit sequence numbers have no gaps', [acts], (t, row) => {
   let cursor = firstAuditCursor
   const sequences: number[] = []
   for (const fact of facts(logAfter(row))) {
@@ -149,7 +149,7 @@ testProp('audit sequence numbers count without a gap', [acts], (t, row) => {
   t.is(cursor.sequence, sequences.length)
 })
 
-testProp('a refused command leaves at most the fact that it was refused', [acts], (t, row) => {
+testProp('a refused command logs at most its refusal', [acts], (t, row) => {
   const state = stateAfter(...logAfter(row))
   const before = state.users.size
   const decision = decideCreateUser(

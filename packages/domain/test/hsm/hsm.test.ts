@@ -82,7 +82,7 @@ test("changing the pre-crypto-officer's password makes it an admin and the HSM a
   t.is(after.users.get(admin)?.role, 'admin')
 })
 
-test('nobody activates a cluster that has no certificate yet', (t) => {
+test('a cluster without a certificate cannot be activated', (t) => {
   const state = stateAfter(provisioned, initialized)
   const decision = decideChangePassword(
     state,
@@ -93,7 +93,7 @@ test('nobody activates a cluster that has no certificate yet', (t) => {
   t.is(refusalOf(decision), 'CKR_FUNCTION_FAILED')
 })
 
-test('a password that matches logs in, and forgets the failures before', (t) => {
+test('a correct password logs in and resets the failure count', (t) => {
   const state = active(...wrongLogins(LOGIN_FAILURES_MAX))
   const decision = decideLogin(state, loginAs(alice, 'crypto-user'), verdict(true, alice))
   t.deepEqual(typesOf(decision), ['LoginSucceeded'])
@@ -101,13 +101,13 @@ test('a password that matches logs in, and forgets the failures before', (t) => 
   t.is(after.users.get(alice)?.failures, 0)
 })
 
-test('a wrong password is a fact with code 163', (t) => {
+test('a wrong password is logged with code 163', (t) => {
   const decision = decideLogin(active(), loginAs(alice, 'crypto-user'), verdict(false, alice))
   t.like(decision.events[0], { type: 'LoginRefused', hsmReturn: 163 })
   t.is(refusalOf(decision), 'CKR_PIN_INCORRECT')
 })
 
-test('an unknown name is a fact with code 157', (t) => {
+test('an unknown username is logged with code 157', (t) => {
   const decision = decideLogin(active(), loginAs('mallory' as Username, 'crypto-user'), undefined)
   t.like(decision.events[0], { type: 'LoginRefused', hsmReturn: 157 })
 })
@@ -116,14 +116,14 @@ test('a user is not found under another role', (t) => {
   t.is(refusalOf(decideLogin(active(), loginAs(alice, 'admin'), undefined)), 'CKR_PIN_INCORRECT')
 })
 
-test('the sixth wrong password in a row locks a user, and then the right one does not help', (t) => {
+test('the sixth consecutive wrong password locks a user, even for the correct password', (t) => {
   const five = active(...wrongLogins(5)).users.get(alice)
   t.false(five !== undefined && isLocked(five))
   const locked = active(...wrongLogins(6))
   t.is(refusalOf(decideLogin(locked, loginAs(alice, 'crypto-user'), verdict(true, alice))), 'CKR_PIN_LOCKED')
 })
 
-test('an admin unlocks a user by a new password', (t) => {
+test('an admin unlocks a user by setting a new password', (t) => {
   const locked = active(...wrongLogins(6))
   const changed = decideChangePassword(
     locked,
@@ -135,12 +135,12 @@ test('an admin unlocks a user by a new password', (t) => {
   t.false(user !== undefined && isLocked(user))
 })
 
-test('a password that was changed during its check logs nobody in', (t) => {
+test('a login is refused if the password changed during its check', (t) => {
   const decision = decideLogin(active(), loginAs(alice, 'crypto-user'), { matches: true, verifier: text('old') })
   t.is(refusalOf(decision), 'CKR_PIN_INCORRECT')
 })
 
-test('only admins create users, and a name only once', (t) => {
+test('only admins create users, and usernames are unique', (t) => {
   const carol = { commandId: command('c'), username: 'carol' as Username, role: 'crypto-user' } as const
   t.deepEqual(typesOf(decideCreateUser(active(), asAdmin, carol, text('v'))), ['UserCreated'])
   t.is(refusalOf(decideCreateUser(active(), as(alice), carol, text('v'))), 'CKR_USER_NOT_LOGGED_IN')
@@ -156,7 +156,7 @@ test('a retried command adds no second fact', (t) => {
   t.true(E.isRight(decision.reply))
 })
 
-test('neither the last admin, nor an owner of keys, nor who is logged in is deleted', (t) => {
+test('the last admin, key owners and the logged-in user cannot be deleted', (t) => {
   const remove = (
     state: ReturnType<typeof active>,
     username: Username,
@@ -179,7 +179,7 @@ test('crypto users change their own password and no other', (t) => {
   t.is(change(bob), 'CKR_USER_NOT_LOGGED_IN')
 })
 
-test('a key that was generated answers a retry with the same handle', (t) => {
+test('a retried key generation returns the same handle', (t) => {
   const generate = { caller: as(alice), commandId: command('generate-9'), volatile: NO_SESSION_KEYS }
   const first = decideGenerateKey(active(), generate, record(9, alice))
   const retry = decideGenerateKey(active(...first.events), generate, record(77, alice))
@@ -189,7 +189,7 @@ test('a key that was generated answers a retry with the same handle', (t) => {
 const ONE_SECRET = oneKey('CKO_SECRET_KEY')
 const { keysMax: KEYS_MAX, asymmetricKeysMax: ASYMMETRIC_KEYS_MAX } = TYPE_RULES['hsm2m.medium']
 
-test('quotas bind the making of keys, session keys counted', (t) => {
+test('key quotas limit creation, and count session keys', (t) => {
   const state = active()
   t.is(creationRefusal(state, as(alice), { keys: KEYS_MAX - 1, asymmetric: 0 }, ONE_SECRET), undefined)
   t.is(creationRefusal(state, as(alice), { keys: KEYS_MAX - 1, asymmetric: 0 }, ONE_PAIR)?._tag, 'CKR_DEVICE_MEMORY')
@@ -213,7 +213,7 @@ test('a key is deleted by its owner, and by nobody else', (t) => {
   t.is(refusalOf(decideDestroyKey(state, asAdmin, command('x'), tombstone(9))), 'CKR_USER_NOT_LOGGED_IN')
 })
 
-test('deleting a key again answers the tombstone that stands, and adds nothing', (t) => {
+test('deleting a key again returns the existing tombstone and adds no event', (t) => {
   const state = active(generated(record(9, alice)))
   const first = decideDestroyKey(state, as(alice), command('x'), tombstone(9))
   const after = active(generated(record(9, alice)), ...first.events)
@@ -221,20 +221,20 @@ test('deleting a key again answers the tombstone that stands, and adds nothing',
   t.deepEqual(again, { events: [], reply: E.right(tombstone(9)) })
 })
 
-test('a copy of a key leaves the HSM only for those who see it', (t) => {
+test('only users who can see a key may extract a replica of it', (t) => {
   const state = active(generated(record(9, alice)))
   t.deepEqual(typesOf(decideExtractKey(state, as(alice), 9 as never)), ['KeyExtracted'])
   t.is(refusalOf(decideExtractKey(state, as(bob), 9 as never)), 'CKR_OBJECT_HANDLE_INVALID')
 })
 
-test('a zeroised HSM holds no key, no user and nothing to open them with', (t) => {
+test('a zeroized HSM has no keys, no users and no masking key', (t) => {
   const after = active(generated(record(9, alice)), { type: 'HsmZeroized' })
   t.is(after.phase, 'ZEROIZED')
   t.is(after.keys.size + after.users.size, 0)
   t.is(after.sealedMaskingKey, undefined)
 })
 
-test('a snapshot is read back as the state it was', (t) => {
+test('a snapshot decodes to the original state', (t) => {
   const state = active(generated(record(9, alice)), {
     type: 'KeyDeleted',
     source: 'client',
@@ -248,7 +248,7 @@ test('a snapshot is read back as the state it was', (t) => {
   t.is(readHsmSnapshot('{}'), undefined)
 })
 
-test('an account that does not exist is not the one of the same name: its refusals lock nobody', (t) => {
+test('logins refused for an unknown account do not lock a user with the same name', (t) => {
   const mistaken = Array.from({ length: 9 }, () => ({
     type: 'LoginRefused' as const,
     session: SESSION,
@@ -259,7 +259,7 @@ test('an account that does not exist is not the one of the same name: its refusa
   t.is(active(...mistaken).users.get(alice)?.failures, 0)
 })
 
-test('a command id that belongs to another kind of command does nothing, and does not say that it did', (t) => {
+test('a command id that belongs to another kind of command is refused', (t) => {
   const taken = command('create-alice')
   const user = { commandId: taken, username: alice, role: 'crypto-user' } as const
   t.is(refusalOf(decideDeleteUser(active(), asAdmin, user, false)), 'CKR_ARGUMENTS_BAD')
@@ -268,7 +268,7 @@ test('a command id that belongs to another kind of command does nothing, and doe
   t.is(refusalOf(decideGenerateKey(active(), key, record(9, alice))), 'CKR_ARGUMENTS_BAD')
 })
 
-test('nobody copies a key without being logged in, not even a public one', (t) => {
+test('extracting a replica needs a login, even for a public key', (t) => {
   const { fixed } = record(9, alice)
   const state = active(generated(record(9, alice, { fixed: { ...fixed, CKA_CLASS: 'CKO_PUBLIC_KEY' } })))
   t.is(refusalOf(decideExtractKey(state, nobody, 9 as never)), 'CKR_USER_NOT_LOGGED_IN')

@@ -50,7 +50,7 @@ const taken: Readonly<Record<string, ReadonlyArray<HsmEvent>>> = {
   'a backup': [{ ...copied, source: 'backup' }],
 }
 for (const [what, events] of Object.entries(taken)) {
-  test(`limited-write mode takes ${what}`, (t) => {
+  test(`limited-write mode allows ${what}`, (t) => {
     const decision = { events, reply: E.right('done') }
     t.is(inLimitedWrite(decision), decision)
   })

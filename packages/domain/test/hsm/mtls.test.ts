@@ -19,7 +19,7 @@ const first = register('one').events
 const both = [...first, ...register('two', ...first).events]
 const level = (wanted: 'none' | 'cluster') => ({ commandId: command(wanted), level: wanted })
 
-test('an HSM trusts by two anchors, each with the lowest reference that is free', (t) => {
+test('an HSM stores up to two trust anchors, each under the lowest free reference', (t) => {
   t.deepEqual(mtlsPolicyOf(active(...both)).anchors, [
     { reference: 1, certificate: 'one' },
     { reference: 2, certificate: 'two' },
@@ -29,13 +29,13 @@ test('an HSM trusts by two anchors, each with the lowest reference that is free'
   t.deepEqual(register('three', ...both, ...gone.events).reply, E.right(1))
 })
 
-test('registering or deregistering again where it is done already adds nothing', (t) => {
+test('repeating a registration or deregistration adds no event', (t) => {
   t.deepEqual(register('two', ...both), { events: [], reply: E.right(2) })
   const absent = decideDeregisterTrustAnchor(active(), asAdmin, { commandId: command('x'), reference: 1 })
   t.deepEqual(absent, { events: [], reply: E.right(undefined) })
 })
 
-test('mTLS is enforced by the user admin, who uses it himself, and then the last anchor stays', (t) => {
+test('only the user admin on an mTLS connection can enforce mTLS, which then protects the last anchor', (t) => {
   const state = active(...first)
   const eve = { session: SESSION, user: { username: 'eve' as Username, role: 'admin' as const } }
   t.regex(messageOf(decideSetMtlsLevel(state, eve, level('cluster'), true)), /Only the user admin/)

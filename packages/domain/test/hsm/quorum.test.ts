@@ -62,7 +62,7 @@ const set = (state: HsmState, service: AdminService, value: number, caller = asA
 
 const carol = { commandId: command('carol'), username: 'carol' as Username, role: 'crypto-user' } as const
 
-test('while two must approve, nobody creates or deletes users, or changes the password of others, alone', (t) => {
+test('with a quorum of two, one admin cannot create or delete users or change their passwords', (t) => {
   const state = active(...admins, valueSet('user', 2))
   const deletion = { commandId: command('x'), username: bob, role: 'crypto-user' } as const
   const decisions = (caller: Caller) => [
@@ -78,7 +78,7 @@ test('while two must approve, nobody creates or deletes users, or changes the pa
   }
 })
 
-test('everybody changes his own password, whoever must approve what else', (t) => {
+test('users change their own password without quorum approval', (t) => {
   const state = active(...admins, valueSet('user', 2))
   const own = { commandId: command('x'), username: alice, role: 'crypto-user' } as const
   const decision = decideChangePassword(state, as(alice), own, text('v'))
@@ -86,20 +86,20 @@ test('everybody changes his own password, whoever must approve what else', (t) =
   t.is(decision.uses, undefined)
 })
 
-test('a command that was approved and done is answered again without an approval', (t) => {
+test('retrying an approved command needs no second approval', (t) => {
   const state = active(...admins, valueSet('user', 2))
   const first = decideCreateUser(state, approved(asAdmin, USER), carol, text('v'))
   const after = active(...admins, valueSet('user', 2), ...first.events)
   t.deepEqual(decideCreateUser(after, asAdmin, carol, text('v')), { events: [], reply: E.right(undefined) })
 })
 
-test('the first value of each service is set by any admin, as in the example of AWS', (t) => {
+test("any admin can set the first quorum value of a service, as in AWS's example", (t) => {
   t.is(messageOf(set(active(...admins), 'user', 2)), 'done')
   t.is(messageOf(set(active(...admins, valueSet('user', 2)), 'quorum', 2)), 'done')
   t.is(messageOf(set(active(...admins), 'user', 2, as(alice))), 'Only an admin may do this.')
 })
 
-test('no value is above eight, or above the number of admins', (t) => {
+test('a quorum value cannot exceed eight or the number of admins', (t) => {
   const invalid = 'Invalid quorum value provided.'
   for (const value of [0, 4, 1.5]) t.is(messageOf(set(active(...admins), 'user', value)), invalid)
   const crowd = Array.from({ length: 10 }, (_, i) => created(`admin${i}` as Username, 'admin'))
@@ -107,7 +107,7 @@ test('no value is above eight, or above the number of admins', (t) => {
   t.is(messageOf(set(active(...crowd), 'user', 9)), invalid)
 })
 
-test('a value that was set changes with a token of the service quorum, which must have a value first', (t) => {
+test('changing a quorum value needs a token of the quorum service, which must have a value first', (t) => {
   const userOnly = active(...admins, valueSet('user', 2))
   t.is(messageOf(set(userOnly, 'user', 1)), REQUIRED)
   const both = active(...admins, valueSet('user', 2), valueSet('quorum', 2))
@@ -118,7 +118,7 @@ test('a value that was set changes with a token of the service quorum, which mus
   t.deepEqual(decision.uses, QUORUM)
 })
 
-test('once quorum has a value, no service asks for more approvals than it', (t) => {
+test('once the quorum service has a value, no other service may exceed it', (t) => {
   const invalid = 'Invalid quorum value provided.'
   const both = active(...admins, valueSet('user', 2), valueSet('quorum', 2))
   const caller = approved(asAdmin, QUORUM)
@@ -128,7 +128,7 @@ test('once quorum has a value, no service asks for more approvals than it', (t) 
   t.is(messageOf(set(active(...admins, valueSet('user', 3)), 'quorum', 2)), invalid)
 })
 
-test('an admin has one token for a service, and none where nobody must approve', (t) => {
+test('an admin gets one token for each service, and none for a service without quorum', (t) => {
   const wish = { service: 'user', key: undefined, held: { count: 0, services: [] } } as const
   const state = active(...admins, valueSet('user', 2))
   t.regex(messageOf(decideIssueToken(active(), asAdmin, wish)), /nobody needs to approve/)
@@ -140,7 +140,7 @@ test('an admin has one token for a service, and none where nobody must approve',
   t.regex(messageOf(decideIssueToken(state, asAdmin, full)), /at most 1024/)
 })
 
-test('timeouts are whole seconds, and what is left out stays', (t) => {
+test('token timeouts are whole seconds, and omitted timeouts stay unchanged', (t) => {
   const decision = decideSetTokenTimeouts(active(), asAdmin, { commandId: command('x'), generated: 900 })
   t.deepEqual(quorumPolicyOf(active(...decision.events)).timeouts, { generated: 900, approved: 600 })
   t.regex(
@@ -166,7 +166,7 @@ const withPassword = (state: HsmState, change?: SignerChange) =>
 const signerAfter = (before: ReadonlyArray<HsmEvent>, change?: SignerChange) =>
   active(...before, ...withPassword(active(...before), change).events).users.get(alice)?.signer
 
-test('one key serves quorum and MFA, and a new password ends MFA with both', (t) => {
+test('one key serves quorum and MFA, and a new password removes both', (t) => {
   t.deepEqual(active(...registered()).users.get(alice)?.signer, { publicKey: KEY, mfa: false })
   const enrolled = withPassword(active(), { publicKey: KEY }).events
   t.deepEqual(active(...enrolled).users.get(alice)?.signer, { publicKey: KEY, mfa: true })
@@ -175,12 +175,12 @@ test('one key serves quorum and MFA, and a new password ends MFA with both', (t)
   t.is(active(...enrolled, ...plain.events).users.get(alice)?.signer, undefined)
 })
 
-test('who only approves goes on with that under a new password, unless he leaves', (t) => {
+test('a quorum-only key survives a password change unless the user opts out', (t) => {
   t.deepEqual(signerAfter(registered()), { publicKey: KEY, mfa: false })
   t.is(signerAfter(registered(), { leavesQuorum: true }), undefined)
 })
 
-test('another key than the one that approves is taken for MFA only when it is to change both', (t) => {
+test('an MFA key that differs from the quorum key is accepted only if it replaces both', (t) => {
   t.regex(messageOf(withPassword(active(...registered()), { publicKey: OTHER_KEY })), /approves with another key/)
   const both = { publicKey: OTHER_KEY, changesQuorum: true }
   t.deepEqual(signerAfter(registered(), both), { publicKey: OTHER_KEY, mfa: true })
@@ -211,14 +211,14 @@ test('a key with quorum values is changed and shared when its users have approve
   t.deepEqual(decision.uses, approval)
 })
 
-test('the values of a key are two to eight, and no more than it has users', (t) => {
+test("a key's quorum values are between two and eight, and at most its number of users", (t) => {
   t.is(keyQuorumRefusal({ manage: 2, use: 2 }, 2), undefined)
   t.is(keyQuorumRefusal({ manage: 3, use: 4 }, 3)?.message, 'Invalid quorum value provided.')
   t.is(keyQuorumRefusal({ manage: 9, use: 2 }, 20)?.message, 'Invalid quorum value provided.')
   t.regex(keyQuorumRefusal({ manage: 2, use: 0 }, 2)?.message ?? '', /must be set to a value greater than 1$/)
 })
 
-test('quorum values and signing keys are in a snapshot', (t) => {
+test('snapshots include quorum values and signing keys', (t) => {
   const state = active(...admins, valueSet('user', 2), ...registered(), guarded)
   const written = canonicalHsmState(state)
   const restored = readHsmSnapshot(written)

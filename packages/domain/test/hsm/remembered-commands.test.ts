@@ -22,7 +22,7 @@ const MANY = 3 * REMEMBERED_COMMANDS_MAX + 7
 const all = Array.from({ length: MANY }, (_, id) => id)
 const newest = all.slice(-REMEMBERED_COMMANDS_MAX)
 
-test('of many finished commands the newest are remembered, in their order', (t) => {
+test('only the newest finished commands are remembered, in order', (t) => {
   t.deepEqual(
     remembered(...all),
     newest.map((id) => `command-${id}`),

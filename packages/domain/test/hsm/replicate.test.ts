@@ -17,7 +17,7 @@ import { active, admin, alice, as, asAdmin, bob, command, provisioned, record, s
 
 const replica: UserRecord = { username: alice, role: 'crypto-user', verifier: text('verifier from afar'), failures: 2 }
 
-test('a replicated user is the account of the other cluster, once for each command', (t) => {
+test("a replicated user equals the other cluster's account, and a retry adds no event", (t) => {
   const state = active()
   const decision = decideReplicateUser(state, asAdmin, command('replicate'), replica)
   t.deepEqual(decision.reply, E.right(undefined))
@@ -30,14 +30,14 @@ test('a replicated user is the account of the other cluster, once for each comma
   })
 })
 
-test('admins alone take users along, under the role that they have', (t) => {
+test('only admins replicate users, and the role must match', (t) => {
   const state = active()
   t.true(E.isRight(replicableUser(state, asAdmin, alice, 'crypto-user')))
   t.true(E.isLeft(replicableUser(state, asAdmin, alice, 'admin')))
   t.true(E.isLeft(replicableUser(state, as(alice), alice, 'crypto-user')))
 })
 
-test('a key comes for its owner or an admin, and only where all its users are', (t) => {
+test('the owner or an admin can replicate a key, provided that all of its users exist', (t) => {
   const state = active()
   t.is(adoptionRefusal(state, as(alice), record(1, alice)), undefined)
   t.is(adoptionRefusal(state, asAdmin, record(1, alice)), undefined)
@@ -47,7 +47,7 @@ test('a key comes for its owner or an admin, and only where all its users are', 
   t.regex(adoptionRefusal(state, asAdmin, record(1, admin))?.message ?? '', /crypto user admin does not exist/)
 })
 
-test('version 1 of the fact is read for ever, and audited as the creation of a user', (t) => {
+test('version 1 of UserReplicated is decoded, and audited as the creation of a user', (t) => {
   const stored = {
     at: 1779008401295000,
     type: 'UserReplicated',

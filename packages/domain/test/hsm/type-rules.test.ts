@@ -51,8 +51,8 @@ test('an hsm1.medium holds 3,300 keys, an hsm2m.medium 16,666', (t) => {
   t.is(withKeys('hsm2m.medium', 16_666), 'CKR_DEVICE_MEMORY')
 })
 
-test('an hsm1.medium has 250 users', (t) => {
-  // Beside them the first admin, alice and the appliance user.
+test('an hsm1.medium is limited to 250 users', (t) => {
+  // The first admin, alice and the appliance user count too.
   const added = TYPES.map((type) => {
     const command_ = { commandId: command('one more'), username: 'last' as Username, role: 'crypto-user' } as const
     return refusalOf(decideCreateUser(hsmOf(type, ...users(247)), asAdmin, command_, text('v')))
@@ -62,7 +62,7 @@ test('an hsm1.medium has 250 users', (t) => {
 
 for (const attributes of [{ CKA_ID: text('id') }, { CKA_DERIVE: true }, { CKA_EXTRACTABLE: false }] as const) {
   const [name = ''] = Object.keys(attributes)
-  test(`${name} stays as it was made on an hsm1.medium`, (t) => {
+  test(`${name} cannot be changed on an hsm1.medium`, (t) => {
     const change: { attributes: Partial<MutableAttributes> } = { attributes }
     const changed = TYPES.map((type) => {
       const wish = { caller: as(alice), commandId: command('c'), handle: 9 as KeyHandle, change }
@@ -89,7 +89,7 @@ test('an hsm1.medium has no ML-DSA keys', (t) => {
   )
 })
 
-test('an hsm1.medium has no mTLS, nor a quorum for it', (t) => {
+test('an hsm1.medium supports neither mTLS nor its quorum service', (t) => {
   const anchors = TYPES.map((type) => {
     const wish = { commandId: command('anchor'), certificate: 'PEM' }
     return refusalOf(decideRegisterTrustAnchor(hsmOf(type), asAdmin, wish))

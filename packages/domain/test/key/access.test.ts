@@ -24,22 +24,22 @@ const admin = { username: 'admin', role: 'admin' }
 const WORK: ReadonlyArray<KeyFunction> = ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap']
 const ALL: ReadonlyArray<KeyFunction> = [...WORK, 'derive', 'extract', 'modify', 'delete', 'read']
 
-test('an owner does everything', (t) => {
+test('the owner may do everything with a key', (t) => {
   for (const wanted of ALL) t.is(mayUse(key(), owner, wanted), undefined)
 })
 
-test('who shares a key works with it and reads it', (t) => {
+test('a user with a share may use and read the key', (t) => {
   for (const wanted of [...WORK, 'read'] as const) t.is(mayUse(key(), friend, wanted), undefined)
 })
 
-test('who shares a key does not derive from, hand out, change or delete it', (t) => {
+test('a user with a share may not derive from, export, change or delete the key', (t) => {
   t.is(mayUse(key(), friend, 'derive')?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
   t.is(mayUse(key(), friend, 'extract')?._tag, 'CKR_KEY_NOT_WRAPPABLE')
   t.is(mayUse(key(), friend, 'modify')?._tag, 'CKR_ACTION_PROHIBITED')
   t.is(mayUse(key(), friend, 'delete')?._tag, 'CKR_ACTION_PROHIBITED')
 })
 
-test('to strangers, and to those who share it no longer, the key is not there', (t) => {
+test('a key is hidden from users without a share or with a revoked share', (t) => {
   for (const user of [stranger, former]) {
     for (const wanted of [...WORK, 'derive', 'extract'] as const) {
       t.is(mayUse(key(), user, wanted)?._tag, 'CKR_KEY_HANDLE_INVALID')
@@ -50,7 +50,7 @@ test('to strangers, and to those who share it no longer, the key is not there', 
   }
 })
 
-test('a user whose name is that of an object member shares nothing', (t) => {
+test('a username that equals an Object member name grants no share', (t) => {
   for (const name of ['__proto__', 'constructor']) t.is(visibility(key(), cryptoUser(name)), 'none')
 })
 
@@ -69,7 +69,7 @@ test('a flag that is not set forbids its use, even to the owner', (t) => {
   }
 })
 
-test('keys protect themselves against being handed out, changed and deleted', (t) => {
+test("a key's attributes can forbid its export, modification and deletion", (t) => {
   t.is(mayUse(key({ CKA_EXTRACTABLE: false }), owner, 'extract')?._tag, 'CKR_KEY_UNEXTRACTABLE')
   t.is(mayUse(key({ CKA_MODIFIABLE: false }), owner, 'modify')?._tag, 'CKR_ACTION_PROHIBITED')
   t.is(mayUse(key({ CKA_DESTROYABLE: false }), owner, 'delete')?._tag, 'CKR_ACTION_PROHIBITED')
@@ -84,7 +84,7 @@ test('public keys are seen by all and used by every crypto user, but belong to t
   t.is(mayUse(publicKey(), owner, 'delete'), undefined)
 })
 
-test('nothing is done with a key before login', (t) => {
+test('no key can be used before login', (t) => {
   for (const each of [key(), publicKey()]) t.is(mayUse(each, undefined, 'verify')?._tag, 'CKR_USER_NOT_LOGGED_IN')
   t.is(mayUse(key(), undefined, 'read')?._tag, 'CKR_OBJECT_HANDLE_INVALID')
 })
@@ -109,7 +109,7 @@ test('only admins trust keys', (t) => {
   t.is(mayTrust(key(), stranger)?._tag, 'CKR_OBJECT_HANDLE_INVALID')
 })
 
-test('a key that is to be wrapped with trusted keys only is not wrapped with others', (t) => {
+test('a wrap-with-trusted key cannot be wrapped with an untrusted key', (t) => {
   const payload = key({ CKA_WRAP_WITH_TRUSTED: true })
   t.is(mayWrapWith(payload, key())?._tag, 'CKR_KEY_NOT_WRAPPABLE')
   t.is(mayWrapWith(payload, key({ CKA_TRUSTED: true })), undefined)

@@ -29,7 +29,7 @@ const right = <A>(result: E.Either<Rejection, A>): A => {
 }
 const codeOf = <A>(result: E.Either<Rejection, A>) => (E.isLeft(result) ? result.left._tag : 'made')
 
-test('a key from outside can do nothing that was not asked for, and says where it came from', (t) => {
+test('an imported key has only the requested uses, and its attributes record its origin', (t) => {
   for (const { fixed, mutable } of [right(importedKey(AES)), right(unwrappedKey(AES, base))]) {
     t.like(fixed, {
       CKA_LOCAL: false,
@@ -42,7 +42,7 @@ test('a key from outside can do nothing that was not asked for, and says where i
   }
 })
 
-test('a template names the kind of key, and one that can come that way', (t) => {
+test('a template must name a kind of key that the route supports', (t) => {
   for (const make of [importedKey, (template: KeyTemplate) => unwrappedKey(template, base)]) {
     t.is(codeOf(make({ CKA_KEY_TYPE: 'CKK_AES' })), 'CKR_TEMPLATE_INCOMPLETE')
     t.is(codeOf(make({ CKA_CLASS: 'CKO_SECRET_KEY' })), 'CKR_TEMPLATE_INCOMPLETE')
@@ -57,7 +57,7 @@ test('a template names the kind of key, and one that can come that way', (t) => 
   t.is(codeOf(unwrappedKey(publicKey, base)), 'CKR_TEMPLATE_INCONSISTENT')
 })
 
-test('what an unwrapping key prescribes holds for what it unwraps, and is not contradicted', (t) => {
+test('an unwrap template applies to the unwrapped key, and conflicting values are refused', (t) => {
   const strict = under({ CKA_EXTRACTABLE: false, CKA_WRAP_WITH_TRUSTED: true })
   t.like(right(unwrappedKey(AES, strict)).mutable, { CKA_EXTRACTABLE: false, CKA_WRAP_WITH_TRUSTED: true })
   t.is(codeOf(unwrappedKey({ ...AES, CKA_EXTRACTABLE: false }, strict)), 'made')
@@ -65,7 +65,7 @@ test('what an unwrapping key prescribes holds for what it unwraps, and is not co
   t.is(codeOf(unwrappedKey(AES, under({ CKA_TRUSTED: true }))), 'CKR_ATTRIBUTE_READ_ONLY')
 })
 
-test('a derived key is sensitive, as long as asked for, and no more secret than its base', (t) => {
+test("a derived key is sensitive, has the requested length, and inherits its base key's secrecy history", (t) => {
   const key = right(derivedKey({ ...AES, CKA_VALUE_LEN: 16 }, base))
   t.is(key.lengthBytes, 16)
   t.like(key.fixed, { CKA_LOCAL: true, CKA_SENSITIVE: true, CKA_ALWAYS_SENSITIVE: true, CKA_NEVER_EXTRACTABLE: false })
@@ -77,7 +77,7 @@ test('a derived key is sensitive, as long as asked for, and no more secret than 
   t.is(right(derivedKey({ ...AES, CKA_KEY_TYPE: 'CKK_DES3' }, base)).lengthBytes, 24)
 })
 
-test('a copy takes over what it does not change, and never what an admin gave', (t) => {
+test('a copy inherits unchanged attributes, except CKA_TRUSTED', (t) => {
   const trusted: NewKey = { ...base, mutable: { ...base.mutable, CKA_TRUSTED: true } }
   const label = toBase64(utf8Bytes('copy'))
   const copy = right(copiedKey(trusted, { CKA_TOKEN: false, CKA_LABEL: label, CKA_SIGN: false }))
@@ -104,7 +104,7 @@ const changes: fc.Arbitrary<KeyTemplate> = fc.record(
 )
 
 testProp(
-  'no template makes a copy that may more than its original could be changed to',
+  'no template gives a copy attributes that its original could not be changed to',
   [keyRecord, changes],
   (t, original, template) => {
     const copy = copiedKey(original, template)

@@ -8,7 +8,7 @@ import { alice, record, stampAt } from '../hsm/samples.ts'
 const sharesOf = (names: ReadonlyArray<string>) =>
   Object.fromEntries(names.map((name, i) => [name, { shared: true, stamp: stampAt(i + 1) }]))
 
-test('a share is read back whatever the user is called', (t) => {
+test('a share is decoded for any username', (t) => {
   const written = record(9, alice, {
     shares: sharesOf(['bob', '__proto__', 'constructor', 'tostring']),
     seen: { 'hsm-aaaaaaaaaaa': stampAt(4) },
@@ -20,7 +20,7 @@ test('a share is read back whatever the user is called', (t) => {
   t.deepEqual(sharedWith(read.right) as ReadonlyArray<string>, ['__proto__', 'bob', 'constructor', 'tostring'])
 })
 
-test('what is no stamp is no record', (t) => {
+test('a record with an invalid stamp is refused', (t) => {
   const broken = { ...record(9, alice), seen: { 'hsm-aaaaaaaaaaa': 'yesterday' as Stamp } }
   t.true(E.isLeft(KeyRecord.decode(JSON.parse(JSON.stringify(broken)))))
 })

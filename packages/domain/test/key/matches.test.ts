@@ -18,11 +18,11 @@ test('every attribute that the filter names must be equal', (t) => {
   t.false(matches({ CKA_SIGN: false }, attributes))
 })
 
-test('an attribute that the key does not have matches nothing, not even empty', (t) => {
+test('a missing attribute matches no filter value, not even an empty one', (t) => {
   t.false(matches({ CKA_MODULUS: toBase64(new Uint8Array(0)) }, attributes))
   t.false(matches({ CKA_MODULUS_BITS: 0 }, attributes))
 })
 
-test('an empty value is a value', (t) => {
+test('an empty attribute value matches an empty filter value', (t) => {
   t.true(matches({ CKA_ID: toBase64(new Uint8Array(0)) }, attributes))
 })

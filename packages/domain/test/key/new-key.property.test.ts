@@ -8,7 +8,7 @@ const mode = fc.constantFrom('FIPS', 'NON_FIPS')
 const secretMechanism = fc.constantFrom(CKM.CKM_AES_KEY_GEN, CKM.CKM_GENERIC_SECRET_KEY_GEN, CKM.CKM_ECDSA)
 const pairMechanism = fc.constantFrom(CKM.CKM_EC_KEY_PAIR_GEN, CKM.CKM_RSA_PKCS_KEY_PAIR_GEN, CKM.CKM_AES_CBC)
 
-const isSound = ({ fixed, mutable }: NewKey): boolean =>
+const isConsistent = ({ fixed, mutable }: NewKey): boolean =>
   FixedAttributes.is(fixed) &&
   MutableAttributes.is(mutable) &&
   fixed.CKA_ALWAYS_SENSITIVE === fixed.CKA_SENSITIVE &&
@@ -18,21 +18,23 @@ const isSound = ({ fixed, mutable }: NewKey): boolean =>
   (fixed.CKA_CLASS !== 'CKO_PRIVATE_KEY' || fixed.CKA_SENSITIVE)
 
 testProp(
-  'no template makes an unsound secret key',
+  'no template produces an inconsistent secret key',
   [keyTemplate, secretMechanism, mode],
   (t, template, type, where) => {
     const made = newSecretKey(template, type, where)
-    t.true(E.isLeft(made) ? made.left._tag.startsWith('CKR_') : isSound(made.right))
+    t.true(E.isLeft(made) ? made.left._tag.startsWith('CKR_') : isConsistent(made.right))
   },
 )
 
 testProp(
-  'no templates make an unsound pair',
+  'no templates produce an inconsistent key pair',
   [keyTemplate, keyTemplate, pairMechanism, mode],
   (t, publicTemplate, privateTemplate, type, where) => {
     const made = newKeyPair(publicTemplate, privateTemplate, type, where)
     t.true(
-      E.isLeft(made) ? made.left._tag.startsWith('CKR_') : isSound(made.right.public) && isSound(made.right.private),
+      E.isLeft(made)
+        ? made.left._tag.startsWith('CKR_')
+        : isConsistent(made.right.public) && isConsistent(made.right.private),
     )
   },
 )

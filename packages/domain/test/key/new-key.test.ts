@@ -57,17 +57,17 @@ test('an AES key gets the defaults of C_GenerateKey', (t) => {
   })
 })
 
-test('a key that may never leave is never extractable', (t) => {
+test('a key generated as non-extractable has CKA_NEVER_EXTRACTABLE', (t) => {
   const { fixed, mutable } = right(aes({ CKA_EXTRACTABLE: false }))
   t.false(mutable.CKA_EXTRACTABLE)
   t.true(fixed.CKA_NEVER_EXTRACTABLE)
 })
 
-test('a secret key that is not sensitive was never always so', (t) => {
+test('a non-sensitive secret key has CKA_ALWAYS_SENSITIVE false', (t) => {
   t.false(right(aes({ CKA_SENSITIVE: false })).fixed.CKA_ALWAYS_SENSITIVE)
 })
 
-test('what pkcs11-tool sends makes an AES key, private all the same', (t) => {
+test("pkcs11-tool's template generates an AES key that is still private", (t) => {
   const template: KeyTemplate = {
     CKA_CLASS: 'CKO_SECRET_KEY',
     CKA_TOKEN: true,
@@ -102,14 +102,14 @@ test('generic secrets have 1 to 800 bytes', (t) => {
   t.is(refusalOf(secret({ CKA_VALUE_LEN: 1.5 })), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('a length, curve, modulus size or exponent that is missing leaves the template incomplete', (t) => {
+test('a template without a length, curve, modulus size or exponent is incomplete', (t) => {
   t.is(refusalOf(secret({})), 'CKR_TEMPLATE_INCOMPLETE')
   t.is(refusalOf(ec({})), 'CKR_TEMPLATE_INCOMPLETE')
   t.is(refusalOf(rsa({ CKA_MODULUS_BITS: 2048 })), 'CKR_TEMPLATE_INCOMPLETE')
   t.is(refusalOf(rsa({ CKA_PUBLIC_EXPONENT: bytes(1, 0, 1) })), 'CKR_TEMPLATE_INCOMPLETE')
 })
 
-test('a mechanism that makes no keys, or other ones, is invalid', (t) => {
+test('a mechanism that generates no keys, or another kind of key, is invalid', (t) => {
   const made = { CKA_VALUE_LEN: 32 }
   t.is(refusalOf(newSecretKey(made, CKM.CKM_ECDSA, 'FIPS')), 'CKR_MECHANISM_INVALID')
   t.is(refusalOf(newSecretKey(made, CKM.CKM_EC_KEY_PAIR_GEN, 'FIPS')), 'CKR_MECHANISM_INVALID')
@@ -123,26 +123,26 @@ test('class and type must be those of the mechanism', (t) => {
   t.is(refusalOf(ec(p256, { CKA_KEY_TYPE: 'CKK_RSA' })), 'CKR_TEMPLATE_INCONSISTENT')
 })
 
-test('what the HSM computes is read-only', (t) => {
+test('attributes that the HSM computes are read-only', (t) => {
   t.is(refusalOf(aes({ CKA_LOCAL: true })), 'CKR_ATTRIBUTE_READ_ONLY')
   t.is(refusalOf(aes({ CKA_ALWAYS_SENSITIVE: true })), 'CKR_ATTRIBUTE_READ_ONLY')
   t.is(refusalOf(ec(p256, { CKA_NEVER_EXTRACTABLE: true })), 'CKR_ATTRIBUTE_READ_ONLY')
   t.is(refusalOf(ec({ ...p256, CKA_CHECK_VALUE: zeros(3) })), 'CKR_ATTRIBUTE_READ_ONLY')
 })
 
-test('nobody makes a key trusted', (t) => {
+test('a key cannot be generated as trusted', (t) => {
   t.is(refusalOf(aes({ CKA_TRUSTED: true })), 'CKR_ATTRIBUTE_READ_ONLY')
   t.is(refusalOf(aes({ CKA_TRUSTED: false })), 'made')
 })
 
-test('a use that does not fit the kind of key is inconsistent, its absence is not', (t) => {
+test('a usage flag that does not fit the kind of key is inconsistent only if it is true', (t) => {
   t.is(refusalOf(ec({ ...p256, CKA_SIGN: true })), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(refusalOf(ec({ ...p256, CKA_SIGN: false })), 'made')
   t.is(refusalOf(ec(p256, { CKA_VERIFY: true })), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(refusalOf(secret({ CKA_VALUE_LEN: 32, CKA_WRAP: true })), 'CKR_TEMPLATE_INCONSISTENT')
 })
 
-test('what describes another kind of value is inconsistent', (t) => {
+test('value parameters of another kind of key are inconsistent', (t) => {
   t.is(refusalOf(aes({ CKA_MODULUS_BITS: 2048 })), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(refusalOf(ec({ ...p256, CKA_VALUE_LEN: 32 })), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(refusalOf(ec({ ...p256, CKA_EC_POINT: zeros(65) })), 'CKR_TEMPLATE_INCONSISTENT')
@@ -155,7 +155,7 @@ test('labels hold 127 bytes, ids 128', (t) => {
   t.is(refusalOf(ec(p256, { CKA_ID: zeros(129) })), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('a pair is a public key for all and a sensitive private key', (t) => {
+test('a pair has a public key that everybody sees and a sensitive private key', (t) => {
   const pair = right(ec({ ...p256, CKA_TOKEN: true, CKA_VERIFY: true }, { CKA_TOKEN: true, CKA_SIGN: true }))
   t.deepEqual(pair.parameters, { _tag: 'ec', curve: 'secp256r1' })
   t.is(pair.public.fixed.CKA_CLASS, 'CKO_PUBLIC_KEY')
@@ -170,7 +170,7 @@ test('a pair is a public key for all and a sensitive private key', (t) => {
   )
 })
 
-test('a public key is as private as asked, a private key always', (t) => {
+test('a public key takes CKA_PRIVATE from its template, and a private key is always private', (t) => {
   t.true(right(ec(p256)).public.fixed.CKA_PRIVATE)
   t.false(right(ec({ ...p256, CKA_PRIVATE: false })).public.fixed.CKA_PRIVATE)
   t.true(right(ec(p256, { CKA_PRIVATE: false })).private.fixed.CKA_PRIVATE)
@@ -224,25 +224,25 @@ test('RSA exponents are odd, at least 65537 and below 2^256, leading zeros aside
   }
 })
 
-test('a private RSA template with the public numbers gives a key of no use, as on CloudHSM', (t) => {
+test('a private RSA template with the public numbers gives an unusable key, as on CloudHSM', (t) => {
   const pair = right(rsa({ ...rsa2048, CKA_VERIFY: true }, { ...rsa2048, CKA_SIGN: true, CKA_DECRYPT: true }))
   t.true(pair.public.mutable.CKA_VERIFY)
   t.false(pair.private.mutable.CKA_SIGN || pair.private.mutable.CKA_DECRYPT)
 })
 
-test('X9.31 generation makes RSA keys too, and they say so', (t) => {
+test('X9.31 generates RSA keys, and they record that mechanism', (t) => {
   const pair = right(newKeyPair(rsa2048, {}, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN, 'FIPS'))
   t.is(pair.private.fixed.CKA_KEY_GEN_MECHANISM, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN)
 })
 
-test('a pair is of token keys or of session keys', (t) => {
+test('both keys of a pair are token keys, or both are session keys', (t) => {
   t.is(refusalOf(ec({ ...p256, CKA_TOKEN: true }, { CKA_TOKEN: true })), 'made')
   t.is(refusalOf(ec(p256, {})), 'made')
   t.is(refusalOf(ec({ ...p256, CKA_TOKEN: true }, {})), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(refusalOf(ec(p256, { CKA_TOKEN: true })), 'CKR_TEMPLATE_INCONSISTENT')
 })
 
-test('templates within a template fit keys that wrap or unwrap, and are not long', (t) => {
+test('nested templates need a key that wraps or unwraps, and have a length limit', (t) => {
   const inner = toTemplateText({ CKA_EXTRACTABLE: false })
   const long = toTemplateText({ CKA_LABEL: zeros(4096) })
   t.is(right(aes({ CKA_WRAP_TEMPLATE: inner, CKA_UNWRAP_TEMPLATE: inner })).mutable.CKA_UNWRAP_TEMPLATE, inner)
@@ -252,7 +252,7 @@ test('templates within a template fit keys that wrap or unwrap, and are not long
   t.is(refusalOf(rsa(rsa2048, { CKA_UNWRAP_TEMPLATE: inner })), 'made')
 })
 
-test('3DES, Ed25519 and ML-DSA keys are for clusters that are not in FIPS mode', (t) => {
+test('3DES, Ed25519 and ML-DSA keys need a non-FIPS cluster', (t) => {
   const triple = (mode: ClusterMode) => refusalOf(newSecretKey({}, CKM.CKM_DES3_KEY_GEN, mode))
   const ed25519 = { CKA_EC_PARAMS: toBase64(ed25519Params()) }
   const edwards = (mode: ClusterMode) => refusalOf(newKeyPair(ed25519, {}, CKM.CKM_EC_KEY_PAIR_GEN, mode))

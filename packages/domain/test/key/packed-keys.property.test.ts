@@ -9,7 +9,7 @@ import { packKeys, unpackKeys } from '../../src/key/packed-keys.ts'
 const plainKeys = (count: number) =>
   Array.from({ length: count }, (_, at) => plainRecord((at + 1) as KeyHandle, `key-${at}`))
 
-testProp('packed keys come back byte for byte', [fc.array(keyRecord, { maxLength: 4 })], (t, records) => {
+testProp('packed keys unpack to identical records', [fc.array(keyRecord, { maxLength: 4 })], (t, records) => {
   t.is(canonicalJson(unpackKeys(packKeys(records)) ?? null), canonicalJson(records))
 })
 
@@ -18,7 +18,7 @@ test('keys of one kind take less than a quarter of their JSON', (t) => {
   t.true(packKeys(records).length < canonicalJson(records).length / 4)
 })
 
-test('rows of an unknown kind, of another length or with other values are refused', (t) => {
+test('rows with an unknown kind, a wrong length or invalid values are refused', (t) => {
   const packed = packKeys(plainKeys(1))
   t.is(unpackKeys(packed)?.length, 1)
   const wrong = [packed.replace('[[0,', '[[1,'), packed.replace(']]', ',""]]'), packed.replace('null,"', 'null,"?'), '']

@@ -19,14 +19,14 @@ const key = (mutable: Partial<MutableAttributes> = {}, fixed: Partial<Attributed
 })
 const wrapping = (mutable: Partial<MutableAttributes> = {}) => key({ CKA_WRAP: true, ...mutable })
 
-test('an extractable key leaves under a key that wraps', (t) => {
+test('an extractable key can be wrapped with a wrapping key', (t) => {
   t.is(wrapRefusal(key(), wrapping(), owner), undefined)
   t.is(wrapRefusal(key(), wrapping({ CKA_WRAP: false }), owner)?._tag, 'CKR_KEY_FUNCTION_NOT_PERMITTED')
   t.is(wrapRefusal(key({ CKA_EXTRACTABLE: false }), wrapping(), owner)?._tag, 'CKR_KEY_UNEXTRACTABLE')
   t.is(wrapRefusal(key({}, { CKA_CLASS: 'CKO_PUBLIC_KEY' }), wrapping(), owner)?._tag, 'CKR_KEY_NOT_WRAPPABLE')
 })
 
-test('one that wants a trusted key leaves under no other', (t) => {
+test('a wrap-with-trusted key needs a trusted wrapping key', (t) => {
   const guarded = key({ CKA_WRAP_WITH_TRUSTED: true })
   t.is(wrapRefusal(guarded, wrapping(), owner)?._tag, 'CKR_KEY_NOT_WRAPPABLE')
   t.is(wrapRefusal(guarded, wrapping({ CKA_TRUSTED: true }), owner), undefined)
@@ -40,7 +40,7 @@ test('a wrap template is matched like a search', (t) => {
   t.is(wrap({ CKA_KEY_TYPE: 'CKK_AES', CKA_SIGN: false })?._tag, 'CKR_KEY_HANDLE_INVALID')
 })
 
-test('only the value of a secret key that is neither sensitive nor unextractable is shown', (t) => {
+test("a secret key's value is readable only if the key is extractable and not sensitive", (t) => {
   const open = { CKA_SENSITIVE: false }
   t.is(revealRefusal(key({}, open), owner), undefined)
   t.is(revealRefusal(key({}, { CKA_SENSITIVE: true }), owner)?._tag, 'CKR_ATTRIBUTE_SENSITIVE')

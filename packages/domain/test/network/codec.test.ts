@@ -13,7 +13,7 @@ import {
 const golden = (name: string) => readFileSync(new URL(`../../../test/network/golden/${name}`, import.meta.url), 'utf8')
 const linesOf = (name: string) => golden(`${name}.jsonl`).trim().split('\n')
 
-/** Logs of the releases that first wrote these events, and how many types each holds. */
+/** The golden logs of the releases that introduced these events, and the number of event types in each. */
 const logs = [
   ['v1', 18],
   ['surroundings-v1', 22],
@@ -22,7 +22,7 @@ const logs = [
 for (const [name, types] of logs) {
   const lines = linesOf(name)
 
-  test(`the log ${name} is read as it was meant`, (t) => {
+  test(`the golden log ${name} folds to the recorded state`, (t) => {
     const read = lines
       .map((line) => decodeControlFact(utf8Bytes(line)))
       .flatMap((fact) => (E.isRight(fact) ? [fact.right] : []))
@@ -30,12 +30,12 @@ for (const [name, types] of logs) {
     t.is(canonicalControlPlane(read.reduce(evolveControl, emptyControlPlane)), golden(`${name}.state.txt`).trim())
   })
 
-  test(`the log ${name} holds every type of event that it is for`, (t) => {
+  test(`the golden log ${name} has every event type of its release`, (t) => {
     const found = new Set(lines.map((line) => String((JSON.parse(line) as { type: unknown }).type)))
     t.is(found.size, types)
   })
 
-  test(`today writes what the log ${name} holds`, (t) => {
+  test(`the current encoder reproduces the golden log ${name}`, (t) => {
     for (const line of lines) {
       const fact = decodeControlFact(utf8Bytes(line))
       t.is(E.isRight(fact) ? utf8Text(encodeControlFact(fact.right)) : undefined, line)

@@ -69,7 +69,7 @@ const request: fc.Arbitrary<NetworkRequest> = fc.oneof(
   of('DeleteResourceShare', { shareArn: id('arn') }),
 )
 
-/** The log that requests leave behind; a refused one leaves nothing. */
+/** The log that the requests produce. A refused request adds no events. */
 const logAfter = (requests: ReadonlyArray<readonly [AccountRegion, NetworkRequest]>): ReadonlyArray<ControlFact> => {
   const log: ControlFact[] = []
   let state = emptyControlPlane
@@ -85,7 +85,7 @@ const logAfter = (requests: ReadonlyArray<readonly [AccountRegion, NetworkReques
 }
 const history = fc.array(fc.tuple(fc.constantFrom(mine, theirs), request), { maxLength: 60, size: 'max' }).map(logAfter)
 
-testProp('nothing stands in a VPC that is not there', [history], (t, log) => {
+testProp('every resource belongs to an existing VPC', [history], (t, log) => {
   const { networks } = log.reduce(evolveControl, emptyControlPlane)
   const { vpcs = {}, subnets = {}, groups = {}, routeTables = {} } = networks ?? {}
   const all = [...Object.values(subnets), ...Object.values(groups), ...Object.values(routeTables)]
@@ -95,7 +95,7 @@ testProp('nothing stands in a VPC that is not there', [history], (t, log) => {
   )
 })
 
-testProp('a log that is written and read again folds to the same bytes', [history], (t, log) => {
+testProp('a log folds to the same state after encoding and decoding', [history], (t, log) => {
   const read = log.flatMap((fact) => {
     const decoded = decodeControlFact(encodeControlFact(fact))
     return E.isRight(decoded) ? [decoded.right] : []

@@ -6,7 +6,7 @@ import { customer, defaultOf, folded, mine, subnet, theirs, vpc } from './sample
 const clustered = folded(withFirstHsm.map(({ event }) => event))
 const { securityGroup } = createCluster
 
-test('a default VPC with a subnet in each zone is there before anybody changes anything', (t) => {
+test('a default VPC with a subnet in each zone exists from the start', (t) => {
   const networks = networksWith(emptyControlPlane, [defaultOf(mine)])
   t.deepEqual(
     usableSubnets(networks, mine).map(({ cidr, availabilityZone }) => `${availabilityZone} ${cidr}`),
@@ -27,7 +27,7 @@ test('a cluster has its security group, open to itself on TCP 2223 to 2225', (t)
   )
 })
 
-test('the group of a cluster that is made after a change is there too, and goes with the cluster', (t) => {
+test('a cluster created after a network change gets a security group, which is deleted with it', (t) => {
   const { does, plane } = customer()
   does(mine, vpc('a', '10.1.0.0/16'))
   const after = folded(
@@ -45,7 +45,7 @@ test('the group of a cluster that is made after a change is there too, and goes 
   t.is(without.networks?.groups[securityGroup], undefined)
 })
 
-test('subnets lie in their VPC, apart from each other, in a zone that there is', (t) => {
+test('a subnet must lie within its VPC, in an existing zone, without overlapping others', (t) => {
   const { does, isRefused } = customer()
   t.is(isRefused(mine, vpc('a', '10.1.0.0/8')), 'CidrUnfit')
   t.is(isRefused(mine, vpc('a', '10.1.0.1/16')), 'CidrUnfit')
@@ -57,7 +57,7 @@ test('subnets lie in their VPC, apart from each other, in a zone that there is',
   t.is(isRefused(mine, subnet('t', 'a', '10.1.0.128/25')), 'SubnetConflict')
 })
 
-test('what is in use stays: a VPC with subnets, a subnet with an HSM, a group with members', (t) => {
+test('a VPC with subnets, a subnet with an HSM and a group with members cannot be deleted', (t) => {
   const { does, isRefused } = customer(clustered)
   does(mine, vpc('a', '10.1.0.0/16'))
   does(mine, subnet('s', 'a', '10.1.0.0/24'))
@@ -69,7 +69,7 @@ test('what is in use stays: a VPC with subnets, a subnet with an HSM, a group wi
   t.is(isRefused(mine, { type: 'DeleteSecurityGroup', groupId: securityGroup }), 'ResourceInUse')
 })
 
-test('a rule is there once, and is revoked by its id or by what it says', (t) => {
+test('a rule cannot be duplicated, and is revoked by its id or its content', (t) => {
   const { does, isRefused, plane } = customer(clustered)
   const rule = { ruleId: 'sgr-1', isEgress: false, protocol: 'tcp', fromPort: 2223, toPort: 2223, peer: '10.1.0.0/16' }
   const authorize = { type: 'AuthorizeSecurityGroup', groupId: securityGroup, rules: [rule] } as const
@@ -101,7 +101,7 @@ test('a peering connection is accepted by the other side, and fails where addres
   t.is(isRefused(theirs, accept), 'PeeringStateForbids')
 })
 
-test('a subnet that is shared can be used by the other account, until it is shared no more', (t) => {
+test('another account can use a subnet only while it is shared', (t) => {
   const { does, isRefused, plane } = customer()
   does(mine, vpc('a', '10.1.0.0/16'))
   does(mine, subnet('s', 'a', '10.1.0.0/24'))
@@ -123,7 +123,7 @@ test('a subnet that is shared can be used by the other account, until it is shar
   t.is(shared(), 0)
 })
 
-test('a cluster stands in a subnet that somebody made, and its HSM has an address of it', (t) => {
+test('an HSM in a custom subnet gets an address of that subnet', (t) => {
   const decider = clusterDecider()
   const made = {
     subnetId: 'subnet-s',

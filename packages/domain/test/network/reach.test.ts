@@ -30,7 +30,7 @@ const revokeItself: NetworkRequest = {
   rules: [{ ruleId: '', isEgress: false, protocol: 'tcp', fromPort: 2223, toPort: 2225, peer: securityGroup }],
 }
 
-test('a client in the group of the cluster reaches its HSMs, one in no group of it does not', (t) => {
+test("only a client in the cluster's security group reaches its HSMs", (t) => {
   t.deepEqual(
     reachableFrom(clustered, [defaultOf(mine)], inside).map(({ hsmId }) => hsmId),
     [first],
@@ -39,7 +39,7 @@ test('a client in the group of the cluster reaches its HSMs, one in no group of 
   t.false(reaches(clustered, { ...inside, subnetId: 'subnet-00000000' }))
 })
 
-test('a revoked rule cuts it off, and an authorised one gives the HSMs back', (t) => {
+test('revoking a rule cuts a client off, and authorizing it restores access', (t) => {
   const { does, plane } = customer(clustered)
   does(mine, revokeItself)
   t.false(reaches(plane(), inside))
@@ -48,7 +48,7 @@ test('a revoked rule cuts it off, and an authorised one gives the HSMs back', (t
   t.false(reaches(plane(), { ...inside, subnetId: home.subnets[2]?.subnetId ?? '' }))
 })
 
-test("a rule for one address lets that client pass, and an address of another subnet is nobody's", (t) => {
+test('a rule for one address admits only that client, and an address outside its subnet is invalid', (t) => {
   const { does, plane } = customer(clustered)
   does(mine, revokeItself)
   does(mine, ingress('10.0.2.77/32'))
@@ -71,7 +71,7 @@ const peered = (): Customer => {
   return two
 }
 
-test('through a peering connection it takes routes both ways and a rule', (t) => {
+test('a client in a peered VPC needs routes in both directions and a rule', (t) => {
   const { does, plane } = peered()
   const far: ClientPlace = { subnetId: 'subnet-b', groups: [CLUSTER_GROUP] }
   const tableOf = (vpcId: string): string =>
@@ -92,7 +92,7 @@ test('through a peering connection it takes routes both ways and a rule', (t) =>
   t.false(reaches(plane(), far))
 })
 
-test('a client of another account stands in a subnet only while it is shared with it', (t) => {
+test('a client of another account can use a subnet only while it is shared', (t) => {
   const { does, plane } = customer(clustered)
   const guest: ClientPlace = { ...inside, account: theirs.account }
   t.false(reaches(plane(), guest))

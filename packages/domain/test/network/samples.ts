@@ -21,7 +21,7 @@ export const defaultOf = (accountRegion: AccountRegion) => ({ ...accountRegion, 
 export const folded = (events: ReadonlyArray<ControlEvent>, plane: ControlPlane = emptyControlPlane): ControlPlane =>
   events.reduce((state, event) => evolveControl(state, { at: 1, event }), plane)
 
-/** A Region in which one customer after the other asks for something. */
+/** Applies customer requests to a Region, one at a time. */
 export const customer = (plane: ControlPlane = emptyControlPlane) => {
   let state = plane
   const decide = (accountRegion: AccountRegion, request: NetworkRequest) =>

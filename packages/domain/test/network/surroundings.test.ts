@@ -38,7 +38,7 @@ const network = () => {
   return one
 }
 
-test('tags come and go on whatever the account has, and on nothing else', (t) => {
+test('an account can tag and untag only its own resources', (t) => {
   const { does, isRefused, plane } = network()
   const tag = (...resourceIds: ReadonlyArray<string>): NetworkRequest => ({
     type: 'TagNetwork',
@@ -55,7 +55,7 @@ test('tags come and go on whatever the account has, and on nothing else', (t) =>
   t.is(plane().networks?.vpcs['vpc-a']?.tags.length, 0)
 })
 
-test('a subnet has one route table: its own, or the main one of its VPC, which another can replace', (t) => {
+test("a subnet uses its own route table, or else its VPC's replaceable main table", (t) => {
   const { does, isRefused, plane } = network()
   does(mine, { type: 'CreateRouteTable', routeTableId: 'rtb-own', vpcId: 'vpc-a', tags: [] })
   const associate = (associationId: string): NetworkRequest => ({
@@ -85,7 +85,7 @@ test('a subnet has one route table: its own, or the main one of its VPC, which a
   t.is(isRefused(mine, { type: 'DeleteRouteTable', routeTableId: 'rtb-own' }), 'ResourceInUse')
 })
 
-test('what a gateway needs stays until the gateway goes', (t) => {
+test("a gateway's dependencies cannot be deleted before the gateway", (t) => {
   const { does, isRefused } = network()
   does(mine, gateway('igw-1'))
   does(mine, { type: 'AttachGateway', gatewayId: 'igw-1', vpcId: 'vpc-a' })
@@ -102,7 +102,7 @@ test('what a gateway needs stays until the gateway goes', (t) => {
   does(mine, { type: 'DeleteGateway', gatewayId: 'igw-1' })
 })
 
-test('a route leads to a gateway of its own VPC, and another can take its place', (t) => {
+test('a route must target a gateway of its own VPC, and can be replaced', (t) => {
   const { does, isRefused, plane } = network()
   does(mine, { type: 'CreateRouteTable', routeTableId: 'rtb-own', vpcId: 'vpc-a', tags: [] })
   does(mine, gateway('igw-1'))
@@ -117,7 +117,7 @@ test('a route leads to a gateway of its own VPC, and another can take its place'
   t.deepEqual(plane().networks?.routeTables['rtb-own']?.routes, [{ cidr: '0.0.0.0/0', gatewayId: 'nat-1' }])
 })
 
-test('a client reaches HSMs only if the network ACLs let requests and answers pass', (t) => {
+test('a client reaches HSMs only if the network ACLs allow requests and replies', (t) => {
   const { does, plane } = customer(clustered)
   const place = { subnetId: home.subnets[1]?.subnetId ?? '', groups: [securityGroup] }
   const reaches = (): boolean => reachableFrom(plane(), [defaultOf(mine)], place).length > 0

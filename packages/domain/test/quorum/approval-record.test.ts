@@ -24,7 +24,7 @@ test('the records of a token are laid out as in the token file that AWS prints',
   t.is(toBase64(sha256(published)), ADMIN_TOKEN.token)
 })
 
-test('a record tells the key that it is for', (t) => {
+test('an approval record identifies its key', (t) => {
   const made = approvalRecord({
     service: 'key-usage',
     serial: 1,
@@ -37,7 +37,7 @@ test('a record tells the key that it is for', (t) => {
   t.is(keyOfRecord(approvalRecords(fromBase64(ADMIN_TOKEN.approvalData))[1] ?? made), 0)
 })
 
-test('bytes of another length are no approval data', (t) => {
+test('bytes of the wrong length are not approval data', (t) => {
   t.deepEqual(approvalRecords(new Uint8Array(245)), [])
   t.deepEqual(approvalRecords(new Uint8Array(0)), [])
 })

@@ -24,11 +24,11 @@ testProp('a digest does not depend on the order of entries', [shuffled], (t, [en
   t.deepEqual(rootDigest(digestOf(entries)), rootDigest(digestOf(others)))
 })
 
-testProp('an entry that comes and goes leaves no trace', [shuffled], (t, [entries, others]) => {
+testProp('adding and removing an entry restores the digest', [shuffled], (t, [entries, others]) => {
   t.deepEqual(others.reduce(withoutEntry, digestOf(entries)), emptyDigest())
 })
 
-testProp('an entry more, less or other is another root', [keyEntries(12)], (t, entries) => {
+testProp('adding, removing or changing an entry changes the root', [keyEntries(12)], (t, entries) => {
   const all = rootDigest(digestOf(entries))
   for (const left of entries) {
     t.notDeepEqual(rootDigest(digestOf(entries.filter((entry) => entry !== left))), all)
@@ -36,23 +36,19 @@ testProp('an entry more, less or other is another root', [keyEntries(12)], (t, e
   t.pass()
 })
 
-testProp(
-  'a table keeps the digest of what it holds',
-  [keyEntries(12), entriesOfOneHandle(3)],
-  (t, entries, versions) => {
-    const table = keyTable([...entries, ...versions])
-    const [last] = versions.slice(-1)
-    const held = [...entries.filter(({ handle }) => handle !== last?.handle), ...versions.slice(-1)]
-    t.deepEqual(table.digest(), digestOf(held))
-    t.deepEqual(
-      held.map(({ handle }) => table.get(handle)),
-      held,
-    )
-    const listed = Array.from({ length: BUCKET_COUNT }, (_, index) => [...table.bucket(index)]).flat()
-    t.is(listed.length, held.length)
-    t.true(listed.every((entry) => held.includes(entry)))
-  },
-)
+testProp("a table's digest matches its entries", [keyEntries(12), entriesOfOneHandle(3)], (t, entries, versions) => {
+  const table = keyTable([...entries, ...versions])
+  const [last] = versions.slice(-1)
+  const held = [...entries.filter(({ handle }) => handle !== last?.handle), ...versions.slice(-1)]
+  t.deepEqual(table.digest(), digestOf(held))
+  t.deepEqual(
+    held.map(({ handle }) => table.get(handle)),
+    held,
+  )
+  const listed = Array.from({ length: BUCKET_COUNT }, (_, index) => [...table.bucket(index)]).flat()
+  t.is(listed.length, held.length)
+  t.true(listed.every((entry) => held.includes(entry)))
+})
 
 testProp('every handle has a bucket', [keyHandle], (t, handle) => {
   const bucket = bucketOf(handle)
@@ -70,7 +66,7 @@ test('handles of three lanes spread evenly over the buckets', (t) => {
   t.true(Math.max(...counts) < 2 * (15_000 / BUCKET_COUNT))
 })
 
-test('leaves are added as numbers of 256 bits: a carry goes on, and past the end it is lost', (t) => {
+test('leaves are added as 256-bit numbers, with carries and wrap-around', (t) => {
   const entry = plainRecord(1 as KeyHandle)
   const withMac = (handle: number, mac: ReadonlyArray<number>): KeyEntry => ({
     ...entry,

@@ -26,7 +26,7 @@ const decoded = (line: string) => {
 }
 const entries = golden('v1.jsonl').split('\n').map(decoded)
 
-test('entries written by version 1 are read, and their MACs hold', (t) => {
+test('entries written by version 1 are decoded, and their MACs verify', (t) => {
   t.is(entries.length, 3)
   for (const entry of entries) t.true(macHolds(ours.hmac, entry))
 })
@@ -39,15 +39,15 @@ test('the bytes of an entry are the context and its canonical JSON without the M
   }
 })
 
-test('the digest of version 1 stays what it was', (t) => {
+test('the digest of the version 1 entries is unchanged', (t) => {
   t.is(hex(rootDigest(entries.reduce(withEntry, emptyDigest()))), golden('v1.digest'))
 })
 
-test('the digest of nothing is a fixed value', (t) => {
+test('the digest of an empty table is a fixed value', (t) => {
   t.is(hex(rootDigest(emptyDigest())), golden('v1.empty-digest'))
 })
 
-test('another masking key makes other MACs, and so does another purpose', (t) => {
+test('MACs differ between masking keys and between purposes', (t) => {
   const other = lineage(
     'masking-key-1',
     Uint8Array.from(maskingKey, (byte) => byte ^ 1),
@@ -59,7 +59,7 @@ test('another masking key makes other MACs, and so does another purpose', (t) =>
   }
 })
 
-test('a MAC of the wrong length does not hold', (t) => {
+test('a MAC of the wrong length is invalid', (t) => {
   for (const entry of entries) {
     for (const mac of ['', 'AAAA']) t.false(macHolds(ours.hmac, { ...entry, mac: mac as typeof entry.mac }))
   }

@@ -10,7 +10,7 @@ const attributesOf = (entry: KeyEntry): ObjectAttributes | undefined => {
 const SEARCHED = ['CKA_LABEL', 'CKA_ID', 'CKA_CLASS', 'CKA_KEY_TYPE'] as const
 
 testProp(
-  'a search by label, id, class or type looks at every object that matches, and at fewer than there are',
+  'a search by label, id, class or type finds every match without scanning all objects',
   [keyEntries(12), entriesOfOneHandle(3), fc.subarray([...SEARCHED])],
   (t, entries, versions, names) => {
     const table = keyTable([...entries, ...versions])

@@ -4,10 +4,10 @@ import { certificatesOfOneHandle } from '../../src/arbitrary/entries.ts'
 import { isKey, isTombstone, type KeyEntry, macHolds, mergeEntry } from '../../src/hsm/index.ts'
 import { entriesOfOneHandle, sampleLineage } from '../../src/arbitrary/index.ts'
 
-/** Of a key or of a certificate. */
+/** Replicas of one key or of one certificate. */
 const copiesOfOne = (count: number) => fc.oneof(entriesOfOneHandle(count), certificatesOfOneHandle(count))
 
-/** What stands after `theirs` came; the generated copies are of one key per generation, so none is refused. */
+/** Merges `theirs` into `mine`. The generated replicas have one key for each generation, so none is refused. */
 const join = (mine: KeyEntry | undefined, theirs: KeyEntry): KeyEntry => {
   const merge = mergeEntry(mine, theirs, sampleLineage)
   if (merge.kind === 'changed') return merge.entry
@@ -18,24 +18,24 @@ const join = (mine: KeyEntry | undefined, theirs: KeyEntry): KeyEntry => {
 const joinAll = (entries: ReadonlyArray<KeyEntry>): KeyEntry | undefined =>
   entries.reduce<KeyEntry | undefined>((mine, theirs) => join(mine, theirs), undefined)
 
-testProp('the order of two copies does not matter', [copiesOfOne(2)], (t, entries) => {
+testProp('merging is commutative', [copiesOfOne(2)], (t, entries) => {
   const [a, b] = entries as [KeyEntry, KeyEntry]
   t.is(canonicalJson(join(a, b)), canonicalJson(join(b, a)))
 })
 
-testProp('how copies are grouped does not matter', [copiesOfOne(3)], (t, entries) => {
+testProp('merging is associative', [copiesOfOne(3)], (t, entries) => {
   const [a, b, c] = entries as [KeyEntry, KeyEntry, KeyEntry]
   t.is(canonicalJson(join(join(a, b), c)), canonicalJson(join(a, join(b, c))))
 })
 
-testProp('a copy that came twice changes nothing', [copiesOfOne(2)], (t, entries) => {
+testProp('merging is idempotent', [copiesOfOne(2)], (t, entries) => {
   const [a, b] = entries as [KeyEntry, KeyEntry]
   t.deepEqual(mergeEntry(a, a, sampleLineage), { kind: 'unchanged' })
   t.deepEqual(mergeEntry(join(a, b), b, sampleLineage), { kind: 'unchanged' })
 })
 
 testProp(
-  'many copies give the same bytes in any order, repeated or not',
+  'many replicas merge to the same bytes in any order, with or without repetition',
   [
     copiesOfOne(6).chain((entries) =>
       fc.tuple(fc.constant(entries), fc.shuffledSubarray([...entries, ...entries], { minLength: 12 })),
@@ -46,18 +46,18 @@ testProp(
   },
 )
 
-testProp('what a merge leaves bears a valid MAC', [copiesOfOne(3)], (t, entries) => {
+testProp('a merged entry has a valid MAC', [copiesOfOne(3)], (t, entries) => {
   const joined = joinAll(entries)
   t.true(joined !== undefined && macHolds(sampleLineage.hmac, joined))
 })
 
-testProp('a tombstone outlives every copy of its own and older generations', [copiesOfOne(6)], (t, entries) => {
+testProp('a tombstone wins over every replica of its own and older generations', [copiesOfOne(6)], (t, entries) => {
   const joined = joinAll(entries)
   const deleted = Math.max(0, ...entries.filter(isTombstone).map(({ generation }) => generation))
   t.true(joined !== undefined && (isTombstone(joined) || joined.generation > deleted))
 })
 
-testProp('one-way attributes never go back', [entriesOfOneHandle(4)], (t, entries) => {
+testProp('one-way attributes never revert', [entriesOfOneHandle(4)], (t, entries) => {
   const joined = joinAll(entries)
   fc.pre(joined !== undefined && isKey(joined))
   const copies = entries.flatMap((each) => (isKey(each) && each.generation === joined.generation ? [each] : []))

@@ -30,18 +30,18 @@ const entryOf = (merged: Merge) => (merged.kind === 'changed' ? merged.entry : u
 const recordOf = (merged: Merge) => entryOf(merged) as KeyRecord
 const supersededIn = (merged: Merge) => (merged.kind === 'changed' ? merged.superseded.map(supersededText) : undefined)
 
-test('a first copy is taken as it is', (t) => {
+test('the first replica of a key is stored unchanged', (t) => {
   t.deepEqual(merge(undefined, made), { kind: 'changed', entry: made, superseded: [] })
 })
 
-test('a change that followed what stands here is taken, and supersedes nothing', (t) => {
+test('a change that follows the local state is applied, and supersedes nothing', (t) => {
   const once = changeAttributes(hmac, made, label('once'), at(1, first))
   const twice = changeAttributes(hmac, once, label('twice'), at(2, second))
   t.deepEqual(merge(once, twice), { kind: 'changed', entry: twice, superseded: [] })
   t.deepEqual(merge(twice, once), { kind: 'unchanged' })
 })
 
-test('of two changes that did not see each other the lower is superseded, on whichever HSM they meet', (t) => {
+test('of two concurrent changes, the one with the lower stamp is superseded on either HSM', (t) => {
   const lower = changeAttributes(hmac, made, label('lower'), at(1, first))
   const higher = changeAttributes(hmac, made, label('higher'), at(2, second))
   const expected = [`CKA_LABEL ${label('lower').CKA_LABEL} of ${at(1, first)} by ${at(2, second)}`]
@@ -50,7 +50,7 @@ test('of two changes that did not see each other the lower is superseded, on whi
   t.is(recordOf(merge(lower, higher)).mutable.CKA_LABEL, label('higher').CKA_LABEL)
 })
 
-test('what was superseded once is not news again', (t) => {
+test('a superseded change is reported only once', (t) => {
   const lower = changeAttributes(hmac, made, label('lower'), at(1, first))
   const higher = changeAttributes(hmac, made, label('higher'), at(2, second))
   const met = recordOf(merge(higher, lower))
@@ -58,7 +58,7 @@ test('what was superseded once is not news again', (t) => {
   t.deepEqual(merge(met, lower), { kind: 'unchanged' })
 })
 
-test('changes of different attributes and shares both stand', (t) => {
+test('concurrent changes to different attributes and shares are both kept', (t) => {
   const labelled = changeAttributes(hmac, made, label('new'), at(1, first))
   const shared = changeShare(hmac, made, 'user2' as Username, true, at(1, second))
   const both = recordOf(merge(labelled, shared))
@@ -67,14 +67,14 @@ test('changes of different attributes and shares both stand', (t) => {
   t.deepEqual(supersededIn(merge(labelled, shared)), [])
 })
 
-test('a share given at creation and taken back elsewhere supersedes nothing', (t) => {
+test('revoking an initial share on another HSM supersedes nothing', (t) => {
   const shares = { user2: { shared: true, stamp: at(1, first) } }
   const created = newKeyRecord(hmac, made, shares)
   const unshared = changeShare(hmac, created, 'user2' as Username, false, at(2, second))
   t.deepEqual(merge(created, unshared), { kind: 'changed', entry: unshared, superseded: [] })
 })
 
-test('a share that was taken back later stays back', (t) => {
+test('a later revocation of a share wins', (t) => {
   const shared = changeShare(hmac, made, 'user2' as Username, true, at(1, first))
   const unshared = changeShare(hmac, shared, 'user2' as Username, false, at(2, first))
   t.deepEqual(sharedWith(recordOf(merge(shared, unshared))), [])
@@ -89,20 +89,20 @@ test('a key that became unextractable stays so against a later stamp', (t) => {
   t.is(both.mutable.CKA_LABEL, label('later').CKA_LABEL)
 })
 
-test('a tombstone ends the key, and a late copy does not bring it back', (t) => {
+test('a tombstone deletes the key, and a late replica does not restore it', (t) => {
   const tombstone = tombstoneOf(hmac, made, at(5, first))
   t.deepEqual(entryOf(merge(made, tombstone)), tombstone)
   t.deepEqual(merge(tombstone, changeAttributes(hmac, made, label('later'), at(9, second))), { kind: 'unchanged' })
 })
 
-test('a key that was deleted twice bears the first tombstone', (t) => {
+test('a key that was deleted twice keeps the earlier tombstone', (t) => {
   const one = tombstoneOf(hmac, made, at(5, first))
   const other = tombstoneOf(hmac, made, at(6, second))
   t.deepEqual(merge(one, other), { kind: 'unchanged' })
   t.deepEqual(entryOf(merge(other, one)), one)
 })
 
-test('a new generation stands over a tombstone of the old one, and over the old key', (t) => {
+test('a new generation wins over the tombstone and the key of the old one', (t) => {
   const tombstone = tombstoneOf(hmac, made, at(5, first))
   t.deepEqual(entryOf(merge(tombstone, nextGeneration)), nextGeneration)
   t.deepEqual(entryOf(merge(made, nextGeneration)), nextGeneration)
@@ -110,35 +110,35 @@ test('a new generation stands over a tombstone of the old one, and over the old 
   t.deepEqual(merge(nextGeneration, made), { kind: 'unchanged' })
 })
 
-test('another key under a used handle is refused by name', (t) => {
+test('a different key under a used handle is refused with HandleTaken', (t) => {
   const other = signed<KeyRecord>(hmac, { ...made, sealed: toBase64(utf8Bytes('another key')) })
   const why = { _tag: 'HandleTaken', handle, generation: 1 } as const
   t.deepEqual(merge(made, other), { kind: 'refused', why })
 })
 
-test('the same key with another owner is another key', (t) => {
+test('the same key with a different owner counts as a different key', (t) => {
   const stolen = signed<KeyRecord>(hmac, { ...made, owner: 'mallory' as Username })
   t.is(merge(made, stolen).kind, 'refused')
 })
 
-test('a key of a foreign lineage is refused by name', (t) => {
+test('a key of another lineage is refused with ForeignLineage', (t) => {
   const foreign = signed<KeyRecord>(hmac, { ...made, maskingKeyId: 'masking-key-2' })
   const why = { _tag: 'ForeignLineage', maskingKeyId: 'masking-key-2' } as const
   t.deepEqual(merge(undefined, foreign), { kind: 'refused', why })
 })
 
-test('a record that was altered on its way is refused', (t) => {
+test('a record that was altered in transit is refused', (t) => {
   const altered = { ...made, mutable: { ...made.mutable, CKA_EXTRACTABLE: false } }
   t.deepEqual(merge(undefined, altered), { kind: 'refused', why: { _tag: 'MacInvalid' } })
   t.deepEqual(merge(made, altered), { kind: 'refused', why: { _tag: 'MacInvalid' } })
 })
 
-test('a tombstone that nobody with the masking key made is refused', (t) => {
+test('a tombstone with an invalid MAC is refused', (t) => {
   const forged = { ...tombstoneOf(hmac, made, at(5, first)), stamp: at(4, first) }
   t.deepEqual(merge(made, forged), { kind: 'refused', why: { _tag: 'MacInvalid' } })
 })
 
-test('session keys are not taken from other HSMs', (t) => {
+test('session keys from other HSMs are refused', (t) => {
   const sessionKey = signed<KeyRecord>(hmac, { ...made, fixed: { ...made.fixed, CKA_TOKEN: false } })
   t.deepEqual(merge(undefined, sessionKey), { kind: 'refused', why: { _tag: 'NotATokenKey', handle } })
 })

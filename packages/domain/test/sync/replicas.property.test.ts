@@ -18,7 +18,7 @@ testProp('a deleted key comes back only as a new generation', [actions], (t, hap
   t.true(after.every(({ entry }) => isTombstone(entry) || entry.generation > deleted))
 })
 
-testProp('superseded are only changes that did not know of the one that stands', [actions], (t, happened) => {
+testProp('only concurrent changes are reported as superseded', [actions], (t, happened) => {
   const { past, superseded } = runHistory(happened)
   for (const { stamp, by } of superseded) {
     t.false(past.get(by)?.has(stamp) ?? false)
@@ -28,7 +28,7 @@ testProp('superseded are only changes that did not know of the one that stands',
 })
 
 testProp(
-  'two labels that were set on both sides of a cut: one stands, the other is named once',
+  'of two labels set during a partition, one wins and the other is reported once',
   [fc.nat(3), fc.nat(3)],
   (t, here, there) => {
     const { superseded, replicas } = runHistory([

@@ -20,7 +20,7 @@ const { hmac } = sampleLineage
 const HSMS = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as ReadonlyArray<string> as ReadonlyArray<HsmId>
 const handle = 0x100_0001 as KeyHandle
 
-/** What may happen on an HSM; `wall` is what its clock shows: clocks disagree and run backwards. */
+/** An action on one HSM. `wall` is that HSM's clock, which may differ from the others and run backwards. */
 export type Action = Readonly<{
   on: number
   wall: number
@@ -62,12 +62,12 @@ export const action: fc.Arbitrary<Action> = fc.record({
   ),
 })
 
-/** One HSM: what stands under the handle, its clock, and which changes it knows of, directly or through others. */
+/** One HSM: its entry for the handle, its last stamp, and the changes that it has received directly or indirectly. */
 type Replica = { entry: KeyEntry; last: Stamp | undefined; knows: Set<Stamp> }
 
 export type History = Readonly<{
   replicas: ReadonlyArray<Replica>
-  /** For each change, what its author knew when it was made. */
+  /** For each change, the changes that its author had received before making it. */
   past: ReadonlyMap<Stamp, ReadonlySet<Stamp>>
   superseded: ReadonlyArray<Superseded>
   refusals: number
@@ -76,7 +76,7 @@ export type History = Readonly<{
 const generationOf = (generation: number): KeyRecord =>
   signed<KeyRecord>(hmac, { ...plainRecord(handle, 'as made'), generation })
 
-/** Three HSMs that begin with the same key, after `actions`, and then, if `heal`, after all exchanged everything. */
+/** Runs `actions` on three HSMs that start with the same key. If `heal` is true, all HSMs then exchange their entries. */
 export const runHistory = (actions: ReadonlyArray<Action>, heal = true): History => {
   const replicas: Replica[] = HSMS.map(() => ({ entry: generationOf(1), last: undefined, knows: new Set() }))
   const past = new Map<Stamp, ReadonlySet<Stamp>>()

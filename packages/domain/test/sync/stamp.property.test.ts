@@ -9,7 +9,7 @@ import { compareStamps, readStamp } from '../../src/sync/stamp.ts'
 const anyStamp = fc.oneof(stamp, closeStamp)
 
 testProp(
-  'a new stamp lies strictly above what the log and the client know',
+  'a new stamp is strictly above the stamps of the log and the client',
   [fc.option(anyStamp, { nil: undefined }), fc.double({ noNaN: true }), hsmId, fc.option(anyStamp, { nil: undefined })],
   (t, last, wall, stamper, seen) => {
     const next = nextStamp(last, wall, stamper, seen)
@@ -25,12 +25,8 @@ testProp('a stamp survives reading and writing', [anyStamp], (t, any) => {
   t.is(writeStamp(readStamp(any)), any)
 })
 
-testProp(
-  'the text order of stamps is the order of time, counter and stamper',
-  [anyStamp, anyStamp],
-  (t, one, other) => {
-    const [a, b] = [readStamp(one), readStamp(other)]
-    const byParts = a.micros - b.micros || a.counter - b.counter || (a.hsmId < b.hsmId ? -1 : a.hsmId > b.hsmId ? 1 : 0)
-    t.is(Math.sign(compareStamps(one, other)), Math.sign(byParts))
-  },
-)
+testProp('stamps sort as text by time, counter and HSM id', [anyStamp, anyStamp], (t, one, other) => {
+  const [a, b] = [readStamp(one), readStamp(other)]
+  const byParts = a.micros - b.micros || a.counter - b.counter || (a.hsmId < b.hsmId ? -1 : a.hsmId > b.hsmId ? 1 : 0)
+  t.is(Math.sign(compareStamps(one, other)), Math.sign(byParts))
+})

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Decider, replay } from '../decider.ts'
 
-/** What a specification asks of a test runner: ava's execution context has it. */
+/** The assertion that a specification needs from a test runner. ava's execution context provides it. */
 export type SpecContext = Readonly<{ deepEqual: (actual: unknown, expected: unknown) => unknown }>
 export type Spec = (t: SpecContext) => void
 
@@ -10,7 +10,7 @@ type Outcome<Event, Rejection> = Readonly<{
   thenRejected: (expected: Rejection) => Spec
 }>
 
-/** Given these events, when that command comes, then these events, or that rejection: an aggregate's tests in its words. */
+/** Builds given-when-then tests for an aggregate: given past events, a command produces these events or this rejection. */
 export const specify = <Command, State, Event, Rejection>(decider: Decider<Command, State, Event, Rejection>) => ({
   given: (...history: ReadonlyArray<Event>) => ({
     when: (command: Command): Outcome<Event, Rejection> => {

@@ -26,7 +26,7 @@ export const rooms = (seed = 1) => {
 export const HSM_A = subject('hsm.us-east-1a.hsm-aaaaaaaaaaa.frames')
 export const PROXY = subject('proxy.us-east-1a.0123.frames')
 
-/** The datagrams that arrive at a subject, each by its first byte. */
+/** Collects the first byte of each datagram that arrives at a subject. */
 export const heard = (bus: Bus, at: Subject): number[] => {
   const bytes: number[] = []
   bus.listen(at, ([byte = -1]) => void bytes.push(byte))

@@ -3,7 +3,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import { BACKUP_CHUNK_SIZE_MAX, BACKUP_SIZE_MAX, type ControlRefusal } from '@hsmlab/protocol'
 import { refusal } from '../device/hsm.ts'
 
-/** The most uploads at a time: one for each HSM in restoration, and some abandoned ones. */
+/** The maximum number of concurrent uploads: one for each HSM being restored, plus some abandoned ones. */
 const INCOMING_MAX = 4
 
 /** Transfers backups between the HSMs of an hsm-node and the controller, in pieces. */
@@ -19,7 +19,7 @@ export interface BackupTransfers {
   readonly forget: (hsmId: string) => void
 }
 
-/** An upload. `hsmId` belongs to its key, because two HSMs may be restored from one backup at the same time. */
+/** An upload. It is keyed by `hsmId` too, because two HSMs may be restored from one backup at the same time. */
 type Incoming = { readonly hsmId: string; readonly backupId: string; readonly pieces: Uint8Array[]; written: number }
 
 const isOffset = (offset: number): boolean => Number.isSafeInteger(offset) && offset >= 0

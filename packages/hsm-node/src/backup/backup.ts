@@ -22,8 +22,8 @@ export const BackupLabel = t.strict({
 export type BackupLabel = t.TypeOf<typeof BackupLabel>
 
 /**
- * All users with their credentials, all token keys, the cluster's own keys and certificates ("AWS CloudHSM cluster
- * backups"). In a user, `verifier` is the opened one: the backup seals it.
+ * All users with their credentials, all token keys, and the cluster's own keys and certificates ("AWS CloudHSM cluster backups"). Each
+ * user's `verifier` is unsealed, because the backup as a whole is encrypted.
  */
 export const BackupContent = t.intersection([
   t.strict({
@@ -49,7 +49,7 @@ const persistentKey = ({ engine, backupAuthorities }: Needs, { maskingKeyId }: B
     utf8Bytes(maskingKeyId),
   )
 
-/** The bytes of a backup: a clear label, and the content encrypted under a key of its own. */
+/** Encodes a backup: a plaintext label, and the content encrypted under a key for this backup. */
 export const writeBackup = (env: Needs, label: BackupLabel, content: BackupContent): Uint8Array => {
   const labelBytes = utf8Bytes(canonicalJson(BackupLabel.encode(label)))
   const plaintext = utf8Bytes(canonicalJson(BackupContent.encode(content)))
@@ -67,7 +67,7 @@ export const writeBackup = (env: Needs, label: BackupLabel, content: BackupConte
 
 export type OpenedBackup = Readonly<{ label: BackupLabel; content: BackupContent }>
 
-/** `undefined`: the backup is damaged or altered, or comes from an HSM of another maker. */
+/** Returns `undefined` if the backup is damaged or altered, or comes from an HSM of another manufacturer. */
 export const readBackup = (env: Needs, backup: Uint8Array): OpenedBackup | undefined => {
   const reader = byteReader(backup)
   const magic = utf8Text(reader.raw(MAGIC.length))

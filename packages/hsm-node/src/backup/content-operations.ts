@@ -5,30 +5,30 @@ import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { readBackup, writeBackup } from './backup.ts'
 import { decodeClusterKey, privateBytesOf, signStaticKey } from '../keys/cluster-key.ts'
 import { clusterKeyOf, contentOf, restoreEvents } from './content.ts'
-import { type Hsm, type HsmAnswer, refusal } from '../device/hsm.ts'
+import { type Hsm, type HsmResult, refusal } from '../device/hsm.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'
 import type { Sealer } from '../keys/sealer.ts'
 
 /** Appends `events` and waits until the whole log is on the disk. Empty `events` only wait. */
-export const written = async (log: HsmLog, events: ReadonlyArray<HsmEvent>): HsmAnswer<void> => {
+export const written = async (log: HsmLog, events: ReadonlyArray<HsmEvent>): HsmResult<void> => {
   const committed = await log.commit({ events, reply: E.right(undefined) })
   if (E.isRight(committed)) return committed
   return refusal(committed.left.hsmReturn === HSM_RETURN.busy ? 'unready' : 'damaged', committed.left.message)
 }
 
-export type ContentPart = Readonly<{
+export type ContentOptions = Readonly<{
   log: HsmLog
   identity: HsmIdentity
   sealer: Sealer
-  /** The HSM has compared its keys with its peers. */
+  /** True once the HSM has synchronized its keys with its peers. */
   isServing: () => boolean
 }>
 
 /** Control operations on the whole content of an HSM: install the cluster certificate, take and restore backups. */
 export const contentOperations = (
   env: HsmEnv,
-  { log, identity, sealer, isServing }: ContentPart,
+  { log, identity, sealer, isServing }: ContentOptions,
 ): Pick<Hsm, 'installClusterCertificate' | 'takeBackup' | 'restoreBackup'> => {
   const { state } = log
   const { clusterId, hsmId, staticKey } = identity
@@ -64,7 +64,7 @@ export const contentOperations = (
     const position = log.revision()
     const label = { backupId, clusterId, hsmId, maskingKeyId: state.maskingKeyId, position }
     const backup = writeBackup(env, label, content)
-    // The backup leaves when all of its content is on the disk.
+    // The backup is returned only when all of its content is durable.
     const stored = await written(log, [{ type: 'BackupTaken', backupId }])
     return E.isLeft(stored) ? stored : E.right({ backup, position })
   }

@@ -5,10 +5,7 @@ import type { BackupContent, OpenedBackup } from './backup.ts'
 import { bySync } from '../keys/insert.ts'
 import { PURPOSE, type Sealer } from '../keys/sealer.ts'
 
-/**
- * The content for a backup, with the secrets that this HSM had sealed for itself opened. `undefined`: the HSM has no
- * content.
- */
+/** The content for a backup, with this HSM's secrets unsealed. Returns `undefined` if the HSM has no content. */
 export const contentOf = (state: HsmState, sealer: Sealer): BackupContent | undefined => {
   const { sealedMaskingKey, sealedClusterKey, clusterCertificate, trustAnchor } = state
   if (sealedMaskingKey === undefined || sealedClusterKey === undefined) return undefined
@@ -32,14 +29,14 @@ export const contentOf = (state: HsmState, sealer: Sealer): BackupContent | unde
 
 const NOTHING = '' as Base64
 
-/** A user with its verifier opened, for transport. The transport must encrypt it. */
+/** A user with an unsealed verifier, for transport. The transport must encrypt it. */
 export const openedUser = (sealer: Sealer, user: UserRecord): UserRecord => {
   const { username, verifier } = user
   const bytes = verifier === NOTHING ? undefined : sealer.open(PURPOSE.verifier(username), verifier)
   return { ...user, verifier: bytes === undefined ? NOTHING : toBase64(bytes) }
 }
 
-/** A user from elsewhere, with its verifier sealed by this HSM. */
+/** A user from another HSM, with the verifier sealed by this HSM. */
 export const resealedUser = (sealer: Sealer, user: UserRecord): UserRecord => {
   const { username, verifier } = user
   const sealed = verifier === NOTHING ? NOTHING : sealer.seal(PURPOSE.verifier(username), fromBase64(verifier))
@@ -79,7 +76,7 @@ export const restoreEvents = (
   { type: 'BackupRestoreFinished', backupId: label.backupId },
 ]
 
-/** The cluster key, opened. `undefined` before the HSM has one, and after zeroising. */
+/** The unsealed cluster key. `undefined` before the HSM has one, and after zeroization. */
 export const clusterKeyOf = (state: HsmState, sealer: Sealer): KeyMaterial | undefined => {
   const bytes =
     state.sealedClusterKey === undefined ? undefined : sealer.open(PURPOSE.clusterKey, state.sealedClusterKey)

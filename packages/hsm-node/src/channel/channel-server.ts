@@ -34,9 +34,9 @@ import {
 import { isTimesRow, noteAnswered, queueTimes, timed, type TimedRequest } from './request-times.ts'
 import { type Answer, failureOf } from '../operations/reply.ts'
 
-/** The most proxies connected to one HSM ("AWS CloudHSM quotas": concurrent client connections). */
+/** The maximum number of proxies connected to one HSM ("AWS CloudHSM quotas": concurrent client connections). */
 const CHANNELS_MAX = 900
-/** The most unanswered requests of one channel, and their bytes. The HSM answers more with its busy code. */
+/** Limits on the number and size of a channel's outstanding requests. Further requests get the HSM's busy code. */
 const OUTSTANDING_MAX = 1024
 const OUTSTANDING_BYTES_MAX = 32 * 1024 * 1024
 
@@ -46,7 +46,7 @@ const EPHEMERAL_KEY_SIZE = 32
 const FAULT: Answer = refuse('CKR_GENERAL_ERROR', 'The HSM failed to process the request.')
 const NOTHING = new Uint8Array(0)
 
-export type ChannelServerPart = Readonly<{
+export type ChannelServerOptions = Readonly<{
   clusterId: string
   hsmId: string
   availabilityZone: string
@@ -64,7 +64,7 @@ export type ChannelServerPart = Readonly<{
    * connect.
    */
   admit?: (payload: Uint8Array, ephemeralKey: Uint8Array) => Admission
-  /** Called when a channel ends: its sessions end too. */
+  /** Called when a channel closes, so that its sessions can be closed too. */
   ended: (channelId: string) => void
   /** Default: CloudHSM's quota. */
   channelsMax?: number
@@ -74,12 +74,12 @@ export interface ChannelServer {
   readonly outstanding: () => number
   /** The number of answered requests, without heartbeats. */
   readonly served: () => number
-  /** The number of dropped frames: stale, forged or of no channel. */
+  /** The number of dropped frames: stale, forged or for an unknown channel. */
   readonly dropped: () => number
   readonly isMutual: (channelId: string) => boolean
-  /** Ends the channels of clients without a trusted certificate. */
+  /** Closes the channels of clients without a trusted certificate. */
   readonly dropOthers: () => void
-  /** Tells idle proxies of a new membership at once. */
+  /** Notifies idle proxies of a new membership immediately. */
   readonly announce: () => void
   readonly close: () => void
 }
@@ -87,19 +87,19 @@ export interface ChannelServer {
 const resolved = Promise.resolve()
 
 /** Serves the encrypted channels of one HSM: handshakes, frames, heartbeats, and time-outs of silent proxies. */
-export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServer => {
+export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): ChannelServer => {
   const { bus, clock, engine, logger, random, tracer } = env
-  const { channelsMax = CHANNELS_MAX } = part
-  const prologue = utf8Bytes(channelPrologue(part.clusterId, part.hsmId))
+  const { channelsMax = CHANNELS_MAX } = options
+  const prologue = utf8Bytes(channelPrologue(options.clusterId, options.hsmId))
   const channels = new Map<number, ProxyChannel>()
-  const drops = dropCounter(logger, 'a frame was dropped: stale, forged or of no channel', { hsmId: part.hsmId })
+  const drops = dropCounter(logger, 'a frame was dropped: stale, forged or of no channel', { hsmId: options.hsmId })
   let outstanding = 0
   let served = 0
   let closed = false
 
   const drop = ({ key, id }: ProxyChannel): void => {
     channels.delete(key)
-    part.ended(id)
+    options.ended(id)
   }
 
   /** Drops an unproven channel first, then the channel with the longest silence and no login. */
@@ -108,7 +108,7 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
     const all = [...channels.values()]
     const bySilence = (a: ProxyChannel, b: ProxyChannel): number => a.lastHeard - b.lastHeard
     const dispensable =
-      all.find(({ proven }) => !proven) ?? all.filter(({ id }) => !part.isInUse(id)).toSorted(bySilence)[0]
+      all.find(({ proven }) => !proven) ?? all.filter(({ id }) => !options.isInUse(id)).toSorted(bySilence)[0]
     if (dispensable === undefined) return false
     drop(dispensable)
     return true
@@ -120,19 +120,19 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
   }
 
   const accept = (message: Uint8Array): Uint8Array => {
-    const shake = handshake(engine, { pattern: 'NK', role: 'responder', prologue, staticKey: part.staticKey })
+    const shake = handshake(engine, { pattern: 'NK', role: 'responder', prologue, staticKey: options.staticKey })
     const proxyId = message.subarray(0, PROXY_ID_SIZE)
     const first = message.subarray(PROXY_ID_SIZE)
     const payload = proxyId.length < PROXY_ID_SIZE ? undefined : shake.read(first)
     if (payload === undefined) return NOTHING
-    const admitted = part.admit?.(payload, first.subarray(0, EPHEMERAL_KEY_SIZE)) ?? 'plain'
+    const admitted = options.admit?.(payload, first.subarray(0, EPHEMERAL_KEY_SIZE)) ?? 'plain'
     if (admitted === 'refused') return NOTHING
     const answer = shake.write(NOTHING)
     const keys = shake.result()
     if (answer === undefined || keys === undefined || !makeRoom()) return NOTHING
     const header = freeHeader()
     const [key, id] = [channelKey(header), bytesToHex(header)]
-    const replyTo = subject(subjects.proxyFrames(bytesToHex(proxyId), part.availabilityZone))
+    const replyTo = subject(subjects.proxyFrames(bytesToHex(proxyId), options.availabilityZone))
     const cipher = channel(engine, keys)
     const isMutual = admitted === 'mutual'
     const lastHeard = clock.monotonicMillis()
@@ -165,7 +165,8 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
     try {
       flush(to)
     } catch (cause) {
-      fault(request, cause)
+      // `fault` logs the cause. Its error reply is dropped, because sending has just failed.
+      void fault(request, cause)
     }
   }
 
@@ -201,7 +202,7 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
 
   const answerNow = (from: ProxyChannel, request: SessionRequest): Answer | Promise<Answer> => {
     try {
-      const answer = part.answer(from.id, request)
+      const answer = options.answer(from.id, request)
       return answer instanceof Promise ? answer.catch((cause: unknown) => fault(request, cause)) : answer
     } catch (cause) {
       return fault(request, cause)
@@ -213,7 +214,7 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
     if (trace === undefined || tracer === undefined) return answerNow(from, request)
     const step = {
       name: `HSM ${operationOf(request.operation)?.name ?? request.operation}`,
-      fields: { hsmId: part.hsmId },
+      fields: { hsmId: options.hsmId },
       from: trace,
     }
     return tracer.run(step, () => answerNow(from, request), failureOf)
@@ -258,17 +259,17 @@ export const serveChannels = (env: HsmEnv, part: ChannelServerPart): ChannelServ
     heartbeats.resume(from)
   }
 
-  const heartbeats = startHeartbeats(clock, { all: () => channels.values(), beat: part.beat, flush, drop })
+  const heartbeats = startHeartbeats(clock, { all: () => channels.values(), beat: options.beat, flush, drop })
 
-  const tell = async (): Promise<Uint8Array> => part.hello() ?? NOTHING
+  const serveHello = async (): Promise<Uint8Array> => options.hello() ?? NOTHING
   const subscriptions: ReadonlyArray<Unsubscribe> = [
-    bus.serve(subject(subjects.hello(part)), tell),
-    part.addresses.claim(`${part.clusterId} ${part.eniIp}`, {
-      membershipVersion: () => part.beat().membershipVersion,
-      answer: () => bus.serve(subject(subjects.helloAt(part.eniIp)), tell),
+    bus.serve(subject(subjects.hello(options)), serveHello),
+    options.addresses.claim(`${options.clusterId} ${options.eniIp}`, {
+      membershipVersion: () => options.beat().membershipVersion,
+      answer: () => bus.serve(subject(subjects.helloAt(options.eniIp)), serveHello),
     }),
-    bus.serve(subject(subjects.handshake(part)), async (message) => accept(message)),
-    bus.listen(subject(subjects.hsmFrames(part)), receive),
+    bus.serve(subject(subjects.handshake(options)), async (message) => accept(message)),
+    bus.listen(subject(subjects.hsmFrames(options)), receive),
   ]
 
   return {

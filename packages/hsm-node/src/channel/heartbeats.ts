@@ -6,7 +6,7 @@ const BEAT_MILLIS = 50
 /** The interval of checks for time-outs while no proxy needs heartbeats. */
 const IDLE_CHECK_MILLIS = 5000
 /**
- * The HSM stops its heartbeats to a proxy after this silence. The proxy may still hear, but its requests do not arrive.
+ * The HSM stops its heartbeats to a proxy that has been silent this long. The proxy may still receive them although its requests are lost.
  */
 export const UNHEARD_MILLIS = 2200
 /** The HSM closes the sessions of a proxy after this silence. */
@@ -22,18 +22,18 @@ type Channels = Readonly<{
 }>
 
 export interface Heartbeats {
-  /** Takes the body of a proxy's heartbeat. */
+  /** Handles the body of a proxy's heartbeat. */
   readonly take: (from: ProxyChannel, body: Uint8Array) => void
   /** Call it after each handshake and frame of a channel. */
   readonly resume: (channel: ProxyChannel) => void
-  /** Sends a heartbeat to the idle proxies, which would otherwise learn of a change at their next question. */
+  /** Sends a heartbeat to the idle proxies, which would otherwise learn of a change only at their own next heartbeat. */
   readonly announce: () => void
   readonly stop: () => void
 }
 
 /**
- * Sends heartbeats, and drops the channels of silent proxies. A proxy that serves no program says so in its own heartbeats.
- * It then gets one answer to each of them, and no others.
+ * Sends heartbeats, and drops the channels of silent proxies. A proxy without programs marks its own heartbeats as idle. It then gets only
+ * one reply to each of them.
  */
 export const startHeartbeats = (clock: Clock, { all, beat, flush, drop }: Channels): Heartbeats => {
   let isSlow = false

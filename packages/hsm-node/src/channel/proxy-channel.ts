@@ -12,13 +12,13 @@ import {
 import { type Answer, busy, sessionReply } from '../operations/reply.ts'
 import type { RunningTimes } from './request-times.ts'
 
-/** The most answers kept for repeated requests of one proxy. */
+/** The maximum number of replies cached for retries of one proxy. */
 const REMEMBERED_ANSWERS_MAX = 1024
 /** The size at which a frame of replies is sent, in bytes: half of the largest frame. */
 const FRAME_FILL = FRAME_SIZE_MAX / 2
 /** The longest body in a frame. The channel number, counter, tag and reply header need the rest. */
 const REPLY_BODY_MAX = FRAME_SIZE_MAX - CHANNEL_ID_SIZE - 24 - REQUEST_HEADER_SIZE
-/** The most bytes of unsent replies for one proxy. This limits the memory that one proxy can use. */
+/** The maximum size of one proxy's unsent replies. It limits the memory that one proxy can use. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024
 
 export const BUSY: Answer = busy('The HSM could not queue the request for processing.')
@@ -46,7 +46,7 @@ export type ProxyChannel = {
   replies: SessionReply[]
   waitingBytes: number
   flushPlanned: boolean
-  /** True after the first authentic frame. It proves that the proxy made the handshake itself. */
+  /** True after the first authentic frame, which proves that the handshake was not a replay. */
   proven: boolean
   lastHeard: number
   /** The proxy serves no program, and needs no stream of heartbeats. */

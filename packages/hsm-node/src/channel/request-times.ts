@@ -2,19 +2,19 @@ import type { Clock } from '@hsmlab/ports'
 import { encodeRequestTimes, type RequestTimes, type SessionRequest, TIMES_ROW_OPERATION } from '@hsmlab/protocol'
 import type { ProxyChannel } from './proxy-channel.ts'
 
-/** The times of a request, filled in while the HSM works on it. 0: not yet. */
+/** The timestamps of a request, filled in while the HSM processes it. 0 means that the stage has not been reached. */
 export type RunningTimes = { -readonly [Name in keyof RequestTimes]: number }
 
-/** `times`: the client wants to know when the HSM did what. */
+/** `times` is set if the client has requested the timestamps of this request. */
 export type TimedRequest = SessionRequest & Readonly<{ times?: RunningTimes }>
 
-/** The times of the request whose handler runs right now, up to its first pause. */
+/** The timestamps of the request whose handler is running, until the handler's first `await`. */
 export type AtWork = { times: RunningTimes | undefined }
 
 export const isTimesRow = ({ requestId, operation }: SessionRequest): boolean =>
   requestId === 0 && operation === TIMES_ROW_OPERATION
 
-/** Begins to time a request. `receivedAt`: when its frame came, in monotonic milliseconds. */
+/** Starts timing a request. `receivedAt` is the arrival time of its frame, in monotonic milliseconds. */
 export const timed = (
   { timed: running }: ProxyChannel,
   request: SessionRequest,
@@ -43,7 +43,7 @@ export const noteAnswered = ({ timed: running }: ProxyChannel, requestId: number
   if (times !== undefined) times.answeredAt = clock.monotonicMillis()
 }
 
-/** Puts the times of the answers that have just been encrypted into the next frame. */
+/** Queues the timestamps of the replies that have just been encrypted for the next frame. */
 export const queueTimes = ({ timed: running, replies }: ProxyChannel, clock: Clock): void => {
   for (const [requestId, times] of running) {
     const { answeredAt } = times

@@ -3,14 +3,14 @@ import type { KeyHandle, Username } from '@hsmlab/domain'
 import type { UsableKey } from '../keys/open-keys.ts'
 import type { QuorumToken } from '../operations/quorum-tokens.ts'
 
-/** The most sessions on one HSM ("AWS CloudHSM quotas": connections to one HSM). */
+/** The maximum number of sessions on one HSM ("AWS CloudHSM quotas": connections to one HSM). */
 const SESSIONS_MAX = 2048
 
-/** A session key. It exists only in the memory of the HSM that made it, and ends with its session or its tag. */
+/** A session key. It exists only in the memory of the HSM that created it, until its HSM session or its PKCS#11 session closes. */
 export type SessionKey = UsableKey &
   Readonly<{
     handle: KeyHandle
-    /** The PKCS#11 session that made the key. */
+    /** The PKCS#11 session that created the key. */
     tag: number
     /** `encodeKeyMaterial` of the key, for wrapping and copying. */
     value: Uint8Array
@@ -46,7 +46,7 @@ export const removeKey = ({ keys }: Session, key: SessionKey): void => {
   key.value.fill(0)
 }
 
-/** Ends the login, and with it the session keys and quorum tokens. */
+/** Logs the user out, and destroys the session keys and quorum tokens. */
 export const endLogin = (session: Session): void => {
   session.user = undefined
   session.tokens = []
@@ -83,7 +83,7 @@ export const sessionTable = (hsmId: string, bootCounter: number): SessionTable =
   let next = FIRST_HANDLE
   let tokens = 0
 
-  /** The lower bytes count in a ring and skip handles that are still in use. */
+  /** The lower bytes are a wrapping counter that skips handles still in use. */
   const nextHandle = (): number => {
     const handle = base + next
     next = next + 1 < HANDLES ? next + 1 : FIRST_HANDLE

@@ -9,7 +9,7 @@ import type { HsmCore } from './hsm-core.ts'
 import { BUSY } from '../channel/proxy-channel.ts'
 import type { Answer } from '../operations/reply.ts'
 
-/** The operations that one HSM does in a second, and the length of its queue. A full queue answers 187. */
+/** The operations per second of one HSM, and the length of its queue. A full queue returns code 187. */
 export type Capacity = Readonly<{
   /** Per second. The cost of larger RSA keys and curves grows with the third power of their size. */
   rsa2048Sign: number
@@ -68,7 +68,7 @@ const effortOf = ({ CKA_KEY_TYPE, CKA_MODULUS_BITS = RSA_BITS, CKA_EC_PARAMS }: 
   return curve === undefined ? 1 : Math.max(1, CURVES[curve].bits / EC_BITS) ** 3
 }
 
-/** The time that the HSM needs, in milliseconds. */
+/** The processing time of one operation, in milliseconds. */
 const costOf = (capacity: Capacity, rate: Rate, effort = 1): number => (1000 * effort) / capacity[rate]
 
 const keyRate = (cost: 'private-key' | 'public-key', { CKA_KEY_TYPE }: Sized): Rate => {
@@ -137,7 +137,7 @@ const isCertificate = ({ log }: HsmCore, body: Uint8Array): boolean => {
   return handle !== undefined && log.state.certificates.has(handle)
 }
 
-/** Does one piece of work after the other and takes the given time for each. `undefined`: the queue is full. */
+/** Runs tasks one at a time, each for its given duration. Returns `undefined` if the queue is full. */
 export type Processor = <A>(costMillis: number, work: () => A | Promise<A>) => Promise<A> | undefined
 
 export const processor = (clock: Clock, queueMax: number): Processor => {
@@ -157,7 +157,7 @@ export const processor = (clock: Clock, queueMax: number): Processor => {
 
 type AnswerRequest = (channel: string, request: SessionRequest) => Answer | Promise<Answer>
 
-/** Slows `answer` down to the speed of this capacity. A full queue answers 187 ("HSM throttling"). */
+/** Throttles `answer` to this capacity. A full queue returns code 187 ("HSM throttling"). */
 export const withinCapacity = (core: HsmCore, capacity: Capacity, answer: AnswerRequest): AnswerRequest => {
   const queues = {
     keys: processor(core.clock, capacity.queueMax),

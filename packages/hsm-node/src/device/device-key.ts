@@ -14,7 +14,7 @@ export type DeviceKeyFailure = StoreFailure | Tagged<'DeviceKeyMissing'> | Tagge
 
 const isZero = (bytes: Uint8Array): boolean => bytes.every((byte) => byte === 0)
 
-/** Makes the keys of a new HSM. */
+/** Generates the keys of a new HSM. */
 export const createDeviceKeys = (cell: Nvram, { random }: HasRandom): TE.TaskEither<DeviceKeyFailure, DeviceKeys> => {
   const bytes = random.bytes(2 * KEY_SIZE)
   return TE.map(() => ({ macKey: bytes.slice(0, KEY_SIZE), sealingKey: bytes.slice(KEY_SIZE) }))(cell.write(bytes))

@@ -8,7 +8,7 @@ import type { Sealer } from '../keys/sealer.ts'
 import type { AtWork } from '../channel/request-times.ts'
 import type { SessionTable } from '../channel/session-table.ts'
 
-/** The parts of a running HSM that its operations use. */
+/** The components of a running HSM that its operations use. */
 export type HsmCore = HsmEnv &
   Readonly<{
     log: HsmLog
@@ -16,12 +16,12 @@ export type HsmCore = HsmEnv &
     sealer: Sealer
     handles: HandleAllocator
     openKeys: OpenKeys
-    /** `undefined` before the first content, and after zeroising. */
+    /** `undefined` until the HSM has content, and after zeroization. */
     maskingKey: () => MaskingKey | undefined
     mode: () => RuleMode
     atWork: AtWork
     /** True if the client of this channel has presented a trusted certificate. */
     isMutual: (channelId: string) => boolean
-    /** Ends the channels of clients without a trusted certificate. */
+    /** Closes the channels of clients without a trusted certificate. */
     dropOthers: () => void
   }>

@@ -12,11 +12,11 @@ import type {
 import type { Capacity } from './capacity.ts'
 
 export type HsmSettings = Readonly<{
-  /** PBKDF2 iterations behind a stored password. */
+  /** The number of PBKDF2 iterations for a stored password. */
   passwordIterations: number
   /** The interval between two comparisons of keys with a peer, in milliseconds. */
   syncPeriodMillis: number
-  /** The cluster's key: RSA as on CloudHSM; EC where keys have to be made quickly. */
+  /** The type of the cluster's key: RSA as on CloudHSM, or EC where key generation must be fast. */
   clusterKey: 'rsa' | 'ec'
   /** The HSM takes a snapshot after this number of records. Default: 5000. */
   snapshotAfterRecords?: number | undefined
@@ -33,8 +33,8 @@ export const DEFAULT_HSM_SETTINGS: HsmSettings = {
 }
 
 /**
- * The maker's key and AWS's key. Both go into every backup key, so HSMs of another maker cannot open a backup ("AWS
- * CloudHSM cluster backups").
+ * The manufacturer's key and AWS's key. Every backup key is derived from both, so HSMs of another manufacturer cannot decrypt a backup
+ * ("AWS CloudHSM cluster backups").
  */
 export type BackupAuthorities = Readonly<{ manufacturerKey: Uint8Array; awsKey: Uint8Array }>
 
@@ -49,6 +49,6 @@ export type HsmEnv = HasBus &
   Readonly<{
     settings: HsmSettings
     backupAuthorities: BackupAuthorities
-    /** Ed25519, raw: the key of the instance's TLS listener, which the cluster's key certifies. */
+    /** The raw Ed25519 public key of the instance's TLS listener, which the cluster's key certifies. */
     listenerKey?: Uint8Array | undefined
   }>

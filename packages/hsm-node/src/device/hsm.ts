@@ -5,7 +5,7 @@ import type { ControlRefusal, HsmDescription, Role } from '@hsmlab/protocol'
 import type { HeldToken, LoginState } from '@hsmlab/protocol/local'
 import type { EventStore } from '@hsmlab/event-store'
 
-export type HsmAnswer<A> = Promise<E.Either<ControlRefusal, A>>
+export type HsmResult<A> = Promise<E.Either<ControlRefusal, A>>
 
 /** An HSM that has left the cluster. */
 export type FormerPeer = Readonly<{ hsmId: HsmId; availabilityZone: AvailabilityZone }>
@@ -18,17 +18,17 @@ export interface Hsm {
   readonly hsmId: HsmId
   readonly clusterId: ClusterId
   readonly describe: () => HsmDescription
-  readonly installClusterCertificate: (certificate: string, trustAnchor: string) => HsmAnswer<void>
-  readonly installMembership: (document: string, signature: Base64) => HsmAnswer<void>
+  readonly installClusterCertificate: (certificate: string, trustAnchor: string) => HsmResult<void>
+  readonly installMembership: (document: string, signature: Base64) => HsmResult<void>
   /** Refused (`unready`) until the HSM serves, because it may lack keys of its peers. */
-  readonly takeBackup: (backupId: BackupId) => HsmAnswer<Readonly<{ backup: Uint8Array; position: number }>>
-  readonly restoreBackup: (backup: Uint8Array) => HsmAnswer<void>
-  /** Stops serving clients, and copies its keys to every peer that answers. At least one peer must answer. */
-  readonly handOver: () => HsmAnswer<Readonly<{ position: number }>>
-  /** Copies the keys and tombstones of a former peer. Refused (`unready`) if that HSM gives no authentic answer. */
-  readonly takeIn: (from: FormerPeer) => HsmAnswer<void>
+  readonly takeBackup: (backupId: BackupId) => HsmResult<Readonly<{ backup: Uint8Array; position: number }>>
+  readonly restoreBackup: (backup: Uint8Array) => HsmResult<void>
+  /** Stops serving clients, and replicates the HSM's keys to every peer that responds. At least one peer must respond. */
+  readonly handOver: () => HsmResult<Readonly<{ position: number }>>
+  /** Replicates the keys and tombstones of a former peer. Refused (`unready`) if that HSM sends no authentic reply. */
+  readonly takeIn: (from: FormerPeer) => HsmResult<void>
   /** Destroys the sealing key, and with it every sealed secret. Refused (`damaged`) when the key may still exist. */
-  readonly zeroize: () => HsmAnswer<void>
+  readonly zeroize: () => HsmResult<void>
   readonly keyHandles: () => ReadonlyArray<number>
   /** The valid quorum tokens of all sessions. */
   readonly quorumTokens: () => ReadonlyArray<HeldToken>
@@ -40,10 +40,10 @@ export interface Hsm {
    * The live state at the log's end, as canonical JSON. Refused (`damaged`) when the log has stopped, because the state
    * may then be ahead of the log.
    */
-  readonly canonicalState: () => HsmAnswer<Readonly<{ revision: number; state: string }>>
-  /** Ends sessions, waits for the disk, closes the log. */
+  readonly canonicalState: () => HsmResult<Readonly<{ revision: number; state: string }>>
+  /** Closes all sessions, waits for pending writes, and closes the log. */
   readonly stop: () => Promise<void>
-  /** Stops at once, as after a power cut. Nothing leaves the HSM after that. */
+  /** Stops at once, as after a power cut. The HSM sends nothing after that. */
   readonly crash: () => Promise<void>
 }
 

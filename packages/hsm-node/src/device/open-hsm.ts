@@ -27,7 +27,7 @@ import type { HsmEnv } from './hsm-env.ts'
 import { hsmFold, type HsmLog, hsmLog } from '../log/hsm-log.ts'
 import { hashPassword } from '../operations/passwords.ts'
 import type { FactUnreadable } from '../log/recent-facts.ts'
-import { runHsm, type RunningHsmPart } from './running-hsm.ts'
+import { runHsm, type RunningHsmOptions } from './running-hsm.ts'
 import { PURPOSE, type Sealer, sealerUnder } from '../keys/sealer.ts'
 import { passesSelfTest } from './self-test.ts'
 
@@ -47,7 +47,7 @@ export type HsmOpenFailure =
   /** The crypto processor gives wrong answers, or its random number generator repeats itself. */
   | Tagged<'SelfTestFailed'>
 
-export type HsmWatch = Pick<RunningHsmPart, 'failed' | 'notify' | 'addresses'>
+export type HsmWatch = Pick<RunningHsmOptions, 'failed' | 'notify' | 'addresses'>
 
 /** One sentence for the operator of the HSM. */
 export const describeHsmFailure = (failure: HsmOpenFailure, hsmId: string): string => {
@@ -135,7 +135,7 @@ const provisioned = (env: HsmEnv, sealer: Sealer, request: ControlRequestOf<'pro
   }
 }
 
-/** Makes the keys of the cluster. Only its first HSM does so; the others get these keys from a backup. */
+/** Generates the cluster's keys. Only the first HSM does this, and the others get the keys from a backup. */
 const initialized = async (env: HsmEnv, sealer: Sealer): Promise<HsmEvent> => {
   const clusterKey = await makeClusterKey(env.engine, env.settings)
   const clusterKeyBytes = encodeClusterKey(clusterKey)
@@ -148,7 +148,7 @@ const initialized = async (env: HsmEnv, sealer: Sealer): Promise<HsmEvent> => {
   }
 }
 
-/** Provisions an HSM in an empty home. If the home has a log already, opens that HSM. */
+/** Provisions an HSM in empty storage. If the storage already has a log, opens that HSM. */
 export const createHsm = async (
   env: HsmEnv,
   home: DeviceHome,
@@ -178,8 +178,8 @@ export const createHsm = async (
 type Opened = Readonly<{ log: HsmLog; identity: HsmIdentity; deviceKeys: DeviceKeys; sealer: Sealer }>
 
 /**
- * Opens the store. If its files cannot be opened but hold every record, as without `CURRENT` or `MANIFEST`, they are written anew:
- * the HSM may have the only copy of its keys.
+ * Opens the store. If its files cannot be opened but contain every record, as when `CURRENT` or `MANIFEST` is missing, the store is
+ * rebuilt, because the HSM may have the only copy of its keys.
  */
 const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: DeviceHome, owner: LogOwner) => {
   const env = { disk, primitives: engine }
@@ -210,19 +210,21 @@ const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.E
   const log = await hsmLog(store.right, fold, env.clock)()
   const identity = E.isRight(log) ? log.right.state.identity : undefined
   if (E.isLeft(log) || identity === undefined) {
-    await store.right.close()()
+    // The caller gets the first failure, even if closing fails too.
+    void (await store.right.close()())
     return E.isLeft(log) ? log : E.left({ _tag: 'HsmUnprovisioned' })
   }
   const begun = await begin(home, deviceKeys.right, log.right)
   if (E.isLeft(begun)) {
     // An HSM that cannot write its log must not serve, because the failure would stay unnoticed.
-    await store.right.close()()
+    // The caller gets the first failure, even if closing fails too.
+    void (await store.right.close()())
     return begun
   }
   return E.right({ log: log.right, identity, deviceKeys: begun.right, sealer: sealerOf(env, begun.right) })
 }
 
-/** Logs the start. Completes a zeroisation that a power cut interrupted: its event, or the end of its key. */
+/** Logs the start. If a power cut interrupted a zeroization, completes it by logging its event or destroying the key. */
 const begin = async (
   home: DeviceHome,
   deviceKeys: DeviceKeys,

@@ -2,36 +2,36 @@ import * as E from 'fp-ts/lib/Either.js'
 import { canonicalHsmState, type HsmIdentity, type HsmPhase, inLimitedWrite, rootDigest } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { type DeviceHome, inTime, type StoreFailure } from '@hsmlab/ports'
+import { type DeviceHome, inTime, type StoreFailure, type Unsubscribe } from '@hsmlab/ports'
 import type { ControlNotification, HsmCondition, HsmDescription, Member, SessionRequest } from '@hsmlab/protocol'
 import { type Addresses, zoneAddresses } from '../node/addresses.ts'
 import { withinCapacity } from './capacity.ts'
-import { type ChannelServer, serveChannels } from '../channel/channel-server.ts'
+import { type ChannelServer, type ChannelServerOptions, serveChannels } from '../channel/channel-server.ts'
 import { keepSnapshots } from '@hsmlab/event-store'
 import { refuse } from '@hsmlab/pkcs11'
 import { contentOperations, written } from '../backup/content-operations.ts'
 import { destroySealingKey, type DeviceKeys } from './device-key.ts'
 import { handleAllocator } from '../keys/handle-allocator.ts'
-import { type Hsm, type HsmAnswer, refusal } from './hsm.ts'
+import { type FormerPeer, type Hsm, type HsmResult, refusal } from './hsm.ts'
 import type { HsmCore } from './hsm-core.ts'
 import type { HsmEnv } from './hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'
 import { encodeHsmSnapshot } from '../log/hsm-snapshot.ts'
-import { publishLog } from '../log/log-publisher.ts'
+import { type LogPublisher, publishLog } from '../log/log-publisher.ts'
 import { maskingKey, type MaskingKey } from '../keys/masking-key.ts'
 import { helloOf, readMembership } from '../peers/membership.ts'
 import { admission } from '../operations/mtls-operations.ts'
 import { openKeys } from '../keys/open-keys.ts'
 import { answerRequest } from '../operations/operations.ts'
 import { loginState } from '../operations/passwords.ts'
-import { startPeerSync } from '../peers/peer-sync.ts'
+import { type PeerSync, startPeerSync } from '../peers/peer-sync.ts'
 import type { Answer } from '../operations/reply.ts'
 import { PURPOSE, type Sealer } from '../keys/sealer.ts'
 import { closeSession, endSession } from '../operations/session-operations.ts'
 import { tokensHeld } from '../operations/token-operations.ts'
-import { sessionTable } from '../channel/session-table.ts'
+import { type SessionTable, sessionTable } from '../channel/session-table.ts'
 
-export type RunningHsmPart = Readonly<{
+export type RunningHsmOptions = Readonly<{
   home: DeviceHome
   log: HsmLog
   identity: HsmIdentity
@@ -44,16 +44,16 @@ export type RunningHsmPart = Readonly<{
   addresses?: Addresses
 }>
 
-/** The most records that a start folds, beside the records written during the last snapshot. */
+/** A start replays at most this many records, plus the records that arrived while the last snapshot was written. */
 const SNAPSHOT_AFTER_RECORDS = 5000
-/** The answer to requests that were still queued when the HSM ended. */
+/** The reply to requests that were still queued when the HSM stopped. */
 const SWITCHED_OFF = refuse('CKR_DEVICE_ERROR', 'The HSM was switched off.')
-/** The wait of a joining HSM before it asks its peers again, in milliseconds. */
+/** The delay before a joining HSM retries the synchronization with its peers. */
 const JOIN_RETRY_MILLIS = 200
-/** The time that a stopping HSM gives the feed for the end of its log, in milliseconds. */
+/** How long a stopping HSM waits for the feed to accept the end of its log. */
 const FAREWELL_MILLIS = 1000
 
-/** The masking key, opened at its first use; dropped with the content. */
+/** Unseals the masking key at its first use, and caches it until `drop` wipes it. */
 const maskingKeyIn = (
   { engine, random }: HsmEnv,
   { state }: HsmLog,
@@ -75,263 +75,320 @@ const maskingKeyIn = (
   return { get, drop }
 }
 
-/** Runs one HSM on its open log. */
-export const runHsm = (env: HsmEnv, part: RunningHsmPart): Hsm => {
-  const { log, identity, sealer, addresses = zoneAddresses() } = part
-  const { state, store } = log
-  const { hsmId, clusterId, availabilityZone } = identity
-  const { clock, engine, logger } = env
-  const sessions = sessionTable(hsmId, store.bootCounter)
-  const staticPrivate = sealer.open(PURPOSE.staticKey, identity.sealedStaticKey)
-  const identityPrivate = sealer.open(PURPOSE.identityKey, identity.sealedIdentityKey)
-  const masking = maskingKeyIn(env, log, sealer)
-  let membership = state.membership === undefined ? undefined : readMembership(state.membership.document)
-  let hello: Uint8Array | undefined
-  let channels: ChannelServer | undefined
-  let serving = false
-  let draining = false
-  let ended = false
-  let lastPhase: HsmPhase = state.phase
-
-  const core: HsmCore = {
-    ...env,
-    log: {
-      ...log,
-      // Only requests of clients pass here. Copies from peers and backups do not.
-      commit: (decision, applied) =>
-        log.commit(membership?.limitedWrite === true ? inLimitedWrite(decision) : decision, applied),
-    },
-    sessions,
-    sealer,
-    handles: handleAllocator(log),
-    openKeys: openKeys(state, engine, masking.get),
-    maskingKey: masking.get,
-    mode: () => (identity.mode === 'FIPS' && env.settings.mlDsaInFips === true ? 'FIPS_WITH_ML_DSA' : identity.mode),
-    atWork: { times: undefined },
-    isMutual: (channelId) => channels?.isMutual(channelId) === true,
-    dropOthers: () => channels?.dropOthers(),
-  }
-
-  /** Leaves out members of another incarnation: one side holds keys that the restored cluster has given up. */
-  const peers = (): ReadonlyArray<Member> => {
-    const members = membership?.members ?? []
-    const own = members.find((member) => member.hsmId === hsmId)?.incarnation
-    return members.filter((member) => member.hsmId !== hsmId && member.incarnation === own)
-  }
-  const sync = startPeerSync(env, { clusterId, hsmId, availabilityZone, log, maskingKey: masking.get, peers })
-  const publisher =
-    identityPrivate === undefined
-      ? undefined
-      : publishLog(env, {
-          clusterId,
-          hsmId,
-          availabilityZone,
-          log,
-          identityKey: identity.identityKey,
-          identityPrivateKey: identityPrivate,
-        })
-
-  const snapshots = keepSnapshots(store, {
+const startSnapshots = (env: HsmEnv, { log, identity }: RunningHsmOptions, publisher: LogPublisher | undefined) =>
+  keepSnapshots(log.store, {
     covered: log.base.covered,
     everyRecords: () => env.settings.snapshotAfterRecords ?? SNAPSHOT_AFTER_RECORDS,
     take: async () => {
       const audited = await publisher?.auditProgress()
       const revision = log.revision()
-      return { revision, state: await encodeHsmSnapshot(clock, state, audited) }
+      return { revision, state: await encodeHsmSnapshot(env.clock, log.state, audited) }
     },
-    failed: ({ _tag: why }) => logger.log('warn', 'a snapshot could not be kept', { hsmId, why }),
+    failed: ({ _tag: why }) => env.logger.log('warn', 'a snapshot could not be kept', { hsmId: identity.hsmId, why }),
   })
-  const endStopped = store.onStopped(part.failed)
-  const endCommitted = store.onCommitted(() => {
+
+/** Notifies the controller as soon as the HSM's activation is durable. */
+const reportActivation = ({ log, notify }: RunningHsmOptions): Unsubscribe => {
+  let lastPhase: HsmPhase = log.state.phase
+  return log.store.onCommitted(() => {
     const phase = log.durablePhase()
-    if (lastPhase === 'INITIALIZED' && phase === 'ACTIVE') part.notify('activated')
+    if (lastPhase === 'INITIALIZED' && phase === 'ACTIVE') notify('activated')
     lastPhase = phase
   })
+}
 
-  const isZeroized = (): boolean => state.phase === 'ZEROIZED' || part.deviceKeys.sealingKey === undefined
-  const isMember = (): boolean => membership?.members.some((member) => member.hsmId === hsmId) === true
+/** The life cycle of one HSM: it joins its cluster, serves clients, drains and stops. `Hsm` documents the public methods. */
+class RunningHsm {
+  readonly core: HsmCore
+  readonly #env: HsmEnv
+  readonly #options: RunningHsmOptions
+  readonly #identity: HsmIdentity
+  readonly #log: HsmLog
+  readonly #state: HsmLog['state']
+  readonly #store: HsmLog['store']
+  readonly #sessions: SessionTable
+  readonly #staticPrivate: Uint8Array | undefined
+  readonly #masking: ReturnType<typeof maskingKeyIn>
+  readonly #sync: PeerSync
+  readonly #publisher: LogPublisher | undefined
+  readonly #snapshots: ReturnType<typeof keepSnapshots>
+  readonly #subscriptions: ReadonlyArray<Unsubscribe>
+  readonly #answer: ChannelServerOptions['answer']
+  #membership: ReturnType<typeof readMembership>
+  #hello: Uint8Array | undefined
+  #channels: ChannelServer | undefined
+  #serving = false
+  #draining = false
+  #ended = false
 
-  const beat = () => ({
-    membershipVersion: state.membership?.version ?? 0,
-    position: store.durableHead().revision,
-    serving: serving && !draining,
-    outstanding: channels?.outstanding() ?? 0,
-  })
+  constructor(env: HsmEnv, options: RunningHsmOptions) {
+    const { log, identity, sealer } = options
+    const { state, store } = log
+    const { hsmId, clusterId, availabilityZone, identityKey } = identity
+    this.#env = env
+    this.#options = options
+    this.#identity = identity
+    this.#log = log
+    this.#state = state
+    this.#store = store
+    this.#sessions = sessionTable(hsmId, store.bootCounter)
+    this.#staticPrivate = sealer.open(PURPOSE.staticKey, identity.sealedStaticKey)
+    const identityPrivateKey = sealer.open(PURPOSE.identityKey, identity.sealedIdentityKey)
+    this.#masking = maskingKeyIn(env, log, sealer)
+    this.#membership = state.membership === undefined ? undefined : readMembership(state.membership.document)
+    this.core = this.#createCore()
 
-  const answerNow = (channelId: string, request: SessionRequest): Answer | Promise<Answer> =>
-    ended ? SWITCHED_OFF : answerRequest(core, channelId, serving && !draining, request)
-  const { capacity } = env.settings
-  const answer = capacity === undefined ? answerNow : withinCapacity(core, capacity, answerNow)
+    const self = { clusterId, hsmId, availabilityZone, log }
+    this.#sync = startPeerSync(env, { ...self, maskingKey: this.#masking.get, peers: () => this.#peers() })
+    this.#publisher =
+      identityPrivateKey === undefined ? undefined : publishLog(env, { ...self, identityKey, identityPrivateKey })
+    this.#snapshots = startSnapshots(env, options, this.#publisher)
+    this.#subscriptions = [store.onStopped(options.failed), reportActivation(options)]
+
+    const answerNow = (channelId: string, request: SessionRequest): Answer | Promise<Answer> =>
+      this.#ended ? SWITCHED_OFF : answerRequest(this.core, channelId, this.#serving && !this.#draining, request)
+    const { capacity } = env.settings
+    this.#answer = capacity === undefined ? answerNow : withinCapacity(this.core, capacity, answerNow)
+  }
+
+  #createCore(): HsmCore {
+    const env = this.#env
+    const { log, identity, sealer } = this.#options
+    return {
+      ...env,
+      log: {
+        ...log,
+        // Limited-write mode applies to client requests only. Replication and restores do not use this `commit`.
+        commit: (decision, applied) =>
+          log.commit(this.#membership?.limitedWrite === true ? inLimitedWrite(decision) : decision, applied),
+      },
+      sessions: this.#sessions,
+      sealer,
+      handles: handleAllocator(log),
+      openKeys: openKeys(log.state, env.engine, this.#masking.get),
+      maskingKey: this.#masking.get,
+      mode: () => (identity.mode === 'FIPS' && env.settings.mlDsaInFips === true ? 'FIPS_WITH_ML_DSA' : identity.mode),
+      atWork: { times: undefined },
+      isMutual: (channelId) => this.#channels?.isMutual(channelId) === true,
+      dropOthers: () => this.#channels?.dropOthers(),
+    }
+  }
+
+  isServing(): boolean {
+    return this.#serving
+  }
+
+  /** Excludes members of another incarnation, because one of the two HSMs has keys that the restored cluster has discarded. */
+  #peers(): ReadonlyArray<Member> {
+    const members = this.#membership?.members ?? []
+    const own = members.find((member) => member.hsmId === this.#identity.hsmId)?.incarnation
+    return members.filter((member) => member.hsmId !== this.#identity.hsmId && member.incarnation === own)
+  }
+
+  #isZeroized(): boolean {
+    return this.#state.phase === 'ZEROIZED' || this.#options.deviceKeys.sealingKey === undefined
+  }
+
+  #isMember(): boolean {
+    return this.#membership?.members.some((member) => member.hsmId === this.#identity.hsmId) === true
+  }
+
+  #beat() {
+    return {
+      membershipVersion: this.#state.membership?.version ?? 0,
+      position: this.#store.durableHead().revision,
+      serving: this.#serving && !this.#draining,
+      outstanding: this.#channels?.outstanding() ?? 0,
+    }
+  }
 
   /** Before it serves, an HSM compares its keys with every peer that it reaches. */
-  const join = async (): Promise<void> => {
-    if (ended || serving || isZeroized()) return
-    const isReady = state.phase === 'INITIALIZED' || (await sync.roundWithAll())
-    if (ended || isZeroized()) return
-    serving = isReady
-    if (!serving) clock.after(JOIN_RETRY_MILLIS, () => void join())
-    else logger.log('info', 'the HSM serves', { hsmId, position: log.revision() })
+  async #join(): Promise<void> {
+    if (this.#ended || this.#serving || this.#isZeroized()) return
+    const isReady = this.#state.phase === 'INITIALIZED' || (await this.#sync.roundWithAll())
+    if (this.#ended || this.#isZeroized()) return
+    this.#serving = isReady
+    if (!this.#serving) this.#env.clock.after(JOIN_RETRY_MILLIS, () => void this.#join())
+    else this.#env.logger.log('info', 'the HSM serves', { hsmId: this.#identity.hsmId, position: this.#log.revision() })
   }
 
-  /** Opens the HSM to clients when it is initialised, a member, and has its keys. */
-  const openForClients = async (): Promise<void> => {
-    const isReady = state.phase === 'INITIALIZED' || state.phase === 'ACTIVE'
-    if (ended || !isReady || !isMember() || staticPrivate === undefined) return
-    hello = helloOf(identity, state)
-    if (hello === undefined || channels !== undefined) return
-    channels = serveChannels(env, {
-      clusterId,
-      hsmId,
-      availabilityZone,
-      eniIp: identity.eniIp,
-      addresses,
-      staticKey: { privateKey: staticPrivate, publicKey: fromBase64(identity.staticKey) },
-      hello: () => hello,
-      admit: (payload, ephemeralKey) => admission(env, state, identity, payload, ephemeralKey),
-      answer,
-      beat,
-      isInUse: (channelId) => sessions.ofChannel(channelId).some(({ user }) => user !== undefined),
+  /** Starts accepting clients once the HSM is initialized, is a member, and has its keys. */
+  async openForClients(): Promise<void> {
+    const isReady = this.#state.phase === 'INITIALIZED' || this.#state.phase === 'ACTIVE'
+    if (this.#ended || !isReady || !this.#isMember() || this.#staticPrivate === undefined) return
+    this.#hello = helloOf(this.#identity, this.#state)
+    if (this.#hello === undefined || this.#channels !== undefined) return
+    this.#channels = serveChannels(this.#env, {
+      clusterId: this.#identity.clusterId,
+      hsmId: this.#identity.hsmId,
+      availabilityZone: this.#identity.availabilityZone,
+      eniIp: this.#identity.eniIp,
+      addresses: this.#options.addresses ?? zoneAddresses(),
+      staticKey: { privateKey: this.#staticPrivate, publicKey: fromBase64(this.#identity.staticKey) },
+      hello: () => this.#hello,
+      admit: (payload, ephemeralKey) => admission(this.#env, this.#state, this.#identity, payload, ephemeralKey),
+      answer: this.#answer,
+      beat: () => this.#beat(),
+      isInUse: (channelId) => this.#sessions.ofChannel(channelId).some(({ user }) => user !== undefined),
       ended: (channelId) => {
-        for (const session of sessions.ofChannel(channelId)) void endSession(core, session)
+        for (const session of this.#sessions.ofChannel(channelId)) void endSession(this.core, session)
       },
     })
-    await join()
+    await this.#join()
   }
 
-  const condition = (): HsmCondition => {
-    if (isZeroized()) return 'zeroized'
-    if (draining) return 'draining'
-    if (state.phase === 'BLANK' || state.phase === 'UNINITIALIZED') return 'provisioned'
-    if (state.phase === 'INITIALIZED') return 'initialized'
-    if (!isMember()) return 'restored'
-    return serving ? 'serving' : 'joining'
+  #condition(): HsmCondition {
+    if (this.#isZeroized()) return 'zeroized'
+    if (this.#draining) return 'draining'
+    if (this.#state.phase === 'BLANK' || this.#state.phase === 'UNINITIALIZED') return 'provisioned'
+    if (this.#state.phase === 'INITIALIZED') return 'initialized'
+    if (!this.#isMember()) return 'restored'
+    return this.#serving ? 'serving' : 'joining'
   }
 
-  const describe = (): HsmDescription => ({
-    clusterId,
-    hsmId,
-    condition: condition(),
-    activated: log.durablePhase() === 'ACTIVE',
-    position: store.durableHead().revision,
-    membershipVersion: state.membership?.version ?? 0,
-    keys: state.keys.size,
-    users: state.users.size,
-    digest: toBase64(rootDigest(log.keys.digest())),
-    lag: sync.takenIn(),
-    sessions: sessions.count(),
-    sessionKeys: sessions.keyCount().keys,
-    ...(channels === undefined ? {} : { served: channels.served() }),
-  })
+  describe(): HsmDescription {
+    return {
+      clusterId: this.#identity.clusterId,
+      hsmId: this.#identity.hsmId,
+      condition: this.#condition(),
+      activated: this.#log.durablePhase() === 'ACTIVE',
+      position: this.#store.durableHead().revision,
+      membershipVersion: this.#state.membership?.version ?? 0,
+      keys: this.#state.keys.size,
+      users: this.#state.users.size,
+      digest: toBase64(rootDigest(this.#log.keys.digest())),
+      lag: this.#sync.takenIn(),
+      sessions: this.#sessions.count(),
+      sessionKeys: this.#sessions.keyCount().keys,
+      ...(this.#channels === undefined ? {} : { served: this.#channels.served() }),
+    }
+  }
 
-  const closeChannels = (): void => {
-    channels?.close()
-    channels = undefined
+  #closeChannels(): void {
+    this.#channels?.close()
+    this.#channels = undefined
   }
 
   /** Stops serving, because the cluster has removed this HSM. */
-  const fence = (): void => {
-    serving = false
-    closeChannels()
-    for (const session of sessions.all()) void endSession(core, session)
+  #fence(): void {
+    this.#serving = false
+    this.#closeChannels()
+    for (const session of this.#sessions.all()) void endSession(this.core, session)
   }
 
-  const installMembership = async (document: string, signature: Base64): HsmAnswer<void> => {
-    const controllerKey = fromBase64(identity.controllerKey)
-    if (!engine.ed25519.verify(controllerKey, utf8Bytes(document), fromBase64(signature))) {
+  async installMembership(document: string, signature: Base64): HsmResult<void> {
+    const controllerKey = fromBase64(this.#identity.controllerKey)
+    if (!this.#env.engine.ed25519.verify(controllerKey, utf8Bytes(document), fromBase64(signature))) {
       return refusal('malformed', 'The membership is not signed by the controller.')
     }
     const next = readMembership(document)
-    if (next?.clusterId !== clusterId)
+    if (next?.clusterId !== this.#identity.clusterId)
       return refusal('malformed', 'The membership is malformed or belongs to another cluster.')
-    const isNews = (state.membership?.version ?? -1) < next.version
+    const isNews = (this.#state.membership?.version ?? -1) < next.version
     const stored = await written(
-      log,
+      this.#log,
       isNews ? [{ type: 'MembershipInstalled', document, signature, membershipVersion: next.version }] : [],
     )
     if (E.isLeft(stored)) return stored
-    if (isNews && next.version > (membership?.version ?? -1)) membership = next
-    if (isNews) channels?.announce()
-    if (!isMember()) fence()
-    else if (channels === undefined) await openForClients()
-    else hello = helloOf(identity, state)
+    if (isNews && next.version > (this.#membership?.version ?? -1)) this.#membership = next
+    if (isNews) this.#channels?.announce()
+    if (!this.#isMember()) this.#fence()
+    else if (this.#channels === undefined) await this.openForClients()
+    else this.#hello = helloOf(this.#identity, this.#state)
     return E.right(undefined)
   }
 
-  const takeIn: Hsm['takeIn'] = async (from) =>
-    serving && (await sync.takeIn(from)) === 'done'
+  async takeIn(from: FormerPeer): HsmResult<void> {
+    return this.#serving && (await this.#sync.takeIn(from)) === 'done'
       ? E.right(undefined)
       : refusal('unready', `The keys of ${from.hsmId} could not be replicated.`)
+  }
 
-  const handOver: Hsm['handOver'] = async () => {
-    draining = true
-    if (peers().length === 0 || (await sync.handOver())) return E.right({ position: store.durableHead().revision })
+  async handOver(): ReturnType<Hsm['handOver']> {
+    this.#draining = true
+    if (this.#peers().length === 0 || (await this.#sync.handOver()))
+      return E.right({ position: this.#store.durableHead().revision })
     return refusal('unready', 'No peer answers, or a peer could not replicate the keys of this HSM.')
   }
 
-  const end = (): void => {
-    ended = true
-    sync.close()
-    publisher?.close()
-    closeChannels()
-    snapshots.close()
-    endStopped()
-    endCommitted()
-    core.openKeys.closeAll()
-    masking.drop()
+  #end(): void {
+    this.#ended = true
+    this.#sync.close()
+    this.#publisher?.close()
+    this.#closeChannels()
+    this.#snapshots.close()
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.core.openKeys.closeAll()
+    this.#masking.drop()
   }
 
   /** Stops serving first, then removes the content from the state, then destroys the sealing key. */
-  const zeroize = async (): HsmAnswer<void> => {
-    serving = false
-    closeChannels()
-    for (const session of sessions.all()) sessions.remove(session)
-    core.openKeys.closeAll()
-    const stored = await written(log, isZeroized() ? [] : [{ type: 'HsmZeroized' }])
-    masking.drop()
-    const destroyed = await destroySealingKey(part.home.deviceKey, part.deviceKeys)()
-    sealer.destroy()
-    staticPrivate?.fill(0)
+  async zeroize(): HsmResult<void> {
+    this.#serving = false
+    this.#closeChannels()
+    for (const session of this.#sessions.all()) this.#sessions.remove(session)
+    this.core.openKeys.closeAll()
+    const stored = await written(this.#log, this.#isZeroized() ? [] : [{ type: 'HsmZeroized' }])
+    this.#masking.drop()
+    const destroyed = await destroySealingKey(this.#options.home.deviceKey, this.#options.deviceKeys)()
+    this.#options.sealer.destroy()
+    this.#staticPrivate?.fill(0)
     if (E.isLeft(destroyed)) return refusal('damaged', 'The sealing key could not be destroyed.')
-    if (E.isLeft(stored)) logger.log('warn', 'the event of the zeroisation could not be logged', { hsmId })
+    if (E.isLeft(stored))
+      this.#env.logger.log('warn', 'the event of the zeroisation could not be logged', { hsmId: this.#identity.hsmId })
     return E.right(undefined)
   }
 
-  void openForClients()
+  async canonicalState(): ReturnType<Hsm['canonicalState']> {
+    // A busy HSM always has pending writes, so this waits only for the records that the captured state includes.
+    const live = { revision: this.#log.revision(), state: canonicalHsmState(this.#state) }
+    return (await this.#log.settled()) === false
+      ? refusal('damaged', 'The HSM could not write its log.')
+      : E.right(live)
+  }
 
+  async stop(): Promise<void> {
+    if (this.#ended) return
+    this.#draining = true
+    const open = [...this.#sessions.all()]
+    await Promise.all(open.map((session) => closeSession(this.core, session)))
+    await this.#log.settled()
+    if (this.#publisher !== undefined) await inTime(this.#env.clock, FAREWELL_MILLIS, this.#publisher.drained())
+    await this.#snapshots.finish()
+    this.#end()
+    // A failed close loses nothing: every acknowledged record is durable.
+    void (await this.#store.close()())
+  }
+
+  async crash(): Promise<void> {
+    if (this.#ended) return
+    this.#end()
+    // A failed close loses nothing: every acknowledged record is durable.
+    void (await this.#store.close()())
+  }
+}
+
+/** Runs one HSM on its open log. */
+export const runHsm = (env: HsmEnv, options: RunningHsmOptions): Hsm => {
+  const { log, identity, sealer } = options
+  const hsm = new RunningHsm(env, options)
+  void hsm.openForClients()
   return {
-    hsmId,
-    clusterId,
-    describe,
-    ...contentOperations(env, { log, identity, sealer, isServing: () => serving }),
-    installMembership,
-    handOver,
-    takeIn,
-    zeroize,
-    keyHandles: () => [...state.keys.keys()],
-    quorumTokens: () => tokensHeld(core),
+    hsmId: identity.hsmId,
+    clusterId: identity.clusterId,
+    store: log.store,
+    ...contentOperations(env, { log, identity, sealer, isServing: () => hsm.isServing() }),
+    describe: () => hsm.describe(),
+    installMembership: (document, signature) => hsm.installMembership(document, signature),
+    handOver: () => hsm.handOver(),
+    takeIn: (from) => hsm.takeIn(from),
+    zeroize: () => hsm.zeroize(),
+    keyHandles: () => [...log.state.keys.keys()],
+    quorumTokens: () => tokensHeld(hsm.core),
     loginState: ({ username, role, password }) =>
-      loginState(core, state.users.get(username as Username), role, password),
-    store,
-    canonicalState: async () => {
-      // A busy HSM always has records on their way to the disk, so this waits only for those of the state that it took.
-      const live = { revision: log.revision(), state: canonicalHsmState(state) }
-      return (await log.settled()) === false ? refusal('damaged', 'The HSM could not write its log.') : E.right(live)
-    },
-    stop: async () => {
-      if (ended) return
-      draining = true
-      const open = [...sessions.all()]
-      await Promise.all(open.map((session) => closeSession(core, session)))
-      await log.settled()
-      if (publisher !== undefined) await inTime(clock, FAREWELL_MILLIS, publisher.drained())
-      await snapshots.finish()
-      end()
-      await store.close()()
-    },
-    crash: async () => {
-      if (ended) return
-      end()
-      await store.close()()
-    },
+      loginState(hsm.core, log.state.users.get(username as Username), role, password),
+    canonicalState: () => hsm.canonicalState(),
+    stop: () => hsm.stop(),
+    crash: () => hsm.crash(),
   }
 }

@@ -5,10 +5,8 @@ const BLOCK_BYTES = 12
 
 /** A generator that notices when it repeats itself. */
 export interface TestedRandom extends Random {
-  /**
-   * False from a repetition until two draws differ again. A sound generator is not asked for bytes.
-   */
-  readonly isSound: () => boolean
+  /** False after a repetition, until two draws differ again. The check draws no bytes from a healthy generator. */
+  readonly isHealthy: () => boolean
 }
 
 /** `length` bytes that are unique but predictable. */
@@ -22,9 +20,8 @@ const stretched = (engine: HasCryptoEngine['engine'], seed: Uint8Array, length: 
 }
 
 /**
- * Compares the beginning of each draw with the beginning of the previous one (FIPS 140-2 §4.9.2, continuous random
- * number generator test). It calls `repeated` during the draw. Nothing may leave the HSM after that. Later draws are
- * predictable, but no nonce repeats.
+ * Compares the start of each draw with that of the previous draw (FIPS 140-2 §4.9.2, continuous random number generator test). On a match,
+ * it calls `repeated` synchronously, and the HSM must send nothing after that. Later draws are predictable, but no nonce repeats.
  */
 export const testedRandom = ({ random, engine }: HasRandom & HasCryptoEngine, repeated: () => void): TestedRandom => {
   let before: Uint8Array | undefined
@@ -48,7 +45,7 @@ export const testedRandom = ({ random, engine }: HasRandom & HasCryptoEngine, re
       stuck = engine.sha256(stuck)
       return stretched(engine, stuck, count)
     },
-    isSound: () => {
+    isHealthy: () => {
       if (stuck === undefined) return true
       before = undefined
       repeats(random.bytes(BLOCK_BYTES))

@@ -14,7 +14,7 @@ import type { HsmSettings } from '../device/hsm-env.ts'
 const RSA_BITS = 2048
 const F4 = Uint8Array.of(1, 0, 1)
 
-/** Makes the key of a cluster's CSR. Every HSM of the cluster will hold this key. */
+/** Generates the key for a cluster's CSR. Every HSM of the cluster will have this key. */
 export const makeClusterKey = async (engine: CryptoEngine, { clusterKey }: HsmSettings): Promise<KeyMaterial> => {
   if (clusterKey === 'ec') {
     const curve = 'secp256r1'
@@ -32,10 +32,7 @@ export const privateBytesOf = (material: KeyMaterial): Uint8Array | undefined =>
 export const encodeClusterKey = encodeKeyMaterial
 export const decodeClusterKey = decodeKeyMaterial
 
-/**
- * The cluster key's signature that `staticKey` (base64) belongs to this HSM: SHA-256 with RSA PKCS#1 v1.5, or ECDSA in
- * DER.
- */
+/** Signs with the cluster key that `staticKey` (base64) belongs to this HSM. It uses SHA-256 with RSA PKCS#1 v1.5, or ECDSA in DER. */
 export const signStaticKey = async (
   engine: CryptoEngine,
   material: KeyMaterial,

@@ -11,8 +11,8 @@ const LANE_SIZE = 0x1_00_0000
 
 export interface HandleAllocator {
   /**
-   * The first of `count` neighbouring handles. Left: the HSM has used all of its handles, or its log accepts no events
-   * now.
+   * Allocates `count` consecutive handles, and returns the first. Fails if the HSM has used all of its handles, or if its log refuses
+   * events.
    */
   readonly take: (count: 1 | 2) => E.Either<Rejection, KeyHandle>
 }
@@ -21,9 +21,8 @@ const LANE_SPENT = E.left(rejection('CKR_DEVICE_MEMORY', 'The HSM has no key han
 const NOT_NOW = busy('The HSM can reserve no key handles now.')
 
 /**
- * Hands out (lane << 24) | counter. Session keys count too. A pair gets H and H + 1. The reservation need not be on the
- * disk before the handle is used: the event that makes the key stands behind it on the same log, and a session key dies
- * with the memory that knows its handle.
+ * Allocates handles of the form (lane << 24) | counter, for token and session keys. A pair gets H and H + 1. A reservation need not be
+ * durable before its handle is used: the key's creation event follows it in the same log, and a session key is lost in any crash.
  */
 export const handleAllocator = (log: HsmLog): HandleAllocator => {
   const state: HsmState = log.state

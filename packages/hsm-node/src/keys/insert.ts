@@ -14,7 +14,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import { rejection } from '@hsmlab/pkcs11'
 import type { MaskingKey } from './masking-key.ts'
 
-/** The key or tombstone under a handle. Both exist only while a new generation arrives. */
+/** The key or tombstone for a handle. A handle has both only while a new generation is arriving. */
 export const entryAt = ({ keys, certificates, tombstones }: HsmState, handle: KeyHandle): KeyEntry | undefined =>
   keys.get(handle) ?? certificates.get(handle) ?? tombstones.get(handle)
 
@@ -38,8 +38,8 @@ type Origin = Readonly<{ source: KeySource; session: number; commandId: string }
 export const bySync = (source: 'peer' | 'backup'): Origin => ({ source, session: 0, commandId: '' })
 
 /**
- * Merges a copy into the HSM. No quota refuses a copy. A copy without news adds no event, except for a client's insert:
- * the audit log shows that insert even if the service had copied the key before.
+ * Merges a replica into the HSM, regardless of quotas. A replica that changes nothing adds no event, except in a client's insert: the audit
+ * log records that insert even if the service has already replicated the key.
  */
 export const insertRecord = ({ log, maskingKey }: Needs, entry: KeyEntry, origin: Origin): HsmDecision<void> => {
   const nothing: HsmDecision<void> = { events: [], reply: E.right(undefined) }

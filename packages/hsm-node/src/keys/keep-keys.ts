@@ -33,7 +33,7 @@ export type Made = Readonly<{
 export type Creation = Readonly<{
   /** The event type by which a retry finds the keys of the first attempt. */
   event: Parameters<typeof repeatedCreation>[2]
-  /** The number of keys, as far as the request tells it. */
+  /** The number of new keys, as far as it is known from the request. */
   more: KeyCount
   /** The reason to refuse. It is checked before the work and again after it, because keys may have changed. */
   refusal?: () => Rejection | undefined
@@ -88,7 +88,7 @@ const countOf = (keys: Made['keys']): KeyCount => ({
   asymmetric: keys.filter(({ fixed }) => fixed.CKA_CLASS !== 'CKO_SECRET_KEY').length,
 })
 
-/** The first answer to a repeated command, or a refusal. `undefined`: the command is new and allowed. */
+/** The original reply to a repeated command, or a refusal. `undefined` if the command is new and allowed. */
 const answered = (
   core: HsmCore,
   session: Session,
@@ -105,8 +105,7 @@ const answered = (
 }
 
 /**
- * Makes keys and keeps them. A retry gets the keys of the first attempt, even if a quota is now reached or the login
- * has ended.
+ * Creates and stores keys. A retry gets the keys of the first attempt, even if a quota has since been reached or the user has logged out.
  */
 export const createKeys = async (
   core: HsmCore,

@@ -6,17 +6,17 @@ import type { HsmCore } from '../device/hsm-core.ts'
 import type { UsableKey } from './open-keys.ts'
 import type { Session } from '../channel/session-table.ts'
 
-/** Clients react to this refusal by asking another HSM. A hidden key and a missing key have the same answer. */
+/** On this refusal, clients try another HSM. A hidden key and a missing key get the same refusal. */
 const NOT_HERE = E.left(NO_OBJECT)
 
-/** Finds a key that this session can see. It may still lack the right to use the key. */
+/** Finds a key that this session can see. The session may still lack the right to use it. */
 export const visibleKey = (core: HsmCore, session: Session, handle: number): E.Either<Rejection, UsableKey> => {
   const key = core.openKeys.find(session, handle)
   if (E.isLeft(key)) return key.left._tag === 'CKR_KEY_HANDLE_INVALID' ? NOT_HERE : key
   return mayUse(key.right, session.user, 'read') === undefined ? key : NOT_HERE
 }
 
-/** The reason why the mechanism cannot do this with such a key in this cluster; `undefined`: it can. */
+/** Why the mechanism cannot be used for this function and key type in this cluster, or `undefined` if it can. */
 export const mechanismRefusal = (
   core: HsmCore,
   { fixed }: Pick<UsableKey, 'fixed'>,

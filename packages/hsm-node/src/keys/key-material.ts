@@ -9,9 +9,7 @@ export const wipe = (material: KeyMaterial): void => {
   for (const member of Object.values(material)) if (member instanceof Uint8Array) member.fill(0)
 }
 
-/**
- * The value of a key, for wrapping, copying or showing. The caller wipes it. `undefined`: the value cannot be opened.
- */
+/** The plaintext value of a key, for wrapping, copying or revealing. The caller must wipe it. `undefined` if it cannot be unsealed. */
 export const materialOfKey = (core: HsmCore, session: Session, handle: KeyHandle): KeyMaterial | undefined => {
   const sessionKey = session.keys.get(handle)
   if (sessionKey !== undefined) return decodeKeyMaterial(sessionKey.value)

@@ -68,7 +68,7 @@ export const makeSecretKey = (
 
 type PairRequest = Request & Readonly<{ publicTemplate: KeyTemplate; privateTemplate: KeyTemplate }>
 
-/** The public half and the private one. */
+/** Generates a key pair, and returns the public key first. */
 export const makeKeyPair = async (
   core: HsmCore,
   session: Session,

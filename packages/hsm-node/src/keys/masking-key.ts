@@ -56,13 +56,13 @@ export type MaskingKey = Readonly<{
   /** Seals accounts for transport from a cluster to its clone. */
   accounts: Sealer
   tombstone: (of: Readonly<{ handle: KeyHandle; generation: number; stamp: Stamp }>) => Tombstone
-  /** True if a tombstone was made in this lineage. */
+  /** True if a tombstone has a valid MAC of this lineage. */
   holds: (tombstone: Tombstone) => boolean
   /** Wipes the masking key. It cannot be used afterwards. */
   wipe: () => void
 }>
 
-/** The generation of a new key. `key replicate` makes higher ones. */
+/** The generation of a new key. `key replicate` creates higher generations. */
 const FIRST_GENERATION = 1
 
 const bindingOf = ({ handle, generation, fixed }: Pick<KeyRecord, 'handle' | 'generation' | 'fixed'>) => ({
@@ -71,7 +71,7 @@ const bindingOf = ({ handle, generation, fixed }: Pick<KeyRecord, 'handle' | 'ge
   attributes: utf8Bytes(canonicalJson(fixed)),
 })
 
-/** The lowest valid generation beside the existing entry. A tombstone deletes its own generation too. */
+/** The lowest generation that is valid given the existing entry. A tombstone also covers its own generation. */
 const generationAfter = (standing: KeyEntry | undefined): number => {
   if (standing === undefined) return FIRST_GENERATION
   return isTombstone(standing) ? standing.generation + 1 : standing.generation

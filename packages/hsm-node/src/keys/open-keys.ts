@@ -23,11 +23,11 @@ export type UsableKey = Readonly<{
   open: OpenKey
 }>
 
-/** The most opened keys. A key stays open after its first use. Beyond this number the oldest one is closed. */
+/** The maximum number of cached unsealed keys. Beyond this number, the oldest key is closed. */
 const OPEN_KEYS_MAX = 20_000
 
 export interface OpenKeys {
-  /** The session's own keys first, then the HSM's token keys. Unseals at the first use only. */
+  /** Looks in the session's own keys first, then in the HSM's token keys. A key is unsealed only at its first use. */
   readonly find: (session: Session, handle: number) => E.Either<Rejection, UsableKey>
   readonly closeAll: () => void
 }

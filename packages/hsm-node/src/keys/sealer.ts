@@ -10,7 +10,7 @@ export interface Sealer {
    * `purpose` is authenticated: a verifier does not open as a key, and one user's verifier does not open as another's.
    */
   readonly seal: (purpose: string, secret: Uint8Array) => Base64
-  /** `undefined`: another HSM sealed it, or it has another purpose. */
+  /** Returns `undefined` if another HSM sealed the secret, or if it has another purpose. */
   readonly open: (purpose: string, sealed: Base64) => Uint8Array | undefined
   /** Destroys the key. Nothing sealed before or after can be opened. */
   readonly destroy: () => void

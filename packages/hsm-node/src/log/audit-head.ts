@@ -7,7 +7,7 @@ import { SignedAuditHead } from '@hsmlab/protocol/local'
 import type { HsmLog } from './hsm-log.ts'
 import type { AuditProgress } from './hsm-snapshot.ts'
 
-export type AuditHeadPart = Readonly<{
+export type AuditHeadOptions = Readonly<{
   hsmId: HsmId
   log: Pick<HsmLog, 'base' | 'follow'>
   identityKey: Base64
@@ -27,7 +27,7 @@ export interface AuditHeadSigner {
  */
 export const auditHeadSigner = (
   engine: CryptoEngine,
-  { hsmId, log, identityKey, identityPrivateKey }: AuditHeadPart,
+  { hsmId, log, identityKey, identityPrivateKey }: AuditHeadOptions,
 ): AuditHeadSigner => {
   const { audited } = log.base
   let position = audited?.position ?? 0

@@ -41,9 +41,9 @@ export interface HsmLog {
     from: number,
     visit: (fact: HsmFact) => void,
   ) => Promise<E.Either<ReadFailure | FactUnreadable, void>>
-  /** Resolves when all events are on the disk, to false when they may never be. `undefined`: they are there already. */
+  /** Resolves to true when all events are durable, or to false if they may never be. Returns `undefined` if they already are. */
   readonly settled: () => Promise<boolean> | undefined
-  /** The phase on the disk. Other services hear only of this phase, because they cannot undo their reaction. */
+  /** The durable phase. Only this phase is reported to other services, because they cannot undo their reaction. */
   readonly durablePhase: () => HsmPhase
   /** Applies and appends all of `events`, or nothing. */
   readonly append: (events: ReadonlyArray<HsmEvent>) => Appending
@@ -132,10 +132,7 @@ const entriesOf = ({ keys, certificates, tombstones }: HsmState): ReadonlyArray<
   return [...keys.values(), ...others, ...deleted].sort((a, b) => a.handle - b.handle)
 }
 
-/**
- * Applies an event to the key table of anti-entropy. That table has records and tombstones together; the state has them
- * apart.
- */
+/** Applies an event to the key table for anti-entropy. That table has records and tombstones in one map, unlike the state. */
 const updateKeys = (keys: MutableKeyTable, event: HsmEvent): void => {
   if (event.type === 'HsmZeroized') keys.clear()
   for (const entry of entriesIn(event)) keys.put(entry)

@@ -29,9 +29,9 @@ export type HsmSnapshot = Readonly<{ state: HsmState; audited: AuditProgress | u
  * Older versions wrote the whole state and then the progress. They cannot read `FORMAT`, and fold the log instead.
  */
 const FORMAT = 'hsmlab hsm snapshot 2'
-/** Canonical JSON has no line ends. */
+/** Canonical JSON contains no newlines. */
 const LINE_END = '\n'
-/** Packing so many keys takes a millisecond or two. */
+/** Packing this many keys takes one or two milliseconds. */
 const KEYS_PER_LINE = 256
 /** The encoder yields to other work after a part of this length, because such a part takes milliseconds. */
 const LONG_PART = 1_000
@@ -40,7 +40,7 @@ const keyLines = function* (keys: ReadonlyArray<KeyRecord>): Generator<string> {
   for (let at = 0; at < keys.length; at += KEYS_PER_LINE) yield LINE_END + packKeys(keys.slice(at, at + KEYS_PER_LINE))
 }
 
-/** The bytes of a snapshot. The state is copied at once and encoded beside other work. */
+/** Encodes a snapshot. The state is copied at once, and the encoder then yields to other work between chunks. */
 export const encodeHsmSnapshot = async (
   clock: Clock,
   state: HsmState,

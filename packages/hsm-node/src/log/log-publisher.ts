@@ -19,12 +19,12 @@ import type { HsmEnv } from '../device/hsm-env.ts'
 import type { HsmLog } from './hsm-log.ts'
 import type { AuditProgress } from './hsm-snapshot.ts'
 
-/** The most runs waiting for the feed. Further records are published at the next check of the feed. */
+/** The maximum number of runs waiting for the feed. Further records are published at the next check of the feed. */
 const WAITING_RUNS_MAX = 256
 /** The time between two checks that the feed has the whole log, in milliseconds. */
 const LOOK_MILLIS = 5000
 
-export type LogPublisherPart = Readonly<{
+export type LogPublisherOptions = Readonly<{
   clusterId: ClusterId
   hsmId: HsmId
   availabilityZone: AvailabilityZone
@@ -45,15 +45,15 @@ const fits = ({ records }: CommittedRun): boolean =>
   records.length <= RUN_RECORDS_MAX && records.reduce((size, { length }) => size + length, 0) <= RUN_BYTES_MAX
 
 /**
- * Publishes an HSM's log. Each run of durable records goes to the feed in log order, with its signed head. The HSM also
- * answers requests for records from a position on. Records travel unchanged, because events have no clear secrets.
+ * Publishes an HSM's log. Each run of durable records is sent to the feed in log order, with its signed head. The HSM also serves requests
+ * for records from a given position. Records are sent unchanged, because events contain no plaintext secrets.
  */
-export const publishLog = (env: HsmEnv, part: LogPublisherPart): LogPublisher => {
+export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublisher => {
   const { bus, clock, engine, logger } = env
-  const { hsmId } = part
-  const { store } = part.log
+  const { hsmId } = options
+  const { store } = options.log
   const primitives = { primitives: engine }
-  const stream = subject(subjects.log(part.clusterId, part))
+  const stream = subject(subjects.log(options.clusterId, options))
   const waiting: CommittedRun[] = []
   let closed = false
   let publishing: Promise<void> | undefined
@@ -62,7 +62,7 @@ export const publishLog = (env: HsmEnv, part: LogPublisherPart): LogPublisher =>
   const sign = ({ revision, hash }: Head, nonce?: Uint8Array): LogHead => {
     const statement =
       nonce === undefined ? logHeadStatement(hsmId, revision, hash) : logAnswerStatement(hsmId, nonce, revision, hash)
-    return { length: revision, hash, signature: engine.ed25519.sign(part.identityPrivateKey, statement) }
+    return { length: revision, hash, signature: engine.ed25519.sign(options.identityPrivateKey, statement) }
   }
 
   /** The head after the records of a run; `undefined`: the run is empty. */
@@ -137,7 +137,7 @@ export const publishLog = (env: HsmEnv, part: LogPublisherPart): LogPublisher =>
     publishing ??= catchUp().then(publishWaiting)
     cancelLook = clock.after(LOOK_MILLIS, look)
   }
-  // Checked at once, because the last process may have ended before it published its records.
+  // The first check runs at once, because the previous process may have exited before it published its records.
   let cancelLook = clock.after(0, look)
 
   const endCommitted = store.onCommitted((run) => {
@@ -153,9 +153,9 @@ export const publishLog = (env: HsmEnv, part: LogPublisherPart): LogPublisher =>
     if (run === undefined) throw new Error('the log could not be read')
     return encodeLogRun(run)
   }
-  const endServing = bus.serve(subject(subjects.logRecords(part)), answer)
-  const auditHead = auditHeadSigner(engine, part)
-  const endAuditHeads = bus.serve(subject(subjects.auditHead(part)), auditHead.sign)
+  const endServing = bus.serve(subject(subjects.logRecords(options)), answer)
+  const auditHead = auditHeadSigner(engine, options)
+  const endAuditHeads = bus.serve(subject(subjects.auditHead(options)), auditHead.sign)
 
   return {
     auditProgress: auditHead.progress,

@@ -6,11 +6,11 @@ import { type EventStore, type ReadFailure, payloadOf } from '@hsmlab/event-stor
 /** The log has an event that this version cannot read. The HSM then serves nothing. */
 export type FactUnreadable = Tagged<'FactUnreadable', { position: number; cause: DecodeError }>
 
-/** The least number of events kept in memory. Up to twice as many are kept. */
+/** The minimum number of events kept in memory. Up to twice as many are kept. */
 const RECENT_FACTS = 500
 
 export interface RecentFacts {
-  /** The newest events. */
+  /** Appends new events. */
   readonly add: (facts: ReadonlyArray<HsmFact>) => void
   /** Passes the durable events from a position on to `visit`. */
   readonly follow: (

@@ -3,7 +3,7 @@ import type { Unsubscribe } from '@hsmlab/ports'
 export type Claim = Readonly<{
   /** The version of the newest membership that the HSM knows. */
   membershipVersion: () => number
-  /** Starts answering at the address. The result stops it. */
+  /** Starts serving at the address, and returns a function that stops it. */
   answer: () => Unsubscribe
 }>
 
@@ -12,7 +12,7 @@ export type Claim = Readonly<{
  * with the newest membership gets the address.
  */
 export interface Addresses {
-  /** `address` includes the cluster, because other clusters may have the same addresses. The result releases it. */
+  /** `address` includes the cluster, because other clusters may have the same addresses. Returns a function that releases the claim. */
   readonly claim: (address: string, claim: Claim) => Unsubscribe
 }
 

@@ -6,7 +6,7 @@ import type { DeviceStorage } from '@hsmlab/ports'
 import type { ControlRefusal, HsmDescription } from '@hsmlab/protocol'
 import { type ControlHandlers, serveControl } from '@hsmlab/control-channel'
 import { backupTransfers } from '../backup/backup-transfers.ts'
-import { type Hsm, type HsmAnswer, refusal } from '../device/hsm.ts'
+import { type Hsm, type HsmResult, refusal } from '../device/hsm.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import { hsmSlots, type Slots } from './slots.ts'
 
@@ -28,11 +28,11 @@ export interface HsmNode {
   readonly hsmIds: () => ReadonlyArray<HsmId>
   /** Stops the HSM as a power cut would. */
   readonly crashHsm: (hsmId: HsmId) => Promise<void>
-  /** Starts it again, on its own log. */
+  /** Restarts the HSM from its own log. */
   readonly restartHsm: (hsmId: HsmId) => Promise<void>
   readonly whileOff: Slots['whileOff']
-  /** Simulates an opened case: the HSM destroys its key, and the controller is notified. */
-  readonly zeroizeHsm: (hsmId: HsmId) => HsmAnswer<void>
+  /** Simulates physical tampering: the HSM destroys its key, and the controller is notified. */
+  readonly zeroizeHsm: (hsmId: HsmId) => HsmResult<void>
   /** Cuts the power of the whole hsm-node: its HSMs and the control channel. */
   readonly crash: () => Promise<void>
   readonly stop: () => Promise<void>
@@ -42,13 +42,13 @@ const nothing = <A>(answer: E.Either<ControlRefusal, A>): E.Either<ControlRefusa
   E.isLeft(answer) ? answer : E.right({})
 
 /** Opens every HSM in the storage and serves the controller. */
-export const startHsmNode = async (env: HsmEnv, part: HsmNodeOptions): Promise<HsmNode> => {
+export const startHsmNode = async (env: HsmEnv, options: HsmNodeOptions): Promise<HsmNode> => {
   const { engine } = env
-  const slots = hsmSlots(env, part, (notification) => control.notify(notification))
+  const slots = hsmSlots(env, options, (notification) => control.notify(notification))
   const transfers = backupTransfers()
   const digestOf = (backup: Uint8Array) => toBase64(engine.sha256(backup))
 
-  const zeroizeHsm = async (hsmId: HsmId): HsmAnswer<void> => {
+  const zeroizeHsm = async (hsmId: HsmId): HsmResult<void> => {
     transfers.forget(hsmId)
     const zeroized = await slots.use(hsmId, (hsm) => hsm.zeroize())
     control.notify({ hsmId, what: 'failed' })
@@ -96,11 +96,11 @@ export const startHsmNode = async (env: HsmEnv, part: HsmNodeOptions): Promise<H
     zeroizeHsm: async ({ hsmId }) => nothing(await zeroizeHsm(hsmId)),
   }
 
-  const control = serveControl(env, { ...part, handlers })
-  await slots.openAll((await part.storage.list()).filter(HsmIdCodec.is))
+  const control = serveControl(env, { ...options, handlers })
+  await slots.openAll((await options.storage.list()).filter(HsmIdCodec.is))
 
   return {
-    availabilityZone: part.availabilityZone,
+    availabilityZone: options.availabilityZone,
     describe: slots.describe,
     hsm: slots.running,
     hsmIds: slots.ids,

@@ -5,7 +5,7 @@ import type { DeviceStorage } from '@hsmlab/ports'
 import type { ControlNotification, ControlRefusal, ControlRequestOf, HsmDescription } from '@hsmlab/protocol'
 import { zoneAddresses } from './addresses.ts'
 import { destroySealingKey, readDeviceKeys } from '../device/device-key.ts'
-import { type Hsm, type HsmAnswer, refusal } from '../device/hsm.ts'
+import { type Hsm, type HsmResult, refusal } from '../device/hsm.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
 import {
   createHsm,
@@ -26,7 +26,7 @@ type Trouble = Readonly<{
   isDiskFull?: true
 }>
 
-/** The place of one HSM in the hsm-node. The HSM is running, off or failed. */
+/** The state of one HSM in the hsm-node. The HSM is running, off or failed. */
 type Slot = {
   running: RunningHsm | undefined
   trouble: Trouble | undefined
@@ -53,19 +53,19 @@ const WELL_MILLIS = 60_000
 export interface Slots {
   readonly ids: () => ReadonlyArray<HsmId>
   readonly running: (hsmId: HsmId) => RunningHsm | undefined
-  readonly use: <A>(hsmId: HsmId, use: (hsm: RunningHsm) => HsmAnswer<A>) => HsmAnswer<A>
+  readonly use: <A>(hsmId: HsmId, use: (hsm: RunningHsm) => HsmResult<A>) => HsmResult<A>
   readonly describe: () => ReadonlyArray<HsmDescription>
   /** Opens every HSM in the storage, except zeroised ones. */
   readonly openAll: (hsmIds: ReadonlyArray<HsmId>) => Promise<void>
-  /** Makes the HSM, unless it is there. */
+  /** Creates the HSM, unless it already exists. */
   readonly provision: (request: ControlRequestOf<'provisionHsm'>) => Promise<void>
   /** Destroys the key of an HSM, running or not, and removes the HSM. */
-  readonly decommission: (hsmId: HsmId) => HsmAnswer<void>
+  readonly decommission: (hsmId: HsmId) => HsmResult<void>
   readonly crash: (hsmId: HsmId) => Promise<void>
   readonly restart: (hsmId: HsmId) => Promise<void>
-  /** Runs `work` while nobody opens the HSM's log. `undefined`: the HSM runs. */
+  /** Runs `work` while the HSM's log stays closed. Returns `undefined` if the HSM is running. */
   readonly whileOff: <A>(hsmId: HsmId, work: () => Promise<A>) => Promise<A | undefined>
-  /** Ends all HSMs: `crash` as after a power cut, `stop` in order. */
+  /** Stops all HSMs: `crash` as in a power cut, `stop` gracefully. */
   readonly end: (how: 'crash' | 'stop') => Promise<void>
 }
 
@@ -114,7 +114,7 @@ export const hsmSlots = (
     ...(failure._tag === 'StoreFull' && { isDiskFull: true }),
   })
 
-  /** Stops the HSM at the moment when its generator repeats itself. */
+  /** Stops the HSM as soon as its random number generator repeats itself. */
   const alarm = (hsmId: HsmId): void => {
     logger.log('error', 'the random number generator of an HSM repeats itself', { hsmId })
     const silent = slots.get(hsmId)?.running?.crash()
@@ -125,7 +125,7 @@ export const hsmSlots = (
   }
 
   const opened = async ({ random }: Slot, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, RunningHsm>> => {
-    if (!random.isSound()) return E.left({ _tag: 'SelfTestFailed' })
+    if (!random.isHealthy()) return E.left({ _tag: 'SelfTestFailed' })
     return openHsm({ ...envOf(hsmId), random }, storage.home(hsmId), hsmId, {
       failed: (why) => void inTurn(hsmId, (failed) => recover(failed, hsmId, why)),
       notify: (what) => notify({ hsmId, what }),
@@ -161,9 +161,7 @@ export const hsmSlots = (
     await running?.crash()
   }
 
-  /**
-   * Opens an HSM again after a failed write or an alarm of its generator. The opening shows whether it can continue.
-   */
+  /** Reopens an HSM after a failed write or a generator alarm. The result of opening decides whether the HSM can continue. */
   const recover = async (slot: Slot, hsmId: HsmId, why: HsmOpenFailure): Promise<void> => {
     // The HSM was switched off in the meantime.
     if (slot.running === undefined) return
@@ -242,8 +240,8 @@ export const hsmSlots = (
         await storage.remove(hsmId)
         const created = await createHsm({ ...envOf(hsmId), random: slot.random }, storage.home(hsmId), request)
         if (E.isLeft(created)) slot.trouble = troubleOf(hsmId, created.left)
-        // A repeating generator made its keys, so they may be known. The HSM is provisioned again at the next request.
-        else if (!slot.random.isSound()) slot.trouble = troubleOf(hsmId, { _tag: 'HsmUnprovisioned' })
+        // The HSM's keys came from a repeating generator, so they may be predictable. The next request provisions the HSM again.
+        else if (!slot.random.isHealthy()) slot.trouble = troubleOf(hsmId, { _tag: 'HsmUnprovisioned' })
         else await open(slot, hsmId)
       }),
     decommission: async (hsmId) => {

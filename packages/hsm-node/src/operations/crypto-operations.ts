@@ -14,7 +14,7 @@ import { timeWork } from '../channel/request-times.ts'
 import type { Session } from '../channel/session-table.ts'
 import { goneSince } from './still-there.ts'
 
-/** The most random bytes in one reply. */
+/** The maximum number of random bytes in one reply. */
 const RANDOM_BYTES_MAX = 65_536
 
 type CryptoFunction = 'sign' | 'verify' | 'encrypt' | 'decrypt'
@@ -37,7 +37,7 @@ const compute = (
   }
 }
 
-/** The reason why this session may not use the key so; `undefined`: it may. */
+/** Why this session may not use the key for this function, or `undefined` if it may. */
 const refusal = (core: HsmCore, session: Session, key: UsableKey, fn: CryptoFunction, request: CryptoRequest) => {
   const refused =
     mayUse(key, session.user, fn) ?? allowed(request.mechanism.type, core.mode(), key.fixed.CKA_KEY_TYPE, fn)
@@ -50,7 +50,7 @@ const refusal = (core: HsmCore, session: Session, key: UsableKey, fn: CryptoFunc
 const asksForApproval = ({ fixed }: UsableKey, fn: CryptoFunction): boolean =>
   fn === 'sign' && fixed.quorum !== undefined
 
-/** The answer. A quorum approval is used up with it. */
+/** Builds the reply, and consumes the quorum approval, if any. */
 const leaving = (
   session: Session,
   key: UsableKey,
@@ -63,8 +63,8 @@ const leaving = (
 }
 
 /**
- * One single-part operation. It reads and writes no log, and does not unseal an open key. An asynchronous result passes
- * the checks again before it leaves, because the key may be deleted or the session closed by then.
+ * Handles a single-part operation. It does not touch the log, and does not unseal a key that is already cached. An asynchronous result is
+ * checked again before it is returned, because the key may have been deleted or the session closed meanwhile.
  */
 const operation =
   (fn: CryptoFunction) =>

@@ -19,17 +19,17 @@ import type { Handler } from './handler.ts'
 import type { Session } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
 
-/** The most objects that one `findKeys` looks at. Other requests wait meanwhile, for less than a millisecond. */
+/** The maximum number of objects that one `findKeys` examines. Other requests wait meanwhile, for less than a millisecond. */
 const FIND_LOOKS_MAX = 256
-/** The most keys in one answer that come with their attributes. */
+/** The maximum number of keys that one reply returns with their attributes. */
 const FIND_VIEWS_MAX = 256
-/** The most characters of attributes in one answer. Keys with many shares can be large. */
+/** The maximum size of the attributes in one reply, in characters. Keys with many shares can be large. */
 const FIND_FILL = 250_000
 
 type Request = RequestOf<'findKeys'>
 type Viewable = Readonly<Pick<KeyRecord, 'handle' | 'owner' | 'shares' | 'fixed' | 'mutable'>>
 
-/** Leaves out the quorum, which is no attribute. Two spreads would take ten times as long in Node 20. */
+/** Omits the quorum, which is not an attribute. Two spreads would take ten times as long in Node 20. */
 const attributesOf = ({ fixed, mutable }: Viewable): ObjectAttributes => {
   if (fixed.quorum === undefined) return Object.assign({}, fixed, mutable)
   const { quorum: _quorum, ...others } = fixed
@@ -105,15 +105,15 @@ const candidatesOf = (core: HsmCore, session: Session, { filter, among, after }:
   if (among !== undefined) return among
   const tokenObjects = core.log.keys.candidates(filter.attributes ?? {})
   if (session.keys.size === 0) return tokenObjects
-  // One more than a page, which shows that the search goes on.
+  // Takes one handle more than a page, to detect whether the search continues.
   const from = placeOf(tokenObjects, after + 1)
   return [...tokenObjects.slice(from, from + FIND_LOOKS_MAX + 1), ...session.keys.keys()].sort((a, b) => a - b)
 }
 
-/** Names of attributes, numbers and flags of a view, in characters. */
+/** The size of a view's attribute names, numbers and flags, in characters. */
 const VIEW_FRAME = 800
 
-/** About the length of a view's JSON. */
+/** Estimates the length of a view's JSON. */
 const sizeOf = ({ attributes, sharedWith: users }: KeyView): number => {
   let size = VIEW_FRAME
   for (const name of users) size += name.length + 3
@@ -154,7 +154,7 @@ export const findKeys: Handler<'findKeys'> = (core, session, request) =>
     return E.right(lookedTo === undefined ? { handles, keys, more: false } : { handles, keys, more: true, lookedTo })
   })
 
-/** Users only ("HSM user permissions table for CloudHSM CLI": sync status). */
+/** Requires a login ("HSM user permissions table for CloudHSM CLI": sync status). */
 export const keyDigest: Handler<'keyDigest'> = (core) =>
   whenSettled(core, () =>
     E.right({

@@ -9,7 +9,7 @@ export type Outcome<Name extends OperationName> = E.Either<Rejection, ReplyOf<Na
 /** The session of the request. Operations that need none get the id of the channel. */
 type Origin<Name extends OperationName> = (typeof OPERATIONS)[Name]['asker'] extends 'anybody' ? string : Session
 
-/** Does one operation of the table in `@hsmlab/protocol`. It gets the decoded request and returns the reply as a value. */
+/** Implements one operation of the table in `@hsmlab/protocol`. It gets the decoded request, and returns the reply before encoding. */
 export type Handler<Name extends OperationName> = (
   core: HsmCore,
   origin: Origin<Name>,

@@ -27,7 +27,7 @@ import { challenge, registerQuorumKey } from './signing-key-operations.ts'
 import { approveToken, deleteTokens, issueToken, listTokens } from './token-operations.ts'
 import { revealKey, wrapKey } from './wrap-operations.ts'
 
-/** The HSM's side of the table of operations. The compiler names an operation that is missing here. */
+/** The HSM's handler for each operation. A missing operation is a compile error. */
 export const HANDLERS: { readonly [Name in OperationName]: Handler<Name> } = {
   sign,
   verify,

@@ -15,7 +15,7 @@ export const extractKey: Handler<'extractKey'> = async (core, session, { handle 
   return E.isLeft(committed) ? committed : E.right({ record: committed.right })
 }
 
-/** Any user may insert a copy. The HSM accepts only copies sealed under the cluster's masking key. */
+/** Any user may insert a replica. The HSM accepts only replicas sealed under the cluster's masking key. */
 export const insertKey: Handler<'insertKey'> = async (core, session, { commandId, record }) => {
   if (session.user === undefined) return NOT_LOGGED_IN
   const decision = insertRecord(core, record, { source: 'client', session: session.handle, commandId })
@@ -84,7 +84,7 @@ export const destroyKey: Handler<'destroyKey'> = async (core, session, request) 
   return destroyTokenKey(core, session, request)
 }
 
-/** Ends a PKCS#11 session: destroys the session keys that it made. */
+/** Closes a PKCS#11 session, and destroys the session keys that it created. */
 export const endTag: Handler<'endTag'> = (_core, session, { tag }) => {
   for (const key of session.keys.values()) if (key.tag === tag) removeKey(session, key)
   return done

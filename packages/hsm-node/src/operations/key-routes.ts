@@ -68,7 +68,7 @@ const copied = (core: HsmCore, session: Session, base: UsableKey, handle: KeyHan
     : E.right({ key: key.right, material })
 }
 
-/** The unwrapping, base or source key of a new key, if this session may use it so. */
+/** The unwrapping, base or source key of a new key, if this session may use it for that purpose. */
 const baseKey = (
   core: HsmCore,
   session: Session,
@@ -93,7 +93,7 @@ export const routeRefusal = (core: HsmCore, session: Session, request: CreateKey
   return E.isLeft(approved) ? approved.left : undefined
 }
 
-/** Makes a key by import, unwrapping, derivation or copying. */
+/** Creates a key by import, unwrapping, derivation or copying. */
 export const findKey = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<Found> => {
   const { by, handle, template, value } = request
   if (by === 'import') {

@@ -12,7 +12,7 @@ const NO_CERTIFICATE = refuse('CKR_DEVICE_ERROR', 'The HSM has no cluster certif
 
 type Issued = Readonly<{ clusterCertificate: string; certificates: string }>
 
-/** Each program that connects asks. One signature of the cluster's key is enough for all. */
+/** Every connecting program requests the certificate, so it is signed once and cached. */
 const issued = new WeakMap<HsmCore, Issued>()
 
 const issue = (core: HsmCore, listenerKey: Uint8Array): Issued | undefined => {
@@ -29,7 +29,7 @@ const issue = (core: HsmCore, listenerKey: Uint8Array): Issued | undefined => {
   return made
 }
 
-/** The cluster's key certifies the one listener that the hsm-node knows: no client can have another key certified. */
+/** Certifies the hsm-node's configured listener key with the cluster's key. A client cannot get any other key certified. */
 export const certifyListener: Handler<'certifyDoor'> = (core) =>
   whenSettled(core, () => {
     if (core.listenerKey === undefined) return NO_LISTENER

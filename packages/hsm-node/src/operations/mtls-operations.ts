@@ -20,8 +20,8 @@ export type Admission = 'mutual' | 'plain' | 'refused'
 type Identity = Readonly<{ clusterId: string; hsmId: string }>
 
 /**
- * Judges the first message of a client. The client's signature covers its ephemeral key, so a replayed message gives no
- * access.
+ * Admits or refuses a client by its first handshake message. The client's signature covers its ephemeral key, so a replayed message gives
+ * no access.
  */
 export const admission = (
   { certificates, clock }: HasCertificateVerifier & HasClock,
@@ -45,7 +45,7 @@ export const admission = (
   return level === 'cluster' ? 'refused' : 'plain'
 }
 
-/** Users only ("cluster mtls list-trust-anchors", "get-enforcement"). */
+/** Requires a login ("cluster mtls list-trust-anchors", "get-enforcement"). */
 export const mtlsPolicy: Handler<'mtlsPolicy'> = (core) =>
   whenSettled(core, () => E.right(mtlsPolicyOf(core.log.state)))
 
@@ -61,7 +61,7 @@ export const registerTrustAnchor: Handler<'registerTrustAnchor'> = async (core, 
 export const deregisterTrustAnchor: Handler<'deregisterTrustAnchor'> = (core, session, request) =>
   commitApproved(core, session, decideDeregisterTrustAnchor(core.log.state, approvedCaller(core, session), request))
 
-/** Ends the connections of clients without a certificate when the new level is on the disk. */
+/** Closes the connections of clients without a certificate once the new level is durable. */
 export const setMtlsLevel: Handler<'setMtlsLevel'> = async (core, session, request) => {
   const isMutual = core.isMutual(session.channel)
   const decision = decideSetMtlsLevel(core.log.state, approvedCaller(core, session), request, isMutual)

@@ -36,18 +36,18 @@ const refusalOf = (asker: Asker, { user }: Session): Refused | undefined => {
 }
 
 type Result = E.Either<Rejection, unknown>
-/** `Handler` and its codecs for any operation: each row of the table fits its own handler. */
+/** A `Handler` with erased types. This is safe, because each row of the table has the codecs of its own handler. */
 type AnyHandler = (core: HsmCore, origin: string | Session, request: unknown) => Result | Promise<Result>
 type Row = Bodies<unknown, unknown> & OperationRules
 
 type Route = OperationRules &
   Readonly<{ answer: (core: HsmCore, origin: string | Session, body: Uint8Array) => Answer | Promise<Answer> }>
 
-/** Every signature passes here. A reply that is already bytes needs no copy and no further promise. */
+/** This is the hot path of every signature. A reply that is already bytes needs no copy and no extra promise. */
 const routeOf = (name: OperationName): Route => {
   const { request: requests, reply, ...rules } = OPERATIONS[name] as unknown as Row
   const handler = HANDLERS[name] as AnyHandler
-  // A repeated command gets its first answer, even after a logout. The domain checks the role of new commands.
+  // A repeated command gets its original reply, even after a logout. The domain checks the role for new commands.
   const asker = rules.retry === 'logged' ? 'session' : rules.asker
   const isBytes = reply === (BYTES as unknown)
   const encoded = (result: Result): Answer => (E.isLeft(result) ? result : E.right(reply.encode(result.right)))
@@ -72,7 +72,7 @@ const ROUTES: ReadonlyArray<Route | undefined> = OPERATION_NAMES.reduce<Array<Ro
   Array.from({ length: 256 }),
 )
 
-/** Answers one request that came over `channel`. Nothing here trusts the request. */
+/** Handles one request from `channel`. The request is untrusted input. */
 export const answerRequest = (
   core: HsmCore,
   channel: string,

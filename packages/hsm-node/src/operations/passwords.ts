@@ -12,7 +12,7 @@ import type { LoginState } from '@hsmlab/protocol/local'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { PURPOSE } from '../keys/sealer.ts'
 
-/** "HSM user management requirements": length in characters, and the colon parts user and password in a PIN. */
+/** Lengths are in characters ("HSM user management requirements"). A colon is reserved, because it separates user and password in a PIN. */
 const PASSWORD_LENGTH_MIN = 8
 const PASSWORD_LENGTH_MAX = 32
 const COLON = 0x3a
@@ -55,7 +55,7 @@ export const checkPassword = async (
   return opened === undefined ? false : isPassword(engine, opened, password)
 }
 
-/** The last published password that was compared with a record. A change of the user makes a new record. */
+/** Caches the last well-known password that was compared with each record. Changing a user creates a new record. */
 const compared = new WeakMap<UserRecord, Readonly<{ password: string; holds: Promise<boolean> }>>()
 
 const checkPublished = (core: Needs, user: UserRecord, password: string): Promise<boolean> => {
@@ -66,7 +66,7 @@ const checkPublished = (core: Needs, user: UserRecord, password: string): Promis
   return holds
 }
 
-/** The result that a login with a published password would have. It counts no attempt and writes no event. */
+/** The result that a login with a well-known password would have. It counts no attempt and writes no event. */
 export const loginState = async (
   core: Needs,
   user: UserRecord | undefined,

@@ -5,7 +5,7 @@ import type { Handler } from './handler.ts'
 import { callerOf } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
 
-/** Anybody may ask, logged in or not ("HSM user permissions table for CloudHSM CLI"). */
+/** Needs no login ("HSM user permissions table for CloudHSM CLI"). */
 export const quorumPolicy: Handler<'quorumPolicy'> = (core) =>
   whenSettled(core, () => E.right(quorumPolicyOf(core.log.state)))
 

@@ -44,7 +44,7 @@ export const spend = (session: Session, uses: Approval | undefined): void => {
   session.tokens = session.tokens.filter((token) => token !== used)
 }
 
-/** Commits a decision together with the end of the approval that it used. */
+/** Commits a decision, and consumes the approval that it used. */
 export const commitApproved = <Reply>(
   { log }: HsmCore,
   session: Session,

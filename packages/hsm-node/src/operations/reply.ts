@@ -5,7 +5,7 @@ import { reasonBody, type SessionReply } from '@hsmlab/protocol'
 
 /** The body of a reply, or a refusal. */
 export type Answer = E.Either<Rejection, Uint8Array>
-/** Fits the answer of every operation. */
+/** A refusal, which is assignable to the result type of every operation. */
 export type Refused = E.Either<Rejection, never>
 
 /** The success of an operation that returns nothing. */

@@ -42,7 +42,7 @@ export const closeSession = async (core: HsmCore, session: Session): Promise<Out
   return core.log.commit({ events, reply: done }, () => core.sessions.remove(session))
 }
 
-/** The time before the end of a session is logged again, after a busy log, in milliseconds. */
+/** The delay before retrying to log the end of a session when the log is busy. */
 const END_AGAIN_MILLIS = 1000
 
 /** Ends the session of a disconnected client. If the log is busy, it tries again. */
@@ -71,8 +71,8 @@ const withCredentials =
   }
 
 /**
- * Checks asynchronously. The time does not reveal whether the user exists. The answer does not reveal whether password
- * or signature was wrong.
+ * Checks the credentials asynchronously. The duration does not reveal whether the user exists, and the result does not reveal whether the
+ * password or the signature was wrong.
  */
 const verdictOn = async (
   core: HsmCore,
@@ -115,7 +115,7 @@ export const logout: Handler<'logout'> = async (core, session) => {
 
 type PasswordDecision = typeof decideChangePassword
 
-/** Hashes asynchronously, then decides on the state of that moment. */
+/** Hashes the password asynchronously, and then decides on the current state. */
 const withNewPassword = (decide: PasswordDecision) =>
   withCredentials<'createUser' | 'changePassword'>(
     async (core, session, { commandId, role, username, password, factor, changedAt }) => {
@@ -124,7 +124,7 @@ const withNewPassword = (decide: PasswordDecision) =>
       }
       const { user } = session
       const command = { commandId, username, role, ...(changedAt !== undefined && { changedAt }) }
-      // A refused request costs no hash.
+      // Decide once before hashing, so that a refused request does not cost a hash.
       const early = decide(core.log.state, approvedCaller(core, session), command, NO_VERIFIER, factor)
       if (E.isLeft(early.reply)) return early.reply
       const isRepeated = early.events.length === 0
@@ -149,7 +149,7 @@ export const deleteUser: Handler<'deleteUser'> = (core, session, request) => {
   return commitApproved(core, session, decision)
 }
 
-/** Anybody may ask, logged in or not ("HSM user permissions table for CloudHSM CLI"). */
+/** Needs no login ("HSM user permissions table for CloudHSM CLI"). */
 export const listUsers: Handler<'listUsers'> = (core) =>
   whenSettled(core, () => {
     const users = [...core.log.state.users.values()]
@@ -161,7 +161,7 @@ export const listUsers: Handler<'listUsers'> = (core) =>
     return E.right({ users })
   })
 
-/** Clients ask this when HSMs disagree about a login. The HSM with the latest change is right. */
+/** Clients call this when HSMs disagree about a login. The HSM with the latest change is authoritative. */
 export const userChange: Handler<'userChange'> = (core, _session, { username }) =>
   whenSettled(core, () => {
     const { users, deletedUsers } = core.log.state

@@ -10,8 +10,8 @@ export const stillOpen = ({ sessions }: HsmCore, session: Session): boolean =>
   sessions.find(session.channel, session.handle) === session
 
 /**
- * The refusal of a request whose session has been closed, or whose login has ended, since it came. `user`: the login at
- * that time. Each login puts a new object into the session. `undefined`: session and login are unchanged.
+ * The refusal for a request whose session was closed or logged out while it ran, or `undefined`. `user` is the session's user object when
+ * the request arrived. Each login creates a new object, so identity comparison detects a new login.
  */
 export const goneSince = (core: HsmCore, session: Session, user: Session['user']): Refused | undefined => {
   if (!stillOpen(core, session)) return CLOSED

@@ -100,7 +100,7 @@ const approvalsRequired = ({ log }: HsmCore, { service }: Wish, key: UsableKey |
   return service === 'key-usage' ? use : manage
 }
 
-/** The most signatures in one request. No key has more approvers. */
+/** The maximum number of signatures in one request. No key has more approvers. */
 const SIGNATURES_MAX = 64
 // The texts that CloudHSM CLI 5.18 prints.
 const NO_SIGNATURES = refuse('CKR_ARGUMENTS_BAD', 'No token signatures provided')
@@ -172,7 +172,7 @@ const viewsOf = (core: HsmCore, session: Session): ReadonlyArray<HeldToken> => {
 export const tokensHeld = (core: HsmCore): ReadonlyArray<HeldToken> =>
   [...core.sessions.all()].flatMap((each) => viewsOf(core, each))
 
-/** The same for clients ("quorum token-sign list"). */
+/** Lists the tokens of all users for a client ("quorum token-sign list"). */
 export const listTokens: Handler<'listTokens'> = (core) =>
   whenSettled(core, () => E.right({ tokens: tokensHeld(core).map(({ approvers: _approvers, ...view }) => view) }))
 

@@ -5,7 +5,7 @@ import type { HsmCore } from '../device/hsm-core.ts'
 
 const STOPPED = refuse('CKR_DEVICE_ERROR', LOG_STOPPED)
 
-/** Reads now, and returns the result when all that it depends on is on the disk. */
+/** Reads the state now, and returns the result once that state is durable. */
 export const whenSettled = async <A>(
   core: HsmCore,
   read: () => E.Either<Rejection, A>,

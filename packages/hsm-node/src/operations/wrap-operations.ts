@@ -33,7 +33,7 @@ const wrappingKey = (
   return unsuitable === undefined ? wrapping : E.left(unsuitable)
 }
 
-/** The key's value for wrapping or showing; `undefined`: the key cannot be opened. */
+/** The key's value for wrapping or revealing, or `undefined` if it cannot be unsealed. */
 const payloadOf = (core: HsmCore, session: Session, handle: KeyHandle): Uint8Array | undefined => {
   const material = materialOfKey(core, session, handle)
   if (material === undefined) return undefined

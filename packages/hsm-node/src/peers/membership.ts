@@ -12,6 +12,13 @@ export const helloOf = (
 ): Uint8Array | undefined => {
   if (clusterCertificate === undefined || staticSignature === undefined || membership === undefined) return undefined
   const { document, signature } = membership
-  const told = { clusterId, hsmId, clusterCertificate, staticKey, staticSignature, membership: { document, signature } }
-  return utf8Bytes(canonicalJson(HsmHello.encode(told)))
+  const hello = {
+    clusterId,
+    hsmId,
+    clusterCertificate,
+    staticKey,
+    staticSignature,
+    membership: { document, signature },
+  }
+  return utf8Bytes(canonicalJson(HsmHello.encode(hello)))
 }

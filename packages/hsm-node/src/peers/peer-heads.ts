@@ -20,7 +20,7 @@ const FROM_THE_END = Number.MAX_SAFE_INTEGER
 
 type Needs = Pick<HsmEnv, 'engine' | 'logger' | 'random'>
 
-/** The signed heads of the peers' logs. A head never goes back. */
+/** Tracks the signed heads of the peers' logs, which must never move backwards. */
 export interface PeerHeads {
   /** The signed head of the peer's log; `undefined`: the peer does not answer. */
   readonly ask: (bus: Bus, peer: Member) => Promise<LogHead | undefined>

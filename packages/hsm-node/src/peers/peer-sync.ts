@@ -12,15 +12,15 @@ import { bySync, insertRecord } from '../keys/insert.ts'
 import type { MaskingKey } from '../keys/masking-key.ts'
 import { peerHeads } from './peer-heads.ts'
 
-/** The time for one answer of a peer, in milliseconds. */
+/** The timeout for one reply from a peer. */
 const ANSWER_MILLIS = 1000
-/** The time for a whole round with the largest HSM, in milliseconds. */
+/** The timeout for a whole round, sized for a full HSM. */
 const HAND_OVER_MILLIS = 30_000
-/** The most questions in one round. The largest HSM needs far fewer. */
+/** The maximum number of requests in one round. A full HSM needs far fewer. */
 const QUESTIONS_MAX = 1000
 const NOT_CONFIRMED = new Uint8Array(0)
 
-export type PeerSyncPart = Readonly<{
+export type PeerSyncOptions = Readonly<{
   clusterId: ClusterId
   hsmId: HsmId
   availabilityZone: AvailabilityZone
@@ -40,24 +40,24 @@ export interface PeerSync {
   /** The position of each peer's log at the last comparison of keys. */
   readonly takenIn: () => Readonly<Record<string, number>>
   /**
-   * Makes every reachable peer copy the keys of this HSM. True if at least one peer answered and all that answered have
-   * every key. An absent peer copies them from the others later.
+   * Asks every reachable peer to replicate this HSM's keys. True if at least one peer responded, and all that responded have every key. An
+   * unreachable peer gets the keys from the others later.
    */
   readonly handOver: () => Promise<boolean>
-  /** One round with an HSM that has left the cluster. */
+  /** Runs one round with an HSM that has left the cluster. */
   readonly takeIn: (from: FormerPeer) => Promise<RoundResult>
-  /** One round with every peer at the same time. True if all reachable peers completed it. */
+  /** Runs a round with every peer in parallel. True if all reachable peers completed it. */
   readonly roundWithAll: () => Promise<boolean>
   readonly close: () => void
 }
 
 /**
- * Service-side synchronisation: compares this HSM's keys with one peer after the other and copies missing ones. These
- * copies do not appear in the audit log and are not announced to other HSMs.
+ * Service-side synchronization (anti-entropy): compares this HSM's keys with each peer in turn, and replicates missing ones. These
+ * replications do not appear in the audit log, and are not announced to other HSMs.
  */
-export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
+export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync => {
   const { bus, clock, logger, random } = env
-  const { clusterId, hsmId, log } = part
+  const { clusterId, hsmId, log } = options
   const takenIn = new Map<HsmId, number>()
   const heads = peerHeads(env, hsmId)
   const questionDrops = dropCounter(logger, 'a request from an unknown peer was dropped', { hsmId })
@@ -66,15 +66,15 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
   let turn = 0
 
   const serveAnswer = async (request: Uint8Array): Promise<Uint8Array> => {
-    const masking = part.maskingKey()
+    const masking = options.maskingKey()
     if (masking === undefined) throw new Error('no masking key')
-    const isPeer = (sender: HsmId): boolean => part.peers().some((peer) => peer.hsmId === sender)
+    const isPeer = (sender: HsmId): boolean => options.peers().some((peer) => peer.hsmId === sender)
     const replied = answer({ clusterId, hsmId, hmac: masking.peerHmac, isPeer }, log.keys, request)
     if (E.isLeft(replied)) {
       questionDrops.add({ why: replied.left._tag })
       throw new Error(replied.left._tag)
     }
-    // Answers only from the disk. A peer must not copy a key that this HSM could still lose.
+    // Reply only with durable state. A peer must not replicate a key that this HSM could still lose.
     if ((await log.settled()) === false) throw new Error('log stopped')
     return replied.right
   }
@@ -84,9 +84,9 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
     return E.isRight(reply) ? reply.right : undefined
   }
 
-  /** False: a copy could not be written. A refused copy does not stop the round. */
+  /** Returns false if the entry could not be written. A refused entry does not stop the round. */
   const takeIn = async (peer: HsmId, entry: KeyEntry): Promise<boolean> => {
-    const decision = insertRecord(part, entry, bySync('peer'))
+    const decision = insertRecord(options, entry, bySync('peer'))
     const committed = await log.commit(decision)
     if (E.isRight(committed)) return true
     logger.log('warn', 'a key replicated from a peer could not be stored', { hsmId, peer, why: committed.left.message })
@@ -94,7 +94,7 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
   }
 
   const roundWith = async (peer: FormerPeer): Promise<RoundResult> => {
-    const masking = part.maskingKey()
+    const masking = options.maskingKey()
     if (masking === undefined) return 'failed'
     const link: PeerLink = { clusterId, hsmId, peer: peer.hsmId, hmac: masking.peerHmac }
     let { round, request } = startRound(link, log.keys, random.bytes(PEER_NONCE_SIZE))
@@ -150,7 +150,7 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
     masking.peerHmac(Uint8Array.of(...utf8Bytes(`hsmlab handed over 1\n${from}\n`), ...nonce))
 
   const handOverTo = async (peer: Member): Promise<boolean> => {
-    const masking = part.maskingKey()
+    const masking = options.maskingKey()
     if (masking === undefined) return false
     const nonce = random.bytes(PEER_NONCE_SIZE)
     const message = Uint8Array.of(...nonce, ...utf8Bytes(hsmId))
@@ -159,7 +159,7 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
   }
 
   const handOver = async (): Promise<boolean> => {
-    const peers = part.peers()
+    const peers = options.peers()
     const answering = await Promise.all(peers.map((peer) => heads.isAnswering(bus, peer)))
     const reached = peers.filter((_, i) => answering[i] === true)
     const confirmed = await Promise.all(reached.map((peer) => handOverTo(peer)))
@@ -169,21 +169,21 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
 
   /** A peer wants to leave the cluster. The message needs no authentication, because it only starts a round. */
   const serveHandOver = async (message: Uint8Array): Promise<Uint8Array> => {
-    const masking = part.maskingKey()
+    const masking = options.maskingKey()
     const nonce = message.slice(0, PEER_NONCE_SIZE)
     const name = utf8Text(message.subarray(PEER_NONCE_SIZE))
-    const peer = part.peers().find((each) => each.hsmId === name)
+    const peer = options.peers().find((each) => each.hsmId === name)
     if (masking === undefined || peer === undefined || (await freshRound(peer)) !== 'done') return NOT_CONFIRMED
     return confirmation(masking, nonce, hsmId)
   }
 
   const roundWithAll = async (): Promise<boolean> => {
-    const results = await Promise.all(part.peers().map(freshRound))
+    const results = await Promise.all(options.peers().map(freshRound))
     return results.every((result) => result !== 'failed')
   }
 
   const periodic = async (): Promise<void> => {
-    const peers = part.peers()
+    const peers = options.peers()
     const peer = peers[turn++ % Math.max(peers.length, 1)]
     try {
       if (peer !== undefined) await freshRound(peer)
@@ -193,15 +193,15 @@ export const startPeerSync = (env: HsmEnv, part: PeerSyncPart): PeerSync => {
     if (!closed) cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
   }
 
-  const endServing = bus.serve(subject(subjects.peer(part)), serveAnswer)
-  const endHandOvers = bus.serve(subject(subjects.handOver(part)), serveHandOver)
+  const endServing = bus.serve(subject(subjects.peer(options)), serveAnswer)
+  const endHandOvers = bus.serve(subject(subjects.handOver(options)), serveHandOver)
   let cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
   return {
     roundWithAll,
     takeIn: roundWith,
     takenIn: () =>
       Object.fromEntries(
-        part.peers().flatMap(({ hsmId: peer }) => {
+        options.peers().flatMap(({ hsmId: peer }) => {
           const position = takenIn.get(peer)
           return position === undefined ? [] : [[peer, position]]
         }),

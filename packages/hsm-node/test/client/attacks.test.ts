@@ -23,7 +23,7 @@ const secondUser = async ({ admin, client, settled }: RealCluster): Promise<Appl
   return application
 }
 
-test('wrap, then decrypt: CloudHSM gives away a key that is extractable, and none that only trusted keys wrap', async (t) => {
+test('wrap-then-decrypt reveals an extractable key, as on CloudHSM, but not a wrap-with-trusted key', async (t) => {
   const cluster = await realCluster()
   const { admin, settled } = cluster
   const owner = await cluster.loggedIn()
@@ -51,7 +51,7 @@ test('wrap, then decrypt: CloudHSM gives away a key that is extractable, and non
   await cluster.close()
 })
 
-test('re-import with other attributes: what came once unextractable does not leave, what came under a template keeps to it', async (t) => {
+test('re-importing cannot make a key extractable or escape an unwrap template', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()
@@ -59,8 +59,8 @@ test('re-import with other attributes: what came once unextractable does not lea
   const key = await makeAes(cluster, owner, { CKA_TOKEN: true, CKA_SIGN: true })
   const wrapped = right(await settled(owner.wrapKey(free.handle, KWP, key.handle)))
   const clear = { ...DATA_KEY, CKA_SENSITIVE: false }
-  const shown = right(await settled(owner.unwrapKey(free.handle, KWP, wrapped, clear, TOKEN)))
-  t.is(codeOf(await settled(owner.revealKey(shown.handle))), 'done')
+  const readable = right(await settled(owner.unwrapKey(free.handle, KWP, wrapped, clear, TOKEN)))
+  t.is(codeOf(await settled(owner.revealKey(readable.handle))), 'done')
   const locked = right(
     await settled(owner.unwrapKey(free.handle, KWP, wrapped, { ...clear, CKA_EXTRACTABLE: false }, TOKEN)),
   )
@@ -100,11 +100,11 @@ test('a wrapping key with a template wraps the keys that it describes, and no ot
   await cluster.close()
 })
 
-/** All texts that differ from the right one by one byte, in every eighth place. */
+/** Variants of `bytes` with one changed byte, at every eighth position. */
 const flipped = (bytes: Uint8Array): ReadonlyArray<Uint8Array> =>
   Array.from({ length: Math.ceil(bytes.length / 8) }, (_, i) => bytes.with(i * 8, (bytes[i * 8] ?? 0) ^ 0x55))
 
-test('padding oracles: whatever is wrong with a wrapped key, one code says so', async (t) => {
+test('every defect of a wrapped key gives the same code, so there is no padding oracle', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()
@@ -126,7 +126,7 @@ test('padding oracles: whatever is wrong with a wrapped key, one code says so', 
   const key = await makeAes(cluster, owner, { CKA_TOKEN: true })
   const oaep = { hash: CKM.CKM_SHA256, mgf: CKG.CKG_MGF1_SHA256, source: CKZ.CKZ_DATA_SPECIFIED }
   const none = new Uint8Array(0)
-  const ways: ReadonlyArray<readonly [wrap: KeyHandle, unwrap: KeyHandle, Mechanism]> = [
+  const routes: ReadonlyArray<readonly [wrap: KeyHandle, unwrap: KeyHandle, Mechanism]> = [
     [wrapping.handle, wrapping.handle, KWP],
     [wrapping.handle, wrapping.handle, { type: CKM.CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD, parameter: NO_PARAMETER }],
     [wrapping.handle, wrapping.handle, GCM],
@@ -145,14 +145,14 @@ test('padding oracles: whatever is wrong with a wrapped key, one code says so', 
       },
     ],
   ]
-  for (const [wrap, unwrap, mechanism] of ways) {
+  for (const [wrap, unwrap, mechanism] of routes) {
     const wrapped = right(await settled(owner.wrapKey(wrap, mechanism, key.handle)))
     t.is(codeOf(await settled(owner.unwrapKey(unwrap, mechanism, wrapped, AES, { tag: 1 }))), 'done')
     const codes = new Set<string>()
     for (const forged of flipped(wrapped)) {
       codes.add(codeOf(await settled(owner.unwrapKey(unwrap, mechanism, forged, AES, { tag: 1 }))))
     }
-    // Well wrapped, and no key of the kind that was asked for.
+    // The wrapping is valid, but the content is not a key of the requested kind.
     const pair: KeyTemplate = { CKA_CLASS: 'CKO_PRIVATE_KEY', CKA_KEY_TYPE: 'CKK_EC' }
     const des: KeyTemplate = { CKA_CLASS: 'CKO_SECRET_KEY', CKA_KEY_TYPE: 'CKK_DES3' }
     for (const template of [pair, des]) {
@@ -163,7 +163,7 @@ test('padding oracles: whatever is wrong with a wrapped key, one code says so', 
   await cluster.close()
 })
 
-test('guessed handles: a key of another user answers like one that is not there, whatever is asked', async (t) => {
+test("every operation treats a guessed handle of another user's key as missing", async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()
@@ -198,7 +198,7 @@ test('guessed handles: a key of another user answers like one that is not there,
   await cluster.close()
 })
 
-test('those with whom a key is shared wrap other keys with it, and get neither it nor what follows from it', async (t) => {
+test('a user with a share can wrap with the key, but cannot export it or derive from it', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()
@@ -220,7 +220,7 @@ test('those with whom a key is shared wrap other keys with it, and get neither i
   await cluster.close()
 })
 
-test('use after logout: token keys want a login, and session keys are gone for good', async (t) => {
+test('after logout, token keys need a new login and session keys are destroyed', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()
@@ -236,7 +236,7 @@ test('use after logout: token keys want a login, and session keys are gone for g
   await cluster.close()
 })
 
-test('a key that becomes unextractable while it is being wrapped does not leave', async (t) => {
+test('a key that becomes unextractable while it is being wrapped is not exported', async (t) => {
   const cluster = await realCluster()
   const { engine, settled } = cluster
   const owner = await cluster.loggedIn()

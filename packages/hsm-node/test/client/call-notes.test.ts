@@ -25,7 +25,7 @@ const openCallTracker = () => {
   return { state, callTracker }
 }
 
-test('a sampled call learns when its HSM did what, and a lost one names both HSMs', async (t) => {
+test("a sampled call gets its HSM's timestamps, and a failed-over call names both HSMs", async (t) => {
   const { state, callTracker } = openCallTracker()
   const cluster = await realCluster(1, memoryDisk, {}, callTracker)
   const { clock, cut, settled, loggedIn, hsmIds } = cluster

@@ -12,7 +12,7 @@ const certificate = (name: string): CertificateTemplate => ({
   CKA_LABEL: text(name),
 })
 
-test('a certificate is stored, seen, changed and deleted by anybody, with or without login', async (t) => {
+test('any client can store, read, change and delete a certificate, with or without a login', async (t) => {
   const cluster = await realCluster()
   const { client, settled } = cluster
   const stranger = client.openApplication('stranger', { keyAvailabilityCheck: true })
@@ -40,7 +40,7 @@ test('a certificate is stored, seen, changed and deleted by anybody, with or wit
   await cluster.close()
 })
 
-test('a certificate outlives a restart, and reaches an HSM that was away', async (t) => {
+test('a certificate survives a restart, and reaches an HSM that was offline', async (t) => {
   const cluster = await realCluster()
   const { clock, cut, hsms, settled } = cluster
   const user = await cluster.loggedIn()
@@ -61,7 +61,7 @@ test('a certificate outlives a restart, and reaches an HSM that was away', async
   await cluster.close()
 })
 
-test('a cluster stores sixty certificates, none of them too long, and no key less for them', async (t) => {
+test('a cluster stores up to sixty certificates of limited size, without reducing the key quota', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const user = await cluster.loggedIn()

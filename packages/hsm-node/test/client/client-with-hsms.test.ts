@@ -26,7 +26,7 @@ const right = <A>(either: E.Either<unknown, A>): A => {
 const digests = (hsms: Awaited<ReturnType<typeof realCluster>>['hsms']): ReadonlySet<string> =>
   new Set(hsms.map((hsm) => hsm.describe().digest))
 
-test('a pair that one HSM made signs and verifies on all three', async (t) => {
+test('a key pair generated on one HSM signs and verifies on all three', async (t) => {
   const { hsms, loggedIn, settled, close } = await realCluster()
   const application = await loggedIn()
   const { publicKey, privateKey } = right(await settled(makePair(application)))
@@ -42,7 +42,7 @@ test('a pair that one HSM made signs and verifies on all three', async (t) => {
   await close()
 })
 
-test('no signature fails while an AZ goes and comes back, and its HSM catches up', async (t) => {
+test("no signature fails during a zone outage, and the zone's HSM catches up afterwards", async (t) => {
   const { hsms, cut, clock, loggedIn, soon, settled, close } = await realCluster()
   const application = await loggedIn()
   const { privateKey } = right(await settled(makePair(application)))
@@ -64,7 +64,7 @@ test('no signature fails while an AZ goes and comes back, and its HSM catches up
   await close()
 })
 
-test('an HSM that crashes and starts again takes part again, without a word from the application', async (t) => {
+test('a crashed HSM rejoins after its restart without any action by the application', async (t) => {
   const { hsms, open, clock, loggedIn, settled, close } = await realCluster()
   const application = await loggedIn()
   const { privateKey } = right(await settled(makePair(application)))
@@ -82,7 +82,7 @@ test('an HSM that crashes and starts again takes part again, without a word from
   await close()
 })
 
-test('a deleted key is gone everywhere, and does not come back with an HSM that missed it', async (t) => {
+test('a deleted key is not restored by an HSM that missed the deletion', async (t) => {
   const { hsms, cut, clock, loggedIn, settled, close } = await realCluster()
   const application = await loggedIn()
   const { publicKey, privateKey } = right(await settled(makePair(application)))
@@ -103,7 +103,7 @@ test('a deleted key is gone everywhere, and does not come back with an HSM that 
   await close()
 })
 
-test('keys that one application deleted are used by no other one, not even on an HSM that was away', async (t) => {
+test('no application can use a deleted key, even on an HSM that was offline', async (t) => {
   const { cut, clock, loggedIn, settled, close } = await realCluster()
   const [application, other] = [await loggedIn(), await loggedIn()]
   const pairs = [0, 1, 2].map(async () => right(await makePair(application)))
@@ -116,7 +116,7 @@ test('keys that one application deleted are used by no other one, not even on an
   await clock.advance(2500)
   cut.delete(2)
   await clock.advance(75)
-  // Each of them is asked of another HSM first.
+  // Each key's request goes to a different HSM first.
   for (const key of keys) t.true(E.isLeft(await signWith(key)))
   await close()
 })
@@ -171,7 +171,7 @@ test('session keys stay on one HSM and end with it', async (t) => {
   await close()
 })
 
-test('a search goes on over pages without a match, and finds token keys and session keys', async (t) => {
+test('a search continues past pages without a match, and finds token and session keys', async (t) => {
   const { loggedIn, settled, close } = await realCluster()
   const application = await loggedIn()
   const make = async (CKA_TOKEN: boolean, CKA_WRAP: boolean): Promise<KeyHandle> => {
@@ -192,7 +192,7 @@ test('a search goes on over pages without a match, and finds token keys and sess
   await close()
 })
 
-test('a search ends when its program is gone', async (t) => {
+test('a search stops when its program disconnects', async (t) => {
   const { loggedIn, settled, close } = await realCluster()
   const [staying, leaving] = [await loggedIn(), await loggedIn()]
   const template = { CKA_TOKEN: true, CKA_VALUE_LEN: 16 }

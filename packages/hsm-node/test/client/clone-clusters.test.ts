@@ -8,13 +8,13 @@ import { type RealCluster, realCluster } from '../real-cluster.ts'
 const DONE = E.right(undefined)
 const named = (text: string) => ({ attributes: { CKA_LABEL: toBase64(utf8Bytes(text)) } })
 
-/** Clusters of one seed draw the same masking key, as a cluster and its clone have it. */
+/** Clusters with the same seed generate the same masking key, so they behave like a cluster and its clone. */
 const clones = async (): Promise<readonly [source: RealCluster, destination: RealCluster]> => [
   await realCluster(),
   await realCluster(),
 ]
 
-test('a key works in the clone under its reference, on all HSMs there', async (t) => {
+test('a replicated key works under the same reference on all HSMs of the clone', async (t) => {
   const [source, destination] = await clones()
   const [here, there] = [await source.loggedIn(), await destination.loggedIn()]
   const { handle } = await makeAes(source, here, DATA_KEY)
@@ -31,7 +31,7 @@ test('a key works in the clone under its reference, on all HSMs there', async (t
   await destination.close()
 })
 
-test('a key that was deleted in the clone lives there again, and later changes follow it', async (t) => {
+test('a key that was deleted in the clone can be replicated again, as can later changes', async (t) => {
   const [source, destination] = await clones()
   const [here, there] = [await source.loggedIn(), await destination.loggedIn()]
   const { handle } = await makeAes(source, here, DATA_KEY)
@@ -54,7 +54,7 @@ test('a key that was deleted in the clone lives there again, and later changes f
   await destination.close()
 })
 
-test('a key comes only to where its users are, from a clone, unaltered, by its owner or an admin', async (t) => {
+test('a key is replicated only unaltered, from a clone, by its owner or an admin, to a cluster with its users', async (t) => {
   const [source, destination] = await clones()
   const { settled } = destination
   const here = await source.loggedIn()
@@ -83,7 +83,7 @@ test('a key comes only to where its users are, from a clone, unaltered, by its o
   for (const cluster of [source, destination, stranger]) await cluster.close()
 })
 
-test('HSMs that are away are counted', async (t) => {
+test('a replication reports how many HSMs were offline', async (t) => {
   const [source, destination] = await clones()
   const [here, there] = [await source.loggedIn(), await destination.loggedIn()]
   const { handle } = await makeAes(source, here, DATA_KEY)
@@ -96,7 +96,7 @@ test('HSMs that are away are counted', async (t) => {
   await destination.close()
 })
 
-test('a user brings their password to the clone, as often as it is changed', async (t) => {
+test('replicating a user copies the current password to the clone each time', async (t) => {
   const [source, destination] = await clones()
   const alice = 'alice' as Username
   right(await source.settled(source.admin.createUser(alice, 'crypto-user', utf8Bytes('password2'))))

@@ -44,7 +44,7 @@ test('a new label is on all HSMs when it is acknowledged, and after a restart', 
   await cluster.close()
 })
 
-test('an HSM that was away gets the change when it is back', async (t) => {
+test('an HSM that was offline gets a key change when it returns', async (t) => {
   const cluster = await realCluster()
   const { settled, clock, cut } = cluster
   const application = await cluster.loggedIn()
@@ -59,7 +59,7 @@ test('an HSM that was away gets the change when it is back', async (t) => {
   await cluster.close()
 })
 
-test('of two changes that did not see each other one stands everywhere, and the other is on record as superseded', async (t) => {
+test('of two concurrent changes, one wins on all HSMs and the other is logged as superseded', async (t) => {
   const cluster = await realCluster()
   const { settled, clock, cut } = cluster
   const application = await cluster.loggedIn()
@@ -88,7 +88,7 @@ test('of two changes that did not see each other one stands everywhere, and the 
   await cluster.close()
 })
 
-test('a user with whom a key is shared uses it and does not change it, until it is shared no longer', async (t) => {
+test('a user with a share can use but not change the key, until the share is revoked', async (t) => {
   const cluster = await realCluster()
   const { admin, client, settled } = cluster
   await settled(admin.createUser('user2' as Username, 'crypto-user', utf8Bytes('password2')))
@@ -108,7 +108,7 @@ test('a user with whom a key is shared uses it and does not change it, until it 
   await cluster.close()
 })
 
-test('what goes one way only does not come back, and only an admin trusts a key', async (t) => {
+test('one-way attributes cannot be reverted, and only an admin can trust a key', async (t) => {
   const cluster = await realCluster()
   const { admin, settled } = cluster
   const owner = await cluster.loggedIn()
@@ -133,7 +133,7 @@ test('what goes one way only does not come back, and only an admin trusts a key'
   await cluster.close()
 })
 
-test('a change that is asked for again is made once, and one that another cluster made is taken from nobody', async (t) => {
+test('a retried change is applied once, and a change from another cluster is refused', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()

@@ -10,7 +10,7 @@ import { realCluster } from '../real-cluster.ts'
 
 const ECDSA: Mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
 
-test('a key that was wrapped and unwrapped computes as before, on all HSMs', async (t) => {
+test('a wrapped and unwrapped key gives the same results on all HSMs', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()
@@ -36,7 +36,7 @@ test('a key that was wrapped and unwrapped computes as before, on all HSMs', asy
   await cluster.close()
 })
 
-test('what leaves and what comes stands in the log of the HSM that did it', async (t) => {
+test('wrapping and unwrapping are logged on the HSM that performed them', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()
@@ -53,7 +53,7 @@ test('what leaves and what comes stands in the log of the HSM that did it', asyn
   await cluster.close()
 })
 
-test('keys are wrapped and unwrapped while an AZ goes and comes back', async (t) => {
+test('wrapping and unwrapping keep working during a zone outage', async (t) => {
   const cluster = await realCluster()
   const { clock, cut, soon } = cluster
   const application = await cluster.loggedIn()
@@ -72,7 +72,7 @@ test('keys are wrapped and unwrapped while an AZ goes and comes back', async (t)
   await cluster.close()
 })
 
-test('session keys wrap and are wrapped where they live', async (t) => {
+test('session keys wrap and are wrapped on the HSM that has them', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()
@@ -93,17 +93,17 @@ test('session keys wrap and are wrapped where they live', async (t) => {
   await cluster.close()
 })
 
-test('imported keys compute, and a secret one shows its value only if it is no secret', async (t) => {
+test("imported keys work, and a secret key's value is readable only if it is not sensitive", async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()
   const value = new Uint8Array(32).fill(9)
   const open = { ...DATA_KEY, CKA_SENSITIVE: false }
-  const shown = right(await settled(application.createKey(open, value, TOKEN)))
+  const readable = right(await settled(application.createKey(open, value, TOKEN)))
   const hidden = right(await settled(application.createKey(DATA_KEY, value, TOKEN)))
-  t.deepEqual(await settled(application.revealKey(shown.handle)), E.right(new Uint8Array(32).fill(9)))
+  t.deepEqual(await settled(application.revealKey(readable.handle)), E.right(new Uint8Array(32).fill(9)))
   t.like(await settled(application.revealKey(hidden.handle)), { left: { _tag: 'CKR_ATTRIBUTE_SENSITIVE' } })
-  const ciphertext = right(await settled(application.encrypt(shown.handle, ECB, BLOCK)))
+  const ciphertext = right(await settled(application.encrypt(readable.handle, ECB, BLOCK)))
   t.deepEqual(await settled(application.decrypt(hidden.handle, ECB, ciphertext)), E.right(BLOCK))
 
   const { scalar, point } = cluster.engine.generateEc('secp256r1')
@@ -166,7 +166,7 @@ test('two sides of a key agreement derive the same key', async (t) => {
   await cluster.close()
 })
 
-test('a copy of a session key lasts when the session has ended', async (t) => {
+test('a token copy of a session key outlives the session', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()
@@ -197,7 +197,7 @@ test('a session key that becomes a token key keeps its handle, and is on all HSM
   await cluster.close()
 })
 
-test('Ed25519, ML-DSA and 3DES keys are made and at work on all HSMs', async (t) => {
+test('Ed25519, ML-DSA and 3DES keys are generated and work on all HSMs', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const application = await cluster.loggedIn()

@@ -50,7 +50,7 @@ const guardedCluster = async () => {
   return { ...cluster, create, issued }
 }
 
-test('an approval is good for one operation on each HSM, and for the login that asked for it', async (t) => {
+test('an approval is valid for one operation on each HSM, and only for the login that requested it', async (t) => {
   const cluster = await guardedCluster()
   const { admin, settled, create, issued } = cluster
   t.is(messageOf(await create('carol')), REQUIRED)
@@ -72,7 +72,7 @@ test('an approval is good for one operation on each HSM, and for the login that 
   await cluster.close()
 })
 
-test('signatures of strangers, of one person twice, or over another token approve nothing', async (t) => {
+test('signatures from unknown users, duplicate signers or another token approve nothing', async (t) => {
   const cluster = await guardedCluster()
   const { admin, settled, issued, create } = cluster
   const token = await issued()
@@ -89,7 +89,7 @@ test('signatures of strangers, of one person twice, or over another token approv
   await cluster.close()
 })
 
-test('a token that is too old approves nothing, and another can be had', async (t) => {
+test('an expired token approves nothing, and a new token can be generated', async (t) => {
   const cluster = await guardedCluster()
   const { admin, settled, issued, create, clock } = cluster
   right(await settled(admin.quorum.setTimeouts({ generated: 5, approved: 3 })))
@@ -99,8 +99,8 @@ test('a token that is too old approves nothing, and another can be had', async (
   t.is(messageOf(await settled(admin.quorum.approve(old, signatures(old, eve, adam)))), REQUIRED)
   const fresh = await issued()
   right(await settled(admin.quorum.approve(fresh, signatures(fresh, eve, adam))))
-  const [shown] = right(await settled(admin.quorum.tokens()))
-  t.like(shown, { username: 'admin', service: 'user', required: 2, approvals: 2, coverage: 'full' })
+  const [listed] = right(await settled(admin.quorum.tokens()))
+  t.like(listed, { username: 'admin', service: 'user', required: 2, approvals: 2, coverage: 'full' })
   const [held] = cluster.hsms[0]?.quorumTokens() ?? []
   t.deepEqual(held?.approvers.map(String), ['eve', 'adam'])
   await clock.advance(3000)
@@ -109,7 +109,7 @@ test('a token that is too old approves nothing, and another can be had', async (
   await cluster.close()
 })
 
-test('HSMs that were told different values stay so, and say it', async (t) => {
+test('HSMs with different quorum values stay inconsistent, and report it', async (t) => {
   const cluster = await guardedCluster()
   const { admin, settled, cut, clock } = cluster
   cut.add(2)
@@ -162,8 +162,8 @@ test('a key with quorum values signs once for each approval, in the whole cluste
 
   right(await settled(owner.quorum.issue('key-usage', handle)))
   right(await settled(owner.quorum.issue('key-usage', handle)))
-  const shown = right(await settled(owner.quorum.tokens()))
-  t.deepEqual(shown, [{ username: 'user1', service: 'key-usage', key: handle, count: 2 }])
+  const listed = right(await settled(owner.quorum.tokens()))
+  t.deepEqual(listed, [{ username: 'user1', service: 'key-usage', key: handle, count: 2 }])
 
   const token = await approved('key-usage', handle)
   const results = await Promise.all([sign(handle), sign(handle), sign(handle)])
@@ -173,7 +173,7 @@ test('a key with quorum values signs once for each approval, in the whole cluste
   await cluster.close()
 })
 
-test('a key with quorum values is changed, and leaves the HSM, when its users have approved', async (t) => {
+test('a key with quorum values can be changed and exported after its users approve', async (t) => {
   const cluster = await withSharedKey()
   const { owner, pair, approved, settled } = cluster
   const { handle } = right(await pair([alice.username])).privateKey
@@ -198,7 +198,7 @@ test('a key with quorum values is changed, and leaves the HSM, when its users ha
   await cluster.close()
 })
 
-test('who has MFA logs in with a signature for each HSM, once, and with nothing less', async (t) => {
+test('an MFA login needs a fresh signature for each HSM', async (t) => {
   const cluster = await realCluster()
   const { client, settled, cut, clock } = cluster
   const application = await as(cluster, 'user1', 'crypto-user')
@@ -226,7 +226,7 @@ test('who has MFA logs in with a signature for each HSM, once, and with nothing 
   right(await settled(program.logout()))
   t.is(messageOf(await login(good)), 'RET_USER_LOGIN_FAILURE', 'a challenge is good once')
 
-  // An HSM that comes back is not asked with half of what it wants: that would lock the user there.
+  // A returning HSM gets no login without a signature, because that would lock the user there.
   t.is(messageOf(await login(await signed(user1, program))), 'done')
   cut.add(2)
   await clock.advance(70_000)

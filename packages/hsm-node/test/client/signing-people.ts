@@ -3,7 +3,7 @@ import { digestInfo } from '@hsmlab/crypto'
 import type { Username } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 
-/** Somebody with an RSA key outside the HSM, by Node's own cryptography. */
+/** A user with an RSA key outside the HSM, implemented with Node's crypto. */
 export type Signer = Readonly<{ username: Username; publicKey: Base64; sign: (digest: Uint8Array) => Base64 }>
 
 export const signerNamed = (username: string): Signer => {
@@ -11,7 +11,7 @@ export const signerNamed = (username: string): Signer => {
   return {
     username: username as Username,
     publicKey: toBase64(publicKey.export({ type: 'spki', format: 'der' })),
-    // What `openssl pkeyutl -sign -pkeyopt digest:sha256` does.
+    // Equivalent to `openssl pkeyutl -sign -pkeyopt digest:sha256`.
     sign: (digest) =>
       toBase64(
         privateEncrypt({ key: privateKey, padding: constants.RSA_PKCS1_PADDING }, digestInfo('SHA-256', digest)),
@@ -21,6 +21,6 @@ export const signerNamed = (username: string): Signer => {
 
 export const sha256 = (data: Base64): Uint8Array => createHash('sha256').update(fromBase64(data)).digest()
 
-/** What others add to the token file of somebody. */
+/** The signatures that approvers add to a token file. */
 export const signatures = (approvalData: Base64, ...signers: ReadonlyArray<Signer>) =>
   signers.map(({ username, sign }) => ({ username, signature: sign(sha256(approvalData)) }))

@@ -1,6 +1,6 @@
 import type { Clock } from '@hsmlab/ports'
 import { copying } from '@hsmlab/ports/memory'
-import { type Dice, diceFrom } from '../random/dice.ts'
+import { type Rng, rngFrom } from '../random/rng.ts'
 
 /** The place of a process: an Availability Zone, or a place outside of all zones. */
 export type Zone = string
@@ -61,7 +61,7 @@ export interface Network {
   >
 }
 
-type Link = { readonly dice: Dice; lastArrival: number; freeAt: number }
+type Link = { readonly rng: Rng; lastArrival: number; freeAt: number }
 
 export const seededNetwork = (clock: Clock, seed: string): Network => {
   const links = new Map<Zone, Map<Zone, Link>>()
@@ -73,7 +73,7 @@ export const seededNetwork = (clock: Clock, seed: string): Network => {
   const linkOf = (from: Zone, to: Zone): Link => {
     const known = links.get(from)?.get(to)
     if (known !== undefined) return known
-    const link = { dice: diceFrom(`${seed}/link/${from}>${to}`), lastArrival: 0, freeAt: 0 }
+    const link = { rng: rngFrom(`${seed}/link/${from}>${to}`), lastArrival: 0, freeAt: 0 }
     links.set(from, (links.get(from) ?? new Map<Zone, Link>()).set(to, link))
     return link
   }
@@ -95,8 +95,8 @@ export const seededNetwork = (clock: Clock, seed: string): Network => {
 
   const arrival = (link: Link, size: number): number => {
     const now = clock.monotonicMillis()
-    const delay = link.dice.between(faults.delayMin, faults.delayMax) + queueing(link, now, size)
-    if (link.dice.happens(faults.reorder)) {
+    const delay = link.rng.between(faults.delayMin, faults.delayMax) + queueing(link, now, size)
+    if (link.rng.happens(faults.reorder)) {
       counts.overtaken += 1
       return delay
     }
@@ -129,28 +129,28 @@ export const seededNetwork = (clock: Clock, seed: string): Network => {
       }
       const link = linkOf(from, to)
       const isLineFull = faults.bandwidth !== Infinity && link.freeAt - clock.monotonicMillis() > LINE_MILLIS_MAX
-      if (link.dice.happens(faults.loss) || isLineFull) {
+      if (link.rng.happens(faults.loss) || isLineFull) {
         counts.lost += 1
         return []
       }
       const arrivals = [arrival(link, size)]
-      if (link.dice.happens(faults.duplicate)) {
+      if (link.rng.happens(faults.duplicate)) {
         counts.doubled += 1
         arrivals.push(arrival(link, size))
       }
-      if (link.dice.happens(faults.replay)) {
+      if (link.rng.happens(faults.replay)) {
         counts.replayed += 1
-        arrivals.push(link.dice.between(REPLAY_MILLIS[0], REPLAY_MILLIS[1]))
+        arrivals.push(link.rng.between(REPLAY_MILLIS[0], REPLAY_MILLIS[1]))
       }
       return arrivals
     },
     deliverable: (from, to, message) => {
       const bytes = copy(message)
-      const { dice } = linkOf(from, to)
-      if (bytes.length === 0 || !dice.happens(faults.alter)) return bytes
+      const { rng } = linkOf(from, to)
+      if (bytes.length === 0 || !rng.happens(faults.alter)) return bytes
       counts.altered += 1
-      const at = dice.below(bytes.length)
-      bytes[at] = (bytes[at] ?? 0) ^ (1 << dice.below(8))
+      const at = rng.below(bytes.length)
+      bytes[at] = (bytes[at] ?? 0) ^ (1 << rng.below(8))
       return bytes
     },
     counts: () => ({ ...counts }),

@@ -1,5 +1,5 @@
 import type { Bus, Clock } from '@hsmlab/ports'
-import { diceFrom } from '../random/dice.ts'
+import { rngFrom } from '../random/rng.ts'
 import { type Network, seededNetwork, type Zone } from './network.ts'
 import { seededDatagrams } from './seeded-datagrams.ts'
 import { type FeedFaults, seededFeed } from './seeded-feed.ts'
@@ -38,7 +38,7 @@ const unseen = (): void => undefined
  */
 export const seededBus = ({ clock, seed, delivered = unseen }: SeededBusOptions): SeededBus => {
   const network = seededNetwork(clock, seed)
-  const wire = { clock, network, dice: diceFrom(`${seed}/bus`), delivered }
+  const wire = { clock, network, rng: rngFrom(`${seed}/bus`), delivered }
   const datagrams = seededDatagrams(wire)
   const requests = seededRequests(wire)
   const feed = seededFeed(wire)

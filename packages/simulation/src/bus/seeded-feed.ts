@@ -30,7 +30,7 @@ const later = <Result>(wire: Wire, participant: Participant, millis: number, res
 
 /** A feed with the failures of JetStream: it may be down, refuse an entry that it stored, or lose everything. */
 export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participant: Participant) => Feed }> => {
-  const { clock, network, dice } = wire
+  const { clock, network, rng } = wire
   const kept = memoryBus({ clock })
   let isDown = false
 
@@ -44,7 +44,8 @@ export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participa
       if (delay === undefined) return await later(wire, participant, PUBLISH_MILLIS, unavailable)
       await sleep(clock, delay)
       if (!isDown) {
-        await kept.publish(stream, own)()
+        // The in-memory feed accepts every message within the size limit, which was checked above.
+        void (await kept.publish(stream, own)())
         wire.delivered({
           kind: 'published',
           from: participant.name,
@@ -52,7 +53,7 @@ export const seededFeed = (wire: Wire): FeedFaults & Readonly<{ join: (participa
           subject: stream,
           message: own.message,
         })
-      } else if (dice.happens(KEPT_THOUGH_REFUSED)) await kept.publish(stream, own)()
+      } else if (rng.happens(KEPT_THOUGH_REFUSED)) void (await kept.publish(stream, own)())
       const [back] = network.transit(FEED_ZONE, participant.zone, WORD_BYTES)
       if (isDown || back === undefined) return await later(wire, participant, PUBLISH_MILLIS, unavailable)
       return await later(wire, participant, back, E.right(undefined))

@@ -14,7 +14,7 @@ const BUS_MILLIS = 0.2
 
 /** Requests. Question and answer may be lost, duplicated or late. A duplicated question is answered twice. */
 export const seededRequests = (wire: Wire): ((participant: Participant) => Requests) => {
-  const { clock, network, dice } = wire
+  const { clock, network, rng } = wire
   const servers = new Map<Subject, Server>()
 
   const carry = (from: Participant, to: Participant, message: Uint8Array, arrived: (bytes: Uint8Array) => void) => {
@@ -59,7 +59,7 @@ export const seededRequests = (wire: Wire): ((participant: Participant) => Reque
       wire.delivered({ kind: 'question', from: asker.name, to: server.participant.name, subject: to, message: bytes })
       void answerWith(server, asker, to, bytes, settle)
     })
-    if (isCarried || !dice.happens(BROKEN_CONNECTION)) return
+    if (isCarried || !rng.happens(BROKEN_CONNECTION)) return
     clock.after(BUS_MILLIS, () => settle(E.left({ _tag: 'OutcomeUnknown' })))
   }
 

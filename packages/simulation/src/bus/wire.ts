@@ -1,5 +1,5 @@
 import type { Clock, Subject } from '@hsmlab/ports'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import type { Network, Zone } from './network.ts'
 
 /**
@@ -35,6 +35,6 @@ export type Delivery = Readonly<{ kind: string; from: string; to: string; subjec
 export type Wire = Readonly<{
   clock: Clock
   network: Network
-  dice: Dice
+  rng: Rng
   delivered: (delivery: Delivery) => void
 }>

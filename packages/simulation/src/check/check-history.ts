@@ -43,9 +43,9 @@ const checkUsers = (plan: Plan, { records }: Journal, holdings: ReadonlyArray<Ho
  * on the lost HSM do.
  */
 const checkSteadyUse = (plan: Plan, { records }: Journal): ReadonlyArray<Violation> => {
-  const { sufferer } = plan
+  const { faultyZone } = plan
   // P2 needs three HSMs in three zones. While one is deleted there may be two.
-  if (sufferer === undefined || deletesHsm(plan)) return []
+  if (faultyZone === undefined || deletesHsm(plan)) return []
   return records.flatMap(({ step, outcome }): ReadonlyArray<Violation> => {
     const { operation } = step
     const isSteady = 'key' in operation && (operation.key === STEADY_AES || operation.key === STEADY_PAIR)
@@ -54,7 +54,7 @@ const checkSteadyUse = (plan: Plan, { records }: Journal): ReadonlyArray<Violati
     // If only one HSM knew of a change and lost its storage, the outcome stays unknown.
     const isChange = operation.type === 'label' || operation.type === 'share'
     if (isChange && losesStorage(plan)) return []
-    const what = `step ${step.id} failed with ${outcome.ckr} (${outcome.message}) though only ${sufferer} suffered`
+    const what = `step ${step.id} failed with ${outcome.ckr} (${outcome.message}) though only ${faultyZone} suffered`
     return [{ promise: 'P2', what }]
   })
 }

@@ -4,17 +4,19 @@ import { inspectLog, isWellFormed, rollBackStore } from '@hsmlab/event-store'
 import { AUDIT_MAC_KEY } from '../cluster/audit-machine.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { type DiskImage, seededDisk } from '../disk/seeded-disk.ts'
-import { numbersFrom } from '../random/dice.ts'
+import { numbersFrom } from '../random/rng.ts'
 import type { Violation } from './violation.ts'
 
 const OWNER = { macKey: AUDIT_MAC_KEY, identity: AUDIT_LOG_IDENTITY }
 
 /** P1: an older copy of a log is not taken for the log. Few histories roll one back, so it is done to a copy here. */
-const checkRollBack = async ({ world }: Cluster, sound: DiskImage): Promise<ReadonlyArray<Violation>> => {
+const checkRollBack = async ({ world }: Cluster, intact: DiskImage): Promise<ReadonlyArray<Violation>> => {
   const disk = seededDisk({ random: numbersFrom(`${world.seed}/roll-back`) })
-  disk.restore(sound)
+  disk.restore(intact)
   const env = { disk, primitives: world.verifier }
-  await rollBackStore(disk, env, OWNER, Infinity)
+  const rolledBack = await rollBackStore(disk, env, OWNER, Infinity)
+  if (E.isLeft(rolledBack))
+    return [{ promise: 'P1', what: `a copy of the audit sink's log could not be rolled back: ${rolledBack.left._tag}` }]
   const found = await inspectLog(env, OWNER)()
   if (E.isLeft(found) && found.left._tag === 'LogRolledBack') return []
   const what = E.isRight(found) ? 'nothing' : JSON.stringify(found.left)

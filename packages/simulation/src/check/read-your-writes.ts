@@ -22,7 +22,7 @@ const follows = (earlier: WorkRecord, later: WorkRecord): boolean =>
  * one HSM in reach may have the key, and the availability check hides it.
  */
 export const checkReadYourWrites = (plan: Plan, journal: Journal): ReadonlyArray<Violation> => {
-  if (plan.sufferer === undefined || deletesHsm(plan)) return []
+  if (plan.faultyZone === undefined || deletesHsm(plan)) return []
   const { records, keys, found } = journal
   const counts = ({ step }: WorkRecord): boolean => !plan.waived || step.program !== 'app-2'
   return records.flatMap((made): ReadonlyArray<Violation> => {
@@ -38,7 +38,7 @@ export const checkReadYourWrites = (plan: Plan, journal: Journal): ReadonlyArray
           'key' in operation && operation.key === key && outcome._tag === 'failed' && NO_SUCH_KEY.includes(outcome.ckr)
         if (!isHidden && !isDenied) return []
         const what = `step ${id} was ${isHidden ? 'not shown' : 'told that there is no'} key #${key}, made before`
-        return [{ promise: 'P2', what: `${what} through the same proxy, though only ${plan.sufferer} suffered` }]
+        return [{ promise: 'P2', what: `${what} through the same proxy, though only ${plan.faultyZone} suffered` }]
       })
   })
 }

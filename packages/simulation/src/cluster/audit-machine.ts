@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type AuditSink, describeAuditSinkFailure, openAuditSink } from '@hsmlab/audit-sink'
 import { sleep } from '@hsmlab/ports'
 import { type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
-import { diceFrom, numbersFrom } from '../random/dice.ts'
+import { rngFrom, numbersFrom } from '../random/rng.ts'
 import { mortalDisk, type Process, startProcess } from './process.ts'
 import type { World } from './world.ts'
 
@@ -24,10 +24,10 @@ export interface AuditMachine {
 }
 
 export const newAuditMachine = (world: World, controllerKey: Uint8Array): AuditMachine => {
-  const dice = diceFrom(`${world.seed}/disk/audit/time`)
+  const rng = rngFrom(`${world.seed}/disk/audit/time`)
   const disk: SeededDisk = seededDisk({
     random: numbersFrom(`${world.seed}/disk/audit`),
-    wait: () => sleep(world.clock, dice.between(0.1, 1)),
+    wait: () => sleep(world.clock, rng.between(0.1, 1)),
   })
   let incarnation = 0
   let process: Process | undefined

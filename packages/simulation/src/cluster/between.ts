@@ -10,12 +10,12 @@ export type Between = Readonly<{
     zone: AvailabilityZone,
     env: HsmEnv,
     storage: DeviceStorage,
-  ) => Readonly<{ env: HsmEnv; part: Pick<HsmNodeOptions, 'storage' | 'envOf'> }>
+  ) => Readonly<{ env: HsmEnv; options: Pick<HsmNodeOptions, 'storage' | 'envOf'> }>
   /** Called for each start of a client proxy. */
   proxy: (ports: HasBus & HasClock & HasRandom) => HasBus & HasClock & Pick<ClientEnv, 'callTracker'>
 }>
 
 export const nothingBetween: Between = {
-  hsmNode: (_zone, env, storage) => ({ env, part: { storage } }),
+  hsmNode: (_zone, env, storage) => ({ env, options: { storage } }),
   proxy: ({ bus, clock }) => ({ bus, clock }),
 }

@@ -103,8 +103,8 @@ const newController = (
   image?: ControllerImage,
 ): ControllerMachine => {
   const hsmNodes = new Map(ZONES.map((zone, i) => [zone, (hsmNodeKeys[i] ?? hsmNodeKeys[0]).publicKey] as const))
-  const part = { keys, hsmNodes, image, replaceAfterMillis }
-  return newControllerMachine(world, part, (what) => void findings.push({ promise: 'P1', what }))
+  const controllerOptions = { keys, hsmNodes, image, replaceAfterMillis }
+  return newControllerMachine(world, controllerOptions, (what) => void findings.push({ promise: 'P1', what }))
 }
 
 /** Creates and initializes a cluster with one HSM. */
@@ -166,10 +166,10 @@ const open = async (
   world: World,
   { trustAnchor, controllerKeys }: Trust,
   { waivedFor, strict, hasSecondProxy, between }: ClusterOptions,
-  parts: Pick<Cluster, 'machines' | 'controller' | 'findings'>,
+  components: Pick<Cluster, 'machines' | 'controller' | 'findings'>,
 ): Promise<Cluster> => {
-  await until(world, 'HSMs serve', () => placementsOf(parts).length === ZONES.length && isSettled(parts))
-  const clusterId = parts.controller.cluster()?.clusterId
+  await until(world, 'HSMs serve', () => placementsOf(components).length === ZONES.length && isSettled(components))
+  const clusterId = components.controller.cluster()?.clusterId
   invariant(clusterId !== undefined, 'the cluster is there')
   const proxyAt = (name: ProxyName, zone: string): Proxy =>
     newProxy(world, {
@@ -197,7 +197,7 @@ const open = async (
   )
   const audit = newAuditMachine(world, controllerKeys.signing.publicKey)
   audit.start()
-  return { world, ...parts, operator: newOperator(world, parts.controller), proxies, audit }
+  return { world, ...components, operator: newOperator(world, components.controller), proxies, audit }
 }
 
 const startMachines = async (world: World, machines: ReadonlyArray<Machine>): Promise<void> => {

@@ -5,7 +5,7 @@ import { allClusters, type Cluster, type AccountRegion } from '@hsmlab/domain/cl
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { sleep } from '@hsmlab/ports'
 import { type DiskFaults, type DiskImage, type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
-import { diceFrom, numbersFrom } from '../random/dice.ts'
+import { rngFrom, numbersFrom } from '../random/rng.ts'
 import { CONTROL_ZONE } from './places.ts'
 import { mortalDisk, type Process, startProcess } from './process.ts'
 import type { World } from './world.ts'
@@ -33,7 +33,7 @@ export type ControllerKeys = Readonly<{
   signing: Ed25519KeyPair
 }>
 
-export type ControllerPart = Readonly<{
+export type ControllerOptions = Readonly<{
   keys: ControllerKeys
   /** Raw X25519 public key of each hsm-node. */
   hsmNodes: ReadonlyMap<AvailabilityZone, Uint8Array>
@@ -67,12 +67,12 @@ export interface ControllerMachine {
 
 export const newControllerMachine = (
   world: World,
-  { keys, hsmNodes, image, replaceAfterMillis }: ControllerPart,
+  { keys, hsmNodes, image, replaceAfterMillis }: ControllerOptions,
   findings: (what: string) => void,
 ): ControllerMachine => {
   const newDisk = (name: string): SeededDisk => {
-    const dice = diceFrom(`${world.seed}/disk/${name}/time`)
-    const wait = (): Promise<void> => sleep(world.clock, dice.between(0.1, 1))
+    const rng = rngFrom(`${world.seed}/disk/${name}/time`)
+    const wait = (): Promise<void> => sleep(world.clock, rng.between(0.1, 1))
     return seededDisk({ random: numbersFrom(`${world.seed}/disk/${name}`), wait })
   }
   const settings = replaceAfterMillis === undefined ? SETTINGS : { ...SETTINGS, ...FAST_POLLS, replaceAfterMillis }

@@ -1,6 +1,6 @@
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { orderedBytes } from '@hsmlab/ports/memory'
-import { newPlatter, type Platter } from '../disk/platter.ts'
+import { newStoreImage, type StoreImage } from '../disk/store-image.ts'
 import { EVERYTHING } from '../disk/tamper.ts'
 import type { ClusterImage } from './build-cluster.ts'
 
@@ -10,7 +10,7 @@ type Written =
   | Readonly<{ $entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: Uint8Array }>> }>
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
-const isPlatter = (value: unknown): value is Platter => isObject(value) && 'contents' in value
+const isStoreImage = (value: unknown): value is StoreImage => isObject(value) && 'contents' in value
 const isWritten = (value: unknown): value is Written =>
   isObject(value) && ('$bytes' in value || '$map' in value || '$entries' in value)
 
@@ -19,13 +19,13 @@ export const writeImage = (image: ClusterImage): string =>
   JSON.stringify(image, (_key, value: unknown): unknown => {
     if (value instanceof Uint8Array) return { $bytes: toBase64(value) }
     if (value instanceof Map) return { $map: [...value] }
-    return isPlatter(value) ? { $entries: value.contents().range(EVERYTHING) } : value
+    return isStoreImage(value) ? { $entries: value.contents().range(EVERYTHING) } : value
   })
 
-const platterOf = (entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: Uint8Array }>>): Platter => {
+const storeImageOf = (entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: Uint8Array }>>): StoreImage => {
   const bytes = orderedBytes()
   for (const { key, value } of entries) bytes.put(key, value)
-  return newPlatter(bytes)
+  return newStoreImage(bytes)
 }
 
 /** Reads what `writeImage` wrote. */
@@ -33,5 +33,5 @@ export const readImage = (text: string): ClusterImage =>
   JSON.parse(text, (_key, value: unknown): unknown => {
     if (!isWritten(value)) return value
     if ('$bytes' in value) return fromBase64(value.$bytes as Parameters<typeof fromBase64>[0])
-    return '$map' in value ? new Map(value.$map) : platterOf(value.$entries)
+    return '$map' in value ? new Map(value.$map) : storeImageOf(value.$entries)
   }) as ClusterImage

@@ -4,7 +4,7 @@ import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { type DeviceHome, type DeviceStorage, sleep } from '@hsmlab/ports'
 import { simulatedHardware } from '../certificates/simulated-certificates.ts'
 import { type DiskFaults, type DiskImage, type DiskStep, type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
-import { diceFrom, numbersFrom } from '../random/dice.ts'
+import { rngFrom, numbersFrom } from '../random/rng.ts'
 import { type Between, nothingBetween } from './between.ts'
 import { mortalStorage, type Process, startProcess } from './process.ts'
 import type { World } from './world.ts'
@@ -51,7 +51,7 @@ const damageDisk = (disk: SeededDisk, how: Damage, older: DiskImage | undefined)
 }
 
 /** The fixed facts about a machine. */
-export type MachinePart = Readonly<{
+export type MachineOptions = Readonly<{
   zone: AvailabilityZone
   hsmNodeKey: X25519KeyPair
   /** Raw X25519 public key of the controller. */
@@ -95,8 +95,8 @@ export interface Machine {
 /** The manufacturer's keys, shared by all HSMs. */
 const BACKUP_AUTHORITIES = { manufacturerKey: new Uint8Array(32).fill(1), awsKey: new Uint8Array(32).fill(2) }
 
-export const newMachine = (world: World, part: MachinePart): Machine => {
-  const { zone } = part
+export const newMachine = (world: World, options: MachineOptions): Machine => {
+  const { zone } = options
   const devices = new Map<string, Device>()
   const heads = new Map<string, number>()
   /** As `heads`, with the last known length for an HSM that stopped by itself. */
@@ -111,14 +111,14 @@ export const newMachine = (world: World, part: MachinePart): Machine => {
   let hsmNode: HsmNode | undefined
 
   const newDisk = (name: string, faults: Partial<DiskFaults>): SeededDisk => {
-    const dice = diceFrom(`${world.seed}/disk/${name}/time`)
+    const rng = rngFrom(`${world.seed}/disk/${name}/time`)
     const wait = (step: DiskStep): Promise<void> =>
-      sleep(world.clock, slowness * dice.between(DISK_MILLIS[step][0], DISK_MILLIS[step][1]))
+      sleep(world.clock, slowness * rng.between(DISK_MILLIS[step][0], DISK_MILLIS[step][1]))
     return seededDisk({ random: numbersFrom(`${world.seed}/disk/${name}`), faults, wait })
   }
   const deviceOf = (name: string): Device => {
     const device = devices.get(name) ?? {
-      log: newDisk(`${name}/log`, part.brokenDisk ?? {}),
+      log: newDisk(`${name}/log`, options.brokenDisk ?? {}),
       deviceKey: newDisk(`${name}/key`, {}),
     }
     devices.set(name, device)
@@ -136,7 +136,7 @@ export const newMachine = (world: World, part: MachinePart): Machine => {
 
   const boot = async (running: Process): Promise<void> => {
     const { bus, clock, random, engine, logger, isAlive } = running
-    const between = (part.between ?? nothingBetween).hsmNode(
+    const between = (options.between ?? nothingBetween).hsmNode(
       zone,
       {
         bus,
@@ -146,16 +146,16 @@ export const newMachine = (world: World, part: MachinePart): Machine => {
         logger,
         certificates: world.certificates,
         hardware: simulatedHardware,
-        settings: part.settings,
+        settings: options.settings,
         backupAuthorities: BACKUP_AUTHORITIES,
       },
       mortalStorage(storage, running),
     )
     const started = await startHsmNode(between.env, {
-      ...between.part,
+      ...between.options,
       availabilityZone: zone,
-      hsmNodeKey: part.hsmNodeKey,
-      controllerKey: part.controllerKey,
+      hsmNodeKey: options.hsmNodeKey,
+      controllerKey: options.controllerKey,
     })
     if (isAlive()) hsmNode = started
   }

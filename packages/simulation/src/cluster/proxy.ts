@@ -18,7 +18,7 @@ export type Program = Readonly<{
   strict?: boolean | undefined
 }>
 
-export type ProxyPart = Readonly<{
+export type ProxyOptions = Readonly<{
   name: ProxyName
   zone: Zone
   clusterId: string
@@ -58,29 +58,29 @@ const logIn = async (application: Application, program: Program, isWanted: () =>
   }
 }
 
-export const newProxy = (world: World, part: ProxyPart): Proxy => {
+export const newProxy = (world: World, options: ProxyOptions): Proxy => {
   let running: Running | undefined
   let incarnation = 0
 
   const start = (): void => {
     if (running !== undefined) return
     incarnation += 1
-    const process = startProcess(world, part.name, part.zone, { incarnation, wallShiftMicros: () => 0 })
+    const process = startProcess(world, options.name, options.zone, { incarnation, wallShiftMicros: () => 0 })
     const client = connectCluster(
-      { ...process, ...(part.between ?? nothingBetween).proxy(process), certificates: world.certificates },
+      { ...process, ...(options.between ?? nothingBetween).proxy(process), certificates: world.certificates },
       {
         servers: [],
-        hsmCaCertificate: part.trustAnchor,
+        hsmCaCertificate: options.trustAnchor,
         retryMode: 'standard',
-        controllerKey: part.controllerKey,
-        clusterId: part.clusterId,
+        controllerKey: options.controllerKey,
+        clusterId: options.clusterId,
       },
     )
     const applications = new Map(
-      part.programs.map((program) => [program.name, client.openApplication(program.name, program)]),
+      options.programs.map((program) => [program.name, client.openApplication(program.name, program)]),
     )
     running = { process, client, applications }
-    for (const program of part.programs) {
+    for (const program of options.programs) {
       const application = applications.get(program.name)
       if (application !== undefined) void logIn(application, program, process.isAlive)
     }
@@ -88,10 +88,11 @@ export const newProxy = (world: World, part: ProxyPart): Proxy => {
 
   const herd = (count: number): (() => void) => {
     let isOver = false
-    const [program] = part.programs
+    const [program] = options.programs
     const member = async (application: Application, { isAlive }: Process): Promise<void> => {
       if (program !== undefined) await logIn(application, program, () => isAlive() && !isOver)
-      if (!isOver) await application.findKeys({})
+      // The call only generates load.
+      if (!isOver) void (await application.findKeys({}))
       await application.close()
     }
     for (let i = 0; running !== undefined && i < count; i += 1) {
@@ -103,7 +104,7 @@ export const newProxy = (world: World, part: ProxyPart): Proxy => {
   }
 
   return {
-    name: part.name,
+    name: options.name,
     herd,
     incarnation: () => incarnation,
     start,

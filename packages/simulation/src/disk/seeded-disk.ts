@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Disk, KeyValueStore, Nvram, StoreEntry, StoreFailure } from '@hsmlab/ports'
 import type { OrderedBytes } from '@hsmlab/ports/memory'
 import { type Chance, chanceOf } from './chance.ts'
-import { applyBatch, copyOf, newPlatter, type Platter } from './platter.ts'
+import { applyBatch, copyOf, newStoreImage, type StoreImage } from './store-image.ts'
 import { EVERYTHING, flipBit, loseRun } from './tamper.ts'
 
 /** Chance of each fault per operation, from 0 to 1. */
@@ -35,7 +35,7 @@ export type SeededDiskOptions = Readonly<{
 }>
 
 /** The whole content of a disk. */
-export type DiskImage = Readonly<{ platter: Platter | undefined; cell: Uint8Array | undefined }>
+export type DiskImage = Readonly<{ storeImage: StoreImage | undefined; cell: Uint8Array | undefined }>
 
 /** Number of faults by name. */
 export type FaultCounts = Readonly<Record<string, number>>
@@ -83,21 +83,21 @@ type Machine = {
   readonly strikes: (fault: keyof DiskFaults) => boolean
   readonly wait: (step: DiskStep) => Promise<void>
   process: number
-  platter: Platter | undefined
+  storeImage: StoreImage | undefined
   cell: Uint8Array | undefined
   cachedCell: Uint8Array | undefined
   isOpen: boolean
 }
 
 /** One opening of the store. `view`: the entries that the process sees, lost ones included. */
-const openHandle = (machine: Machine, platter: Platter): KeyValueStore => {
+const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => {
   const { process } = machine
-  const view = platter.contents()
+  const view = storeImage.contents()
   let condition: 'sound' | 'lying' | 'broken' | 'closed' = 'sound'
 
   const refused = (): boolean => condition === 'broken' || condition === 'closed'
 
-  const writeAndSync = async (given: Parameters<Platter['cache']>[0]): Promise<Answer<void>> => {
+  const writeAndSync = async (given: Parameters<StoreImage['cache']>[0]): Promise<Answer<void>> => {
     await machine.wait('write')
     if (machine.process !== process) return await never()
     if (refused()) return unavailable
@@ -111,16 +111,16 @@ const openHandle = (machine: Machine, platter: Platter): KeyValueStore => {
       machine.count('lie')
       return E.right(undefined)
     }
-    platter.cache(batch)
+    storeImage.cache(batch)
     if (machine.strikes('error')) {
       condition = 'broken'
-      if (machine.chance.happens(0.5)) platter.sync()
-      else platter.losePower(0)
+      if (machine.chance.happens(0.5)) storeImage.sync()
+      else storeImage.losePower(0)
       return unavailable
     }
     await machine.wait('sync')
     if (machine.process !== process) return await never()
-    if (!machine.strikes('syncLie')) platter.sync()
+    if (!machine.strikes('syncLie')) storeImage.sync()
     return E.right(undefined)
   }
 
@@ -195,7 +195,7 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     },
     wait,
     process: 0,
-    platter: undefined,
+    storeImage: undefined,
     cell: undefined,
     cachedCell: undefined,
     isOpen: false,
@@ -212,7 +212,7 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
   }
   const tampered = (change: (bytes: OrderedBytes) => boolean): boolean => {
     let changed = false
-    machine.platter?.tamper((bytes) => {
+    machine.storeImage?.tamper((bytes) => {
       changed = change(bytes)
     })
     return changed
@@ -222,10 +222,10 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     await machine.wait('open')
     if (machine.process !== process) return await never()
     if (machine.isOpen) return E.left({ _tag: 'StoreLocked' })
-    if (machine.platter === undefined && !create) return E.left({ _tag: 'StoreMissing' })
-    machine.platter ??= newPlatter()
+    if (machine.storeImage === undefined && !create) return E.left({ _tag: 'StoreMissing' })
+    machine.storeImage ??= newStoreImage()
     machine.isOpen = true
-    return E.right(openHandle(machine, machine.platter))
+    return E.right(openHandle(machine, machine.storeImage))
   }
 
   return {
@@ -240,29 +240,29 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     failNext: (fault) => void ordered.add(fault),
     killProcess: () => {
       endProcess()
-      machine.platter?.sync()
+      machine.storeImage?.sync()
       settleCell(true)
       count('killProcess')
     },
     losePower: () => {
       endProcess()
-      const cached = machine.platter?.cachedBatches() ?? 0
-      machine.platter?.losePower(chance.below(cached + 1))
+      const cached = machine.storeImage?.cachedBatches() ?? 0
+      machine.storeImage?.losePower(chance.below(cached + 1))
       settleCell(machine.cachedCell !== undefined && chance.happens(0.5))
       count('losePower')
     },
     rot: (where = 'value') => tampered((bytes) => flipBit(bytes, chance, where)),
     loseMiddle: () => tampered((bytes) => loseRun(bytes, chance)),
     deleteStore: () => {
-      machine.platter = undefined
+      machine.storeImage = undefined
     },
     emptyStore: () => {
-      machine.platter = newPlatter()
+      machine.storeImage = newStoreImage()
     },
-    stored: () => machine.platter?.contents().range(EVERYTHING) ?? [],
-    image: () => ({ platter: machine.platter?.copy(), cell: (machine.cachedCell ?? machine.cell)?.slice() }),
+    stored: () => machine.storeImage?.contents().range(EVERYTHING) ?? [],
+    image: () => ({ storeImage: machine.storeImage?.copy(), cell: (machine.cachedCell ?? machine.cell)?.slice() }),
     restore: (image, what = 'both') => {
-      if (what !== 'cell') machine.platter = image.platter?.copy()
+      if (what !== 'cell') machine.storeImage = image.storeImage?.copy()
       if (what === 'store') return
       machine.cell = image.cell?.slice()
       machine.cachedCell = undefined

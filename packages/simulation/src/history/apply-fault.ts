@@ -22,8 +22,8 @@ const placementsIn = (cluster: Cluster, zone: AvailabilityZone): ReadonlyArray<P
   placementsOf(cluster).filter(({ place }) => place.zone === zone)
 
 const cutAll = (network: Network, links: ReadonlyArray<readonly [Zone, Zone]>): Undo => {
-  const mends = links.map(([from, to]) => network.cut(from, to))
-  return () => mends.forEach((mend) => mend())
+  const heals = links.map(([from, to]) => network.cut(from, to))
+  return () => heals.forEach((heal) => heal())
 }
 
 /** Starts the HSM of a running hsm-node again. */
@@ -116,7 +116,7 @@ export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
       const begin = (): Undo => paused?.pause() ?? NOTHING
       return fault.slice === undefined ? begin() : onAndOff(cluster, fault.slice, begin)
     }
-    case 'weather':
+    case 'networkFaults':
       network.setFaults(fault.faults)
       return network.calm
     case 'disk-full':
@@ -181,7 +181,7 @@ export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
 }
 
 /** Ends all faults, and starts all stopped processes. Wrong clocks stay wrong. */
-export const mendEverything = (cluster: Cluster): void => {
+export const healEverything = (cluster: Cluster): void => {
   const { world, machines, controller, proxies, audit } = cluster
   world.bus.network.heal()
   world.bus.feed.setDown(false)

@@ -45,7 +45,7 @@ const list = (names: ReadonlyArray<string>): string => names.join(' and ')
 const linkText = ([from, to]: readonly [string, string]): string =>
   `${from === '*' ? 'everywhere' : from} to ${to === '*' ? 'everywhere' : to}`
 
-const weatherText = (faults: Partial<LinkFaults>): string =>
+const networkFaultsText = (faults: Partial<LinkFaults>): string =>
   Object.entries(faults)
     .map(([name, value]) => `${name} ${Number(value.toFixed(2))}`)
     .join(', ')
@@ -66,8 +66,8 @@ const faultText = (fault: Fault): string => {
       return `the process of ${fault.who} is paused${fault.slice === undefined ? '' : ` every ${fault.slice} ms`} for ${fault.millis} ms`
     case 'freeze-clock':
       return `the clock of ${fault.zone} is frozen for ${fault.millis} ms`
-    case 'weather':
-      return `the network has ${weatherText(fault.faults)} for ${fault.millis} ms`
+    case 'networkFaults':
+      return `the network has ${networkFaultsText(fault.faults)} for ${fault.millis} ms`
     case 'disk-full':
       return `the disk in ${fault.zone} is full for ${fault.millis} ms`
     case 'disk-error':

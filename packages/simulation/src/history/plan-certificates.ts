@@ -1,5 +1,5 @@
 import type { ProgramName } from '../cluster/programs.ts'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import type { WorkStep } from './steps.ts'
 
 /** Share of histories with certificates, and their number. */
@@ -10,7 +10,7 @@ const USES_MAX = 5
 const SOON_MILLIS = 600
 const DELETED = 0.4
 
-export type CertificatePlanPart = Readonly<{
+export type CertificatePlanOptions = Readonly<{
   durationMillis: number
   programs: readonly [ProgramName, ...ReadonlyArray<ProgramName>]
   /** Number of the first step. Further steps count on. */
@@ -19,28 +19,28 @@ export type CertificatePlanPart = Readonly<{
 
 /** Draws the operations with certificates. */
 export const planCertificates = (
-  dice: Dice,
-  { durationMillis, programs, firstId }: CertificatePlanPart,
+  rng: Rng,
+  { durationMillis, programs, firstId }: CertificatePlanOptions,
 ): ReadonlyArray<WorkStep> => {
-  if (!dice.happens(STORED)) return []
+  if (!rng.happens(STORED)) return []
   const steps: WorkStep[] = []
   const add = (at: number, operation: WorkStep['operation']): number => {
     const id = firstId + steps.length
-    const program = dice.pick(programs)
+    const program = rng.pick(programs)
     steps.push({ kind: 'work', id, at: Math.round(Math.min(at, durationMillis)), program, operation })
     return id
   }
-  const count = Math.round(dice.between(CERTIFICATES[0], CERTIFICATES[1]))
+  const count = Math.round(rng.between(CERTIFICATES[0], CERTIFICATES[1]))
   for (let i = 0; i < count; i += 1) {
-    const storedAt = dice.between(0, durationMillis * 0.9)
+    const storedAt = rng.between(0, durationMillis * 0.9)
     const key = add(storedAt, { type: 'make-certificate' })
-    const later = (): number => storedAt + dice.between(10, dice.happens(0.5) ? SOON_MILLIS : durationMillis)
-    const uses = dice.below(USES_MAX + 1)
-    for (let use = 0; use < uses; use += 1) add(later(), { type: dice.happens(0.7) ? 'label' : 'get', key })
-    if (dice.happens(DELETED)) {
+    const later = (): number => storedAt + rng.between(10, rng.happens(0.5) ? SOON_MILLIS : durationMillis)
+    const uses = rng.below(USES_MAX + 1)
+    for (let use = 0; use < uses; use += 1) add(later(), { type: rng.happens(0.7) ? 'label' : 'get', key })
+    if (rng.happens(DELETED)) {
       const deletedAt = later()
       add(deletedAt, { type: 'delete', key })
-      add(deletedAt + dice.between(5, SOON_MILLIS), { type: 'get', key })
+      add(deletedAt + rng.between(5, SOON_MILLIS), { type: 'get', key })
     }
   }
   return steps

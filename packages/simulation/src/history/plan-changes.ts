@@ -1,5 +1,5 @@
 import type { ProgramName } from '../cluster/programs.ts'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import { STEADY_AES, type Operation, type WorkStep } from './steps.ts'
 
 /** Share of histories with changes of attributes and shares, and their number. Few keys make changes collide. */
@@ -13,24 +13,24 @@ const LABELS = 0.7
 
 /** Draws changes of the keys that `work` creates. */
 export const planChanges = (
-  dice: Dice,
+  rng: Rng,
   work: ReadonlyArray<WorkStep>,
   durationMillis: number,
 ): ReadonlyArray<Omit<WorkStep, 'id'>> => {
-  if (!dice.happens(CHANGED)) return []
+  if (!rng.happens(CHANGED)) return []
   const made = work.filter(({ operation }) => operation.type === 'make-aes')
-  const keys = Array.from({ length: 1 + dice.below(KEYS_MAX) }, () => made[dice.below(made.length)])
+  const keys = Array.from({ length: 1 + rng.below(KEYS_MAX) }, () => made[rng.below(made.length)])
   let last = 0
-  return Array.from({ length: Math.round(dice.between(CHANGES[0], CHANGES[1])) }, () => {
-    const maker = dice.happens(0.2) ? undefined : keys[dice.below(keys.length)]
+  return Array.from({ length: Math.round(rng.between(CHANGES[0], CHANGES[1])) }, () => {
+    const maker = rng.happens(0.2) ? undefined : keys[rng.below(keys.length)]
     const key = maker?.id ?? STEADY_AES
     const madeAt = maker?.at ?? 0
-    const at = dice.happens(HASTY) ? last + dice.between(0, HASTE_MILLIS) : dice.between(madeAt, durationMillis)
+    const at = rng.happens(HASTY) ? last + rng.between(0, HASTE_MILLIS) : rng.between(madeAt, durationMillis)
     last = Math.max(madeAt, at)
-    const program: ProgramName = dice.pick(['app-1', 'app-2'])
-    const operation: Operation = dice.happens(LABELS)
+    const program: ProgramName = rng.pick(['app-1', 'app-2'])
+    const operation: Operation = rng.happens(LABELS)
       ? { type: 'label', key }
-      : { type: 'share', key, shared: dice.happens(0.5) }
+      : { type: 'share', key, shared: rng.happens(0.5) }
     return { kind: 'work', at: Math.round(Math.min(last, durationMillis)), program, operation }
   })
 }

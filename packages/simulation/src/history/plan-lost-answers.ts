@@ -1,6 +1,6 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { CLIENT_ZONE, ZONES } from '../cluster/places.ts'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import type { FaultStep, WorkStep } from './steps.ts'
 
 /** Share of histories with lost answers. */
@@ -23,18 +23,18 @@ const isChange = ({ operation: { type } }: WorkStep): boolean =>
  * get the first result, and the HSM must not execute the command twice.
  */
 export const planLostAnswers = (
-  dice: Dice,
+  rng: Rng,
   work: ReadonlyArray<WorkStep>,
-  sufferer: AvailabilityZone | undefined,
+  faultyZone: AvailabilityZone | undefined,
 ): ReadonlyArray<Omit<FaultStep, 'id'>> => {
   const changes = work.filter(isChange)
-  if (!dice.happens(LIKELIHOOD)) return []
-  const times = Math.round(dice.between(TIMES[0], TIMES[1]))
+  if (!rng.happens(LIKELIHOOD)) return []
+  const times = Math.round(rng.between(TIMES[0], TIMES[1]))
   return Array.from({ length: times }).flatMap((): ReadonlyArray<Omit<FaultStep, 'id'>> => {
-    const asked = changes[dice.below(changes.length)]
-    const zone = sufferer ?? dice.pick(ZONES)
-    const death = dice.between(DEATH_MILLIS[0], DEATH_MILLIS[1])
-    const away = dice.between(AWAY_MILLIS[0], AWAY_MILLIS[1])
+    const asked = changes[rng.below(changes.length)]
+    const zone = faultyZone ?? rng.pick(ZONES)
+    const death = rng.between(DEATH_MILLIS[0], DEATH_MILLIS[1])
+    const away = rng.between(AWAY_MILLIS[0], AWAY_MILLIS[1])
     if (asked === undefined) return []
     const at = Math.max(0, asked.at - LEAD_MILLIS)
     return [

@@ -1,5 +1,5 @@
 import { SECOND_CLIENT_ZONE, ZONES } from '../cluster/places.ts'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import type { Happening } from './plan-controller.ts'
 import type { Fault, Step } from './steps.ts'
 
@@ -9,22 +9,22 @@ const SECOND_SHARE = 0.35
 const SUFFERS = 0.5
 
 /** In some histories, gives a part of the work to the program with its own proxy. */
-export const withSecondProxy = (dice: Dice, steps: ReadonlyArray<Step>): ReadonlyArray<Step> => {
-  if (!dice.happens(SECOND_PROXY)) return steps
+export const withSecondProxy = (rng: Rng, steps: ReadonlyArray<Step>): ReadonlyArray<Step> => {
+  if (!rng.happens(SECOND_PROXY)) return steps
   return steps.map((step) =>
-    step.kind === 'work' && step.program !== 'admin' && dice.happens(SECOND_SHARE)
+    step.kind === 'work' && step.program !== 'admin' && rng.happens(SECOND_SHARE)
       ? { ...step, program: 'app-3' }
       : step,
   )
 }
 
 /** Draws faults of the second proxy only. The first one still reaches all HSMs. */
-export const planSecondProxyFaults = (dice: Dice, durationMillis: number): ReadonlyArray<Happening> => {
-  if (!dice.happens(SUFFERS)) return []
-  return Array.from({ length: 1 + dice.below(2) }, () => {
-    const millis = Math.round(dice.between(20, 2500))
-    const zone = dice.pick(ZONES)
-    const fault = dice.pick<Fault>([
+export const planSecondProxyFaults = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+  if (!rng.happens(SUFFERS)) return []
+  return Array.from({ length: 1 + rng.below(2) }, () => {
+    const millis = Math.round(rng.between(20, 2500))
+    const zone = rng.pick(ZONES)
+    const fault = rng.pick<Fault>([
       { type: 'kill-proxy', who: 'proxy-2', millis },
       { type: 'pause', who: 'proxy-2', slice: undefined, millis },
       { type: 'cut', links: [[SECOND_CLIENT_ZONE, zone]], millis },
@@ -37,6 +37,6 @@ export const planSecondProxyFaults = (dice: Dice, durationMillis: number): Reado
         millis,
       },
     ])
-    return { at: Math.round(dice.between(0, durationMillis * 0.95)), fault }
+    return { at: Math.round(rng.between(0, durationMillis * 0.95)), fault }
   })
 }

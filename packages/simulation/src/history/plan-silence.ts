@@ -1,7 +1,7 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { EVERYWHERE } from '../bus/network.ts'
 import { CLIENT_ZONE, CONTROL_ZONE, SECOND_CLIENT_ZONE, ZONES } from '../cluster/places.ts'
-import type { Dice } from '../random/dice.ts'
+import type { Rng } from '../random/rng.ts'
 import type { Happening } from './plan-controller.ts'
 import type { Fault } from './steps.ts'
 
@@ -17,7 +17,7 @@ const ALONE_MILLIS = 700
 export type Silence = Readonly<{ replaceAfterMillis: number | undefined; happenings: ReadonlyArray<Happening> }>
 
 /** Draws a fault that silences an HSM for the controller. If `isAlone` is false, clients may still reach it. */
-const silence = (dice: Dice, zone: AvailabilityZone, millis: number, isAlone: boolean): Fault => {
+const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: boolean): Fault => {
   const unheard: Fault = {
     type: 'cut',
     links: [
@@ -29,7 +29,7 @@ const silence = (dice: Dice, zone: AvailabilityZone, millis: number, isAlone: bo
   const killed: Fault = { type: 'kill', zones: [zone], millis }
   // Clients would copy their changes to the other HSMs as soon as they reach them, so they lose power too.
   const lostWithClients: Fault = { type: 'lose-power', zones: [zone], proxy: true, millis }
-  return dice.pick<Fault>([
+  return rng.pick<Fault>([
     isAlone ? lostWithClients : unheard,
     {
       type: 'cut',
@@ -54,23 +54,23 @@ const alone = (zone: AvailabilityZone): Fault => ({
   millis: ALONE_MILLIS,
 })
 
-export type SilencePlanPart = Readonly<{
+export type SilencePlanOptions = Readonly<{
   durationMillis: number
   /** The only AZ that may have faults. */
-  sufferer: AvailabilityZone | undefined
+  faultyZone: AvailabilityZone | undefined
   mayBeReplaced: boolean
 }>
 
 /** In some histories an HSM is silent until it is replaced, and then returns. */
-export const planSilence = (dice: Dice, { durationMillis, sufferer, mayBeReplaced }: SilencePlanPart): Silence => {
-  if (!mayBeReplaced || !dice.happens(REPLACING)) return { replaceAfterMillis: undefined, happenings: [] }
-  const replaceAfterMillis = Math.round(dice.between(REPLACE_AFTER_MILLIS[0], REPLACE_AFTER_MILLIS[1]))
-  const happenings = Array.from({ length: dice.happens(AGAIN) ? 2 : 1 }, (): ReadonlyArray<Happening> => {
-    const millis = Math.round(replaceAfterMillis + dice.between(SILENT_LONGER_MILLIS[0], SILENT_LONGER_MILLIS[1]))
-    const zone = sufferer ?? dice.pick(ZONES)
-    const isAlone = sufferer === undefined
-    const fault = silence(dice, zone, millis, isAlone)
-    const at = Math.round(dice.between(0, durationMillis * 0.6))
+export const planSilence = (rng: Rng, { durationMillis, faultyZone, mayBeReplaced }: SilencePlanOptions): Silence => {
+  if (!mayBeReplaced || !rng.happens(REPLACING)) return { replaceAfterMillis: undefined, happenings: [] }
+  const replaceAfterMillis = Math.round(rng.between(REPLACE_AFTER_MILLIS[0], REPLACE_AFTER_MILLIS[1]))
+  const happenings = Array.from({ length: rng.happens(AGAIN) ? 2 : 1 }, (): ReadonlyArray<Happening> => {
+    const millis = Math.round(replaceAfterMillis + rng.between(SILENT_LONGER_MILLIS[0], SILENT_LONGER_MILLIS[1]))
+    const zone = faultyZone ?? rng.pick(ZONES)
+    const isAlone = faultyZone === undefined
+    const fault = silence(rng, zone, millis, isAlone)
+    const at = Math.round(rng.between(0, durationMillis * 0.6))
     if (!isAlone) return [{ at, fault }]
     return [
       { at, fault: alone(zone) },

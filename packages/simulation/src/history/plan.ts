@@ -1,5 +1,5 @@
 import type { ProgramName } from '../cluster/programs.ts'
-import { type Dice, diceFrom } from '../random/dice.ts'
+import { type Rng, rngFrom } from '../random/rng.ts'
 import { planCertificates } from './plan-certificates.ts'
 import { planChanges } from './plan-changes.ts'
 import { planController } from './plan-controller.ts'
@@ -25,7 +25,7 @@ const DURATION_MILLIS = [1_500, 5_000] as const
 /** Number of operations, without echoes. */
 const OPERATIONS = [150, 200] as const
 /** Share of histories with faults in one AZ only. */
-const ONE_SUFFERER = 0.25
+const ONE_FAULTY_ZONE = 0.25
 /** Share of histories that build their own cluster, before any fault. */
 const FROM_NOTHING = 0.03
 /** Share of histories in which `app-2` waives the availability check. */
@@ -41,8 +41,8 @@ const APPLICATIONS: readonly [ProgramName, ...ProgramName[]] = ['app-1', 'app-2'
 
 type Made = { aes: number[]; pairs: number[]; users: number[] }
 
-const oneOf = (dice: Dice, ids: ReadonlyArray<number>, otherwise: number): number =>
-  ids[dice.below(ids.length)] ?? otherwise
+const oneOf = (rng: Rng, ids: ReadonlyArray<number>, otherwise: number): number =>
+  ids[rng.below(ids.length)] ?? otherwise
 
 /** Changes of keys are drawn separately. */
 type Drawn = Exclude<Operation['type'], 'label' | 'share'>
@@ -63,8 +63,8 @@ const TABLE: ReadonlyArray<readonly [weight: number, type: Drawn]> = [
 ]
 const WEIGHTS = TABLE.reduce((sum, [weight]) => sum + weight, 0)
 
-const draw = (dice: Dice): Drawn => {
-  let rest = dice.between(0, WEIGHTS)
+const draw = (rng: Rng): Drawn => {
+  let rest = rng.between(0, WEIGHTS)
   for (const [weight, type] of TABLE) {
     rest -= weight
     if (rest < 0) return type
@@ -72,21 +72,21 @@ const draw = (dice: Dice): Drawn => {
   return 'crypt'
 }
 
-const operationOf = (dice: Dice, type: Drawn, { aes, pairs, users }: Made): Operation => {
+const operationOf = (rng: Rng, type: Drawn, { aes, pairs, users }: Made): Operation => {
   switch (type) {
     case 'sign':
-      return { type, key: dice.happens(0.4) ? STEADY_PAIR : oneOf(dice, pairs, STEADY_PAIR) }
+      return { type, key: rng.happens(0.4) ? STEADY_PAIR : oneOf(rng, pairs, STEADY_PAIR) }
     case 'crypt':
-      return { type, key: dice.happens(0.3) ? STEADY_AES : oneOf(dice, aes, STEADY_AES) }
+      return { type, key: rng.happens(0.3) ? STEADY_AES : oneOf(rng, aes, STEADY_AES) }
     case 'get':
-      return { type, key: oneOf(dice, [...aes, ...pairs], STEADY_AES) }
+      return { type, key: oneOf(rng, [...aes, ...pairs], STEADY_AES) }
     case 'delete': {
-      const key = oneOf(dice, [...aes, ...pairs], STEADY_AES)
+      const key = oneOf(rng, [...aes, ...pairs], STEADY_AES)
       return key === STEADY_AES ? { type: 'make-aes' } : { type, key }
     }
     case 'change-password':
     case 'delete-user': {
-      const user = oneOf(dice, users, STEADY_AES)
+      const user = oneOf(rng, users, STEADY_AES)
       return user === STEADY_AES ? { type: 'create-user' } : { type, user }
     }
     default:
@@ -102,17 +102,13 @@ type Draft = Omit<WorkStep, 'id'> & Readonly<{ id: number }>
 const otherApplication = (program: ProgramName): ProgramName => (program === 'app-1' ? 'app-2' : 'app-1')
 
 /** Operations of both applications with a key, right after its creation and after its deletion. */
-const echoes = (
-  dice: Dice,
-  { at, program, operation, id }: Draft,
-  isPair: boolean,
-): ReadonlyArray<Omit<Draft, 'id'>> => {
+const echoes = (rng: Rng, { at, program, operation, id }: Draft, isPair: boolean): ReadonlyArray<Omit<Draft, 'id'>> => {
   const use = (key: number): Operation => ({ type: isPair ? 'get' : 'crypt', key })
-  const later = (least: number, most: number): number => Math.round(at + dice.between(least, most))
-  if (operation.type === 'make-aes' && dice.happens(ECHOED)) {
+  const later = (least: number, most: number): number => Math.round(at + rng.between(least, most))
+  if (operation.type === 'make-aes' && rng.happens(ECHOED)) {
     return [{ kind: 'work', at: later(20, 200), program: otherApplication(program), operation: use(id) }]
   }
-  if (operation.type !== 'delete' || !dice.happens(ECHOED)) return []
+  if (operation.type !== 'delete' || !rng.happens(ECHOED)) return []
   return [program, otherApplication(program)].map((who) => ({
     kind: 'work',
     at: later(5, 2000),
@@ -121,20 +117,20 @@ const echoes = (
   }))
 }
 
-const planWork = (dice: Dice, durationMillis: number): ReadonlyArray<WorkStep> => {
+const planWork = (rng: Rng, durationMillis: number): ReadonlyArray<WorkStep> => {
   const made: Made = { aes: [], pairs: [], users: [] }
-  const count = Math.round(dice.between(OPERATIONS[0], OPERATIONS[1]))
-  const times = Array.from({ length: count }, () => dice.between(0, durationMillis)).sort((a, b) => a - b)
+  const count = Math.round(rng.between(OPERATIONS[0], OPERATIONS[1]))
+  const times = Array.from({ length: count }, () => rng.between(0, durationMillis)).sort((a, b) => a - b)
   const drawn = times.map((at, id): Draft => {
-    const operation = operationOf(dice, draw(dice), made)
+    const operation = operationOf(rng, draw(rng), made)
     if (operation.type === 'make-aes') made.aes.push(id)
     if (operation.type === 'make-pair') made.pairs.push(id)
     if (operation.type === 'create-user') made.users.push(id)
-    const program = isForAdmin(operation) ? 'admin' : dice.pick(APPLICATIONS)
+    const program = isForAdmin(operation) ? 'admin' : rng.pick(APPLICATIONS)
     return { kind: 'work', id, at: Math.round(at), program, operation }
   })
   const isPair = ({ operation }: Draft): boolean => 'key' in operation && made.pairs.includes(operation.key)
-  const echoed = drawn.flatMap((draft) => echoes(dice, draft, isPair(draft)))
+  const echoed = drawn.flatMap((draft) => echoes(rng, draft, isPair(draft)))
   const inTime = echoed.filter(({ at }) => at < durationMillis + ECHO_AFTER_END_MILLIS)
   return [...drawn, ...inTime.map((echo, i) => ({ ...echo, id: drawn.length + i }))]
 }
@@ -145,14 +141,14 @@ const RETURNS_MAX = 4
 const RETURN_MILLIS = 250
 
 /** Operations right after a fault: with keys that were deleted during it, and searches for all keys. */
-const planReturns = (dice: Dice, work: ReadonlyArray<WorkStep>, faults: ReadonlyArray<FaultStep>) =>
+const planReturns = (rng: Rng, work: ReadonlyArray<WorkStep>, faults: ReadonlyArray<FaultStep>) =>
   faults.flatMap(({ at, fault }): ReadonlyArray<Omit<WorkStep, 'id'>> => {
     if (!('millis' in fault)) return []
     const end = at + fault.millis
     const deleted = work.flatMap((step) =>
       step.operation.type === 'delete' && step.at > at - RETURN_MILLIS && step.at < end ? [step.operation.key] : [],
     )
-    const soon = (): number => Math.round(end + dice.between(0, RETURN_MILLIS))
+    const soon = (): number => Math.round(end + rng.between(0, RETURN_MILLIS))
     const tried = [...new Set(deleted)].slice(-RETURNS_MAX)
     return tried.flatMap((key) =>
       APPLICATIONS.map((program) => ({ kind: 'work', at: soon(), program, operation: { type: 'crypt', key } })),
@@ -165,45 +161,40 @@ const CERTIFICATES_FROM = 20_000
 
 /** Draws a history from its seed. Operations and faults have separate streams of random numbers. */
 export const planHistory = (seed: number): Plan => {
-  const shape = diceFrom(`${seed}/shape`)
+  const shape = rngFrom(`${seed}/shape`)
   const durationMillis = Math.round(shape.between(DURATION_MILLIS[0], DURATION_MILLIS[1]))
-  const sufferer = shape.happens(ONE_SUFFERER) ? shape.pick(ZONES) : undefined
-  const work = planWork(diceFrom(`${seed}/workload`), durationMillis)
-  const faults = planFaults(diceFrom(`${seed}/nemesis`), {
+  const faultyZone = shape.happens(ONE_FAULTY_ZONE) ? shape.pick(ZONES) : undefined
+  const work = planWork(rngFrom(`${seed}/workload`), durationMillis)
+  const faults = planFaults(rngFrom(`${seed}/nemesis`), {
     durationMillis,
-    sufferer,
+    faultyZone,
     workAt: work.map(({ at }) => at),
     firstId: work.length,
   })
-  const returns = planReturns(diceFrom(`${seed}/returns`), work, faults)
+  const returns = planReturns(rngFrom(`${seed}/returns`), work, faults)
     .filter(({ at }) => at < durationMillis + ECHO_AFTER_END_MILLIS)
     .map((step, i) => ({ ...step, id: work.length + faults.length + i }))
   let nextId = work.length + faults.length + returns.length
   const numbered = <Draft extends object>(drafts: ReadonlyArray<Draft>) =>
     drafts.map((draft) => ({ ...draft, id: nextId++ }))
   const mayGrow = faults.every(({ fault }) => fault.type !== 'lose-storage')
-  const lostAnswers = planLostAnswers(diceFrom(`${seed}/lost-answers`), work, sufferer)
+  const lostAnswers = planLostAnswers(rngFrom(`${seed}/lost-answers`), work, faultyZone)
     .filter(({ at }) => at < durationMillis)
     .map((step, i) => ({ ...step, id: LOST_ANSWERS_FROM + i }))
-  const changes = planChanges(diceFrom(`${seed}/changes`), work, durationMillis)
-  const drawn = withSecondProxy(diceFrom(`${seed}/second-proxy`), [
-    ...work,
-    ...faults,
-    ...returns,
-    ...numbered(changes),
-  ])
-  const certificates = planCertificates(diceFrom(`${seed}/certificates`), {
+  const changes = planChanges(rngFrom(`${seed}/changes`), work, durationMillis)
+  const drawn = withSecondProxy(rngFrom(`${seed}/second-proxy`), [...work, ...faults, ...returns, ...numbered(changes)])
+  const certificates = planCertificates(rngFrom(`${seed}/certificates`), {
     durationMillis,
     programs: hasSecondProxy({ steps: drawn }) ? [...APPLICATIONS, 'app-3'] : APPLICATIONS,
     firstId: CERTIFICATES_FROM,
   })
   // With lost storage, the expected content of a returning HSM is unknown.
-  const silence = planSilence(diceFrom(`${seed}/silence`), { durationMillis, sufferer, mayBeReplaced: mayGrow })
+  const silence = planSilence(rngFrom(`${seed}/silence`), { durationMillis, faultyZone, mayBeReplaced: mayGrow })
   const happenings = [
-    ...(sufferer === undefined ? planCrowd(diceFrom(`${seed}/crowd`), durationMillis) : []),
-    ...planController(diceFrom(`${seed}/controller`), { durationMillis, mayGrow }),
-    ...(sufferer === undefined && hasSecondProxy({ steps: drawn })
-      ? planSecondProxyFaults(diceFrom(`${seed}/second-proxy/nemesis`), durationMillis)
+    ...(faultyZone === undefined ? planCrowd(rngFrom(`${seed}/crowd`), durationMillis) : []),
+    ...planController(rngFrom(`${seed}/controller`), { durationMillis, mayGrow }),
+    ...(faultyZone === undefined && hasSecondProxy({ steps: drawn })
+      ? planSecondProxyFaults(rngFrom(`${seed}/second-proxy/nemesis`), durationMillis)
       : []),
     ...silence.happenings,
   ]
@@ -212,7 +203,7 @@ export const planHistory = (seed: number): Plan => {
     cryptography: seed % REAL_EVERY === 0 ? 'real' : 'stand-in',
     syncPeriodMillis: shape.pick([200, 500, 1000]),
     faultsEndAt: durationMillis,
-    sufferer,
+    faultyZone,
     fromNothing: shape.happens(FROM_NOTHING),
     waived: shape.happens(WAIVED),
     strict: shape.happens(STRICT),

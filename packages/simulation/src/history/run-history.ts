@@ -22,8 +22,8 @@ import { readAtTheEnd } from '../check/read-your-writes.ts'
 import { addressesOf } from '../check/replaced.ts'
 import type { Sample } from '../check/replay.ts'
 import type { Violation } from '../check/violation.ts'
-import { diceFrom } from '../random/dice.ts'
-import { applyFault, mendEverything, restartHsm } from './apply-fault.ts'
+import { rngFrom } from '../random/rng.ts'
+import { applyFault, healEverything, restartHsm } from './apply-fault.ts'
 import { openNew, openPrototype } from './opening.ts'
 import { perform } from './perform.ts'
 import { type Journal, newJournal, type WorkRecord } from './record.ts'
@@ -101,7 +101,7 @@ const abandon = (cluster: Cluster, journal: Journal): void => {
 /** Samples the states of running HSMs, to compare them with the logs at the end. */
 const sampleStates = (cluster: Cluster, seed: number, samples: Sample[]): (() => void) => {
   const { clock } = cluster.world
-  const dice = diceFrom(`${seed}/samples`)
+  const rng = rngFrom(`${seed}/samples`)
   let stopped = false
   const take = async (hsm: Hsm): Promise<void> => {
     const live = await hsm.canonicalState()
@@ -111,9 +111,9 @@ const sampleStates = (cluster: Cluster, seed: number, samples: Sample[]): (() =>
   const sample = (): void => {
     if (stopped) return
     const placements = placementsOf(cluster)
-    const hsm = placements[dice.below(placements.length)]?.hsm()
+    const hsm = placements[rng.below(placements.length)]?.hsm()
     if (hsm !== undefined) void take(hsm)
-    clock.after(dice.between(SAMPLE_MILLIS[0], SAMPLE_MILLIS[1]), sample)
+    clock.after(rng.between(SAMPLE_MILLIS[0], SAMPLE_MILLIS[1]), sample)
   }
   sample()
   return () => {
@@ -224,7 +224,7 @@ const runPlan = async (
     })
   }
   await world.clock.advance(plan.faultsEndAt)
-  mendEverything(cluster)
+  healEverything(cluster)
   for (const end of standing) end()
   const quiet = await pass(world, LIVENESS_MILLIS, () => isQuiet(cluster, journal))
   if (!quiet) return [livenessViolation(cluster, journal), ...checkFailures(cluster, journal)]

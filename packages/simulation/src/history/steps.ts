@@ -46,7 +46,7 @@ export type Fault =
   | Readonly<{ type: 'cut'; links: ReadonlyArray<readonly [from: Zone, to: Zone]>; millis: number }>
   /** The same, on and off every `slice` milliseconds. */
   | Readonly<{ type: 'flap'; links: ReadonlyArray<readonly [from: Zone, to: Zone]>; slice: number; millis: number }>
-  | Readonly<{ type: 'weather'; faults: Partial<LinkFaults>; millis: number }>
+  | Readonly<{ type: 'networkFaults'; faults: Partial<LinkFaults>; millis: number }>
   /** Every write finds the disk full. */
   | Readonly<{ type: 'disk-full'; zone: AvailabilityZone; millis: number }>
   | Readonly<{ type: 'disk-error'; zone: AvailabilityZone; millis: number }>
@@ -85,7 +85,7 @@ export type Plan = Readonly<{
   /** End of all faults, in milliseconds after the cluster was ready. */
   faultsEndAt: number
   /** The only AZ with faults, if there is one. Operations with steady keys may pause then, but not fail. */
-  sufferer: AvailabilityZone | undefined
+  faultyZone: AvailabilityZone | undefined
   /** The history builds its own cluster instead of starting the shared one. */
   fromNothing: boolean
   /** The program `app-2` waives the availability check. */

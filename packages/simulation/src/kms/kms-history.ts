@@ -4,7 +4,7 @@ import { buildCluster } from '../cluster/build-cluster.ts'
 import { isSettled } from '../cluster/cluster.ts'
 import { drive, pass } from '../cluster/drive.ts'
 import { type Ground, newWorld, randomOf } from '../cluster/world.ts'
-import { diceFrom } from '../random/dice.ts'
+import { rngFrom } from '../random/rng.ts'
 import { KMS_ZONE, newKmsMachine } from './kms-machine.ts'
 
 const STEPS = 60
@@ -35,7 +35,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
   kms.start()
   await pass(world, SETTLED_MILLIS, kms.isOpen)
 
-  const dice = diceFrom(`${seed}/kms`)
+  const rng = rngFrom(`${seed}/kms`)
   const random = randomOf(world, 'callers of kms')
   const violations: string[] = []
   const handedOut: HandedOut[] = []
@@ -44,7 +44,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
 
   const encrypt = async (): Promise<void> => {
     const plaintext = random.bytes(16)
-    const KeyId = keys[dice.below(keys.length)] ?? ''
+    const KeyId = keys[rng.below(keys.length)] ?? ''
     const answer = await kms.call('Encrypt', { KeyId, Plaintext: plaintext })
     if (answer === undefined) return
     if (E.isLeft(answer)) refused += 1
@@ -62,7 +62,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
   }
 
   const decryptOne = async (): Promise<void> => {
-    const one = handedOut[dice.below(handedOut.length)]
+    const one = handedOut[rng.below(handedOut.length)]
     const error = one && (await decrypt(one))
     if (error !== undefined) refused += 1
     // Callers throw such a ciphertext away.
@@ -75,21 +75,22 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
       stores !== undefined && E.isRight(stores)
         ? (stores.right['CustomKeyStores'] as ReadonlyArray<{ CustomKeyStoreId: string }>)
         : []
-    const inStore = store !== undefined && dice.happens(0.5)
+    const inStore = store !== undefined && rng.happens(0.5)
     const input = inStore ? { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: store.CustomKeyStoreId } : {}
     const made = await kms.call('CreateKey', input)
     if (made !== undefined && E.isRight(made)) keys.push((made.right['KeyMetadata'] as { KeyId: string }).KeyId)
   }
 
   const rotate = async (): Promise<void> => {
-    await kms.call('RotateKeyOnDemand', { KeyId: keys[dice.below(keys.length)] ?? '' })
+    // A rotation may be refused or fail. Ciphertexts must stay readable in either case.
+    void (await kms.call('RotateKeyOnDemand', { KeyId: keys[rng.below(keys.length)] ?? '' }))
   }
 
   const breakSomething = (): void => {
-    const machine = cluster.machines[dice.below(cluster.machines.length)]
-    const millis = dice.between(100, 5000)
+    const machine = cluster.machines[rng.below(cluster.machines.length)]
+    const millis = rng.between(100, 5000)
     const later = (heal: () => void): void => void world.clock.after(millis, heal)
-    switch (dice.below(5)) {
+    switch (rng.below(5)) {
       case 0:
         machine?.killProcess()
         return later(() => machine?.start())
@@ -110,9 +111,9 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
   for (let step = 0; step < STEPS; step += 1) {
     const actions = [encrypt, encrypt, encrypt, decryptOne, decryptOne, createKey, rotate] as const
     // A call whose process dies never ends, so nobody waits for it.
-    if (dice.happens(0.25)) breakSomething()
-    else void dice.pick(actions)()
-    await world.clock.advance(dice.between(...STEP_MILLIS))
+    if (rng.happens(0.25)) breakSomething()
+    else void rng.pick(actions)()
+    await world.clock.advance(rng.between(...STEP_MILLIS))
   }
 
   world.bus.network.heal()

@@ -10,7 +10,7 @@ import { CUSTOMER } from '../cluster/controller-machine.ts'
 import { mortalDisk, type Process, startProcess } from '../cluster/process.ts'
 import { PASSWORD } from '../cluster/programs.ts'
 import { type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
-import { diceFrom, numbersFrom } from '../random/dice.ts'
+import { rngFrom, numbersFrom } from '../random/rng.ts'
 
 /** The place of KMS, outside of the Availability Zones. */
 export const KMS_ZONE = 'region'
@@ -83,10 +83,10 @@ export const newKmsMachine = async (
   // An import takes real time, which must not pass within a history.
   const code = await KMS.load()
   const { world } = cluster
-  const dice = diceFrom(`${world.seed}/disk/kms/time`)
+  const rng = rngFrom(`${world.seed}/disk/kms/time`)
   const disk: SeededDisk = seededDisk({
     random: numbersFrom(`${world.seed}/disk/kms`),
-    wait: () => sleep(world.clock, dice.between(0.1, 1)),
+    wait: () => sleep(world.clock, rng.between(0.1, 1)),
   })
   let incarnation = 0
   let process: Process | undefined

@@ -98,9 +98,9 @@ test('a cut holds in its direction until it is mended', async (t) => {
     await clock.advance(10)
     return got.toSorted()
   }
-  const mend = bus.network.cut('a', 'b')
+  const heal = bus.network.cut('a', 'b')
   t.deepEqual(await exchange(), ['a', 'a', 'b'])
-  mend()
+  heal()
   t.deepEqual(await exchange(), ['a', 'a', 'b', 'b'])
 })
 

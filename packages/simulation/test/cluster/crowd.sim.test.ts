@@ -9,7 +9,7 @@ const planOf = (steps: ReadonlyArray<Step>): Plan => ({
   seed: 1,
   syncPeriodMillis: 500,
   faultsEndAt: 3000,
-  sufferer: undefined,
+  faultyZone: undefined,
   fromNothing: false,
   waived: false,
   replaceAfterMillis: undefined,
@@ -20,7 +20,7 @@ test('many programs on narrow links, through two proxies, are all served in the 
   const { violations, journal } = await runHistory(
     ground,
     planOf([
-      { kind: 'fault', id: 0, at: 50, fault: { type: 'weather', faults: { bandwidth: 20 }, millis: 1500 } },
+      { kind: 'fault', id: 0, at: 50, fault: { type: 'networkFaults', faults: { bandwidth: 20 }, millis: 1500 } },
       { kind: 'fault', id: 1, at: 100, fault: { type: 'herd', programs: 30, millis: 2000 } },
       { kind: 'work', id: 2, at: 150, program: 'app-1', operation: { type: 'crypt', key: STEADY_AES } },
       { kind: 'work', id: 3, at: 200, program: 'app-3', operation: { type: 'make-aes' } },

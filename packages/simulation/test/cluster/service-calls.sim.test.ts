@@ -12,7 +12,7 @@ import { CLIENT_ZONE, CONTROL_ZONE } from '../../src/cluster/places.ts'
 import { type Process, startProcess } from '../../src/cluster/process.ts'
 import { type Cryptography, newWorld } from '../../src/cluster/world.ts'
 import { ground } from '../../src/ground.ts'
-import { diceFrom } from '../../src/random/dice.ts'
+import { rngFrom } from '../../src/random/rng.ts'
 
 const METHODS = {
   change: {
@@ -73,10 +73,10 @@ const change = (id: number, millis = 0) => ({ id, secret: SECRETS.first, millis 
 const history = async (seed: string, cryptography: Cryptography) => {
   const { world, runs, start, caller, service } = house(seed, cryptography)
   const { network } = world.bus
-  const dice = diceFrom(seed)
+  const rng = rngFrom(seed)
   const { call } = caller()
   const outcome = { answered: 0, refused: 0, violations: [] as string[] }
-  const later = (heal: () => void): void => void world.clock.after(dice.between(10, 15_000), heal)
+  const later = (heal: () => void): void => void world.clock.after(rng.between(10, 15_000), heal)
   const faults = [
     () => {
       service()?.kill()
@@ -92,10 +92,10 @@ const history = async (seed: string, cryptography: Cryptography) => {
   ] as const
   const ask = async (id: number): Promise<void> => {
     const lines: string[] = []
-    const isChange = dice.happens(0.7)
+    const isChange = rng.happens(0.7)
     const answer = isChange
-      ? await call('change', change(id, dice.between(0, 2000)))
-      : await call('read', { lines: 6, size: dice.happens(0.1) ? 100_000 : 10 }, (line) => void lines.push(line.trim()))
+      ? await call('change', change(id, rng.between(0, 2000)))
+      : await call('read', { lines: 6, size: rng.happens(0.1) ? 100_000 : 10 }, (line) => void lines.push(line.trim()))
     outcome[E.isRight(answer) ? 'answered' : 'refused'] += 1
     const isRight = E.isLeft(answer)
       ? answer.left.code === 'ServiceAway' && '012345'.startsWith(lines.join(''))
@@ -107,9 +107,9 @@ const history = async (seed: string, cryptography: Cryptography) => {
 
   const calls: Array<Promise<void>> = []
   for (let step = 0; step < 60; step += 1) {
-    if (dice.happens(0.12)) dice.pick(faults)()
+    if (rng.happens(0.12)) rng.pick(faults)()
     else calls.push(ask(step))
-    await world.clock.advance(dice.between(0, 1200))
+    await world.clock.advance(rng.between(0, 1200))
   }
   await world.clock.advance(15_000)
   await drive(world, Promise.all(calls))
@@ -175,7 +175,7 @@ test('over a rough network a client proxy gets the CA of a cluster from the cont
     const proxy = startProcess(world, `proxy ${incarnation}`, CLIENT_ZONE, { incarnation, wallShiftMicros: () => 0 })
     return rememberClusters(proxy, controllerKeys.signing.publicKey).customerCa(clusterId)
   })
-  const told = (await drive(world, Promise.all(asked))).filter((each) => each !== undefined)
-  check.true(told.length > 10)
-  check.deepEqual(new Set(told), new Set([trustAnchor]))
+  const replies = (await drive(world, Promise.all(asked))).filter((each) => each !== undefined)
+  check.true(replies.length > 10)
+  check.deepEqual(new Set(replies), new Set([trustAnchor]))
 })

@@ -24,7 +24,7 @@ test('a paused zone fails calls in strict mode only, and the cluster keeps its p
   const plan: Plan = {
     ...planHistory(1),
     faultsEndAt: 1200,
-    sufferer: zone,
+    faultyZone: zone,
     steps: [pause, ...work].sort((a, b) => a.at - b.at),
   }
   for (const strict of [false, true]) {

@@ -90,8 +90,8 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 11,
     mutant: {
       name: 'drop-the-audit-gap',
-      module: `${AUDIT_SINK}/audit-sink.js`,
-      search: 'const run = await ask(hsmId, source);',
+      module: `${AUDIT_SINK}/hsm-follower.js`,
+      search: 'const run = await this.#requestRun();',
       replacement: 'const run = undefined;',
     },
   },
@@ -172,7 +172,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
       module: `${EVENT_STORE}/writer.js`,
       search: 'const stored = await store.batch([...operations, headPut])();',
       replacement:
-        'const before = durable; durable = head; committed.tell({ from, records }); durable = before; const stored = await store.batch([...operations, headPut])();',
+        'const before = durable; durable = head; committed.emit({ from, records }); durable = before; const stored = await store.batch([...operations, headPut])();',
     },
   },
   {
@@ -247,8 +247,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 555_005,
     mutant: {
       name: 'zeroise-before-merge',
-      module: 'controller/dist/src/steps.js',
-      search: 'const salvaged = await salvage(hsmNodes, step, cluster, () => installMembership(step, cluster));',
+      module: 'controller/dist/src/hsm-steps.js',
+      search:
+        'const salvaged = await salvage(tools.hsmNodes, step, cluster, () => installMembership(tools, step, cluster));',
       replacement: "const salvaged = 'done';",
     },
   },

@@ -8,13 +8,13 @@ export const numbersFrom = (seed: string): (() => number) => {
 }
 
 /** Random decisions of a simulation. */
-export interface Dice extends Chance {
+export interface Rng extends Chance {
   /** A number from `low` to `high`. */
   readonly between: (low: number, high: number) => number
   readonly pick: <Item>(items: readonly [Item, ...ReadonlyArray<Item>]) => Item
 }
 
-export const diceFrom = (seed: string): Dice => {
+export const rngFrom = (seed: string): Rng => {
   const numbers = numbersFrom(seed)
   const chance = chanceOf(numbers)
   return {

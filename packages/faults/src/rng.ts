@@ -1,7 +1,7 @@
 import type { Random } from '@hsmlab/ports'
 
 /** Random decisions. */
-export interface Dice {
+export interface Rng {
   /** True with a chance of `percent` in a hundred. */
   readonly happens: (percent: number) => boolean
   /** A whole number from 0 to `count` - 1. */
@@ -10,7 +10,7 @@ export interface Dice {
 
 const WORD = 2 ** 32
 
-export const diceOf = (random: Random): Dice => {
+export const rngOf = (random: Random): Rng => {
   const fraction = (): number => {
     const [a = 0, b = 0, c = 0, d = 0] = random.bytes(4)
     return (a * 2 ** 24 + b * 2 ** 16 + c * 2 ** 8 + d) / WORD

@@ -4,7 +4,7 @@ import { copying, type OrderedBytes, orderedBytes } from '@hsmlab/ports/memory'
 type Batch = ReadonlyArray<StoreOperation>
 
 /** A store on a machine: entries on the disk, and entries in its cache. */
-export interface Platter {
+export interface StoreImage {
   /** All entries, cache included. */
   readonly contents: () => OrderedBytes
   /** Adds a batch to the cache. It survives the process, but not a power loss. */
@@ -16,7 +16,7 @@ export interface Platter {
   readonly cachedBatches: () => number
   /** Changes an entry on the disk without the store's knowledge. */
   readonly tamper: (change: (bytes: OrderedBytes) => void) => void
-  readonly copy: () => Platter
+  readonly copy: () => StoreImage
 }
 
 const copy = copying()
@@ -36,7 +36,10 @@ export const applyBatch = (bytes: OrderedBytes, batch: Batch): void => {
   }
 }
 
-export const newPlatter = (durable: OrderedBytes = orderedBytes(), cached: ReadonlyArray<Batch> = []): Platter => {
+export const newStoreImage = (
+  durable: OrderedBytes = orderedBytes(),
+  cached: ReadonlyArray<Batch> = [],
+): StoreImage => {
   let cache = [...cached]
   const flush = (count: number): void => {
     for (const batch of cache.slice(0, count)) applyBatch(durable, batch)
@@ -56,6 +59,6 @@ export const newPlatter = (durable: OrderedBytes = orderedBytes(), cached: Reado
       flush(cache.length)
       change(durable)
     },
-    copy: () => newPlatter(durable.copy(), cache),
+    copy: () => newStoreImage(durable.copy(), cache),
   }
 }
