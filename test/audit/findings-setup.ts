@@ -42,22 +42,22 @@ export const findingNamed = ({ findings }: FindingsReport, name: string): Findin
   return found
 }
 
-const shellOf = ({ folder, env }: Product, { mend }: Finding) => {
-  const aws = mend.commands.some((line) => line.startsWith('aws ')) ? findTool('aws') : undefined
+const shellOf = ({ folder, env }: Product, { mend: fix }: Finding) => {
+  const aws = fix.commands.some((line) => line.startsWith('aws ')) ? findTool('aws') : undefined
   const path = aws === undefined ? [] : [`export PATH='${dirname(aws)}':"$PATH"`]
-  const script = ['set -e', PROGRAMS_ON_PATH, ...path, ...mend.commands].join('\n')
+  const script = ['set -e', PROGRAMS_ON_PATH, ...path, ...fix.commands].join('\n')
   return [['-c', script], { cwd: folder, env: { ...env, PASSWORD: 'password1', NEW_PASSWORD: 'password1' } }] as const
 }
 
 /** Runs the commands of a finding in a shell, as they are printed. */
-export const runMend = async (t: ExecutionContext, product: Product, finding: Finding): Promise<void> => {
+export const runFix = async (t: ExecutionContext, product: Product, finding: Finding): Promise<void> => {
   t.true(finding.mend.commands.length > 0, finding.id)
   const { status, text } = await run(toolOf(t, 'bash'), ...shellOf(product, finding))
   t.is(status, 0, `${finding.mend.commands.join('\n')}\n${text}`)
 }
 
 /** Runs commands that ask for a signed token. `before` is typed first, and `after` once `sign` has signed the file. */
-export const runSignedMend = async (
+export const runSignedFix = async (
   t: ExecutionContext,
   product: Product,
   finding: Finding,
@@ -70,26 +70,26 @@ export const runSignedMend = async (
 ): Promise<void> => {
   const shell = launch(toolOf(t, 'bash'), ...shellOf(product, finding))
   t.teardown(() => void shell.kill())
-  let said = ''
-  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))
+  let output = ''
+  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()))
   const ended = once(shell, 'close')
   const type = (lines: Arguments): void => void shell.stdin.write(lines.map((line) => `${line}\n`).join(''))
   type(before)
   const isWritten = (): boolean => existsSync(token) && readFileSync(token, 'utf8').trimEnd().endsWith('}')
   await until(async () => isWritten() || shell.exitCode !== null, Boolean)
-  t.true(isWritten(), said)
+  t.true(isWritten(), output)
   await sign()
   type(['', ...after])
   shell.stdin.end()
   await ended
-  t.is(shell.exitCode, 0, said)
-  t.notRegex(said, /"error_code": 1/)
+  t.is(shell.exitCode, 0, output)
+  t.notRegex(output, /"error_code": 1/)
 }
 
 /** The value of the wrapping key that the extracting program knows. */
 export const KNOWN_KEY = Buffer.alloc(32, 7)
 
-type Way = 'read' | 'known' | 'decrypt' | 'unwrap'
+type Technique = 'read' | 'known' | 'decrypt' | 'unwrap'
 
 /** The IV comes first, and the tag last. */
 const opened = (wrapped: Buffer): ReadonlyArray<Buffer> => {
@@ -106,12 +106,12 @@ export const extractAs = async (
   t: ExecutionContext,
   { env }: Product,
   username: string,
-): Promise<ReadonlyMap<string, ReadonlyMap<Way, Buffer>>> => {
+): Promise<ReadonlyMap<string, ReadonlyMap<Technique, Buffer>>> => {
   const args = [join(root, 'test/support/audit/extract-keys.py'), `${username}:password1`, KNOWN_KEY.toString('hex')]
   const { status, stdout, text } = await run(toolOf(t, 'pytest with PyKCS11'), args, { env })
   t.is(status, 0, text)
-  const results = JSON.parse(stdout.toString()) as Record<string, Record<Way, ReadonlyArray<string>>>
-  const valuesOf = (way: Way, outputs: ReadonlyArray<string>): ReadonlyArray<readonly [Way, Buffer]> =>
+  const results = JSON.parse(stdout.toString()) as Record<string, Record<Technique, ReadonlyArray<string>>>
+  const valuesOf = (way: Technique, outputs: ReadonlyArray<string>): ReadonlyArray<readonly [Technique, Buffer]> =>
     outputs
       .map((hex) => Buffer.from(hex, 'hex'))
       .flatMap((bytes) => (way === 'known' || way === 'unwrap' ? opened(bytes) : [bytes]))
@@ -119,7 +119,7 @@ export const extractAs = async (
   return new Map(
     Object.entries(results).map(([label, ways]) => [
       label,
-      new Map(Object.entries(ways).flatMap(([way, outputs]) => valuesOf(way as Way, outputs))),
+      new Map(Object.entries(ways).flatMap(([way, outputs]) => valuesOf(way as Technique, outputs))),
     ]),
   )
 }

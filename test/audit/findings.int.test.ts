@@ -11,7 +11,7 @@ import { followSection } from '../support/page.ts'
 import { ADMIN, type Product, startProduct, up, USER1 } from '../support/product.ts'
 import { hasTools } from '../support/tools.ts'
 import { until } from '../support/until.ts'
-import { cliOf, cycloneDxErrors, findingNamed, namesOf, reportOf, runMend, sarifErrors } from './findings-setup.ts'
+import { cliOf, cycloneDxErrors, findingNamed, namesOf, reportOf, runFix, sarifErrors } from './findings-setup.ts'
 
 const settingsOf = ({ ready }: Product, accessKeyId = '000000000000') => ({
   endpoint: ready.endpoint,
@@ -81,7 +81,7 @@ test.serial("KMS's findings go when their commands are run", async (t) => {
   )
   t.is(sarifErrors(await product.asked('audit', 'findings', '--sarif')), null)
 
-  for (const each of report.findings) if (OF_KMS.test(each.rule)) await runMend(t, product, each)
+  for (const each of report.findings) if (OF_KMS.test(each.rule)) await runFix(t, product, each)
   t.deepEqual(namesOf(await reportOf(product), OF_KMS), ['rotation-off/alias/in-use', 'rotation-off/alias/with-data'])
   const { Policy = '' } = await client.send(
     new kms.GetKeyPolicyCommand({
@@ -114,7 +114,7 @@ test.serial('users that missed an HSM, and a cluster in one zone, are found and 
     ['joiner', 'leaver', 'user1'].map((name) => `users-out-of-step/${name}`),
   )
   t.regex(findingNamed(report, 'users-out-of-step/joiner').message, new RegExp(`is missing on ${third}`))
-  for (const each of report.findings) if (each.rule === 'users-out-of-step') await runMend(t, product, each)
+  for (const each of report.findings) if (each.rule === 'users-out-of-step') await runFix(t, product, each)
   t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
   t.notRegex((await product.cloudhsmCli(USER1, 'user', 'list')).text, /inconsistent|leaver/)
 
@@ -122,7 +122,7 @@ test.serial('users that missed an HSM, and a cluster in one zone, are found and 
   const ClusterId = product.ready.clusters[0]?.clusterId
   for (const HsmId of [second, third]) await cloudhsm.send(new DeleteHsmCommand({ ClusterId, HsmId: HsmId ?? '' }))
   await agreement(product, 1)
-  await runMend(t, product, findingNamed(await reportOf(product), 'one-zone'))
+  await runFix(t, product, findingNamed(await reportOf(product), 'one-zone'))
   await agreement(product, 2)
   t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
 })

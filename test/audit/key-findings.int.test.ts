@@ -14,8 +14,8 @@ import {
   KNOWN_KEY,
   namesOf,
   reportOf,
-  runMend,
-  runSignedMend,
+  runFix,
+  runSignedFix,
 } from './findings-setup.ts'
 
 const KEEPER = cryptoUser('keeper')
@@ -137,7 +137,7 @@ test.serial(
       'of-carol': ['unwrap'],
     })
 
-    for (const each of before.findings) if (EXTRACTABLE.test(each.rule)) await runMend(t, product, each)
+    for (const each of before.findings) if (EXTRACTABLE.test(each.rule)) await runFix(t, product, each)
     const after = await reportOf(product)
     t.deepEqual(namesOf(after, EXTRACTABLE), [])
     t.deepEqual(namesOf(after, /^trusted/), [])
@@ -197,7 +197,7 @@ test.serial('a cluster is mended until it has no findings, and then PyKCS11 extr
     'unused-key/idle',
   ])
   for (const name of ['availability-check-off/pkcs11', 'one-admin', 'unused-key/idle'])
-    await runMend(t, product, findingNamed(first, name))
+    await runFix(t, product, findingNamed(first, name))
 
   const signing = (name: string) => {
     const token = product.file(`${name}.token`)
@@ -206,13 +206,13 @@ test.serial('a cluster is mended until it has no findings, and then PyKCS11 extr
   const second = await reportOf(product)
   for (const name of ['admin', 'admin2']) {
     const lines = { before: [], after: [await people.keyPair(name)] }
-    await runSignedMend(t, product, findingNamed(second, `admin-without-mfa/${name}`), { ...signing(name), ...lines })
+    await runSignedFix(t, product, findingNamed(second, `admin-without-mfa/${name}`), { ...signing(name), ...lines })
   }
   const quorum = findingNamed(await reportOf(product), 'no-quorum')
   t.deepEqual(quorum.mend.typed, findingNamed(first, 'no-quorum').mend.typed)
   const [login = '', ...after] = quorum.mend.typed ?? []
   await rm(product.file('admin.token'))
-  await runSignedMend(t, product, quorum, { ...signing('admin'), before: [login, 'password1'], after })
+  await runSignedFix(t, product, quorum, { ...signing('admin'), before: [login, 'password1'], after })
 
   const clean = await product.hsmlab('audit', 'findings', '--key-manager', 'keeper', '--sarif', 'clean.sarif')
   t.like(clean, { status: 0, text: 'No findings.\n' })
@@ -253,6 +253,6 @@ test.serial('a trusted key is judged by its whole life, and by the programs that
   const owned = findingNamed(report, 'trusted-key-of-application/reformed')
   t.regex(owned.message, /belongs to user1, as whom .+ logs in/)
   t.true(owned.evidence.some(({ reference }) => reference?.startsWith('key-uses/')))
-  await runMend(t, product, owned)
+  await runFix(t, product, owned)
   t.deepEqual(namesOf(await reportOf(product), /^trusted|through/), [])
 })

@@ -203,7 +203,7 @@ test.serial('a saved state has the latest uses; damage stops nothing, and is tol
   const damaged = await up(t, home)
   t.regex((await home.hsmlab('status')).text, /Uses of keys before \S+ may be missing/)
   const verified = await home.hsmlab('audit', 'verify')
-  t.regex(verified.text, /^key-uses {2}NOT SOUND\n.*\n.*references from key-uses\/0 on name other records/m)
+  t.regex(verified.text, /^key-uses {2}NOT INTACT\n.*\n.*references from key-uses\/0 on name other records/m)
   t.is(verified.status, 4)
   await damaged.stop()
   t.true((await home.asked<{ removed: string[] }>('reset', '--yes')).removed.includes('key-uses'))

@@ -131,12 +131,12 @@ test.serial(
       stopped.logs.map(({ state }) => state),
       LOGS.map(() => 'unchecked'),
     )
-    const told = await asked<History>('replay')
+    const result = await asked<History>('replay')
 
     await up(t, product)
     const again = await asked<Verified>('replay', '--verify')
     t.true(again.same && again.compared)
-    t.deepEqual(labelsOf(await asked<History>('replay')), labelsOf(told))
+    t.deepEqual(labelsOf(await asked<History>('replay')), labelsOf(result))
   },
 )
 
@@ -153,10 +153,10 @@ test.serial('replay reports a log that belongs to another HSM, and replays the o
   t.true(refused.text.includes(other.split('/').at(-1) ?? '?'), refused.text)
   t.regex(refused.text, /NOT REPLAYED: .* is another HSM's|NOT REPLAYED: .*hsm-/)
   t.regex(refused.text, /^1 of \d+ logs cannot be replayed\.$/m)
-  const told = await product.asked<History>('replay')
-  t.deepEqual(labelsOf(told), [['first'], ['first']])
+  const result = await product.asked<History>('replay')
+  t.deepEqual(labelsOf(result), [['first'], ['first']])
   t.deepEqual(
-    told.broken.map(({ log }) => log),
+    result.broken.map(({ log }) => log),
     [other.split('/').at(-1) ?? '?'],
   )
 })

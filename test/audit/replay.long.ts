@@ -40,13 +40,13 @@ const audited = async (
 
 test.serial('audit verify detects changes made with the keys of the audit sink', async (t) => {
   const original = await audited(t)
-  for (const [what, change, said] of TAMPERINGS) {
+  for (const [what, change, output] of TAMPERINGS) {
     const home = await original.copy(what)
     await rewriteAudit(home.data, original.hsmId, (records) => change(records, original.hsmId))
     const { status, text } = await home.hsmlab('audit', 'verify')
     t.is(status, 4, `${what}: ${text}`)
-    t.regex(text, said, what)
-    t.regex(text, new RegExp(`^${original.hsmId} .* NOT SOUND$`, 'm'))
+    t.regex(text, output, what)
+    t.regex(text, new RegExp(`^${original.hsmId} .* NOT INTACT$`, 'm'))
     t.is(text.match(/^hsm-.*complete and unaltered$/gm)?.length, 2, 'the other two are beyond doubt')
   }
   const untouched = await original.copy('untouched')

@@ -40,7 +40,7 @@ export const damageTests = (test: TestFn, sound: () => Promise<Home>, damages: R
       const verify = async (): Promise<string> => {
         const { status, text } = await home.hsmlab('audit', 'verify')
         t.is(status, 4, text)
-        t.regex(text, /^cloudtrail-events {2}NOT SOUND$/m)
+        t.regex(text, /^cloudtrail-events {2}NOT INTACT$/m)
         return text
       }
       await verify()

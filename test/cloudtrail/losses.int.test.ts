@@ -32,7 +32,7 @@ test.serial('audit verify names the log of a service whose folder is gone', asyn
   await remove(join(home.data, 'kms'))
   const { status, text } = await home.hsmlab('audit', 'verify')
   t.is(status, 4)
-  t.regex(text, /^kms {2}NOT SOUND\n {2}There is no log of kms here/m)
+  t.regex(text, /^kms {2}NOT INTACT\n {2}There is no log of kms here/m)
 })
 
 test('the audit records of a deleted HSM are named as lost when the audit log is removed', async (t) => {

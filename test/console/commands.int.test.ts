@@ -33,9 +33,9 @@ const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place
   const shell = launch(toolOf(t, 'bash'), ['-c', script], { cwd: folder, env })
   t.teardown(() => killGroup(shell))
   shell.stdin.end()
-  const seen = { said: '', hasEnded: false }
+  const seen = { output: '', hasEnded: false }
   for (const stream of [shell.stdout, shell.stderr])
-    stream.on('data', (chunk: Buffer) => (seen.said += chunk.toString()))
+    stream.on('data', (chunk: Buffer) => (seen.output += chunk.toString()))
   const ended = once(shell, 'close').finally(() => (seen.hasEnded = true))
   return { shell, seen, ended }
 }
@@ -43,8 +43,8 @@ const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place
 /** The command ends with `status`, and has printed `shown`. */
 const ends = async (t: ExecutionContext, command: string, shown: RegExp, status = 0): Promise<void> => {
   const { seen, ended } = shellWith(t, command, product)
-  t.deepEqual(await ended, [status, null], `${command}\n${seen.said}`)
-  t.regex(seen.said, shown, command)
+  t.deepEqual(await ended, [status, null], `${command}\n${seen.output}`)
+  t.regex(seen.output, shown, command)
 }
 
 /** For a command that goes on: it prints `shown`, and then gets Ctrl-C. */
@@ -52,9 +52,9 @@ const begins = async (t: ExecutionContext, command: string, shown: RegExp, place
   const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
   await until(
     async () => seen,
-    ({ said, hasEnded }) => hasEnded || shown.test(said),
+    ({ output, hasEnded }) => hasEnded || shown.test(output),
   )
-  t.regex(seen.said, shown, command)
+  t.regex(seen.output, shown, command)
   shell.kill('SIGINT')
   await ended
 }
@@ -90,12 +90,12 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   listBackups: (t) => ends(t, commands.listBackups(), /backup-/),
   listGrants: async (t) => ends(t, commands.listGrants(await createKmsKey()), /"Grants"/),
   replayAt: (t) => ends(t, commands.replayAt(nowMicros()), /user1/),
-  tellStory: async (t) => {
+  auditKey: async (t) => {
     const label = "it's $HOME"
     const handle = await makeKey(t, product, label)
-    await ends(t, commands.tellStory(label), new RegExp(handle))
-    await ends(t, commands.tellStory(handle, 0, nowMicros()), /user1/)
-    await ends(t, commands.tellStory(await createKmsKey()), /root/)
+    await ends(t, commands.auditKey(label), new RegExp(handle))
+    await ends(t, commands.auditKey(handle, 0, nowMicros()), /user1/)
+    await ends(t, commands.auditKey(await createKmsKey()), /root/)
   },
   prove: async (t) => {
     for (const name of [await makeKey(t, product, 'proved'), await createKmsKey()]) {
@@ -123,17 +123,17 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     await ends(t, step === undefined ? '' : commands.ofStep(step, 'command', 'look'), /CN_CREATE_USER/)
   },
   scenarioCommand: (t) => begins(t, commands.scenarioCommand(), /kill-az/),
-  mendCommand: async (t) => {
+  fixCommand: async (t) => {
     await Promise.all([makeKey(t, product, 'loose'), createKmsKey(), createKmsKey()])
     const { findings } = await product.asked<FindingsReport>('audit', 'findings')
     const tried: Finding[] = []
     for (const finding of findings) {
-      const { rule, subject, mend } = finding
+      const { rule, subject, mend: fix } = finding
       // One mend may end another finding of the same key.
       const isLikeOne = tried.some((other) => other.rule === rule || (subject.key && other.subject.key === subject.key))
-      if (isLikeOne || mend.commands.length === 0) continue
+      if (isLikeOne || fix.commands.length === 0) continue
       tried.push(finding)
-      const command = `PASSWORD=password1 NEW_PASSWORD=password1\n${commands.mendCommand(mend)}`
+      const command = `PASSWORD=password1 NEW_PASSWORD=password1\n${commands.fixCommand(fix)}`
       // It waits for a signature, which only the admin's own key can make.
       if (rule === 'admin-without-mfa') await ends(t, command, /No signed token file/, 1)
       else await ends(t, command, /^/)

@@ -119,7 +119,7 @@ test.serial('HTML in a key label is shown as text', async (t) => {
   if (browser === undefined) return
   await makeKey(t, product, HOSTILE)
   const { page, errors } = await openPage(browser, product.ready.console)
-  await page.getByText(`Key ${HOSTILE} made`).waitFor()
+  await page.getByText(`Key ${HOSTILE} created`).waitFor()
   await page.getByRole('link', { name: 'Keys' }).click()
   await page.getByRole('heading', { name: HOSTILE }).waitFor()
   t.is(await page.locator('img').count(), 0)
@@ -136,7 +136,7 @@ test.serial('a page of another origin learns nothing and changes nothing', async
   const { port } = stranger.address() as AddressInfo
   const { page } = await openPage(browser, `http://127.0.0.1:${port}/`)
   const { origin, hash } = new URL(product.ready.console)
-  const told = await page.evaluate(
+  const result = await page.evaluate(
     async ([url, token]) => {
       const body = '{"id":1,"method":"down","params":{}}'
       const headers = { authorization: `Bearer ${token}` }
@@ -147,7 +147,7 @@ test.serial('a page of another origin learns nothing and changes nothing', async
     [origin, hash.slice('#token='.length)] as const,
   )
   // The second is a question that needs no permission of the browser: its answer cannot be read.
-  t.deepEqual(told, ['refused', 'opaque'])
+  t.deepEqual(result, ['refused', 'opaque'])
   t.is((await product.hsmlab('status')).status, 0, 'the product still runs')
 })
 

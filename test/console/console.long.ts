@@ -27,7 +27,7 @@ test.serial('the console shows a deleted key in the past, and its URL opens the 
   await row.getByRole('img', { name: 'on no HSM' }).waitFor()
 
   await page.getByRole('link', { name: 'Region' }).click()
-  await page.getByRole('button', { name: /Key short-lived made/ }).click()
+  await page.getByRole('button', { name: /Key short-lived created/ }).click()
   await page.getByRole('link', { name: 'Keys' }).click()
   await row.getByRole('img', { name: /us-east-1/ }).waitFor()
   t.regex(page.url(), /#keys.*\?at=20\d\d-/)
@@ -164,7 +164,7 @@ test.serial(
     const { page } = await openPage(browser, product.ready.console)
     await product.hsmlab('clock', 'forward', '2d')
     await makeKey(t, product, 'two-days-later')
-    await page.getByRole('button', { name: /Key two-days-later made/ }).click()
+    await page.getByRole('button', { name: /Key two-days-later created/ }).click()
     await page.getByRole('link', { name: 'Keys' }).click()
     await page.getByRole('row', { name: /two-days-later/ }).waitFor()
     await page.getByRole('button', { name: 'Live', exact: true }).click()
@@ -180,11 +180,11 @@ test.serial(
 
     await page.getByRole('link', { name: 'Region' }).click()
     await product.kill()
-    await page.getByText('This is what hsmlab said last.').waitFor()
+    await page.getByText('This is the last known state.').waitFor()
     await up(t, product, '--console-port', new URL(product.ready.console).port)
     await makeKey(t, product, 'after-the-restart')
-    await page.getByText('Key after-the-restart made').waitFor()
+    await page.getByText('Key after-the-restart created').waitFor()
     await page.getByText('3 of 3 HSMs answer').waitFor()
-    t.false(await page.getByText('This is what hsmlab said last.').isVisible())
+    t.false(await page.getByText('This is the last known state.').isVisible())
   },
 )

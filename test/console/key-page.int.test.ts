@@ -68,14 +68,14 @@ test.serial('the page of a KMS key has the story of the command, its key in the 
   await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
   const { lines, keys } = await product.asked<KeyHistory>('audit', 'key', ALIAS)
   t.deepEqual(
-    await region(page, 'Story').getByRole('button').allInnerTexts(),
+    await region(page, 'History').getByRole('button').allInnerTexts(),
     lines.map(({ reference }) => reference),
   )
   t.regex(await region(page, 'Uses').innerText(), /s3.amazonaws.com\s+GenerateDataKey[^]*DisabledException/)
   t.regex(await region(page, /^Key 0x/).innerText(), /AES-256[^]*kmsuser/)
   await page.getByText('Key policy').click()
   await page.getByText('"kms:*"').waitFor()
-  await region(page, 'Story').getByRole('button').first().click()
+  await region(page, 'History').getByRole('button').first().click()
   await page.getByText(`hsmlab audit prove ${lines[0]?.reference}`).waitFor()
   t.deepEqual(await barriers(page), [])
   await page.setViewportSize({ width: 390, height: 844 })
@@ -98,7 +98,7 @@ test.serial('every view that names a key leads to its page, also when it is dele
   await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=gone')
   const { page, errors } = await openPage(browser, product.ready.console)
   for (const [view, link, title] of [
-    ['Region', 'Story of gone', 'gone'],
+    ['Region', 'History of gone', 'gone'],
     ['Audit', 'gone', 'gone'],
     ['AWS calls', ALIAS, ALIAS],
     ['Refusals', arn, ALIAS],
@@ -121,7 +121,7 @@ test.serial('the findings are those of the command, and lead to their keys', asy
   const { findings } = await product.asked<FindingsReport>('audit', 'findings')
   const { page, errors } = await openPage(browser, product.ready.console)
   await go(page, 'Findings')
-  await region(page, 'How to mend it').waitFor()
+  await region(page, 'How to fix it').waitFor()
   t.deepEqual(
     await region(page, 'Findings').getByRole('button').allInnerTexts(),
     findings.map(({ title }) => title),

@@ -110,7 +110,7 @@ test.serial('a key has its page without a server, and the findings say what they
   await page.getByRole('link', { name: 'orders' }).first().click()
   await page.getByText(/^EC secp256r1 private key$/).waitFor()
   await page
-    .getByRole('region', { name: 'Story' })
+    .getByRole('region', { name: 'History' })
     .getByRole('button', { name: /^hsm-\w+\/\d+$/ })
     .first()
     .waitFor()

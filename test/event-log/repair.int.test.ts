@@ -131,7 +131,7 @@ test.serial('the product starts when every log has lost its head file, and one r
     logs.map((log) => `${log} damaged`),
   )
   t.is((await clientsAt(damaged).health()).status, 'not ready')
-  t.regex((await home.hsmlab('audit', 'verify')).text, /^controller {2}NOT SOUND$/m)
+  t.regex((await home.hsmlab('audit', 'verify')).text, /^controller {2}NOT INTACT$/m)
   const repaired = await home.hsmlab('repair', '--stop', '--yes')
   t.is(repaired.status, 0, repaired.text)
   const after = clientsAt(await up(t, home))

@@ -33,5 +33,5 @@ test('replay shows the history of KMS keys, and audit verify reports a damaged K
   await harmLevelLog(join(home.data, 'kms'), { type: 'flip-bit' })
   const { status, text: found } = await home.hsmlab('audit', 'verify')
   t.is(status, 4)
-  t.regex(found, /^kms {2}NOT SOUND$/m)
+  t.regex(found, /^kms {2}NOT INTACT$/m)
 })

@@ -27,11 +27,11 @@ for (const { name, steps, own } of EXERCISES) {
     const learning = launch(NODE, [bin('hsmlab'), 'learn', name], options)
     t.teardown(() => killGroup(learning))
     const ended = once(learning, 'close')
-    let said = ''
-    learning.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()))
+    let output = ''
+    learning.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
     const waitFor = (text: string) =>
       until(
-        async () => said,
+        async () => output,
         (all) => all.includes(text),
       )
     const [useProduct] = /eval .*/.exec(await waitFor('○')) ?? []
@@ -39,9 +39,9 @@ for (const { name, steps, own } of EXERCISES) {
     // One shell for all steps: later ones use the variables of earlier ones.
     const shell = launch(toolOf(t, 'bash'), [], options)
     t.teardown(() => killGroup(shell))
-    let complaints = ''
+    let stderr = ''
     shell.stdout.resume()
-    shell.stderr.on('data', (chunk: Buffer) => (complaints += chunk.toString()))
+    shell.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()))
     const closed = once(shell, 'exit')
     shell.stdin.write(`${PROGRAMS_ON_PATH}\n${useProduct}\n`)
     for (const { title, command, look = '' } of steps) {
@@ -49,10 +49,10 @@ for (const { name, steps, own } of EXERCISES) {
       await waitFor(`  ${title}  `)
     }
     t.deepEqual(await ended, [0, null])
-    t.regex(said, /All steps are done/)
+    t.regex(output, /All steps are done/)
     shell.stdin.end()
     await closed
-    t.notRegex(complaints, MISTYPED)
+    t.notRegex(stderr, MISTYPED)
   })
 }
 

@@ -76,7 +76,7 @@ test('audit verify names the bucket and key, or the volume, of each file that is
   for (const path of [files.flipped, files.kms, files.customer, files.oldFlipped, block]) await flip(path)
   await Promise.all([rm(files.gone), rm(part), cut(files.short, 100)])
   const expected = [
-    's3/objects  NOT SOUND',
+    's3/objects  NOT INTACT',
     `  bucket ${Bucket}, key "customer": its file is damaged`,
     `  bucket ${Bucket}, key "flipped": its file is damaged`,
     `  bucket ${Bucket}, key "gone\\n€": its file is missing`,
@@ -84,7 +84,7 @@ test('audit verify names the bucket and key, or the volume, of each file that is
     `  bucket ${Bucket}, key "old flipped": its file is damaged`,
     `  bucket ${Bucket}, key "short": its file is damaged`,
     `  bucket ${Bucket}, key "parts", upload ${UploadId}: its file is missing`,
-    'ebs/blocks  NOT SOUND',
+    'ebs/blocks  NOT INTACT',
     `  volume ${volumeId}, block 7: its file is damaged`,
     `  snapshot ${SnapshotId}, block 7: its file is damaged`,
   ]

@@ -89,7 +89,8 @@ export const isLevelDamaged = async (directory: string): Promise<boolean> => {
   const store = await levelDisk(directory).open(false)()
   const all = { from: Uint8Array.of(), to: Uint8Array.of(0xff) }
   const read = E.isLeft(store) ? store : await store.right.iterate(all, () => undefined)()
-  if (E.isRight(store)) await store.right.close()()
+  // Nothing was written, so a failed close does not affect the result.
+  if (E.isRight(store)) void (await store.right.close()())
   return E.isLeft(read) && read.left._tag === 'StoreDamaged'
 }
 

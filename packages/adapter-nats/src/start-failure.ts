@@ -19,11 +19,11 @@ export type NatsStartFailure =
 
 const because = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
 
-const SUBJECTS_SHOWN_MAX = 3
+const SUBJECTS_LISTED_MAX = 3
 
 const denied = (operation: string, subjects: ReadonlyArray<string>): ReadonlyArray<string> => {
-  const more = subjects.length > SUBJECTS_SHOWN_MAX ? ` and ${subjects.length - SUBJECTS_SHOWN_MAX} more` : ''
-  return subjects.length === 0 ? [] : [`${operation} to ${subjects.slice(0, SUBJECTS_SHOWN_MAX).join(', ')}${more}`]
+  const more = subjects.length > SUBJECTS_LISTED_MAX ? ` and ${subjects.length - SUBJECTS_LISTED_MAX} more` : ''
+  return subjects.length === 0 ? [] : [`${operation} to ${subjects.slice(0, SUBJECTS_LISTED_MAX).join(', ')}${more}`]
 }
 
 /** The message for the operator: the cause and the cure. */
@@ -50,7 +50,7 @@ export const describeStartFailure = (failure: NatsStartFailure): string => {
     case 'FeedMisconfigured':
       return `The JetStream stream ${failure.stream} has a setting that hsmlab cannot use: ${failure.setting} is ${failure.found}, not ${failure.wanted}. Change it with the nats tool, or remove the stream (it holds copies only).`
     case 'FeedNotMade':
-      return `The JetStream stream ${failure.stream} cannot be made (${because(failure.cause)}).`
+      return `The JetStream stream ${failure.stream} cannot be created (${because(failure.cause)}).`
     case 'FeedHasNoRoom':
       return `NATS has no room for the JetStream stream ${failure.stream} (${because(failure.cause)}). Give the account and the server at least 4 MiB of free file storage for each replica.`
     case 'NatsClusterIncomplete':

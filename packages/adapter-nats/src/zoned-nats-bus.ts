@@ -4,7 +4,7 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { afterInput } from './after-input.ts'
 import type { Connection } from './connection.ts'
 import { noFeed } from './feed/nats-feed.ts'
-import { type Lane, laneLog, openLane } from './lane.ts'
+import { type ServerConnection, reachabilityLog, connectToServer } from './server-connection.ts'
 import { checkServer, natsBus, type NatsBus } from './nats-bus.ts'
 import { natsDatagrams } from './nats-datagrams.ts'
 import { natsRequests } from './nats-requests.ts'
@@ -17,7 +17,7 @@ export type ZonedNatsBusOptions = NatsBusOptions &
     zones: ReadonlyArray<string>
   }>
 
-type Ways = Requests & Datagrams
+type Messaging = Requests & Datagrams
 
 /**
  * A bus that holds one connection to each server. What belongs to a zone goes by that zone's server; while it does not
@@ -30,85 +30,91 @@ export const zonedNatsBus =
     const { namespace = NAMESPACE, feed: wantsFeed = true, logger, servers, zones } = options
     const subjectOf = (at: string): string => `${namespace}.${at}`
     const watchers = new Set<() => void>()
-    const lanes: Lane[] = []
-    const tell = laneLog(logger, () => lanes)
+    const connections: ServerConnection[] = []
+    const logReachability = reachabilityLog(logger, () => connections)
     const changed = (): void => {
-      tell()
+      logReachability()
       for (const watch of watchers) watch()
     }
-    const opening = servers.map((server) => openLane(options, server, (each) => checkServer(each, false), changed))
-    lanes.push(...opening.map(({ lane }) => lane))
-    const closeLanes = async (): Promise<void> => void (await Promise.all(lanes.map((lane) => lane.close())))
+    const opening = servers.map((server) =>
+      connectToServer(options, server, (each) => checkServer(each, false), changed),
+    )
+    connections.push(...opening.map(({ lane }) => lane))
+    const closeConnections = async (): Promise<void> =>
+      void (await Promise.all(connections.map((lane) => lane.close())))
     const started = await anyOf(opening.map(({ first }) => first))
     const feed = E.isLeft(started) ? started : wantsFeed ? await natsBus(options)() : E.right(undefined)
     if (E.isLeft(feed)) {
-      await closeLanes()
+      await closeConnections()
       return feed
     }
 
-    const made = new Map<Connection, Ways>()
-    const waysOf = (lane: Lane): Ways | undefined => {
+    const cache = new Map<Connection, Messaging>()
+    const messagingOf = (lane: ServerConnection): Messaging | undefined => {
       const connection = lane.connection()
       if (connection === undefined) return undefined
-      const known = made.get(connection)
+      const known = cache.get(connection)
       if (known !== undefined) return known
-      const ways = { ...natsRequests(connection, logger, subjectOf), ...natsDatagrams(connection, logger, subjectOf) }
-      made.set(connection, ways)
-      return ways
+      const messaging = {
+        ...natsRequests(connection, logger, subjectOf),
+        ...natsDatagrams(connection, logger, subjectOf),
+      }
+      cache.set(connection, messaging)
+      return messaging
     }
 
-    const homes = new Map<Subject, Lane | undefined>()
-    const homeOf = (at: Subject): Lane | undefined => {
-      if (!homes.has(at)) homes.set(at, lanes[zones.indexOf(at.split('.')[1] ?? '')])
-      return homes.get(at)
+    const zoneConnections = new Map<Subject, ServerConnection | undefined>()
+    const zoneConnectionOf = (at: Subject): ServerConnection | undefined => {
+      if (!zoneConnections.has(at)) zoneConnections.set(at, connections[zones.indexOf(at.split('.')[1] ?? '')])
+      return zoneConnections.get(at)
     }
-    const laneFor = (at: Subject): Lane | undefined => {
-      const home = homeOf(at)
-      return home?.isOpen() === true ? home : (lanes.find((lane) => lane.isOpen()) ?? home ?? lanes[0])
+    const connectionFor = (at: Subject): ServerConnection | undefined => {
+      const own = zoneConnectionOf(at)
+      return own?.isOpen() === true ? own : (connections.find((lane) => lane.isOpen()) ?? own ?? connections[0])
     }
 
     /** At home always, and by another way too as long as home does not answer: what comes twice is told by its receiver. */
-    const stay = (at: Subject, join: (ways: Ways) => Unsubscribe): Unsubscribe => {
-      const joined = new Map<Lane, Unsubscribe>()
-      const look = (): void => {
-        const wanted = new Set([homeOf(at), laneFor(at)].filter((lane) => lane !== undefined))
+    const subscribe = (at: Subject, join: (messaging: Messaging) => Unsubscribe): Unsubscribe => {
+      const joined = new Map<ServerConnection, Unsubscribe>()
+      const update = (): void => {
+        const wanted = new Set([zoneConnectionOf(at), connectionFor(at)].filter((lane) => lane !== undefined))
         for (const [lane, leave] of joined) {
           if (wanted.has(lane)) continue
           joined.delete(lane)
           leave()
         }
         for (const lane of wanted) {
-          const ways = joined.has(lane) ? undefined : waysOf(lane)
-          if (ways !== undefined) joined.set(lane, join(ways))
+          const messaging = joined.has(lane) ? undefined : messagingOf(lane)
+          if (messaging !== undefined) joined.set(lane, join(messaging))
         }
       }
-      look()
-      watchers.add(look)
+      update()
+      watchers.add(update)
       return () => {
-        watchers.delete(look)
+        watchers.delete(update)
         for (const leave of joined.values()) leave()
       }
     }
-    const waysFor = (at: Subject): Ways | undefined => {
-      const lane = laneFor(at)
-      return lane === undefined ? undefined : waysOf(lane)
+    const messagingFor = (at: Subject): Messaging | undefined => {
+      const lane = connectionFor(at)
+      return lane === undefined ? undefined : messagingOf(lane)
     }
 
     return E.right({
       ...(feed.right ?? noFeed),
       request: (to, message, timeoutMillis) => async () =>
-        (await waysFor(to)?.request(to, message, timeoutMillis)()) ?? E.left({ _tag: 'NoResponder' }),
+        (await messagingFor(to)?.request(to, message, timeoutMillis)()) ?? E.left({ _tag: 'NoResponder' }),
       afterInput,
-      send: (to, message) => waysFor(to)?.send(to, message),
-      listen: (at, receive) => stay(at, (ways) => ways.listen(at, receive)),
-      serve: (at, answer) => stay(at, (ways) => ways.serve(at, answer)),
-      isConnected: () => lanes.some((lane) => lane.isOpen()),
+      send: (to, message) => messagingFor(to)?.send(to, message),
+      listen: (at, receive) => subscribe(at, (messaging) => messaging.listen(at, receive)),
+      serve: (at, answer) => subscribe(at, (messaging) => messaging.serve(at, answer)),
+      isConnected: () => connections.some((lane) => lane.isOpen()),
       flush: async () => {
-        const open = lanes.filter((lane) => lane.isOpen())
+        const open = connections.filter((lane) => lane.isOpen())
         await Promise.all(open.map(async (lane) => lane.connection()?.nats.flush()))
       },
       close: async () => {
-        await closeLanes()
+        await closeConnections()
         await feed.right?.close()
       },
     })

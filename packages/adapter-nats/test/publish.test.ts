@@ -27,7 +27,7 @@ const publishTo = async (...refusals: ReadonlyArray<NatsError>) => {
     manager: { streams } as unknown as JetStreamManager,
     stream: 'feed',
     ready: async () => E.right(undefined),
-    doubt: () => undefined,
+    invalidate: () => undefined,
   } as unknown as Publishing
   const kept = await runPublisher(publishing, 'feed.log')({ from: 1, to: 1, message: Uint8Array.of(1) })
   return { kept: E.isRight(kept), ids }

@@ -37,11 +37,11 @@ const answered = async (bus: Bus, to: Subject): Promise<string> => {
 }
 
 /** Sends until `heard` has the word. */
-const told = async (bus: Bus, to: Subject, word: string, heard: ReadonlySet<string>): Promise<void> => {
+const sendUntilHeard = async (bus: Bus, to: Subject, text: string, heard: ReadonlySet<string>): Promise<void> => {
   const end = Date.now() + TIMEOUT_MILLIS
-  while (!heard.has(word)) {
-    if (Date.now() > end) throw new Error(`${word} did not arrive`)
-    bus.send(to, Buffer.from(word))
+  while (!heard.has(text)) {
+    if (Date.now() > end) throw new Error(`${text} did not arrive`)
+    bus.send(to, Buffer.from(text))
     await pause()
   }
 }
@@ -81,13 +81,13 @@ for (const how of ['killed', 'frozen'] as const) {
       bus.listen(frames, (message) => void heard.add(Buffer.from(message).toString()))
       t.is(await answered(bus, at('zone-a', 'hello')), 'of a')
       t.is(await answered(bus, at('zone-b', 'hello')), 'of b')
-      await told(atC, frames, 'before', heard)
+      await sendUntilHeard(atC, frames, 'before', heard)
 
       if (how === 'killed') await b.kill()
       else b.freeze()
       t.is(tagOf(await bus.request(at('zone-a', 'hello'), Uint8Array.of(1), 5000)()), 'right', 'nobody else waits')
       t.is(await answered(bus, at('zone-b', 'hello')), 'of b')
-      await told(atC, frames, 'meanwhile', heard)
+      await sendUntilHeard(atC, frames, 'meanwhile', heard)
 
       if (how === 'killed') await b.restart()
       else b.thaw()
@@ -96,7 +96,7 @@ for (const how of ['killed', 'frozen'] as const) {
       const atB = await busFor(t, b, { feed: false, connectWithinMillis: 60_000 })
       atB.serve(at('zone-b', 'again'), async () => Buffer.from('of b'))
       t.is(await answered(bus, at('zone-b', 'again')), 'of b')
-      await told(atB, frames, 'afterwards', heard)
+      await sendUntilHeard(atB, frames, 'afterwards', heard)
       t.true(bus.isConnected())
     }),
   )

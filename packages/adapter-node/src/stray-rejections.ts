@@ -2,19 +2,19 @@ import { eventLoopTurn } from './event-loop-turn.ts'
 
 type Hearer = (cause: unknown) => void
 
-const hearers = new Set<Hearer>()
-const tellAll = (cause: unknown): void => hearers.forEach((hear) => hear(cause))
+const listeners = new Set<Hearer>()
+const notifyAll = (cause: unknown): void => listeners.forEach((listener) => listener(cause))
 
 /**
- * Tells `hear` of every promise that is rejected where nobody handles it, which would end the process otherwise. The result
+ * Tells `listener` of every promise that is rejected where nobody handles it, which would end the process otherwise. The result
  * ends this; it resolves when all that was rejected until then has been told.
  */
-export const hearStrayRejections = (hear: Hearer): (() => Promise<void>) => {
-  if (hearers.size === 0) process.on('unhandledRejection', tellAll)
-  hearers.add(hear)
+export const hearStrayRejections = (listener: Hearer): (() => Promise<void>) => {
+  if (listeners.size === 0) process.on('unhandledRejection', notifyAll)
+  listeners.add(listener)
   return async () => {
     await eventLoopTurn()
-    hearers.delete(hear)
-    if (hearers.size === 0) process.off('unhandledRejection', tellAll)
+    listeners.delete(listener)
+    if (listeners.size === 0) process.off('unhandledRejection', notifyAll)
   }
 }

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { DatabaseFailure } from '@hsmlab/ports'
 
-export type Answer<A> = Promise<E.Either<DatabaseFailure, A>>
+export type AsyncResult<A> = Promise<E.Either<DatabaseFailure, A>>
 
 export const failed = (message: string): E.Either<DatabaseFailure, never> => E.left({ _tag: 'DatabaseFailed', message })

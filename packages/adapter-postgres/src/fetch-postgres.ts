@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import type { HasLogger } from '@hsmlab/ports'
-import { type Answer, failed } from './failed.ts'
+import { type AsyncResult, failed } from './failed.ts'
 import { type Installation, installationsIn } from './find-postgres.ts'
 import { listenAddress } from './listen-address.ts'
 
@@ -34,7 +34,7 @@ const isThere = async (program: string): Promise<boolean> =>
   )
 
 /** The program that fetches PostgreSQL, where there is one. Left: what to do. */
-export const findFetcher = async (major: number): Answer<string> => {
+export const findFetcher = async (major: number): AsyncResult<string> => {
   for (const program of ['micromamba', 'conda']) if (await isThere(program)) return E.right(program)
   if (listenAddress() !== undefined) {
     return failed(
@@ -51,7 +51,7 @@ export const fetchPostgres = async (
   { logger }: HasLogger,
   major: number,
   signal: AbortSignal,
-): Answer<Installation> => {
+): AsyncResult<Installation> => {
   const fetcher = await findFetcher(major)
   if (E.isLeft(fetcher)) return fetcher
   const program = fetcher.right
@@ -63,9 +63,9 @@ export const fetchPostgres = async (
   })
   try {
     mkdirSync(cacheFolder(), { recursive: true })
-    const words = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge']
+    const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge']
     const options = { timeout: FETCH_MILLIS_MAX, maxBuffer: OUTPUT_BYTES_MAX, signal }
-    await promisify(execFile)(program, [...words, `postgresql=${major}`], options)
+    await promisify(execFile)(program, [...args, `postgresql=${major}`], options)
     writeFileSync(join(folder, COMPLETE), '')
   } catch (cause) {
     await rm(folder, { recursive: true, force: true })

@@ -1,7 +1,7 @@
 import { createServer } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import type { DatabaseServer } from '@hsmlab/ports'
-import { type Answer, failed } from './failed.ts'
+import { type AsyncResult, failed } from './failed.ts'
 import { listenAddress } from './listen-address.ts'
 
 type Address = Omit<DatabaseServer, 'version'>
@@ -22,7 +22,7 @@ const isFree = ({ address: host, port }: Address): Promise<boolean> =>
 export const freeAddress = async (
   { number, isFixed }: Readonly<{ number: number; isFixed: boolean }>,
   isTaken: (address: Address) => boolean,
-): Answer<Address> => {
+): AsyncResult<Address> => {
   const last = isFixed ? number : Math.min(PORT_MAX, number + PORTS)
   // Servers that listen on all addresses differ by their ports alone.
   const hosts = listenAddress() === undefined ? ADDRESSES : 1

@@ -3,10 +3,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { DatabaseLogin } from '@hsmlab/ports'
 import { writeAccessRules } from './admin-database.ts'
 import { ADMIN } from './admin.ts'
-import { type Answer, failed } from './failed.ts'
+import { type AsyncResult, failed } from './failed.ts'
 import { isEncrypted, makeFolder } from './copy-files.ts'
 import { masterUserStatements } from './master-user.ts'
-import { complaintOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
+import { errorLineOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
 import { runAsSingleUser } from './single-user.ts'
 import { name, text } from './sql.ts'
 
@@ -29,19 +29,23 @@ const statements = (login: DatabaseLogin, database: string | undefined): Readonl
 ]
 
 /** Makes the files of a server with its master user. */
-export const makeFiles = async (program: Program, login: DatabaseLogin, database: string | undefined): Answer<void> => {
+export const makeFiles = async (
+  program: Program,
+  login: DatabaseLogin,
+  database: string | undefined,
+): AsyncResult<void> => {
   const { folder, dataKey } = program
   await rm(folder, { recursive: true, force: true })
   await makeFolder(folder)
   // XTS has no authentication: without checksums a damaged page would give other rows.
   const options = ['-U', ADMIN, '-E', 'UTF8', '--auth=trust', '--data-checksums']
   const making = runProgram(program, 'initdb', ['-D', DATA_FOLDER, ...options])
-  if ((await making.ended).code !== 0) return failed(`initdb of PostgreSQL failed: ${complaintOf(making)}`)
+  if ((await making.ended).code !== 0) return failed(`initdb of PostgreSQL failed: ${errorLineOf(making)}`)
   if (dataKey !== undefined && !(await isEncrypted(folder))) {
     await rm(folder, { recursive: true, force: true })
     return failed('PostgreSQL did not load the library that encrypts its files.')
   }
   await writeAccessRules(folder, ACCESS)
   const filled = await runAsSingleUser(program, statements(login, database))
-  return E.isRight(filled) ? E.right(undefined) : failed(`PostgreSQL could not make the master user: ${filled.left}`)
+  return E.isRight(filled) ? E.right(undefined) : failed(`PostgreSQL could not create the master user: ${filled.left}`)
 }

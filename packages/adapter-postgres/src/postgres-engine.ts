@@ -7,7 +7,7 @@ import type { DatabaseEngine, DatabaseFiles, HasLogger } from '@hsmlab/ports'
 import { adminPassword } from './admin.ts'
 import { copyFiles, syncFiles } from './copy-files.ts'
 import { encryptionLibrary } from './encryption-library.ts'
-import { type Answer, failed } from './failed.ts'
+import { type AsyncResult, failed } from './failed.ts'
 import { fetchedPostgres, fetchPostgres, findFetcher } from './fetch-postgres.ts'
 import { type Installation, installedPostgres, MAJOR_MIN, majorOf, newestFirst } from './find-postgres.ts'
 import { freeAddress } from './free-address.ts'
@@ -17,7 +17,7 @@ import { runServer } from './run-server.ts'
 import { scramVerifier } from './scram.ts'
 
 /** The disk may fail at every step. */
-const tried = async <A>(run: () => Answer<A>): Answer<A> => {
+const tried = async <A>(run: () => AsyncResult<A>): AsyncResult<A> => {
   try {
     return await run()
   } catch (cause) {
@@ -43,15 +43,15 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
     (await all()).find(({ version }) => wanted === '' || version === wanted || version.startsWith(`${wanted}.`))
   const inTurn = mutex()
   /** One is fetched after the other, because two calls may want the same. */
-  const find = async (major: number): Answer<Installation> => {
-    const run = async (): Answer<Installation> => {
+  const find = async (major: number): AsyncResult<Installation> => {
+    const run = async (): AsyncResult<Installation> => {
       const found = await installed(String(major))
       return found === undefined ? fetchPostgres(env, major, closing.signal) : E.right(found)
     }
     return inTurn(run)
   }
   /** Any minor version reads the files of its major one. */
-  const program = async ({ id, dataKey }: DatabaseFiles, version: string): Answer<Program> => {
+  const program = async ({ id, dataKey }: DatabaseFiles, version: string): AsyncResult<Program> => {
     const library = encryptionLibrary()
     if (E.isLeft(library)) return library
     const installation = await find(majorOf(version))

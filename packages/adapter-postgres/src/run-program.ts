@@ -40,11 +40,11 @@ export type Running = Readonly<{
 export const runProgram = (
   { installation, library, folder, dataKey }: Program,
   name: 'initdb' | 'postgres',
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   input = '',
 ): Running => {
   const descriptors = [openSync(folder, 'r'), openSync(library, 'r')]
-  const child = spawn(join(installation.folder, name), words, {
+  const child = spawn(join(installation.folder, name), args, {
     ...postgresAccount(),
     cwd: '/',
     env: {
@@ -98,7 +98,7 @@ export const runProgram = (
 }
 
 /** What it said last, without what postgres adds before: for a message. */
-export const complaintOf = ({ lines }: Pick<Running, 'lines'>): string => {
-  const said = lines().filter((line) => /FATAL|PANIC|ERROR|error:|hsmlab:|ENOENT|EACCES/.test(line))
-  return (said.at(-1) ?? lines().at(-1) ?? 'it said nothing').replace(/^.*?(FATAL|PANIC|ERROR): +/, '')
+export const errorLineOf = ({ lines }: Pick<Running, 'lines'>): string => {
+  const errors = lines().filter((line) => /FATAL|PANIC|ERROR|error:|hsmlab:|ENOENT|EACCES/.test(line))
+  return (errors.at(-1) ?? lines().at(-1) ?? 'no output').replace(/^.*?(FATAL|PANIC|ERROR): +/, '')
 }

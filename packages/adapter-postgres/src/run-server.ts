@@ -8,11 +8,11 @@ import { adminDatabaseOf } from './admin-database.ts'
 import { asAdmin } from './admin.ts'
 import { backUp } from './back-up.ts'
 import { takeOverFolder } from './copy-files.ts'
-import { type Answer, failed } from './failed.ts'
+import { type AsyncResult, failed } from './failed.ts'
 import { majorOf } from './find-postgres.ts'
 import { listenAddress } from './listen-address.ts'
 import { masterUserStatements } from './master-user.ts'
-import { complaintOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
+import { errorLineOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
 
 const STARTED = 'database system is ready to accept connections'
 /** A server whose product was killed ends within a tenth of a second. */
@@ -67,7 +67,7 @@ export const runServer = async (
   server: DatabaseServer,
   password: string,
   folderOf: (id: string) => string,
-): Answer<RunningDatabase> => {
+): AsyncResult<RunningDatabase> => {
   const { folder } = program
   const notStarted = (why: string) => failed(`PostgreSQL ${server.version} did not start: ${why}`)
   await dropOldLock(folder)
@@ -81,13 +81,13 @@ export const runServer = async (
       if (line.includes(STARTED)) resolve(true)
     })
   })
-  if ((await Promise.race([started, ended])) !== true) return notStarted(complaintOf(running))
+  if ((await Promise.race([started, ended])) !== true) return notStarted(errorLineOf(running))
 
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     running.process.kill(signal)
     await ended
   }
-  const administer = async (run: Parameters<typeof asAdmin<void>>[2]): Answer<void> => {
+  const administer = async (run: Parameters<typeof asAdmin<void>>[2]): AsyncResult<void> => {
     try {
       return E.right(await asAdmin(server, { database: database.right, password }, run))
     } catch (cause) {

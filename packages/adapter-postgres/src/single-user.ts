@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { complaintOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
+import { errorLineOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
 
 const SETTINGS = [
   'exit_on_error=on',
@@ -16,8 +16,8 @@ export const runAsSingleUser = async (
   program: Program,
   statements: ReadonlyArray<string>,
 ): Promise<E.Either<string, string>> => {
-  const words = ['--single', '-D', DATA_FOLDER, ...SETTINGS.flatMap((setting) => ['-c', setting]), 'template0']
-  const running = runProgram(program, 'postgres', words, statements.map((statement) => `${statement}\n`).join(''))
+  const args = ['--single', '-D', DATA_FOLDER, ...SETTINGS.flatMap((setting) => ['-c', setting]), 'template0']
+  const running = runProgram(program, 'postgres', args, statements.map((statement) => `${statement}\n`).join(''))
   const { code } = await running.ended
-  return code === 0 ? E.right(running.lines().join('\n')) : E.left(complaintOf(running))
+  return code === 0 ? E.right(running.lines().join('\n')) : E.left(errorLineOf(running))
 }

@@ -18,8 +18,8 @@ test('files that were written in random ways read as they should, and decrypt ou
   const sources = (await readdir(native)).filter((name) => name.endsWith('.c')).map((name) => join(native, name))
   const program = ownProgram(join(folder, 'random-access'))
   const source = join(native, '../test/native/random-access.c')
-  const words = ['-std=c11', '-Wall', '-Wextra', '-Werror', ...SANITIZERS, '-o', program, source, ...sources, '-ldl']
-  await execute(cc, words)
+  const args = ['-std=c11', '-Wall', '-Wextra', '-Werror', ...SANITIZERS, '-o', program, source, ...sources, '-ldl']
+  await execute(cc, args)
   const key = Uint8Array.from({ length: 64 }, (_none, index) => index)
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const data = join(folder, String(seed))

@@ -66,7 +66,7 @@ export const callOf = (line: string): AwsCall => {
   const ids = names.filter((name) => !isAlias(name))
   const arns = ids.filter((name) => name.startsWith('arn:'))
   const keys = arns.length > 0 ? arns : ids.length > 0 ? ids : [alias ?? []].flat()
-  const words = [
+  const args = [
     service,
     eventName,
     caller,
@@ -77,7 +77,7 @@ export const callOf = (line: string): AwsCall => {
   ]
   return {
     id: eventID,
-    text: words.join(' ').toLowerCase(),
+    text: args.join(' ').toLowerCase(),
     regionMicros: Date.parse(eventTime) * 1000,
     service,
     caller,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import { type AwsCall, callOf } from './aws-call.ts'
-import { keepLooking } from './keep-looking.ts'
+import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 
 /** Calls without a gap, the newest first. `before`: where the next older page begins, if there is one. */
@@ -45,17 +45,17 @@ export const awsCalls = signal(NOT_READ)
 /** Why they cannot be read. */
 export const awsCallsProblem = signal<string | undefined>(undefined)
 
-const LOOK_MILLIS = 1000
+const POLL_MILLIS = 1000
 const BETWEEN_PAGES_MILLIS = 20
 
 /** Looks for new calls while somebody looks at the list, and for older ones while its end can be seen. The result ends that. */
 export const watchAwsCalls = (call: Call, isAtEnd: () => boolean): (() => void) =>
-  keepLooking(async (isWatched) => {
+  keepPolling(async (isWatched) => {
     const newer = await withNewer(call, awsCalls.peek())
     const read = E.isRight(newer) && isAtEnd() ? await withOlder(call, newer.right) : newer
     if (!isWatched()) return 0
     awsCallsProblem.value = E.isLeft(read) ? read.left : undefined
     const isMore = E.isRight(read) && read.right.before !== awsCalls.peek().before
     if (E.isRight(read)) awsCalls.value = read.right
-    return isMore ? BETWEEN_PAGES_MILLIS : LOOK_MILLIS
+    return isMore ? BETWEEN_PAGES_MILLIS : POLL_MILLIS
   })

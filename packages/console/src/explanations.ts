@@ -17,9 +17,9 @@ const EXPLANATIONS = {
     DELETED: 'The cluster is gone. Its backups stay.',
   },
   hsm: {
-    ACTIVE: 'It answers, and takes its part of the calls.',
+    ACTIVE: 'It answers, and takes its share of the calls.',
     CREATE_IN_PROGRESS: 'It gets users and keys from a backup of another HSM.',
-    DEGRADED: `It does not answer, cannot write, or could not be made. ${STATUS} says which.`,
+    DEGRADED: `It does not answer, cannot write, or could not be created. ${STATUS} says which.`,
     DELETE_IN_PROGRESS: 'It is being removed from the cluster.',
     down: 'It does not answer. Its log stays, and programs use the other HSMs. AWS reports it as DEGRADED.',
   },

@@ -1,11 +1,11 @@
 import { computed } from '@preact/signals'
-import { shownHistory } from './history/past.ts'
-import type { Holder } from './parts/holders.tsx'
+import { historyView } from './history/past.ts'
+import type { Holder } from './components/holders.tsx'
 
 /** The HSMs that take part in a cluster at the moment that is shown, in the order of their zones. */
 export const holders = computed<ReadonlyArray<Holder>>(() => {
-  const read = new Set(shownHistory.value?.hsms.map(({ hsmId }) => hsmId))
-  return (shownHistory.value?.clusters ?? []).flatMap(({ clusterId, hsms }) =>
+  const read = new Set(historyView.value?.hsms.map(({ hsmId }) => hsmId))
+  return (historyView.value?.clusters ?? []).flatMap(({ clusterId, hsms }) =>
     hsms
       .filter(({ hsmId, state }) => read.has(hsmId) || state === 'ACTIVE' || state === 'DEGRADED')
       .map(({ hsmId, availabilityZone }) => ({ hsmId, clusterId, availabilityZone, isUnread: !read.has(hsmId) }))

@@ -2,11 +2,11 @@ import { computed, signal } from '@preact/signals'
 import { EXERCISES } from '@hsmlab/learn/exercises'
 import { type Action, inOrder, type Progress, progressOf } from '@hsmlab/learn'
 import type { Ask } from './history/ask.ts'
-import { keepLooking } from './keep-looking.ts'
+import { keepPolling } from './keep-polling.ts'
 import { faults } from './live.ts'
 import { moment } from './time.ts'
 
-const LOOK_MILLIS = 300
+const POLL_MILLIS = 300
 
 /** Everything that exercises know of, in the order of time. */
 const actions = signal<ReadonlyArray<Action>>([])
@@ -20,19 +20,19 @@ const isSame = (one: ReadonlyArray<Action>, other: ReadonlyArray<Action>): boole
 
 /** Looks what was done while somebody looks at the exercises. The result ends that. */
 export const watchActions = (ask: Ask): (() => void) =>
-  keepLooking(async () => {
+  keepPolling(async () => {
     fromLogs = (await ask({ kind: 'actions' })) ?? fromLogs
     const all = inOrder(fromLogs, faults.value)
     if (!isSame(all, actions.value)) actions.value = all
-    return LOOK_MILLIS
+    return POLL_MILLIS
   })
 
 /** Everything that was done up to the moment that is shown. */
-export const shownActions = computed<ReadonlyArray<Action>>(() => {
+export const actionsInView = computed<ReadonlyArray<Action>>(() => {
   const until = moment.value ?? Infinity
   return actions.value.filter(({ atMicros }) => atMicros <= until)
 })
 
 export const progress = computed<ReadonlyArray<Progress>>(() =>
-  EXERCISES.map((exercise) => progressOf(exercise, shownActions.value)),
+  EXERCISES.map((exercise) => progressOf(exercise, actionsInView.value)),
 )

@@ -56,13 +56,13 @@ export const followFaults = (call: Call): void => {
     const answer = await call('chaosList', {})
     if (E.isRight(answer)) faults.value = [...answer.right.ended, ...answer.right.active]
   })
-  const told = computed(() => {
+  const result = computed(() => {
     if (status.value === undefined || connection.value !== 'live') return undefined
     const { startedAtMicros, lastEndedFault, faults: running } = status.value
     return [startedAtMicros, lastEndedFault, ...running.map(({ id, untilMicros }) => `${id} ${untilMicros}`)].join()
   })
   effect(() => {
-    if (told.value !== undefined) list()
+    if (result.value !== undefined) list()
   })
 }
 

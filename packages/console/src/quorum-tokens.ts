@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { HeldToken } from '@hsmlab/protocol/local'
-import { keepLooking } from './keep-looking.ts'
+import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 
 /** A token with the HSMs on which it is valid. */
@@ -10,9 +10,9 @@ export type SpreadToken = HeldToken & Readonly<{ hsmIds: ReadonlyArray<string> }
 /** The quorum tokens that are valid now. */
 export const quorumTokens = signal<ReadonlyArray<SpreadToken>>([])
 
-const LOOK_MILLIS = 1000
+const POLL_MILLIS = 1000
 
-const look = async (call: Call): Promise<void> => {
+const poll = async (call: Call): Promise<void> => {
   const answer = await call('quorumTokens', {})
   if (E.isLeft(answer)) return
   const found = new Map<string, SpreadToken>()
@@ -28,7 +28,7 @@ const look = async (call: Call): Promise<void> => {
 
 /** Looks for tokens while somebody looks at them. The result ends that. */
 export const watchQuorumTokens = (call: Call): (() => void) =>
-  keepLooking(async () => {
-    await look(call)
-    return LOOK_MILLIS
+  keepPolling(async () => {
+    await poll(call)
+    return POLL_MILLIS
   })

@@ -1,21 +1,21 @@
 import { computed } from '@preact/signals'
 import { momentAtMachineTime, momentAtRegionTime } from '@hsmlab/inspect/replay'
-import { replayAt, type ShownCommand } from './commands.ts'
-import { shownHistory } from './history/past.ts'
+import { replayAt, type CommandView } from './commands.ts'
+import { historyView } from './history/past.ts'
 import { dateAndClock } from './time-text.ts'
-import { isLive, shownMicros } from './time.ts'
+import { isLive, viewedMicros } from './time.ts'
 
 /** The page has the machine's time. AWS's services have the Region's, which `hsmlab clock forward` moves ahead. */
 
-const moves = computed(() => shownHistory.value?.timeMoves ?? [])
+const moves = computed(() => historyView.value?.timeMoves ?? [])
 
-export const shownRegionMicros = computed(() => atRegionTime(shownMicros.value))
+export const viewedRegionMicros = computed(() => atRegionTime(viewedMicros.value))
 
 export const atRegionTime = (machineMicros: number): number =>
   momentAtMachineTime(moves.value, machineMicros).regionMicros
 
 /** `undefined`: the present is shown. */
-export const pastRegionMicros = computed(() => (isLive.value ? undefined : shownRegionMicros.value))
+export const pastRegionMicros = computed(() => (isLive.value ? undefined : viewedRegionMicros.value))
 
 export const atMachineTime = (regionMicros: number): number =>
   momentAtRegionTime(moves.value, regionMicros).machineMicros
@@ -24,5 +24,5 @@ export const atMachineTime = (regionMicros: number): number =>
 export const timeOf = (regionMicros: number): string => dateAndClock(atMachineTime(regionMicros))
 
 /** `now` in the present. In the past, the command that replays the moment. */
-export const commandOfMoment = (now: ShownCommand): ShownCommand =>
-  isLive.value ? now : replayAt(shownRegionMicros.value)
+export const commandOfMoment = (now: CommandView): CommandView =>
+  isLive.value ? now : replayAt(viewedRegionMicros.value)

@@ -10,15 +10,15 @@ export const readClock = (): number => clockMicros()
 
 /** The cluster's time, once a second: for what gets older while nothing happens. */
 export const now = signal(readClock())
-const look = (): void => {
+const tick = (): void => {
   now.value = readClock()
 }
-setInterval(look, 1000)
+setInterval(tick, 1000)
 
 /** For a cluster whose time is not that of this machine. */
 export const setClock = (micros: () => number): void => {
   clockMicros = micros
-  look()
+  tick()
 }
 
-export const shownMicros = computed(() => moment.value ?? now.value)
+export const viewedMicros = computed(() => moment.value ?? now.value)

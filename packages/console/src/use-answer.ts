@@ -12,7 +12,7 @@ export type Answered<A> = Readonly<{
   askAgain: () => void
 }>
 
-type Last<A> = Readonly<{ question: string; round: number; told: E.Either<LocalError, A> }>
+type Last<A> = Readonly<{ question: string; round: number; result: E.Either<LocalError, A> }>
 
 /** A dragged handle of the time bar must not ask for each of its moments. */
 const SETTLE_MILLIS = 200
@@ -37,8 +37,8 @@ export const useAnswer = <A>(
     const stale = new AbortController()
     const read = inTurns(async () => {
       if (stale.signal.aborted) return
-      const told = await newest.current(stale.signal)
-      if (!stale.signal.aborted) setLast({ question, round, told })
+      const result = await newest.current(stale.signal)
+      if (!stale.signal.aborted) setLast({ question, round, result })
     })
     const begin = (): void => {
       refresh.current = read
@@ -52,11 +52,11 @@ export const useAnswer = <A>(
     }
   }, [question, round, isConnected])
   useEffect(() => refresh.current?.(), [version])
-  const told = last?.question === question ? last.told : undefined
+  const result = last?.question === question ? last.result : undefined
   return {
-    answer: told !== undefined && E.isRight(told) ? told.right : undefined,
-    problem: told !== undefined && E.isLeft(told) ? told.left.message : undefined,
-    isReading: told === undefined || last?.round !== round,
+    answer: result !== undefined && E.isRight(result) ? result.right : undefined,
+    problem: result !== undefined && E.isLeft(result) ? result.left.message : undefined,
+    isReading: result === undefined || last?.round !== round,
     askAgain: () => setRound(round + 1),
   }
 }

@@ -44,7 +44,7 @@ export const mechanismTypes = (): ReadonlyArray<number> => MECHANISMS.map(({ typ
 export const mechanismInfo = (type: number): MechanismInfo | undefined => {
   const facts = mechanismFacts(type)
   if (facts === undefined) return undefined
-  const { sizes, functions } = { ...facts, ...facts.told }
+  const { sizes, functions } = { ...facts, ...facts.advertised }
   const place = facts.place === 'hsm' ? CKF.CKF_HW : 0
   const curves = facts.keyTypes.includes('CKK_EC') ? EC_FLAGS : 0
   const flags = functions.reduce((sum, each) => sum | FLAG_OF[each], place | curves)
@@ -54,12 +54,12 @@ export const mechanismInfo = (type: number): MechanismInfo | undefined => {
 /** The cure for what a cluster in FIPS mode refuses. */
 export const NON_FIPS_HINT = 'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS, with a new data folder.'
 
-const ED25519_CURE = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
+const ED25519_HINT = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
 
 /** What CloudHSM has in place of a mechanism that programs often ask for. */
 const INSTEAD: Readonly<Record<number, string>> = {
-  [CKM.CKM_EDDSA]: ED25519_CURE,
-  [CKM.CKM_EC_EDWARDS_KEY_PAIR_GEN]: ED25519_CURE,
+  [CKM.CKM_EDDSA]: ED25519_HINT,
+  [CKM.CKM_EC_EDWARDS_KEY_PAIR_GEN]: ED25519_HINT,
   [CKM.CKM_AES_KEY_WRAP]:
     'Allow it with: configure-pkcs11 --aes-key-wrap-mapping. Or use CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD.',
   [CKM.CKM_AES_KEY_WRAP_PAD]:

@@ -62,7 +62,7 @@ export type MechanismFacts = Readonly<{
   /** `client`: CloudHSM's library computes it in software. */
   place: 'hsm' | 'client'
   /** What C_GetMechanismInfo of client SDK 5.18 says where it is not what holds. */
-  told: Partial<Readonly<{ sizes: KeySizes; functions: ReadonlyArray<MechanismFunction> }>>
+  advertised: Partial<Readonly<{ sizes: KeySizes; functions: ReadonlyArray<MechanismFunction> }>>
 }>
 
 const NO_KEY: KeySizes = { min: 0, max: 0, step: 1, unit: 'bits' }
@@ -92,7 +92,7 @@ const row = (name: CkmName, facts: Row): MechanismFacts => ({
   parts: 'multi',
   limitBytes: undefined,
   place: 'hsm',
-  told: {},
+  advertised: {},
   ...facts,
 })
 
@@ -110,7 +110,12 @@ const gcm = {
 } as const
 const aesWrap = { ...aes, functions: WRAPPING, parameter: 'iv', parameterOptional: true, parts: 'single' } as const
 /** PKCS#11's own key wraps are listed, and refused: what they would mean depends on a setting of AWS's client. */
-const REFUSED_WRAP = { ...aesWrap, algorithm: 'aes-wrap-no-pad', functions: [], told: { functions: WRAPPING } } as const
+const REFUSED_WRAP = {
+  ...aesWrap,
+  algorithm: 'aes-wrap-no-pad',
+  functions: [],
+  advertised: { functions: WRAPPING },
+} as const
 /** *Deprecation notifications*: since 2024, clusters in FIPS mode decrypt with 3DES and do nothing else. */
 const des3 = { keyTypes: ['CKK_DES3'], sizes: DES3, functions: ENCRYPTING, refusedInFips: ['encrypt'] } as const
 /** In FIPS mode CloudHSM's pages contradict each other (known issues: no; release notes: from September 2026). */
@@ -187,7 +192,7 @@ const hashed = (hash: HashName): ReadonlyArray<MechanismFacts> => {
       functions: SIGNING,
       hash,
       limitBytes: hmacLimitBytes,
-      told: { functions: ['sign'], sizes: { ...GENERIC, max: hash === 'SHA-1' ? 64 : GENERIC.max } },
+      advertised: { functions: ['sign'], sizes: { ...GENERIC, max: hash === 'SHA-1' ? 64 : GENERIC.max } },
     }),
     row(digest, { algorithm: 'digest', keyTypes: [], sizes: NO_KEY, functions: ['digest'], hash, place: 'client' }),
   ]
@@ -200,7 +205,7 @@ const hashed = (hash: HashName): ReadonlyArray<MechanismFacts> => {
 export const MECHANISMS: ReadonlyArray<MechanismFacts> = [
   row('CKM_RSA_PKCS_KEY_PAIR_GEN', { ...rsa, ...pairGeneration }),
   row('CKM_RSA_X9_31_KEY_PAIR_GEN', { ...rsa, ...pairGeneration }),
-  row('CKM_EC_KEY_PAIR_GEN', { ...ecdsa, ...pairGeneration, told: { sizes: { ...EC, min: 256 } } }),
+  row('CKM_EC_KEY_PAIR_GEN', { ...ecdsa, ...pairGeneration, advertised: { sizes: { ...EC, min: 256 } } }),
   row('CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN', { ...mlDsa, ...pairGeneration, refusedInFips: ['generate-pair'] }),
   row('CKM_AES_KEY_GEN', { ...aes, ...generation }),
   row('CKM_DES3_KEY_GEN', {
@@ -258,7 +263,7 @@ export const MECHANISMS: ReadonlyArray<MechanismFacts> = [
     ...aes,
     algorithm: 'aes-cmac',
     functions: SIGNING,
-    told: { functions: [...SIGNING, 'derive'] },
+    advertised: { functions: [...SIGNING, 'derive'] },
   }),
   row('CKM_AES_KEY_WRAP', REFUSED_WRAP),
   row('CKM_AES_KEY_WRAP_PAD', REFUSED_WRAP),

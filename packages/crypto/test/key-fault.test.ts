@@ -15,7 +15,7 @@ const p256 = spki(generateKeyPairSync('ec', { namedCurve: 'P-256' }).publicKey)
 const x25519 = generateKeyPairSync('x25519')
 const moved = Uint8Array.from(p256, (byte, i) => (i === p256.length - 1 ? byte ^ 1 : byte))
 
-for (const [what, { keyClass, keyType }, bytes, told] of [
+for (const [what, { keyClass, keyType }, bytes, advertised] of [
   [
     'a small RSA key',
     form('CKO_PUBLIC_KEY', 'CKK_RSA'),
@@ -40,6 +40,6 @@ for (const [what, { keyClass, keyType }, bytes, told] of [
   ['a short 3DES key', form('CKO_SECRET_KEY', 'CKK_DES3'), new Uint8Array(16), /24 bytes, and this value has 16/],
 ] as const) {
   test(`the fault of ${what} is named`, (t) => {
-    t.regex(keyFault({ keyClass, keyType }, bytes), told)
+    t.regex(keyFault({ keyClass, keyType }, bytes), advertised)
   })
 }

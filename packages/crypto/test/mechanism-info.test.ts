@@ -77,9 +77,11 @@ for (const row of MEASURED.trim().split('\n')) {
   test(`${name} is listed, and told as CloudHSM's library tells it`, (t) => {
     const type = CKM[name as CkmName]
     const info = mechanismInfo(type)
-    const told = Object.keys(FLAGS).filter((each) => ((info?.flags ?? 0) & FLAGS[each as keyof typeof FLAGS]) !== 0)
+    const advertised = Object.keys(FLAGS).filter(
+      (each) => ((info?.flags ?? 0) & FLAGS[each as keyof typeof FLAGS]) !== 0,
+    )
     t.true(mechanismTypes().includes(type))
     t.deepEqual([info?.minKeySize, info?.maxKeySize], [Number(min), Number(max)])
-    t.deepEqual(told.toSorted(), functions.toSorted())
+    t.deepEqual(advertised.toSorted(), functions.toSorted())
   })
 }

@@ -102,7 +102,11 @@ export const logProblem = (
 ): Readonly<{ log: string; kind: LogTrouble['kind'] | 'disk-full'; message: string }> => {
   switch (kind) {
     case 'damaged':
-      return { log, kind, message: `${title} is stopped. ${why} To keep what is sound: hsmlab repair ${log} --stop` }
+      return {
+        log,
+        kind,
+        message: `${title} is stopped. ${why} To keep the intact records: hsmlab repair ${log} --stop`,
+      }
     case 'history-damaged':
       return { log, kind, message: `${title} runs, but its history is not whole. ${why} See: hsmlab repair --help` }
     case 'not-writable':

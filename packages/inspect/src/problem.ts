@@ -2,7 +2,7 @@ import type { Either } from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
 
 /** Why the history cannot be read. `code` is for programs, `message` for people. */
-export type Answer<A> = Promise<Either<Problem, A>>
+export type AsyncResult<A> = Promise<Either<Problem, A>>
 
 /** Whether a log cannot be read because it is damaged. Other problems may pass: a disk that is full, a service that is starting. */
 export const isDamage = ({ code }: Problem): boolean =>

@@ -163,20 +163,20 @@ export const hsmAction = (log: LogName, { at, event }: HsmFact): Action | undefi
 
 /** What one record of a log tells of exercises. The time is that of the log's own clock. */
 export const actionsIn = (log: LogName, payload: Uint8Array): ReadonlyArray<Action> => {
-  const told = ({ at, cause }: Fact<unknown>, done: What | undefined): ReadonlyArray<Action> =>
+  const actionsOf = ({ at, cause }: Fact<unknown>, done: What | undefined): ReadonlyArray<Action> =>
     [askedIn(cause), done].flatMap((what) => (what === undefined ? [] : [{ atMicros: at, log, what }]))
   switch (log) {
     case 'controller': {
       const fact = decodeControlFact(payload)
-      return E.isRight(fact) ? told(fact.right, onController(fact.right.event)) : []
+      return E.isRight(fact) ? actionsOf(fact.right, onController(fact.right.event)) : []
     }
     case 'kms': {
       const fact = KMS.facts.decode(payload)
-      return E.isRight(fact) ? [...told(fact.right, onKms(fact.right)), ...usesIn(fact.right)] : []
+      return E.isRight(fact) ? [...actionsOf(fact.right, onKms(fact.right)), ...usesIn(fact.right)] : []
     }
     case 's3': {
       const fact = S3.facts.decode(payload)
-      return E.isRight(fact) ? told(fact.right, onS3(fact.right)) : []
+      return E.isRight(fact) ? actionsOf(fact.right, onS3(fact.right)) : []
     }
     default: {
       if (!HsmIdCodec.is(log)) return []

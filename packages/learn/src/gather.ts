@@ -47,12 +47,13 @@ export const actionReader = (call: LocalClient<ControlMethods>['call']): ActionR
     const { length, actions } = read.get(source.log) ?? { length: 0, actions: [] }
     const fresh: Action[] = []
     let end = length
-    await source.read(undefined, (position, payload) => {
+    // After a failure, the next poll resumes at `end`.
+    void (await source.read(undefined, (position, payload) => {
       if (position < length) return true
       end = position + 1
       fresh.push(...actionsIn(source.log, payload))
       return true
-    })
+    }))
     if (end === length) return
     const moves = fresh.length > 0 && hasRegionTime(source.log) ? await timeMovesIn(logs) : undefined
     const timed = moves === undefined ? fresh : fresh.map((action) => atMachineTime(moves, action))

@@ -47,14 +47,16 @@ export const signatureReader = (call: Call): (() => Promise<ReadonlyArray<Action
     // A log that is shorter than before is another one.
     const first = Math.max(known < length ? known : 0, length - RECORDS_MAX)
     // Reading writes the open counts. They are read along, or each look would cause the next.
-    await call('streamLog', { log, from: first, to: length + RECORDS_MAX }, ({ from, records }) => {
+    // After a failure, the next poll resumes at the last record received.
+    void (await call('streamLog', { log, from: first, to: length + RECORDS_MAX }, ({ from, records }) => {
       for (const record of records) see(record)
       lengths.set(log, from + records.length)
-    })
+    }))
   }
 
   return async () => {
     const offered = await call('logs', {})
+    // After a failed call, the previous result stays until the next poll.
     for (const { log, length } of E.isRight(offered) ? offered.right.logs : []) {
       if (isUsesLog(log)) await readOn(log, length)
     }

@@ -3,7 +3,7 @@ import type { Either } from 'fp-ts/lib/Either.js'
 
 /** `message` names the cause, and the cure where there is one. The owner of the database reads it. */
 export type DatabaseFailure = Tagged<'DatabaseFailed', { message: string }>
-type Answer<A> = Promise<Either<DatabaseFailure, A>>
+type AsyncResult<A> = Promise<Either<DatabaseFailure, A>>
 
 /** The files of one database server. */
 export type DatabaseFiles = Readonly<{
@@ -27,9 +27,9 @@ export type DatabaseServer = Readonly<{
 /** A server that takes connections. */
 export interface RunningDatabase {
   /** Gives the master user another password, and its rights back. */
-  readonly setPassword: (login: DatabaseLogin) => Answer<void>
+  readonly setPassword: (login: DatabaseLogin) => AsyncResult<void>
   /** Copies its files while it runs. All that was committed before is in the copy. Answers when it is on the disk. */
-  readonly copyTo: (id: string) => Answer<void>
+  readonly copyTo: (id: string) => AsyncResult<void>
   /** Ends connections and writes everything to the disk. */
   readonly stop: () => Promise<void>
   /** Ends it at once, as if its disk were gone. The next start recovers all that was committed. */
@@ -44,7 +44,7 @@ export interface DatabaseEngine {
    * The newest version that is installed and begins as `wanted` does. Where none is, and one can be fetched: its major version,
    * which `make` fetches.
    */
-  readonly findVersion: (wanted: string | undefined) => Answer<string>
+  readonly findVersion: (wanted: string | undefined) => AsyncResult<string>
   /** Versions that are installed. */
   readonly versions: () => Promise<ReadonlyArray<string>>
   /**
@@ -54,18 +54,18 @@ export interface DatabaseEngine {
   readonly freeAddress: (
     port: Readonly<{ number: number; isFixed: boolean }>,
     isTaken: (address: Omit<DatabaseServer, 'version'>) => boolean,
-  ) => Answer<Omit<DatabaseServer, 'version'>>
+  ) => AsyncResult<Omit<DatabaseServer, 'version'>>
   /** What a server keeps of a password. The password cannot be read from it. */
   readonly verifierOf: (password: string) => string
   /** Makes the files of a new server, and answers its version. `database`: one to be made for the master user. */
   readonly make: (
     files: DatabaseFiles,
     made: Readonly<{ version: string; login: DatabaseLogin; database: string | undefined }>,
-  ) => Answer<string>
+  ) => AsyncResult<string>
   /** Answers when it takes connections. */
-  readonly start: (files: DatabaseFiles, server: DatabaseServer) => Answer<RunningDatabase>
+  readonly start: (files: DatabaseFiles, server: DatabaseServer) => AsyncResult<RunningDatabase>
   /** Copies the files of a server that does not run. They are encrypted anew where the keys differ. Answers when they are on the disk. */
-  readonly copy: (from: DatabaseFiles, to: DatabaseFiles) => Answer<void>
+  readonly copy: (from: DatabaseFiles, to: DatabaseFiles) => AsyncResult<void>
   readonly remove: (id: string) => Promise<void>
   /** Removes the files of all servers but those for which `isNamed` answers true. Answers how many there were. */
   readonly removeUnnamed: (isNamed: (id: string) => boolean) => Promise<number>

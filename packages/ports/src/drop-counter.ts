@@ -11,12 +11,12 @@ export interface DropCounter {
 /** The log hears of the first, the second, the fourth, the eighth …: no stranger can fill it. */
 export const dropCounter = (logger: Logger, what: string, facts: Facts): DropCounter => {
   let count = 0
-  let told = 0
+  let reported = 0
   return {
     add: (more) => {
       count += 1
-      if (count < 2 * told) return
-      told = count
+      if (count < 2 * reported) return
+      reported = count
       logger.log('warn', what, { ...facts, ...more, dropped: count })
     },
     count: () => count,

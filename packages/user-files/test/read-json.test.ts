@@ -16,7 +16,7 @@ test('JSON is read with the line of every member', (t) => {
   t.deepEqual([[], ['a'], ['a', '0'], ['a', '1', 'b'], ['a', '1', 'none']].map(lineAt), [1, 2, 3, 4, 4])
 })
 
-for (const [source, told] of [
+for (const [source, found] of [
   ['// exported\n{}', '1: JSON does not allow comments'],
   ['{\n  "a": 1 /* one */\n}', '2: JSON does not allow comments'],
   ['{\n  "a": 1,\n}', '2: JSON does not allow a trailing comma'],
@@ -34,7 +34,7 @@ for (const [source, told] of [
   ['['.repeat(200_000), '1: it is nested too deep'],
 ] as const) {
   test(`what is wrong is told with its line: ${JSON.stringify(source.slice(0, 40))}`, (t) => {
-    t.is(problem(source), told)
+    t.is(problem(source), found)
   })
 }
 
@@ -67,7 +67,7 @@ testProp(
   'what JSON.parse takes is read, but for members that stand there twice; all else is refused',
   [broken],
   (t, text) => {
-    const told = problem(text)
-    t.is(told === 'read' || told.includes('is a duplicate'), isJson(text), told)
+    const found = problem(text)
+    t.is(found === 'read' || found.includes('is a duplicate'), isJson(text), found)
   },
 )

@@ -87,14 +87,14 @@ const MUST_BE = [
   'allow_direct',
 ] as const
 
-const shown = (value: unknown): string => JSON.stringify(value ?? false)
+const jsonText = (value: unknown): string => JSON.stringify(value ?? false)
 
 const checkConfig = (wanted: FeedConfig, { config: found }: StreamInfo): E.Either<NatsStartFailure, void> => {
   const config = streamConfig(wanted)
-  const misfit = MUST_BE.find((setting) => shown(found[setting]) !== shown(config[setting]))
+  const misfit = MUST_BE.find((setting) => jsonText(found[setting]) !== jsonText(config[setting]))
   const setting = misfit ?? (found.subjects.includes(`${wanted.prefix}.>`) ? undefined : 'subjects')
   if (setting === undefined) return E.right(undefined)
-  const values = { found: shown(found[setting]), wanted: shown(config[setting]) }
+  const values = { found: jsonText(found[setting]), wanted: jsonText(config[setting]) }
   return E.left({ _tag: 'FeedMisconfigured', stream: wanted.stream, setting, ...values })
 }
 

@@ -63,7 +63,7 @@ export const openFeed = async (
     // A server that has restarted may have another configuration, and has another id.
     ready: () =>
       readyAt === serverOf(connection).id ? Promise.resolve(E.right(undefined)) : makeReady(RUNNING_WITHIN_MILLIS),
-    doubt: () => {
+    invalidate: () => {
       readyAt = ''
     },
   }
@@ -80,7 +80,7 @@ export const openFeed = async (
     follow: (log, from, receive) => followRuns({ ...shared, logger }, `${config.prefix}.${log}`, from, receive),
     loseFeed: async () => {
       await manager.streams.delete(config.stream)
-      publishing.doubt()
+      publishing.invalidate()
       const made = await makeReady(START_WITHIN_MILLIS)
       if (E.isLeft(made)) throw new Error(made.left._tag)
     },

@@ -24,7 +24,7 @@ export type Publishing = Readonly<{
   /** Makes the stream again where it has been removed, and proves a server that is new to us. */
   ready: () => Promise<E.Either<NatsStartFailure, void>>
   /** Says that the stream may be gone. */
-  doubt: () => void
+  invalidate: () => void
 }>
 
 type Kept = E.Either<FeedFailure, void>
@@ -97,7 +97,7 @@ export const runPublisher = (publishing: Publishing, subject: string): RunPublis
         if (isNoRoom(cause)) return E.left({ _tag: 'FeedFull', cause })
         failure = unavailable(cause)
         if (errorCodeOf(cause) !== undefined && !isPassing(cause)) return failure
-        publishing.doubt()
+        publishing.invalidate()
         await (isAmbiguous(cause) ? connection.untilUp(RECONNECTED_WITHIN_MILLIS) : delay(RETRY_MILLIS * attempt))
         if (await isInStream(entry).catch(() => false)) return kept
       }

@@ -23,7 +23,7 @@ export const reachOf = async (publishing: Publishing, subject: string): Promise<
     const code = errorCodeOf(cause)
     if (code === MESSAGE_NOT_FOUND) return E.right(0)
     if (code !== STREAM_NOT_FOUND) return unavailable(cause)
-    publishing.doubt()
+    publishing.invalidate()
     const ready = await publishing.ready()
     return E.isLeft(ready) ? unavailable(ready.left) : E.right(0)
   }

@@ -60,17 +60,17 @@ ${configuration}
 
 /** Resolves when the server says that it is ready; rejects with its last words when it ends first. */
 const untilReady = async (child: ChildProcess): Promise<void> => {
-  const said: string[] = []
+  const output: string[] = []
   const timer = setTimeout(() => child.kill('SIGKILL'), READY_WITHIN_MILLIS)
   if (child.stderr === null) throw new Error('nats-server was started without stderr')
   for await (const line of createInterface(child.stderr)) {
-    said.push(line)
+    output.push(line)
     if (!READY.test(line)) continue
     clearTimeout(timer)
     child.stderr.resume()
     return
   }
-  throw new Error(`nats-server did not start: ${said.slice(-5).join('\n')}`)
+  throw new Error(`nats-server did not start: ${output.slice(-5).join('\n')}`)
 }
 
 const end = async (child: ChildProcess): Promise<void> => {

@@ -26,13 +26,13 @@ export const postSigned = async (
     const parsed: unknown = await answer.json()
     if (answer.ok) return E.right(parsed)
     const error = ErrorBody.decode(parsed)
-    const words = E.isRight(error) ? [error.right.__type, error.right.Message] : []
+    const details = E.isRight(error) ? [error.right.__type, error.right.Message] : []
     return E.left(
-      [`${endpoint.url} answered ${answer.status}`, ...words].filter((word) => word !== undefined).join(': '),
+      [`${endpoint.url} answered ${answer.status}`, ...details].filter((word) => word !== undefined).join(': '),
     )
   } catch {
     return E.left(
-      `The AWS endpoint ${endpoint.url} does not answer. Start the product (hsmlab up), or name it with --endpoint`,
+      `The AWS endpoint ${endpoint.url} does not answer. Start hsmlab with hsmlab up, or set another endpoint with --endpoint`,
     )
   }
 }

@@ -20,9 +20,9 @@ const isoDate = (date: string): string =>
  */
 export const awsRequestSigner: RequestSigner = async (request) => {
   const { method, path, query = '', headers, body, date, region, service, accessKeyId, secretAccessKey } = request
-  const told = headers['x-amz-content-sha256']
-  const isUnsigned = told === 'UNSIGNED-PAYLOAD' && body.length === 0
-  if (told !== undefined && !isUnsigned && told !== createHash('sha256').update(body).digest('hex')) return ''
+  const declared = headers['x-amz-content-sha256']
+  const isUnsigned = declared === 'UNSIGNED-PAYLOAD' && body.length === 0
+  if (declared !== undefined && !isUnsigned && declared !== createHash('sha256').update(body).digest('hex')) return ''
   const credentials = { accessKeyId, secretAccessKey }
   const signer = new SignatureV4({ service, region, credentials, sha256: Sha256, applyChecksum: false })
   const signed = await signer.sign(

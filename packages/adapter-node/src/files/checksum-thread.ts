@@ -64,7 +64,7 @@ export const checksumThread = (): ChecksumThread => {
     for (const stream of streams.values()) {
       stream.hasFailed = true
       stream.resume?.()
-      stream.fail?.(new Error('the thread that computes checksums has ended'))
+      stream.fail?.(new Error('the thread that computes checksums has exited'))
     }
     streams.clear()
   }
@@ -92,16 +92,16 @@ export const checksumThread = (): ChecksumThread => {
       }
       streams.set(name, stream)
       to.ref()
-      const tell = (task: ChecksumTask, moved: ReadonlyArray<ArrayBuffer> = []): void =>
+      const post = (task: ChecksumTask, moved: ReadonlyArray<ArrayBuffer> = []): void =>
         to.postMessage(task, [...moved])
-      tell({ type: 'start', stream: name, kinds })
+      post({ type: 'start', stream: name, kinds })
 
       const room = (): Uint8Array<ArrayBuffer> => new Uint8Array(spare.pop() ?? new ArrayBuffer(BATCH_BYTES))
       let batch = room()
       let size = 0
       const flush = (): void => {
         if (size === 0) return
-        tell({ type: 'update', stream: name, memory: batch.buffer, size }, [batch.buffer])
+        post({ type: 'update', stream: name, memory: batch.buffer, size }, [batch.buffer])
         stream.waiting += 1
         ;[batch, size] = [room(), 0]
       }
@@ -121,13 +121,13 @@ export const checksumThread = (): ChecksumThread => {
         },
         digests: () =>
           new Promise((resolve, reject) => {
-            if (stream.hasFailed) return reject(new Error('the thread that computes checksums has ended'))
+            if (stream.hasFailed) return reject(new Error('the thread that computes checksums has exited'))
             ;[stream.finish, stream.fail] = [resolve, reject]
             flush()
-            tell({ type: 'digest', stream: name })
+            post({ type: 'digest', stream: name })
           }),
         drop: () => {
-          if (!stream.hasFailed) tell({ type: 'drop', stream: name })
+          if (!stream.hasFailed) post({ type: 'drop', stream: name })
           end(name)
         },
       }

@@ -85,8 +85,9 @@ export const dialLink = (
     })
     socket.once('secureConnect', () => {
       clearTimeout(late)
-      const shown = socket.getPeerX509Certificate()
-      if (shown === undefined || fingerprintOf(shown.raw) !== fingerprint) return fail({ _tag: 'OtherOperator' })
+      const presented = socket.getPeerX509Certificate()
+      if (presented === undefined || fingerprintOf(presented.raw) !== fingerprint)
+        return fail({ _tag: 'OtherOperator' })
       socket.setNoDelay(true)
       resolve(E.right(serveOver(socket, servers)))
     })

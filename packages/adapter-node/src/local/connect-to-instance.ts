@@ -11,7 +11,7 @@ import {
   type LocalMethods,
 } from '@hsmlab/protocol/local'
 import { NOT_RUNNING } from '../remote/connect-failure.ts'
-import { isRemote, type ProductAddress } from '../remote/remote-product.ts'
+import { isRemote, type ProductAddress } from '../remote/remote-instance.ts'
 import { findInstance } from './instance.ts'
 import { systemReason } from './system-reason.ts'
 import { connectToUnixSocket } from './unix-socket.ts'

@@ -11,14 +11,14 @@ export {
   isRemote,
   type ProductAddress,
   remoteAccess,
-  type RemoteProduct,
-} from '../remote/remote-product.ts'
+  type RemoteInstance,
+} from '../remote/remote-instance.ts'
 export { system } from '../system/index.ts'
 export { needsLinux } from './needs-linux.ts'
 export { packageVersion } from './package-version.ts'
 export { canStart, startProgram } from './start-program.ts'
 export type { Listening, ListenFailure } from './listen.ts'
-export { type Answer, openTerminal, type Terminal, type TerminalOptions } from './terminal.ts'
+export { type TerminalInput, openTerminal, type Terminal, type TerminalOptions } from './terminal.ts'
 export { serveTls, type TlsIdentity } from './tls-server.ts'
 export { serveUnixSocket } from './unix-server.ts'
 export { connectToUnixSocket, listenOnUnixSocket } from './unix-socket.ts'

@@ -17,10 +17,10 @@ export type PidFileUnavailable = Tagged<'PidFileUnavailable', { path: string; ca
 const holderOf = async (path: string): Promise<Readonly<{ pid: number; isAlive: boolean }> | undefined> => {
   const text = await readFileIfAny(path)
   if (text === undefined) return undefined
-  const [pidText = '', mark = ''] = text.split('\n')
+  const [pidText = '', identity = ''] = text.split('\n')
   const pid = Number(pidText)
   const isProcess = Number.isSafeInteger(pid) && pid > 0 && isRunning(pid)
-  return { pid, isAlive: isProcess && (mark === '' || (await system.processes.hasMark(pid, mark))) }
+  return { pid, isAlive: isProcess && (identity === '' || (await system.processes.hasIdentity(pid, identity))) }
 }
 
 /** Gives a file a second name, unless something has that name. */
@@ -51,7 +51,7 @@ type Taken = Readonly<{ release: () => Promise<void> }>
 const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const own = `${path}.${randomUUID()}`
-  await writeFile(own, `${process.pid}\n${await system.processes.ownMark()}\n`, { mode: 0o600 })
+  await writeFile(own, `${process.pid}\n${await system.processes.ownIdentity()}\n`, { mode: 0o600 })
   try {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       if (await linkNew(own, path)) return E.right({ release: () => rm(path, { force: true }) })

@@ -25,7 +25,7 @@ export const canStart = (program: string): boolean => {
  * `spawn` for a program that a person named. It also starts `npm` and other batch files on Windows. cross-spawn would hand a
  * missing program to cmd, and take exit code 1 of a shell line for a missing program.
  */
-export const startProgram = ((program: string, words: ReadonlyArray<string>, options: SpawnOptions) =>
+export const startProgram = ((program: string, args: ReadonlyArray<string>, options: SpawnOptions) =>
   options.shell === true || !canStart(program)
-    ? spawn(program, words, options)
-    : crossSpawn(program, words, options)) as typeof spawn
+    ? spawn(program, args, options)
+    : crossSpawn(program, args, options)) as typeof spawn

@@ -2,15 +2,15 @@ import { createInterface } from 'node:readline'
 import type { ReadStream } from 'node:tty'
 import { type Readable, Writable } from 'node:stream'
 
-export type Answer =
+export type TerminalInput =
   Readonly<{ _tag: 'line'; text: string }> | Readonly<{ _tag: 'interrupted' }> | Readonly<{ _tag: 'ended' }>
 
 /** Reads input from a terminal or a pipe. Ask one question at a time. */
 export interface Terminal {
   /** Shows `prompt`, and reads a line. */
-  readonly readLine: (prompt: string) => Promise<Answer>
+  readonly readLine: (prompt: string) => Promise<TerminalInput>
   /** Reads a line without showing it or keeping it in the history. */
-  readonly readSecret: (prompt: string) => Promise<Answer>
+  readonly readSecret: (prompt: string) => Promise<TerminalInput>
   readonly isInteractive: boolean
   readonly close: () => void
 }
@@ -44,8 +44,8 @@ const hidingOutput = (output: TerminalOptions['output'], hidden: () => boolean):
 export const openTerminal = (options: TerminalOptions): Terminal => {
   const { input, output, completer, history = [], keepHistory = (lines) => lines, onInterrupt } = options
   const isInteractive = input.isTTY === true && output.isTTY === true
-  const waiting: ((answer: Answer) => void)[] = []
-  const typedAhead: Answer[] = []
+  const waiting: ((answer: TerminalInput) => void)[] = []
+  const typedAhead: TerminalInput[] = []
   let hidden = false
   const lines = createInterface({
     input,
@@ -56,7 +56,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     historySize: HISTORY_LINES_MAX,
   })
 
-  const give = (answer: Answer): void => {
+  const give = (answer: TerminalInput): void => {
     const next = waiting.shift()
     if (next === undefined) typedAhead.push(answer)
     else next(answer)
@@ -72,7 +72,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     all.splice(0, all.length, ...kept)
   })
 
-  const answer = async (): Promise<Answer> => {
+  const answer = async (): Promise<TerminalInput> => {
     const early = typedAhead[0]
     if (early === undefined) return new Promise((resolve) => waiting.push(resolve))
     if (early._tag !== 'ended') typedAhead.shift() // The end of the input is kept for later questions.

@@ -35,10 +35,10 @@ export const connectToNetwork = <Peer extends LocalPeer>(
   peerOf: (connection: LocalConnection) => Peer,
 ): Promise<E.Either<string, Peer>> =>
   new Promise((resolve) => {
-    const shown = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
+    const presented = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
     const asked = clusterId === undefined ? {} : { servername: clusterId }
     // `isOfCustomer` judges the certificate: Node refuses certificates that a server has issued.
-    const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...shown, ...asked })
+    const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...presented, ...asked })
     const fail = (why: string): void => {
       socket.destroy()
       resolve(E.left(`${host} port ${port}: ${why}`))

@@ -24,7 +24,7 @@ export type TlsIdentity = Readonly<{
   certificates: string
 }>
 
-export type TlsPart = Readonly<{
+export type TlsServerOptions = Readonly<{
   host: string
   port: number
   /**
@@ -62,7 +62,7 @@ const clientCertificates = (socket: TLSSocket): string => {
 
 /** A TCP port for programs on the network, with TLS 1.2 or newer. Left: what the system says against listening there. */
 export const serveTls =
-  ({ host, port, identity, serve, refused }: TlsPart): TaskEither<unknown, Listening> =>
+  ({ host, port, identity, serve, refused }: TlsServerOptions): TaskEither<unknown, Listening> =>
   async () => {
     const sockets = new Set<Socket>()
 

@@ -43,7 +43,7 @@ export const connectFailure = (url: URL, cause: unknown): LocalError => {
   }
   if (/CERT|SIGNATURE|ISSUER/.test(code)) {
     return refused(
-      `The certificate of ${origin} is not from a CA that is trusted here (${code}), so the token was not sent. Set HSMLAB_CA to the product's file consoleCA.crt, or to the pin that this command prints there: hsmlab env --remote`,
+      `The certificate of ${origin} is not from a CA that is trusted here (${code}), so the token was not sent. Set HSMLAB_CA to the instance's file consoleCA.crt, or to the pin that this command prints there: hsmlab env --remote`,
     )
   }
   if (code === 'EPROTO' || code.startsWith('ERR_SSL')) return notHsmlab(url, 'does not speak TLS')

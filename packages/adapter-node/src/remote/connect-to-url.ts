@@ -13,7 +13,7 @@ import {
   VERSION_HEADER,
 } from '@hsmlab/protocol/local'
 import { CONNECT_MILLIS_MAX, connectFailure, notHsmlab, NOT_RUNNING, SILENT } from './connect-failure.ts'
-import { remoteAccess, type RemoteAccess, type RemoteProduct } from './remote-product.ts'
+import { remoteAccess, type RemoteAccess, type RemoteInstance } from './remote-instance.ts'
 import { trustOf } from './trust.ts'
 
 type Control = LocalClient<ControlMethods>
@@ -106,7 +106,7 @@ const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Age
 }
 
 /** Connects to the console's port of a product. The token leaves only over the loopback, or to a server with a trusted certificate. */
-export const connectToUrl = async (remote: RemoteProduct): Promise<E.Either<LocalError, Control>> => {
+export const connectToUrl = async (remote: RemoteInstance): Promise<E.Either<LocalError, Control>> => {
   const access = remoteAccess(remote)
   if (E.isLeft(access)) return access
   const { url } = access.right

@@ -10,7 +10,7 @@ import type { LocalError, TunnelName } from '@hsmlab/protocol/local'
 import { joinSockets } from '../http/tunnel.ts'
 import { writeInstanceFile } from '../local/instance.ts'
 import { system } from '../system/index.ts'
-import { remoteAccess, type RemoteAccess, type RemoteProduct } from './remote-product.ts'
+import { remoteAccess, type RemoteAccess, type RemoteInstance } from './remote-instance.ts'
 import { type Trust, trustOf } from './trust.ts'
 
 /** A connection that the product refuses is closed, as one to a product that has ended. */
@@ -35,7 +35,7 @@ const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, so
  * console. So programs on this host need nothing but its URL and token. The folder has no logs.
  */
 export const withStandInFolder = async <A>(
-  remote: RemoteProduct,
+  remote: RemoteInstance,
   region: string,
   use: (folder: string) => Promise<E.Either<LocalError, A>>,
 ): Promise<E.Either<LocalError, A>> => {
@@ -44,7 +44,7 @@ export const withStandInFolder = async <A>(
   const trust = await trustOf(access.right.url, remote.ca)
   if (E.isLeft(trust)) return trust
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-remote-'))
-  const will = system.processes.cleanupHook({ remove: folder })
+  const hook = system.processes.cleanupHook({ remove: folder })
   const closing = new AbortController()
   const open = new Set<Socket>()
   const listen = async (name: TunnelName, at: object): Promise<string | AddressInfo | null> => {
@@ -79,6 +79,6 @@ export const withStandInFolder = async <A>(
     closing.abort()
     for (const socket of open) socket.destroy()
     await rm(folder, { recursive: true, force: true })
-    will.revoke()
+    hook.revoke()
   }
 }

@@ -14,11 +14,11 @@ const CHAIN_MAX = 10
 const unusable = (why: string): E.Either<LocalError, never> =>
   E.left({
     code: 'CaUnusable',
-    message: `HSMLAB_CA: ${why}. Give the file consoleCA.crt of the product, or the pin that this command prints there: hsmlab env --remote`,
+    message: `HSMLAB_CA: ${why}. Give the file consoleCA.crt of the instance, or the pin that this command prints there: hsmlab env --remote`,
   })
 
 /** The certificates that a server shows, in PEM. Nothing is believed, and nothing is sent. */
-const shownChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<string>>> =>
+const presentedChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<string>>> =>
   new Promise((resolve) => {
     const host = url.hostname.replaceAll(/[[\]]/g, '')
     const named = isIP(host) === 0 ? { servername: host } : {}
@@ -38,7 +38,7 @@ const shownChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<string
 /** The pinned CA certifies nothing but the product, so any name of its host will do. */
 const pinned = async (url: URL, pin: string): Promise<E.Either<LocalError, Trust>> => {
   if (!/^sha256:[\da-f]{64}$/.test(pin)) return unusable('a pin is sha256: and 64 hexadecimal digits')
-  const chain = await shownChain(url)
+  const chain = await presentedChain(url)
   if (E.isLeft(chain)) return chain
   const ca = chain.right.find((certificate) => pinOf(certificate) === pin)
   if (ca !== undefined) return E.right({ ca, checkServerIdentity: () => undefined })

@@ -5,5 +5,6 @@ import { FaultState } from '@hsmlab/protocol/local'
 /** `HSMLAB_FAULTS`: the injected faults when a service starts, so that a cut zone is cut from its first message on. */
 export const initialFaults = (environment: Readonly<Record<string, string | undefined>>): FaultState => {
   const decoded = FaultState.decode(parseJson(environment['HSMLAB_FAULTS']))
+  // Only the operator sets the variable. A service that is started by hand has no initial faults.
   return E.isRight(decoded) ? decoded.right : { faults: [], hsms: [] }
 }

@@ -69,8 +69,8 @@ const processes = (browser: string, markOf: (pid: number) => Promise<string>): P
     child.kill('SIGCONT')
   },
   cleanupHook,
-  ownMark: () => markOf(process.pid),
-  hasMark: async (pid, mark) => (await markOf(pid)) === mark,
+  ownIdentity: () => markOf(process.pid),
+  hasIdentity: async (pid, identity) => (await markOf(pid)) === identity,
   browser: [browser],
 })
 

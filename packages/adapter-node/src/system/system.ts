@@ -31,7 +31,7 @@ export interface Files {
 }
 
 /** What is done if this process ends, also by SIGKILL. */
-export type Will = Readonly<{
+export type CleanupActions = Readonly<{
   /** A program with its arguments. It runs first. */
   run?: ReadonlyArray<string>
   /** A folder to remove. */
@@ -57,10 +57,10 @@ export interface Processes {
   /** Has a service that was forked end in good order, also a paused one. */
   readonly askToEnd: (child: ChildProcess) => void
   /** Call it before you make what the will removes: its executor takes milliseconds to start. */
-  readonly cleanupHook: (will: Will) => CleanupHook
+  readonly cleanupHook: (will: CleanupActions) => CleanupHook
   /** One line that tells this process from a later one of the same number. Empty where there is none. */
-  readonly ownMark: () => Promise<string>
-  readonly hasMark: (pid: number, mark: string) => Promise<boolean>
+  readonly ownIdentity: () => Promise<string>
+  readonly hasIdentity: (pid: number, identity: string) => Promise<boolean>
   /** The program, with its first arguments, that opens an address in the user's browser. */
   readonly browser: ReadonlyArray<string>
 }

@@ -15,8 +15,8 @@ const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in
 const systemProgram = (name: string): string => join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', name)
 
 /** Whether it has succeeded. */
-const runQuietly = (name: string, words: ReadonlyArray<string>): boolean =>
-  spawnSync(systemProgram(name), words, { stdio: 'ignore', windowsHide: true }).status === 0
+const runQuietly = (name: string, args: ReadonlyArray<string>): boolean =>
+  spawnSync(systemProgram(name), args, { stdio: 'ignore', windowsHide: true }).status === 0
 
 const pipeNamed = (name: string): string => `\\\\.\\pipe\\hsmlab-${name}`
 
@@ -98,18 +98,18 @@ const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
 }
 
 /** Windows gives the number of a process to the next one soon. A mark is the name of a pipe, which ends with its process. */
-const makeMark = async (): Promise<string> => {
-  const mark = randomUUID()
+const createIdentity = async (): Promise<string> => {
+  const identity = randomUUID()
   const server = createServer((socket) => socket.destroy())
-  await once(server.listen(pipeNamed(mark)).unref(), 'listening')
-  return mark
+  await once(server.listen(pipeNamed(identity)).unref(), 'listening')
+  return identity
 }
 
-let ownMark: Promise<string> | undefined
+let ownIdentity: Promise<string> | undefined
 
-const hasMark = async (_pid: number, mark: string): Promise<boolean> => {
-  if (!/^[\da-f-]+$/.test(mark)) return false
-  const socket = connect(pipeNamed(mark))
+const hasIdentity = async (_pid: number, identity: string): Promise<boolean> => {
+  if (!/^[\da-f-]+$/.test(identity)) return false
+  const socket = connect(pipeNamed(identity))
   try {
     await once(socket, 'connect')
     return true
@@ -136,8 +136,8 @@ const processes: Processes = {
     if (child.connected) child.disconnect()
   },
   cleanupHook,
-  ownMark: () => (ownMark ??= makeMark()),
-  hasMark,
+  ownIdentity: () => (ownIdentity ??= createIdentity()),
+  hasIdentity,
   browser: [systemProgram('rundll32.exe'), 'url.dll,FileProtocolHandler'],
 }
 

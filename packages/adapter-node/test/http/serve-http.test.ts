@@ -248,10 +248,10 @@ test('closing answers what is under way, and waits for nobody who asks nothing',
     return handler(request)
   })
   const silent = connect(server.port, '127.0.0.1')
-  const halfSaid = connect(server.port, '127.0.0.1')
-  halfSaid.write('POST / HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc')
+  const incomplete = connect(server.port, '127.0.0.1')
+  incomplete.write('POST / HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc')
   silent.on('error', () => undefined).resume()
-  halfSaid.on('error', () => undefined).resume()
+  incomplete.on('error', () => undefined).resume()
   const response = fetch(server.url)
   await isAsked
   const closing = server.close()

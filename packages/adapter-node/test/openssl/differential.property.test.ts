@@ -74,10 +74,10 @@ test('a signature whose two summands are the same point, or opposite ones, is ju
   const signature = Buffer.concat([numberToBytes(r, width), numberToBytes(s, width)])
   for (const engine of [openssl, noble]) {
     const publicKey = opened(engine, { _tag: 'ec-public', curve: 'secp256r1', point })
-    const judged = (e: bigint) =>
+    const verified = (e: bigint) =>
       outcome(engine.verify(publicKey, mechanism(CKM.CKM_ECDSA), numberToBytes(e, width), signature))
-    t.is(await judged(r), '')
-    t.is(await judged(n - r), 'CKR_SIGNATURE_INVALID')
+    t.is(await verified(r), '')
+    t.is(await verified(n - r), 'CKR_SIGNATURE_INVALID')
   }
 })
 

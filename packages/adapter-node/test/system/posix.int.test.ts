@@ -22,10 +22,10 @@ for (const [{ name, sockets }, bytesMax] of [
 
 test('macOS: ps tells a process from another one that had its number', async (t) => {
   if (requireProgram(t, '/bin/ps') === undefined) return
-  const { ownMark, hasMark } = macos.processes
-  t.regex(await ownMark(), /^\w{3} \w{3} +\d+ [\d:]{8} \d{4}$/)
-  t.true(await hasMark(process.pid, await ownMark()))
-  t.false(await hasMark(process.pid, 'Thu Jan  1 00:00:00 1970'))
+  const { ownIdentity, hasIdentity } = macos.processes
+  t.regex(await ownIdentity(), /^\w{3} \w{3} +\d+ [\d:]{8} \d{4}$/)
+  t.true(await hasIdentity(process.pid, await ownIdentity()))
+  t.false(await hasIdentity(process.pid, 'Thu Jan  1 00:00:00 1970'))
 })
 
 test('after kill -9 a last will runs its command, and then removes its folder', async (t) => {

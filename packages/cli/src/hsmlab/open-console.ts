@@ -5,7 +5,7 @@ import {
   isRemote,
   type ProductAddress,
   remoteAccess,
-  type RemoteProduct,
+  type RemoteInstance,
   system,
   withControl,
 } from '@hsmlab/adapter-node/local'
@@ -24,7 +24,7 @@ const openInBrowser = async (url: string): Promise<boolean> => {
 }
 
 /** Builds the URL from the client's side, because a remote instance knows only its address on its own host. */
-const consoleUrlOf = (remote: RemoteProduct): string | undefined => {
+const consoleUrlOf = (remote: RemoteInstance): string | undefined => {
   const access = remoteAccess(remote)
   return E.isLeft(access) ? undefined : `${access.right.url.origin}/#token=${access.right.token}`
 }

@@ -1,11 +1,11 @@
-import { addressText, type RemoteProduct } from '@hsmlab/adapter-node/local'
+import { addressText, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 
 /** Thrown when a command needs a local data folder, but the user selected a remote instance. */
 export class FolderNeeded extends Error implements Problem {
   readonly code = 'FolderNeeded'
 
-  constructor(remote: RemoteProduct) {
+  constructor(remote: RemoteInstance) {
     super(
       `This command works on a data folder, and HSMLAB_URL names a product on the network (${addressText(remote)}). ` +
         "Run it on that product's host. For a folder here, give --data DIR, or unset HSMLAB_URL.",

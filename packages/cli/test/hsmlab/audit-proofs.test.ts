@@ -87,7 +87,7 @@ test('a checkpoint that would contradict an earlier checkpoint is refused', asyn
   t.regex(refused.errors, /No checkpoint for hsm-a+: its records are not those of its last checkpoint/)
   t.regex((await hsmlab(data, `audit prove --since ${checkpoint}`)).errors, /No checkpoint for hsm-a+/)
   shown.records.length = 200
-  t.regex((await hsmlab(data, 'audit checkpoint')).errors, /it has 200 sound records, and its last checkpoint has 300/)
+  t.regex((await hsmlab(data, 'audit checkpoint')).errors, /it has 200 intact records, and its last checkpoint has 300/)
   t.is(await readFile(checkpoint, 'utf8'), before)
 })
 
@@ -99,10 +99,10 @@ test('records after a gap are not signed', async (t) => {
   t.is(code, 4)
   t.regex(
     output,
-    /^hsm-a+ {2}17 records .*\n {2}NOT SOUND: records 0x11 to 0x12 removed\. Only the records before it are signed\.$/m,
+    /^hsm-a+ {2}17 records .*\n {2}NOT INTACT: records 0x11 to 0x12 removed\. Only the records before it are signed\.$/m,
   )
   t.regex(output, /^hsm-b+ {2}3 records/m)
   const missing = await hsmlab(data, `audit prove --hsm ${first} --record 20`)
-  t.regex(missing.errors, /has no sound record 20\. Its log has 17, counted from 0\./)
+  t.regex(missing.errors, /has no intact record 20\. Its log has 17, counted from 0\./)
   t.regex((await hsmlab(data, 'audit prove --record 3')).errors, /Name a record with --hsm HSM --record N/)
 })

@@ -31,13 +31,13 @@ test('the audit report lists key operations by user, refusals and missing record
   t.is(code, 4)
   t.regex(
     output,
-    /report\.html and .*report\.csv: 6 records, 1 refusals\nWrote .*\nNOT SOUND: hsm-b+\. See: hsmlab audit verify\n$/,
+    /report\.html and .*report\.csv: 6 records, 1 refusals\nWrote .*\nNOT INTACT: hsm-b+\. See: hsmlab audit verify\n$/,
   )
   const page = (await readFile(out, 'utf8')).replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
   t.regex(page, /0x000000000000000f alice generated a key pair 1 2026-05-17 09:00:02/)
   t.regex(page, /0x0000000000000010 alice generated a key pair/)
   t.regex(page, /alice failed to log in RET_USER_LOGIN_FAILURE \(163\) hsm-a+\/2/)
-  t.regex(page, /hsm-b+ 3: 0 to 3 NOT SOUND record 0x1 removed 1 records/)
+  t.regex(page, /hsm-b+ 3: 0 to 3 NOT INTACT record 0x1 removed 1 records/)
   const csv = (await readFile(join(data, 'report.csv'), 'utf8')).split('\r\n')
   t.is(csv.length, 8)
   t.true(

@@ -83,7 +83,7 @@ test('audit verify checks the records against the hash chain and the signature',
   shown.records.splice(1, 1)
   const removed = await hsmlab(data, 'audit verify')
   t.is(removed.code, 4)
-  t.regex(removed.output, /NOT SOUND\n {2}record 0x1 removed\n$/)
+  t.regex(removed.output, /NOT INTACT\n {2}record 0x1 removed\n$/)
 
   shown.records.length = 0
   const cut = await hsmlab(data, 'audit verify --json')
@@ -115,5 +115,5 @@ test('audit verify rejects a log head that the HSM did not sign', async (t) => {
   })
   const { code, output } = await hsmlab(data, 'audit verify')
   t.is(code, 4)
-  t.regex(output, /0 of them under its signature: NOT SOUND\n {2}a head is not signed by the HSM/)
+  t.regex(output, /0 of them under its signature: NOT INTACT\n {2}a head is not signed by the HSM/)
 })

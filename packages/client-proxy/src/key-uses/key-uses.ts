@@ -34,7 +34,7 @@ const RETRY_MILLIS = 2000
 const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
   const [log, why] = [KEY_USES_LOG, describeOpenFailure(cause, KEY_USES_LOG)]
   if (kind === 'history-damaged')
-    return { log, kind, message: `${why} To keep what is sound: hsmlab repair ${log} --stop` }
+    return { log, kind, message: `${why} To keep the intact records: hsmlab repair ${log} --stop` }
   const message = `Uses of keys cannot be written, and wait in memory. ${why}`
   return { log, kind: cause._tag === 'StoreFull' ? 'disk-full' : kind, message }
 }

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Answer, Terminal } from '@hsmlab/adapter-node/local'
+import type { TerminalInput, Terminal } from '@hsmlab/adapter-node/local'
 import type { ClusterId } from '@hsmlab/domain'
 import { envelope } from './envelope.ts'
 import { parseArguments } from './parse/parse-arguments.ts'
@@ -19,7 +19,7 @@ const promptOf = ({ logins }: CliSession, clusterIds: ReadonlyArray<ClusterId>):
 /** A line that ends with a backslash continues on the next line, as in AWS's examples. */
 const GOES_ON = /(?<!\\)(?:\\\\)*\\$/
 
-const readCommand = async (terminal: Terminal, prompt: string): Promise<Answer> => {
+const readCommand = async (terminal: Terminal, prompt: string): Promise<TerminalInput> => {
   let text = ''
   for (;;) {
     const answer = await terminal.readLine(text === '' ? prompt : '> ')

@@ -213,7 +213,7 @@ test('what the endpoint refuses, does not know or does not answer is said', asyn
   t.is(await said(refusing.url), `error: ${refusing.url} answered 400: CloudHsmAccessDeniedException: no\n`)
   t.is(await said(empty.url), 'error: There is no cluster cluster-aaaaaaaaaaa in us-east-1\n')
   t.regex(await said(garbled.url), /did not answer like the CloudHSM API/)
-  t.regex(await said('http://127.0.0.1:1'), /does not answer\. Start the product/)
+  t.regex(await said('http://127.0.0.1:1'), /does not answer\. Start hsmlab/)
   t.regex((await run(data, 'pkcs11', id)).said, /There is no AWS endpoint to ask\. Start hsmlab/)
 })
 

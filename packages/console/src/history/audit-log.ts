@@ -3,8 +3,8 @@ import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditActionText, type AuditOpcode, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 import type { Call } from '../operator/http-calls.ts'
-import { reference } from '../words.ts'
-import { type AuditStream, auditStream, type Words, wordList } from './audit-stream.ts'
+import { reference } from '../texts.ts'
+import { type AuditStream, auditStream, type StringTable, stringTable } from './audit-stream.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
 export type AuditRow = Readonly<{
@@ -22,19 +22,19 @@ export type AuditRow = Readonly<{
 }>
 
 /** Whether the records of an HSM that were read are complete and unaltered. */
-export type AuditVerdict = Readonly<{ hsmId: HsmId; records: number; signedUpTo: number; flaws: number }>
+export type AuditVerdict = Readonly<{ hsmId: HsmId; records: number; signedUpTo: number; defects: number }>
 
 export type AuditKind = 'all' | 'refused'
 export type AuditQuery = ListQuery<AuditKind> & Readonly<{ atMicros?: number }>
 export type AuditPage = Page<AuditRow, AuditKind> & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
 
 /** Records that one request reads. More would keep the worker from other answers. */
-const PART = 2000
+const BATCH_SIZE = 2000
 /** Larger than any sequence number. */
 const HSM_UNIT = 2 ** 40
 
-/** `unread`: older records that were not read. */
-export type AuditReading = Readonly<{ isNew: boolean; unread: number }>
+/** `unread`: the number of older records not read yet. `problem`: why the last read failed. */
+export type AuditReading = Readonly<{ isNew: boolean; unread: number; problem: string | undefined }>
 
 /** The audit log of all HSMs, the newest records first. It is read while somebody looks at it. */
 export interface AuditLog {
@@ -43,14 +43,39 @@ export interface AuditLog {
   readonly page: (query: AuditQuery) => AuditPage
 }
 
-/** `part`: records of an HSM that one request reads. */
-export const auditLog = (call: Call, labelOf: (handle: number) => string, part = PART): AuditLog => {
-  const words: Words = wordList()
+/** The records up to a moment, the newest first. */
+const itemsUntil = (
+  order: ReadonlyArray<HsmId>,
+  streams: ReadonlyMap<HsmId, AuditStream>,
+  untilMicros: number,
+): ReadonlyArray<number> => {
+  const waiting = order.flatMap((hsmId, i) => {
+    const stream = streams.get(hsmId)
+    return stream === undefined ? [] : [{ stream, next: stream.high() - 1, low: stream.low(), base: i * HSM_UNIT }]
+  })
+  const items: number[] = []
+  for (;;) {
+    let newest: (typeof waiting)[number] | undefined
+    let time = -Infinity
+    for (const each of waiting) {
+      const own = each.next < each.low ? -Infinity : each.stream.timeOf(each.next)
+      if (own > time) [newest, time] = [each, own]
+    }
+    if (newest === undefined) return items
+    if (time <= untilMicros) items.push(newest.base + newest.next)
+    newest.next -= 1
+  }
+}
+
+/** `batch`: records of an HSM that one request reads. */
+export const auditLog = (call: Call, labelOf: (handle: number) => string, batch = BATCH_SIZE): AuditLog => {
+  const words: StringTable = stringTable()
   const streams = new Map<HsmId, AuditStream>()
   let order: ReadonlyArray<HsmId> = []
   let heads: ReadonlyArray<SignedAuditHead> = []
   /** Somebody looks at the end of the list, or searches. The first part is read in any case. */
   let isOlderWanted = false
+  let problem: string | undefined
   let list: Readonly<{ name: string; items: ReadonlyArray<number> }> | undefined
 
   const streamAt = (item: number): readonly [HsmId, AuditStream | undefined, number] => {
@@ -99,13 +124,17 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
   const read = async (hsmId: HsmId, from: number, to?: number): Promise<ReadonlyArray<ChainedAuditRecord>> => {
     const records: ChainedAuditRecord[] = []
     const range = { hsmId, from, ...(to !== undefined && { to }) }
-    await call('audit', { ...range, follow: false }, (event) => records.push(...event.records))
-    return records
+    const result = await call('audit', { ...range, follow: false }, (event) => records.push(...event.records))
+    if (E.isRight(result)) return records
+    // A partial batch would leave a gap. The next read requests the whole range again.
+    problem = result.left.message
+    return []
   }
 
   /** HSMs and the lengths that they have signed. One that is new has signed nothing yet. */
   const lengths = async (): Promise<ReadonlyMap<HsmId, number>> => {
     const [signed, logs] = [await call('auditHeads', {}), await call('logs', {})]
+    problem = [signed, logs].find((result) => result._tag === 'Left')?.left.message
     if (E.isLeft(signed) || E.isLeft(logs)) return new Map()
     ;({ heads } = signed.right)
     const ids = logs.right.logs.flatMap(({ log }) => (HsmIdCodec.is(log) ? [[log, 0] as const] : []))
@@ -119,29 +148,9 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
     stream.addNewer(fresh, heads)
     const low = stream.low()
     const hasOlder = low > 0 && (withOlder || known === undefined)
-    if (hasOlder) stream.addOlder(await read(hsmId, Math.max(0, low - part), low), heads)
+    if (hasOlder) stream.addOlder(await read(hsmId, Math.max(0, low - batch), low), heads)
     streams.set(hsmId, stream)
     return fresh.length > 0 || hasOlder
-  }
-
-  /** The records up to a moment, the newest first. */
-  const itemsUntil = (untilMicros: number): ReadonlyArray<number> => {
-    const waiting = order.flatMap((hsmId, i) => {
-      const stream = streams.get(hsmId)
-      return stream === undefined ? [] : [{ stream, next: stream.high() - 1, low: stream.low(), base: i * HSM_UNIT }]
-    })
-    const items: number[] = []
-    for (;;) {
-      let newest: (typeof waiting)[number] | undefined
-      let time = -Infinity
-      for (const each of waiting) {
-        const own = each.next < each.low ? -Infinity : each.stream.timeOf(each.next)
-        if (own > time) [newest, time] = [each, own]
-      }
-      if (newest === undefined) return items
-      if (time <= untilMicros) items.push(newest.base + newest.next)
-      newest.next -= 1
-    }
   }
 
   return {
@@ -154,12 +163,12 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
       for (const [hsmId, length] of all) isNew = (await readStream(hsmId, length, withOlder)) || isNew
       order = [...streams.keys()].sort()
       const unread = [...streams.values()].reduce((sum, stream) => sum + stream.low(), 0)
-      return { isNew, unread }
+      return { isNew, unread, problem }
     },
     page: ({ atMicros = Infinity, ...query }) => {
       const ends = order.map((hsmId) => `${streams.get(hsmId)?.low()} ${streams.get(hsmId)?.high()}`)
       const name = [atMicros, ...ends].join()
-      if (list?.name !== name) list = { name, items: itemsUntil(atMicros) }
+      if (list?.name !== name) list = { name, items: itemsUntil(order, streams, atMicros) }
       const page = pageOf(list.items, query)
       const isAtEnd = order.length > 0 && query.from + query.count >= page.total
       isOlderWanted ||= query.search !== '' || query.which !== 'all' || isAtEnd
@@ -170,7 +179,7 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, part =
           const signedUpTo = heads.find(({ head }) => head.hsmId === hsmId)?.head.length ?? 0
           const [low, high] = [stream?.low() ?? 0, stream?.high() ?? 0]
           const missing = Math.max(0, signedUpTo - high)
-          return { hsmId, records: high - low, signedUpTo, flaws: (stream?.flaws() ?? 0) + missing }
+          return { hsmId, records: high - low, signedUpTo, defects: (stream?.defects() ?? 0) + missing }
         }),
       }
     },

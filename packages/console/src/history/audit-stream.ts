@@ -8,12 +8,12 @@ type Columns = Readonly<Record<'times' | 'words' | 'keys' | 'responses', number[
 const columns = (): Columns => ({ times: [], words: [], keys: [], responses: [] })
 
 /** Keeps a word once, and gives its number. */
-export interface Words {
+export interface StringTable {
   readonly numberOf: (word: string) => number
   readonly at: (place: number) => string
 }
 
-export const wordList = (): Words => {
+export const stringTable = (): StringTable => {
   const numbers = new Map<string, number>()
   const words: string[] = []
   return {
@@ -41,23 +41,23 @@ export interface AuditStream {
   readonly at: (sequence: number) => ShortRecord
   readonly timeOf: (sequence: number) => number
   readonly isRefused: (sequence: number) => boolean
-  readonly flaws: () => number
+  readonly defects: () => number
 }
 
 /** The newest records are checked again with each new head. */
 const TAIL = 500
 const NO_KEY = -1
 
-export const auditStream = (hsmId: HsmId, begin: number, words: Words): AuditStream => {
+export const auditStream = (hsmId: HsmId, begin: number, words: StringTable): AuditStream => {
   const [newer, older] = [columns(), columns()]
-  const flaws = new Set<string>()
+  const defects = new Set<string>()
   let first: ChainedAuditRecord | undefined
   let tail: ReadonlyArray<ChainedAuditRecord> = []
 
-  const judge = (part: ReadonlyArray<ChainedAuditRecord>, heads: ReadonlyArray<SignedAuditHead>): void => {
-    const { findings, forgedHeads } = verifyAuditBatch(hsmId, part, heads)
-    for (const finding of findings) flaws.add(JSON.stringify(finding))
-    if (forgedHeads > 0) flaws.add('forged heads')
+  const verify = (batch: ReadonlyArray<ChainedAuditRecord>, heads: ReadonlyArray<SignedAuditHead>): void => {
+    const { findings, forgedHeads } = verifyAuditBatch(hsmId, batch, heads)
+    for (const finding of findings) defects.add(JSON.stringify(finding))
+    if (forgedHeads > 0) defects.add('forged heads')
   }
 
   const push = (to: Columns, { timeMicros, opcode, userName = '', keyHandle = NO_KEY, responseCode }: AuditRecord) => {
@@ -77,10 +77,10 @@ export const auditStream = (hsmId: HsmId, begin: number, words: Words): AuditStr
       first ??= records[0]
       for (const { record } of records) push(newer, record)
       tail = [...tail, ...records].slice(-Math.max(TAIL, records.length + 1))
-      judge(tail, heads)
+      verify(tail, heads)
     },
     addOlder: (records, heads) => {
-      judge(first === undefined ? records : [...records, first], heads)
+      verify(first === undefined ? records : [...records, first], heads)
       if (tail.length === 0) tail = records.slice(-TAIL)
       first = records[0] ?? first
       for (const { record } of records.toReversed()) push(older, record)
@@ -103,6 +103,6 @@ export const auditStream = (hsmId: HsmId, begin: number, words: Words): AuditStr
       const [from, place] = placeOf(sequence)
       return from.responses[place] !== 0
     },
-    flaws: () => flaws.size,
+    defects: () => defects.size,
   }
 }

@@ -8,7 +8,7 @@ import type { Marks } from './marks.ts'
 import { news, reading } from './past.ts'
 
 /** Lines of "What happened". */
-export const EVENTS_SHOWN = 14
+export const EVENTS_MAX = 14
 
 /** The last events before the moment that is shown, the newest first. */
 export const lastEvents = signal<ReadonlyArray<LineEvent>>([])
@@ -18,18 +18,18 @@ export const marks = signal<Readonly<{ from: number; to: number; places: Marks }
 
 /** Keeps the marks and the last events up to date. */
 export const followEvents = (ask: Ask): void => {
-  const look = inTurns(async () => {
+  const refresh = inTurns(async () => {
     const { from, to } = range.peek()
     const atMicros = moment.peek() ?? Infinity
     const [places, events] = await Promise.all([
       ask({ kind: 'marks', fromMicros: from, toMicros: to }),
-      ask({ kind: 'events', atMicros, count: EVENTS_SHOWN }),
+      ask({ kind: 'events', atMicros, count: EVENTS_MAX }),
     ])
     marks.value = { from, to, places }
     lastEvents.value = events
   })
   effect(() => {
     void [range.value, moment.value, news.value, reading.value.read]
-    look()
+    refresh()
   })
 }

@@ -15,7 +15,7 @@ export const labelOf = (handle: number): string => {
 
 /** Asks for labels when a view wants another one, and when the logs have grown. */
 export const followLabels = (ask: Ask): void => {
-  const look = inTurns(async () => {
+  const refresh = inTurns(async () => {
     const unknown = [...labels.peek()].flatMap(([handle, label]) => (label === '' ? [handle] : []))
     if (unknown.length === 0) return
     const found = await ask({ kind: 'labels', handles: unknown })
@@ -23,6 +23,6 @@ export const followLabels = (ask: Ask): void => {
   })
   effect(() => {
     void [news.value, labels.value.size]
-    look()
+    refresh()
   })
 }

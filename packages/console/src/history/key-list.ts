@@ -1,8 +1,8 @@
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { hsmAlgorithm, type KeptMoment } from '@hsmlab/inspect/replay'
-import { CLASSES } from '../words-of-keys.ts'
-import { reference } from '../words.ts'
+import { CLASSES } from '../key-classes.ts'
+import { reference } from '../texts.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
 /** A key as the HSMs hold it at the moment that is shown. A deleted one is on none of them. */

@@ -1,5 +1,5 @@
 import { eventsUpTo, type LineEvent } from '@hsmlab/inspect/replay'
-import { type Mark, markOf } from '../words.ts'
+import { type Mark, markOf } from '../texts.ts'
 
 /** For each kind of mark, where on the bar it stands: from 0 to 1. */
 export type Marks = Readonly<Partial<Record<Mark, ReadonlyArray<number>>>>

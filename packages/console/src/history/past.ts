@@ -4,15 +4,15 @@ import { status } from '../live.ts'
 import { moment, now, readClock } from '../time.ts'
 import type { Ask } from './ask.ts'
 import type { Update } from './questions.ts'
-import type { ShownHistory } from './shown-history.ts'
+import type { HistoryView } from './history-view.ts'
 
 /** Clusters, HSMs and users at the moment that is shown. `undefined`: not known yet. */
-export const shownHistory = signal<ShownHistory | undefined>(undefined)
+export const historyView = signal<HistoryView | undefined>(undefined)
 
-/** The moment of `shownHistory`. */
+/** The moment of `historyView`. */
 const replayedMoment = signal<number | undefined>(undefined)
 /** The views still have the state of another moment than their heading names. */
-export const isBehind = computed(() => shownHistory.value !== undefined && replayedMoment.value !== moment.value)
+export const isBehind = computed(() => historyView.value !== undefined && replayedMoment.value !== moment.value)
 
 /** How much of the logs was read. */
 export const reading = signal<Update>({ isNew: false, read: 0, total: 0 })
@@ -30,22 +30,22 @@ const records = computed(() => {
   return hsms.reduce((sum, { position = 0 }) => sum + position, status.value?.controllerPosition ?? 0)
 })
 
-/** Keeps `shownHistory` up to date. */
+/** Keeps `historyView` up to date. */
 export const followHistory = (ask: Ask): void => {
   const replay = inTurns(async () => {
     const atMicros = moment.peek()
-    shownHistory.value = await ask({ kind: 'history', ...(atMicros !== undefined && { atMicros }) })
+    historyView.value = await ask({ kind: 'history', ...(atMicros !== undefined && { atMicros }) })
     replayedMoment.value = atMicros
   })
   let readUntilMicros = 0
   const update = inTurns(async () => {
     const askedMicros = readClock()
-    const told = await ask({ kind: 'update' })
-    reading.value = told
-    if (told.isNew) news.value += 1
+    const result = await ask({ kind: 'update' })
+    reading.value = result
+    if (result.isNew) news.value += 1
     // The past does not change, but its records may have come only now.
     const isRecent = (moment.peek() ?? Infinity) > readUntilMicros - LATE_MICROS
-    if (shownHistory.peek() === undefined || (isRecent && told.isNew)) replay()
+    if (historyView.peek() === undefined || (isRecent && result.isNew)) replay()
     readUntilMicros = askedMicros
   })
   effect(() => {
@@ -54,6 +54,6 @@ export const followHistory = (ask: Ask): void => {
     if (records.value > 0) update()
   })
   moment.subscribe(() => {
-    if (records.peek() > 0 || shownHistory.peek() !== undefined) replay()
+    if (records.peek() > 0 || historyView.peek() !== undefined) replay()
   })
 }

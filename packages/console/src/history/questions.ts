@@ -1,10 +1,10 @@
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { Answer, KeyStep, KeyHistory, LineEvent } from '@hsmlab/inspect/replay'
+import type { AsyncResult, KeyStep, KeyHistory, LineEvent } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { Encrypted } from './encrypted.ts'
 import type { KeyPage, KeyQuery } from './key-list.ts'
-import type { ShownHistory } from './shown-history.ts'
+import type { HistoryView } from './history-view.ts'
 import type { Marks } from './marks.ts'
 
 /** A moment in microseconds of Unix time. Missing: now. */
@@ -43,11 +43,11 @@ export type Update = Readonly<{ isNew: boolean; read: number; total: number; fir
 export type Answers = Readonly<{
   update: Update
   /** `undefined`: the past was not read so far back yet. */
-  history: ShownHistory | undefined
+  history: HistoryView | undefined
   /** `undefined`: as above. */
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
-  keyStory: Awaited<Answer<KeyHistory>>
+  keyStory: Awaited<AsyncResult<KeyHistory>>
   /** Without keys that have none. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading

@@ -12,7 +12,7 @@ import { hsmActions } from './hsm-actions.ts'
 import { keyList } from './key-list.ts'
 import { marksBetween } from './marks.ts'
 import type { Answers, Asked, Begin, Question } from './questions.ts'
-import { shownHistoryOf, withMembers } from './shown-history.ts'
+import { historyViewOf, withMembers } from './history-view.ts'
 
 /** Keeps the logs and replays them beside the page, which stays quick meanwhile. */
 
@@ -38,10 +38,10 @@ const storyOf = async (
 ): Promise<Answers['keyStory']> => {
   const kept = keptLogs({ primitives: { sha256 } }, call)
   await kept.update(() => undefined)
-  const told = await hsmKeyHistoryIn(kept.logs(), name)
-  if (E.isLeft(told)) return told
-  const lines = told.right.lines.filter(({ atMicros }) => fromMicros <= atMicros && atMicros < toMicros)
-  return E.right({ ...told.right, lines })
+  const reported = await hsmKeyHistoryIn(kept.logs(), name)
+  if (E.isLeft(reported)) return reported
+  const lines = reported.right.lines.filter(({ atMicros }) => fromMicros <= atMicros && atMicros < toMicros)
+  return E.right({ ...reported.right, lines })
 }
 
 const answererFor = (call: Call): Answerer => {
@@ -61,7 +61,7 @@ const answererFor = (call: Call): Answerer => {
   let version = 0
   let hasRead = false
   /** Actions that the page has. */
-  let told: readonly [unknown, unknown] = [undefined, undefined]
+  let reported: readonly [unknown, unknown] = [undefined, undefined]
 
   let isReading = false
   /** Reads the past beside the answers. When all is read, keys are named and sorted anew. */
@@ -89,8 +89,8 @@ const answererFor = (call: Call): Answerer => {
 
   const newActions = async (): Promise<Answers['actions']> => {
     const [region, hsms] = [await regionActions.read(kept.regionLogs()), actions.all()]
-    if (told[0] === region && told[1] === hsms) return undefined
-    told = [region, hsms]
+    if (reported[0] === region && reported[1] === hsms) return undefined
+    reported = [region, hsms]
     return [...region, ...hsms]
   }
 
@@ -99,7 +99,7 @@ const answererFor = (call: Call): Answerer => {
       case 'update':
         return update()
       case 'history':
-        return kept.at(question.atMicros, (moment) => shownHistoryOf(withMembers(moment)))
+        return kept.at(question.atMicros, (moment) => historyViewOf(withMembers(moment)))
       case 'keys':
         return kept.at(question.atMicros, (moment) =>
           moment.isRead ? keys.page(withMembers(moment), `${version} ${question.atMicros}`, question) : undefined,

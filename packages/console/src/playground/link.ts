@@ -29,33 +29,33 @@ const readMillis = (word = ''): number | undefined => {
 const secondsOf = (millis: number): string => `${millis / 1000}s`
 
 /** Reads a fault in the words of `hsmlab chaos`: `kill-az us-east-1a`, `latency us-east-1a --millis 40`. */
-const readWords = ([name = '', ...words]: ReadonlyArray<string>): E.Either<string, Fault> => {
+const readWords = ([name = '', ...query]: ReadonlyArray<string>): E.Either<string, Fault> => {
   if (!isFaultName(name)) return readFault({ fault: name })
   const { target, required, optional } = faultKind(name)
   const params = { ...required, ...optional }
   const given: Record<string, unknown> = { fault: name }
-  for (let i = 0; i < words.length; i += 1) {
-    const word = words[i] ?? ''
+  for (let i = 0; i < query.length; i += 1) {
+    const word = query[i] ?? ''
     const flag = word.startsWith('--')
     const key = flag ? word.slice(2).replaceAll(/-([a-z])/g, (_all, letter: string) => letter.toUpperCase()) : target
     const param = key === undefined ? undefined : params[key]
     if (key === undefined || param === undefined) return E.left(`${name} does not take ${word}.`)
     if (flag && param.kind !== 'flag') i += 1
-    given[key] = param.kind === 'flag' ? true : valueFromArgument(param, words[i] ?? '')
+    given[key] = param.kind === 'flag' ? true : valueFromArgument(param, query[i] ?? '')
   }
   return readFault(given)
 }
 
 /** Reads `1s kill-az us-east-1a --for 20s` or `8.5s heal us-east-1a`. Left: the error message. */
 export const readAction = (text: string): E.Either<string, Action> => {
-  const [at, ...words] = text.trim().split(/\s+/)
+  const [at, ...query] = text.trim().split(/\s+/)
   const atMillis = readMillis(at)
   if (atMillis === undefined) return E.left(`It begins with a time, such as 1.5s.`)
-  const [name, what = EVERYTHING] = words
+  const [name, what = EVERYTHING] = query
   if (name === 'heal') return E.right({ atMillis, heal: what })
-  const [last, before] = [words.at(-1), words.at(-2)]
+  const [last, before] = [query.at(-1), query.at(-2)]
   const forMillis = before === '--for' ? readMillis(last) : undefined
-  const fault = readWords(forMillis === undefined ? words : words.slice(0, -2))
+  const fault = readWords(forMillis === undefined ? query : query.slice(0, -2))
   return E.map((read: Fault) => ({ atMillis, fault: read, ...(forMillis !== undefined && { forMillis }) }))(fault)
 }
 
@@ -100,7 +100,7 @@ export const readLink = (search: string): Readonly<{ link: Link; problems: Reado
 }
 
 export const writeLink = ({ seed, speed, actions }: Link): string => {
-  const words = new URLSearchParams({ seed, speed: String(speed) })
-  for (const action of actions) words.append('do', writeAction(action))
-  return `?${words.toString()}`
+  const query = new URLSearchParams({ seed, speed: String(speed) })
+  for (const action of actions) query.append('do', writeAction(action))
+  return `?${query.toString()}`
 }

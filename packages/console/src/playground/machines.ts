@@ -103,10 +103,11 @@ export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
     if (waiting === undefined) keep(found)
     else waiting.push(...found)
   })
-  await local.read({}, async (found) => {
+  // The sink has just opened its simulated disk, and the playground injects no disk faults.
+  void (await local.read({}, async (found) => {
     keep(found)
     return true
-  })
+  }))
   keep(waiting)
   waiting = undefined
   return auditHandlers(sink, {

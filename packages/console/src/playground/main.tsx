@@ -15,7 +15,7 @@ const problems = signal(read.problems)
 let nowMicros = 0
 
 const simulation = new Worker(new URL('simulation.js', import.meta.url), { type: 'module', name: location.search })
-const tell = (message: ToSimulation, transfer: Transferable[] = []): void => simulation.postMessage(message, transfer)
+const post = (message: ToSimulation, transfer: Transferable[] = []): void => simulation.postMessage(message, transfer)
 
 /** Keeps the address like the history, so that it shows another person the same. */
 const change = (changed: Partial<Link>): void => {
@@ -32,12 +32,12 @@ simulation.addEventListener('message', ({ data }: MessageEvent<FromSimulation>) 
 })
 
 const setSpeed = (speed: number): void => {
-  tell({ speed })
+  post({ speed })
   change({ speed })
 }
 
 const { port1, port2 } = new MessageChannel()
-tell({ gate: port1 }, [port1])
+post({ gate: port1 }, [port1])
 setClock(() => nowMicros)
 startPage(
   portCalls(simulation),

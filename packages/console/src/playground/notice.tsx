@@ -1,8 +1,8 @@
 import type { ReadonlySignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { UP } from '../commands.ts'
-import { Choice } from '../parts/choice.tsx'
-import { Command } from '../parts/command.tsx'
+import { Choice } from '../components/choice.tsx'
+import { Command } from '../components/command.tsx'
 import { type Link, SPEEDS, writeLink } from './link.ts'
 
 const OPTIONS = SPEEDS.map((value) => ({ value, text: `${value}x` }))

@@ -27,7 +27,8 @@ export const signForever = async (application: Application, clock: Clock, label:
       if (E.isRight(made)) key = made.right.privateKey.handle
     } else {
       const mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
-      await application.sign(key, mechanism, utf8Bytes(`${label} ${count}`))
+      // The client counts failed calls for the charts, and the program keeps signing.
+      void (await application.sign(key, mechanism, utf8Bytes(`${label} ${count}`)))
     }
     await sleep(clock, SIGN_MILLIS)
   }

@@ -3,7 +3,7 @@ import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/loca
 import { UP } from '../commands.ts'
 import { type Action, ACTIONS_MAX, type Link, whichOf, writeAction } from './link.ts'
 import { renewKeysForever, signForever } from './programs.ts'
-import { refuse, type SimulatedClusterPart, startSimulatedCluster } from './simulated-cluster.ts'
+import { refuse, type SimulatedClusterOptions, startSimulatedCluster } from './simulated-cluster.ts'
 
 /** A simulated cluster that answers the methods of the operator's socket. */
 export interface SimulatedRegion {
@@ -15,7 +15,7 @@ export interface SimulatedRegion {
   readonly nowMicros: () => number
 }
 
-export type RegionPart = Omit<SimulatedClusterPart, 'seed'> &
+export type RegionOptions = Omit<SimulatedClusterOptions, 'seed'> &
   Readonly<{
     link: Pick<Link, 'seed' | 'actions'>
     /** Told of actions that were not in the link. */
@@ -30,8 +30,13 @@ const FULL = E.left({
 })
 
 /** Runs the history of a link. The same disks, seed and actions give the same history. */
-export const openRegion = async ({ link, onAction, onProblem, ...part }: RegionPart): Promise<SimulatedRegion> => {
-  const { clock, chaos, handlers, application } = await startSimulatedCluster({ ...part, seed: link.seed })
+export const openRegion = async ({
+  link,
+  onAction,
+  onProblem,
+  ...options
+}: RegionOptions): Promise<SimulatedRegion> => {
+  const { clock, chaos, handlers, application } = await startSimulatedCluster({ ...options, seed: link.seed })
   // Whole milliseconds: an action comes at the same moment, however often the time has stopped before it.
   const readyAt = Math.ceil(clock.monotonicMillis())
   await clock.advance(readyAt - clock.monotonicMillis())

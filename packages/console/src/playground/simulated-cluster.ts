@@ -52,7 +52,7 @@ export type SimulatedCluster = Readonly<{
   application: (name: 'app-1' | 'app-2') => Application
 }>
 
-export type SimulatedClusterPart = Readonly<{
+export type SimulatedClusterOptions = Readonly<{
   ground: Ground
   image: ClusterImage
   seed: string
@@ -61,7 +61,7 @@ export type SimulatedClusterPart = Readonly<{
 }>
 
 const OPTIONS = { syncPeriodMillis: 1000, waivedFor: [], hasSecondProxy: false, snapshots: false }
-const LOOK_MILLIS = 10
+const POLL_MILLIS = 10
 
 const NO_SERVER = `This page has no server, and cannot do that. Open a terminal: ${UP}`
 const NO_SERVER_ERROR = { code: 'NoServer', message: NO_SERVER }
@@ -91,7 +91,7 @@ export const startSimulatedCluster = async ({
   image,
   seed,
   wallClock,
-}: SimulatedClusterPart): Promise<SimulatedCluster> => {
+}: SimulatedClusterOptions): Promise<SimulatedCluster> => {
   const world = newWorld(ground, `playground ${seed}`, 'real')
   const faults = faultsBetween()
   let calls: () => ReadonlyArray<RecordedCall> = () => []
@@ -107,7 +107,7 @@ export const startSimulatedCluster = async ({
     },
   }
   const cluster = await drive(world, resumeCluster(world, image, { ...OPTIONS, between }))
-  while (cluster.audit.sink() === undefined) await world.clock.advance(LOOK_MILLIS)
+  while (cluster.audit.sink() === undefined) await world.clock.advance(POLL_MILLIS)
   const sink = cluster.audit.sink()
   const proxy = proxyNamed(cluster, 'proxy')
   invariant(sink !== undefined && proxy !== undefined, 'the audit sink and the client proxy run')

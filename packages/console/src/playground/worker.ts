@@ -19,7 +19,7 @@ const openedAt = performance.now()
 const { link } = readLink(self.name)
 let { speed } = link
 
-const tell = (message: FromSimulation): void => postMessage(message)
+const post = (message: FromSimulation): void => postMessage(message)
 
 const open = async () => {
   const image = await fetch(new URL('cluster.json', import.meta.url))
@@ -27,8 +27,8 @@ const open = async () => {
     ground: browserGround(),
     image: readImage(await image.text()),
     link,
-    onAction: (action) => tell({ action }),
-    onProblem: (problem) => tell({ problem }),
+    onAction: (action) => post({ action }),
+    onProblem: (problem) => post({ problem }),
     wallClock: browserClock,
   })
 }
@@ -45,7 +45,7 @@ const run = async (): Promise<never> => {
     lookedAt = now
     const next = Math.min(Math.floor(due), nowMillis() + SLICE_MILLIS)
     await advanceTo(next)
-    tell({ nowMicros: nowMicros() })
+    post({ nowMicros: nowMicros() })
     if (next === Math.floor(due)) await sleep(browserClock, FRAME_MILLIS)
   }
 }
@@ -62,4 +62,4 @@ addEventListener('message', ({ data }: MessageEvent<ToSimulation>) => {
     data.gate.start()
   }
 })
-run().catch((cause: unknown) => tell({ problem: `The simulation has ended. ${String(cause)}` }))
+run().catch((cause: unknown) => post({ problem: `The simulation has stopped. ${String(cause)}` }))

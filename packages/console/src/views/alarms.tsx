@@ -2,19 +2,19 @@ import type { JSX } from 'preact'
 import type { AlarmView } from '@hsmlab/protocol/local'
 import { listAlarms } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Chart } from '../parts/chart.tsx'
-import { Head } from '../parts/head.tsx'
-import { pastRegionMicros, shownRegionMicros, timeOf } from '../region-time.ts'
+import { Chart } from '../components/chart.tsx'
+import { Head } from '../components/head.tsx'
+import { pastRegionMicros, viewedRegionMicros, timeOf } from '../region-time.ts'
 import { now } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { SearchList } from './search-list.tsx'
 
 export const ALARM_COLOURS = { OK: 'good', ALARM: 'bad', INSUFFICIENT_DATA: 'mid' } as const
 
 const LOOK_MICROS = 2_000_000
-const CHANGES_SHOWN = 10
-const HEADS = [{ text: 'Name' }, { text: 'State' }, { text: 'Flaws' }, { text: 'Rule', isOptional: true }]
+const CHANGES_MAX = 10
+const HEADS = [{ text: 'Name' }, { text: 'State' }, { text: 'Defects' }, { text: 'Rule', isOptional: true }]
 
 /** The alarm with the state that it had at a moment of the Region. `undefined`: now. */
 const alarmAt = (alarm: AlarmView, atMicros: number | undefined): AlarmView => {
@@ -32,11 +32,11 @@ const Watched = ({
   alarm: { arn, threshold, changes },
   call,
 }: Readonly<{ alarm: AlarmView; call: Call }>): JSX.Element => {
-  const at = Math.floor(shownRegionMicros.value / 1e6)
+  const at = Math.floor(viewedRegionMicros.value / 1e6)
   const { answer, problem } = useAnswer(
     `${arn} ${pastRegionMicros.value}`,
     (until) => call('alarmChart', { arn, at }, undefined, until),
-    Math.floor(shownRegionMicros.value / LOOK_MICROS),
+    Math.floor(viewedRegionMicros.value / LOOK_MICROS),
   )
   if (answer === undefined) return <p class="f">{problem ?? 'Reading the history …'}</p>
   const { from, periodSeconds, values } = answer
@@ -72,7 +72,7 @@ const Pane = ({ alarm, call }: Readonly<{ alarm: AlarmView; call: Call }>): JSX.
     <p class="f">{alarm.reason}</p>
     <ul class="entries">
       {alarm.changes
-        .slice(-CHANGES_SHOWN)
+        .slice(-CHANGES_MAX)
         .toReversed()
         .map(({ atMicros, to }) => (
           <li key={`${atMicros} ${to}`} class="row">
@@ -93,13 +93,13 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     .map((alarm) => alarmAt(alarm, past))
     .map((alarm) => ({ ...alarm, id: alarm.arn, text: `${alarm.name} ${alarm.state} ${alarm.rule}`.toLowerCase() }))
   const firing = rows.filter(({ state }) => state === 'ALARM')
-  const flawed = rows.filter(({ flaws }) => flaws.length > 0)
-  const summary = `${counted(rows.length, 'alarm')}: ${firing.length} in ALARM, ${flawed.length} with a flaw.`
+  const defective = rows.filter(({ flaws: defects }) => defects.length > 0)
+  const summary = `${counted(rows.length, 'alarm')}: ${firing.length} in ALARM, ${defective.length} with a defect.`
   return (
     <>
       <Head title="Alarms" command={listAlarms()}>
         {isReading ? 'Reading the alarms …' : (problem ?? summary)}
-        {past !== undefined && ' The list, rules and flaws are those of now.'}
+        {past !== undefined && ' The list, rules and defects are those of now.'}
       </Head>
       <SearchList
         items={rows}
@@ -110,9 +110,9 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
         kinds={[
           { value: 'all', text: 'All', count: rows.length },
           { value: 'firing', text: 'In ALARM', count: firing.length },
-          { value: 'flawed', text: 'With a flaw', count: flawed.length },
+          { value: 'defective', text: 'With a defect', count: defective.length },
         ]}
-        isOf={(row, kind) => (kind === 'firing' ? firing : flawed).includes(row)}
+        isOf={(row, kind) => (kind === 'firing' ? firing : defective).includes(row)}
         cells={(row, choose) => (
           <>
             <td class="wide">
@@ -123,7 +123,7 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             <td>
               <State state={row.state} />
             </td>
-            <td>{row.flaws.length > 0 && <span class="no">{counted(row.flaws.length, 'flaw')}</span>}</td>
+            <td>{row.flaws.length > 0 && <span class="no">{counted(row.flaws.length, 'defect')}</span>}</td>
             <td class="opt cut wide">{row.rule}</td>
           </>
         )}

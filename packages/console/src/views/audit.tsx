@@ -4,36 +4,38 @@ import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
 import { SHOW_AUDIT, VERIFY_AUDIT } from '../commands.ts'
-import { keepLooking } from '../keep-looking.ts'
+import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
 import type { AuditKind, AuditPage, AuditRow } from '../history/audit-log.ts'
 import { news } from '../history/past.ts'
 import { holders } from '../holding-hsms.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { Holders } from '../parts/holders.tsx'
-import { KeyLink } from '../parts/key-link.tsx'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { Holders } from '../components/holders.tsx'
+import { KeyLink } from '../components/key-link.tsx'
 import { clock } from '../time-text.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted, reference } from '../words.ts'
+import { counted, reference } from '../texts.ts'
 import { PageList } from './page-list.tsx'
 
 const page = signal<AuditPage | undefined>(undefined)
 /** Older records that were not read yet. `undefined`: nothing was read yet. */
 const unread = signal<number | undefined>(undefined)
+const readProblem = signal<string | undefined>(undefined)
 
-const LOOK_MILLIS = 1000
+const POLL_MILLIS = 1000
 /** The list asks for its rows again before more records are read. */
-const BETWEEN_PARTS_MILLIS = 100
+const BETWEEN_BATCHES_MILLIS = 100
 
 /** Reads the log while somebody looks at it: new records once a second, and older records as far as the list needs them. */
 const watchAudit = (ask: Ask): (() => void) =>
-  keepLooking(async () => {
-    const told = await ask({ kind: 'readAudit' })
-    unread.value = told.unread
-    if (told.isNew) news.value += 1
-    return told.isNew && told.unread > 0 ? BETWEEN_PARTS_MILLIS : LOOK_MILLIS
+  keepPolling(async () => {
+    const result = await ask({ kind: 'readAudit' })
+    unread.value = result.unread
+    readProblem.value = result.problem
+    if (result.isNew) news.value += 1
+    return result.isNew && result.unread > 0 ? BETWEEN_BATCHES_MILLIS : POLL_MILLIS
   })
 
 const Key = ({ row: { key, keyHandle } }: Readonly<{ row: AuditRow }>): JSX.Element | undefined =>
@@ -123,14 +125,17 @@ const Completeness = (): JSX.Element => (
       Each record has the hash of the one before it, and the HSM signs the last. This page has checked both for what it
       has read.
     </p>
+    {readProblem.value !== undefined && (
+      <p class="notice">{`The newest records may be missing. ${readProblem.value}`}</p>
+    )}
     <ul class="entries">
-      {page.value?.verdicts.map(({ hsmId, records, signedUpTo, flaws }) => (
+      {page.value?.verdicts.map(({ hsmId, records, signedUpTo, defects }) => (
         <li key={hsmId} class="row wraps">
           <span class="m">{hsmId}</span>
-          <span class={`dot ${flaws === 0 ? '' : 'bad'}`}>
-            {flaws === 0
+          <span class={`dot ${defects === 0 ? '' : 'bad'}`}>
+            {defects === 0
               ? `${counted(records, 'record')} unaltered, ${signedUpTo.toLocaleString('en')} signed`
-              : counted(flaws, 'flaw')}
+              : counted(defects, 'defect')}
           </span>
         </li>
       ))}

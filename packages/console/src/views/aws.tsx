@@ -5,25 +5,25 @@ import { shortNameOf } from '@hsmlab/aws-cloudtrail'
 import { aliasesOfKeys, type AwsCall } from '../aws-call.ts'
 import { awsCalls, awsCallsProblem, CALLS_MAX, NOT_READ, watchAwsCalls } from '../aws-calls.ts'
 import { lookupEvents } from '../commands.ts'
-import { shownHistory } from '../history/past.ts'
+import { historyView } from '../history/past.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Head } from '../parts/head.tsx'
-import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
-import { atMachineTime, shownRegionMicros, timeOf } from '../region-time.ts'
+import { Head } from '../components/head.tsx'
+import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
+import { atMachineTime, viewedRegionMicros, timeOf } from '../region-time.ts'
 import { clock, date } from '../time-text.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { SearchList } from './search-list.tsx'
 
 const showsOwn = signal(false)
 
 const calls = computed(() => {
   if (isLive.value) return awsCalls.value.calls
-  const until = shownRegionMicros.value
+  const until = viewedRegionMicros.value
   return awsCalls.value.calls.filter(({ regionMicros }) => regionMicros <= until)
 })
 const own = computed(() => calls.value.filter(({ isOwn }) => isOwn).length)
-const aliases = computed(() => aliasesOfKeys(shownHistory.value?.kms?.keys ?? [], calls.value))
+const aliases = computed(() => aliasesOfKeys(historyView.value?.kms?.keys ?? [], calls.value))
 
 /** An alias finds the calls of its key, however they name it. */
 const withAliases = (call: AwsCall): AwsCall => {
@@ -49,9 +49,9 @@ const summary = (): string => {
   if (awsCallsProblem.value !== undefined) return awsCallsProblem.value
   if (awsCalls.value === NOT_READ) return 'Reading the log …'
   const { calls: read, before } = awsCalls.value
-  const told = `${counted(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
-  if (before === undefined) return told
-  return `${told} ${read.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
+  const summaryText = `${counted(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
+  if (before === undefined) return summaryText
+  return `${summaryText} ${read.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
 }
 
 const Keys = ({ keys }: Pick<AwsCall, 'keys'>): JSX.Element => (

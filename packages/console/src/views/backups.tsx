@@ -1,17 +1,17 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { listBackups, restoreBackup } from '../commands.ts'
-import { shownHistory } from '../history/past.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { Why } from '../parts/why.tsx'
-import { shownRegionMicros } from '../region-time.ts'
+import { historyView } from '../history/past.ts'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { Why } from '../components/why.tsx'
+import { viewedRegionMicros } from '../region-time.ts'
 import { dateAndClock, span } from '../time-text.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { SearchList } from './search-list.tsx'
 
 const rows = computed(() =>
-  (shownHistory.value?.clusters ?? [])
+  (historyView.value?.clusters ?? [])
     .flatMap(({ clusterId, mode, subnets, backups }) =>
       backups.map((backup) => ({
         id: backup.backupId,
@@ -34,13 +34,13 @@ const HEADS = [{ text: 'Backup' }, { text: 'State' }, { text: 'Cluster', isOptio
 export const Backups = (): JSX.Element => (
   <>
     <Head title="Backups" command={listBackups()}>
-      {shownHistory.value === undefined
+      {historyView.value === undefined
         ? 'Reading the logs …'
-        : `${counted(rows.value.length, 'backup')}. CloudHSM makes them by itself, and before an HSM joins or leaves.`}
+        : `${counted(rows.value.length, 'backup')}. CloudHSM creates them automatically, and before an HSM joins or leaves.`}
     </Head>
     <SearchList
       items={rows.value}
-      isReading={shownHistory.value === undefined}
+      isReading={historyView.value === undefined}
       heads={HEADS}
       hint="Backup, cluster or state"
       label="Backups"
@@ -58,7 +58,7 @@ export const Backups = (): JSX.Element => (
           </td>
           <td>{row.state}</td>
           <td class="opt m">{row.clusterId}</td>
-          <td>{span(shownRegionMicros.value - row.takenAtMicros)}</td>
+          <td>{span(viewedRegionMicros.value - row.takenAtMicros)}</td>
         </>
       )}
       pane={({ backupId, clusterId, takenAtMicros, hsmType, mode, subnetIds, state }) => (

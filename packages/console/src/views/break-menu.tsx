@@ -6,7 +6,7 @@ import { type Fault, FAULTS } from '@hsmlab/protocol/local'
 import { BREAKS, type Target } from '../breaks.ts'
 import { injectFault } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Choice } from '../parts/choice.tsx'
+import { Choice } from '../components/choice.tsx'
 
 const SECONDS = [
   { value: 10, text: '10 s' },

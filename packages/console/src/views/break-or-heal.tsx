@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import type { Call } from '../operator/http-calls.ts'
 import { heal } from '../heal.ts'
-import type { DrawnHsm } from '../shown-clusters.ts'
-import { faultsOf } from '../shown-faults.ts'
+import type { DrawnHsm } from '../clusters-in-view.ts'
+import { faultsOf } from '../faults-in-view.ts'
 import { openBreakMenu } from './break-menu.tsx'
 
 /** Breaks an HSM, and heals the faults of the HSM and its zone. An HSM without power can only be healed. */

@@ -4,14 +4,14 @@ import type { RecordedCall } from '@hsmlab/protocol/local'
 import { CALLS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { labelOf } from '../history/key-labels.ts'
-import { Head } from '../parts/head.tsx'
-import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
-import { microsText, titleOf, Waterfall } from '../parts/waterfall.tsx'
+import { Head } from '../components/head.tsx'
+import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
+import { microsText, titleOf, Waterfall } from '../components/waterfall.tsx'
 import { callsProblem, programCalls, watchProgramCalls } from '../program-calls.ts'
 import { subject } from '../route.ts'
 import { clock } from '../time-text.ts'
-import { isLive, shownMicros } from '../time.ts'
-import { nameOf, reference } from '../words.ts'
+import { isLive, viewedMicros } from '../time.ts'
+import { nameOf, reference } from '../texts.ts'
 
 /** What stays the same when a newer call takes the place of this one. */
 const keyOf = ({ kind, name, mechanism = '', code = '', id }: RecordedCall): string =>
@@ -108,7 +108,7 @@ const leadText = (calls: ReadonlyArray<RecordedCall>): string => {
 /** Calls of programs, step by step: where the time goes on the way to an HSM and back. */
 export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => watchProgramCalls(call), [])
-  const calls = (programCalls.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= shownMicros.value)
+  const calls = (programCalls.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
   const chosen = calls.find((each) => keyOf(each) === subject.value) ?? calls[0]
   return (
     <>

@@ -2,17 +2,17 @@ import type { JSX } from 'preact'
 import type { Call } from '../operator/http-calls.ts'
 import { faultExplanation } from '../explanations.ts'
 import { heal } from '../heal.ts'
-import { Line } from '../parts/why.tsx'
-import { endText, shownFaults } from '../shown-faults.ts'
+import { Line } from '../components/why.tsx'
+import { endText, faultsInView } from '../faults-in-view.ts'
 import { isLive } from '../time.ts'
 
 /** The injected faults at the shown moment, each with its end. */
 export const Faults = ({ call }: Readonly<{ call: Call }>): JSX.Element => (
   <section>
     <h2>Faults on purpose</h2>
-    {shownFaults.value.length === 0 && <p class="f">{isLive.value ? 'None. Try “Break…” at an HSM.' : 'None.'}</p>}
+    {faultsInView.value.length === 0 && <p class="f">{isLive.value ? 'None. Try “Break…” at an HSM.' : 'None.'}</p>}
     <ul class="faults">
-      {shownFaults.value.map((each) => (
+      {faultsInView.value.map((each) => (
         <li key={each.id}>
           <code>{each.text}</code>
           <Line text={faultExplanation(each.fault)} />

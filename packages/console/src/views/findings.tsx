@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 import type { Finding, FindingsReport, Remediation } from '@hsmlab/inspect/replay'
-import { listFindings, mendCommand, prove } from '../commands.ts'
+import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { pastRegionMicros, timeOf } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { type Found, SearchList } from './search-list.tsx'
 
 const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About', isOptional: true }]
@@ -22,28 +22,28 @@ const rowOf = (finding: Finding): Finding & Found => {
 const About = ({ subject: { key, name } }: Pick<Finding, 'subject'>): JSX.Element =>
   key === undefined ? <>{name}</> : <KeyLink name={key}>{name}</KeyLink>
 
-const Mending = ({ mend }: Readonly<{ mend: Remediation }>): JSX.Element => {
-  const command = mendCommand(mend)
+const FixPane = ({ mend: fix }: Readonly<{ mend: Remediation }>): JSX.Element => {
+  const command = fixCommand(fix)
   const variables = new Set(command.match(/\b(NEW_)?PASSWORD(?=:\?)/g))
   return (
-    <section class="card pane" aria-label="How to mend it">
-      <h2>How to mend it</h2>
+    <section class="card pane" aria-label="How to fix it">
+      <h2>How to fix it</h2>
       <p>
-        <WithKeyLinks text={mend.text} />
+        <WithKeyLinks text={fix.text} />
       </p>
       {variables.size > 0 && <p class="f">{`Set ${[...variables].join(' and ')} in the shell first.`}</p>}
       {command !== '' && <Command text={command} />}
-      {mend.typed !== undefined && (
+      {fix.typed !== undefined && (
         <>
           <p class="f">Then type at its prompt:</p>
-          <pre tabIndex={0}>{mend.typed.join('\n')}</pre>
+          <pre tabIndex={0}>{fix.typed.join('\n')}</pre>
         </>
       )}
     </section>
   )
 }
 
-const Pane = ({ title, subject, message, who, evidence, mend }: Finding): JSX.Element => (
+const Pane = ({ title, subject, message, who, evidence, mend: fix }: Finding): JSX.Element => (
   <>
     <section class="card pane" aria-label="Finding">
       <h2>
@@ -65,7 +65,7 @@ const Pane = ({ title, subject, message, who, evidence, mend }: Finding): JSX.El
         ))}
       </ul>
     </section>
-    <Mending mend={mend} />
+    <FixPane mend={fix} />
   </>
 )
 

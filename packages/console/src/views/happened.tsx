@@ -1,13 +1,13 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { FAULTS } from '@hsmlab/protocol/local'
-import { EVENTS_SHOWN, lastEvents } from '../history/events.ts'
+import { EVENTS_MAX, lastEvents } from '../history/events.ts'
 import { labelOf } from '../history/key-labels.ts'
 import { faults } from '../live.ts'
 import { hrefOf } from '../route.ts'
 import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
-import { type Mark, markOf, nameOf, reference, sentence } from '../words.ts'
+import { type Mark, markOf, nameOf, reference, sentence } from '../texts.ts'
 
 type Line = Readonly<{ atMicros: number; text: string; mark: Mark; handle?: number }>
 
@@ -29,7 +29,7 @@ const lines = computed<ReadonlyArray<Line>>(() => {
     ...onPurpose.filter(({ atMicros }) => atMicros <= until),
   ]
     .sort((a, b) => b.atMicros - a.atMicros)
-    .slice(0, EVENTS_SHOWN)
+    .slice(0, EVENTS_MAX)
 })
 
 /** The last events before the moment that is shown. Each leads to its moment, and to its key. */
@@ -46,8 +46,8 @@ export const Happened = (): JSX.Element => (
             <span>{text}</span>
           </button>
           {handle !== undefined && (
-            <a href={hrefOf('key', reference(handle))} aria-label={`Story of ${nameOf(labelOf(handle), handle)}`}>
-              Story
+            <a href={hrefOf('key', reference(handle))} aria-label={`History of ${nameOf(labelOf(handle), handle)}`}>
+              History
             </a>
           )}
         </li>

@@ -1,15 +1,15 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { Call } from '../operator/http-calls.ts'
-import { Curve } from '../parts/curve.tsx'
-import { Why } from '../parts/why.tsx'
+import { Curve } from '../components/curve.tsx'
+import { Why } from '../components/why.tsx'
 import { secondsOf } from '../rates.ts'
-import type { DrawnHsm } from '../shown-clusters.ts'
-import { faultsOf } from '../shown-faults.ts'
-import { isLive, shownMicros } from '../time.ts'
-import { counted } from '../words.ts'
+import type { DrawnHsm } from '../clusters-in-view.ts'
+import { faultsOf } from '../faults-in-view.ts'
+import { isLive, viewedMicros } from '../time.ts'
+import { counted } from '../texts.ts'
 import { BreakOrHeal } from './break-or-heal.tsx'
 
-const DIGEST_SHOWN = 12
+const DIGEST_LENGTH = 12
 
 const Row = ({ name, children }: Readonly<{ name: string; children: ComponentChildren }>): JSX.Element => (
   <>
@@ -37,7 +37,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
         {isLive.value ? (
           <>
             <Row name="Lag">{lag?.toLocaleString('en')}</Row>
-            <Row name="Digest">{digest && <span class="m">{digest.slice(0, DIGEST_SHOWN)}</span>}</Row>
+            <Row name="Digest">{digest && <span class="m">{digest.slice(0, DIGEST_LENGTH)}</span>}</Row>
           </>
         ) : (
           <Row name="Users">{users}</Row>
@@ -47,7 +47,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
       <Curve
         seconds={seconds}
         top={top}
-        endMicros={shownMicros.value}
+        endMicros={viewedMicros.value}
         where={[hsmId, availabilityZone]}
         label={`${seconds.at(-1)?.calls ?? 0} calls a second`}
       />

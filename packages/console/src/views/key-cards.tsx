@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/inspect/replay'
-import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
-import { Why } from '../parts/why.tsx'
+import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
+import { Why } from '../components/why.tsx'
 import { timeOf } from '../region-time.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 
 /** Left out where it is empty. */
 const Fact = ({ name, children }: Readonly<{ name: string; children: ComponentChildren }>): JSX.Element | undefined =>
@@ -63,11 +63,11 @@ const KmsCard = ({
 )
 
 /** `wrap-with-trusted` of CKA_WRAP_WITH_TRUSTED. */
-const wordOf = (attribute: string): string => attribute.replace('CKA_', '').toLowerCase().replaceAll('_', '-')
+const cliNameOf = (attribute: string): string => attribute.replace('CKA_', '').toLowerCase().replaceAll('_', '-')
 
 const HsmCard = ({ it, kmsKey }: Readonly<{ it: HistoryHsmKey; kmsKey: HistoryKmsKey | undefined }>): JSX.Element => {
   const attributes = Object.entries(it.attributes)
-  const those = attributes.flatMap(([name, value]) => (value === true ? wordOf(name) : []))
+  const those = attributes.flatMap(([name, value]) => (value === true ? cliNameOf(name) : []))
   return (
     <section class="card pane" aria-label={`Key ${it.name} in ${it.clusterId}`}>
       <h2>Key in the HSMs</h2>
@@ -96,14 +96,14 @@ const HsmCard = ({ it, kmsKey }: Readonly<{ it: HistoryHsmKey; kmsKey: HistoryKm
   )
 }
 
-const Dependants = ({ story, omitted }: Readonly<{ story: KeyHistory; omitted: number }>): JSX.Element => (
+const Dependants = ({ history, omitted }: Readonly<{ history: KeyHistory; omitted: number }>): JSX.Element => (
   <section class="card pane" aria-label="Dependants">
     <h2>What would be lost with it</h2>
-    {story.dependants.length === 0 ? (
+    {history.dependants.length === 0 ? (
       <p class="f">No object, volume, snapshot, database, trail or wrapped key depends on it.</p>
     ) : (
       <ul class="dependants" tabIndex={0}>
-        {story.dependants.map(({ kind, name }) => (
+        {history.dependants.map(({ kind, name }) => (
           <li key={`${kind} ${name}`}>
             <span class="f">{kind}</span> {kind === 'wrapped key' ? <WithKeyLinks text={name} /> : name}
           </li>
@@ -116,11 +116,11 @@ const Dependants = ({ story, omitted }: Readonly<{ story: KeyHistory; omitted: n
 
 /** The keys of a story as they are now, and what depends on them. */
 export const KeyCards = ({
-  story,
+  history,
   omittedDependants,
-}: Readonly<{ story: KeyHistory; omittedDependants: number }>): JSX.Element => {
-  const kmsKeys = story.keys.filter((key) => key.kind === 'kms')
-  const hsmKeys = story.keys.filter((key) => key.kind === 'hsm')
+}: Readonly<{ history: KeyHistory; omittedDependants: number }>): JSX.Element => {
+  const kmsKeys = history.keys.filter((key) => key.kind === 'kms')
+  const hsmKeys = history.keys.filter((key) => key.kind === 'hsm')
   return (
     <div class="key-cards">
       {kmsKeys.map((key) => (
@@ -129,7 +129,7 @@ export const KeyCards = ({
       {hsmKeys.map((key) => (
         <HsmCard key={`${key.clusterId} ${key.name}`} it={key} kmsKey={kmsKeys[0]} />
       ))}
-      <Dependants story={story} omitted={omittedDependants} />
+      <Dependants history={history} omitted={omittedDependants} />
     </div>
   )
 }

@@ -5,10 +5,10 @@ import type { Ask } from '../history/ask.ts'
 import { news } from '../history/past.ts'
 import { holders } from '../holding-hsms.ts'
 import { faults } from '../live.ts'
-import { besides } from '../parts/holders.tsx'
-import { namesAny } from '../shown-faults.ts'
+import { besides } from '../components/holders.tsx'
+import { namesAny } from '../faults-in-view.ts'
 import { clock } from '../time-text.ts'
-import { isLive, moment, shownMicros } from '../time.ts'
+import { isLive, moment, viewedMicros } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
 
 const BEGINS: ReadonlySet<KeyEvent['_tag']> = new Set(['Generated', 'Created', 'Inserted'])
@@ -34,12 +34,12 @@ export const KeyLanes = ({ handle, ask }: Readonly<{ handle: number; ask: Ask }>
   const steps = life.filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
   const from = steps[0]?.atMicros
   if (from === undefined) return undefined
-  const to = Math.max(shownMicros.value, steps.at(-1)?.atMicros ?? 0, from + 1)
-  const bar = (look: string, [begin, end]: Period): JSX.Element | undefined => {
+  const to = Math.max(viewedMicros.value, steps.at(-1)?.atMicros ?? 0, from + 1)
+  const bar = (className: string, [begin, end]: Period): JSX.Element | undefined => {
     const [left, right] = [Math.max(begin, from), Math.min(end, to)]
     const percent = (micros: number): string => `${((100 * micros) / (to - from)).toFixed(1)}%`
     if (right < left) return undefined
-    return <i class={look} style={{ left: percent(left - from), width: percent(right - left) }} />
+    return <i class={className} style={{ left: percent(left - from), width: percent(right - left) }} />
   }
   return (
     <div class="key-lanes" aria-hidden="true">

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
-import { shownHistory } from '../history/past.ts'
-import type { ShownHistory } from '../history/shown-history.ts'
-import { Why } from '../parts/why.tsx'
+import { historyView } from '../history/past.ts'
+import type { HistoryView } from '../history/history-view.ts'
+import { Why } from '../components/why.tsx'
 import { hrefOf } from '../route.ts'
 
-type Store = NonNullable<ShownHistory['kms']>['keyStores'][number]
+type Store = NonNullable<HistoryView['kms']>['keyStores'][number]
 
 export const storesOf = (clusterId: string): ReadonlyArray<Store> =>
-  (shownHistory.value?.kms?.keyStores ?? []).filter((store) => store.clusterId === clusterId)
+  (historyView.value?.kms?.keyStores ?? []).filter((store) => store.clusterId === clusterId)
 
 /** A key store of KMS, under the zones of its cluster. */
 export const KeyStore = ({ store: { name, connection } }: Readonly<{ store: Store }>): JSX.Element => (

@@ -3,28 +3,33 @@ import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import type { KeyHistory } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
-import { tellStory } from '../commands.ts'
+import { auditKey } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Head } from '../parts/head.tsx'
-import { KeyLink, WithKeyLinks } from '../parts/key-link.tsx'
+import { Head } from '../components/head.tsx'
+import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { atRegionTime, pastRegionMicros, timeOf } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { KeyCards } from './key-cards.tsx'
-import { Lines, Uses } from './key-story.tsx'
+import { Lines, Uses } from './key-history.tsx'
 
 type Asked = ParamsOf<HistoryMethods['keyStory']>
-type Told = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
+type HistoryResult = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
 
-const NOTHING_OMITTED: Told['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
+const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
 
 /** The playground has no server: its page reads the logs of the HSMs itself. */
-const storyOf = async (call: Call, ask: Ask, asked: Asked, until: AbortSignal): Promise<E.Either<LocalError, Told>> => {
-  const told = await call('keyStory', asked, undefined, until)
-  if (E.isRight(told)) return E.right({ ...told.right, story: told.right.story as KeyHistory })
-  if (told.left.code !== 'NoServer') return told
+const storyOf = async (
+  call: Call,
+  ask: Ask,
+  asked: Asked,
+  until: AbortSignal,
+): Promise<E.Either<LocalError, HistoryResult>> => {
+  const result = await call('keyStory', asked, undefined, until)
+  if (E.isRight(result)) return E.right({ ...result.right, story: result.right.story as KeyHistory })
+  if (result.left.code !== 'NoServer') return result
   const own = await ask({ kind: 'keyStory', ...asked })
   return E.isLeft(own) ? own : E.right({ story: own.right, omitted: NOTHING_OMITTED })
 }
@@ -32,7 +37,7 @@ const storyOf = async (call: Call, ask: Ask, asked: Asked, until: AbortSignal): 
 const titleOf = ({ keys: [key] }: KeyHistory): string | undefined =>
   key?.kind === 'kms' ? (key.aliases[0] ?? key.name.replace(/^.*\//, '')) : key?.label || key?.name
 
-const summaryOf = ({ story: { keys, lines, dependants }, omitted }: Told): string => {
+const summaryOf = ({ story: { keys, lines, dependants }, omitted }: HistoryResult): string => {
   const isDeleted = keys.every(({ deletedAtMicros }) => deletedAtMicros !== undefined)
   const counts = `${counted(lines.length + omitted.lines, 'record')}, ${counted(dependants.length + omitted.dependants, 'dependant')}.`
   return `${isDeleted ? 'This key is deleted. ' : ''}${counts}${isLive.value ? '' : ' Attributes and dependants are those of now.'}`
@@ -56,10 +61,10 @@ const microsIn = (text: string): number | undefined => {
 }
 
 /** What the story lacks, and what else the name may mean. */
-const Remarks = ({ story: { broken, gaps, namesakes }, omitted }: Told): JSX.Element => (
+const Remarks = ({ story: { broken, gaps, namesakes }, omitted }: HistoryResult): JSX.Element => (
   <>
     {broken.map(({ log, message }) => (
-      <p key={log} class="notice">{`The story may lack records. ${message}`}</p>
+      <p key={log} class="notice">{`The history may lack records. ${message}`}</p>
     ))}
     {gaps.map(({ log, why, fromMicros, toMicros }) => (
       <p key={`${log} ${toMicros}`} class="notice">
@@ -94,7 +99,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
   )
   return (
     <div class="key" aria-busy={isReading}>
-      <Head title={`Key ${(answer && titleOf(answer.story)) ?? name}`} command={tellStory(name, fromMicros, toMicros)}>
+      <Head title={`Key ${(answer && titleOf(answer.story)) ?? name}`} command={auditKey(name, fromMicros, toMicros)}>
         {isReading ? 'Reading the logs …' : answer && summaryOf(answer)}
       </Head>
       {problem !== undefined && (
@@ -103,7 +108,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
         </p>
       )}
       {answer && <Remarks {...answer} />}
-      {answer && <KeyCards story={answer.story} omittedDependants={answer.omitted.dependants} />}
+      {answer && <KeyCards history={answer.story} omittedDependants={answer.omitted.dependants} />}
       <div class="bar period">
         <TimeField label="From" text={from} />
         <TimeField label="To" text={to} />
@@ -111,8 +116,8 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
           Read again
         </button>
       </div>
-      {answer && <Uses story={answer.story} omitted={answer.omitted.totals} />}
-      {answer && <Lines story={answer.story} omitted={answer.omitted.lines} />}
+      {answer && <Uses history={answer.story} omitted={answer.omitted.totals} />}
+      {answer && <Lines history={answer.story} omitted={answer.omitted.lines} />}
     </div>
   )
 }

@@ -3,14 +3,14 @@ import type { JSX } from 'preact'
 import { REPLAY } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { KeyKind, KeyPage, KeyRow } from '../history/key-list.ts'
-import { isReading, shownHistory } from '../history/past.ts'
+import { isReading, historyView } from '../history/past.ts'
 import { holders, unreadText } from '../holding-hsms.ts'
-import { Head } from '../parts/head.tsx'
-import { Holders } from '../parts/holders.tsx'
-import { KeyLink } from '../parts/key-link.tsx'
+import { Head } from '../components/head.tsx'
+import { Holders } from '../components/holders.tsx'
+import { KeyLink } from '../components/key-link.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { subject } from '../route.ts'
-import { counted, nameOf } from '../words.ts'
+import { counted, nameOf } from '../texts.ts'
 import { KeyLanes } from './key-lanes.tsx'
 import { PageList } from './page-list.tsx'
 
@@ -55,7 +55,7 @@ const KINDS: ReadonlyArray<Readonly<{ value: KeyKind; text: string }>> = [
 ]
 
 const Summary = (): string => {
-  if (page.value === undefined || shownHistory.value === undefined) return 'Reading the logs …'
+  if (page.value === undefined || historyView.value === undefined) return 'Reading the logs …'
   const { all, deleted } = page.value.counts
   const gone = `${counted(all - deleted, 'key')}, ${deleted.toLocaleString('en')} deleted.`
   const past = isReading.value ? ' The names of deleted keys appear when the history is loaded.' : ''
@@ -70,7 +70,7 @@ const Pane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): JSX.Element =>
     </div>
     <p>{`${row.type} ${row.class} of ${row.owner}`.trim()}</p>
     <KeyLanes key={row.id} handle={row.handle} ask={ask} />
-    <KeyLink name={row.id}>Its story, its attributes, and what depends on it</KeyLink>
+    <KeyLink name={row.id}>Its history, its attributes, and what depends on it</KeyLink>
   </section>
 )
 

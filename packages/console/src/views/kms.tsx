@@ -4,18 +4,18 @@ import type { JSX } from 'preact'
 import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { Encrypted } from '../history/encrypted.ts'
-import { shownHistory } from '../history/past.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { KeyLink } from '../parts/key-link.tsx'
-import { Why } from '../parts/why.tsx'
+import { historyView } from '../history/past.ts'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { KeyLink } from '../components/key-link.tsx'
+import { Why } from '../components/why.tsx'
 import { commandOfMoment, pastRegionMicros } from '../region-time.ts'
 import { now } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 import { SearchList } from './search-list.tsx'
 
-const kms = computed(() => shownHistory.value?.kms)
+const kms = computed(() => historyView.value?.kms)
 
 const rows = computed(() =>
   (kms.value?.keys ?? []).map((key) => {
@@ -32,7 +32,7 @@ type Row = (typeof rows.value)[number]
 const isInHsms = ({ origin }: Row): boolean => origin === 'AWS_CLOUDHSM'
 
 /** A key may have thousands. The command lists all. */
-const GRANTS_SHOWN = 50
+const GRANTS_MAX = 50
 
 const HEADS = [
   { text: 'Alias or id' },
@@ -46,7 +46,7 @@ const Stores = (): JSX.Element => (
   <section class="card pane">
     <h2>Key stores</h2>
     {(kms.value?.keyStores.length ?? 0) === 0 && (
-      <p class="f">None. The first use of alias/hsmlab makes one in this cluster.</p>
+      <p class="f">None. The first use of alias/hsmlab creates one in this cluster.</p>
     )}
     <ul class="entries">
       {kms.value?.keyStores.map(({ storeId, name, clusterId, connection }) => (
@@ -108,17 +108,17 @@ const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
     <h2>Grants</h2>
     {row.grants.length === 0 && <p class="f">None. The key policy and IAM alone say who may use this key.</p>}
     <ul class="entries">
-      {row.grants.slice(0, GRANTS_SHOWN).map((grant) => (
+      {row.grants.slice(0, GRANTS_MAX).map((grant) => (
         <GrantRow key={grant.grantId} grant={grant} />
       ))}
     </ul>
-    {row.grants.length > GRANTS_SHOWN && <p class="f">{`${row.grants.length - GRANTS_SHOWN} more.`}</p>}
+    {row.grants.length > GRANTS_MAX && <p class="f">{`${row.grants.length - GRANTS_MAX} more.`}</p>}
     <Command text={listGrants(row.arn)} />
   </section>
 )
 
 /** The key's page lists more. */
-const ENCRYPTED_SHOWN = 50
+const ENCRYPTED_MAX = 50
 /** The logs of S3, EBS and the databases are replayed for each look. */
 const LOOK_MICROS = 10_000_000
 
@@ -133,13 +133,13 @@ const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<Encrypted> }>): JSX.Ele
     <h2>Encrypted under it</h2>
     {all.length === 0 && <p class="f">No object, volume, snapshot, database or trail.</p>}
     <ul class="entries">
-      {all.slice(0, ENCRYPTED_SHOWN).map(({ kind, name, objects }) => (
+      {all.slice(0, ENCRYPTED_MAX).map(({ kind, name, objects }) => (
         <li key={`${kind} ${name}`}>
           <span class="f">{kind}</span> {name} {objects > 0 && <span class="f">{counted(objects, 'object')}</span>}
         </li>
       ))}
     </ul>
-    {all.length > ENCRYPTED_SHOWN && <p class="f">{`${all.length - ENCRYPTED_SHOWN} more.`}</p>}
+    {all.length > ENCRYPTED_MAX && <p class="f">{`${all.length - ENCRYPTED_MAX} more.`}</p>}
   </section>
 )
 
@@ -154,12 +154,12 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
   return (
     <>
       <Head title="KMS" command={commandOfMoment(listKmsKeys())}>
-        {shownHistory.value === undefined
+        {historyView.value === undefined
           ? 'Reading the logs …'
           : `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
       </Head>
       {rows.value.length === 0 ? (
-        shownHistory.value && <Stores />
+        historyView.value && <Stores />
       ) : (
         <SearchList
           items={rows.value}
@@ -194,7 +194,7 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
                 <p>{`${row.spec}, ${row.usage}, ${row.state}`}</p>
                 <Why subject="kmsKey" word={row.state} />
                 {row.description !== '' && <p>{row.description}</p>}
-                <KeyLink name={row.arn}>Its story, its policy, and what depends on it</KeyLink>
+                <KeyLink name={row.arn}>Its history, its policy, and what depends on it</KeyLink>
               </section>
               {encrypted && <Encrypts all={encrypted.get(row.arn) ?? []} />}
               <Grants row={row} />

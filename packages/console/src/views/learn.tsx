@@ -5,14 +5,14 @@ import { preparation, type Progress, type Step, type StepDone } from '@hsmlab/le
 import { learn, ofStep, prepareExercise } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
-import { progress, shownActions, watchActions } from '../learning.ts'
+import { progress, actionsInView, watchActions } from '../learning.ts'
 import { status } from '../live.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { KeyLink } from '../parts/key-link.tsx'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { KeyLink } from '../components/key-link.tsx'
 import { hrefOf, subject } from '../route.ts'
 import { clock } from '../time-text.ts'
-import { reference } from '../words.ts'
+import { reference } from '../texts.ts'
 import { Responsibilities } from './responsibilities.tsx'
 import { SmallCluster } from './small-cluster.tsx'
 
@@ -30,21 +30,21 @@ const stateOf = ({ exercise, done }: Progress, isShown: boolean): State => {
   return isShown ? 'next' : 'later'
 }
 
-const List = ({ shown }: Readonly<{ shown: string }>): JSX.Element => (
+const List = ({ selected }: Readonly<{ selected: string }>): JSX.Element => (
   <nav class="exercises" aria-label="Exercises">
     <h2>Exercises</h2>
     {progress.value.map((each) => {
       const { name, title, steps } = each.exercise
       return (
-        <a key={name} href={hrefOf('learn', name)} {...(name === shown && { 'aria-current': 'true' })}>
-          <Tick state={stateOf(each, name === shown)} />
+        <a key={name} href={hrefOf('learn', name)} {...(name === selected && { 'aria-current': 'true' })}>
+          <Tick state={stateOf(each, name === selected)} />
           <span>{title}</span>
           <small class="f">{`${each.done.length}/${steps.length}`}</small>
         </a>
       )
     })}
     <h2>Background</h2>
-    <a href={hrefOf('learn', RESPONSIBILITIES)} {...(shown === RESPONSIBILITIES && { 'aria-current': 'true' })}>
+    <a href={hrefOf('learn', RESPONSIBILITIES)} {...(selected === RESPONSIBILITIES && { 'aria-current': 'true' })}>
       Who is responsible for what
     </a>
   </nav>
@@ -52,7 +52,7 @@ const List = ({ shown }: Readonly<{ shown: string }>): JSX.Element => (
 
 /** What was done. Where that concerns a key, it leads there. */
 const Note = ({ atMicros, note }: StepDone): JSX.Element => {
-  const what = shownActions.value.find((action) => action.atMicros === atMicros)?.what
+  const what = actionsInView.value.find((action) => action.atMicros === atMicros)?.what
   const key = what && ('handle' in what ? reference(what.handle) : 'arn' in what ? what.arn : undefined)
   return <small class="f">{key === undefined ? note : <KeyLink name={key}>{note}</KeyLink>}</small>
 }
@@ -84,8 +84,8 @@ const StepRow = ({ step, done, isNext }: Readonly<{ step: Step; done?: StepDone;
   </li>
 )
 
-const ShownExercise = ({ shown, call }: Readonly<{ shown: Progress; call: Call }>): JSX.Element => {
-  const { exercise, done } = shown
+const ExerciseView = ({ selected, call }: Readonly<{ selected: Progress; call: Call }>): JSX.Element => {
+  const { exercise, done } = selected
   const dataDirectory = status.value?.dataDirectory ?? '.hsmlab'
   return (
     <>
@@ -93,7 +93,7 @@ const ShownExercise = ({ shown, call }: Readonly<{ shown: Progress; call: Call }
         {exercise.about} <span role="status">{`${done.length} of ${exercise.steps.length} steps done.`}</span>
       </Head>
       <div class="learn">
-        <List shown={exercise.name} />
+        <List selected={exercise.name} />
         <div>
           <section class="own" aria-label="Before the first step">
             <p class="f">{preparation(exercise, dataDirectory).text}</p>
@@ -121,15 +121,15 @@ export const Learn = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
   /** The exercise that is open while the address names no exercise: it stays when its last step is done. */
   const opened = useSignal('')
   const first = progress.value.find((each) => stateOf(each, false) !== 'done') ?? progress.value[0]
-  const isKnown = shownActions.value.length > 0
+  const isKnown = actionsInView.value.length > 0
   useEffect(() => watchActions(ask), [ask])
   useEffect(() => {
     if (isKnown) opened.value ||= first?.exercise.name ?? ''
   }, [isKnown])
   if (subject.value === RESPONSIBILITIES) {
-    return <Responsibilities call={call} ask={ask} list={<List shown={RESPONSIBILITIES} />} />
+    return <Responsibilities call={call} ask={ask} list={<List selected={RESPONSIBILITIES} />} />
   }
   const named = (name: string): Progress | undefined => progress.value.find(({ exercise }) => exercise.name === name)
-  const shown = named(subject.value) ?? named(opened.value) ?? first
-  return shown && <ShownExercise shown={shown} call={call} />
+  const selected = named(subject.value) ?? named(opened.value) ?? first
+  return selected && <ExerciseView selected={selected} call={call} />
 }

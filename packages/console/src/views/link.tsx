@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { newestOf } from '../rates.ts'
-import type { DrawnHsm } from '../shown-clusters.ts'
-import { faultsOf } from '../shown-faults.ts'
+import type { DrawnHsm } from '../clusters-in-view.ts'
+import { faultsOf } from '../faults-in-view.ts'
 
 /** A line is as wide as its traffic. */
 export const widthOf = (calls: number): string => `${(1.5 + Math.log2(1 + calls) / 2).toFixed(1)}px`

@@ -1,12 +1,12 @@
 import type { Signal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { Choice, type Option } from '../parts/choice.tsx'
-import { LongList, type Slice } from '../parts/long-list.tsx'
+import { Choice, type Option } from '../components/choice.tsx'
+import { LongList, type Slice } from '../components/long-list.tsx'
 
 export type Identified = Readonly<{ id: string }>
 
 /** What views say of their list. */
-export type ListWords<Item, Kind> = Readonly<{
+export type ListTexts<Item, Kind> = Readonly<{
   heads: Parameters<typeof LongList>[0]['heads']
   cells: (item: Item, choose: () => void) => ComponentChildren
   pane: (item: Item) => ComponentChildren
@@ -35,7 +35,7 @@ export const ListFrame = <Item extends Identified, Kind extends string>({
   kinds,
   besideSearch,
   isReading = false,
-}: ListWords<Item, Kind> &
+}: ListTexts<Item, Kind> &
   Readonly<{
     slice: Slice<Item>
     chosen: Item | undefined

@@ -6,23 +6,23 @@ import { METRICS } from '../commands.ts'
 import { holders } from '../holding-hsms.ts'
 import { faults } from '../live.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Chart, type Line, type Mark } from '../parts/chart.tsx'
-import { Choice } from '../parts/choice.tsx'
-import { Head } from '../parts/head.tsx'
+import { Chart, type Line, type Mark } from '../components/chart.tsx'
+import { Choice } from '../components/choice.tsx'
+import { Head } from '../components/head.tsx'
 import { atMachineTime, atRegionTime } from '../region-time.ts'
 import { range, showSpan, spanMicros } from '../time-range.ts'
 import { span } from '../time-text.ts'
-import { moment, now, shownMicros } from '../time.ts'
+import { moment, now, viewedMicros } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { ALARM_COLOURS } from './alarms.tsx'
 
 /** `name`: of the figure that the operator samples. With several `statistics`, each is a line. */
-type Shown = Readonly<{ name: string; title: string; unit: string; statistics: ReadonlyArray<string> }>
+type ChartSpec = Readonly<{ name: string; title: string; unit: string; statistics: ReadonlyArray<string> }>
 
-const rate = (name: string, title: string): Shown => ({ name, title, unit: '/s', statistics: ['Average'] })
-const gauge = (name: string, title: string): Shown => ({ name, title, unit: '', statistics: ['Maximum'] })
+const rate = (name: string, title: string): ChartSpec => ({ name, title, unit: '/s', statistics: ['Average'] })
+const gauge = (name: string, title: string): ChartSpec => ({ name, title, unit: '', statistics: ['Maximum'] })
 
-const CHARTS: ReadonlyArray<Shown> = [
+const CHARTS: ReadonlyArray<ChartSpec> = [
   rate('load', 'Load of each HSM'),
   { name: 'latency', title: 'Time until an HSM answers', unit: ' ms', statistics: ['p50', 'p90', 'p99'] },
   gauge('unhealthy', 'HsmUnhealthy'),
@@ -53,7 +53,7 @@ const withZone = (name: string): string => {
   return zone === undefined ? name : `${zone} ${name}`
 }
 
-const linesOf = ({ name, statistics }: Shown, results: Results): ReadonlyArray<Line> => {
+const linesOf = ({ name, statistics }: ChartSpec, results: Results): ReadonlyArray<Line> => {
   const first = QUERIES.findIndex((query) => query.name === name)
   return statistics
     .flatMap((statistic, i) =>
@@ -90,8 +90,8 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { answer, problem } = useAnswer(
     String(spanMicros.value),
     async (until) => {
-      const told = await call('charts', { queries: QUERIES, ...periods }, undefined, until)
-      return E.isLeft(told) ? told : E.right({ times, periodSeconds: periods.periodSeconds, ...told.right })
+      const result = await call('charts', { queries: QUERIES, ...periods }, undefined, until)
+      return E.isLeft(result) ? result : E.right({ times, periodSeconds: periods.periodSeconds, ...result.right })
     },
     `${times[0]} ${Math.floor(now.value / Math.max(LOOK_MICROS, periods.periodSeconds * 1e5))}`,
   )
@@ -101,7 +101,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <>
       <Head title="Metrics" command={METRICS}>
         {answer &&
-          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or the whole product was down.`}
+          `One point for ${span(answer.periodSeconds * 1e6)}. In a gap, nothing was measured: the HSM or all of hsmlab was down.`}
         {problem !== undefined && `The charts cannot be read. ${problem}`}
         {answer === undefined && problem === undefined && 'Reading the history …'}
       </Head>
@@ -133,7 +133,7 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
                     lines={lines}
                     unit={chart.unit}
                     marks={marks}
-                    at={shownMicros.value / 1e6}
+                    at={viewedMicros.value / 1e6}
                     pick={pick}
                   />
                 )}

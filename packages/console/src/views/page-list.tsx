@@ -4,9 +4,9 @@ import type { JSX } from 'preact'
 import { news, reading } from '../history/past.ts'
 import type { ListQuery, Page } from '../history/page.ts'
 import { inTurns } from '../in-turns.ts'
-import type { Option } from '../parts/choice.tsx'
+import type { Option } from '../components/choice.tsx'
 import { moment } from '../time.ts'
-import { type Identified, ListFrame, type ListWords } from './list-frame.tsx'
+import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
 
 /** Rows that one page has. Those beside the ones that can be seen are there when somebody scrolls. */
 const ROWS = 200
@@ -18,7 +18,7 @@ export const PageList = <Row extends Identified, Kind extends string, More>({
   chosen: given,
   kinds,
   ...words
-}: Omit<ListWords<Row, Kind>, 'kinds'> &
+}: Omit<ListTexts<Row, Kind>, 'kinds'> &
   Readonly<{
     ask: (query: ListQuery<Kind> & Readonly<{ atMicros?: number }>) => Promise<(Page<Row, Kind> & More) | undefined>
     /** Has the last answer, for other parts of the view too. */
@@ -33,7 +33,7 @@ export const PageList = <Row extends Identified, Kind extends string, More>({
   const own = useSignal('')
   const chosenId = given ?? own
   const from = useSignal(0)
-  const look = useMemo(
+  const refresh = useMemo(
     () =>
       inTurns(async () => {
         const atMicros = moment.peek()
@@ -52,7 +52,7 @@ export const PageList = <Row extends Identified, Kind extends string, More>({
     void [search.value, kind.value, from.value, chosenId.value, moment.value, news.value]
     // Without an answer, this part of the past was not read yet.
     if (page.value === undefined) void reading.value.read
-    look()
+    refresh()
   })
   const see = (first: number, count: number): void => {
     const isThere = first >= from.peek() && first + count <= from.peek() + ROWS

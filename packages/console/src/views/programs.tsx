@@ -1,17 +1,17 @@
 import type { JSX } from 'preact'
 import { connection } from '../live.ts'
-import { Curve } from '../parts/curve.tsx'
+import { Curve } from '../components/curve.tsx'
 import { nameOfPrograms } from '../rates.ts'
 import { hrefOf } from '../route.ts'
-import { shownHsms } from '../shown-clusters.ts'
-import { type ShownPrograms, shownPrograms } from '../shown-programs.ts'
-import { isLive, shownMicros } from '../time.ts'
+import { hsmsInView } from '../clusters-in-view.ts'
+import { type ProgramsView, programsInView } from '../programs-in-view.ts'
+import { isLive, viewedMicros } from '../time.ts'
 import { widthOf } from './link.tsx'
 
 /** How they connect, as people call it. */
 const KINDS: Readonly<Record<string, string>> = { pkcs11: 'PKCS#11' }
 
-const OneKind = ({ program }: Readonly<{ program: ShownPrograms }>): JSX.Element => {
+const OneKind = ({ program }: Readonly<{ program: ProgramsView }>): JSX.Element => {
   const { name, username = 'not logged in', count, seconds } = program
   const calls = seconds.at(-1)?.calls ?? 0
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
@@ -25,8 +25,8 @@ const OneKind = ({ program }: Readonly<{ program: ShownPrograms }>): JSX.Element
         <Curve
           seconds={seconds}
           top={Math.max(1, ...seconds.map((second) => second.calls))}
-          endMicros={shownMicros.value}
-          where={shownHsms.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
+          endMicros={viewedMicros.value}
+          where={hsmsInView.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
           label={`${calls} calls a second`}
         />
       </section>
@@ -49,9 +49,9 @@ const None = (): JSX.Element =>
 /** The programs of the client proxy, by kind and user. */
 export const Programs = (): JSX.Element => (
   <div class="programs">
-    {shownPrograms.value.map((program) => (
+    {programsInView.value.map((program) => (
       <OneKind key={nameOfPrograms(program)} program={program} />
     ))}
-    {shownPrograms.value.length === 0 && connection.value === 'live' && <None />}
+    {programsInView.value.length === 0 && connection.value === 'live' && <None />}
   </div>
 )

@@ -2,22 +2,22 @@ import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { LIST_QUORUM_VALUES, listTokens } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { shownHistory } from '../history/past.ts'
-import type { ShownCluster } from '../history/shown-users.ts'
+import { historyView } from '../history/past.ts'
+import type { ClusterView } from '../history/user-views.ts'
 import { holders } from '../holding-hsms.ts'
-import { Command } from '../parts/command.tsx'
-import { Holders } from '../parts/holders.tsx'
-import { KeyLink } from '../parts/key-link.tsx'
-import { Why } from '../parts/why.tsx'
+import { Command } from '../components/command.tsx'
+import { Holders } from '../components/holders.tsx'
+import { KeyLink } from '../components/key-link.tsx'
+import { Why } from '../components/why.tsx'
 import { quorumTokens, type SpreadToken, watchQuorumTokens } from '../quorum-tokens.ts'
 import { isLive } from '../time.ts'
-import { reference } from '../words.ts'
+import { reference } from '../texts.ts'
 
 /** A number on which the HSMs agree, or the product's word for one on which they do not. */
 const Agreed = ({ value, unit = '' }: Readonly<{ value: number | 'inconsistent'; unit?: string }>): JSX.Element =>
   value === 'inconsistent' ? <span class="bad">inconsistent</span> : <>{`${value}${unit}`}</>
 
-const Values = ({ cluster }: Readonly<{ cluster: ShownCluster }>): JSX.Element => (
+const Values = ({ cluster }: Readonly<{ cluster: ClusterView }>): JSX.Element => (
   <dl>
     {(['user', 'quorum', 'cluster'] as const).map((service) => (
       <div key={service} class="pair">
@@ -77,7 +77,7 @@ export const Quorum = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     <section class="card pane" aria-label="Quorum">
       <h2>Quorum: admins who must approve</h2>
       <Why subject="figures" word="quorum" />
-      {shownHistory.value?.inClusters.map((cluster, _i, { length }) => (
+      {historyView.value?.inClusters.map((cluster, _i, { length }) => (
         <div key={cluster.clusterId}>
           {length > 1 && <p class="m f">{cluster.clusterId}</p>}
           <Values cluster={cluster} />

@@ -4,16 +4,16 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Refusal } from '@hsmlab/protocol/local'
 import { WHY } from '../commands.ts'
-import { keepLooking } from '../keep-looking.ts'
+import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
-import { Head } from '../parts/head.tsx'
-import { WithKeyLinks } from '../parts/key-link.tsx'
+import { Head } from '../components/head.tsx'
+import { WithKeyLinks } from '../components/key-link.tsx'
 import { clock } from '../time-text.ts'
-import { isLive, shownMicros } from '../time.ts'
-import { counted } from '../words.ts'
+import { isLive, viewedMicros } from '../time.ts'
+import { counted } from '../texts.ts'
 import { type Found, SearchList } from './search-list.tsx'
 
-const LOOK_MILLIS = 1000
+const POLL_MILLIS = 1000
 
 type Row = Refusal & Found
 
@@ -48,13 +48,13 @@ const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.
   </section>
 )
 
-/** The latest refused calls of programs and to the AWS endpoint, with cause and cure. */
+/** The latest refused calls of programs and to the AWS endpoint, each with its cause and a fix. */
 export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const all = useSignal<ReadonlyArray<Row> | undefined>(undefined)
   const problem = useSignal('')
   useEffect(
     () =>
-      keepLooking(async () => {
+      keepPolling(async () => {
         const answer = await call('refusals', {})
         if (E.isLeft(answer)) problem.value = answer.left.message
         else {
@@ -62,15 +62,15 @@ export const Refusals = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
           problem.value = silent.map((service) => `The service ${service} does not answer.`).join(' ')
           all.value = refusals.map(rowOf).reverse()
         }
-        return LOOK_MILLIS
+        return POLL_MILLIS
       }),
     [call],
   )
-  const rows = (all.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= shownMicros.value)
+  const rows = (all.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)
   return (
     <>
       <Head title="Refusals" command={WHY}>
-        {problem.value || 'The latest refused calls since hsmlab started, with cause and cure.'}
+        {problem.value || 'The latest refused calls since hsmlab started, each with its cause and a fix.'}
       </Head>
       <SearchList
         items={rows}

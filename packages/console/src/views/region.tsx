@@ -2,13 +2,13 @@ import type { JSX } from 'preact'
 import { makeCluster, STATUS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { status } from '../live.ts'
-import { Command } from '../parts/command.tsx'
-import { Head } from '../parts/head.tsx'
-import { Why } from '../parts/why.tsx'
+import { Command } from '../components/command.tsx'
+import { Head } from '../components/head.tsx'
+import { Why } from '../components/why.tsx'
 import { secondsOf } from '../rates.ts'
 import { commandOfMoment } from '../region-time.ts'
 import { hrefOf } from '../route.ts'
-import { type DrawnCluster, type DrawnZone, shownClusters } from '../shown-clusters.ts'
+import { type DrawnCluster, type DrawnZone, clustersInView } from '../clusters-in-view.ts'
 import { isLive } from '../time.ts'
 import { Faults } from './faults.tsx'
 import { Happened } from './happened.tsx'
@@ -85,7 +85,7 @@ const Cluster = ({ cluster, call }: Readonly<{ cluster: DrawnCluster; call: Call
 
 const NoCluster = (): JSX.Element => (
   <section class="card pane">
-    <p>Make one with the AWS CLI, an SDK or Terraform, and watch it appear here:</p>
+    <p>Create one with the AWS CLI, an SDK or Terraform, and watch it appear here:</p>
     <Command text={makeCluster(status.value?.dataDirectory ?? '.hsmlab')} />
     <p>
       <a href={hrefOf('learn', 'make-a-cluster')}>This exercise</a> has the steps that follow.
@@ -98,7 +98,7 @@ const regionsOf = (clusters: ReadonlyArray<DrawnCluster>): string =>
 
 /** Programs, zones, HSMs and key stores with the ways between them, faults on purpose, and what happened. */
 export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
-  const clusters = shownClusters.value
+  const clusters = clustersInView.value
   return (
     <>
       <Head title={regionsOf(clusters ?? [])} command={commandOfMoment(STATUS)}>

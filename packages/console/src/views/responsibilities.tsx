@@ -9,9 +9,9 @@ import type { Ask } from '../history/ask.ts'
 import { news } from '../history/past.ts'
 import type { Answers } from '../history/questions.ts'
 import { inTurns } from '../in-turns.ts'
-import { shownActions } from '../learning.ts'
+import { actionsInView } from '../learning.ts'
 import { status } from '../live.ts'
-import { Head } from '../parts/head.tsx'
+import { Head } from '../components/head.tsx'
 
 const Words = ({ cell }: Readonly<{ cell: Cell }>): JSX.Element => (
   <td>
@@ -44,21 +44,22 @@ export const Responsibilities = ({
   list,
 }: Readonly<{ call: Call; ask: Ask; list: JSX.Element }>): JSX.Element => {
   const auditRecords = useAuditRecords(call)
-  const backups = shownActions.value.filter(({ what }) => what._tag === 'BackupTaken').length
+  const backups = actionsInView.value.filter(({ what }) => what._tag === 'BackupTaken').length
   const rows = useSignal<Answers['responsibilities']>([])
   const figures = useRef({ backups, auditRecords })
   figures.current = { backups, auditRecords }
-  const look = useMemo(
+  const refresh = useMemo(
     () =>
       inTurns(async () => {
-        const shown = status.peek()
-        if (shown !== undefined) rows.value = await ask({ kind: 'responsibilities', status: shown, ...figures.current })
+        const current = status.peek()
+        if (current !== undefined)
+          rows.value = await ask({ kind: 'responsibilities', status: current, ...figures.current })
       }),
     [ask],
   )
   useSignalEffect(() => {
     void [news.value, status.value]
-    look()
+    refresh()
   })
   return (
     <>

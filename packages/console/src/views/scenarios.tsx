@@ -4,7 +4,7 @@ import type { Report } from '@hsmlab/scenario'
 import { scenarioCommand } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { connection } from '../live.ts'
-import { Head } from '../parts/head.tsx'
+import { Head } from '../components/head.tsx'
 import {
   isRunning,
   lastRun,

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { type Identified, ListFrame, type ListWords } from './list-frame.tsx'
+import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
 
 /** `text`: what the search looks through, in lower case. */
 export type Found = Identified & Readonly<{ text: string }>
@@ -11,7 +11,7 @@ export const SearchList = <Item extends Found, Kind extends string>({
   isOf,
   seeEnd,
   ...words
-}: ListWords<Item, Kind> &
+}: ListTexts<Item, Kind> &
   Readonly<{
     items: ReadonlyArray<Item>
     isOf: (item: Item, kind: Kind) => boolean

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import type { Call } from '../operator/http-calls.ts'
-import { Curve } from '../parts/curve.tsx'
+import { Curve } from '../components/curve.tsx'
 import { newestOf } from '../rates.ts'
-import { type DrawnHsm, shownHsms } from '../shown-clusters.ts'
-import { endText, faultsOf } from '../shown-faults.ts'
-import { programSeconds } from '../shown-programs.ts'
-import { isLive, shownMicros } from '../time.ts'
-import { counted } from '../words.ts'
+import { type DrawnHsm, hsmsInView } from '../clusters-in-view.ts'
+import { endText, faultsOf } from '../faults-in-view.ts'
+import { programSeconds } from '../programs-in-view.ts'
+import { isLive, viewedMicros } from '../time.ts'
+import { counted } from '../texts.ts'
 import { BreakOrHeal } from './break-or-heal.tsx'
 
 const Hsm = ({ hsm, call }: Readonly<{ hsm: DrawnHsm; call: Call }>): JSX.Element => {
@@ -46,15 +46,15 @@ export const SmallCluster = ({ call }: Readonly<{ call: Call }>): JSX.Element =>
         <Curve
           seconds={seconds}
           top={Math.max(1, ...seconds.map((second) => second.calls))}
-          endMicros={shownMicros.value}
-          where={shownHsms.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
+          endMicros={viewedMicros.value}
+          where={hsmsInView.value.flatMap(({ hsmId, availabilityZone }) => [hsmId, availabilityZone])}
           label={`${calls} calls a second`}
         />
       </div>
-      {shownHsms.value.map((hsm) => (
+      {hsmsInView.value.map((hsm) => (
         <Hsm key={hsm.hsmId} hsm={hsm} call={call} />
       ))}
-      {shownHsms.value.length === 0 && <p class="item f">No HSM yet.</p>}
+      {hsmsInView.value.length === 0 && <p class="item f">No HSM yet.</p>}
     </aside>
   )
 }

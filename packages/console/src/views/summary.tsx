@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { connection, status } from '../live.ts'
-import { type DrawnCluster, shownClusters } from '../shown-clusters.ts'
-import { programSeconds } from '../shown-programs.ts'
+import { type DrawnCluster, clustersInView } from '../clusters-in-view.ts'
+import { programSeconds } from '../programs-in-view.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 
 /** Programs that call now and then should not make the sentence change all the time. */
 const SECONDS_COUNTED = 5
@@ -30,12 +30,12 @@ const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
 
 /** How the Region is, in a sentence or two. */
 export const Summary = (): JSX.Element => {
-  const clusters = shownClusters.value
+  const clusters = clustersInView.value
   if (!isLive.value) {
     if (clusters === undefined) return <>Reading the logs …</>
     return <>The cluster as it was. {answeringText(clusters)} Nothing can be broken in the past.</>
   }
-  if (connection.value !== 'live') return <>{status.value && 'This is what hsmlab said last.'}</>
+  if (connection.value !== 'live') return <>{status.value && 'This is the last known state.'}</>
   if (clusters?.length === 0) return <>There is no cluster yet.</>
   return (
     <>

@@ -6,8 +6,8 @@ import { isReading, reading } from '../history/past.ts'
 import { faults } from '../live.ts'
 import { beginMicros, centre, isZoomed, range, zoom } from '../time-range.ts'
 import { clock, dateAndClock, span, timeZone } from '../time-text.ts'
-import { isLive, moment, now, shownMicros } from '../time.ts'
-import type { Mark } from '../words.ts'
+import { isLive, moment, now, viewedMicros } from '../time.ts'
+import type { Mark } from '../texts.ts'
 
 const SPEEDS = [1, 10, 100, 1000] as const
 const TICKS = 6
@@ -17,7 +17,7 @@ const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 43_20
 const speed = signal<number>(100)
 const isPlaying = signal(false)
 
-const partOf = (micros: number): number => {
+const fractionOf = (micros: number): number => {
   const { from, to } = range.value
   return (micros - from) / Math.max(to - from, 1)
 }
@@ -30,7 +30,7 @@ const ticks = computed(() => {
   const first = Math.ceil(from / step) * step
   // Times at the ends would be cut off.
   return Array.from({ length: Math.max(0, Math.ceil((to - first) / step)) }, (_, i) => first + i * step).filter(
-    (micros) => Math.abs(partOf(micros) - 0.5) < 0.43,
+    (micros) => Math.abs(fractionOf(micros) - 0.5) < 0.43,
   )
 })
 
@@ -44,7 +44,7 @@ const go = (micros: number | undefined): void => {
 
 const FRAME_MILLIS = 100
 setInterval(() => {
-  if (isPlaying.peek()) go(shownMicros.peek() + FRAME_MILLIS * 1000 * speed.peek())
+  if (isPlaying.peek()) go(viewedMicros.peek() + FRAME_MILLIS * 1000 * speed.peek())
 }, FRAME_MILLIS)
 
 const play = (): void => {
@@ -92,9 +92,9 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
       <Icon path="M11 3h2v10h-2zM3 3v10l7-5z" />
     </button>
     <span class="clock">
-      <b>{clock(shownMicros.value)}</b> <small class="f opt">{timeZone(shownMicros.value)}</small>{' '}
+      <b>{clock(viewedMicros.value)}</b> <small class="f opt">{timeZone(viewedMicros.value)}</small>{' '}
       <span class={isLive.value ? 'f opt' : 'moved opt'}>
-        {isLive.value ? 'live' : `${span(now.value - shownMicros.value)} ago`}
+        {isLive.value ? 'live' : `${span(now.value - viewedMicros.value)} ago`}
       </span>
     </span>
     <button type="button" onClick={() => zoom('in')} aria-label="Zoom in">
@@ -127,7 +127,7 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
         <i class="mark fault" /> fault on purpose
       </span>
       <span>
-        <i class="mark key" /> key made or deleted
+        <i class="mark key" /> key created or deleted
       </span>
       <span>
         <i class="mark refused" /> refused
@@ -155,7 +155,7 @@ const moveByKey = (event: KeyboardEvent): void => {
   if (part === undefined) return
   event.preventDefault()
   isPlaying.value = false
-  go(shownMicros.value + part * (range.value.to - range.value.from))
+  go(viewedMicros.value + part * (range.value.to - range.value.from))
 }
 
 /** Faults that are on at the same time stand in two rows. */
@@ -168,7 +168,7 @@ const FaultBars = (): JSX.Element => {
         .map(({ id, text, sinceMicros, endedMicros }) => {
           const isSecond = sinceMicros < firstRowEnd
           if (!isSecond) firstRowEnd = endedMicros ?? Infinity
-          const [begin, end] = [partOf(sinceMicros), partOf(endedMicros ?? now.value)]
+          const [begin, end] = [fractionOf(sinceMicros), fractionOf(endedMicros ?? now.value)]
           if (end < 0 || begin > 1) return undefined
           const width = percent(Math.min(1, end) - Math.max(0, begin))
           return (
@@ -195,7 +195,7 @@ const Marks = (): JSX.Element => (
 /** The whole history. Its handle chooses the moment that all views show. */
 export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
   const { from, to } = range.value
-  const at = shownMicros.value
+  const at = viewedMicros.value
   return (
     <footer class={isLive.value ? '' : 'past'} aria-label="History">
       <Controls ask={ask} />
@@ -204,9 +204,9 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           <FaultBars />
           <span class="lane" />
           <Marks />
-          {!isLive.value && <span class="to-come" style={{ left: percent(partOf(at)) }} />}
+          {!isLive.value && <span class="to-come" style={{ left: percent(fractionOf(at)) }} />}
           {ticks.value.map((micros) => (
-            <span key={micros} class="tick" style={{ left: percent(partOf(micros)) }}>
+            <span key={micros} class="tick" style={{ left: percent(fractionOf(micros)) }}>
               {to - from > 1.7e11 ? dateAndClock(micros).slice(5, 16) : clock(micros)}
             </span>
           ))}
@@ -215,7 +215,7 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           type="range"
           min={0}
           max={STOPS}
-          value={Math.round(partOf(at) * STOPS)}
+          value={Math.round(fractionOf(at) * STOPS)}
           aria-label="Moment"
           aria-valuetext={isLive.value ? 'live' : dateAndClock(at)}
           onKeyDown={moveByKey}

@@ -4,24 +4,24 @@ import type { JSX } from 'preact'
 import { LIST_USERS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
-import { news, shownHistory } from '../history/past.ts'
-import type { ShownUser } from '../history/shown-users.ts'
+import { news, historyView } from '../history/past.ts'
+import type { UserView } from '../history/user-views.ts'
 import { holders, unreadText } from '../holding-hsms.ts'
-import { Head } from '../parts/head.tsx'
-import { Holders } from '../parts/holders.tsx'
-import { Why } from '../parts/why.tsx'
+import { Head } from '../components/head.tsx'
+import { Holders } from '../components/holders.tsx'
+import { Why } from '../components/why.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { dateAndClock } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted, sentence } from '../words.ts'
+import { counted, sentence } from '../texts.ts'
 import { Quorum } from './quorum.tsx'
 import { SearchList } from './search-list.tsx'
 
-type Row = ShownUser & Readonly<{ id: string; text: string; clusterId: string }>
+type Row = UserView & Readonly<{ id: string; text: string; clusterId: string }>
 
 const rows = computed<ReadonlyArray<Row>>(() =>
-  (shownHistory.value?.inClusters ?? []).flatMap(({ clusterId, users }) =>
+  (historyView.value?.inClusters ?? []).flatMap(({ clusterId, users }) =>
     users.map((user) => ({
       ...user,
       clusterId,
@@ -99,13 +99,13 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
 export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => (
   <>
     <Head title="Users" command={commandOfMoment(LIST_USERS)}>
-      {shownHistory.value === undefined
+      {historyView.value === undefined
         ? 'Reading the logs …'
         : `${counted(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.${unreadText.value}`}
     </Head>
     <SearchList
       items={rows.value}
-      isReading={shownHistory.value === undefined}
+      isReading={historyView.value === undefined}
       heads={HEADS}
       hint="Name or role"
       label="Users"

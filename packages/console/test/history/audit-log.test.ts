@@ -78,7 +78,7 @@ test('the newest records of a long log are there first, and the older ones follo
   const whole = log.page({ ...query, from: 32 })
   t.deepEqual([whole.total, times(whole)], [35, [30, 20, 10]])
   t.deepEqual(
-    whole.verdicts.map(({ records, flaws }) => [records, flaws]),
+    whole.verdicts.map(({ records, defects }) => [records, defects]),
     [
       [25, 0],
       [10, 0],
@@ -104,6 +104,22 @@ test('a record that was changed is a flaw, whichever part has it', async (t) => 
     await log.readOn()
     log.page({ ...query, search: 'user1' })
     await log.readOn()
-    t.is(log.page(query).verdicts[0]?.flaws, 1, `record ${at}`)
+    t.is(log.page(query).verdicts[0]?.defects, 1, `record ${at}`)
   }
+})
+
+test('a failed read is reported until a later read succeeds', async (t) => {
+  const working = serving([logOf(FIRST, 5, 10)])
+  let failing: string | undefined
+  const call = (async (...args: Parameters<Call>) =>
+    args[0] === failing ? E.left({ code: 'ServiceAway', message: 'The sink is down.' }) : working(...args)) as Call
+  const log = auditLog(call, () => '')
+  for (const method of ['auditHeads', 'audit']) {
+    failing = method
+    t.is((await log.readOn()).problem, 'The sink is down.', method)
+  }
+  failing = undefined
+  log.page(query)
+  t.is((await log.readOn()).problem, undefined)
+  t.like(log.page(query).verdicts, [{ records: 5, defects: 0 }])
 })

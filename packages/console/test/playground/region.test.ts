@@ -115,8 +115,8 @@ test.serial('every fault of the Break menu is possible, and programs go on signi
       millis += 50
       await region.advanceTo(millis)
     }
-    const told = await answer
-    t.true(E.isRight(told), `${what}: ${E.isLeft(told) ? told.left.message : ''}`)
+    const result = await answer
+    t.true(E.isRight(result), `${what}: ${E.isLeft(result) ? result.left.message : ''}`)
   }
   for (const fault of faults) {
     await during(chaosInject({ fault }, sink), fault.fault)

@@ -21,7 +21,7 @@ const EXPONENT = 65537n
 
 const keyPair = ([p, q]: readonly [bigint, bigint]): RsaKeyPair => {
   const pair = rsaKeyFromPrimes(p, q, EXPONENT)
-  if (pair === undefined) throw new Error('invariant broken: the fixture primes make keys')
+  if (pair === undefined) throw new Error('invariant broken: the fixture primes yield keys')
   return pair
 }
 

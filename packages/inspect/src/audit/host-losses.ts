@@ -3,11 +3,11 @@ import { type ProductAddress, readHostLosses } from '@hsmlab/adapter-node/local'
 import type { HostLoss } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
 import { withProduct } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { departuresIn } from '../replay/departures.ts'
 
 /** The data that was lost with hosts: from the running operator, otherwise from its data folder. */
-export const hostLossesOf = (product: ProductAddress): Answer<ReadonlyArray<HostLoss>> =>
+export const hostLossesOf = (product: ProductAddress): AsyncResult<ReadonlyArray<HostLoss>> =>
   withProduct(
     product,
     async ({ call }) => {

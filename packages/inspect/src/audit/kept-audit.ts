@@ -5,14 +5,14 @@ import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { Problem } from '@hsmlab/protocol/local'
 import { serviceAway } from '../logs/out-of-reach.ts'
 import { withProduct } from '../logs/with-logs.ts'
-import { type Answer, isAway } from '../problem.ts'
+import { type AsyncResult, isAway } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 
 /** Selects the records of one HSM or of all, from a sequence number on. */
 export type AuditSelection = Readonly<{ hsmId?: HsmId; from?: number }>
 
 /** While the operator answers, what is away is the audit sink. */
-export const namingSink = async <A>(control: ControlClient, answer: E.Either<Problem, A>): Answer<A> =>
+export const namingSink = async <A>(control: ControlClient, answer: E.Either<Problem, A>): AsyncResult<A> =>
   E.isLeft(answer) && isAway(answer.left) && E.isRight(await control.call('env', {}))
     ? E.left(serviceAway('audit-sink', 'the audit log'))
     : answer
@@ -21,14 +21,14 @@ export const namingSink = async <A>(control: ControlClient, answer: E.Either<Pro
 export const collectAudit = async (
   control: ControlClient,
   selection: AuditSelection,
-): Answer<ReadonlyArray<ChainedAuditRecord>> => {
+): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
   const records: ChainedAuditRecord[] = []
   const answer = await control.call('audit', { ...selection, follow: false }, (event) => records.push(...event.records))
   return E.isLeft(answer) ? answer : E.right(records)
 }
 
 /** The heads are read first: the log only grows, so the records that are read afterwards reach every head. */
-const runningAudit = async (control: ControlClient): Answer<KeptAudit> => {
+const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
   const signed = await control.call('auditHeads', { fresh: true })
   if (E.isLeft(signed)) return signed
   const records = await collectAudit(control, {})
@@ -40,5 +40,5 @@ const runningAudit = async (control: ControlClient): Answer<KeptAudit> => {
 }
 
 /** The whole audit log: from the running product, otherwise from the disk. */
-export const keptAudit = (product: ProductAddress): Answer<KeptAudit> =>
+export const keptAudit = (product: ProductAddress): AsyncResult<KeptAudit> =>
   withProduct(product, async (control) => namingSink(control, await runningAudit(control)), storedAudit)

@@ -18,12 +18,13 @@ export const lostOfDeparted = async (logs: Logs, { records, repairs }: KeptAudit
   for (const { log: hsmId, read } of logs.sources) {
     if (!HsmIdCodec.is(hsmId) || !departures.has(hsmId)) continue
     let cursor = firstAuditCursor
-    await read(undefined, (_, payload) => {
+    // A damaged log is read up to the damage, which gives a lower bound. `replay --verify` reports the damage.
+    void (await read(undefined, (_, payload) => {
       const fact = decodeHsmFact(payload)
       if (E.isLeft(fact) || fact.right.at > repairedAt || fact.right.event.type === 'HsmZeroized') return false
       cursor = auditOf(cursor, fact.right).cursor
       return true
-    })
+    }))
     const from = records.reduce(
       (end, { record }) => (record.hsmId === hsmId ? Math.max(end, record.sequence + 1) : end),
       0,

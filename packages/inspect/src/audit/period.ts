@@ -4,7 +4,7 @@ import { keyIndexIn } from '../keys/key-index.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
 import { isWithin, type Period, spanOf } from '../replay/when.ts'
@@ -32,7 +32,7 @@ export const auditPeriod = async (
   product: ProductAddress,
   period: Period,
   progress?: Progress,
-): Answer<AuditPeriod> => {
+): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
   const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept

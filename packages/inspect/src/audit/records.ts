@@ -4,7 +4,7 @@ import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { LOCAL_ERROR } from '@hsmlab/protocol/local'
 import { withLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { momentAtMachineTime, timeMovesIn } from '../replay/moment.ts'
 import { isWithin, type Period, spanOf } from '../replay/when.ts'
 import { byTime } from './by-time.ts'
@@ -16,7 +16,7 @@ const isSelected = ({ hsmId, from = 0 }: AuditSelection, { record }: ChainedAudi
 const periodTest = async (
   product: ProductAddress,
   period: Period,
-): Answer<(chained: ChainedAuditRecord) => boolean> => {
+): AsyncResult<(chained: ChainedAuditRecord) => boolean> => {
   if (period.from === undefined && period.to === undefined) return E.right(() => true)
   return withLogs(product, async (logs) => {
     const absent = logs.sources.find(({ log }) => log === 'controller')?.absent
@@ -33,7 +33,7 @@ export const auditRecords = async (
   product: ProductAddress,
   selection: AuditSelection = {},
   period: Period = {},
-): Answer<ReadonlyArray<ChainedAuditRecord>> => {
+): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
   const isInPeriod = await periodTest(product, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
   const kept = await keptAudit(product)
@@ -65,7 +65,7 @@ const followFrom = async (
   selection: AuditSelection,
   seen: Map<HsmId, number>,
   see: AuditFollower['see'],
-): Answer<void> => {
+): AsyncResult<void> => {
   const answer = await control.call('audit', { ...selection, follow: true }, ({ records }) => {
     for (const chained of records) {
       const { hsmId, sequence } = chained.record
@@ -86,7 +86,7 @@ export const followAudit = async (
   product: ProductAddress,
   selection: AuditSelection,
   { newest, period = {}, see, onFollowing }: AuditFollower,
-): Answer<void> => {
+): AsyncResult<void> => {
   const isInPeriod = await periodTest(product, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
   const control = await connectControl(product)

@@ -16,7 +16,7 @@ import {
 } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 /** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
 export type KeptAudit = Readonly<{
@@ -28,7 +28,7 @@ export type KeptAudit = Readonly<{
 }>
 
 const AUDIT_LOG_IDENTITY = 'audit-sink'
-const CURE = 'Start hsmlab with: hsmlab up. It keeps the sound records, and gets the others from the HSMs again.'
+const HINT = 'Start hsmlab with: hsmlab up. It keeps the intact records, and gets the others from the HSMs again.'
 
 const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
@@ -44,7 +44,7 @@ const withKept = (
 }
 
 /** The audit log in a data folder, read from the disk. Reading changes nothing. */
-export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
+export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit> => {
   const paths = instancePaths(dataDirectory)
   if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
     return E.left(keptElsewhere('audit-sink', 'the audit log'))
@@ -82,7 +82,7 @@ export const storedAudit = async (dataDirectory: string): Answer<KeptAudit> => {
     if (mayPass(inspected.left)) return problem(inspected.left._tag, what)
     const damage = await findAuditDamage(log, owner)
     const stood = damage === undefined ? '' : ` Damaged: ${auditDamageText(damage)}.`
-    return problem(inspected.left._tag, `${what}${stood} ${CURE}`)
+    return problem(inspected.left._tag, `${what}${stood} ${HINT}`)
   }
   if (unreadable === undefined) return E.right({ records: withKept(records, kept), heads, forked, repairs })
   return problem(

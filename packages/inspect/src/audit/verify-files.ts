@@ -9,14 +9,14 @@ import { type FileDefect, RegionKeys } from '@hsmlab/protocol/local'
 import { type ObjectHolder, objectFilesIn, S3 } from '@hsmlab/aws-s3'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
-import { type Answer, isDamage } from '../problem.ts'
+import { type AsyncResult, isDamage } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 
 type Holder = ObjectHolder | BlockHolder
 export type FilesVerdict = FilesChecked<Holder>
 
 /** Told how many files of a service are checked. */
-export type TellProgress = (what: string, done: number, total: number) => void
+export type OnFilesProgress = (what: string, done: number, total: number) => void
 
 /** The files that a log names now; `undefined`: the log cannot be read, which its own verdict says. */
 const filesNamedBy = async (
@@ -40,13 +40,13 @@ const filesNamedBy = async (
 export const verifyStoredFiles = async (
   dataDirectory: string,
   source: LogSource,
-  tell: TellProgress,
+  onProgress: OnFilesProgress,
 ): Promise<FilesVerdict | undefined> => {
   const named = await filesNamedBy(dataDirectory, source)
   if (named === undefined) return undefined
   const namedNow = async () => (await filesNamedBy(dataDirectory, source)) ?? named
   return checkFiles(named, namedNow, async (done, total) => {
-    tell(source.log, done, total)
+    onProgress(source.log, done, total)
     return true
   })
 }
@@ -55,13 +55,13 @@ export const verifyStoredFiles = async (
 export const verifyServedFiles = async (
   control: ControlClient,
   log: string,
-  tell: TellProgress,
-): Answer<FilesVerdict | undefined> => {
-  const flaws: FileDefect[] = []
+  onProgress: OnFilesProgress,
+): AsyncResult<FilesVerdict | undefined> => {
+  const defects: FileDefect[] = []
   const answer = await control.call('verifyFiles', { log }, ({ done, total, flaws: more }) => {
-    if (more.length === 0) tell(log, done, total)
-    flaws.push(...more)
+    if (more.length === 0) onProgress(log, done, total)
+    defects.push(...more)
   })
-  if (E.isRight(answer)) return E.right({ ...answer.right, flaws })
+  if (E.isRight(answer)) return E.right({ ...answer.right, flaws: defects })
   return isDamage(answer.left) ? E.right(undefined) : answer
 }

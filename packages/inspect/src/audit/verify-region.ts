@@ -35,7 +35,7 @@ export type RegionVerdicts = Readonly<
 const failed = (records: number, problem: Problem): LogVerdict =>
   isDamage(problem) ? { records, damage: problem.message } : { records, unread: problem.message }
 
-const judge = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): Promise<LogVerdict> => {
+const verifyLog = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): Promise<LogVerdict> => {
   let records = 0
   const done = await read(undefined, (_, payload) => {
     records += 1
@@ -46,7 +46,7 @@ const judge = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): 
 }
 
 /** The log of key uses records its own losses. */
-const judgeUses = async (source: LogSource): Promise<LogVerdict> => {
+const verifyUses = async (source: LogSource): Promise<LogVerdict> => {
   let records = 0
   const read = await readUsesOf(source, () => void (records += 1))
   if (E.isLeft(read)) return failed(records, read.left)
@@ -55,9 +55,9 @@ const judgeUses = async (source: LogSource): Promise<LogVerdict> => {
 }
 
 /** The log of trails knows how long the log of events has been, and what that has lost. */
-const judgeEvents = async (events: LogSource, state: TrailState | undefined): Promise<LogVerdict> => {
+const verifyEvents = async (events: LogSource, state: TrailState | undefined): Promise<LogVerdict> => {
   let lost = 0
-  const verdict = await judge(events, (payload) => void (lost += Number(isLostBatch(payload))))
+  const verdict = await verifyLog(events, (payload) => void (lost += Number(isLostBatch(payload))))
   if (state === undefined) return verdict
   const { losses } = state
   const known = historyLengthKnown(state)
@@ -79,15 +79,17 @@ export const verifyRegion = async (
   const sources = logs.sources.filter(({ absent }) => absent === undefined)
   const trails = sources.find(({ log }) => log === CLOUDTRAIL.name)
   const folded = trails && (await foldLog(CLOUDTRAIL, trails))
+  // If this log is unreadable, the loop below reports it.
   const state = folded !== undefined && E.isRight(folded) ? folded.right.state : undefined
   const verdicts: Array<readonly [string, LogVerdict]> = []
   const controller = sources.find(({ log }) => log === 'controller')
-  const ofController = controller && (await judge(controller))
+  const ofController = controller && (await verifyLog(controller))
   if (ofController !== undefined && (ofController.damage ?? ofController.unread) !== undefined)
     verdicts.push(['controller', ofController])
   for (const source of sources.filter(({ log }) => REGION_LOGS.includes(log))) {
-    verdicts.push([source.log, await (source.log === EVENTS_LOG ? judgeEvents(source, state) : judge(source))])
+    verdicts.push([source.log, await (source.log === EVENTS_LOG ? verifyEvents(source, state) : verifyLog(source))])
   }
-  for (const source of sources.filter(({ log }) => isUsesLog(log))) verdicts.push([source.log, await judgeUses(source)])
+  for (const source of sources.filter(({ log }) => isUsesLog(log)))
+    verdicts.push([source.log, await verifyUses(source)])
   return { verdicts: Object.fromEntries(verdicts), logRepairs: state?.repairs ?? [] }
 }

@@ -1,7 +1,7 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
 import { readFromFolderText } from '../replay/broken-text.ts'
-import { type AuditVerdict, isSound } from './judge.ts'
+import { type AuditVerdict, isIntact } from './verdicts.ts'
 import { auditLostTexts, callLossText, hostLossText, logRepairText, repairText } from './loss-text.ts'
 import type { AuditReport } from './verify.ts'
 import type { FilesVerdict } from './verify-files.ts'
@@ -11,7 +11,7 @@ const verdictText = (verdict: AuditVerdict): string => {
   const { hsmId, records, signedUpTo, forgedHeads, findings } = verdict
   const lines = findings.map((finding) => `  ${describeAuditFinding(finding)}`)
   if (forgedHeads > 0) lines.push('  a head is not signed by the HSM')
-  const state = isSound(verdict) ? 'complete and unaltered' : 'NOT SOUND'
+  const state = isIntact(verdict) ? 'complete and unaltered' : 'NOT INTACT'
   return [`${hsmId}  ${records} records, ${signedUpTo} of them under its signature: ${state}`, ...lines].join('\n')
 }
 
@@ -21,7 +21,7 @@ const logText = (
   repairs: ReadonlyArray<LogRepair>,
 ): string => {
   const findings = [...(damage === undefined ? [] : [damage]), ...losses.map(callLossText)]
-  if (findings.length > 0) return [`${log}  NOT SOUND`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
+  if (findings.length > 0) return [`${log}  NOT INTACT`, findings.join('\n').replaceAll(/^/gm, '  ')].join('\n')
   const mayLackRecords = repairs.some(
     (each) => each.log === log && (each.lost + each.dropped > 0 || each.isLossUnknown),
   )
@@ -30,13 +30,13 @@ const logText = (
 }
 
 /** `--json` has all of them. */
-const FLAWS_SHOWN_MAX = 100
+const DEFECTS_LISTED_MAX = 100
 
-const holderText = (flaw: FileDefect): string => {
-  if ('snapshotId' in flaw) return `snapshot ${flaw.snapshotId}, block ${flaw.block}`
-  if ('volumeId' in flaw)
-    return `volume ${flaw.volumeId}, ${flaw.block === undefined ? 'its data key' : `block ${flaw.block}`}`
-  const { bucket, key, versionId, uploadId } = flaw
+const holderText = (defect: FileDefect): string => {
+  if ('snapshotId' in defect) return `snapshot ${defect.snapshotId}, block ${defect.block}`
+  if ('volumeId' in defect)
+    return `volume ${defect.volumeId}, ${defect.block === undefined ? 'its data key' : `block ${defect.block}`}`
+  const { bucket, key, versionId, uploadId } = defect
   const which = uploadId === undefined ? versionId && `version ${versionId}` : `upload ${uploadId}`
   // Keys may have control characters.
   return [`bucket ${bucket}`, `key ${JSON.stringify(key)}`, ...(which === undefined ? [] : [which])].join(', ')
@@ -44,15 +44,17 @@ const holderText = (flaw: FileDefect): string => {
 
 const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArray<string> => {
   if (verdict === undefined || verdict.files === 0) return []
-  const { files, unchecked, flaws } = verdict
+  const { files, unchecked, flaws: defects } = verdict
   const old =
     unchecked === 0
       ? ''
       : `; ${unchecked} of them, written by hsmlab 0.2.0 under other keys than S3's, were checked by size only`
-  if (flaws.length === 0) return [`${name}  ${files} ${files === 1 ? 'file' : 'files'}: present and undamaged${old}`]
-  const shown = flaws.slice(0, FLAWS_SHOWN_MAX).map((flaw) => `  ${holderText(flaw)}: its file is ${flaw.is}`)
-  const more = flaws.length - shown.length
-  return [`${name}  NOT SOUND`, ...shown, ...(more === 0 ? [] : [`  … and ${more} more; --json lists them`])]
+  if (defects.length === 0) return [`${name}  ${files} ${files === 1 ? 'file' : 'files'}: present and undamaged${old}`]
+  const listed = defects
+    .slice(0, DEFECTS_LISTED_MAX)
+    .map((defect) => `  ${holderText(defect)}: its file is ${defect.is}`)
+  const more = defects.length - listed.length
+  return [`${name}  NOT INTACT`, ...listed, ...(more === 0 ? [] : [`  … and ${more} more; --json lists them`])]
 }
 
 /** The result for each HSM, for each log of the region and for their files, then past repairs of the audit log. */

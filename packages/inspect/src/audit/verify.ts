@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import type { AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { areRecovered, hostLossesOf } from './host-losses.ts'
-import { type AuditVerdict, isSound, judgeAudit } from './judge.ts'
+import { type AuditVerdict, isIntact, auditVerdicts } from './verdicts.ts'
 import { keptAudit } from './kept-audit.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
-import { type FilesVerdict, type TellProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
+import { type FilesVerdict, type OnFilesProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
 /**
@@ -39,18 +39,18 @@ export type AuditReport = RegionVerdicts &
  */
 export const verifyAudit = async (
   product: ProductAddress,
-  tell: TellProgress = () => undefined,
-): Answer<AuditReport> => {
+  onProgress: OnFilesProgress = () => undefined,
+): AsyncResult<AuditReport> => {
   const kept = await keptAudit(product)
   if (E.isLeft(kept)) return kept
   const { repairs } = kept.right
-  const hsms = judgeAudit(kept.right)
+  const hsms = auditVerdicts(kept.right)
   return withAllLogs(product, async (logs, control) => {
-    const filesOf = async (name: string): Answer<FilesVerdict | undefined> => {
+    const filesOf = async (name: string): AsyncResult<FilesVerdict | undefined> => {
       const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)
-      if (source?.live !== undefined && control !== undefined) return verifyServedFiles(control, name, tell)
+      if (source?.live !== undefined && control !== undefined) return verifyServedFiles(control, name, onProgress)
       return E.right(
-        source === undefined || isRemote(product) ? undefined : await verifyStoredFiles(product, source, tell),
+        source === undefined || isRemote(product) ? undefined : await verifyStoredFiles(product, source, onProgress),
       )
     }
     const { verdicts: region, logRepairs } = await verifyRegion(logs)
@@ -64,7 +64,7 @@ export const verifyAudit = async (
     const sound =
       (await areRecovered(logs, hostLosses.right)) &&
       unreached.length === 0 &&
-      hsms.every(isSound) &&
+      hsms.every(isIntact) &&
       auditLost.length === 0 &&
       logRepairs.length === 0 &&
       Object.values(region).every(({ damage, unread, losses }) => (damage ?? unread ?? losses) === undefined) &&

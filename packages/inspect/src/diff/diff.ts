@@ -9,7 +9,7 @@ import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type BrokenLog, withDepartures } from '../replay/departures.ts'
 import { hsmFold, unreadableRecord } from '../replay/fold.ts'
 import { endAt } from '../replay/history.ts'
@@ -32,7 +32,7 @@ export type Diff = Readonly<{
 /** `micros`: the Region's time there. */
 type Stop = Readonly<{ micros: number; endOf: (source: LogSource) => FoldEnd }>
 
-const stopAt = async (logs: Logs, place: Place | undefined): Answer<Stop> => {
+const stopAt = async (logs: Logs, place: Place | undefined): AsyncResult<Stop> => {
   if (place === undefined) return E.right({ micros: regionNow(await timeMovesIn(logs)), endOf: () => ({}) })
   const moment = await momentOf(logs, place)
   return E.isLeft(moment) ? moment : E.right({ micros: moment.right.regionMicros, endOf: endAt(place, moment.right) })
@@ -44,7 +44,7 @@ const foldTwice = async <State, Event>(
   source: LogSource,
   from: Stop,
   to: Stop,
-): Answer<readonly [State, State]> => {
+): AsyncResult<readonly [State, State]> => {
   const [first, second] = [replaying(fold, from.endOf(source)), replaying(fold, to.endOf(source))]
   const read = await source.read(undefined, (_position, payload) => {
     const wantsMore = first.apply(payload)
@@ -83,7 +83,7 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   return { changes: changesBetween(itemsAt(0), itemsAt(1)), broken: await withDepartures(logs, broken) }
 }
 
-const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): Answer<Diff> => {
+const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): AsyncResult<Diff> => {
   const first = await stopAt(logs, from)
   if (E.isLeft(first)) return first
   const second = await stopAt(logs, to)
@@ -103,5 +103,8 @@ const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined
  * What differs between two places in the history of a data folder. `undefined` is the present. The product may be running or
  * stopped. Fails if `from` is later than `to`.
  */
-export const replayDiff = (product: ProductAddress, from: Place | undefined, to: Place | undefined): Answer<Diff> =>
-  withLogs(product, (logs) => diffIn(logs, from, to))
+export const replayDiff = (
+  product: ProductAddress,
+  from: Place | undefined,
+  to: Place | undefined,
+): AsyncResult<Diff> => withLogs(product, (logs) => diffIn(logs, from, to))

@@ -9,19 +9,19 @@ const RULE_OF: Readonly<Record<AlarmDefect['kind'], RuleName>> = {
 }
 
 /** One finding for each kind of flaw that an alarm has. */
-export const alarmFindings = (alarm: Alarm, flaws: ReadonlyArray<AlarmDefect>): ReadonlyArray<Finding> => {
+export const alarmFindings = (alarm: Alarm, defects: ReadonlyArray<AlarmDefect>): ReadonlyArray<Finding> => {
   const { arn, settings, putAt } = alarm
-  return [...new Set(flaws.map(({ kind }) => kind))].map((kind) => {
-    const own = flaws.filter((flaw) => flaw.kind === kind)
-    const cures = [...new Set(own.map(({ cure }) => cure))]
+  return [...new Set(defects.map(({ kind }) => kind))].map((kind) => {
+    const own = defects.filter((defect) => defect.kind === kind)
+    const hints = [...new Set(own.map(({ cure }) => cure))]
     return finding(
       RULE_OF[kind],
       { kind: 'alarm', id: arn, name: settings.AlarmName },
       {
-        message: `The alarm ${settings.AlarmName} does not tell of a fault. ${own.map(({ message }) => message).join(' ')}`,
+        message: `The alarm ${settings.AlarmName} does not detect a fault. ${own.map(({ message }) => message).join(' ')}`,
         who: 'whoever relies on the alarm',
         evidence: [{ text: `the alarm was put: ${ruleText(settings)}`, atMicros: putAt }],
-        mend: { text: `${cures.join(' ')} Correct the alarm where you define it.`, commands: [] },
+        mend: { text: `${hints.join(' ')} Correct the alarm where you define it.`, commands: [] },
       },
     )
   })

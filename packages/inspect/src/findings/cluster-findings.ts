@@ -1,7 +1,7 @@
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
-import { anyAdmin, approvedMend, awsCommand, cloudhsmMend, type Login, loginOf, NEW_PASSWORD } from './mends.ts'
-import { countText, evidenceOf, listText } from './words.ts'
+import { anyAdmin, approvedFix, awsCommand, cloudhsmFix, type Login, loginOf, NEW_PASSWORD } from './fixes.ts'
+import { countText, evidenceOf, listText } from './texts.ts'
 
 const clusterSubject = ({ clusterId }: ClusterFacts): Subject => ({
   kind: 'cluster',
@@ -19,7 +19,7 @@ const userSubject = ({ clusterId }: ClusterFacts, username: string): Subject => 
 
 /** The HSM's last record about the user. A user of its backup has the record of the restore. */
 const userEvidence = (hsm: HsmFacts, username: string, text: string): Evidence =>
-  evidenceOf(hsm.userMarks.get(username) ?? hsm.began, text)
+  evidenceOf(hsm.userRecords.get(username) ?? hsm.began, text)
 
 const accountsOf = ({ hsms }: ClusterFacts, username: string): ReadonlyArray<UserFacts> =>
   hsms.flatMap(({ users }) => users.get(username) ?? [])
@@ -29,8 +29,8 @@ const approvalsOf = ({ hsms }: ClusterFacts, service: 'user' | 'quorum') => ({
   approvals: Math.max(...hsms.map(({ quorum }) => quorum[service])),
 })
 
-const usersMend = (cluster: ClusterFacts, text: string, lines: ReadonlyArray<string>): Remediation =>
-  approvedMend(cluster, anyAdmin(cluster), text, lines, approvalsOf(cluster, 'user'))
+const usersFix = (cluster: ClusterFacts, text: string, lines: ReadonlyArray<string>): Remediation =>
+  approvedFix(cluster, anyAdmin(cluster), text, lines, approvalsOf(cluster, 'user'))
 
 const userLine = (verb: 'create' | 'change-password' | 'delete', username: string, role: string): string =>
   `user ${verb} --username ${username} --role ${role}${verb === 'delete' ? '' : ` --password ${NEW_PASSWORD}`}`
@@ -42,11 +42,11 @@ const oneAdmin = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
   let number = 2
   while (accountsOf(cluster, `admin${number}`).length > 0) number += 1
   const locked = admins.find((name) => !able.includes(name))
-  const mend =
+  const fix =
     locked === undefined
-      ? usersMend(cluster, 'Create a second admin.', [userLine('create', `admin${number}`, 'admin')])
-      : usersMend(cluster, `Unlock ${locked} with a new password.`, [userLine('change-password', locked, 'admin')])
-  const restore = { text: 'No admin can unlock another one. Make a cluster from an earlier backup.', commands: [] }
+      ? usersFix(cluster, 'Create a second admin.', [userLine('create', `admin${number}`, 'admin')])
+      : usersFix(cluster, `Unlock ${locked} with a new password.`, [userLine('change-password', locked, 'admin')])
+  const restore = { text: 'No admin can unlock another one. Create a cluster from an earlier backup.', commands: [] }
   return [
     finding('one-admin', clusterSubject(cluster), {
       ...(able.length === 0 && { severity: 'high' }),
@@ -58,7 +58,7 @@ const oneAdmin = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
           ? []
           : [userEvidence(hsm, name, `the admin ${name} ${able.includes(name) ? 'got a password' : 'was locked'}`)]
       }),
-      mend: able.length === 0 ? restore : mend,
+      mend: able.length === 0 ? restore : fix,
     }),
   ]
 }
@@ -73,23 +73,23 @@ const withoutMfa = (cluster: ClusterFacts, username: string): ReadonlyArray<Find
       message: `The user ${username} is an admin without MFA.`,
       who: `anybody who learns the password of ${username}`,
       evidence: [userEvidence(hsm, username, `${username} got a password without MFA`)],
-      mend: cloudhsmMend(cluster, loginOf(cluster, 'admin', username), text, [line]),
+      mend: cloudhsmFix(cluster, loginOf(cluster, 'admin', username), text, [line]),
     }),
   ]
 }
 
-const quorumMend = (cluster: ClusterFacts): Remediation => {
+const quorumFix = (cluster: ClusterFacts): Remediation => {
   const signers = cluster.admins.filter((name) => accountsOf(cluster, name).every(({ signingKey }) => signingKey))
   const [user, quorum] = [approvalsOf(cluster, 'user'), approvalsOf(cluster, 'quorum')]
   const value = Math.max(2, user.approvals)
   const line = (service: string) => `quorum token-sign set-quorum-value --service ${service} --value ${value}`
   const lines = [line('user'), ...(quorum.approvals < 2 ? [line('quorum')] : [])]
   if (signers.length >= 2)
-    return approvedMend(cluster, anyAdmin(cluster), 'Ask for the approval of two admins.', lines, quorum)
+    return approvedFix(cluster, anyAdmin(cluster), 'Ask for the approval of two admins.', lines, quorum)
   // A quorum that too few admins can sign would end all management of users.
   const login: Login = { ...anyAdmin(cluster), hasMfa: true }
   const text = 'First give two admins MFA, which registers their keys for approvals. Then ask for the approval of both.'
-  return cloudhsmMend(cluster, login, text, lines)
+  return cloudhsmFix(cluster, login, text, lines)
 }
 
 const noQuorum = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
@@ -99,8 +99,8 @@ const noQuorum = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
     finding('no-quorum', clusterSubject(cluster), {
       message: `In ${cluster.clusterId} one admin can set the password of any crypto user, and so use that user's keys.`,
       who: `each admin alone: ${listText(cluster.admins)}`,
-      evidence: [evidenceOf(hsm.quorumMark ?? hsm.began, `${hsm.hsmId} has the quorum value 1 for the service user`)],
-      mend: quorumMend(cluster),
+      evidence: [evidenceOf(hsm.quorumRecord ?? hsm.began, `${hsm.hsmId} has the quorum value 1 for the service user`)],
+      mend: quorumFix(cluster),
     }),
   ]
 }
@@ -111,7 +111,7 @@ const oneZone = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
   const free = zones.find((zone) => !used.includes(zone))
   const create = ['cloudhsmv2', 'create-hsm', '--cluster-id', clusterId, '--availability-zone']
   const move =
-    'The cluster has a subnet in one zone only, and gets no more. Make a cluster with two zones from its backup.'
+    'The cluster has a subnet in one zone only, and gets no more. Create a cluster with two zones from its backup.'
   return [
     finding('one-zone', clusterSubject(cluster), {
       message: `${clusterId} has ${countText(hsms.length, 'HSM')}, in ${listText(used)} only.`,
@@ -137,19 +137,19 @@ const DIFFERENCES: ReadonlyArray<readonly [string, (user: UserFacts) => unknown]
 ]
 
 /** "Keep HSM users in sync": a command that missed an HSM is repeated. */
-const inStepMend = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Remediation => {
+const consistencyFix = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Remediation => {
   const roles = [...new Set(accounts.toSorted((a, b) => b.changedAt - a.changedAt).map(({ role }) => role))]
   const [role = 'crypto-user'] = roles
   const deletedAt = Math.max(...cluster.hsms.map(({ deletedUsers }) => deletedUsers.get(username) ?? 0))
   const deletions = roles.map((each) => userLine('delete', username, each))
   if (accounts.every(({ changedAt }) => changedAt < deletedAt))
-    return usersMend(cluster, 'Repeat the deletion.', deletions)
+    return usersFix(cluster, 'Repeat the deletion.', deletions)
   const creation = userLine('create', username, role)
-  if (roles.length > 1) return usersMend(cluster, 'Delete the user, and create it again.', [...deletions, creation])
-  if (accounts.length < cluster.hsms.length) return usersMend(cluster, 'Repeat the creation.', [creation])
+  if (roles.length > 1) return usersFix(cluster, 'Delete the user, and create it again.', [...deletions, creation])
+  if (accounts.length < cluster.hsms.length) return usersFix(cluster, 'Repeat the creation.', [creation])
   const leaves = accounts.some(({ signingKey }) => signingKey !== undefined)
   const text = `Set the password again, on all HSMs.${leaves ? ' The user then registers the key for MFA or approvals again.' : ''}`
-  return usersMend(cluster, text, [
+  return usersFix(cluster, text, [
     `${userLine('change-password', username, role)}${leaves ? ' --deregister-quorum' : ''}`,
   ])
 }
@@ -171,7 +171,7 @@ const outOfStep = (cluster: ClusterFacts, username: string): ReadonlyArray<Findi
       message: `The user ${username} ${how}. HSMs never synchronize users.`,
       who: `anybody with an old password of ${username}; logins of ${username} can fail`,
       evidence: cluster.hsms.map((hsm) => userEvidence(hsm, username, `on ${hsm.hsmId}: ${stateOn(hsm)}`)),
-      mend: inStepMend(cluster, username, accounts),
+      mend: consistencyFix(cluster, username, accounts),
     }),
   ]
 }

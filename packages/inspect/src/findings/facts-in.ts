@@ -5,7 +5,7 @@ import { allClusters, type Cluster, hsmsOf } from '@hsmlab/domain/cluster'
 import { keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import { momentOf, type Place } from '../replay/place.ts'
@@ -17,7 +17,7 @@ import { kmsFactsIn } from './kms-facts.ts'
 /** `at`: the moment that is asked about; without it, now. */
 export type FactsOptions = Readonly<{ at?: Place | undefined; progress?: Progress | undefined }>
 
-const livingClusters = async ({ sources }: Logs, end: Moment | undefined): Answer<ReadonlyArray<Cluster>> => {
+const livingClusters = async ({ sources }: Logs, end: Moment | undefined): AsyncResult<ReadonlyArray<Cluster>> => {
   const source = sources.find(({ log }) => log === 'controller')
   if (source === undefined) return E.right([])
   const plane = await foldLog(controllerFold, source, end === undefined ? {} : { atMicros: end.regionMicros })
@@ -35,7 +35,7 @@ const alarmsIn = async (
   if (E.isLeft(folded)) return { alarms: [], broken: [{ log: source.log, ...folded.left }] }
   const known = clusters.map((cluster) => ({ ...cluster, hsmIds: hsmsOf(cluster).map(({ hsmId }) => hsmId) }))
   return {
-    alarms: folded.right.state.alarms.valuesArray().map((alarm) => ({ alarm, flaws: alarmDefectsOf(alarm, known) })),
+    alarms: folded.right.state.alarms.valuesArray().map((alarm) => ({ alarm, defects: alarmDefectsOf(alarm, known) })),
     broken: [],
   }
 }
@@ -44,7 +44,7 @@ const alarmsIn = async (
  * Reads what the rules and the inventory need. Its cost is linear in the logs. Fails if the controller's log cannot be read, or
  * `at` is no place in the history. Other damaged logs count up to their damage, and are named in `broken`.
  */
-export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): Answer<Facts> => {
+export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): AsyncResult<Facts> => {
   const cutMicros = Date.now() * 1000
   const logs = withProgress(source, progress)
   const moment = at === undefined ? E.right(undefined) : await momentOf(logs, at)

@@ -6,9 +6,9 @@ import type { ClientTool } from '@hsmlab/ports'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /** A record of a log, and who caused it. `atMicros`: microseconds since 1970, in the Region's time. */
-export type Mark = Readonly<{ atMicros: number; reference?: string | undefined; by?: string | undefined }>
+export type RecordRef = Readonly<{ atMicros: number; reference?: string | undefined; by?: string | undefined }>
 
-export type UseMark = Mark & Readonly<{ operation: string }>
+export type UseRef = RecordRef & Readonly<{ operation: string }>
 
 export type HsmKeyFacts = Readonly<{
   handle: number
@@ -18,17 +18,17 @@ export type HsmKeyFacts = Readonly<{
   mutable: MutableAttributes
   shares: Shares
   isDeleted: boolean
-  made: Mark
+  made: RecordRef
   /** Missing: it was generated, or no log tells how it came. */
   origin?: KeyOrigin['by'] | undefined
   /** The attributes that it had on any HSM, oldest first. */
-  versions: ReadonlyArray<Mark & Readonly<{ mutable: MutableAttributes }>>
+  versions: ReadonlyArray<RecordRef & Readonly<{ mutable: MutableAttributes }>>
   /** Each time that it left the HSMs, wrapped under the key with the handle `under`. */
-  exports: ReadonlyArray<Mark & Readonly<{ under: number }>>
+  exports: ReadonlyArray<RecordRef & Readonly<{ under: number }>>
   /** The last time that something wrapped under it was unwrapped unprotected: as an extractable key, or as a session key that left again. */
-  unsafeUnwrap?: Mark | undefined
+  unsafeUnwrap?: RecordRef | undefined
   otherHalf?: number | undefined
-  lastUse?: UseMark | undefined
+  lastUse?: UseRef | undefined
   /** False: it is older than the counting of uses, or than a loss of counts. So it may have uses that no log has. */
   hasAllUses: boolean
   /** The KMS key whose material it is. */
@@ -53,10 +53,10 @@ export type HsmFacts = Readonly<{
   deletedUsers: ReadonlyMap<string, number>
   quorum: QuorumPolicy['values']
   /** When it began to serve. */
-  began: Mark
+  began: RecordRef
   /** The last record that made, changed, locked or deleted each user. */
-  userMarks: ReadonlyMap<string, Mark>
-  quorumMark: Mark | undefined
+  userRecords: ReadonlyMap<string, RecordRef>
+  quorumRecord: RecordRef | undefined
 }>
 
 /** A cluster that was activated and is not deleted. */
@@ -78,28 +78,28 @@ export type ClusterFacts = Readonly<{
   /** By handle, the deleted ones too. */
   keys: ReadonlyMap<number, HsmKeyFacts>
   /** By crypto user: the first use that a program other than CloudHSM CLI made as that user. */
-  applications: ReadonlyMap<string, Mark & Readonly<{ program: string }>>
+  applications: ReadonlyMap<string, RecordRef & Readonly<{ program: string }>>
 }>
 
 export type KmsKeyFacts = Readonly<{
   key: KmsKey
   state: KeyState
   aliases: ReadonlyArray<string>
-  made: Mark
-  lastUse?: UseMark | undefined
+  made: RecordRef
+  lastUse?: UseRef | undefined
   /** The last call that set its policy, that switched its rotation off, and that scheduled its deletion. */
-  policyMark?: Mark | undefined
-  rotationMark?: Mark | undefined
-  deletionMark?: Mark | undefined
+  policyRecord?: RecordRef | undefined
+  rotationRecord?: RecordRef | undefined
+  deletionRecord?: RecordRef | undefined
   /** Calls that tried to use it after its deletion was scheduled: the first few, and their number. */
-  attempts: ReadonlyArray<UseMark>
+  attempts: ReadonlyArray<UseRef>
   attemptCount: number
   /** What would be lost with it. Known only while it is pending deletion. */
   dependants: ReadonlyArray<string>
 }>
 
 /** A key store that is not connected. */
-export type StoreFacts = Readonly<{ store: KeyStore; mark: Mark }>
+export type StoreFacts = Readonly<{ store: KeyStore; cause: RecordRef }>
 
 /** The settings of one client for one cluster, in which the key availability check is off. */
 export type WaivedCheck = Readonly<{ tool: ClientTool; file: string; clusterId: string | undefined }>
@@ -111,6 +111,6 @@ export type Facts = Readonly<{
   clusters: ReadonlyArray<ClusterFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>
   stores: ReadonlyArray<StoreFacts>
-  alarms: ReadonlyArray<Readonly<{ alarm: Alarm; flaws: ReadonlyArray<AlarmDefect> }>>
+  alarms: ReadonlyArray<Readonly<{ alarm: Alarm; defects: ReadonlyArray<AlarmDefect> }>>
   broken: ReadonlyArray<BrokenLog>
 }>

@@ -71,7 +71,7 @@ type Details = Pick<Finding, 'message' | 'who' | 'evidence' | 'mend'> & Readonly
 export const finding = (
   rule: RuleName,
   subject: Subject,
-  { severity = RULES[rule].severity, message, who, evidence, mend }: Details,
+  { severity = RULES[rule].severity, message, who, evidence, mend: fix }: Details,
 ): Finding => ({
   id: `${rule}/${subject.id}`,
   rule,
@@ -81,5 +81,5 @@ export const finding = (
   message,
   who,
   evidence: evidence.slice(0, EVIDENCE_MAX),
-  mend,
+  mend: fix,
 })

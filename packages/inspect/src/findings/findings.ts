@@ -9,21 +9,21 @@ import { type Inventory, inventoryOf } from '../inventory/inventory.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { clientSettingsIn } from './client-settings.ts'
 import type { Facts } from './facts.ts'
 import { factsIn, type FactsOptions } from './facts-in.ts'
 import type { Finding, FindingsReport } from './finding.ts'
-import { judgeFacts, type JudgeOptions } from './judge-facts.ts'
+import { evaluateFacts, type EvaluationOptions } from './evaluate-facts.ts'
 
-export type FindingsOptions = FactsOptions & Pick<JudgeOptions, 'keyManagers' | 'accepted'>
+export type FindingsOptions = FactsOptions & Pick<EvaluationOptions, 'keyManagers' | 'accepted'>
 
 /** The settings of all client proxies. `isWhole` false: one of them is out of reach. */
 const settingsOf = async (
   product: ProductAddress,
   { sources, readFromFolder = [] }: Logs,
   control: ControlClient | undefined,
-): Answer<Readonly<{ proxies: ReadonlyArray<ClientSettings>; isWhole: boolean }>> => {
+): AsyncResult<Readonly<{ proxies: ReadonlyArray<ClientSettings>; isWhole: boolean }>> => {
   const isFirstHere =
     control === undefined
       ? sources.every(({ log, absent }) => log !== KEY_USES_LOG || absent === undefined)
@@ -49,13 +49,13 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${cure}` }
 }
 
-const findingsAtCut = (product: ProductAddress, options: FindingsOptions): Answer<FindingsReport> =>
+const findingsAtCut = (product: ProductAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
   withAllLogs(product, async (logs, control) => {
     const facts = await factsIn(logs, options)
     if (E.isLeft(facts)) return facts
     if (options.at !== undefined) {
-      const report = judgeFacts(facts.right, options)
-      const note = "The key availability check is not judged: the clients' settings have no history."
+      const report = evaluateFacts(facts.right, options)
+      const note = "The key availability check is not evaluated: the clients' settings have no history."
       const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
       return E.right({ ...report, stale, notes: [...report.notes, note] })
     }
@@ -65,8 +65,8 @@ const findingsAtCut = (product: ProductAddress, options: FindingsOptions): Answe
     if (E.isLeft(settings)) return settings
     const { proxies, isWhole } = settings.right
     const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
-    const report = judgeFacts(facts.right, { ...options, waivedChecks: proxies.flatMap(({ waived }) => waived) })
-    const notes = unread.map((why) => `A client's settings are not judged: ${why}`)
+    const report = evaluateFacts(facts.right, { ...options, waivedChecks: proxies.flatMap(({ waived }) => waived) })
+    const notes = unread.map((why) => `A client's settings are not evaluated: ${why}`)
     return E.right({ ...report, notes: [...report.notes, ...notes] })
   })
 
@@ -81,7 +81,7 @@ const mayBeInFlight = ({ rule, evidence }: Finding, atMicros: number): boolean =
  * What is unsafe in a data folder, now or `at` a place in its history. The product may be running or stopped. Fails as `factsIn`
  * does, and with `UserUnknown` for a key manager that no cluster has now.
  */
-export const findings = async (product: ProductAddress, options: FindingsOptions = {}): Answer<FindingsReport> => {
+export const findings = async (product: ProductAddress, options: FindingsOptions = {}): AsyncResult<FindingsReport> => {
   const first = await findingsAtCut(product, options)
   if (E.isLeft(first) || options.at !== undefined) return first
   const doubtful = first.right.findings.filter((each) => mayBeInFlight(each, first.right.atMicros))
@@ -96,5 +96,5 @@ export const findings = async (product: ProductAddress, options: FindingsOptions
 }
 
 /** All keys of a data folder, now or `at` a place in its history. It fails as `factsIn` does. */
-export const inventory = async (product: ProductAddress, options: FactsOptions = {}): Answer<Inventory> =>
+export const inventory = async (product: ProductAddress, options: FactsOptions = {}): AsyncResult<Inventory> =>
   E.map(inventoryOf)(await withAllLogs(product, (logs) => factsIn(logs, options)))

@@ -5,7 +5,7 @@ import { readAllUses } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
-import type { ClusterFacts, HsmKeyFacts, Mark, UseMark } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, RecordRef, UseRef } from './facts.ts'
 import { isExposed } from './key-exposure.ts'
 
 /** People manage keys with it. Every other program is an application. */
@@ -17,29 +17,29 @@ export type HsmUses = Readonly<{
   /** All uses after this moment are on record. */
   wholeSinceMicros: number
   /** By the identity of a key, which its copies in other clusters share. */
-  last: ReadonlyMap<string, UseMark>
+  last: ReadonlyMap<string, UseRef>
   applications: ReadonlyMap<string, ClusterFacts['applications']>
   broken: ReadonlyArray<BrokenLog>
 }>
 
-const markOf = ({ atMicros, reference, by }: HsmKeyStep): Mark => ({ atMicros, reference, by })
+const recordRefOf = ({ atMicros, reference, by }: HsmKeyStep): RecordRef => ({ atMicros, reference, by })
 
 /** The audit logs have wraps, unwraps and derivations, also from before uses were counted. */
-const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseMark) => void): void => {
+const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseRef) => void): void => {
   for (const key of index.hsmKeys) {
     for (const step of key.steps) {
       const { event } = step
-      if (event._tag === 'WrappedOther') note(key, { ...markOf(step), operation: 'wrap' })
+      if (event._tag === 'WrappedOther') note(key, { ...recordRefOf(step), operation: 'wrap' })
       if (event._tag !== 'Made' || event.through === undefined || event.how === 'copy') continue
-      note(index.hsmKey(key.clusterId, event.through), { ...markOf(step), operation: event.how })
+      note(index.hsmKey(key.clusterId, event.through), { ...recordRefOf(step), operation: event.how })
     }
   }
 }
 
 export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undefined): Promise<HsmUses> => {
-  const last = new Map<string, UseMark>()
-  const applications = new Map<string, Map<string, Mark & Readonly<{ program: string }>>>()
-  const note = (key: HsmKey | undefined, use: UseMark): void => {
+  const last = new Map<string, UseRef>()
+  const applications = new Map<string, Map<string, RecordRef & Readonly<{ program: string }>>>()
+  const note = (key: HsmKey | undefined, use: UseRef): void => {
     if (key !== undefined && use.atMicros >= (last.get(key.identity)?.atMicros ?? 0)) last.set(key.identity, use)
   }
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
@@ -49,15 +49,15 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
     logs,
     ({ minuteMicros, clusterId, handle, user, program, operation, refusal }, number, _entry, log) => {
       if (operation === 'lost' || minuteMicros > endMicros) return
-      const mark = { atMicros: inRegion(minuteMicros), reference: referenceTo(log, number), by: user }
+      const ref = { atMicros: inRegion(minuteMicros), reference: referenceTo(log, number), by: user }
       const key = index.hsmKey(clusterId, handle)
       // A count has only its minute, in which the key may have been made.
-      const atMicros = Math.max(mark.atMicros, key?.made?.atMicros ?? 0)
-      if (refusal === undefined) note(key, { ...mark, atMicros, operation })
+      const atMicros = Math.max(ref.atMicros, key?.made?.atMicros ?? 0)
+      if (refusal === undefined) note(key, { ...ref, atMicros, operation })
       if (program === MANAGEMENT_TOOL || applications.get(clusterId)?.has(user) === true) return
       applications.set(
         clusterId,
-        (applications.get(clusterId) ?? new Map<string, never>()).set(user, { ...mark, program }),
+        (applications.get(clusterId) ?? new Map<string, never>()).set(user, { ...ref, program }),
       )
     },
   )
@@ -83,8 +83,8 @@ const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<Hs
 }
 
 /** By the identity of the key that wraps: of a pair, the public one. A session key leaves no attributes in a log, so only its wraps tell. */
-const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, Mark> => {
-  const last = new Map<string, Mark>()
+const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, RecordRef> => {
+  const last = new Map<string, RecordRef>()
   for (const { clusterId, made, steps } of index.hsmKeys) {
     if (made?.event.how !== 'unwrap') continue
     const { record, through = 0 } = made.event
@@ -96,7 +96,7 @@ const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, Mark> => {
         : isExposed(record)
     const identity = index.hsmKey(clusterId, wrapping)?.identity
     if (isUnsafe && identity !== undefined && made.atMicros > (last.get(identity)?.atMicros ?? 0)) {
-      last.set(identity, markOf(made))
+      last.set(identity, recordRefOf(made))
     }
   }
   return last
@@ -117,10 +117,10 @@ export const hsmKeyFactsIn = (
     if (record === undefined) return undefined
     const life = lifeOf(key, relatives.get(identity) ?? [])
     const first = key.made ?? life[0]
-    const made = first === undefined ? { atMicros: 0 } : markOf(first)
+    const made = first === undefined ? { atMicros: 0 } : recordRefOf(first)
     const versions = life.flatMap((step) =>
       'record' in step.event && step.event.record !== undefined
-        ? [{ ...markOf(step), mutable: step.event.record.mutable }]
+        ? [{ ...recordRefOf(step), mutable: step.event.record.mutable }]
         : [],
     )
     const how = key.made?.event.how
@@ -137,7 +137,7 @@ export const hsmKeyFactsIn = (
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
       exports: life.flatMap((step) =>
-        step.event._tag === 'Wrapped' ? [{ ...markOf(step), under: step.event.under }] : [],
+        step.event._tag === 'Wrapped' ? [{ ...recordRefOf(step), under: step.event.under }] : [],
       ),
       unsafeUnwrap: unwraps.get(identity),
       lastUse: uses.last.get(identity),

@@ -9,22 +9,22 @@ import {
   isPublic,
   isReadable,
   originText,
-  ownerMend,
+  ownerFix,
   ownerText,
-  sealingMend,
+  sealingFix,
   setAttribute,
 } from './key-exposure.ts'
-import { cloudhsmMend, loginOf, newKeyMend } from './mends.ts'
+import { cloudhsmFix, loginOf, newKeyFix } from './fixes.ts'
 import {
-  distrustMend,
-  flawsOf,
-  type Judging,
+  distrustFix,
+  weaknessesOf,
+  type RuleContext,
   type Opening,
   openingOf,
   trustedKeyFindings,
   trustEvidence,
 } from './trusted-key-findings.ts'
-import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './words.ts'
+import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './texts.ts'
 
 const SEAL = 'Make it unextractable, which cannot be undone. Only a new key also ends the risk from its past.'
 
@@ -38,7 +38,7 @@ const readable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
     message: `The key ${hsmKeyName(key)} is not sensitive, so C_GetAttributeValue gives its value.`,
     who: ownerText(key),
     evidence: exposureEvidence(key),
-    mend: sealingMend(cluster, key, SEAL) ?? newKeyMend(`${cluster.hsmType} cannot change extractable.`),
+    mend: sealingFix(cluster, key, SEAL) ?? newKeyFix(`${cluster.hsmType} cannot change extractable.`),
   })
 
 const extractable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
@@ -48,8 +48,8 @@ const extractable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
     who: ownerText(key),
     evidence: exposureEvidence(key),
     mend:
-      sealingMend(cluster, key, `${SEAL} If it must be exported, set wrap-with-trusted true instead.`) ??
-      ownerMend(cluster, key, 'Let only trusted keys wrap it.', [setAttribute(key, 'wrap-with-trusted', true)]),
+      sealingFix(cluster, key, `${SEAL} If it must be exported, set wrap-with-trusted true instead.`) ??
+      ownerFix(cluster, key, 'Let only trusted keys wrap it.', [setAttribute(key, 'wrap-with-trusted', true)]),
   })
 
 /** A session key leaves no attributes in a log, nor does the original in its copy. But never-extractable tells. */
@@ -70,12 +70,12 @@ const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray
     finding('once-extractable-key', hsmKeySubject(cluster, key), {
       ...(!wasReadable && { severity: 'low' }),
       message: `The key ${hsmKeyName(key)} was extractable earlier. ${trace}, and backups and copies of that time hold it unprotected.`,
-      who: `${key.owner}, who owns it, at that time or in a cluster made from such a backup`,
+      who: `${key.owner}, who owns it, at that time or in a cluster created from such a backup`,
       evidence:
         since < 0
           ? [evidenceOf(key.made, `${originText(key)} with never-extractable false`)]
           : [...exposureEvidence(key), ...(closed === undefined ? [] : [evidenceOf(closed, 'protected')])],
-      mend: newKeyMend('A key is safe only if it was protected from its making on.'),
+      mend: newKeyFix('The key was extractable at first, so copies may exist.'),
     }),
   ]
 }
@@ -88,8 +88,8 @@ const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['
   const handles = [...new Set(unsafe.map(({ under }) => under))]
   const names = listText(handles.map(nameOf))
   const unwraps = handles.flatMap((handle) => {
-    const mark = cluster.keys.get(handle)?.unsafeUnwrap
-    return mark === undefined ? [] : [evidenceOf(mark, `${nameOf(handle)} unwrapped a key without protection`)]
+    const ref = cluster.keys.get(handle)?.unsafeUnwrap
+    return ref === undefined ? [] : [evidenceOf(ref, `${nameOf(handle)} unwrapped a key without protection`)]
   })
   return finding('exported-key', hsmKeySubject(cluster, key), {
     message: `The key ${hsmKeyName(key)} was wrapped under ${names}. Such a key is not trusted, breaks a rule for trusted keys, or has unwrapped a key without protection.`,
@@ -98,31 +98,31 @@ const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['
       ...unsafe.slice(0, EVIDENCE_MAX).map((wrap) => evidenceOf(wrap, `wrapped under ${nameOf(wrap.under)}`)),
       ...unwraps,
     ],
-    mend: newKeyMend('Its value may be known outside the HSMs.'),
+    mend: newKeyFix('Its value may be known outside the HSMs.'),
   })
 }
 
-type Way = Readonly<{ trusted: HsmKeyFacts; opening: Opening }>
+type ExtractionPath = Readonly<{ trusted: HsmKeyFacts; opening: Opening }>
 
 /** By crypto user, the trusted keys that he may use and whose wraps can be opened. Public keys are under `''`. */
-const waysOut = (
-  judging: Judging,
+const extractionPaths = (
+  context: RuleContext,
   trustedKeys: ReadonlyArray<HsmKeyFacts>,
-): ReadonlyMap<string, ReadonlyArray<Way>> => {
-  const ways = new Map<string, Way[]>()
+): ReadonlyMap<string, ReadonlyArray<ExtractionPath>> => {
+  const paths = new Map<string, ExtractionPath[]>()
   for (const trusted of trustedKeys) {
-    const opening = trusted.mutable.CKA_WRAP ? openingOf(judging, trusted) : undefined
+    const opening = trusted.mutable.CKA_WRAP ? openingOf(context, trusted) : undefined
     if (opening === undefined) continue
     for (const user of isPublic(trusted) ? [''] : [trusted.owner, ...sharedWith(trusted)]) {
-      const own = ways.get(user) ?? []
-      ways.set(user, own)
+      const own = paths.get(user) ?? []
+      paths.set(user, own)
       own.push({ trusted, opening })
     }
   }
-  return ways
+  return paths
 }
 
-const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, opening }: Way): Finding => {
+const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, opening }: ExtractionPath): Finding => {
   const { unwraps } = opening
   const noUnwrap = `Let ${hsmKeyName(trusted)} only wrap. Or generate another one through PKCS#11, with CKA_EXTRACTABLE false in its CKA_UNWRAP_TEMPLATE.`
   return finding('extractable-through-trusted-key', hsmKeySubject(cluster, key), {
@@ -135,10 +135,10 @@ const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, open
     ],
     mend:
       unwraps?.mutable.CKA_MODIFIABLE === true
-        ? ownerMend(cluster, unwraps, noUnwrap, [setAttribute(unwraps, 'unwrap', false)])
+        ? ownerFix(cluster, unwraps, noUnwrap, [setAttribute(unwraps, 'unwrap', false)])
         : trusted.mutable.CKA_MODIFIABLE
-          ? distrustMend(cluster, trusted)
-          : (sealingMend(cluster, key, SEAL) ?? newKeyMend(`${cluster.hsmType} cannot change extractable.`)),
+          ? distrustFix(cluster, trusted)
+          : (sealingFix(cluster, key, SEAL) ?? newKeyFix(`${cluster.hsmType} cannot change extractable.`)),
   })
 }
 
@@ -158,33 +158,33 @@ const unused = (cluster: ClusterFacts, key: HsmKeyFacts): Finding => {
   const lines = [...freeing, `key delete ${filterOf(key)}`]
   const never = { text: 'It has destroyable and modifiable false, so it stays. Accept the finding.', commands: [] }
   return finding('unused-key', hsmKeySubject(cluster, key), {
-    message: `No program has used the key ${hsmKeyName(key)} since it was made.`,
+    message: `No program has used the key ${hsmKeyName(key)} since it was created.`,
     who: `its users: ${listText([key.owner, ...sharedWith(key)])}`,
     evidence: [evidenceOf(key.made, originText(key))],
     mend:
       CKA_DESTROYABLE || CKA_MODIFIABLE
-        ? cloudhsmMend(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines)
+        ? cloudhsmFix(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines)
         : never,
   })
 }
 
 /** The findings about the keys that a cluster holds. */
-export const hsmKeyFindings = (judging: Judging): ReadonlyArray<Finding> => {
-  const { cluster } = judging
+export const hsmKeyFindings = (context: RuleContext): ReadonlyArray<Finding> => {
+  const { cluster } = context
   const all = [...cluster.keys.values()]
   const everTrusted = all.filter(({ versions }) => versions.some(({ mutable }) => mutable.CKA_TRUSTED))
-  const safe = new Set(everTrusted.filter((key) => flawsOf(judging, key).length === 0).map(({ handle }) => handle))
+  const safe = new Set(everTrusted.filter((key) => weaknessesOf(context, key).length === 0).map(({ handle }) => handle))
   const trusted = everTrusted.filter(({ isDeleted, mutable }) => !isDeleted && mutable.CKA_TRUSTED)
-  const ways = waysOut(judging, trusted)
+  const paths = extractionPaths(context, trusted)
 
   const exposure = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
     if (isReadable(key, key.mutable)) return [readable(cluster, key)]
     if (isExposed(key)) return [extractable(cluster, key)]
     if (!key.mutable.CKA_EXTRACTABLE) return []
     const owner = { username: key.owner, role: 'crypto-user' }
-    const isOpen = (way: Way): boolean => wrapRefusal(key, way.trusted, owner) === undefined
-    const way = ways.get(key.owner)?.find(isOpen) ?? ways.get('')?.find(isOpen)
-    return way === undefined ? [] : [throughTrusted(cluster, key, way)]
+    const isOpen = (path: ExtractionPath): boolean => wrapRefusal(key, path.trusted, owner) === undefined
+    const path = paths.get(key.owner)?.find(isOpen) ?? paths.get('')?.find(isOpen)
+    return path === undefined ? [] : [throughTrusted(cluster, key, path)]
   }
   const past = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
     const unsafe = key.exports.filter(
@@ -196,7 +196,7 @@ export const hsmKeyFindings = (judging: Judging): ReadonlyArray<Finding> => {
   const secrets = all.filter((key) => !key.isDeleted && !isPublic(key))
   return [
     ...secrets.flatMap((key) => [...exposure(key), ...past(key)]),
-    ...trusted.flatMap((key) => trustedKeyFindings(judging, key)),
+    ...trusted.flatMap((key) => trustedKeyFindings(context, key)),
     ...secrets.filter((key) => key.hasAllUses && seemsUnused(cluster, key)).map((key) => unused(cluster, key)),
   ]
 }

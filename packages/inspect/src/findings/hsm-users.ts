@@ -1,8 +1,13 @@
 import { blankHsm, evolveHsm, type HsmEvent, type HsmState, isLocked, quorumPolicyOf } from '@hsmlab/domain/hsm'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
-import type { HsmFacts, Mark, UserFacts } from './facts.ts'
+import type { HsmFacts, RecordRef, UserFacts } from './facts.ts'
 
-type Followed = { readonly state: HsmState; readonly userMarks: Map<string, Mark>; began?: Mark; quorumMark?: Mark }
+type Followed = {
+  readonly state: HsmState
+  readonly userRecords: Map<string, RecordRef>
+  began?: RecordRef
+  quorumRecord?: RecordRef
+}
 
 /** Follows the users and policies of all HSMs, while the key index reads their logs. */
 export interface HsmUsers {
@@ -48,24 +53,24 @@ const usersOf = ({ users }: HsmState): ReadonlyMap<string, UserFacts> =>
 export const hsmUsers = (): HsmUsers => {
   const hsms = new Map<string, Followed>()
   return {
-    watch: (hsmId, fact, mark) => {
+    watch: (hsmId, fact, ref) => {
       const { event } = fact
       if (isAboutKeys(event)) return
-      const hsm = hsms.get(hsmId) ?? { state: blankHsm(), userMarks: new Map<string, Mark>() }
+      const hsm = hsms.get(hsmId) ?? { state: blankHsm(), userRecords: new Map<string, RecordRef>() }
       hsms.set(hsmId, hsm)
       const wasLocked = event.type === 'LoginRefused' && locks(hsm.state.users, event.username)
       evolveHsm(hsm.state, fact)
       const username = changedUser(event, wasLocked, hsm.state)
-      if (username !== undefined) hsm.userMarks.set(username, mark)
-      if (event.type === 'QuorumValueSet' && event.service === 'user') hsm.quorumMark = mark
-      if (hsm.state.phase === 'ACTIVE') hsm.began ??= mark
+      if (username !== undefined) hsm.userRecords.set(username, ref)
+      if (event.type === 'QuorumValueSet' && event.service === 'user') hsm.quorumRecord = ref
+      if (hsm.state.phase === 'ACTIVE') hsm.began ??= ref
     },
     factsOf: (hsmId, zone) => {
       const hsm = hsms.get(hsmId)
       if (hsm?.began === undefined || hsm.state.phase !== 'ACTIVE') return undefined
-      const { state, began, userMarks, quorumMark } = hsm
+      const { state, began, userRecords, quorumRecord } = hsm
       const [users, quorum] = [usersOf(state), quorumPolicyOf(state).values]
-      return { hsmId, zone, users, deletedUsers: state.deletedUsers, quorum, began, userMarks, quorumMark }
+      return { hsmId, zone, users, deletedUsers: state.deletedUsers, quorum, began, userRecords, quorumRecord }
     },
   }
 }

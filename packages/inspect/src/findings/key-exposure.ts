@@ -2,8 +2,8 @@ import { type MutableAttributes, rulesOfType } from '@hsmlab/domain/hsm'
 import { handleText } from '../keys/hsm-key.ts'
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
 import type { Evidence, Remediation } from './finding.ts'
-import { approvedMend, loginOf, newKeyMend } from './mends.ts'
-import { evidenceOf } from './words.ts'
+import { approvedFix, loginOf, newKeyFix } from './fixes.ts'
+import { evidenceOf } from './texts.ts'
 
 type Attributes = Pick<HsmKeyFacts, 'fixed' | 'mutable'>
 
@@ -40,22 +40,22 @@ export const setAttribute = (key: HsmKeyFacts, name: string, value: boolean): st
   `key set-attribute ${filterOf(key)} --name ${name} --value ${value}`
 
 /** Commands of the key's owner that change it. */
-export const ownerMend = (
+export const ownerFix = (
   cluster: ClusterFacts,
   key: HsmKeyFacts,
   text: string,
   lines: ReadonlyArray<string>,
 ): Remediation =>
-  approvedMend(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines, {
+  approvedFix(cluster, loginOf(cluster, 'crypto-user', key.owner), text, lines, {
     service: 'key-management',
     approvals: key.fixed.quorum?.manage ?? 0,
   })
 
 /** Makes the key unextractable. `undefined`: HSMs of the cluster's type cannot. */
-export const sealingMend = (cluster: ClusterFacts, key: HsmKeyFacts, text: string): Remediation | undefined => {
-  if (!key.mutable.CKA_MODIFIABLE) return newKeyMend('The key has modifiable false.')
+export const sealingFix = (cluster: ClusterFacts, key: HsmKeyFacts, text: string): Remediation | undefined => {
+  if (!key.mutable.CKA_MODIFIABLE) return newKeyFix('The key has modifiable false.')
   if (rulesOfType(cluster.hsmType).settled.includes('CKA_EXTRACTABLE')) return undefined
-  return ownerMend(cluster, key, text, [setAttribute(key, 'extractable', false)])
+  return ownerFix(cluster, key, text, [setAttribute(key, 'extractable', false)])
 }
 
 /** Only its owner takes a key out. But an admin can set the owner's password. */

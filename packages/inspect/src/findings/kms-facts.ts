@@ -9,7 +9,7 @@ import { scanTrail, type TrailEventAt, trailEventAt } from '../keys/scan-trail.t
 import type { Logs } from '../logs/log-source.ts'
 import type { Moment } from '../replay/moment.ts'
 import { callerOf, keyArnsOf } from '../key-history/call-line.ts'
-import type { Facts, KmsKeyFacts, Mark, StoreFacts, UseMark } from './facts.ts'
+import type { Facts, KmsKeyFacts, RecordRef, StoreFacts, UseRef } from './facts.ts'
 import { EVIDENCE_MAX } from './finding.ts'
 
 const OF_KMS = '"eventSource":"kms.amazonaws.com"'
@@ -18,7 +18,7 @@ const OF_KMS = '"eventSource":"kms.amazonaws.com"'
 type Calls = {
   readonly scheduledMicros: number
   readonly callers: Map<string, string>
-  readonly attempts: UseMark[]
+  readonly attempts: UseRef[]
   attemptCount: number
   lastUse?: () => TrailEventAt
 }
@@ -31,7 +31,7 @@ const callerText = (record: TrailRecord): string => {
 const lastStep = ({ steps }: KmsKeyHistory, type: KmsEvent['type']) =>
   steps.findLast(({ event }) => event.type === type)
 
-const useMark = ({ record, reference, atMicros }: TrailEventAt): UseMark => ({
+const useRefOf = ({ record, reference, atMicros }: TrailEventAt): UseRef => ({
   atMicros,
   reference,
   by: callerText(record),
@@ -53,13 +53,13 @@ const noteCall = (calls: Calls, arn: string, event: TrailEventAt): void => {
   } else if (errorCode === undefined) calls.lastUse = () => event
   else if (event.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {
     calls.attemptCount += 1
-    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push(useMark(event))
+    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push(useRefOf(event))
   }
 }
 
 const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit<KmsKeyFacts, 'dependants'> => {
   const { key, aliases } = history
-  const markOf = (type: KmsEvent['type'], operation: string): Mark | undefined => {
+  const recordRefOf = (type: KmsEvent['type'], operation: string): RecordRef | undefined => {
     const step = lastStep(history, type)
     return step && { atMicros: step.atMicros, reference: step.reference, by: calls.callers.get(operation) }
   }
@@ -69,11 +69,11 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
     key,
     aliases,
     state: keyStateOf(kms, key),
-    made: markOf('KeyCreated', 'CreateKey') ?? { atMicros: key.createdAt },
-    lastUse: calls.lastUse === undefined ? noted : useMark(calls.lastUse()),
-    policyMark: markOf('KeyPolicyPut', 'PutKeyPolicy'),
-    rotationMark: markOf('KeyRotationDisabled', 'DisableKeyRotation'),
-    deletionMark: markOf('KeyDeletionScheduled', 'ScheduleKeyDeletion'),
+    made: recordRefOf('KeyCreated', 'CreateKey') ?? { atMicros: key.createdAt },
+    lastUse: calls.lastUse === undefined ? noted : useRefOf(calls.lastUse()),
+    policyRecord: recordRefOf('KeyPolicyPut', 'PutKeyPolicy'),
+    rotationRecord: recordRefOf('KeyRotationDisabled', 'DisableKeyRotation'),
+    deletionRecord: recordRefOf('KeyDeletionScheduled', 'ScheduleKeyDeletion'),
     attempts: calls.attempts,
     attemptCount: calls.attemptCount,
   }
@@ -88,18 +88,19 @@ const storesIn = async (
   endMicros: number,
 ): Promise<ReadonlyArray<StoreFacts>> => {
   const stores = [...kms.stores.values()].filter(({ connection }) => connection !== 'CONNECTED')
-  const marks = new Map<string, Mark>()
+  const refs = new Map<string, RecordRef>()
   const source = stores.length === 0 ? undefined : sources.find(({ log }) => log === KMS.name)
-  await source?.read(undefined, (position, payload) => {
+  // The key index has already read this log, and reports a failure in `broken`.
+  void (await source?.read(undefined, (position, payload) => {
     const fact = KMS.facts.decode(payload)
     if (E.isLeft(fact) || fact.right.at > endMicros) return false
     const { at: atMicros, event } = fact.right
     if ('storeId' in event && CONNECTION.test(event.type)) {
-      marks.set(event.storeId, { atMicros, reference: referenceTo(KMS.name, position) })
+      refs.set(event.storeId, { atMicros, reference: referenceTo(KMS.name, position) })
     }
     return true
-  })
-  return stores.map((store) => ({ store, mark: marks.get(store.storeId) ?? { atMicros: store.createdAt } }))
+  }))
+  return stores.map((store) => ({ store, cause: refs.get(store.storeId) ?? { atMicros: store.createdAt } }))
 }
 
 /** Joins KMS's keys with CloudTrail and with the data under them. It reads CloudTrail once, if KMS has any key. */
@@ -126,7 +127,7 @@ export const kmsFactsIn = async (
     if (calls !== undefined) calls.lastUse = () => trailEventAt(Buffer.from(text, 'latin1'), number, writtenMicros)
     return calls !== undefined
   }
-  const scanned = await scanTrail(logs, { mark: OF_KMS, takes }, (event) => {
+  const scanned = await scanTrail(logs, { substring: OF_KMS, takes }, (event) => {
     for (const arn of event.atMicros > endMicros ? [] : keyArnsOf(event.record)) {
       const calls = keys.get(arn)?.calls
       if (calls !== undefined) noteCall(calls, arn, event)

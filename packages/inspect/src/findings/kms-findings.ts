@@ -5,13 +5,13 @@ import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
 import type { Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
 import { type Finding, finding, type Remediation } from './finding.ts'
-import { awsCommand } from './mends.ts'
-import { countText, evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './words.ts'
+import { awsCommand } from './fixes.ts'
+import { countText, evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './texts.ts'
 
 const CALLER_ACCOUNT = 'kms:CallerAccount'
 
-const onKey = ({ key }: KmsKeyFacts, operation: string, ...words: ReadonlyArray<string>): string =>
-  awsCommand(key.region, 'kms', operation, '--key-id', key.arn, ...words)
+const onKey = ({ key }: KmsKeyFacts, operation: string, ...args: ReadonlyArray<string>): string =>
+  awsCommand(key.region, 'kms', operation, '--key-id', key.arn, ...args)
 
 const membersOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {})
 
@@ -31,13 +31,14 @@ const narrowed = (policy: string, places: ReadonlyArray<number>, account: string
 const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   const { policy, account } = facts.key
   const read = readDocument(KeyPolicyCodec, policy)
+  // KMS rejects a policy that it cannot parse, so every stored policy parses.
   const open = (E.isRight(read) ? read.right : []).flatMap((statement, place) => {
     const hasEffect = statement.actions.patterns.length > 0 && statement.resources.patterns.length > 0
     return hasEffect && isPublicPolicy([statement], [CALLER_ACCOUNT]) ? [{ ...statement, place }] : []
   })
   if (open.length === 0) return []
   const actions = open.map(({ actions }) => `${actions.isExcluded ? 'all but ' : ''}${listText(actions.patterns)}`)
-  const mended = narrowed(
+  const restricted = narrowed(
     policy,
     open.map(({ place }) => place),
     account,
@@ -47,11 +48,11 @@ const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
       message: `The policy of ${kmsKeyName(facts)} allows ${actions.join('; ')} to every principal, without a condition on the caller.`,
       who: 'every principal of every AWS account',
       evidence: open.map(({ sid, place }) =>
-        evidenceOf(facts.policyMark ?? facts.made, `the policy was set with the statement ${sid ?? place + 1}`),
+        evidenceOf(facts.policyRecord ?? facts.made, `the policy was set with the statement ${sid ?? place + 1}`),
       ),
       mend: {
         text: `Limit these statements to the account ${account}. Then look for grants that others have made: aws kms list-grants.`,
-        commands: [onKey(facts, 'put-key-policy', '--policy-name', 'default', '--policy', mended)],
+        commands: [onKey(facts, 'put-key-policy', '--policy-name', 'default', '--policy', restricted)],
       },
     }),
   ]
@@ -62,18 +63,20 @@ const rotationOff = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   const { origin, spec, rotation, region, primaryRegion = region } = facts.key
   const canRotate = origin === 'AWS_KMS' && spec === 'SYMMETRIC_DEFAULT' && primaryRegion === region
   if (!canRotate || rotation !== undefined || facts.state !== 'Enabled') return []
-  const { rotationMark, made } = facts
+  const { rotationRecord, made } = facts
   return [
     finding('rotation-off', kmsKeySubject(facts), {
       message: `Automatic rotation of ${kmsKeyName(facts)} is off.`,
       who: 'whoever learns its key material, which protects all of its data',
-      evidence: [rotationMark ? evidenceOf(rotationMark, 'rotation was switched off') : evidenceOf(made, 'created')],
+      evidence: [
+        rotationRecord ? evidenceOf(rotationRecord, 'rotation was switched off') : evidenceOf(made, 'created'),
+      ],
       mend: { text: 'Rotate it every year.', commands: [onKey(facts, 'enable-key-rotation')] },
     }),
   ]
 }
 
-const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Remediation => {
+const cancelFix = (facts: KmsKeyFacts, { stores }: Facts): Remediation => {
   const { backing } = facts.key
   const canEnable = !lacksMaterial(facts.key) && !stores.some(({ store }) => store.storeId === backing?.storeId)
   return {
@@ -83,23 +86,23 @@ const cancelMend = (facts: KmsKeyFacts, { stores }: Facts): Remediation => {
 }
 
 const pendingDeletion = (facts: KmsKeyFacts, all: Facts): ReadonlyArray<Finding> => {
-  const { key, dependants, attempts, attemptCount, deletionMark = facts.made } = facts
+  const { key, dependants, attempts, attemptCount, deletionRecord = facts.made } = facts
   if (key.deletion === undefined) return []
   const when = key.deletion.at === undefined ? 'after its replicas' : `at ${secondText(key.deletion.at)}`
   const doom = `${kmsKeyName(facts)} will be deleted ${when}`
-  const scheduled = evidenceOf(deletionMark, 'its deletion was scheduled')
-  const mend = cancelMend(facts, all)
+  const scheduled = evidenceOf(deletionRecord, 'its deletion was scheduled')
+  const fix = cancelFix(facts, all)
   const withData = finding('deleting-key-with-data', kmsKeySubject(facts), {
     message: `${doom}. This is lost with it: ${listText(dependants)}.`,
     who: 'nobody; the owners of the data lose it',
     evidence: [scheduled],
-    mend,
+    mend: fix,
   })
   const inUse = finding('deleting-key-in-use', kmsKeySubject(facts), {
     message: `${doom}, and has refused ${countText(attemptCount, 'call')} since that was scheduled.`,
     who: `nobody; these callers fail: ${listText([...new Set(attempts.map(({ by }) => by ?? 'unknown'))])}`,
     evidence: [scheduled, ...attempts.map((attempt) => evidenceOf(attempt, `${attempt.operation} was tried`))],
-    mend,
+    mend: fix,
   })
   return [...(dependants.length > 0 ? [withData] : []), ...(attemptCount > 0 ? [inUse] : [])]
 }
@@ -109,7 +112,7 @@ const unused = (facts: KmsKeyFacts): ReadonlyArray<Finding> =>
     ? []
     : [
         finding('unused-key', kmsKeySubject(facts), {
-          message: `Nobody has used the KMS key ${kmsKeyName(facts)} since it was made.`,
+          message: `Nobody has used the KMS key ${kmsKeyName(facts)} since it was created.`,
           who: 'all whom its policy and grants allow',
           evidence: [evidenceOf(facts.made, 'created')],
           mend: {
@@ -119,7 +122,7 @@ const unused = (facts: KmsKeyFacts): ReadonlyArray<Finding> =>
         }),
       ]
 
-const connectMend = ({ region, storeId, connection, errorCode }: KeyStore): Remediation => {
+const connectFix = ({ region, storeId, connection, errorCode }: KeyStore): Remediation => {
   const command = (verb: string) =>
     awsCommand(region, 'kms', `${verb}-custom-key-store`, '--custom-key-store-id', storeId)
   return connection === 'FAILED'
@@ -130,7 +133,7 @@ const connectMend = ({ region, storeId, connection, errorCode }: KeyStore): Reme
     : { text: 'Connect it.', commands: [command('connect')] }
 }
 
-const disconnected = ({ store, mark }: StoreFacts, { kmsKeys }: Facts): ReadonlyArray<Finding> => {
+const disconnected = ({ store, cause }: StoreFacts, { kmsKeys }: Facts): ReadonlyArray<Finding> => {
   const { storeId, name, clusterId, connection } = store
   if (connection === 'CONNECTING') return []
   const keys = kmsKeys.filter(({ key }) => key.backing?.storeId === storeId).map(kmsKeyName)
@@ -141,8 +144,8 @@ const disconnected = ({ store, mark }: StoreFacts, { kmsKeys }: Facts): Readonly
       {
         message: `The key store ${name} is ${connection}, so KMS can use none of its keys.`,
         who: keys.length === 0 ? 'nobody; it has no keys' : `nobody; the callers of these keys fail: ${listText(keys)}`,
-        evidence: [evidenceOf(mark, `it became ${connection}`)],
-        mend: connectMend(store),
+        evidence: [evidenceOf(cause, `it became ${connection}`)],
+        mend: connectFix(store),
       },
     ),
   ]

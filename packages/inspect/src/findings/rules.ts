@@ -31,7 +31,7 @@ export const RULES = {
   'once-extractable-key': { severity: 'medium', title: 'A key was extractable earlier', source: published(1) },
   'trusted-key-of-application': {
     severity: 'high',
-    title: 'A trusted key was not made by a key manager',
+    title: 'A trusted key was not created by a key manager',
     source: published(2),
   },
   'trusted-key-with-other-uses': {
@@ -46,7 +46,7 @@ export const RULES = {
     source: published(5),
   },
   'open-key-policy': { severity: 'high', title: 'A key policy allows everybody', source: KMS },
-  'deleting-key-with-data': { severity: 'high', title: 'Data hangs on a key that is pending deletion', source: KMS },
+  'deleting-key-with-data': { severity: 'high', title: 'Data depends on a key that is pending deletion', source: KMS },
   'deleting-key-in-use': { severity: 'high', title: 'Callers still use a key that is pending deletion', source: KMS },
   'users-out-of-step': { severity: 'high', title: 'The HSMs of a cluster disagree about a user', source: CLOUDHSM },
   'alarm-without-metric': { severity: 'high', title: 'An alarm watches a metric that does not exist', source: METRICS },

@@ -19,20 +19,20 @@ const ruleOf = (id: RuleName) => {
     name: id.replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()),
     shortDescription: { text: title },
     fullDescription: { text: `${title}. Source: ${source}.` },
-    help: { text: `Each result says how to mend it. docs/findings.md of hsmlab explains the rule ${id}.` },
+    help: { text: `Each result says how to fix it. docs/findings.md of hsmlab explains the rule ${id}.` },
     defaultConfiguration: { level: RANKS[severity].level },
     properties: { tags: ['security'], 'security-severity': RANKS[severity].score },
   }
 }
 
-const textOf = ({ message, who, evidence, mend }: Finding): string =>
+const textOf = ({ message, who, evidence, mend: fix }: Finding): string =>
   [
     message,
     `Who: ${who}`,
     ...evidence.map(({ text, reference }) => `Evidence: ${text}${reference === undefined ? '' : ` (${reference})`}`),
-    `Mend: ${mend.text}`,
-    ...mend.commands,
-    ...(mend.typed ?? []),
+    `Fix: ${fix.text}`,
+    ...fix.commands,
+    ...(fix.typed ?? []),
   ].join('\n')
 
 /** Each run of CI has new clusters, handles and ARNs. So a code host knows a finding again by its rule and name. */

@@ -2,15 +2,15 @@ import { fromTemplateText, type MutableAttributes, sharedWith } from '@hsmlab/do
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation } from './finding.ts'
 import { firstWith, isPublic, originText, setAttribute } from './key-exposure.ts'
-import { anyAdmin, cloudhsmMend, newKeyMend } from './mends.ts'
+import { anyAdmin, cloudhsmFix, newKeyFix } from './fixes.ts'
 import type { RuleName } from './rules.ts'
-import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './words.ts'
+import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './texts.ts'
 
 /** A rule for trusted keys that a key breaks. `cause` follows the key's name in a sentence. */
-type Flaw = Readonly<{ rule: RuleName; cause: string; evidence: ReadonlyArray<Evidence>; who?: string }>
+type Weakness = Readonly<{ rule: RuleName; cause: string; evidence: ReadonlyArray<Evidence>; who?: string }>
 
 /** `keyManagers`: the crypto users that were named as such. Without names, each one is who has no application. */
-export type Judging = Readonly<{ cluster: ClusterFacts; keyManagers: ReadonlyArray<string> }>
+export type RuleContext = Readonly<{ cluster: ClusterFacts; keyManagers: ReadonlyArray<string> }>
 
 const OTHER_USES = ['CKA_ENCRYPT', 'CKA_DECRYPT', 'CKA_SIGN', 'CKA_VERIFY', 'CKA_DERIVE'] as const
 
@@ -20,7 +20,7 @@ const openerOf = ({ keys }: ClusterFacts, key: HsmKeyFacts): HsmKeyFacts | undef
 
 const usersOf = (key: HsmKeyFacts): string => listText([key.owner, ...sharedWith(key)])
 
-const makerFlaw = ({ cluster, keyManagers }: Judging, key: HsmKeyFacts): Flaw | undefined => {
+const creatorWeakness = ({ cluster, keyManagers }: RuleContext, key: HsmKeyFacts): Weakness | undefined => {
   const { owner } = key
   const application = cluster.applications.get(owner)
   if (application === undefined && (keyManagers.length === 0 || keyManagers.includes(owner))) return undefined
@@ -34,7 +34,7 @@ const makerFlaw = ({ cluster, keyManagers }: Judging, key: HsmKeyFacts): Flaw | 
   }
 }
 
-const usesFlaw = (key: HsmKeyFacts, opener: HsmKeyFacts | undefined): Flaw | undefined => {
+const usageWeakness = (key: HsmKeyFacts, opener: HsmKeyFacts | undefined): Weakness | undefined => {
   const halves = [...new Set([key, opener ?? key])]
   const had = OTHER_USES.flatMap((flag) => {
     const name = flag.slice('CKA_'.length).toLowerCase()
@@ -50,7 +50,7 @@ const usesFlaw = (key: HsmKeyFacts, opener: HsmKeyFacts | undefined): Flaw | und
   }
 }
 
-const secrecyFlaw = (opener: HsmKeyFacts | undefined): Flaw | undefined => {
+const secrecyWeakness = (opener: HsmKeyFacts | undefined): Weakness | undefined => {
   if (opener === undefined) return undefined
   const records = firstWith(opener, ({ CKA_EXTRACTABLE }) => CKA_EXTRACTABLE, 'extractable true')
   const wasBefore = originText(opener) === 'generated' && !opener.fixed.CKA_NEVER_EXTRACTABLE
@@ -63,7 +63,7 @@ const secrecyFlaw = (opener: HsmKeyFacts | undefined): Flaw | undefined => {
   }
 }
 
-const originFlaw = (key: HsmKeyFacts): Flaw | undefined =>
+const originWeakness = (key: HsmKeyFacts): Weakness | undefined =>
   originText(key) === 'generated'
     ? undefined
     : {
@@ -74,10 +74,15 @@ const originFlaw = (key: HsmKeyFacts): Flaw | undefined =>
       }
 
 /** Which of the published rules 2 to 5 the key breaks, by its whole life. */
-export const flawsOf = (judging: Judging, key: HsmKeyFacts): ReadonlyArray<Flaw> => {
-  const opener = openerOf(judging.cluster, key)
-  const flaws = [makerFlaw(judging, key), usesFlaw(key, opener), secrecyFlaw(opener), originFlaw(key)]
-  return flaws.filter((flaw) => flaw !== undefined)
+export const weaknessesOf = (context: RuleContext, key: HsmKeyFacts): ReadonlyArray<Weakness> => {
+  const opener = openerOf(context.cluster, key)
+  const weaknesses = [
+    creatorWeakness(context, key),
+    usageWeakness(key, opener),
+    secrecyWeakness(opener),
+    originWeakness(key),
+  ]
+  return weaknesses.filter((weakness) => weakness !== undefined)
 }
 
 /** Whether all keys that it unwraps stay in the HSMs, or are again for trusted keys only. */
@@ -90,8 +95,8 @@ const guardsUnwrapped = ({ CKA_UNWRAP_TEMPLATE: text }: MutableAttributes): bool
 export type Opening = Readonly<{ cause: string; evidence: ReadonlyArray<Evidence>; who: string; unwraps?: HsmKeyFacts }>
 
 /** How somebody can open today what `key` wraps. `undefined`: nobody can but a key manager. */
-export const openingOf = (judging: Judging, key: HsmKeyFacts): Opening | undefined => {
-  const opener = openerOf(judging.cluster, key)
+export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | undefined => {
+  const opener = openerOf(context.cluster, key)
   const isFromOutside = ['imported', 'unwrapped'].includes(originText(key))
   const made = [evidenceOf(key.made, `${hsmKeyName(key)} was ${originText(key)}`)]
   if (isFromOutside) return { cause: 'is known outside the HSMs', evidence: made, who: 'whoever has that key' }
@@ -104,7 +109,7 @@ export const openingOf = (judging: Judging, key: HsmKeyFacts): Opening | undefin
   if (mutable.CKA_DECRYPT) return because('may decrypt what it wraps', usersOf(opener), 'CKA_DECRYPT')
   if (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
     return because('is extractable itself', owner, 'CKA_EXTRACTABLE')
-  if (mutable.CKA_MODIFIABLE && makerFlaw(judging, opener) !== undefined)
+  if (mutable.CKA_MODIFIABLE && creatorWeakness(context, opener) !== undefined)
     return because(`can be changed to decrypt by ${owner}, who is no key manager`, owner, 'CKA_MODIFIABLE')
   if (!mutable.CKA_UNWRAP || guardsUnwrapped(mutable)) return undefined
   const cause = 'may unwrap it as an extractable key, because no unwrap template forbids that'
@@ -112,11 +117,11 @@ export const openingOf = (judging: Judging, key: HsmKeyFacts): Opening | undefin
 }
 
 /** An admin takes the trust back. */
-export const distrustMend = (cluster: ClusterFacts, key: HsmKeyFacts): Remediation => {
+export const distrustFix = (cluster: ClusterFacts, key: HsmKeyFacts): Remediation => {
   const name = hsmKeyName(key)
-  if (!key.mutable.CKA_MODIFIABLE) return newKeyMend(`${name} has modifiable false, so it stays trusted.`)
+  if (!key.mutable.CKA_MODIFIABLE) return newKeyFix(`${name} has modifiable false, so it stays trusted.`)
   const text = `Take the trust from ${name}. Let a key manager generate another key, which is unextractable and may only wrap and unwrap.`
-  return cloudhsmMend(cluster, anyAdmin(cluster), text, [setAttribute(key, 'trusted', false)])
+  return cloudhsmFix(cluster, anyAdmin(cluster), text, [setAttribute(key, 'trusted', false)])
 }
 
 export const trustEvidence = (key: HsmKeyFacts): ReadonlyArray<Evidence> => {
@@ -125,14 +130,14 @@ export const trustEvidence = (key: HsmKeyFacts): ReadonlyArray<Evidence> => {
 }
 
 /** The findings about a key that is trusted now. */
-export const trustedKeyFindings = (judging: Judging, key: HsmKeyFacts): ReadonlyArray<Finding> => {
-  const { cluster } = judging
-  return flawsOf(judging, key).map(({ rule, cause, evidence, who }) =>
+export const trustedKeyFindings = (context: RuleContext, key: HsmKeyFacts): ReadonlyArray<Finding> => {
+  const { cluster } = context
+  return weaknessesOf(context, key).map(({ rule, cause, evidence, who }) =>
     finding(rule, hsmKeySubject(cluster, key), {
       message: `The trusted key ${hsmKeyName(key)} ${cause}.`,
       who: who ?? `the users of the key: ${usersOf(openerOf(cluster, key) ?? key)}`,
       evidence: [...evidence, ...trustEvidence(key)],
-      mend: distrustMend(cluster, key),
+      mend: distrustFix(cluster, key),
     }),
   )
 }

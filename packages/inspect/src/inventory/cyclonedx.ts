@@ -1,4 +1,4 @@
-import { secondText } from '../findings/words.ts'
+import { secondText } from '../findings/texts.ts'
 import type { Algorithm } from './algorithms.ts'
 import type { Inventory, InventoryKey } from './inventory.ts'
 

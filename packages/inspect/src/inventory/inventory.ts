@@ -1,7 +1,7 @@
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
-import type { ClusterFacts, Facts, HsmKeyFacts, KmsKeyFacts, UseMark } from '../findings/facts.ts'
+import type { ClusterFacts, Facts, HsmKeyFacts, KmsKeyFacts, UseRef } from '../findings/facts.ts'
 import { originText } from '../findings/key-exposure.ts'
-import { hsmKeyName, kmsKeyName } from '../findings/words.ts'
+import { hsmKeyName, kmsKeyName } from '../findings/texts.ts'
 import { handleText } from '../keys/hsm-key.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Algorithm, hsmAlgorithm, kmsAlgorithm } from './algorithms.ts'
@@ -30,7 +30,7 @@ export type InventoryKey = Readonly<{
   createdAtMicros: number
   createdBy?: string | undefined
   ageDays: number
-  lastUse?: UseMark | undefined
+  lastUse?: UseRef | undefined
   /** False: it is older than the counting of uses. Without a `lastUse`, it may still have been used. */
   hasAllUses: boolean
 }>

@@ -3,7 +3,7 @@ import { type FoundKey, findKey } from '../keys/find-key.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { isWithin, type Span } from '../replay/when.ts'
 import { describedHsmKey, describedKmsKey } from './described.ts'
 import { hsmLines, keyText } from './hsm-lines.ts'
@@ -53,7 +53,7 @@ export const buildKeyHistory = (index: KeyIndex, key: FoundKey, span: Span, beyo
 const NOTHING: Beyond = { lines: [], dependants: [], usesCountedSinceMicros: null, gaps: [], broken: [] }
 
 /** The story of a key from the logs of the HSMs alone, without its uses. It runs in a browser too. */
-export const hsmKeyHistoryIn = async (logs: Logs, name: string): Answer<KeyHistory> => {
+export const hsmKeyHistoryIn = async (logs: Logs, name: string): AsyncResult<KeyHistory> => {
   const index = await keyIndexIn(logs)
   return E.map((key: FoundKey) => buildKeyHistory(index, key, {}, NOTHING))(findKey(index, name))
 }

@@ -11,7 +11,7 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { HistoryLine } from './history.ts'
 
-type Words = Pick<HistoryLine, 'what' | 'detail'> & Partial<Pick<HistoryLine, 'kind'>>
+type Description = Pick<HistoryLine, 'what' | 'detail'> & Partial<Pick<HistoryLine, 'kind'>>
 
 const MADE = {
   generate: 'generated',
@@ -38,7 +38,7 @@ const valueText = (name: AttributeChange['name'], value: AttributeChange['to']):
 const changeText = ({ name, from, to }: AttributeChange): string =>
   `${name} from ${valueText(name, from)} to ${valueText(name, to)}`
 
-const wordsOf = (event: HsmKeyEvent, other: (handle: number) => string): Words => {
+const describe = (event: HsmKeyEvent, other: (handle: number) => string): Description => {
   switch (event._tag) {
     case 'Made': {
       const { how, through, record } = event
@@ -77,9 +77,18 @@ export const hsmLines = (index: KeyIndex, keys: ReadonlyArray<HsmKey>): Readonly
   const lines = new Map<string, HistoryLine>()
   for (const { clusterId, handle, steps } of keys) {
     for (const { atMicros, reference, hsmId: through, by = '', event } of steps) {
-      const words = wordsOf(event, (each) => keyText(index, clusterId, each))
-      const line = { atMicros, reference, kind: 'change', key: handleText(handle), by, through, ...words } as const
-      if (!lines.has(`${reference} ${words.what}`)) lines.set(`${reference} ${words.what}`, { ...line, count: 1 })
+      const description = describe(event, (each) => keyText(index, clusterId, each))
+      const line = {
+        atMicros,
+        reference,
+        kind: 'change',
+        key: handleText(handle),
+        by,
+        through,
+        ...description,
+      } as const
+      if (!lines.has(`${reference} ${description.what}`))
+        lines.set(`${reference} ${description.what}`, { ...line, count: 1 })
     }
   }
   return [...lines.values()]

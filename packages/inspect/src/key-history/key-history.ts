@@ -8,7 +8,7 @@ import type { KmsKeyHistory } from '../keys/kms-keys.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { isWithin, type Period, type Span, spanOf } from '../replay/when.ts'
 import { type ChangeCall, kmsLines } from './kms-lines.ts'
 import type { KeyHistory, HistoryLine } from './history.ts'
@@ -28,18 +28,18 @@ const ofKms = async (logs: Logs, history: KmsKeyHistory, span: Span): Promise<Of
     if (line.kind === 'change') changes.push({ line, eventId })
     else if (isWithin(span, line.atMicros)) calls.push(line)
   })
-  const hanging = await dependantsOf(logs, (keyArn) => keyArn === arn)
+  const dependent = await dependantsOf(logs, (keyArn) => keyArn === arn)
   return {
     lines: kmsLines(history, changes)
       .filter(({ atMicros }) => isWithin(span, atMicros))
       .concat(calls),
-    dependants: hanging.dependants.map(({ kind, name }) => ({ kind, name })),
+    dependants: dependent.dependants.map(({ kind, name }) => ({ kind, name })),
     gaps,
-    broken: [...broken, ...hanging.broken],
+    broken: [...broken, ...dependent.broken],
   }
 }
 
-const keyStoryIn = async (logs: Logs, name: string, period: Period): Answer<KeyHistory> => {
+const keyHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<KeyHistory> => {
   const index = await keyIndexIn(logs)
   const span = spanOf(period, index.moves)
   if (E.isLeft(span)) return span
@@ -75,4 +75,4 @@ export const keyHistory = (
   name: string,
   period: Period = {},
   progress?: Progress,
-): Answer<KeyHistory> => withAllLogs(product, (logs) => keyStoryIn(withProgress(logs, progress), name, period))
+): AsyncResult<KeyHistory> => withAllLogs(product, (logs) => keyHistoryIn(withProgress(logs, progress), name, period))

@@ -3,10 +3,10 @@ import { callerOf } from './call-line.ts'
 import type { HistoryLine } from './history.ts'
 
 /** `calls`: the operations that have this effect. */
-type Words = Readonly<{ what: string; calls: ReadonlyArray<string>; detail?: string }>
+type Description = Readonly<{ what: string; calls: ReadonlyArray<string>; detail?: string }>
 
 /** `undefined`: the event is not about one key. */
-const wordsOf = (event: KmsKeyStep['event']): Words | undefined => {
+const describe = (event: KmsKeyStep['event']): Description | undefined => {
   switch (event.type) {
     case 'KeyCreated':
       return { what: 'created', calls: ['CreateKey', 'ReplicateKey'], detail: `${event.spec}, origin ${event.origin}` }
@@ -78,7 +78,7 @@ const CALL_AFTER_MICROS = 10_000_000
 const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
   const left = new Map(calls.map((call) => [call.eventId, call]))
   let first = 0
-  const near = (atMicros: number, operations: Words['calls']): ChangeCall | undefined => {
+  const near = (atMicros: number, operations: Description['calls']): ChangeCall | undefined => {
     while ((calls[first]?.line.atMicros ?? Infinity) < atMicros - CALL_BEFORE_MICROS) first += 1
     for (let at = first; (calls[at]?.line.atMicros ?? Infinity) <= atMicros + CALL_AFTER_MICROS; at += 1) {
       const call = calls[at]
@@ -86,7 +86,7 @@ const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
     }
     return undefined
   }
-  const take = ({ atMicros, call }: KmsKeyStep, operations: Words['calls']): HistoryLine | undefined => {
+  const take = ({ atMicros, call }: KmsKeyStep, operations: Description['calls']): HistoryLine | undefined => {
     const found = call === undefined ? near(atMicros, operations) : left.get(call.eventID)
     if (found !== undefined) left.delete(found.eventId)
     return found?.line
@@ -104,12 +104,12 @@ export const kmsLines = (
 ): ReadonlyArray<HistoryLine> => {
   const finder = callFinder(calls)
   const changes = steps.flatMap((step): ReadonlyArray<HistoryLine> => {
-    const words = wordsOf(step.event)
-    if (words === undefined) return []
-    const call = finder.take(step, words.calls)
+    const description = describe(step.event)
+    if (description === undefined) return []
+    const call = finder.take(step, description.calls)
     const { by, through } = call ?? (step.call === undefined ? { by: '', through: 'KMS' } : callerOf(step.call))
     const { atMicros, reference } = call ?? step
-    const { what, detail = '' } = words
+    const { what, detail = '' } = description
     return [{ atMicros, reference, kind: 'change', key: key.arn, by, through, what, detail, count: 1 }]
   })
   return [...changes, ...finder.left()]

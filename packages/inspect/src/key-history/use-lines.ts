@@ -4,6 +4,7 @@ import { referenceTo } from '../keys/reference.ts'
 import { scanTrail } from '../keys/scan-trail.ts'
 import { type KeyUse, readAllUses } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
+import type { AsyncResult } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import { isWithin, type Span } from '../replay/when.ts'
@@ -59,24 +60,27 @@ export const countedLines = async (
   }
 }
 
-const trailGaps = async ({ sources }: Logs): Promise<ReadonlyArray<HistoryGap>> => {
+/** The periods in which CloudTrail lost events. They are recorded in the log of trails. */
+const trailGaps = async ({ sources }: Logs): AsyncResult<ReadonlyArray<HistoryGap>> => {
   const source = sources.find(({ log }) => log === CLOUDTRAIL.name)
-  const folded = source === undefined ? undefined : await foldLog(CLOUDTRAIL, source)
-  const losses = folded === undefined || E.isLeft(folded) ? [] : folded.right.state.losses
-  return losses.map(({ why, fromMicros, toMicros }) => ({ log: CLOUDTRAIL.name, why, fromMicros, toMicros }))
+  if (source === undefined) return E.right([])
+  const folded = await foldLog(CLOUDTRAIL, source)
+  if (E.isLeft(folded)) return folded
+  const { losses } = folded.right.state
+  return E.right(losses.map(({ why, fromMicros, toMicros }) => ({ log: CLOUDTRAIL.name, why, fromMicros, toMicros })))
 }
 
-/** Passes on the calls of KMS whose events contain `mark`, a line for each of their keys. Answers what the span lacks. */
+/** Passes on the calls of KMS whose events contain `substring`, a line for each of their keys. Answers what the span lacks. */
 export const calledLines = async (
   logs: Logs,
-  mark: string,
+  substring: string,
   span: Span,
   visit: (line: HistoryLine, eventId: string) => void,
 ): Promise<Pick<KeyHistory, 'gaps' | 'broken'>> => {
   // A million lines have few different texts.
   const texts = new Map<string, string>()
   const shared = (text: string): string => texts.get(text) ?? (texts.set(text, text), text)
-  const scanned = await scanTrail(logs, { mark }, (event) => {
+  const scanned = await scanTrail(logs, { substring }, (event) => {
     for (const arn of keyArnsOf(event.record)) {
       const line = callLine(event, shared(arn))
       visit(
@@ -86,5 +90,8 @@ export const calledLines = async (
     }
   })
   const broken = E.isLeft(scanned) ? [{ log: EVENTS_LOG, ...scanned.left }] : []
-  return { gaps: overlapping(span, await trailGaps(logs)), broken }
+  const gaps = await trailGaps(logs)
+  if (E.isRight(gaps)) return { gaps: overlapping(span, gaps.right), broken }
+  // Without the log of trails, lost events would go unnoticed. One failure is enough to mark the calls as incomplete.
+  return { gaps: [], broken: broken.length > 0 ? broken : [{ log: CLOUDTRAIL.name, ...gaps.left }] }
 }

@@ -84,8 +84,8 @@ const unknown = ({ hsmKeys, kmsKeys, broken }: KeyIndex, name: string): Problem 
     near === undefined
       ? 'Give a label, an id, a handle, an alias or an ARN. To list the keys: hsmlab audit inventory'
       : `Did you mean ${JSON.stringify(near)}?`
-  const said = `No key was ever called ${JSON.stringify(name)}${broken.length === 0 ? '' : ' in the logs that can be read'}.`
-  return { code: 'KeyUnknown', message: [`${said} ${cure}`, ...broken.map(({ message }) => message)].join('\n') }
+  const notFound = `No key was ever called ${JSON.stringify(name)}${broken.length === 0 ? '' : ' in the logs that can be read'}.`
+  return { code: 'KeyUnknown', message: [`${notFound} ${cure}`, ...broken.map(({ message }) => message)].join('\n') }
 }
 
 /**

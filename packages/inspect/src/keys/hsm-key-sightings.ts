@@ -104,8 +104,8 @@ const sightingsOf = (event: HsmEvent, held: Held, backupId: string): ReadonlyArr
     case 'KeyChanged':
       return [{ handle: event.record.handle, record: event.record, event: changed(held, event) }]
     case 'KeyDeleted': {
-      const told = event.source === 'client' ? ({ _tag: 'Deleted' } as const) : undefined
-      return [{ handle: event.tombstone.handle, event: told, isDeleted: true }]
+      const deletion = event.source === 'client' ? ({ _tag: 'Deleted' } as const) : undefined
+      return [{ handle: event.tombstone.handle, event: deletion, isDeleted: true }]
     }
     case 'HsmZeroized':
       return [...held.keys()].map((handle) => ({ handle, event: { _tag: 'Zeroized' } }))

@@ -75,7 +75,7 @@ export type HsmKeys = Readonly<{
 export type WatchHsms = (
   hsmId: string,
   fact: HsmFact,
-  mark: Readonly<{ atMicros: number; reference: string | undefined; by: string | undefined }>,
+  ref: Readonly<{ atMicros: number; reference: string | undefined; by: string | undefined }>,
 ) => void
 
 /** Every key that an HSM has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */

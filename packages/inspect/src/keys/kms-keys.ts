@@ -63,10 +63,10 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
     if (E.isLeft(fact)) unreadable = position
     if (E.isLeft(fact) || fact.right.at > (end?.regionMicros ?? Infinity)) return false
     const { at: atMicros, event, cause } = fact.right
-    const add = (arn: string, told: KmsKeyStep['event']): void => {
+    const add = (arn: string, keyEvent: KmsKeyStep['event']): void => {
       const own = steps.get(arn) ?? []
       steps.set(arn, own)
-      own.push({ atMicros, reference: referenceTo(KMS.name, position), call: callOf(cause?.records), event: told })
+      own.push({ atMicros, reference: referenceTo(KMS.name, position), call: callOf(cause?.records), event: keyEvent })
     }
     const lost = lostAlias(state, event)
     if (lost !== undefined) add(...lost)

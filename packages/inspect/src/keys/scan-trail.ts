@@ -2,7 +2,7 @@ import { gunzipSync } from 'node:zlib'
 import * as E from 'fp-ts/lib/Either.js'
 import { EVENTS_LOG, linesOfBatch, timeOfBatch, type TrailRecord } from '@hsmlab/aws-cloudtrail'
 import type { Logs } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
 const NEWLINE = 0x0a
@@ -14,16 +14,16 @@ const unpack = (packed: Uint8Array): Buffer => {
 }
 
 /**
- * Passes on CloudTrail's events as their JSON in UTF-8, oldest first, with their numbers. With a `mark`, only the events that
+ * Passes on CloudTrail's events as their JSON in UTF-8, oldest first, with their numbers. With a `substring`, only the events that
  * contain that text. `writtenMicros`: when the event reached the log, in the Region's time.
  */
 export const trailLines = async (
   { sources }: Logs,
-  { mark }: Readonly<{ mark?: string }>,
+  { substring }: Readonly<{ substring?: string }>,
   visit: (line: Buffer, index: number, writtenMicros: number) => void,
-): Answer<void> => {
+): AsyncResult<void> => {
   const source = sources.find(({ log }) => log === EVENTS_LOG)
-  const wanted = mark === undefined ? undefined : Buffer.from(mark)
+  const wanted = substring === undefined ? undefined : Buffer.from(substring)
   let events = 0
   const read = await source?.read(undefined, (_position, payload) => {
     const packed = linesOfBatch(payload)
@@ -56,7 +56,7 @@ export const trailEventAt = (line: Buffer, index: number, writtenMicros: number)
 }
 
 /**
- * Passes on CloudTrail's events whose JSON contains `mark`, oldest first. Of a call between accounts, only the caller's copy.
+ * Passes on CloudTrail's events whose JSON contains `substring`, oldest first. Of a call between accounts, only the caller's copy.
  * `takes` sees each of them first, and true saves the parsing: the event is not passed on.
  */
 export const scanTrail = (
@@ -64,7 +64,7 @@ export const scanTrail = (
   options: Parameters<typeof trailLines>[1] &
     Readonly<{ takes?: (...line: Parameters<typeof trailEventAt>) => boolean }>,
   visit: (event: TrailEventAt) => void,
-): Answer<void> => {
+): AsyncResult<void> => {
   let shared: string | undefined
   return trailLines(logs, options, (line, index, writtenMicros) => {
     if (options.takes?.(line, index, writtenMicros) === true) return

@@ -5,7 +5,7 @@ import { describeOpenFailure } from '@hsmlab/event-store'
 import type { LogName, Problem } from '@hsmlab/protocol/local'
 import { isUsesLog, serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type Answer, isDamage } from '../problem.ts'
+import { type AsyncResult, isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /**
@@ -27,7 +27,7 @@ export type VisitUse = (use: KeyUse, index: number, entry: () => Uint8Array, log
 const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
 
 /** Passes every count of one client proxy's log to `visit`, oldest first. Fails if the log is damaged or cannot be read. */
-export const readUsesOf = async (source: LogSource, visit: VisitUse): Answer<UsesRead> => {
+export const readUsesOf = async (source: LogSource, visit: VisitUse): AsyncResult<UsesRead> => {
   const { log } = source
   let countedSinceMicros: number | undefined
   const losses: UseLoss[] = []
@@ -58,7 +58,7 @@ export const readUsesOf = async (source: LogSource, visit: VisitUse): Answer<Use
     const { code, message } = read.left
     const where = log === KEY_USES_LOG ? '' : `, on the host of ${serviceOf(log)}`
     return isDamage(read.left)
-      ? E.left({ code, message: `${message} To keep what is sound${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
+      ? E.left({ code, message: `${message} To keep the intact records${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
       : read
   }
   return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
@@ -82,7 +82,7 @@ export const readAllUses = async (
 }
 
 /** The same, failing with the first log that cannot be read. */
-export const readUses = async (logs: Logs, visit: VisitUse): Answer<UsesRead> => {
+export const readUses = async (logs: Logs, visit: VisitUse): AsyncResult<UsesRead> => {
   const { broken, ...read } = await readAllUses(logs, visit)
   return broken[0] === undefined ? E.right(read) : E.left(broken[0])
 }

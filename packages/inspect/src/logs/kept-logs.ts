@@ -50,22 +50,24 @@ export const keptLogs = (env: HasSha256, call: Call, isWanted: (log: LogName) =>
     to: number,
     see: (log: LogName, payload: Uint8Array) => void,
   ): Promise<boolean> => {
-    let isSound = true
-    await call('streamLog', { log, from: payloads.length, to }, ({ records }) => {
+    let isIntact = true
+    // After a failed call, the next update resumes at the last record received.
+    void (await call('streamLog', { log, from: payloads.length, to }, ({ records }) => {
       for (const text of records) {
         const record = fromBase64(text)
-        isSound = isSound && verifier.check(record) === undefined
-        if (!isSound) return
+        isIntact = isIntact && verifier.check(record) === undefined
+        if (!isIntact) return
         const payload = payloadOf(record)
         payloads.push(payload)
         see(log, payload)
       }
-    })
-    return isSound
+    }))
+    return isIntact
   }
 
   const askOffers = async (): Promise<ReadonlyArray<LogOffer>> => {
     const answer = await call('logs', {})
+    // After a failed call, the cached logs stay unchanged until the next update.
     return E.isRight(answer) ? answer.right.logs : []
   }
 

@@ -1,5 +1,5 @@
 import type { LogName, Problem } from '@hsmlab/protocol/local'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 /** Receives the payload of one record. The records arrive in order; returning false ends the reading. */
 export type VisitPayload = (position: number, payload: Uint8Array) => boolean
@@ -15,11 +15,11 @@ export type LogSource = Readonly<{
   log: LogName
   /** How many records it has at the cut, where that is known without reading them. */
   length?: number
-  read: (length: number | undefined, visit: VisitPayload) => Answer<void>
+  read: (length: number | undefined, visit: VisitPayload) => AsyncResult<void>
   /** Set where its service is out of reach. `read` fails with it. */
   absent?: Problem
   /** `undefined` when the product or the HSM is not running. */
-  live: (() => Answer<LiveState>) | undefined
+  live: (() => AsyncResult<LiveState>) | undefined
 }>
 
 /** All logs of an instance, at one consistent cut. `readFromFolder`: the services that do not answer, and whose logs the data folder has. */

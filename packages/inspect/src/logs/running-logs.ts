@@ -4,7 +4,7 @@ import { HsmIdCodec } from '@hsmlab/domain'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import { emptyLog, type HasSha256, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import type { LogName, LogOffer, Problem } from '@hsmlab/protocol/local'
-import { type Answer, isAway, isDamage } from '../problem.ts'
+import { type AsyncResult, isAway, isDamage } from '../problem.ts'
 import { identityOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, serviceAway } from './out-of-reach.ts'
@@ -21,7 +21,7 @@ const readFrom =
     if (E.isLeft(key)) return key
     const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), emptyLog(env, identityOf(log)))
     const to = Math.min(length, Number.MAX_SAFE_INTEGER)
-    let flaw: E.Either<Problem, never> | undefined
+    let damage: E.Either<Problem, never> | undefined
     let wanted = true
     /** Takes the events of one stream, which begins with the first record. Records that an earlier stream brought are skipped. */
     const receiver = () => {
@@ -29,12 +29,12 @@ const readFrom =
       return ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {
         for (const text of records) {
           const position = next++
-          if (!wanted || flaw !== undefined || position >= to) return
+          if (!wanted || damage !== undefined || position >= to) return
           if (position < verifier.revision()) continue
           const record = fromBase64(text)
           const what = verifier.check(record)
           if (what === undefined) wanted = visit(position, payloadOf(record))
-          else flaw = damaged(log, position, what)
+          else damage = damaged(log, position, what)
         }
       }
     }
@@ -44,7 +44,7 @@ const readFrom =
       streamed === undefined ||
       (HsmIdCodec.is(log) && E.isLeft(streamed) && !isDamage(streamed.left) && !isAway(streamed.left))
     const answer: E.Either<Problem, unknown> = isOff ? await control.call('storedLog', { log }, receiver()) : streamed
-    if (flaw !== undefined) return flaw
+    if (damage !== undefined) return damage
     if (E.isLeft(answer)) return answer
     const missing = is === undefined && wanted && verifier.revision() < (length === Infinity ? cut : length)
     return missing ? damaged(log, verifier.revision(), 'gap') : E.right(undefined)
@@ -67,7 +67,7 @@ const sourceOf = (control: Control, env: HasSha256, offer: LogOffer): LogSource 
 }
 
 /** The logs that the services of a running instance stream, cut at this moment. Those with a live state come first. */
-export const runningLogs = async (control: Control, env: HasSha256): Answer<Logs> => {
+export const runningLogs = async (control: Control, env: HasSha256): AsyncResult<Logs> => {
   const answer = await control.call('logs', { all: true, cut: true })
   if (E.isLeft(answer)) return answer
   const offers = answer.right.logs.toSorted((a, b) => Number(a.is !== undefined) - Number(b.is !== undefined))

@@ -10,7 +10,7 @@ import { readDeviceKeys } from '@hsmlab/hsm-node'
 import type { Disk } from '@hsmlab/ports'
 import { type LogName, LogsKept, type Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { logsOf, serviceOf } from './log-names.ts'
 import type { Logs, LogSource } from './log-source.ts'
 import { absentLog, keptElsewhere, servicesElsewhere } from './out-of-reach.ts'
@@ -64,6 +64,7 @@ const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<Lo
 /** The logs that the key file of a service names. */
 const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
   const read = await readServiceKeys(instancePaths(dataDirectory).keyFile(service), LogsKept)
+  // Logs that exist are still found by their folders. Reading them then fails, because the MAC key is in this file.
   return E.isLeft(read) ? [] : read.right.logs
 }
 
@@ -92,7 +93,7 @@ export const logsInFolder = async (
 }
 
 /** The logs of a stopped product, read from the disk. Reading changes nothing. */
-export const storedLogs = async (dataDirectory: string, env: HasSha256): Answer<Logs> => {
+export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncResult<Logs> => {
   const elsewhere = await servicesElsewhere(dataDirectory)
   if (!existsSync(instancePaths(dataDirectory).controller) && !elsewhere.includes('controller')) {
     return E.left({

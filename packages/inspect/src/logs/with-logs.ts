@@ -8,7 +8,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
-import { type Answer, isAway } from '../problem.ts'
+import { type AsyncResult, isAway } from '../problem.ts'
 import { foldsToState } from './folds-to-state.ts'
 import { serviceOf } from './log-names.ts'
 import type { Logs } from './log-source.ts'
@@ -19,9 +19,9 @@ import { logsInFolder, storedLogs } from './stored-logs.ts'
 /** Asks the running product with `running`. Only where a data folder's product is stopped, `stopped` reads that folder. */
 export const withProduct = async <A>(
   product: ProductAddress,
-  running: (control: ControlClient) => Answer<A>,
-  stopped: (dataDirectory: string) => Answer<A>,
-): Answer<A> => {
+  running: (control: ControlClient) => AsyncResult<A>,
+  stopped: (dataDirectory: string) => AsyncResult<A>,
+): AsyncResult<A> => {
   const control = await connectControl(product)
   if (E.isLeft(control)) return control.left.code === NOT_RUNNING && !isRemote(product) ? stopped(product) : control
   try {
@@ -42,10 +42,10 @@ const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> =
 }
 
 /** `control`: the connection, if the product runs. */
-type Use<A> = (logs: Logs, control?: ControlClient) => Answer<A>
+type Use<A> = (logs: Logs, control?: ControlClient) => AsyncResult<A>
 
 /** Many readers take what a log has up to its first failure. That must not be a moment at which a service went away. */
-const useRunning = async <A>(product: ProductAddress, control: ControlClient, use: Use<A>): Answer<A> => {
+const useRunning = async <A>(product: ProductAddress, control: ControlClient, use: Use<A>): AsyncResult<A> => {
   let lost: Problem | undefined
   const call: ControlClient['call'] = async (method, params, receive) => {
     const answer = await control.call(method, params, receive)
@@ -66,7 +66,7 @@ const useRunning = async <A>(product: ProductAddress, control: ControlClient, us
  * Passes the logs of a product to `use`. Its services stream them while it runs; otherwise they are read from the
  * disk. They can be read until `use` resolves. Fails if a service goes away meanwhile.
  */
-export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): Answer<A> =>
+export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResult<A> =>
   withProduct(
     product,
     (control) => useRunning(product, control, use),
@@ -77,5 +77,5 @@ export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): Answer<A> 
   )
 
 /** The same without the records of AWS calls and the counts of key uses, which fold to nothing. */
-export const withLogs = <A>(product: ProductAddress, use: (logs: Logs) => Answer<A>): Answer<A> =>
+export const withLogs = <A>(product: ProductAddress, use: (logs: Logs) => AsyncResult<A>): AsyncResult<A> =>
   withAllLogs(product, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))

@@ -19,11 +19,11 @@ import {
   parseProof,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { checkFolder } from './check-folder.ts'
 import type { Checked } from './checked.ts'
 import { verifyEd25519 } from './log-key.ts'
-import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './story-bundle.ts'
+import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './history-bundle.ts'
 import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
@@ -136,7 +136,7 @@ const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpo
 /**
  * Checks checkpoints, proofs, stories and folders of logs with nothing but their files. `key`: a key of a log, or a file with keys.
  */
-export const checkProofs = async (paths: ReadonlyArray<string>, key: string | undefined): Answer<CheckReport> => {
+export const checkProofs = async (paths: ReadonlyArray<string>, key: string | undefined): AsyncResult<CheckReport> => {
   const read = (await Promise.all(paths.map(readOne))).flat()
   // A story brings its key.
   const needKeys = key !== undefined || read.some(({ kind }) => kind !== 'story' && kind !== 'unreadable')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, tryFile, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 /** The Ed25519 key of a data folder that signs the checkpoints of all its logs, and stories. */
 export type LogKey = Readonly<{ publicKey: Uint8Array; sign: Sign }>
@@ -38,7 +38,7 @@ const makeKey = async (path: string): Promise<void> => {
 }
 
 /** Reads the key, PKCS#8 in PEM, and makes it at the first call. */
-export const logKey = async (dataDirectory: string): Answer<LogKey> => {
+export const logKey = async (dataDirectory: string): AsyncResult<LogKey> => {
   const { keys } = instancePaths(dataDirectory)
   const path = join(keys, 'audit-log.pem')
   const unusable = (message: string) => ({ code: 'LogKeyUnusable', message })

@@ -5,7 +5,7 @@ import type { AuditFinding, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { judgeAudit } from '../audit/judge.ts'
+import { auditVerdicts } from '../audit/verdicts.ts'
 import type { KeptAudit } from '../audit/stored-audit.ts'
 import { HASHES } from '../hashes.ts'
 import { callOf } from '../keys/kms-keys.ts'
@@ -13,7 +13,7 @@ import { trailLines } from '../keys/scan-trail.ts'
 import { readUsesOf } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 /** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
 export type ProvableLog = Readonly<{
@@ -21,7 +21,7 @@ export type ProvableLog = Readonly<{
   /** What is missing or altered in an HSM's audit log. Its entries end before the first of them. */
   findings: ReadonlyArray<AuditFinding>
   /** Passes on all entries in their order. */
-  read: (visit: (entry: Uint8Array, index: number) => void) => Answer<unknown>
+  read: (visit: (entry: Uint8Array, index: number) => void) => AsyncResult<unknown>
 }>
 
 const firstOf = (finding: AuditFinding): number => ('from' in finding ? finding.from : finding.sequence)
@@ -34,7 +34,7 @@ const soundRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) =
 
 /** The audit logs of all HSMs, judged as `hsmlab audit verify` does. */
 export const hsmLogs = (kept: KeptAudit): ReadonlyArray<ProvableLog> =>
-  judgeAudit(kept).map(({ hsmId, findings }) => ({
+  auditVerdicts(kept).map(({ hsmId, findings }) => ({
     name: hsmId,
     findings,
     read: async (visit) => {

@@ -6,7 +6,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { type Checkpoint, consistencyProofText, inclusionProofText, parseCheckpoint } from '@hsmlab/transparency-log'
 import { type Reference, type ReferencedRecord, referenceTo } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { logOfOrigin, type PublishedLog } from './publish.ts'
 import { type Signed, signLogs } from './sign-logs.ts'
 
@@ -31,7 +31,7 @@ const inclusion = (signed: ReadonlyArray<Signed>, { log, index }: ReferencedReco
   const { tree, checkpoint, records, entries } = published.right
   const extra = entries.get(index)
   if (extra === undefined) {
-    return problem('NoRecord', `${log} has no sound record ${index}. Its log has ${records}, counted from 0.`)
+    return problem('NoRecord', `${log} has no intact record ${index}. Its log has ${records}, counted from 0.`)
   }
   const hashes = tree.inclusionProof(index, records)
   return E.right(proofOf(log, records, inclusionProofText({ index, hashes, extra, checkpoint })))
@@ -42,7 +42,7 @@ export const proveRecords = async (
   dataDirectory: string,
   records: ReadonlyArray<ReferencedRecord>,
   progress?: Progress,
-): Answer<ReadonlyMap<Reference, E.Either<Problem, Proof>>> => {
+): AsyncResult<ReadonlyMap<Reference, E.Either<Problem, Proof>>> => {
   const only = new Map<string, Set<number>>()
   for (const { log, index } of records) only.set(log, (only.get(log) ?? new Set<number>()).add(index))
   const signed = await signLogs(dataDirectory, { only, progress })
@@ -55,7 +55,7 @@ export const proveRecordIn = async (
   dataDirectory: string,
   record: ReferencedRecord,
   progress?: Progress,
-): Answer<Proof> => {
+): AsyncResult<Proof> => {
   const signed = await signLogs(dataDirectory, { only: new Map([[record.log, new Set([record.index])]]), progress })
   return E.isLeft(signed) ? signed : inclusion(signed.right, record)
 }
@@ -72,7 +72,7 @@ const checkpointIn = ({ path, text }: CheckpointFile): E.Either<Problem, GivenCh
 }
 
 /** Left also where the file is no checkpoint, so that no other file is sent to an operator. */
-export const readCheckpointFile = async (path: string): Answer<CheckpointFile> => {
+export const readCheckpointFile = async (path: string): AsyncResult<CheckpointFile> => {
   const read = await readNamedFile(path)
   if (E.isLeft(read)) return problem('CheckpointUnreadable', read.left)
   const file = { path, text: `${read.right.trimEnd()}\n` }
@@ -88,7 +88,7 @@ export const proveGrowthIn = async (
   dataDirectory: string,
   first: CheckpointFile,
   last?: CheckpointFile,
-): Answer<Proof> => {
+): AsyncResult<Proof> => {
   const [since, until] = [first.path, last?.path]
   const older = checkpointIn(first)
   if (E.isLeft(older)) return older

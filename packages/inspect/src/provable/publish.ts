@@ -23,7 +23,7 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import { isProvableLog } from '../keys/reference.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type LogKey, verifyEd25519 } from './log-key.ts'
 import type { ProvableLog } from './provable-logs.ts'
 
@@ -78,7 +78,7 @@ const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Eit
   const { checkpoint, note } = last.right
   if (!isSignedBy(sha256, verifyEd25519, note, key)) return E.left('its last checkpoint has another signature')
   if (checkpoint.size > tree.size) {
-    return E.left(`it has ${tree.size} sound records, and its last checkpoint has ${checkpoint.size}`)
+    return E.left(`it has ${tree.size} intact records, and its last checkpoint has ${checkpoint.size}`)
   }
   const isSame = toBase64(tree.rootAt(checkpoint.size)) === toBase64(checkpoint.root)
   return isSame ? E.right(checkpoint.size) : E.left('its records are not those of its last checkpoint')
@@ -102,7 +102,7 @@ const checkpointsIn = async (folder: string): Promise<Earlier> => {
 }
 
 /** Call this before the logs are cut. Otherwise a concurrent command could sign more records than the cut has, which looks like a loss. */
-export const earlierCheckpoints = async (dataDirectory: string): Answer<EarlierCheckpoints> => {
+export const earlierCheckpoints = async (dataDirectory: string): AsyncResult<EarlierCheckpoints> => {
   const root = provableFolder(dataDirectory)
   const names = await tryFile(unwritable(root), async () => (existsSync(root) ? readdir(root) : []))
   if (E.isLeft(names)) return E.left(unwritten(names.left))
@@ -149,7 +149,7 @@ export const publish = async (
   { sign, publicKey }: LogKey,
   log: ProvableLog,
   { checkpoints, wanted, exportsAll = false }: PublishOptions,
-): Answer<PublishedLog> => {
+): AsyncResult<PublishedLog> => {
   const { name, findings } = log
   const folder = join(provableFolder(dataDirectory), name)
   const key = { name: originOf(name), publicKey }
@@ -199,7 +199,7 @@ export const publishKeys = async (
   dataDirectory: string,
   { publicKey }: LogKey,
   names: ReadonlyArray<string>,
-): Answer<void> => {
+): AsyncResult<void> => {
   const folder = provableFolder(dataDirectory)
   const path = join(folder, 'keys')
   const written = await tryFile(unwritable(folder), async () => {

@@ -5,7 +5,7 @@ import { keptAudit } from '../audit/kept-audit.ts'
 import { OTHER_PROVABLE_LOGS } from '../keys/reference.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { logKey } from './log-key.ts'
 import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
 import { earlierCheckpoints, type EarlierCheckpoints, publish, type PublishedLog, publishKeys } from './publish.ts'
@@ -26,7 +26,7 @@ const signEach = async (
   logs: ReadonlyArray<ProvableLog>,
   checkpoints: EarlierCheckpoints,
   { only, exportsAll = false }: SignOptions,
-): Answer<ReadonlyArray<Signed>> => {
+): AsyncResult<ReadonlyArray<Signed>> => {
   const key = await logKey(dataDirectory)
   if (E.isLeft(key)) return key
   const signed: Signed[] = []
@@ -43,7 +43,10 @@ const signEach = async (
 }
 
 /** The same for the logs of a data folder, running or stopped. A log that it lacks is not among the results. */
-export const signLogs = async (dataDirectory: string, options: SignOptions = {}): Answer<ReadonlyArray<Signed>> => {
+export const signLogs = async (
+  dataDirectory: string,
+  options: SignOptions = {},
+): AsyncResult<ReadonlyArray<Signed>> => {
   const earlier = await earlierCheckpoints(dataDirectory)
   if (E.isLeft(earlier)) return earlier
   const names = options.only && [...options.only.keys()]

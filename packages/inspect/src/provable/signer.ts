@@ -6,7 +6,7 @@ import { LocalError, type Problem } from '@hsmlab/protocol/local'
 import type { ReferencedRecord } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
 import { withLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { type Period, spanOf } from '../replay/when.ts'
 import { keyHistory } from '../key-history/key-history.ts'
@@ -14,7 +14,7 @@ import type { KeyHistory } from '../key-history/history.ts'
 import { type Proof, proveGrowthIn, proveRecordIn, readCheckpointFile } from './prove.ts'
 import { provableFolder, type PublishedLog } from './publish.ts'
 import { type Signed, signLogs } from './sign-logs.ts'
-import { bundleStory, type StoryBundle } from './story-bundle.ts'
+import { bundleHistory, type HistoryBundle } from './history-bundle.ts'
 
 /** A log with its new checkpoint. */
 export type CheckpointedLog = Omit<PublishedLog, 'tree' | 'entries'>
@@ -26,7 +26,7 @@ export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.E
 export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
 
 /** A signed story, and what it lacks. */
-export type BundledStory = StoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+export type BundledHistory = HistoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 const File = t.strict({ path: t.string, text: t.string })
 
@@ -39,7 +39,7 @@ const Question = t.union([
 ])
 type Question = t.TypeOf<typeof Question>
 
-type Answers = Readonly<{ checkpoints: Checkpoints; record: Proof; growth: Proof; story: BundledStory }>
+type Results = Readonly<{ checkpoints: Checkpoints; record: Proof; growth: Proof; story: BundledHistory }>
 
 const Refused = t.type({ error: LocalError })
 const Answered = t.type({ signed: t.UnknownRecord })
@@ -48,7 +48,7 @@ const checkpointsIn = async (
   dataDirectory: string,
   names?: ReadonlyArray<string>,
   progress?: Progress,
-): Answer<Checkpoints> => {
+): AsyncResult<Checkpoints> => {
   const only = names && new Map(names.map((name) => [name, new Set<number>()]))
   const signed = await signLogs(dataDirectory, { only, exportsAll: true, progress })
   if (E.isLeft(signed)) return signed
@@ -62,15 +62,19 @@ const storyIn = async (
   name: string,
   period: Period,
   progress?: Progress,
-): Answer<BundledStory> => {
-  const story = await keyHistory(dataDirectory, name, period, progress)
-  if (E.isLeft(story)) return story
-  const { usesCountedSinceMicros, gaps, broken } = story.right
-  const bundle = await bundleStory(dataDirectory, story.right, progress)
+): AsyncResult<BundledHistory> => {
+  const history = await keyHistory(dataDirectory, name, period, progress)
+  if (E.isLeft(history)) return history
+  const { usesCountedSinceMicros, gaps, broken } = history.right
+  const bundle = await bundleHistory(dataDirectory, history.right, progress)
   return E.isLeft(bundle) ? bundle : E.right({ ...bundle.right, usesCountedSinceMicros, gaps, broken })
 }
 
-const signIn = (dataDirectory: string, question: Question, progress?: Progress): Answer<Answers[Question['type']]> => {
+const signIn = (
+  dataDirectory: string,
+  question: Question,
+  progress?: Progress,
+): AsyncResult<Results[Question['type']]> => {
   switch (question.type) {
     case 'checkpoints':
       return checkpointsIn(dataDirectory, question.only, progress)
@@ -84,7 +88,7 @@ const signIn = (dataDirectory: string, question: Question, progress?: Progress):
 }
 
 /** Answers the operator's method `sign` in its data folder. The result is what the caller expects as JSON. */
-export const answerSigning = async (dataDirectory: string, question: unknown): Answer<object> =>
+export const answerSigning = async (dataDirectory: string, question: unknown): AsyncResult<object> =>
   Question.is(question)
     ? E.map((signed: object) => ({ signed }))(await signIn(dataDirectory, question))
     : E.left({ code: 'InvalidArgument', message: 'The operator does not know what to sign.' })
@@ -94,9 +98,9 @@ const sign = <Asked extends Question>(
   product: ProductAddress,
   question: Asked,
   progress?: Progress,
-): Answer<Answers[Asked['type']]> => {
-  type Expected = Answers[Asked['type']]
-  if (!isRemote(product)) return signIn(product, question, progress) as Answer<Expected>
+): AsyncResult<Results[Asked['type']]> => {
+  type Expected = Results[Asked['type']]
+  if (!isRemote(product)) return signIn(product, question, progress) as AsyncResult<Expected>
   return withControl(product, async (control) => {
     const texts: string[] = []
     const answer = await control.call('sign', { question }, ({ text }) => texts.push(text))
@@ -114,14 +118,17 @@ export const checkpointLogs = (
   product: ProductAddress,
   only?: ReadonlyArray<string>,
   progress?: Progress,
-): Answer<Checkpoints> => sign(product, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
+): AsyncResult<Checkpoints> => sign(product, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
 
 /** Proves that a record is in its log. The proof has the record with it. */
-export const proveRecord = (product: ProductAddress, record: ReferencedRecord, progress?: Progress): Answer<Proof> =>
-  sign(product, { type: 'record', ...record }, progress)
+export const proveRecord = (
+  product: ProductAddress,
+  record: ReferencedRecord,
+  progress?: Progress,
+): AsyncResult<Proof> => sign(product, { type: 'record', ...record }, progress)
 
 /** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
-export const proveGrowth = async (product: ProductAddress, since: string, until?: string): Answer<Proof> => {
+export const proveGrowth = async (product: ProductAddress, since: string, until?: string): AsyncResult<Proof> => {
   const older = await readCheckpointFile(since)
   if (E.isLeft(older)) return older
   const newer = until === undefined ? undefined : await readCheckpointFile(until)
@@ -135,7 +142,7 @@ export const bundleKeyHistory = async (
   name: string,
   period: Period,
   progress?: Progress,
-): Answer<BundledStory> => {
+): AsyncResult<BundledHistory> => {
   const span = await withLogs(product, async (logs) => spanOf(period, await timeMovesIn(logs)))
   return E.isLeft(span) ? span : sign(product, { type: 'story', name, ...span.right }, progress)
 }

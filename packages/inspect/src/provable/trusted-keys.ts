@@ -5,7 +5,7 @@ import { readNamedFile } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type NoteKey, readVerifierKey } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 const { sha256 } = HASHES.primitives
 
@@ -23,7 +23,7 @@ const keysIn = (text: string): ReadonlyMap<string, NoteKey> | undefined => {
   return read.length > 0 && read.length === keys.length ? new Map(read) : undefined
 }
 
-const readKeys = async (path: string): Answer<ReadonlyMap<string, NoteKey>> => {
+const readKeys = async (path: string): AsyncResult<ReadonlyMap<string, NoteKey>> => {
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return problem(text.left)
   const keys = keysIn(text.right)
@@ -33,7 +33,10 @@ const readKeys = async (path: string): Answer<ReadonlyMap<string, NoteKey>> => {
 }
 
 /** `given` is a key or a file of keys. The default is the file `keys` beside the checked files. */
-export const trustedKeys = async (given: string | undefined, paths: ReadonlyArray<string>): Answer<TrustedKeys> => {
+export const trustedKeys = async (
+  given: string | undefined,
+  paths: ReadonlyArray<string>,
+): AsyncResult<TrustedKeys> => {
   const own = given === undefined ? undefined : keysIn(given)
   if (own !== undefined) return E.right({ keys: own })
   if (given?.includes('+') === true) return problem(`The key ${given} is damaged: its parts do not belong together.`)

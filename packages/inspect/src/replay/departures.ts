@@ -13,7 +13,8 @@ export type BrokenLog = Problem & Readonly<{ log: LogSource['log']; departure?: 
 export const departuresIn = async ({ sources }: Logs, length?: number): Promise<ReadonlyMap<string, Departure>> => {
   const departures = new Map<string, Departure>()
   const controller = sources.find(({ log }) => log === 'controller')
-  await controller?.read(length, (_position, payload) => {
+  // After a failure, later departures are unknown, so damaged logs of those HSMs still count as errors.
+  void (await controller?.read(length, (_position, payload) => {
     const fact = decodeControlFact(payload)
     if (E.isLeft(fact)) return false
     const { at: atMicros, event } = fact.right
@@ -22,7 +23,7 @@ export const departuresIn = async ({ sources }: Logs, length?: number): Promise<
     }
     if (event.type === 'HsmDeleted') departures.set(event.hsmId, { atMicros })
     return true
-  })
+  }))
   return departures
 }
 

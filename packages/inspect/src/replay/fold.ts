@@ -14,7 +14,7 @@ import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
 import type { Problem } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 export const hsmFold: StateFold<HsmState, HsmEvent> = {
   empty: blankHsm,
@@ -35,7 +35,7 @@ export const foldLog = async <State, Event>(
   fold: StateFold<State, Event>,
   source: LogSource,
   end: FoldEnd = {},
-): Answer<Readonly<{ length: number; state: State }>> => {
+): AsyncResult<Readonly<{ length: number; state: State }>> => {
   const { apply, result } = replaying(fold, end)
   const read = await source.read(end.length, (_position, payload) => apply(payload))
   if (E.isLeft(read)) return read

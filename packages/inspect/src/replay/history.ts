@@ -6,7 +6,7 @@ import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { FoldEnd, StateFold } from '@hsmlab/event-store'
 import { type ListedService, serviceNamed } from '@hsmlab/region/services'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type BrokenLog, withDepartures } from './departures.ts'
 import { foldLog, hsmFold } from './fold.ts'
 import type { Moment } from './moment.ts'
@@ -128,7 +128,7 @@ export const endAt =
   }
 
 /** Replays all logs up to `place`; without a place, to their ends. */
-export const historyIn = async (logs: Logs, place?: Place): Answer<History> => {
+export const historyIn = async (logs: Logs, place?: Place): AsyncResult<History> => {
   if (place === undefined) return E.right(await replayAll(logs, () => ({})))
   const moment = await momentOf(logs, place)
   return E.isLeft(moment) ? moment : E.right(await replayAll(logs, endAt(place, moment.right)))

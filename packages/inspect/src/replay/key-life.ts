@@ -5,7 +5,7 @@ import { hsmFollower } from '../keys/hsm-key-sightings.ts'
 import type { Reference } from '../keys/reference.ts'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type BrokenLog, withDepartures } from './departures.ts'
 import { type KeyEvent, keyEventOf } from './key-event.ts'
 
@@ -24,7 +24,7 @@ export type KeyStep = Readonly<{
 export type KeyLife = Readonly<{ steps: ReadonlyArray<KeyStep>; broken: ReadonlyArray<BrokenLog> }>
 
 /** Looks for the key in the logs of all HSMs. */
-export const keyLifeIn = async (logs: Logs, handle: KeyHandle): Answer<KeyLife> => {
+export const keyLifeIn = async (logs: Logs, handle: KeyHandle): AsyncResult<KeyLife> => {
   const steps: KeyStep[] = []
   const broken: BrokenLog[] = []
   for (const source of logs.sources) {

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { KMS, kmsKeyNamed, kmsStepOf } from '@hsmlab/aws-kms'
 import { type Reference, referenceTo } from '../keys/reference.ts'
 import type { Logs } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 
 /** `atMicros`: microseconds of the Region's time. `position`: the record in KMS's log. */
 export type KmsKeyStep = Readonly<{
@@ -16,7 +16,7 @@ export type KmsKeyStep = Readonly<{
 export type KmsKeyLife = Readonly<{ arn?: string; steps: ReadonlyArray<KmsKeyStep> }>
 
 /** Everything that happened to one key of KMS. `name`: its ARN, its id or an alias. */
-export const kmsKeyLifeIn = async (logs: Logs, name: string): Answer<KmsKeyLife> => {
+export const kmsKeyLifeIn = async (logs: Logs, name: string): AsyncResult<KmsKeyLife> => {
   const source = logs.sources.find(({ log }) => log === 'kms')
   if (source === undefined) return E.right({ steps: [] })
   let state = KMS.empty()

@@ -15,13 +15,14 @@ export type TimeMove = Readonly<{ atMicros: number; aheadMicros: number }>
 export const timeMovesIn = async ({ sources }: Logs): Promise<ReadonlyArray<TimeMove>> => {
   const moves: TimeMove[] = []
   const controller = sources.find(({ log }) => log === 'controller')
-  await controller?.read(undefined, (_position, payload) => {
+  // A damaged log is read up to the damage. `audit verify` and `replay` report a damaged controller log.
+  void (await controller?.read(undefined, (_position, payload) => {
     const fact = decodeControlFact(payload)
     if (E.isLeft(fact)) return false
     const { at: atMicros, event } = fact.right
     if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
     return true
-  })
+  }))
   return moves
 }
 

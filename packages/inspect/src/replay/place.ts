@@ -3,7 +3,7 @@ import type { LogName } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { kindOf } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
 import { microsOf, type When } from './when.ts'
@@ -21,7 +21,7 @@ const timeOf = ({ log }: LogSource, payload: Uint8Array): number => {
 }
 
 /** The moment of a place. That of a position is the time of its last record. A given time is the Region's. */
-export const momentOf = async (logs: Logs, place: Place): Answer<Moment> => {
+export const momentOf = async (logs: Logs, place: Place): AsyncResult<Moment> => {
   const moves = await timeMovesIn(logs)
   if (place._tag === 'time') return E.right(momentAtRegionTime(moves, microsOf(place.atMicros, moves)))
   const { log, length } = place

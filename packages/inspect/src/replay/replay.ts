@@ -4,7 +4,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import { findKey } from '../keys/find-key.ts'
 import { keyIndexIn } from '../keys/key-index.ts'
 import { withLogs } from '../logs/with-logs.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import { type History, historyIn } from './history.ts'
 import { type KeyLife, keyLifeIn } from './key-life.ts'
 import { type KmsKeyLife, kmsKeyLifeIn } from './kms-key-life.ts'
@@ -15,18 +15,18 @@ import { type ReplayReport, verifyLogs } from './verify.ts'
  * Clusters, HSMs, users and keys of a data folder as they were at `place`; without a place, as they are now. All logs
  * are replayed from their first record. The product may be running or stopped.
  */
-export const historyAt = (product: ProductAddress, place?: Place): Answer<History> =>
+export const historyAt = (product: ProductAddress, place?: Place): AsyncResult<History> =>
   withLogs(product, (logs) => historyIn(logs, place))
 
 /** The life of one key on all HSMs of a data folder. The product may be running or stopped. */
-export const keyLife = (product: ProductAddress, handle: KeyHandle): Answer<KeyLife> =>
+export const keyLife = (product: ProductAddress, handle: KeyHandle): AsyncResult<KeyLife> =>
   withLogs(product, (logs) => keyLifeIn(logs, handle))
 
 /** The key that has or had a name; see `findKey`. Of a pair, the private key. `arn`: it is a key of KMS. */
 export const keyNamed = (
   product: ProductAddress,
   name: string,
-): Answer<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
+): AsyncResult<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
   withLogs(product, async (logs) => {
     const found = findKey(await keyIndexIn(logs), name)
     if (E.isLeft(found)) return found
@@ -35,10 +35,10 @@ export const keyNamed = (
   })
 
 /** The life of one key of KMS, by its ARN, its id or an alias. */
-export const kmsKeyLife = (product: ProductAddress, name: string): Answer<KmsKeyLife> =>
+export const kmsKeyLife = (product: ProductAddress, name: string): AsyncResult<KmsKeyLife> =>
   withLogs(product, (logs) => kmsKeyLifeIn(logs, name))
 
 /**
  * Replays all logs of a data folder. While the product runs, each state is compared with the live one, byte for byte.
  */
-export const verifyReplay = (product: ProductAddress): Answer<ReplayReport> => withLogs(product, verifyLogs)
+export const verifyReplay = (product: ProductAddress): AsyncResult<ReplayReport> => withLogs(product, verifyLogs)

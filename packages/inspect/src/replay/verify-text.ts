@@ -11,7 +11,7 @@ const verdictText = (verdict: ReplayVerdict): string => {
     case 'different':
       return `${stateText(verdict)}: DIFFERS from the live state at byte ${verdict.differsAt}`
     case 'unchecked':
-      return `${stateText(verdict)}: log sound`
+      return `${stateText(verdict)}: log intact`
     case 'broken':
     case 'gone':
       return brokenText(verdict)
@@ -28,11 +28,11 @@ export const replaySummary = ({ compared, logs }: ReplayReport): string => {
     ['', ' One damaged log is that of an HSM that is gone.'][gone] ??
     ` ${gone} damaged logs are those of HSMs that are gone.`
   if (!compared)
-    return `The product does not run, so there is no live state to compare with; chains, MACs and heads hold.${left}`
+    return `hsmlab is not running, so there is no live state to compare with; chains, MACs and heads hold.${left}`
   if (different > 0) return `${different} of ${logs.length} states differ from what replay gives.`
   const away =
-    ['', ' One HSM does not run; its log is sound.'][unchecked] ??
-    ` ${unchecked} HSMs do not run; their logs are sound.`
+    ['', ' One HSM does not run; its log is intact.'][unchecked] ??
+    ` ${unchecked} HSMs do not run; their logs are intact.`
   return `Replay and live state are the same, byte for byte.${away}${left}`
 }
 

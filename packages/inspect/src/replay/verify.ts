@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type Answer, hasStopped } from '../problem.ts'
+import { type AsyncResult, hasStopped } from '../problem.ts'
 import { type BrokenLog, isCurrent, withDepartures } from './departures.ts'
 import { foldLog, kindOf } from './fold.ts'
 
@@ -38,7 +38,7 @@ const firstDifference = (a: Uint8Array, b: Uint8Array): number | undefined => {
 }
 
 /** Asks for the live state first. The log only grows, so it holds all records of that state. */
-const judge = async (source: LogSource): Promise<ReplayVerdict> => {
+const verifyLog = async (source: LogSource): Promise<ReplayVerdict> => {
   const { log } = source
   const asked = await source.live?.()
   const live = asked !== undefined && E.isLeft(asked) && hasStopped(asked.left) ? undefined : asked
@@ -54,22 +54,22 @@ const judge = async (source: LogSource): Promise<ReplayVerdict> => {
 }
 
 /** A broken log counts against the cluster only while its HSM is part of it. */
-const withGone = async (logs: Logs, judged: ReadonlyArray<ReplayVerdict>): Promise<ReadonlyArray<ReplayVerdict>> => {
+const withGone = async (logs: Logs, checked: ReadonlyArray<ReplayVerdict>): Promise<ReadonlyArray<ReplayVerdict>> => {
   const broken = await withDepartures(
     logs,
-    judged.flatMap((verdict) => (verdict.state === 'broken' ? [verdict] : [])),
+    checked.flatMap((verdict) => (verdict.state === 'broken' ? [verdict] : [])),
   )
-  return judged.map((verdict) => {
+  return checked.map((verdict) => {
     const known = broken.find(({ log }) => log === verdict.log)
     return known === undefined || isCurrent(known) ? verdict : { ...known, state: 'gone' }
   })
 }
 
 /** Replays all logs in this process, and compares each state with the live one, byte for byte. */
-export const verifyLogs = async (logs: Logs): Answer<ReplayReport> => {
-  const judged: ReplayVerdict[] = []
-  for (const source of logs.sources) judged.push(await judge(source))
-  const verdicts = await withGone(logs, judged)
+export const verifyLogs = async (logs: Logs): AsyncResult<ReplayReport> => {
+  const checked: ReplayVerdict[] = []
+  for (const source of logs.sources) checked.push(await verifyLog(source))
+  const verdicts = await withGone(logs, checked)
   const same = verdicts.every(({ state }) => state !== 'different' && state !== 'broken')
   const { isRunning: compared, readFromFolder } = logs
   return E.right({ same, compared, logs: verdicts, ...(readFromFolder !== undefined && { readFromFolder }) })

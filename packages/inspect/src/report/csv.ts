@@ -5,8 +5,8 @@ const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u
 
 const cellText = (cell: string | number): string => {
   if (typeof cell === 'number') return String(cell)
-  const shown = visible(cell)
-  return `${BEGINS_FORMULA.test(shown) ? "'" : ''}${shown.replaceAll('"', '""')}`
+  const escaped = visible(cell)
+  return `${BEGINS_FORMULA.test(escaped) ? "'" : ''}${escaped.replaceAll('"', '""')}`
 }
 
 /** One line of RFC 4180, with every cell in quotes. An apostrophe in front keeps a text from being a formula. */

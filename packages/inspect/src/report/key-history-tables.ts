@@ -24,9 +24,10 @@ const NAMESAKES_MAX = 5
 const deletedText = (micros: number | undefined): string => (micros === undefined ? '' : `deleted ${timeText(micros)}`)
 
 /** Where records are missing, no rows do not mean that nothing happened. */
-const emptyText = (story: KeyHistory): string => {
-  const isUncounted = story.keys[0]?.kind === 'hsm' && (story.usesCountedSinceMicros === null || isSessionKey(story))
-  return isUncounted || lackTexts(story).length > 0 ? 'nothing in the records that there are' : 'nothing'
+const emptyText = (history: KeyHistory): string => {
+  const isUncounted =
+    history.keys[0]?.kind === 'hsm' && (history.usesCountedSinceMicros === null || isSessionKey(history))
+  return isUncounted || lackTexts(history).length > 0 ? 'nothing in the records that there are' : 'nothing'
 }
 
 const isPublic = (key: HistoryHsmKey | HistoryKmsKey): boolean =>
@@ -36,7 +37,7 @@ const isSessionKey = ({ keys: [key] }: KeyHistory): boolean => key?.kind === 'hs
 
 const listed = (...parts: ReadonlyArray<string>): string => parts.filter((part) => part !== '').join(', ')
 
-const hsmKeyWords = (key: HistoryHsmKey): readonly [string, string] => {
+const hsmKeySummary = (key: HistoryHsmKey): readonly [string, string] => {
   const { name, label, id, clusterId, algorithm, owner, sharedWith, attributes, hsms, deletedAtMicros } = key
   const nowhere = deletedAtMicros === undefined ? 'on no HSM' : ''
   return [
@@ -53,7 +54,7 @@ const hsmKeyWords = (key: HistoryHsmKey): readonly [string, string] => {
   ]
 }
 
-const kmsKeyWords = ({
+const kmsKeySummary = ({
   name,
   aliases,
   spec,
@@ -74,7 +75,7 @@ const kmsKeyWords = ({
 
 /** The name of a key, and what it is now. */
 export const keySummary = (key: HistoryHsmKey | HistoryKmsKey): readonly [string, string] =>
-  key.kind === 'hsm' ? hsmKeyWords(key) : kmsKeyWords(key)
+  key.kind === 'hsm' ? hsmKeySummary(key) : kmsKeySummary(key)
 
 /** `arn:aws:sts::111122223333:assumed-role/billing/carol` is `111122223333:assumed-role/billing/carol`. */
 const whoText = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::/, '') || '-'
@@ -86,8 +87,8 @@ const whatOf = ({ keys }: KeyHistory): ((line: Pick<HistoryLine, 'key' | 'what'>
   return ({ key, what }) => (hasOthers && publicKeys.includes(key) ? `${what} (public key)` : what)
 }
 
-export const lineTable = (story: KeyHistory, title: string, lines: ReadonlyArray<HistoryLine>): Table => {
-  const what = whatOf(story)
+export const lineTable = (history: KeyHistory, title: string, lines: ReadonlyArray<HistoryLine>): Table => {
+  const what = whatOf(history)
   const rows = lines.map((line) => {
     const { atMicros, reference, by, through, count, detail } = line
     return [
@@ -101,7 +102,7 @@ export const lineTable = (story: KeyHistory, title: string, lines: ReadonlyArray
   })
   return {
     title,
-    empty: emptyText(story),
+    empty: emptyText(history),
     columns: ['Time (UTC)', 'Reference', 'Who', 'Through', 'What', 'Detail'],
     rows,
   }
@@ -115,12 +116,12 @@ export const totalCells = (total: HistoryTotal, what = total.what): ReadonlyArra
   return [whoText(by), through, what, String(count), timeText(firstMicros), timeText(lastMicros), reference, ...why]
 }
 
-export const totalTable = (story: KeyHistory, kind: 'use' | 'refusal'): Table => {
-  const what = whatOf(story)
-  const rows = story.totals.filter((total) => total.kind === kind).map((total) => totalCells(total, what(total)))
+export const totalTable = (history: KeyHistory, kind: 'use' | 'refusal'): Table => {
+  const what = whatOf(history)
+  const rows = history.totals.filter((total) => total.kind === kind).map((total) => totalCells(total, what(total)))
   return kind === 'use'
-    ? { title: 'Used', empty: emptyText(story), columns: TOTAL_COLUMNS, rows }
-    : { title: 'Refused', empty: emptyText(story), columns: [...TOTAL_COLUMNS, 'Why'], rows }
+    ? { title: 'Used', empty: emptyText(history), columns: TOTAL_COLUMNS, rows }
+    : { title: 'Refused', empty: emptyText(history), columns: [...TOTAL_COLUMNS, 'Why'], rows }
 }
 
 export const changesOf = ({ lines }: KeyHistory): ReadonlyArray<HistoryLine> =>
@@ -132,9 +133,9 @@ const isGone = ({ keys }: KeyHistory): boolean =>
     (key) => key.deletedAtMicros !== undefined || (keys.length > 1 && isPublic(key)),
   )
 
-export const dependantTable = (story: KeyHistory, dependants: ReadonlyArray<HistoryDependant>): Table => ({
-  empty: story.broken.length === 0 ? 'nothing' : emptyText(story),
-  title: isGone(story) ? 'Lost with it' : 'Would be lost with it',
+export const dependantTable = (history: KeyHistory, dependants: ReadonlyArray<HistoryDependant>): Table => ({
+  empty: history.broken.length === 0 ? 'nothing' : emptyText(history),
+  title: isGone(history) ? 'Lost with it' : 'Would be lost with it',
   columns: ['What', 'Name', 'Reference'],
   rows: dependants.map(({ kind, name, reference = '' }) => [kind, name, reference]),
 })
@@ -157,15 +158,15 @@ export const lackTexts = ({ gaps, broken }: Limits): ReadonlyArray<string> => [
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
 ]
 
-export const notesOf = (story: KeyHistory): ReadonlyArray<string> => {
-  const { keys, namesakes } = story
+export const notesOf = (history: KeyHistory): ReadonlyArray<string> => {
+  const { keys, namesakes } = history
   const more = namesakes.length > NAMESAKES_MAX ? ` and ${namesakes.length - NAMESAKES_MAX} more` : ''
   return [
-    ...(keys.some(({ kind }) => kind === 'hsm') ? [countedText(story)] : []),
+    ...(keys.some(({ kind }) => kind === 'hsm') ? [countedText(history)] : []),
     ...(namesakes.length === 0
       ? []
       : [`Other keys have or had this name: ${namesakes.slice(0, NAMESAKES_MAX).join(', ')}${more}`]),
-    ...(isSessionKey(story) ? ['The uses of all session keys are counted together. See: hsmlab audit report'] : []),
-    ...lackTexts(story),
+    ...(isSessionKey(history) ? ['The uses of all session keys are counted together. See: hsmlab audit report'] : []),
+    ...lackTexts(history),
   ]
 }

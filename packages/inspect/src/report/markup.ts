@@ -50,15 +50,15 @@ const cell = (text: string): Markup =>
   html`<td class="${text.length > UNBROKEN_MAX ? 'key' : 'user'}">${person(text)}</td>`
 
 /** A table of texts under its title. */
-export const wordsTable = ({ title, empty = 'nothing', columns, rows }: Table): Markup => {
-  const shown = rows.slice(0, ROWS_MAX).map(
+export const htmlTable = ({ title, empty = 'nothing', columns, rows }: Table): Markup => {
+  const listed = rows.slice(0, ROWS_MAX).map(
     (row) =>
       html`<tr>
         ${row.map(cell)}
       </tr>`,
   )
   return html`<h2>${title}</h2>
-    ${table(columns, shown, `There is ${empty}.`, rows.length)}`
+    ${table(columns, listed, `There is ${empty}.`, rows.length)}`
 }
 
 export const notes = (texts: ReadonlyArray<string>): ReadonlyArray<Markup> =>

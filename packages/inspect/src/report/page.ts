@@ -8,7 +8,7 @@ import type { Checkpointed } from '../provable/signer.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { keyText, timeText } from './format.ts'
 import { countedText, lackTexts, TOTAL_COLUMNS, totalCells } from './key-history-tables.ts'
-import { notes, pageOf, person, table, wordsTable } from './markup.ts'
+import { notes, pageOf, person, table, htmlTable } from './markup.ts'
 import { type Action, type Summary, summaryOf } from './summary.ts'
 
 /** What the page says of itself. Times are microseconds since 1970. */
@@ -58,7 +58,7 @@ const standingRow =
     const range =
       own.length === 0 ? 'none' : `${own.length}: ${Math.min(...bounds(own))} to ${Math.max(...bounds(own))}`
     const gaps = findings.map((finding) => html`<br />${describeAuditFinding(finding)}`)
-    const state = findings.length === 0 ? 'complete and unaltered' : 'NOT SOUND'
+    const state = findings.length === 0 ? 'complete and unaltered' : 'NOT INTACT'
     return html`<tr>
       <td>${hsmId}</td>
       <td>${range}</td>
@@ -134,7 +134,7 @@ export const auditPage = (period: AuditPeriod, facts: PageFacts): string => {
   const columns = ['Key', ...TOTAL_COLUMNS]
   const body = html`<h1>HSM audit report</h1>
     <p class="lead">
-      From ${from} to ${to} (UTC). Made at ${timeText(facts.madeAt)}. Every record of the HSMs is in
+      From ${from} to ${to} (UTC). Created at ${timeText(facts.madeAt)}. Every record of the HSMs is in
       <a href="${encodeURIComponent(csvName)}">${csvName}</a>, with the time of its HSM. Every use of a key is in
       <a href="${encodeURIComponent(usesCsvName)}">${usesCsvName}</a>. <code>hsmlab audit prove REFERENCE</code> proves
       one.
@@ -144,14 +144,14 @@ export const auditPage = (period: AuditPeriod, facts: PageFacts): string => {
     ${table(['HSM', 'Records in this period', 'Whole log', 'Signed checkpoint'], logs.map(standingRow(acts)), 'No HSM has a log.')}
     ${notes([countedText(uses), ...lackTexts(uses)])}
     <h2>Who did what to which key</h2>
-    ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody made, changed, replicated or deleted a key.')}
-    ${wordsTable({ title: 'Who changed which KMS key', columns: ['Key', 'Who', 'Through', 'What', 'When', 'Reference'], rows: kmsChanges(period) })}
-    ${wordsTable({ title: 'Who used which key', columns, rows: usesOf(period, 'use') })}
+    ${table(['Key', 'User', 'What', 'Records', 'When'], summary.toKeys.map(keyRow), 'Nobody created, changed, replicated or deleted a key.')}
+    ${htmlTable({ title: 'Who changed which KMS key', columns: ['Key', 'Who', 'Through', 'What', 'When', 'Reference'], rows: kmsChanges(period) })}
+    ${htmlTable({ title: 'Who used which key', columns, rows: usesOf(period, 'use') })}
     <h2>Users and HSMs</h2>
     ${table(['User', 'What', 'Records', 'When'], summary.others.map(otherRow), 'Nothing else happened.')}
     <h2>Refusals</h2>
     ${table(['When', 'User', 'What', 'Reason', 'Reference'], summary.refusals.map(refusalRow), 'No HSM has logged a refusal.')}
-    ${wordsTable({ title: 'Refused calls with a key', columns: [...columns, 'Why'], rows: usesOf(period, 'refusal') })}
+    ${htmlTable({ title: 'Refused calls with a key', columns: [...columns, 'Why'], rows: usesOf(period, 'refusal') })}
     ${howToCheck(logs, facts)}`
   return pageOf(`HSM audit report, ${from} to ${to}`, body)
 }

@@ -1,12 +1,12 @@
 import type { LogName } from '@hsmlab/protocol/local'
-import type { Happening, What } from '../replay/happenings.ts'
+import type { NotableEvent, What } from '../replay/notable-events.ts'
 
 /** Something that happened. HSMs that wrote the same down share an entry. `atMicros`: microseconds of Unix time. */
 export type LineEvent = Readonly<{ atMicros: number; what: What; logs: ReadonlyArray<LogName> }>
 
 /** Everything of interest that happened, from all logs. */
 export interface EventLine {
-  readonly add: (happening: Happening) => void
+  readonly add: (notable: NotableEvent) => void
   /** This log has other records than before. */
   readonly forget: (log: LogName) => void
   /** In the order of time. The same array comes again as long as nothing is new. */
@@ -23,7 +23,7 @@ const subjectOf = (what: What): string | number => {
 }
 
 export const eventLine = (): EventLine => {
-  let happenings: Happening[] = []
+  let happenings: NotableEvent[] = []
   let line: ReadonlyArray<LineEvent> | undefined = []
 
   const merge = (): ReadonlyArray<LineEvent> => {
@@ -46,8 +46,8 @@ export const eventLine = (): EventLine => {
   }
 
   return {
-    add: (happening) => {
-      happenings.push(happening)
+    add: (notable) => {
+      happenings.push(notable)
       line = undefined
     },
     forget: (log) => {

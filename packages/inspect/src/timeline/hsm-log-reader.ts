@@ -7,7 +7,7 @@ import type { ControlMethods, LocalClient } from '@hsmlab/protocol/local'
 import { type FoldedHsm, type HsmTimeline, hsmTimeline, type PlacedFact } from './hsm-timeline.ts'
 import type { ShareRecord } from './shared-records.ts'
 
-export type HsmLogPart = Readonly<{
+export type HsmLogOptions = Readonly<{
   env: HasSha256
   call: LocalClient<ControlMethods>['call']
   share: ShareRecord
@@ -40,16 +40,16 @@ export type ReadingSizes = Readonly<{
 
 const SIZES: ReadingSizes = { long: 20_000, recent: 2000, page: 4000 }
 
-type Ahead = Readonly<{ timeline: HsmTimeline; toldFrom: number }>
+type Ahead = Readonly<{ timeline: HsmTimeline; reportedFrom: number }>
 
-export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPart, log: HsmId): HsmLogReader => {
+export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOptions, log: HsmId): HsmLogReader => {
   const past = hsmTimeline(share)
   const verifier = recordVerifier(env, undefined, emptyLog(env, log))
   /** The newest records with the state before them, until the past has come to them. */
   let ahead: Ahead | undefined
   let isAheadTried = false
   let isPresentKnown = false
-  let told = { from: Infinity, to: Infinity }
+  let reported = { from: Infinity, to: Infinity }
   /** A newer version wrote the next record. What came before can still be shown. */
   let isUnreadable = false
   let total = 0
@@ -57,9 +57,10 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPar
   /** Visits records until one is refused. */
   const stream = async (from: number, to: number, visit: (record: Uint8Array) => boolean): Promise<boolean> => {
     let isWanted = true
-    await call('streamLog', { log, from, to }, ({ records }) => {
+    // After a failed call, the next read resumes at the last record received.
+    void (await call('streamLog', { log, from, to }, ({ records }) => {
       for (const text of records) isWanted = isWanted && visit(fromBase64(text))
-    })
+    }))
     return isWanted
   }
 
@@ -78,13 +79,13 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPar
     if (state === undefined) return undefined
     for (const [handle, record] of state.keys) state.keys.set(handle, share(record))
     const { length } = live.right
-    const toldFrom = Math.max(0, length - sizes.recent)
+    const reportedFrom = Math.max(0, length - sizes.recent)
     let atMicros = 0
-    const isRead = await streamFacts(toldFrom, length, (fact) => {
+    const isRead = await streamFacts(reportedFrom, length, (fact) => {
       atMicros = Math.max(atMicros, fact.at)
       see(log, fact)
     })
-    return isRead ? { timeline: hsmTimeline(share, { records: length, state, atMicros }), toldFrom } : undefined
+    return isRead ? { timeline: hsmTimeline(share, { records: length, state, atMicros }), reportedFrom } : undefined
   }
 
   /** False: the record is not the one that follows. */
@@ -96,7 +97,7 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPar
     isUnreadable = E.isLeft(fact)
     if (E.isLeft(fact)) return true
     past.add(fact.right)
-    if (position < told.from || position >= told.to) see(log, fact.right)
+    if (position < reported.from || position >= reported.to) see(log, fact.right)
     return true
   }
 
@@ -104,19 +105,19 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPar
   const readPage = async (): Promise<boolean> => {
     const before = past.length()
     if (before >= total || isUnreadable) return true
-    const isSound = await stream(before, Math.min(total, before + sizes.page), addToPast)
+    const isIntact = await stream(before, Math.min(total, before + sizes.page), addToPast)
     if (ahead !== undefined && past.length() >= ahead.timeline.length()) {
-      told = { from: ahead.toldFrom, to: ahead.timeline.length() }
+      reported = { from: ahead.reportedFrom, to: ahead.timeline.length() }
       ahead = undefined
     }
-    return isSound
+    return isIntact
   }
 
   const readNew = async (length: number): Promise<boolean> => {
     if (length < past.length()) return false
     if (!isAheadTried && length > sizes.long) {
       ahead = await lookAhead()
-      if (ahead !== undefined) told = { from: ahead.toldFrom, to: Infinity }
+      if (ahead !== undefined) reported = { from: ahead.reportedFrom, to: Infinity }
     }
     isAheadTried = true
     total = length
@@ -146,9 +147,9 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogPar
   return {
     readNew: (length) =>
       inTurn(async () => {
-        const isSound = await readNew(length)
+        const isIntact = await readNew(length)
         isPresentKnown = true
-        return isSound
+        return isIntact
       }),
     readPast: () => inTurn(readPage),
     progress: () => ({ read: isUnreadable ? total : past.length(), total }),

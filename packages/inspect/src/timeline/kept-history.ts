@@ -6,7 +6,7 @@ import type { ControlMethods, LocalClient, LogName } from '@hsmlab/protocol/loca
 import { foldsToState } from '../logs/folds-to-state.ts'
 import { keptLogs } from '../logs/kept-logs.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { type Happening, happeningIn, hsmHappening } from '../replay/happenings.ts'
+import { type NotableEvent, notableEventIn, hsmNotableEvent } from '../replay/notable-events.ts'
 import { type History, historyIn } from '../replay/history.ts'
 import { keyEventOf } from '../replay/key-event.ts'
 import type { KeyStep } from '../replay/key-life.ts'
@@ -49,7 +49,7 @@ export interface KeptHistory {
   readonly regionLogs: () => Logs
 }
 
-export type KeptHistoryPart = Readonly<{
+export type KeptHistoryOptions = Readonly<{
   env: HasSha256
   call: LocalClient<ControlMethods>['call']
   /** Gets each fact of an HSM once. */
@@ -60,9 +60,9 @@ export type KeptHistoryPart = Readonly<{
 const isOfRegion = (log: LogName): boolean => !HsmIdCodec.is(log) && foldsToState(log)
 
 /** Logs that a moment consists of, beside those of HSMs. */
-const SHOWN: ReadonlySet<LogName> = new Set<LogName>(['controller', 'kms'])
+const REGION_VIEW_LOGS: ReadonlySet<LogName> = new Set<LogName>(['controller', 'kms'])
 
-export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHistory => {
+export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): KeptHistory => {
   const region = keptLogs(env, call, isOfRegion)
   const readers = new Map<HsmId, HsmLogReader>()
   /** HSMs that have a log. Without the readers of all of them, no moment is whole. */
@@ -73,8 +73,8 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
   const lost = new Set<LogName>()
 
   const seeFact = (log: HsmId, fact: HsmFact): void => {
-    const happening = hsmHappening(log, fact)
-    if (happening !== undefined) line.add(happening)
+    const notable = hsmNotableEvent(log, fact)
+    if (notable !== undefined) line.add(notable)
     see?.(log, fact)
   }
 
@@ -88,14 +88,15 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
     update: async () => {
       let isNew = false
       const offered = await call('logs', {})
+      // After a failed call, the cached history stays unchanged until the next update.
       const logs = E.isRight(offered) ? offered.right.logs : []
-      const ofRegion: Happening[] = []
+      const ofRegion: NotableEvent[] = []
       const changed = new Set<LogName>([
         ...lost,
         ...(await region.update((log, payload) => {
           isNew = true
-          const happening = happeningIn(log, payload)
-          if (happening !== undefined) ofRegion.push(happening)
+          const notable = notableEventIn(log, payload)
+          if (notable !== undefined) ofRegion.push(notable)
         }, logs)),
       ])
       const moves = ofRegion.length === 0 ? [] : await timeMovesIn(region.logs())
@@ -137,11 +138,11 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryPart): KeptHis
     },
     at: async (machineMicros, read) => {
       const logs = region.logs()
-      const shown = { ...logs, sources: logs.sources.filter(({ log }) => SHOWN.has(log)) }
-      const timeMoves = await timeMovesIn(shown)
+      const regionLogs = { ...logs, sources: logs.sources.filter(({ log }) => REGION_VIEW_LOGS.has(log)) }
+      const timeMoves = await timeMovesIn(regionLogs)
       const atMicros =
         machineMicros === undefined ? undefined : momentAtMachineTime(timeMoves, machineMicros).regionMicros
-      const history = await historyIn(shown, atMicros === undefined ? undefined : { _tag: 'time', atMicros })
+      const history = await historyIn(regionLogs, atMicros === undefined ? undefined : { _tag: 'time', atMicros })
       const { clusters, kms } = E.isRight(history) ? history.right : { clusters: [], kms: undefined }
       let isRead = hsmIds?.every((hsmId) => readers.has(hsmId)) ?? false
       const hsms = [...readers].flatMap(([hsmId, reader]) => {

@@ -2,19 +2,19 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { readAccepted } from '../../src/findings/accepted.ts'
-import { judgeFacts } from '../../src/findings/judge-facts.ts'
+import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { factsWith, keyFacts } from '../support/facts.ts'
 
 const FACTS = factsWith([keyFacts(1, 'pay roll'), keyFacts(2, 'caf\u{e9}'), keyFacts(3, 'key#3')])
 const FIRST_ID = 'extractable-key/cluster-aaaaaaaaaaa/0x0000000000000001'
 
-const judged = (text: string) => {
+const evaluated = (text: string) => {
   const accepted = readAccepted(utf8Bytes(text))
   if (E.isLeft(accepted)) throw new Error(JSON.stringify(accepted.left))
-  return judgeFacts(FACTS, { accepted: accepted.right })
+  return evaluateFacts(FACTS, { accepted: accepted.right })
 }
 
-const acceptedBy = (text: string): ReadonlyArray<string> => judged(text).accepted.map(({ subject }) => subject.name)
+const acceptedBy = (text: string): ReadonlyArray<string> => evaluated(text).accepted.map(({ subject }) => subject.name)
 
 test('a line accepts by rule, name, pattern or id', (t) => {
   t.is(acceptedBy('extractable-key').length, 3)
@@ -36,11 +36,11 @@ test('a file is read as people save and paste it', (t) => {
     `${FIRST_ID}\u{a0}\t# why`,
   ]
   for (const text of forms) t.deepEqual(acceptedBy(text), ['pay roll'], JSON.stringify(text))
-  for (const text of ['', '\n', '# none yet\n']) t.is(judged(text).findings.length, 3)
+  for (const text of ['', '\n', '# none yet\n']) t.is(evaluated(text).findings.length, 3)
 })
 
 test('a finding names the line that accepts it, and lines that accept none are stale', (t) => {
-  const { accepted, stale } = judged(
+  const { accepted, stale } = evaluated(
     '# ours\nextractable-key/pay* # for backups\nextractable-key/gone\nextractable-key/pay r*',
   )
   t.like(accepted, [{ acceptedBy: { line: 2, reason: 'for backups' } }])

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { type InnerTemplate, toTemplateText } from '@hsmlab/domain/hsm'
 import type { HsmKeyFacts } from '../../src/findings/facts.ts'
-import { judgeFacts } from '../../src/findings/judge-facts.ts'
+import { evaluateFacts } from '../../src/findings/evaluate-facts.ts'
 import { findingsSarif } from '../../src/findings/sarif.ts'
 import { factsWith, keyFacts } from '../support/facts.ts'
 
@@ -10,7 +10,7 @@ const TRUSTED = { ...NO_USES, CKA_WRAP: true, CKA_TRUSTED: true }
 const GUARDED = keyFacts(9, 'guarded', { mutable: { CKA_WRAP_WITH_TRUSTED: true } })
 
 const namesOf = (keys: ReadonlyArray<HsmKeyFacts>, keyManagers?: ReadonlyArray<string>): ReadonlyArray<string> =>
-  judgeFacts(factsWith(keys), { keyManagers }).findings.map(({ rule, subject }) => `${rule}/${subject.name}`)
+  evaluateFacts(factsWith(keys), { keyManagers }).findings.map(({ rule, subject }) => `${rule}/${subject.name}`)
 
 test('an unwrap template protects only if it keeps keys unextractable, or sensitive and for trusted keys', (t) => {
   const under = (template: InnerTemplate) =>
@@ -49,7 +49,7 @@ test('a trusted public key is judged by its private key', (t) => {
 
 test('once key managers are named, no other user is one', (t) => {
   const keys = [keyFacts(1, 'vault', { mutable: TRUSTED })]
-  t.regex(judgeFacts(factsWith(keys)).notes.join(), /^Taken as key managers.*: user1\./)
+  t.regex(evaluateFacts(factsWith(keys)).notes.join(), /^Taken as key managers.*: user1\./)
   t.deepEqual(namesOf(keys, ['user1']), [])
   t.deepEqual(namesOf(keys, ['keeper']), ['trusted-key-of-application/vault'])
 })
@@ -68,7 +68,7 @@ test('an unextractable copy of an extractable key was once extractable', (t) => 
 })
 
 test('a mend fits the type of HSM, the quorum of the key, and the number of clusters', (t) => {
-  const findingOf = (...facts: Parameters<typeof factsWith>) => judgeFacts(factsWith(...facts)).findings[0]
+  const findingOf = (...facts: Parameters<typeof factsWith>) => evaluateFacts(factsWith(...facts)).findings[0]
   const onHsm1 = findingOf([keyFacts(1, 'plain')], { hsmType: 'hsm1.medium', isOnlyOne: false })
   t.regex(onHsm1?.mend.commands.join() ?? '', /--name wrap-with-trusted --value true --cluster-id cluster-aaaaaaaaaaa$/)
   const approved = findingOf([keyFacts(1, 'plain', { fixed: { quorum: { manage: 2, use: 2 } } })])
@@ -98,7 +98,7 @@ test('a pair counts as used when its public key was used', (t) => {
 type Result = Readonly<{ message: { text: string }; partialFingerprints: object }>
 
 const resultsOf = (keys: ReadonlyArray<HsmKeyFacts>): ReadonlyArray<Result> => {
-  const log = findingsSarif(judgeFacts(factsWith(keys)), { version: '1.0.0', uri: 'hsmlab.yaml' })
+  const log = findingsSarif(evaluateFacts(factsWith(keys)), { version: '1.0.0', uri: 'hsmlab.yaml' })
   return (log as Readonly<{ runs: [{ results: ReadonlyArray<Result> }] }>).runs[0].results
 }
 

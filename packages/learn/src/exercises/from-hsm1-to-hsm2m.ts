@@ -9,7 +9,7 @@ export const fromHsm1ToHsm2m: Exercise = {
   steps: [
     {
       title: 'Make a cluster of the old type',
-      text: 'AWS accepts no new ones since April 2025. This product does, for the exercise.',
+      text: 'AWS accepts no new ones since April 2025. hsmlab does, for the exercise.',
       command: createCluster('hsm1.medium', 'learn-hsm1'),
       done: (action) => {
         const started = clusterStarted(action, 'learn-hsm1')

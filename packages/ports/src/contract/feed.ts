@@ -18,14 +18,14 @@ const publish = async (
   return answers
 }
 
-const shown = ({ from, to, message }: FeedEntry): string => `${from}-${to}:${message.join()}`
+const entryText = ({ from, to, message }: FeedEntry): string => `${from}-${to}:${message.join()}`
 
 /** Follows `stream` until the entry that ends at `last`, and says what was delivered. */
 const followUntil = (bus: Bus, stream: Subject, from: number, last: number): Promise<ReadonlyArray<string>> =>
   new Promise((resolve) => {
     const got: string[] = []
     const stop = bus.follow(stream, from, (entry) => {
-      got.push(shown(entry))
+      got.push(entryText(entry))
       if (entry.to !== last) return Promise.resolve()
       stop()
       resolve(got)
@@ -73,7 +73,7 @@ export const feedContract = (test: BusTest): void => {
     const runs = Array.from({ length: 50 }, (_, i) => run(i, i))
     const kept = await Promise.all(runs.map((entry) => near.publish(at, entry)()))
     t.true(kept.every(E.isRight))
-    t.deepEqual(await followUntil(far, at, 0, 49), runs.map(shown))
+    t.deepEqual(await followUntil(far, at, 0, 49), runs.map(entryText))
   })
 
   test('the next entry waits until the last one is received', async (t, { near, far }, at) => {
@@ -138,7 +138,7 @@ export const feedContract = (test: BusTest): void => {
     const message = Uint8Array.of(1, 2)
     const publishing = near.publish(at, { from: 0, to: 0, message })()
     message.fill(9)
-    await publishing
+    t.true(E.isRight(await publishing))
     const got = async (bus: Bus): Promise<string> =>
       new Promise((resolve) => {
         const stop = bus.follow(at, 0, (entry) => {

@@ -57,8 +57,8 @@ const memoryDatagrams = ({ put }: DeliveryQueue, copy: Copying): Datagrams => {
 }
 
 const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: Copying): Requests => {
-  type Answer = (message: Uint8Array) => Promise<Uint8Array>
-  const servers = new Map<Subject, ReadonlyArray<Answer>>()
+  type Responder = (message: Uint8Array) => Promise<Uint8Array>
+  const servers = new Map<Subject, ReadonlyArray<Responder>>()
 
   const ask = async (
     to: Subject,

@@ -9,7 +9,7 @@ import {
   pinOf,
   type ProductAddress,
   remoteAccess,
-  type RemoteProduct,
+  type RemoteInstance,
   withControl,
 } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -57,7 +57,7 @@ const endpointAt = async (own: string, { hostname: host }: URL, warn: Warn): Pro
 }
 
 /** What programs on this host need for a product on the network: addresses, and no paths. `published`: `HSMLAB_ENDPOINT`. */
-export const remoteVariables = (remote: RemoteProduct, published: string | undefined, warn: Warn): Variables =>
+export const remoteVariables = (remote: RemoteInstance, published: string | undefined, warn: Warn): Variables =>
   withControl(remote, async (control): Variables => {
     const [access, answer] = [remoteAccess(remote), await control.call('env', {})]
     if (E.isLeft(access)) return access

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, packageVersion, type RemoteProduct } from '@hsmlab/adapter-node/local'
+import { type Environment, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isOfContainers, remoteProductOf } from '@hsmlab/product'
 import { type Composition, findComposition } from '../docker/composition.ts'
@@ -29,7 +29,7 @@ export const meantComposition = async (
 export const operatorOf = async (
   { docker, operator }: Composition,
   environment: Environment,
-): AsyncResult<RemoteProduct> => {
+): AsyncResult<RemoteInstance> => {
   const printed = await byDocker(() => docker(['exec', operator, 'hsmlab', 'env', '--json']))
   if (E.isLeft(printed)) return printed
   const variables = parseJson(printed.right)
@@ -40,7 +40,7 @@ export const operatorOf = async (
   return E.right({ url, ca: undefined, version: packageVersion(), ...remoteProductOf(environment), token })
 }
 
-type Use<A> = (operator: RemoteProduct, around: (product: Product) => Product) => AsyncResult<A>
+type Use<A> = (operator: RemoteInstance, around: (product: Product) => Product) => AsyncResult<A>
 
 /** Heals all containers of a composition before calling `use`, and again afterwards, also if `use` fails. */
 export const withComposition = async <A>(

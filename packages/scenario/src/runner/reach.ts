@@ -4,7 +4,7 @@ import {
   isRemote,
   type ProductAddress,
   readInstanceFile,
-  type RemoteProduct,
+  type RemoteInstance,
   withControl,
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
@@ -24,7 +24,7 @@ export type Reached = Readonly<{
 }>
 
 /** A remote instance reports paths and ports of its own host, so commands get those of the local stand-in instead. */
-const overNetwork = async ({ url, token, ca }: RemoteProduct, folder: string): Promise<NodeJS.ProcessEnv> => {
+const overNetwork = async ({ url, token, ca }: RemoteInstance, folder: string): Promise<NodeJS.ProcessEnv> => {
   const { endpoint, pkcs11Socket = '' } = (await readInstanceFile(folder)) ?? {}
   return {
     HSMLAB_URL: url,

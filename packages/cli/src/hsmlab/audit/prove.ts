@@ -4,7 +4,7 @@ import { addressText, isRemote, type ProductAddress } from '@hsmlab/adapter-node
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
 import {
-  type Answer,
+  type AsyncResult,
   type Checked,
   type CheckpointedLog,
   checkpointLogs,
@@ -28,7 +28,7 @@ const logText = ({ name, records, folder, findings }: CheckpointedLog, pathText:
   [
     `${name.padEnd(15)}  ${records} records  ${pathText(join(folder, 'checkpoint'))}`,
     ...findings.map(
-      (finding) => `  NOT SOUND: ${describeAuditFinding(finding)}. Only the records before it are signed.`,
+      (finding) => `  NOT INTACT: ${describeAuditFinding(finding)}. Only the records before it are signed.`,
     ),
   ].join('\n')
 
@@ -85,13 +85,13 @@ export type ProveOptions = Readonly<{
   until?: string
 }>
 
-const invalid = async (message: string): Answer<never> => E.left({ code: 'InvalidArgument', message })
+const invalid = async (message: string): AsyncResult<never> => E.left({ code: 'InvalidArgument', message })
 
 const asked = (
   product: ProductAddress,
   { reference, hsm, record, since, until }: ProveOptions,
   progress?: Progress,
-): Answer<Proof> => {
+): AsyncResult<Proof> => {
   if (reference !== undefined) {
     if ((hsm ?? record ?? since) !== undefined) return invalid('A reference goes without --hsm, --record and --since.')
     const named = parseReference(reference.trim())

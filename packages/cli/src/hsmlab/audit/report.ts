@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
 import {
-  type Answer,
+  type AsyncResult,
   auditCsv,
   auditPage,
   auditPeriod,
@@ -23,7 +23,7 @@ const dayOf = (micros: number): string => timeText(micros).slice(0, 10)
 
 const csvBeside = (page: string, suffix = ''): string => `${page.replace(/\.html?$/i, '')}${suffix}.csv`
 
-const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]>): Answer<void> => {
+const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]>): AsyncResult<void> => {
   for (const [path, texts] of files) {
     const written = await writeNamedFile(path, inChunks(texts))
     if (E.isLeft(written)) return E.left({ code: 'ReportUnwritten', message: written.left })
@@ -83,7 +83,7 @@ export const auditReport = async (
   const text = [
     `Wrote ${page} and ${csv}: ${acts.length} records, ${refusals} refusals`,
     `Wrote ${usesCsv}: ${uses.lines.length} records of KMS and PKCS#11`,
-    ...broken.map((hsmId) => `NOT SOUND: ${hsmId}. See: hsmlab audit verify`),
+    ...broken.map((hsmId) => `NOT INTACT: ${hsmId}. See: hsmlab audit verify`),
     ...lackTexts(uses),
   ].join('\n')
   const exit = broken.length === 0 ? exitOfHistory(uses) : EXIT.differs

@@ -11,7 +11,7 @@ import { leftPadded } from '../../rsa/left-padded.ts'
 import { bytes, type Check, hashing, hashOf, opened, publicParts, verifies, type Verdict } from './check.ts'
 import type { WycheproofGroup, WycheproofTest } from './file.ts'
 
-const judgeEcdsa = async (
+const verifyEcdsa = async (
   engine: CryptoEngine,
   group: WycheproofGroup,
   { tcId, msg }: WycheproofTest,
@@ -34,7 +34,7 @@ const judgeEcdsa = async (
 }
 
 /** r ‖ s, as PKCS#11 has it. Hashed in the engine, and the ready digest: the two roads must agree. */
-export const ecdsa: Check = (engine, group, test) => judgeEcdsa(engine, group, test, () => bytes(test.sig))
+export const ecdsa: Check = (engine, group, test) => verifyEcdsa(engine, group, test, () => bytes(test.sig))
 
 /** r ‖ s of an Ecdsa-Sig-Value; `undefined` when that is not its DER, or a number is wider than the order. */
 const unwrappedSignature = (der: Uint8Array, curve: CurveName): Uint8Array | undefined => {
@@ -50,7 +50,7 @@ const unwrappedSignature = (der: Uint8Array, curve: CurveName): Uint8Array | und
 
 /** The signatures of X.509 and TLS, which programs take apart before they ask the HSM. */
 export const ecdsaInDer: Check = (engine, group, test) =>
-  judgeEcdsa(engine, group, test, (curve) => unwrappedSignature(bytes(test.sig), curve))
+  verifyEcdsa(engine, group, test, (curve) => unwrappedSignature(bytes(test.sig), curve))
 
 const rsaPublic = (group: WycheproofGroup): KeyMaterial => {
   const { modulus, publicExponent } = publicParts(group)
@@ -84,16 +84,16 @@ export const rsaSign: Check = async (engine, { sha, privateKeyPkcs8 }, { msg, si
 export const ed25519: Check = async (engine, group, { tcId, msg, sig }) => {
   const publicKey = bytes(publicParts(group).pk)
   const mechanism = { type: CKM.CKM_CLOUDHSM_EDDSA, parameter: NO_PARAMETER }
-  const judged = await verifies(engine, { _tag: 'ed25519-public', publicKey }, mechanism, bytes(msg), bytes(sig))
+  const isAccepted = await verifies(engine, { _tag: 'ed25519-public', publicKey }, mechanism, bytes(msg), bytes(sig))
   const isTaken = engine.ed25519.verify(publicKey, bytes(msg), bytes(sig))
-  if (judged !== isTaken) throw new Error(`${tcId}: mechanism and primitive judge differently`)
-  return judged
+  if (isAccepted !== isTaken) throw new Error(`${tcId}: mechanism and primitive judge differently`)
+  return isAccepted
 }
 
 const parameterSetOf = (publicKeyBytes: number): 'ML-DSA-44' | 'ML-DSA-65' | 'ML-DSA-87' | undefined =>
   (({ 1312: 'ML-DSA-44', 1952: 'ML-DSA-65', 2592: 'ML-DSA-87' }) as const)[publicKeyBytes as 1312 | 1952 | 2592]
 
-const judgeMlDsa = async (
+const verifyMlDsa = async (
   engine: CryptoEngine,
   publicKey: Uint8Array,
   { msg, ctx, mu, sig }: WycheproofTest,
@@ -109,7 +109,7 @@ const judgeMlDsa = async (
 
 /** CloudHSM's ML-DSA takes no context; where a test has one, its µ serves. */
 export const mlDsaVerify: Check = (engine, { publicKey }, test) =>
-  judgeMlDsa(engine, bytes(typeof publicKey === 'string' ? publicKey : undefined), test)
+  verifyMlDsa(engine, bytes(typeof publicKey === 'string' ? publicKey : undefined), test)
 
 /** The seed gives this public key, under which the signature holds. Ours are hedged, so that none is like it. */
 export const mlDsaSign: Check = async (engine, { privateKeyPkcs8, privateSeed, publicKey }, test) => {
@@ -125,5 +125,5 @@ export const mlDsaSign: Check = async (engine, { privateKeyPkcs8, privateSeed, p
     const material = materialOf(form, bytes(privateKeyPkcs8))
     if (material?._tag !== 'ml-dsa-private' || !equalBytes(material.seed, seed)) return false
   }
-  return judgeMlDsa(engine, expected, test)
+  return verifyMlDsa(engine, expected, test)
 }

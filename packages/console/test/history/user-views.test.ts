@@ -2,7 +2,7 @@ import test from 'ava'
 import type { ClusterId, HsmId, Username } from '@hsmlab/domain'
 import { blankHsm, type HsmState, INITIAL_QUORUM_POLICY } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
-import { shownClusters } from '../../src/history/shown-users.ts'
+import { clusterViews } from '../../src/history/user-views.ts'
 
 const clusterId = 'cluster-aaaaaaaaaaa' as ClusterId
 const verifier = '' as Base64
@@ -25,7 +25,7 @@ const hsm = (hsmId: string, { user, mfa, failures = 0, others = [] }: Setting) =
 }
 
 test('users and quorum values on which HSMs do not agree are inconsistent, as in cloudhsm-cli', (t) => {
-  const [cluster] = shownClusters([
+  const [cluster] = clusterViews([
     hsm('hsm-aaaaaaaaaaa', { user: 2, mfa: true }),
     hsm('hsm-bbbbbbbbbbb', { user: 1, mfa: true, failures: 3, others: ['linus'] }),
   ])

@@ -17,7 +17,7 @@ const shortName = (label: string, handle: number): string => {
 export const sentence = (what: What, labelOf: (handle: number) => string = () => ''): string => {
   switch (what._tag) {
     case 'KeyMade':
-      return `Key ${shortName(what.label, what.handle)} made`
+      return `Key ${shortName(what.label, what.handle)} created`
     case 'KeyDeleted':
       return `Key ${shortName(labelOf(what.handle), what.handle)} deleted`
     case 'UserCreated':

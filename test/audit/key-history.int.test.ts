@@ -4,7 +4,7 @@ import * as kms from '@aws-sdk/client-kms'
 import test from 'ava'
 import type { KeyHistory } from '@hsmlab/inspect'
 import { checkedClient } from '../kms/clients.ts'
-import { actsIn, storyOf } from '../support/audit/key-story.ts'
+import { actsIn, historyOf } from '../support/audit/key-story.ts'
 import { followSection } from '../support/page.ts'
 import { ADMIN, dataOf, makeHome, type Product, startProduct, USER1, type Arguments } from '../support/product.ts'
 import { run } from '../support/run.ts'
@@ -71,7 +71,7 @@ test.serial(
     t.not((await wrap('attr.label=kek', filter)).status, 0)
     await cli('key', 'delete', '--filter', filter)
 
-    const found = await storyOf(product, '=final')
+    const found = await historyOf(product, '=final')
     t.deepEqual(
       [...new Set(actsIn(found))].sort(),
       ['changed', 'deleted', 'exported', 'generated', 'shared', 'wrap'].map((what) => `user1 ${what}`),
@@ -84,9 +84,9 @@ test.serial(
     t.like(found.keys, [{ algorithm: 'AES-256', id: '0a1b', hsms: [], sharedWith: ['alice'] }])
     const handle = made.key['key-reference']
     for (const name of ['draft', '0x0A1B', handle, String(Number(handle))])
-      t.deepEqual(await storyOf(product, name), found, name)
+      t.deepEqual(await historyOf(product, name), found, name)
 
-    const kek = await storyOf(product, 'kek')
+    const kek = await historyOf(product, 'kek')
     t.like(kek.dependants, [{ kind: 'wrapped key', name: `${handle} "=final"` }])
     t.like(kek.totals, [{ kind: 'use', by: 'user1', what: 'wrap', count: 1 }])
     t.regex((await product.hsmlab('replay', '--key', 'kek')).text, /generated +by user1 +reference hsm-\w+\/\d+/)
@@ -116,9 +116,9 @@ test.serial(
     const { status, text } = await product.hsmlab('audit', 'key', 'twin')
     t.is(status, 1)
     const [first = '', second = ''] = text.match(/cluster-\w+\/0x\w+/g) ?? []
-    t.is((await storyOf(product, first)).keys[0]?.name, first.split('/')[1])
+    t.is((await historyOf(product, first)).keys[0]?.name, first.split('/')[1])
     await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${first.split('/')[1]}`)
-    t.like(await storyOf(product, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
+    t.like(await historyOf(product, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
     t.regex(
       (await product.hsmlab('audit', 'key', 'twim')).text,
       /No key was ever called "twim"\. Did you mean "twin"\?/,
@@ -158,13 +158,13 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   for (const proof of Object.values(bundle.proofs)) t.notRegex(entryOf(proof), /sealed/)
   const check = async (content: string, ...args: Arguments) => {
     await writeFile(path, content)
-    const { status, text: said } = await elsewhere.hsmlab('audit', 'check', 'story.json', ...args)
-    return `${status} ${said}`
+    const { status, text: output } = await elsewhere.hsmlab('audit', 'check', 'story.json', ...args)
+    return `${status} ${output}`
   }
-  t.regex(await check(text), /^0 story.json proves all \d+ records in the story of arn:.*\nThe key is the file's own/)
+  t.regex(await check(text), /^0 story.json proves all \d+ records in the history of arn:.*\nThe key is the file's own/)
   t.regex(await check(`\u{feff}${text.replaceAll('\n', '\r\n')}`, '--key', key), /^0 story.json proves all [^\n]*\n$/)
   t.regex(await check(text, '--key', join(product.data, 'audit-log/keys')), /^0 /)
-  t.regex(await check(text.replace('"Encrypt"', '"Decrypt"')), /^4 .* has another story than the one that was signed/)
+  t.regex(await check(text.replace('"Encrypt"', '"Decrypt"')), /^4 .* has a history that differs from the signed one/)
   t.regex(await check(text.slice(0, 5000)), /^4 .* is not a whole file/)
   const [one = '', two = ''] = Object.keys(bundle.proofs).filter((reference) => reference.startsWith('cloudtrail/'))
   const withProof = (proof: string | undefined) =>
@@ -219,7 +219,7 @@ test.serial(
     await product.hsmlab('clock', 'forward', '8d')
     await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
     const whole = await until(
-      () => storyOf(product, 'alias/old'),
+      () => historyOf(product, 'alias/old'),
       ({ totals }) => totals.length === 3,
     )
     const root = 'arn:aws:iam::000000000000:root'
@@ -237,7 +237,7 @@ test.serial(
       whole.totals.map(({ detail }) => detail.split(':')[0]),
       ['AccessDenied', '', 'NotFoundException'],
     )
-    t.deepEqual(actsIn(await storyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
+    t.deepEqual(actsIn(await historyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
 
     const csv = (await product.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
     t.is(csv.length, whole.lines.length + 1)
@@ -248,7 +248,7 @@ test.serial(
     }
 
     await product.stop()
-    t.deepEqual(await storyOf(product, KeyId ?? ''), whole)
+    t.deepEqual(await historyOf(product, KeyId ?? ''), whole)
     await rm(join(product.data, 'cloudtrail-events'), { recursive: true })
     const damaged = await product.hsmlab('audit', 'key', 'old')
     t.is(damaged.status, 4)

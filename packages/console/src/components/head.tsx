@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { type ShownCommand } from '../commands.ts'
+import { type CommandView } from '../commands.ts'
 import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { Command } from './command.tsx'
@@ -9,7 +9,7 @@ export const Head = ({
   title,
   command,
   children,
-}: Readonly<{ title: string; command: ShownCommand; children: ComponentChildren }>): JSX.Element => (
+}: Readonly<{ title: string; command: CommandView; children: ComponentChildren }>): JSX.Element => (
   <div class="head">
     <div>
       <h1>

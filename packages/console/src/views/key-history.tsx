@@ -2,18 +2,18 @@ import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import type { KeyHistory, HistoryLine, HistoryTotal } from '@hsmlab/inspect/replay'
 import { prove } from '../commands.ts'
-import { Choice } from '../parts/choice.tsx'
-import { Command } from '../parts/command.tsx'
-import { WithKeyLinks } from '../parts/key-link.tsx'
+import { Choice } from '../components/choice.tsx'
+import { Command } from '../components/command.tsx'
+import { WithKeyLinks } from '../components/key-link.tsx'
 import { timeOf } from '../region-time.ts'
-import { counted } from '../words.ts'
+import { counted } from '../texts.ts'
 
 const Table = ({
   label,
   heads,
   children,
 }: Readonly<{ label: string; heads: ReadonlyArray<string>; children: ComponentChildren }>): JSX.Element => (
-  <div class="card story" tabIndex={0} role="region" aria-label={label}>
+  <div class="card key-history" tabIndex={0} role="region" aria-label={label}>
     <table>
       <thead>
         <tr>
@@ -50,9 +50,9 @@ const countedText = (sinceMicros: number | null): string =>
     ? 'Uses by PKCS#11 programs are not on record here.'
     : `Uses by PKCS#11 programs are counted since ${timeOf(sinceMicros)}. CloudHSM does not record them.`
 
-type Part = Readonly<{ story: KeyHistory; omitted: number }>
+type Props = Readonly<{ history: KeyHistory; omitted: number }>
 
-export const Uses = ({ story: { totals, usesCountedSinceMicros }, omitted }: Part): JSX.Element => (
+export const Uses = ({ history: { totals, usesCountedSinceMicros }, omitted }: Props): JSX.Element => (
   <section>
     <h2>Who used it, and who was refused</h2>
     <p class="f">
@@ -84,7 +84,7 @@ const KINDS = [
 ] as const
 
 /** Every record about a key, the oldest first. A click on a reference shows the command that proves it. */
-export const Lines = ({ story: { lines, keys }, omitted }: Part): JSX.Element => {
+export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element => {
   const kind = useSignal<(typeof KINDS)[number]['value']>('all')
   const chosen = useSignal(-1)
   const ofKind = (wanted: string): ReadonlyArray<HistoryLine> =>
@@ -95,7 +95,7 @@ export const Lines = ({ story: { lines, keys }, omitted }: Part): JSX.Element =>
   return (
     <section>
       <div class="row wraps">
-        <h2>Story</h2>
+        <h2>History</h2>
         <Choice
           options={KINDS.map((option) => ({ ...option, count: ofKind(option.value).length }))}
           chosen={kind.value}
@@ -112,7 +112,7 @@ export const Lines = ({ story: { lines, keys }, omitted }: Part): JSX.Element =>
       {shown.length === 0 ? (
         <p class="f">Nothing in this period.</p>
       ) : (
-        <Table label="Story" heads={heads}>
+        <Table label="History" heads={heads}>
           {shown.flatMap((line, i) => [
             <tr key={i}>
               <td class="m">{timeOf(line.atMicros)}</td>

@@ -7,23 +7,23 @@ type HsmAt = KeptMoment['hsms'][number]
 type Agreed = number | 'inconsistent'
 
 /** A user of a cluster as `cloudhsm-cli user list` shows it, and the HSMs that know it. */
-export type ShownUser = Omit<ClusterUser, 'isLoggedIn'> &
+export type UserView = Omit<ClusterUser, 'isLoggedIn'> &
   Readonly<{
     hsmIds: ReadonlyArray<string>
     /** The most logins that one HSM has refused since the last one that succeeded. */
     failures: number
   }>
 
-export type ShownCluster = Readonly<{
+export type ClusterView = Readonly<{
   clusterId: string
-  users: ReadonlyArray<ShownUser>
+  users: ReadonlyArray<UserView>
   /** How many admins must approve. 1: nobody else. */
   quorum: Readonly<Record<AdminService, Agreed>>
   /** For how many seconds tokens are valid, before and after their approval. */
   timeouts: Readonly<Record<keyof TokenTimeouts, Agreed>>
 }>
 
-const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<ShownUser> =>
+const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<UserView> =>
   mergeUsers(hsms.map(({ state }) => [...state.users.values()].map(userView))).map((user) => {
     const records = hsms.flatMap(({ hsmId, state }) => {
       const record = state.users.get(user.username as never)
@@ -36,7 +36,7 @@ const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<ShownUser> =>
     }
   })
 
-const clusterOf = (clusterId: string, hsms: ReadonlyArray<HsmAt>): ShownCluster => {
+const clusterOf = (clusterId: string, hsms: ReadonlyArray<HsmAt>): ClusterView => {
   const policies = hsms.map(({ state }) => quorumPolicyOf(state))
   const value = (service: AdminService): Agreed => agreed(policies.map(({ values }) => values[service]))
   const timeout = (name: keyof TokenTimeouts): Agreed => agreed(policies.map(({ timeouts }) => timeouts[name]))
@@ -49,7 +49,7 @@ const clusterOf = (clusterId: string, hsms: ReadonlyArray<HsmAt>): ShownCluster 
 }
 
 /** Users and quorum values of each cluster, merged as clients merge them. */
-export const shownClusters = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<ShownCluster> => {
+export const clusterViews = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<ClusterView> => {
   const ids = new Set(hsms.flatMap(({ state }) => state.identity?.clusterId ?? []))
   return [...ids].sort().map((clusterId) =>
     clusterOf(

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { type ShownCommand } from '../commands.ts'
+import { type CommandView } from '../commands.ts'
 
 const copied = signal('')
 
@@ -13,7 +13,7 @@ const copy = async (text: string): Promise<void> => {
 }
 
 /** The command that gives the same in a terminal. */
-export const Command = ({ text }: Readonly<{ text: ShownCommand }>): JSX.Element => (
+export const Command = ({ text }: Readonly<{ text: CommandView }>): JSX.Element => (
   <div class="cli">
     <code>{text}</code>
     <button type="button" onClick={() => void copy(text)} aria-label={`Copy ${text}`}>

@@ -1,8 +1,8 @@
 import type { KeptMoment } from '@hsmlab/inspect/replay'
-import { type ShownCluster, shownClusters } from './shown-users.ts'
+import { type ClusterView, clusterViews } from './user-views.ts'
 
 /** An HSM at a moment. `records`: those in its log. `keys`, `users`: how many it has. */
-export type ShownHsm = Readonly<{
+export type HsmView = Readonly<{
   hsmId: string
   clusterId: string | undefined
   availabilityZone: string | undefined
@@ -12,10 +12,10 @@ export type ShownHsm = Readonly<{
 }>
 
 /** The Region at a moment. Keys are asked for page by page, as there may be thousands. */
-export type ShownHistory = KeptMoment['region'] &
-  Readonly<{ hsms: ReadonlyArray<ShownHsm>; inClusters: ReadonlyArray<ShownCluster> }>
+export type HistoryView = KeptMoment['region'] &
+  Readonly<{ hsms: ReadonlyArray<HsmView>; inClusters: ReadonlyArray<ClusterView> }>
 
-const hsmOf = ({ hsmId, records, state }: KeptMoment['hsms'][number]): ShownHsm => ({
+const hsmOf = ({ hsmId, records, state }: KeptMoment['hsms'][number]): HsmView => ({
   hsmId,
   clusterId: state.identity?.clusterId,
   availabilityZone: state.identity?.availabilityZone,
@@ -31,5 +31,5 @@ export const withMembers = (moment: KeptMoment): KeptMoment => {
 }
 
 /** `undefined`: the past was not read so far back yet. */
-export const shownHistoryOf = ({ region, hsms, isRead }: KeptMoment): ShownHistory | undefined =>
-  isRead ? { ...region, hsms: hsms.map(hsmOf), inClusters: shownClusters(hsms) } : undefined
+export const historyViewOf = ({ region, hsms, isRead }: KeptMoment): HistoryView | undefined =>
+  isRead ? { ...region, hsms: hsms.map(hsmOf), inClusters: clusterViews(hsms) } : undefined

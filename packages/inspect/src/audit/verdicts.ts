@@ -36,10 +36,10 @@ const isSigned = ({ head, identityKey, signature }: SignedAuditHead): boolean =>
  */
 export const verifyAuditBatch = (
   hsmId: HsmId,
-  part: ReadonlyArray<ChainedAuditRecord>,
+  batch: ReadonlyArray<ChainedAuditRecord>,
   heads: ReadonlyArray<SignedAuditHead>,
 ): Readonly<{ forgedHeads: number; findings: ReadonlyArray<AuditFinding> }> => {
-  const [first, last] = [part[0]?.record.sequence ?? 0, part.at(-1)?.record.sequence ?? -1]
+  const [first, last] = [batch[0]?.record.sequence ?? 0, batch.at(-1)?.record.sequence ?? -1]
   const own = heads.filter(({ head }) => head.hsmId === hsmId && head.length > first && head.length <= last + 1)
   const signed = own.filter(isSigned).map(({ head }) => head)
   // What comes before the part is not missing.
@@ -47,12 +47,12 @@ export const verifyAuditBatch = (
     finding._tag === 'RecordsRemoved' && finding.from === 0 && first > 0
   return {
     forgedHeads: own.length - signed.length,
-    findings: verifyAuditChain(hsmId, part, signed).filter((finding) => !isBefore(finding)),
+    findings: verifyAuditChain(hsmId, batch, signed).filter((finding) => !isBefore(finding)),
   }
 }
 
 /** Checks each HSM's records against its heads. An HSM whose records are all missing is known by its heads. */
-export const judgeAudit = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'>): ReadonlyArray<AuditVerdict> => {
+export const auditVerdicts = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'>): ReadonlyArray<AuditVerdict> => {
   const hsmIds = new Set([...records.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
   return [...hsmIds].sort().map((hsmId) => {
     const own = records.filter(({ record }) => record.hsmId === hsmId)
@@ -70,4 +70,4 @@ export const judgeAudit = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'
 }
 
 /** Whether the HSM's audit log is complete and unaltered. */
-export const isSound = ({ findings, forgedHeads }: AuditVerdict): boolean => findings.length === 0 && forgedHeads === 0
+export const isIntact = ({ findings, forgedHeads }: AuditVerdict): boolean => findings.length === 0 && forgedHeads === 0

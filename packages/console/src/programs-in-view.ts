@@ -7,10 +7,10 @@ import { isLive } from './time.ts'
 /** The client proxy asks for itself under these names. */
 const isOwn = ({ name }: ProgramTraffic): boolean => name === 'slot' || name === 'door'
 
-export type ShownPrograms = ProgramTraffic & Readonly<{ seconds: ReadonlyArray<Second> }>
+export type ProgramsView = ProgramTraffic & Readonly<{ seconds: ReadonlyArray<Second> }>
 
 /** Programs that are logged in now, or whose calls this page has seen. */
-export const shownPrograms = computed<ReadonlyArray<ShownPrograms>>(() =>
+export const programsInView = computed<ReadonlyArray<ProgramsView>>(() =>
   (status.value?.programs ?? [])
     .filter((program) => !isOwn(program))
     .map((program) => ({ ...program, seconds: secondsOf(nameOfPrograms(program)) }))
@@ -24,7 +24,7 @@ export const shownPrograms = computed<ReadonlyArray<ShownPrograms>>(() =>
 /** The calls of all programs together. */
 export const programSeconds = computed<ReadonlyArray<Second>>(() => {
   const sums = new Map<number, Second>()
-  for (const { atMicros, calls, failed } of shownPrograms.value.flatMap(({ seconds }) => seconds)) {
+  for (const { atMicros, calls, failed } of programsInView.value.flatMap(({ seconds }) => seconds)) {
     const sum = sums.get(atMicros)
     sums.set(atMicros, { atMicros, calls: calls + (sum?.calls ?? 0), failed: failed + (sum?.failed ?? 0) })
   }

@@ -5,7 +5,7 @@ import type { NatsBusOptions } from './options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
 /** The way to one server, and whether it can be taken at the moment. */
-export interface Lane {
+export interface ServerConnection {
   readonly server: string
   /** Undefined until the server was there for the first time. */
   readonly connection: () => Connection | undefined
@@ -25,19 +25,19 @@ const RETRY_MILLIS = 500
  * Opens a lane, and keeps it open for ever. `first` resolves when the first attempt has come to its end. A silent
  * server is noticed within half a second, a single server within three. A pause of this process counts as no silence.
  */
-export const openLane = (
+export const connectToServer = (
   options: NatsBusOptions,
   server: string,
   check: (connection: Connection) => E.Either<NatsStartFailure, void>,
   changed: () => void,
-): Readonly<{ lane: Lane; first: Promise<E.Either<NatsStartFailure, void>> }> => {
+): Readonly<{ lane: ServerConnection; first: Promise<E.Either<NatsStartFailure, void>> }> => {
   let connection: Connection | undefined
   let closed = false
   let unanswered = 0
   let wasOpen = false
 
   const isOpen = (): boolean => connection?.isUp() === true && unanswered <= UNANSWERED_MAX
-  const look = (): void => {
+  const reportChange = (): void => {
     if (isOpen() === wasOpen) return
     wasOpen = !wasOpen
     changed()
@@ -52,9 +52,9 @@ export const openLane = (
       return checked
     }
     connection = opened.right
-    connection.onLost(look)
+    connection.onLost(reportChange)
     unanswered = 0
-    look()
+    reportChange()
     return E.right(undefined)
   }
 
@@ -65,10 +65,10 @@ export const openLane = (
       unanswered += 1
       const answered = (): void => {
         unanswered = 0
-        look()
+        reportChange()
       }
       connection.nats.flush().then(answered, () => undefined)
-      look()
+      reportChange()
     }
   }
 
@@ -98,10 +98,10 @@ export const openLane = (
 }
 
 /** Tells an operator when a way is taken or left. */
-export const laneLog = (logger: Logger, lanes: () => ReadonlyArray<Lane>): (() => void) => {
+export const reachabilityLog = (logger: Logger, connections: () => ReadonlyArray<ServerConnection>): (() => void) => {
   let before = ''
   return () => {
-    const open = lanes().filter((lane) => lane.isOpen())
+    const open = connections().filter((lane) => lane.isOpen())
     const now = open.map(({ server }) => server).join(' ')
     if (now !== before) logger.log('info', 'the reachable NATS servers have changed', { servers: now })
     before = now

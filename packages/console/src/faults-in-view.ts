@@ -2,10 +2,10 @@ import { computed } from '@preact/signals'
 import { placesNamedBy } from '@hsmlab/protocol/local'
 import { faults, type SomeFault } from './live.ts'
 import { span } from './time-text.ts'
-import { moment, shownMicros } from './time.ts'
+import { moment, viewedMicros } from './time.ts'
 
 /** The faults that are on at the moment that is shown. */
-export const shownFaults = computed<ReadonlyArray<SomeFault>>(() => {
+export const faultsInView = computed<ReadonlyArray<SomeFault>>(() => {
   const at = moment.value
   return faults.value.filter(({ sinceMicros, endedMicros }) =>
     at === undefined ? endedMicros === undefined : sinceMicros <= at && (endedMicros ?? Infinity) > at,
@@ -17,9 +17,9 @@ export const namesAny = ({ fault }: SomeFault, places: ReadonlyArray<string>): b
 
 /** The faults that name the HSM or its zone. */
 export const faultsOf = (hsm: Readonly<{ hsmId: string; availabilityZone: string }>): ReadonlyArray<SomeFault> =>
-  shownFaults.value.filter((each) => namesAny(each, [hsm.hsmId, hsm.availabilityZone]))
+  faultsInView.value.filter((each) => namesAny(each, [hsm.hsmId, hsm.availabilityZone]))
 
 export const endText = ({ untilMicros, endedMicros }: SomeFault): string => {
   const end = endedMicros ?? untilMicros
-  return end === undefined ? 'until it is healed' : `ends in ${span(end - shownMicros.value)}`
+  return end === undefined ? 'until it is healed' : `ends in ${span(end - viewedMicros.value)}`
 }

@@ -6,9 +6,9 @@ import type { Acceptance, Finding, FindingsReport } from './finding.ts'
 import { hsmKeyFindings, seemsUnused } from './hsm-key-findings.ts'
 import { kmsFindings } from './kms-findings.ts'
 import { RULE_NAMES, SEVERITIES } from './rules.ts'
-import { countText, listText, secondText } from './words.ts'
+import { countText, listText, secondText } from './texts.ts'
 
-export type JudgeOptions = Readonly<{
+export type EvaluationOptions = Readonly<{
   /** The crypto users that may own trusted keys. Without names, each one may as whom no application has used a key. */
   keyManagers?: ReadonlyArray<string> | undefined
   accepted?: ReadonlyArray<Acceptance> | undefined
@@ -44,14 +44,14 @@ const managerNotes = ({ clusters }: Facts): ReadonlyArray<string> => {
 }
 
 /** Applies all rules. It reads nothing but its arguments. */
-export const judgeFacts = (
+export const evaluateFacts = (
   facts: Facts,
-  { keyManagers = [], accepted = [], waivedChecks = [] }: JudgeOptions = {},
+  { keyManagers = [], accepted = [], waivedChecks = [] }: EvaluationOptions = {},
 ): FindingsReport => {
   const all = [
     ...facts.clusters.flatMap((cluster) => [...hsmKeyFindings({ cluster, keyManagers }), ...clusterFindings(cluster)]),
     ...kmsFindings(facts),
-    ...facts.alarms.flatMap(({ alarm, flaws }) => alarmFindings(alarm, flaws)),
+    ...facts.alarms.flatMap(({ alarm, defects }) => alarmFindings(alarm, defects)),
     ...waivedChecks.map(waivedCheckFinding),
   ].sort((a, b) => rankOf(a) - rankOf(b))
   return {

@@ -26,7 +26,7 @@ export const anyAdmin = (cluster: ClusterFacts): Login => {
 }
 
 /** Runs commands of CloudHSM CLI as a user. `lines` hold no users' text but users' names, which need no quotes. */
-export const cloudhsmMend = (
+export const cloudhsmFix = (
   { clusterId, isOnlyOne, hsms }: ClusterFacts,
   { username, role, hasMfa }: Login,
   advice: string,
@@ -46,7 +46,7 @@ export const cloudhsmMend = (
 }
 
 /** The same for commands that may need the approval of others. `service`: of the quorum token. */
-export const approvedMend = (
+export const approvedFix = (
   cluster: ClusterFacts,
   login: Login,
   text: string,
@@ -54,8 +54,8 @@ export const approvedMend = (
   { service, approvals }: Readonly<{ service: string; approvals: number }>,
 ): Remediation =>
   approvals < 2
-    ? cloudhsmMend(cluster, login, text, lines)
-    : cloudhsmMend(
+    ? cloudhsmFix(cluster, login, text, lines)
+    : cloudhsmFix(
         cluster,
         login,
         `${text} Each command needs a token of the service ${service} with ${approvals} approvals, in approval.json.`,
@@ -63,11 +63,11 @@ export const approvedMend = (
       )
 
 /** A command of the AWS CLI. It names the endpoint, so that it can never reach AWS. */
-export const awsCommand = (region: string, ...words: ReadonlyArray<string>): string =>
-  ['aws', ...[...words, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
+export const awsCommand = (region: string, ...args: ReadonlyArray<string>): string =>
+  ['aws', ...[...args, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
 
-export const newKeyMend = (why: string): Remediation => ({
-  text: `${why} Only replacing the key helps: make a new one with extractable false, move its data and users to it, and delete this one.`,
+export const newKeyFix = (why: string): Remediation => ({
+  text: `${why} Only replacing the key helps: generate a new one with extractable false, move its data and users to it, and delete this one.`,
   commands: [],
   needsNewKey: true,
 })

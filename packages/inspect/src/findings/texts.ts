@@ -1,14 +1,14 @@
 import { handleText } from '../keys/hsm-key.ts'
-import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, Mark } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, RecordRef } from './facts.ts'
 import type { Evidence, Subject } from './finding.ts'
 
 const NAMES_MAX = 5
 
 /** `a, b and c`. Of a long list only the first few are named. */
 export const listText = (names: ReadonlyArray<string>): string => {
-  const shown =
+  const listed =
     names.length > NAMES_MAX + 1 ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+  return listed.length < 2 ? listed.join('') : `${listed.slice(0, -1).join(', ')} and ${listed.at(-1)}`
 }
 
 export const countText = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
@@ -17,7 +17,7 @@ export const countText = (count: number, noun: string): string => `${count} ${no
 export const secondText = (atMicros: number): string =>
   `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}Z`
 
-export const evidenceOf = ({ atMicros, reference, by }: Mark, text: string): Evidence => ({
+export const evidenceOf = ({ atMicros, reference, by }: RecordRef, text: string): Evidence => ({
   text: by === undefined ? text : `${text}, by ${by}`,
   atMicros,
   reference,

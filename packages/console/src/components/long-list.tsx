@@ -40,15 +40,15 @@ export const LongList = <Item,>({
   const begin = Math.min(Math.max(first, from), length)
   const shown = items.slice(begin - from, Math.max(0, first + count - from))
   const below = length - begin - shown.length
-  const look = (): void => {
+  const measure = (): void => {
     top.value = box.current?.scrollTop ?? 0
     height.value = box.current?.clientHeight ?? height.peek()
   }
   // A list that got shorter has scrolled, and a tall window shows more rows.
-  useLayoutEffect(look, [total])
+  useLayoutEffect(measure, [total])
   useLayoutEffect(() => see?.(first, count), [first, count, total])
   return (
-    <div class="card list" ref={box} onScroll={look} tabIndex={0} role="region" aria-label={label}>
+    <div class="card list" ref={box} onScroll={measure} tabIndex={0} role="region" aria-label={label}>
       <table aria-rowcount={total + 1}>
         <thead>
           <tr>

@@ -16,7 +16,7 @@ import {
 import { HASHES } from '../hashes.ts'
 import { parseReference, type Reference } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
-import type { Answer } from '../problem.ts'
+import type { AsyncResult } from '../problem.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import type { Checked } from './checked.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'
@@ -46,21 +46,21 @@ const referencesOf = ({ lines, dependants }: Bundle['story']): ReadonlyArray<Ref
 ]
 
 /** The text that is signed: without it, anybody could change a line and keep its proof. */
-const statementOf = (story: unknown): string =>
-  `${SIGNER}\n${toBase64(sha256(utf8Bytes(canonicalJson(story as Json))))}\n`
+const statementOf = (history: unknown): string =>
+  `${SIGNER}\n${toBase64(sha256(utf8Bytes(canonicalJson(history as Json))))}\n`
 
 /** `key` verifies it. `unproved`: why some lines have no proof, each reason once. */
-export type StoryBundle = Readonly<{ text: string; key: string; proofs: number; unproved: ReadonlyArray<string> }>
+export type HistoryBundle = Readonly<{ text: string; key: string; proofs: number; unproved: ReadonlyArray<string> }>
 
 /** A story, signed, with a proof for each of its records. Left: also where it has more than 50,000. */
-export const bundleStory = async (
+export const bundleHistory = async (
   dataDirectory: string,
-  story: KeyHistory,
+  history: KeyHistory,
   progress?: Progress,
-): Answer<StoryBundle> => {
-  const references = referencesOf(story)
+): AsyncResult<HistoryBundle> => {
+  const references = referencesOf(history)
   const tooLarge = (size: string) =>
-    E.left({ code: 'StoryTooLong', message: `The story has ${size}. Choose a shorter period with --from and --to.` })
+    E.left({ code: 'StoryTooLong', message: `The history has ${size}. Choose a shorter period with --from and --to.` })
   if (references.length > RECORDS_MAX)
     return tooLarge(`${references.length} records, and a bundle takes ${RECORDS_MAX}`)
   const proved = await proveRecords(
@@ -81,15 +81,15 @@ export const bundleStory = async (
   if (bytes > BUNDLE_BYTES_MAX / 2) return tooLarge('more than 200 MiB of proofs')
   const noteKey = { name: SIGNER, publicKey: signer.right.publicKey }
   const key = verifierKey(sha256, noteKey)
-  const signature = noteText(signNote(sha256, statementOf(story), noteKey, signer.right.sign))
-  const text = `${JSON.stringify({ format: FORMAT, key, signature, story, proofs }, undefined, 2)}\n`
+  const signature = noteText(signNote(sha256, statementOf(history), noteKey, signer.right.sign))
+  const text = `${JSON.stringify({ format: FORMAT, key, signature, story: history, proofs }, undefined, 2)}\n`
   return E.right({ text, key, proofs: Object.keys(proofs).length, unproved: [...unproved.values()] })
 }
 
 export const isBundle = (source: string): boolean => source.trimStart().startsWith('{')
 
 /** Why the proof does not show this record; `undefined`: it does. `signed`: checkpoints that are verified already. */
-const flawOf = (reference: Reference, text: string | undefined, { publicKey }: NoteKey, signed: Set<string>) => {
+const proofErrorOf = (reference: Reference, text: string | undefined, { publicKey }: NoteKey, signed: Set<string>) => {
   if (text === undefined) return 'has no proof'
   const proof = parseProof(text)
   if (E.isLeft(proof)) return `has a damaged proof (${proof.left})`
@@ -115,7 +115,7 @@ export const checkBundle = (path: string, source: string, trusted: ReadonlyArray
   const fail = (message: string): Checked => ({ path, sound: false, message })
   const decoded = Bundle.decode(parseJson(source))
   if (E.isLeft(decoded)) return fail('is not a whole file of hsmlab audit key --bundle')
-  const { story, proofs, signature, key: ownKey } = decoded.right
+  const { story: history, proofs, signature, key: ownKey } = decoded.right
   const note = parseNote(signature)
   if (E.isLeft(note)) return fail(`has a damaged signature: ${note.left}`)
   const key = (trusted ?? [readVerifierKey(sha256, ownKey) ?? []].flat()).find(({ publicKey }) =>
@@ -123,15 +123,15 @@ export const checkBundle = (path: string, source: string, trusted: ReadonlyArray
   )
   if (key === undefined)
     return fail(`is not signed by ${trusted === undefined ? 'its own key' : 'a key that was given'}`)
-  if (note.right.text !== statementOf(story)) return fail('has another story than the one that was signed')
+  if (note.right.text !== statementOf(history)) return fail('has a history that differs from the signed one')
   const signed = new Set<string>()
-  const references = referencesOf(story)
-  const flaws = references.flatMap((reference) => {
-    const flaw = flawOf(reference, proofs[reference], key, signed)
-    return flaw === undefined ? [] : [`${reference} ${flaw}`]
+  const references = referencesOf(history)
+  const errors = references.flatMap((reference) => {
+    const error = proofErrorOf(reference, proofs[reference], key, signed)
+    return error === undefined ? [] : [`${reference} ${error}`]
   })
-  const [first] = flaws
-  if (first !== undefined) return fail(`does not prove ${flaws.length} of its ${references.length} records: ${first}`)
-  const message = `proves all ${references.length} records in the story of ${story.keys[0]?.name ?? 'a key'}`
+  const [first] = errors
+  if (first !== undefined) return fail(`does not prove ${errors.length} of its ${references.length} records: ${first}`)
+  const message = `proves all ${references.length} records in the history of ${history.keys[0]?.name ?? 'a key'}`
   return { path, sound: true, message, ...(trusted === undefined && { ownKey }) }
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { faults } from '../live.ts'
 import { measuringSince, type Second } from '../rates.ts'
-import { namesAny } from '../shown-faults.ts'
+import { namesAny } from '../faults-in-view.ts'
 import { clock } from '../time-text.ts'
 
 const WIDTH = 240

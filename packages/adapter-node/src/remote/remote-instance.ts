@@ -3,7 +3,7 @@ import { isToken, type LocalError, TOKEN_EXPECTED } from '@hsmlab/protocol/local
 import { isLoopback } from '../http/peers.ts'
 
 /** A product on the network, as `HSMLAB_URL`, `HSMLAB_API_TOKEN` and `HSMLAB_CA` name it. `version`: that of the caller. */
-export type RemoteProduct = Readonly<{
+export type RemoteInstance = Readonly<{
   url: string
   token: string | undefined
   ca: string | undefined
@@ -11,9 +11,9 @@ export type RemoteProduct = Readonly<{
 }>
 
 /** Where a product is: its data folder, or its address on the network. */
-export type ProductAddress = string | RemoteProduct
+export type ProductAddress = string | RemoteInstance
 
-export const isRemote = (product: ProductAddress): product is RemoteProduct => typeof product !== 'string'
+export const isRemote = (product: ProductAddress): product is RemoteInstance => typeof product !== 'string'
 
 /** `url` is an origin. */
 export type RemoteAccess = Readonly<{ url: URL; token: string }>
@@ -31,7 +31,7 @@ export const addressText = (product: ProductAddress): string =>
   isRemote(product) ? (parsed(product.url)?.origin ?? 'HSMLAB_URL') : product
 
 /** Checks URL and token. The URL may have the token, as `hsmlab open --print` prints it. No message repeats either text. */
-export const remoteAccess = (remote: RemoteProduct): E.Either<LocalError, RemoteAccess> => {
+export const remoteAccess = (remote: RemoteInstance): E.Either<LocalError, RemoteAccess> => {
   const url = parsed(remote.url)
   if (url === undefined) {
     return problem(

@@ -15,7 +15,7 @@ export type What =
   | Tagged<'HsmCreated' | 'HsmDeleted' | 'HsmReplaced' | 'HsmDegraded' | 'HsmRecovered', { hsmId: string }>
 
 /** `atMicros`: microseconds of Unix time, by the clock of the HSM or the controller. `log`: who wrote it down. */
-export type Happening = Readonly<{ atMicros: number; log: LogName; what: What }>
+export type NotableEvent = Readonly<{ atMicros: number; log: LogName; what: What }>
 
 /** Empty when it is not UTF-8. */
 const labelOf = ({ mutable }: KeyRecord): string => utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
@@ -69,13 +69,13 @@ const onController = ({ event }: ControlFact): What | undefined => {
 }
 
 /** What a fact of an HSM's log tells. `undefined`: nothing of interest. */
-export const hsmHappening = (log: LogName, fact: HsmFact): Happening | undefined => {
+export const hsmNotableEvent = (log: LogName, fact: HsmFact): NotableEvent | undefined => {
   const what = onHsm(fact)
   return what === undefined ? undefined : { atMicros: fact.at, log, what }
 }
 
 /** What one record of a log tells. `undefined`: nothing of interest, or nothing that this version understands. */
-export const happeningIn = (log: LogName, payload: Uint8Array): Happening | undefined => {
+export const notableEventIn = (log: LogName, payload: Uint8Array): NotableEvent | undefined => {
   if (REGION_LOGS.includes(log)) return undefined
   if (log === 'controller') {
     const fact = decodeControlFact(payload)
@@ -83,5 +83,5 @@ export const happeningIn = (log: LogName, payload: Uint8Array): Happening | unde
     return E.isRight(fact) && what !== undefined ? { atMicros: fact.right.at, log, what } : undefined
   }
   const fact = decodeHsmFact(payload)
-  return E.isRight(fact) ? hsmHappening(log, fact.right) : undefined
+  return E.isRight(fact) ? hsmNotableEvent(log, fact.right) : undefined
 }

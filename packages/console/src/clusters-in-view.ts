@@ -1,9 +1,9 @@
 import { computed } from '@preact/signals'
 import type { HsmStatus } from '@hsmlab/protocol/local'
-import { shownHistory } from './history/past.ts'
-import type { ShownHistory } from './history/shown-history.ts'
+import { historyView } from './history/past.ts'
+import type { HistoryView } from './history/history-view.ts'
 import { status } from './live.ts'
-import { faultsOf } from './shown-faults.ts'
+import { faultsOf } from './faults-in-view.ts'
 import { isLive } from './time.ts'
 
 /** An HSM at the moment that is shown. `condition`: its state in a word. Logs tell nothing of its lag and its digest. */
@@ -36,7 +36,7 @@ const conditionOf = (
   return { condition: state, tone: state === 'ACTIVE' ? '' : 'mid', isAnswering }
 }
 
-type Replayed = ShownHistory['clusters'][number]
+type Replayed = HistoryView['clusters'][number]
 
 const hsmNow = (hsm: HsmStatus): DrawnHsm => ({
   ...hsm,
@@ -44,7 +44,7 @@ const hsmNow = (hsm: HsmStatus): DrawnHsm => ({
 })
 
 const hsmThen = (hsm: Replayed['hsms'][number]): DrawnHsm => {
-  const folded = shownHistory.value?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)
+  const folded = historyView.value?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)
   const names = faultsOf(hsm).map(({ fault }) => fault.fault)
   const chaos = names.includes('kill-az') ? 'az-killed' : names.includes('kill-hsm') ? 'killed' : 'none'
   return {
@@ -60,7 +60,7 @@ const drawn = (
   zoneNames: ReadonlyArray<string>,
   hsms: ReadonlyArray<DrawnHsm>,
 ): DrawnCluster => {
-  const subnets = shownHistory.value?.clusters.find((each) => each.clusterId === clusterId)?.subnets
+  const subnets = historyView.value?.clusters.find((each) => each.clusterId === clusterId)?.subnets
   const zones = zoneNames.toSorted().map((name) => ({
     name,
     subnet: subnets?.find(({ availabilityZone }) => availabilityZone === name),
@@ -70,12 +70,12 @@ const drawn = (
 }
 
 /** The clusters of the moment that is shown: now as they answer, earlier as the logs tell. `undefined`: not known. */
-export const shownClusters = computed<ReadonlyArray<DrawnCluster> | undefined>(() => {
+export const clustersInView = computed<ReadonlyArray<DrawnCluster> | undefined>(() => {
   if (isLive.value) {
     if (status.value?.controllerAway === true) return undefined
     return status.value?.clusters.map((cluster) => drawn(cluster, cluster.availabilityZones, cluster.hsms.map(hsmNow)))
   }
-  return shownHistory.value?.clusters
+  return historyView.value?.clusters
     .filter(({ state }) => state !== 'DELETED')
     .map((cluster) =>
       drawn(
@@ -86,4 +86,4 @@ export const shownClusters = computed<ReadonlyArray<DrawnCluster> | undefined>((
     )
 })
 
-export const shownHsms = computed(() => (shownClusters.value ?? []).flatMap(({ hsms }) => hsms))
+export const hsmsInView = computed(() => (clustersInView.value ?? []).flatMap(({ hsms }) => hsms))
