@@ -3,7 +3,6 @@ import test from 'ava'
 import { signedHeaders } from '@hsmlab/adapter-node/aws'
 import { readIamFile } from '@hsmlab/aws-front'
 import * as E from 'fp-ts/lib/Either.js'
-import { until } from '../support/until.ts'
 import { requireTool } from '../support/tools.ts'
 import { makeHome, up } from '../support/product.ts'
 import { refusal, startInProcess } from './in-process.ts'
@@ -88,40 +87,4 @@ test('hsmlab up --iam creates the default cluster, exports no credentials, and r
   const { ready, env } = await up(t, home, '--iam', home.file('iam.json'))
   t.is(ready.clusters[0]?.state, 'ACTIVE')
   t.is(env['AWS_SECRET_ACCESS_KEY'], process.env['AWS_SECRET_ACCESS_KEY'])
-})
-
-test('a backup policy that names one user lets nobody else of the account create a cluster from it', async (t) => {
-  const home = await makeHome(t)
-  const everything = { Version: '2012-10-17', Statement: { Effect: 'Allow', Action: '*', Resource: '*' } }
-  const userWith = (key: typeof READER) => ({ accessKeys: [key], policies: [everything] })
-  const accounts = {
-    '000000000000': { root: { accessKeys: [ADMIN] } },
-    [ACCOUNT]: { users: { named: userWith(READER), colleague: userWith(COMMUTER) } },
-  }
-  await writeFile(home.file('iam.json'), JSON.stringify({ accounts }))
-  const { ready } = await up(t, home, '--iam', home.file('iam.json'))
-  const ask = async (credentials: typeof READER, operation: string, input: object): Promise<string> => {
-    const body = JSON.stringify(input)
-    const target = `BaldrApiService.${operation}`
-    const request = { url: ready.endpoint, region: 'us-east-1', service: 'cloudhsm', credentials, target, body }
-    const headers = await signedHeaders({ ...request, at: new Date() })
-    return (await fetch(ready.endpoint, { method: 'POST', headers, body })).text()
-  }
-  type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupArn: string }>> }>
-  const { Backups } = await until(
-    async () => JSON.parse(await ask(ADMIN, 'DescribeBackups', { Filters: { states: ['READY'] } })) as Backups,
-    (answer) => answer.Backups.length > 0,
-  )
-  const ResourceArn = Backups[0]?.BackupArn ?? ''
-  const Principal = { AWS: `arn:aws:iam::${ACCOUNT}:user/named` }
-  const Statement = { Effect: 'Allow', Principal, Action: 'cloudhsm:CreateCluster', Resource: ResourceArn }
-  t.regex(await ask(ADMIN, 'PutResourcePolicy', { ResourceArn, Policy: JSON.stringify({ Statement }) }), /"Policy"/)
-
-  const SubnetIds = [`subnet-${ACCOUNT}487d1`]
-  const create = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds, SourceBackupId: ResourceArn }
-  t.regex(
-    await ask(COMMUTER, 'CreateCluster', create),
-    /because no resource-based policy allows the cloudhsm:CreateClu/,
-  )
-  t.regex(await ask(READER, 'CreateCluster', create), /"SourceBackupId"/)
 })

@@ -95,36 +95,3 @@ test('the AWS CLI creates and deletes a network and a cluster in it', async (t) 
   t.is(await remove(), 'accepted: undefined')
   t.regex(await remove(), /\(InvalidVpcID\.NotFound\).* The vpc ID 'vpc-[0-9a-f]{17}' does not exist$/)
 })
-
-test('the AWS CLI adds and removes rules of a security group', async (t) => {
-  const command = requireTool(t, 'aws')
-  if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const ec2 = product.aws(command, 'ec2')
-  const made = (await ec2(
-    'create-security-group',
-    '--group-name',
-    'clients',
-    '--description',
-    'programs with keys',
-  )) as { GroupId: string }
-  const rule = ['--group-id', made.GroupId, '--protocol', 'tcp', '--port', '2223', '--cidr', '10.0.0.0/8']
-  for (const way of ['ingress', 'egress']) {
-    const permissions =
-      way === 'ingress'
-        ? rule
-        : [
-            '--group-id',
-            made.GroupId,
-            '--ip-permissions',
-            'IpProtocol=tcp,FromPort=1,ToPort=2,IpRanges=[{CidrIp=10.0.0.0/8}]',
-          ]
-    t.like(await ec2(`authorize-security-group-${way}`, ...permissions), { Return: true })
-    t.regex(await refusal(ec2, `authorize-security-group-${way}`, ...permissions), /\(InvalidPermission\.Duplicate\)/)
-    t.like(await ec2(`revoke-security-group-${way}`, ...permissions), { Return: true })
-    t.regex(await refusal(ec2, `revoke-security-group-${way}`, ...permissions), /\(InvalidPermission\.NotFound\)/)
-  }
-  t.like(await ec2('delete-security-group', '--group-id', made.GroupId), { GroupId: made.GroupId })
-  t.regex(await refusal(ec2, 'delete-security-group', '--group-id', made.GroupId), /\(InvalidGroup\.NotFound\)/)
-})

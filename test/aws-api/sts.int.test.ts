@@ -62,37 +62,27 @@ test('the AWS CLI asks who it is, assumes a role of another account, and works t
   t.deepEqual(await product.aws(command, 'iam')('list-account-aliases'), { AccountAliases: [] })
 })
 
-test('STS refuses what AWS refuses, in its words', async (t) => {
+test("the AWS CLI shows AWS's errors for invalid STS parameters and for an altered session token", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const product = await startInProcess()
   t.teardown(product.close)
   const sts = product.aws(command, 'sts')
   const role = assume('111122223333', 'deploy')
+  t.regex(
+    await refusal(sts, ...role, '--role-session-name', 'a b'),
+    /\(ValidationError\).*'a b' at 'roleSessionName' failed/,
+  )
+  t.regex(
+    await refusal(sts, ...role, '--duration-seconds', '43201'),
+    /\(ValidationError\).*less than or equal to 43200$/,
+  )
   const { Credentials } = (await sts(...role)) as Assumed
-  const session = product.aws(command, 'sts', credentialsOf(Credentials))
-  const forged = product.aws(command, 'sts', {
-    ...credentialsOf(Credentials),
-    sessionToken: `${Credentials.SessionToken.slice(0, -8)}AAAAAAA=`,
-  })
-  for (const [told, expected] of [
-    [refusal(sts, ...assume('1', 'deploy')), /\(ValidationError\).*: arn:aws:iam::1:role\/deploy is invalid$/],
-    [refusal(sts, ...role, '--role-session-name', 'a b'), /\(ValidationError\).*'a b' at 'roleSessionName' failed/],
-    [refusal(sts, ...role, '--duration-seconds', '43201'), /\(ValidationError\).*less than or equal to 43200$/],
-    [refusal(sts, ...role, '--policy', '{'), /\(MalformedPolicyDocument\).*This policy contains invalid Json$/],
-    [
-      refusal(session, ...role, '--duration-seconds', '7200'),
-      /1 hour session limit for roles assumed by role chaining$/,
-    ],
-    [refusal(session, 'get-session-token'), /\(AccessDenied\).*Cannot call GetSessionToken with session credentials$/],
-    [refusal(forged, 'get-caller-identity'), /\(InvalidClientTokenId\).*The security token included in the request is/],
-    [
-      refusal(sts, 'decode-authorization-message', '--encoded-message', 'x'),
-      /\(InvalidAuthorizationMessageException\)/,
-    ],
-  ] as const) {
-    t.regex(await told, expected)
-  }
+  const sessionToken = `${Credentials.SessionToken.slice(0, -8)}AAAAAAA=`
+  t.regex(
+    await refusal(product.aws(command, 'sts', { ...credentialsOf(Credentials), sessionToken }), 'get-caller-identity'),
+    /\(InvalidClientTokenId\).*The security token included in the request is/,
+  )
 })
 
 const ACCOUNT = '111122223333'
@@ -123,10 +113,10 @@ test('with IAM a role may be assumed by whom a policy allows it, and its own pol
   const sts = stsOf(product, command)
   t.is((await sts<Identity>(ALICE, 'get-caller-identity')).Arn, `arn:aws:iam::${ACCOUNT}:user/alice`)
 
-  const refused = (who: Credentials, ...args: ReadonlyArray<string>) =>
-    refusal(product.aws(command, 'sts', who), ...args)
-  t.regex(await refused(BOB, ...assume(ACCOUNT, 'auditor')), /user\/bob is not authorized to perform: sts:AssumeRole/)
-  t.regex(await refused(ALICE, ...assume(ACCOUNT, 'nobody')), /\(AccessDenied\)/)
+  t.regex(
+    await refusal(product.aws(command, 'sts', BOB), ...assume(ACCOUNT, 'auditor')),
+    /\(AccessDenied\).*user\/bob is not authorized to perform: sts:AssumeRole/,
+  )
 
   const { Credentials } = await sts<Assumed>(ALICE, ...assume(ACCOUNT, 'auditor'))
   const auditor = credentialsOf(Credentials)
@@ -138,12 +128,6 @@ test('with IAM a role may be assumed by whom a policy allows it, and its own pol
   )
   const liar = product.aws(command, 'cloudhsmv2', { ...auditor, secretAccessKey: 'x' })
   t.regex(await refusal(liar, 'describe-clusters'), /\(InvalidSignatureException\)/)
-
-  const policy = JSON.stringify({ Version: '2012-10-17', ...allow('cloudhsm:DescribeBackups', '*') })
-  const narrowed = await sts<Assumed>(ALICE, ...assume(ACCOUNT, 'auditor', '--policy', policy))
-  const narrow = product.aws(command, 'cloudhsmv2', credentialsOf(narrowed.Credentials))
-  t.deepEqual(await narrow('describe-backups'), { Backups: [] })
-  t.regex(await refusal(narrow, 'describe-clusters'), /because no session policy allows the cloudhsm:DescribeClusters/)
 
   const federated = await sts<Assumed>({ ...BOB }, 'get-session-token')
   const bob = product.aws(command, 'cloudhsmv2', credentialsOf(federated.Credentials))

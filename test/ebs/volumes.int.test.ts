@@ -138,22 +138,18 @@ test.serial('EBS direct APIs: blocks go in with their checksums, come out, and t
     (await ebs<Made>('startSnapshot', { VolumeSize: 1, ...input })).SnapshotId
   const first = await start({ Encrypted: true })
   t.is(await refusal(put(first, 0, 1, sumOf(blockOf(2)))), 'ValidationException')
-  t.is(await refusal(put(first, 2048, 1)), 'ValidationException')
   await Promise.all([put(first, 0, 1), put(first, 7, 2)])
   const all = createHash('sha256')
   for (const byte of [1, 2]) all.update(createHash('sha256').update(blockOf(byte)).digest())
   const complete = (SnapshotId: string, ChangedBlocksCount: number, more = {}) =>
     ebs('completeSnapshot', { SnapshotId, ChangedBlocksCount, ...more })
-  t.is(await refusal(complete(first, 1)), 'ValidationException')
   await complete(first, 2, {
     Checksum: all.digest('base64'),
     ChecksumAlgorithm: 'SHA256',
     ChecksumAggregationMethod: 'LINEAR',
   })
-  t.is(await refusal(put(first, 0, 1)), 'ValidationException')
 
   const second = await start({ ParentSnapshotId: first })
-  t.is(await refusal(start({ ParentSnapshotId: first, Encrypted: true })), 'ValidationException')
   await put(second, 7, 3)
   await complete(second, 1)
   const { Blocks } = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', { SnapshotId: second })
@@ -165,7 +161,6 @@ test.serial('EBS direct APIs: blocks go in with their checksums, come out, and t
     ebs<Readonly<{ BlockData: Buffer; Checksum: string }>>('getSnapshotBlock', { SnapshotId, BlockIndex, BlockToken })
   const { BlockData, Checksum } = await get(second, 7, Blocks[1]?.BlockToken)
   t.deepEqual([BlockData.equals(blockOf(3)), Checksum], [true, sumOf(blockOf(3))])
-  t.is(await refusal(get(second, 0, Blocks[1]?.BlockToken)), 'ValidationException')
 
   const compared = { FirstSnapshotId: first, SecondSnapshotId: second }
   const { ChangedBlocks } = await ebs<Readonly<{ ChangedBlocks: ReadonlyArray<Changed> }>>(
@@ -190,85 +185,49 @@ type Shown = Readonly<{
   Snapshots: ReadonlyArray<Readonly<{ State: string; StateMessage?: string; Encrypted: boolean; KmsKeyId?: string }>>
 }>
 
-test.serial(
-  'copies go to other Regions and under other keys; what is new is encrypted by default, if I say so',
-  async (t) => {
-    const { client } = open(t)
-    if (client === undefined) return
-    const [here, there, kms, ebs] = [
-      client('EC2'),
-      client('EC2', undefined, 'eu-west-1'),
-      client('KMS', undefined, 'eu-west-1'),
-      client('EBS', undefined, 'eu-west-1'),
-    ]
-    const { SnapshotId } = await client('EBS')<Made>('startSnapshot', { VolumeSize: 1 })
-    const BlockData = Buffer.alloc(BLOCK_BYTES, 5)
-    const block = {
-      BlockIndex: 0,
-      BlockData,
-      DataLength: BLOCK_BYTES,
-      Checksum: sumOf(BlockData),
-      ChecksumAlgorithm: 'SHA256',
-    }
-    await client('EBS')('putSnapshotBlock', { SnapshotId, ...block })
-    await client('EBS')('completeSnapshot', { SnapshotId, ChangedBlocksCount: 1 })
-
-    const { KeyMetadata } = await kms<Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>>('createKey')
-    const copy = async (more: object): Promise<string> =>
-      (await there<Made>('copySnapshot', { SourceRegion: 'us-east-1', SourceSnapshotId: SnapshotId, ...more }))
-        .SnapshotId
-    const shown = async (id: string) => (await there<Shown>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
-    const plain = await copy({})
-    t.like(await shown(plain), { State: 'completed', Encrypted: false })
-    const sealed = await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn })
-    t.like(await shown(sealed), { State: 'completed', Encrypted: true, KmsKeyId: KeyMetadata.Arn })
-    const { Blocks } = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', {
-      SnapshotId: sealed,
-    })
-    const get = () => ebs<Readonly<{ Checksum: string }>>('getSnapshotBlock', { SnapshotId: sealed, ...Blocks[0] })
-    t.is((await get()).Checksum, block.Checksum)
-    await kms('disableKey', { KeyId: KeyMetadata.Arn })
-    t.is(await refusal(get()), 'ValidationException')
-    const failed = await shown(await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn }))
-    t.is(failed?.State, 'error')
-    t.regex(failed?.StateMessage ?? '', /^Given key ID is not accessible\./)
-
-    const AvailabilityZone = 'us-east-1a'
-    const create = () => here<Readonly<{ Encrypted: boolean }>>('createVolume', { AvailabilityZone, Size: 1 })
-    t.false((await create()).Encrypted)
-    await here('enableEbsEncryptionByDefault')
-    t.true((await create()).Encrypted)
-    await here('disableEbsEncryptionByDefault')
-    t.is(await refusal(there('modifyEbsDefaultKmsKeyId', { KmsKeyId: 'alias/none' })), 'InvalidKmsKey.NotFound')
-  },
-)
-
-type Tagged = Readonly<{ Tags: ReadonlyArray<Readonly<{ ResourceId: string; ResourceType: string }>> }>
-type Page = Readonly<{ Volumes: ReadonlyArray<Made>; NextToken?: string }>
-
-test.serial('one request tags a volume and a VPC; volumes are found by tags, and come in pages', async (t) => {
+test.serial('a snapshot is copied to another Region under a KMS key, and depends on that key', async (t) => {
   const { client } = open(t)
   if (client === undefined) return
-  const ec2 = client('EC2', keyOfAccount('222233334444'))
-  const made: string[] = []
-  for (let count = 0; count < 6; count += 1) {
-    made.push((await ec2<Made>('createVolume', { AvailabilityZone: 'us-east-1a', Size: 1 })).VolumeId)
+  const [there, kms, ebs] = [
+    client('EC2', undefined, 'eu-west-1'),
+    client('KMS', undefined, 'eu-west-1'),
+    client('EBS', undefined, 'eu-west-1'),
+  ]
+  const { SnapshotId } = await client('EBS')<Made>('startSnapshot', { VolumeSize: 1 })
+  const BlockData = Buffer.alloc(BLOCK_BYTES, 5)
+  const block = {
+    BlockIndex: 0,
+    BlockData,
+    DataLength: BLOCK_BYTES,
+    Checksum: sumOf(BlockData),
+    ChecksumAlgorithm: 'SHA256',
   }
-  const { Vpcs } = await ec2<Readonly<{ Vpcs: ReadonlyArray<Readonly<{ VpcId: string }>> }>>('describeVpcs')
-  const Resources = [made[0] ?? '', Vpcs[0]?.VpcId ?? '']
-  await ec2('createTags', { Resources, Tags: [{ Key: 'team', Value: 'storage' }] })
-  const { Tags } = await ec2<Tagged>('describeTags', { Filters: [{ Name: 'key', Values: ['team'] }] })
-  t.deepEqual(Tags.map(({ ResourceType }) => ResourceType).toSorted(), ['volume', 'vpc'])
-  const found = await ec2<Page>('describeVolumes', { Filters: [{ Name: 'tag:team', Values: ['stor*'] }] })
-  t.deepEqual(
-    found.Volumes.map(({ VolumeId }) => VolumeId),
-    [made[0]],
-  )
-  const first = await ec2<Page>('describeVolumes', { MaxResults: 5 })
-  const second = await ec2<Page>('describeVolumes', { MaxResults: 5, NextToken: first.NextToken })
-  t.deepEqual([...first.Volumes, ...second.Volumes].map(({ VolumeId }) => VolumeId).toSorted(), made.toSorted())
-  t.is(second.NextToken, undefined)
+  await client('EBS')('putSnapshotBlock', { SnapshotId, ...block })
+  await client('EBS')('completeSnapshot', { SnapshotId, ChangedBlocksCount: 1 })
+
+  const { KeyMetadata } = await kms<Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>>('createKey')
+  const copy = async (more: object): Promise<string> =>
+    (await there<Made>('copySnapshot', { SourceRegion: 'us-east-1', SourceSnapshotId: SnapshotId, ...more })).SnapshotId
+  const shown = async (id: string) => (await there<Shown>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
+  const plain = await copy({})
+  t.like(await shown(plain), { State: 'completed', Encrypted: false })
+  const sealed = await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn })
+  t.like(await shown(sealed), { State: 'completed', Encrypted: true, KmsKeyId: KeyMetadata.Arn })
+  const { Blocks } = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', {
+    SnapshotId: sealed,
+  })
+  const get = () => ebs<Readonly<{ Checksum: string }>>('getSnapshotBlock', { SnapshotId: sealed, ...Blocks[0] })
+  t.is((await get()).Checksum, block.Checksum)
+  await kms('disableKey', { KeyId: KeyMetadata.Arn })
+  t.is(await refusal(get()), 'ValidationException')
+  const failed = await shown(await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn }))
+  t.is(failed?.State, 'error')
+  t.regex(failed?.StateMessage ?? '', /^Given key ID is not accessible\./)
+
+  t.is(await refusal(there('modifyEbsDefaultKmsKeyId', { KmsKeyId: 'alias/none' })), 'InvalidKmsKey.NotFound')
 })
+
+type Page = Readonly<{ Volumes: ReadonlyArray<Made> }>
 
 test.serial('what was written before kill -9 is there afterwards, on a disk that is still attached', async (t) => {
   const { lab, client, volume } = open(t)

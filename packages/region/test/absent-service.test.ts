@@ -1,7 +1,7 @@
 import test from 'ava'
+import { type Exchange } from '@hsmlab/aws-cloudhsm/testing'
 import type { HttpRequest } from '@hsmlab/ports'
 import { apiLab } from './api.ts'
-import type { Exchange } from './exchange.ts'
 
 const api = await apiLab()
 test.after.always(() => api.close())

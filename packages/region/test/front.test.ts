@@ -1,7 +1,8 @@
 import test from 'ava'
+import { AUTHORIZATION, authorizationOf, clustersIn, createCluster } from '@hsmlab/aws-cloudhsm/testing'
 import { fc, testProp } from '@fast-check/ava'
 import { BODY_SIZE_MAX } from '@hsmlab/aws-front'
-import { apiLab, AUTHORIZATION, authorizationOf, clustersIn, createCluster } from './api.ts'
+import { apiLab } from './api.ts'
 
 const api = await apiLab()
 test.after.always(() => api.close())
@@ -166,3 +167,18 @@ testProp(
     t.is((await api.send(headers, EMPTY)).status, 400)
   },
 )
+
+test('EC2 and RAM return status 500 when the controller is closed, so that SDKs retry', async (t) => {
+  const api = await apiLab()
+  await api.close()
+  const ask = (service: string, path: string, type: string, body: string) =>
+    api.handler({
+      method: 'POST',
+      path,
+      headers: { 'content-type': type, authorization: AUTHORIZATION.replace('/cloudhsm/', `/${service}/`) },
+      body: Buffer.from(body),
+    })
+  const form = 'Action=CreateVpc&Version=2016-11-15&CidrBlock=10.0.0.0%2F16'
+  t.like(await ask('ec2', '/', 'application/x-www-form-urlencoded', form), { status: 500 })
+  t.like(await ask('ram', '/createresourceshare', 'application/json', '{"name":"a"}'), { status: 500 })
+})

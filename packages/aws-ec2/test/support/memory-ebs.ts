@@ -38,7 +38,7 @@ const PROFILE = {
 }
 
 /** EC2's networks: one subnet in each of two zones. */
-const network = {
+const STUB_NETWORK = {
   model: { serviceId: 'EC2' },
   rows: {
     DescribeAvailabilityZones: {
@@ -60,7 +60,7 @@ const network = {
 } as unknown as Service
 
 /** EBS on a disk and with files in memory. Its KMS notes what it is asked, and refuses while `setKey(false)`. */
-export const memoryEbs = (strict = false) => {
+export const memoryEbs = (strict = false, network = STUB_NETWORK) => {
   const [disk, files, random] = [memoryDisk(), memoryFiles(), seededRandom('ebs')]
   const asked: string[] = []
   let [isFull, isEnabled] = [false, true]
@@ -113,7 +113,7 @@ export const memoryEbs = (strict = false) => {
       if (answer === undefined) throw new Error(`there is no ${operation}`)
       return (E.isLeft(answer) ? answer.left.code : answer.right) as Answer
     }
-    return { ask, volumes: running.disk, close }
+    return { ask, services, volumes: running.disk, close }
   }
   return {
     open,

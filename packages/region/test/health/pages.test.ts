@@ -1,8 +1,9 @@
 import test from 'ava'
+import { newCluster, newHsm } from '@hsmlab/aws-cloudhsm/testing'
 import type { Controller } from '@hsmlab/controller'
 import { controlPlaneView } from '../../src/control-plane-view.ts'
 import { healthOf, type HealthOptions } from '../../src/health/health.ts'
-import { apiLab, newCluster, newHsm } from '../api.ts'
+import { apiLab } from '../api.ts'
 
 const EMPTY = new Uint8Array(0)
 

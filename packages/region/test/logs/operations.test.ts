@@ -1,6 +1,7 @@
 import test from 'ava'
+import { type JsonResponse, newCluster } from '@hsmlab/aws-cloudhsm/testing'
 import type { Json } from '@hsmlab/event-sourcing'
-import { type Answer, apiLab, newCluster } from '../api.ts'
+import { apiLab } from '../api.ts'
 
 const api = await apiLab()
 
@@ -18,12 +19,12 @@ api.audit.tell(clusterId, B, [at(1), at(3), at(5)])
 test.after.always(() => api.close())
 
 type Event = Readonly<{ timestamp: number; message: string; logStreamName?: string; eventId?: string }>
-const eventsIn = ({ body }: Answer): ReadonlyArray<Event> => body['events'] as never
+const eventsIn = ({ body }: JsonResponse): ReadonlyArray<Event> => body['events'] as never
 /** Seconds since the first event. */
-const seconds = (answer: Answer): ReadonlyArray<number> =>
+const seconds = (answer: JsonResponse): ReadonlyArray<number> =>
   eventsIn(answer).map(({ timestamp }) => timestamp / 1000 - 1000)
-const tokenIn = ({ body }: Answer, name = 'nextToken'): string | undefined => body[name] as string | undefined
-const refusal = ({ status, body }: Answer): Json => [status, body['__type'] ?? null, body['message'] ?? null]
+const tokenIn = ({ body }: JsonResponse, name = 'nextToken'): string | undefined => body[name] as string | undefined
+const refusal = ({ status, body }: JsonResponse): Json => [status, body['__type'] ?? null, body['message'] ?? null]
 
 test('a cluster whose HSMs have recorded something has a log group', async (t) => {
   await newCluster(api)
@@ -62,7 +63,7 @@ test('streams come in pages', async (t) => {
   t.is(tokenIn(second), undefined)
 })
 
-const get = (input: Readonly<Record<string, Json>>): Promise<Answer> =>
+const get = (input: Readonly<Record<string, Json>>): Promise<JsonResponse> =>
   api.logs('GetLogEvents', { logGroupName, logStreamName: A, ...input })
 
 test('the newest events of a stream come first, in their order, and a token leads back to the oldest', async (t) => {
@@ -83,7 +84,7 @@ test('from the head, tokens lead forward, and the last one gives what comes late
   const hsm = 'hsm-ccccccccccc'
   const other = await newCluster(api)
   api.audit.tell(other, hsm, [at(0), at(1), at(2)])
-  const read = (input: Readonly<Record<string, Json>>): Promise<Answer> =>
+  const read = (input: Readonly<Record<string, Json>>): Promise<JsonResponse> =>
     api.logs('GetLogEvents', { logGroupName: `/aws/cloudhsm/${other}`, logStreamName: hsm, ...input })
   const first = await read({ startFromHead: true, limit: 2 })
   t.deepEqual(seconds(first), [0, 1])

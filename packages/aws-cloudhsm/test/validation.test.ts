@@ -1,8 +1,8 @@
 import test from 'ava'
 import type { Json } from '@hsmlab/event-sourcing'
-import { apiLab, createCluster, messageOf } from './api.ts'
+import { memoryCloudhsm, createCluster, messageOf } from './support/memory-cloudhsm.ts'
 
-const api = await apiLab()
+const api = await memoryCloudhsm()
 test.after.always(() => api.close())
 
 const ID = 'aaaaaaaaaaa'

@@ -1,27 +1,20 @@
 import test from 'ava'
 import type { Json } from '@hsmlab/event-sourcing'
-import { type ApiLab, apiLab, authorizationOf, clusterIn, createCluster, messageOf, newCluster, newHsm } from './api.ts'
-
-type Backup = Readonly<Record<string, Json>> & Readonly<{ BackupId: string; BackupArn: string }>
-
-const backupsIn = async (api: ApiLab, input: Json = {}, authorization?: string): Promise<ReadonlyArray<Backup>> =>
-  (await api.call('DescribeBackups', input, authorization)).body['Backups'] as never
-
-/** An ACTIVE cluster with one HSM, and its first backup. */
-const backedUp = async (api: ApiLab): Promise<Readonly<{ clusterId: string; backup: Backup }>> => {
-  const clusterId = await newCluster(api)
-  const hsmId = await newHsm(api, clusterId)
-  await api.call('InitializeCluster', { ClusterId: clusterId, SignedCert: 'cert', TrustAnchor: 'ca' })
-  await api.until(() => api.cluster(clusterId as never).phase === 'INITIALIZED')
-  api.hsmNode('us-east-1a' as never).activate(hsmId as never)
-  await api.until(() => api.cluster(clusterId as never).backups.length === 1)
-  const [backup] = await backupsIn(api)
-  if (backup === undefined) throw new Error('no backup is described')
-  return { clusterId, backup }
-}
+import {
+  memoryCloudhsm,
+  authorizationOf,
+  backedUp,
+  type Backup,
+  backupsIn,
+  clusterIn,
+  createCluster,
+  messageOf,
+  newCluster,
+  newHsm,
+} from './support/memory-cloudhsm.ts'
 
 test('a backup is described with what the API Reference names', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const { clusterId, backup } = await backedUp(api)
   const { BackupId, BackupArn, CreateTimestamp, ...rest } = backup
   t.regex(BackupId, /^backup-[2-7a-z]{11}$/)
@@ -39,7 +32,7 @@ test('a backup is described with what the API Reference names', async (t) => {
 })
 
 test('backups come newest first or oldest first, page by page, and by every filter', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const { clusterId } = await backedUp(api)
   for (const zone of ['us-east-1b', 'us-east-1c']) await newHsm(api, clusterId, zone)
   const newestFirst = await backupsIn(api)
@@ -63,7 +56,7 @@ test('backups come newest first or oldest first, page by page, and by every filt
 })
 
 test('a copy is found in its Region by its source, and nowhere else', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const { clusterId, backup } = await backedUp(api)
   const request = { BackupId: backup.BackupId, DestinationRegion: 'eu-west-1' }
   const { DestinationBackup } = (await api.call('CopyBackupToRegion', request)).body
@@ -81,7 +74,7 @@ test('a copy is found in its Region by its source, and nowhere else', async (t) 
 })
 
 test('a cluster from a backup shows where it comes from, and the certificate from the start', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const { backup } = await backedUp(api)
   const request = { ...createCluster, SourceBackupId: backup.BackupArn }
   const cluster = clusterIn(await api.call('CreateCluster', request))
@@ -90,7 +83,7 @@ test('a cluster from a backup shows where it comes from, and the certificate fro
 })
 
 test('tags are listed page by page', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const ResourceId = await newCluster(api)
   const TagList = Array.from({ length: 5 }, (_, i) => ({ Key: `ключ ${i}`, Value: '' }))
   t.deepEqual((await api.call('TagResource', { ResourceId, TagList })).body, {})
@@ -122,7 +115,7 @@ const refusals: ReadonlyArray<readonly [string, Json, string, RegExp]> = [
 ]
 for (const [operation, input, type, message] of refusals) {
   test(`${operation} with ${JSON.stringify(input)} is refused: ${message.source}`, async (t) => {
-    const api = await apiLab()
+    const api = await memoryCloudhsm()
     const answer = await api.call(operation, input)
     t.is(answer.body['__type'], `CloudHsm${type}Exception`)
     t.regex(messageOf(answer), message)

@@ -1,8 +1,7 @@
 import test from 'ava'
 import type { Json } from '@hsmlab/event-sourcing'
 import {
-  apiLab,
-  AUTHORIZATION,
+  memoryCloudhsm,
   clusterIn,
   clustersIn,
   createCluster,
@@ -10,10 +9,10 @@ import {
   newCluster,
   newHsm,
   SUBNETS,
-} from './api.ts'
+} from './support/memory-cloudhsm.ts'
 
 test('CreateCluster answers with the cluster as it begins', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const cluster = clusterIn(await api.call('CreateCluster', createCluster))
   const { ClusterId, SecurityGroup, CreateTimestamp, ...rest } = cluster
   t.regex(ClusterId, /^cluster-[2-7a-z]{11}$/)
@@ -36,7 +35,7 @@ test('CreateCluster answers with the cluster as it begins', async (t) => {
 })
 
 test('CreateCluster takes retention, tags and network type', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const input = {
     ...createCluster,
     NetworkType: 'DUALSTACK',
@@ -67,7 +66,7 @@ const refusedClusters: ReadonlyArray<readonly [Readonly<Record<string, Json>>, R
 ]
 for (const [change, message] of refusedClusters) {
   test(`CreateCluster with ${JSON.stringify(change)} is refused: ${message.source}`, async (t) => {
-    const api = await apiLab()
+    const api = await memoryCloudhsm()
     const answer = await api.call('CreateCluster', { ...createCluster, ...change })
     t.is(answer.status, 400)
     t.is(answer.body['__type'], invalid)
@@ -77,14 +76,14 @@ for (const [change, message] of refusedClusters) {
 }
 
 test('the fifth cluster of an account is refused', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   for (let count = 0; count < 4; count++) t.is((await api.call('CreateCluster', createCluster)).status, 200)
   t.like((await api.call('CreateCluster', createCluster)).body, { __type: invalid })
   await api.close()
 })
 
 test('CreateHsm answers with its address, and refuses a second one in the words of AWS', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const { body } = await api.call('CreateHsm', { ClusterId: clusterId, AvailabilityZone: 'us-east-1a' })
   const { HsmId, EniId, ...rest } = body['Hsm'] as Record<string, string>
@@ -106,7 +105,7 @@ test('CreateHsm answers with its address, and refuses a second one in the words 
 })
 
 test('certificates appear with the first HSM, and give way to the cluster certificate', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   await newHsm(api, clusterId)
   const describe = async () => clustersIn(await api.call('DescribeClusters', {}))[0]
@@ -128,7 +127,7 @@ test('certificates appear with the first HSM, and give way to the cluster certif
 })
 
 test("InitializeCluster refuses before there is an HSM, and a certificate that is not the cluster's", async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const input = { ClusterId: clusterId, SignedCert: 'other', TrustAnchor: 'ca' }
   t.regex(messageOf(await api.call('InitializeCluster', input)), /has no active HSM/)
@@ -141,7 +140,7 @@ test("InitializeCluster refuses before there is an HSM, and a certificate that i
 })
 
 test('DeleteHsm answers with the id, DeleteCluster only when it is gone', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const hsmId = await newHsm(api, clusterId)
   t.regex(messageOf(await api.call('DeleteCluster', { ClusterId: clusterId })), /contains 1 HSM/)
@@ -160,7 +159,7 @@ test('DeleteHsm answers with the id, DeleteCluster only when it is gone', async 
 })
 
 test('an unknown HSM is not found', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   t.deepEqual((await api.call('DeleteHsm', { ClusterId: clusterId, HsmId: 'hsm-aaaaaaaaaaa' })).body, {
     __type: 'CloudHsmResourceNotFoundException',
@@ -170,7 +169,7 @@ test('an unknown HSM is not found', async (t) => {
 })
 
 test('DescribeClusters pages through all clusters once, in the order of their creation', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const created: string[] = []
   for (let count = 0; count < 4; count++) created.push(await newCluster(api))
   const seen: string[] = []
@@ -186,7 +185,7 @@ test('DescribeClusters pages through all clusters once, in the order of their cr
 })
 
 test('filters: values of one key are alternatives, keys all have to match, unknown ids match nothing', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   const one = await newCluster(api)
   const two = await newCluster(api)
   const found = async (filters: Json) =>
@@ -201,30 +200,15 @@ test('filters: values of one key are alternatives, keys all have to match, unkno
 })
 
 test('what the log cannot take is an internal failure with status 500', async (t) => {
-  const api = await apiLab()
+  const api = await memoryCloudhsm()
   await api.close()
   const { status, body } = await api.call('CreateCluster', createCluster)
   t.is(status, 500)
   t.is(body['__type'], 'CloudHsmInternalFailureException')
 })
 
-test('EC2 and RAM answer with a 5xx status too, so that SDKs repeat the call', async (t) => {
-  const api = await apiLab()
-  await api.close()
-  const ask = (service: string, path: string, type: string, body: string) =>
-    api.handler({
-      method: 'POST',
-      path,
-      headers: { 'content-type': type, authorization: AUTHORIZATION.replace('/cloudhsm/', `/${service}/`) },
-      body: Buffer.from(body),
-    })
-  const form = 'Action=CreateVpc&Version=2016-11-15&CidrBlock=10.0.0.0%2F16'
-  t.like(await ask('ec2', '/', 'application/x-www-form-urlencoded', form), { status: 500 })
-  t.like(await ask('ram', '/createresourceshare', 'application/json', '{"name":"a"}'), { status: 500 })
-})
-
 test('ModifyCluster changes hsm1.medium to hsm2m.medium, and shows until when there is a way back', async (t) => {
-  const api = await apiLab({
+  const api = await memoryCloudhsm({
     settings: { limits: { clustersPerRegion: 4, hsmsPerRegion: 6, allowsRetiredTypes: true } },
   })
   const clusterId = await newCluster(api, { ...createCluster, HsmType: 'hsm1.medium' })
