@@ -11,13 +11,13 @@ const CALLS = [
   ['sesv2', 'SESV2', 'list-email-identities'],
 ] as const
 
-test('the AWS CLI tells people which service is not here, and how to send its calls elsewhere', async (t) => {
+test('the AWS CLI shows which service hsmlab lacks, and how to send its calls elsewhere', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const product = await startInProcess()
   t.teardown(product.close)
   for (const [service, id, operation] of CALLS) {
-    const told = await refusal(product.aws(command, service), operation)
-    t.regex(told, new RegExp(`operation: hsmlab does not have .*, set AWS_ENDPOINT_URL_${id}=https://`), service)
+    const message = await refusal(product.aws(command, service), operation)
+    t.regex(message, new RegExp(`operation: hsmlab does not have .*, set AWS_ENDPOINT_URL_${id}=https://`), service)
   }
 })

@@ -13,7 +13,7 @@ import { startInProcess } from './in-process.ts'
 
 type Tags = Readonly<Record<string, string>>
 
-/** What a provider keeps of a cluster in its state, and compares with the configuration at each run. */
+/** The cluster attributes that a provider stores in its state, and compares with the configuration on each run. */
 const kept = ({ ClusterId, HsmType, VpcId, SecurityGroup, SubnetMapping }: Cluster) => ({
   ClusterId,
   HsmType,
@@ -31,10 +31,10 @@ test('infrastructure as code applies, finds nothing to change, changes tags, and
     return Object.fromEntries((TagList ?? []).map(({ Key, Value }) => [Key, Value]))
   }
 
-  // Apply: the cluster, read until it can take an HSM; then its HSMs, the second one only after the customer's part.
+  // Apply: create the cluster, poll until it accepts an HSM, and add HSMs. A second HSM needs the customer to activate the cluster first.
   const wanted = {
     HsmType: 'hsm2m.medium',
-    // Newer than the SDK's types.
+    // This member is newer than the SDK's types.
     Mode: 'FIPS' as const,
     SubnetIds: subnetIds.slice(0, 2),
     TagList: [{ Key: 'Name', Value: 'signing' }],
@@ -47,17 +47,17 @@ test('infrastructure as code applies, finds nothing to change, changes tags, and
   const { Hsms } = await until(ClusterId, (cluster) => cluster.Hsms?.[0]?.State === 'ACTIVE')
   t.like(Hsms?.[0], { HsmId: Hsm?.HsmId, EniId: Hsm?.EniId, EniIp: Hsm?.EniIp, SubnetId: Hsm?.SubnetId })
 
-  // A second run reads everything anew, and plans nothing.
+  // A second run reads everything again, and plans no changes.
   t.deepEqual(kept(await product.describe(ClusterId)), applied)
   t.deepEqual(await tagsOf(ClusterId), { Name: 'signing' })
 
-  // Changed tags are taken away and set, the cluster stays.
+  // Changed tags are removed and set without replacing the cluster.
   await sdk.send(new UntagResourceCommand({ ResourceId: ClusterId, TagKeyList: ['Name'] }))
   await sdk.send(new TagResourceCommand({ ResourceId: ClusterId, TagList: [{ Key: 'Team', Value: 'payments' }] }))
   t.deepEqual(await tagsOf(ClusterId), { Team: 'payments' })
   t.deepEqual(kept(await product.describe(ClusterId)), applied)
 
-  // Destroy goes backwards; out of order it is refused, and nothing is lost.
+  // Destroy runs in reverse order. A deletion out of order is refused, and changes nothing.
   await t.throwsAsync(sdk.send(new DeleteClusterCommand({ ClusterId })), { name: 'CloudHsmInvalidRequestException' })
   await sdk.send(new DeleteHsmCommand({ ClusterId, HsmId: Hsm?.HsmId ?? '' }))
   await until(ClusterId, (cluster) => cluster.Hsms?.length === 0)

@@ -5,7 +5,7 @@ import { makeCa, refusal, signRequest, startInProcess } from './in-process.ts'
 type CreatedCluster = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; SecurityGroup: string }> }>
 type CreatedHsm = Readonly<{ Hsm: Readonly<{ HsmId: string; EniIp: string; State: string }> }>
 
-test('the AWS CLI and openssl take a cluster from nothing to ACTIVE, to three HSMs and back to none', async (t) => {
+test('the AWS CLI and openssl create and activate a cluster, scale it to three HSMs, and remove them', async (t) => {
   const command = requireTool(t, 'aws')
   const openssl = requireTool(t, 'openssl')
   if (command === undefined || openssl === undefined) return
@@ -32,7 +32,7 @@ test('the AWS CLI and openssl take a cluster from nothing to ACTIVE, to three HS
     ),
   )
 
-  // The identity of the HSM, as "Verify the identity and authenticity of your cluster's HSM" has it checked.
+  // Check the HSM's identity as described in "Verify the identity and authenticity of your cluster's HSM".
   product.write('cluster.csr', Certificates?.ClusterCsr ?? '')
   product.write('hsm.crt', Certificates?.HsmCertificate ?? '')
   t.is(
@@ -83,7 +83,7 @@ test('the AWS CLI and openssl take a cluster from nothing to ACTIVE, to three HS
   const initialized = await product.until(clusterId, ({ State }) => State === 'INITIALIZED')
   t.deepEqual(initialized.Certificates, { ClusterCertificate: product.read('good.crt') })
 
-  // Activation is a matter of the data plane; the service notices.
+  // Activation happens on the data plane, and the control plane detects it.
   await product.cloudhsmCli('cluster', 'activate', '--password', 'password1')
   await product.until(clusterId, ({ State }) => State === 'ACTIVE')
 

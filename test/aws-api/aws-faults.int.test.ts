@@ -8,7 +8,7 @@ import { requireTool } from '../support/tools.ts'
 // The SDK would warn of Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-/** An empty product, with the AWS CLI and `hsmlab chaos` for it. */
+/** An empty hsmlab instance, with the AWS CLI and `hsmlab chaos` pointed at it. */
 const productWithAws = async (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return undefined
@@ -27,7 +27,7 @@ const productWithAws = async (t: ExecutionContext) => {
   }
 }
 
-test('aws-error lets the calls of one action fail as they would on AWS, until it is healed', async (t) => {
+test('aws-error makes the calls of one action fail as on AWS, until the fault is healed', async (t) => {
   const product = await productWithAws(t)
   if (product === undefined) return
   const { aws, chaos } = product
@@ -40,7 +40,7 @@ test('aws-error lets the calls of one action fail as they would on AWS, until it
   t.is((await aws(1, 'cloudhsmv2', 'describe-clusters')).status, 0)
 })
 
-test('the AWS CLI repeats a throttled call until it succeeds', async (t) => {
+test('the AWS CLI retries a throttled call until it succeeds', async (t) => {
   const product = await productWithAws(t)
   if (product === undefined) return
   const { aws, chaos, logs } = product
@@ -52,7 +52,7 @@ test('the AWS CLI repeats a throttled call until it succeeds', async (t) => {
   t.is(status, 0, text)
 })
 
-test("the SDK's retries hide a fifth of throttled KMS calls", async (t) => {
+test("the SDK's retries succeed when a fifth of all KMS calls are throttled", async (t) => {
   const product = await startProduct(t, '--empty')
   const throttled = ['aws', 'kms:GenerateRandom', '--error', 'ThrottlingException', '--rate', '20%', '--for', '1h']
   const { status, text } = await product.hsmlab('chaos', ...throttled)
@@ -70,7 +70,7 @@ test("the SDK's retries hide a fifth of throttled KMS calls", async (t) => {
   t.like(refused, { name: 'KMSInternalException', $metadata: { httpStatusCode: 500 } })
 })
 
-test('a slow call still succeeds, unless the client stops waiting', async (t) => {
+test('a slow call still succeeds, unless the client times out', async (t) => {
   const product = await productWithAws(t)
   if (product === undefined) return
   const { aws, chaos } = product
@@ -80,7 +80,7 @@ test('a slow call still succeeds, unless the client stops waiting', async (t) =>
   t.is((await aws(1, 'ec2', 'describe-vpcs')).status, 0)
 })
 
-test('an action that the endpoint does not have is refused with the closest one', async (t) => {
+test('a fault for an unknown action is refused, and the error suggests the closest action', async (t) => {
   const product = await startProduct(t, '--empty')
   const { status, text } = await product.hsmlab('chaos', 'aws', 'cloudhsm:CreateHms', '--error', 'ThrottlingException')
   t.is(status, 1)

@@ -26,7 +26,7 @@ const pages = async (client: CloudHSMV2Client, pageSize: number): Promise<Readon
   return found
 }
 
-test('the SDK creates, pages and filters, and dates are dates', async (t) => {
+test('the SDK creates, pages and filters clusters, and parses their dates', async (t) => {
   const product = await startInProcess()
   t.teardown(product.close)
   const before = Date.now()
@@ -63,7 +63,7 @@ test('the SDK sees the exceptions of the model, by name and message', async (t) 
   t.regex((await t.throwsAsync(sdk.send(wrong)))?.message ?? '', /SignedCert is not a PEM encoded X.509 certificate/)
 })
 
-test('another account, and another Region, are separate', async (t) => {
+test('accounts and Regions are isolated from each other', async (t) => {
   const product = await startInProcess()
   t.teardown(product.close)
   await create(product)
@@ -73,7 +73,7 @@ test('another account, and another Region, are separate', async (t) => {
   }
 })
 
-test('ten clients that send garbage at once harm nobody', async (t) => {
+test('ten clients that send garbage concurrently do not affect a valid client', async (t) => {
   const product = await startInProcess()
   t.teardown(product.close)
   const garbage = Buffer.from(Array.from({ length: 50_000 }, (_, i) => (i * 7919) % 256))

@@ -8,7 +8,7 @@ const STRANGER = { account: '111111111111' }
 type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string; BackupArn: string }>> }>
 type Created = Readonly<{ Cluster: Readonly<{ SourceBackupId: string }> }>
 
-test('a backup that AWS RAM shares is listed for the other account, which makes a cluster from it', async (t) => {
+test('another account can list a backup that AWS RAM shares, and create a cluster from it', async (t) => {
   const product = await startWithAwsCli(t)
   const command = requireTool(t, 'aws')
   if (product === undefined || command === undefined) return

@@ -53,7 +53,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '07', '--label', 'traveller', '--usage-sign']
   await programs.asUser(...pair)
   const publicKey = await programs.exportKey('07')
-  // An HSM that is deleted is backed up before: the newest backup has the key.
+  // Deleting an HSM triggers a backup first, so the newest backup contains the key.
   const clusterId = ready.clusters[0]?.clusterId ?? ''
   const inCluster = ({ Clusters }: Awaited<ReturnType<typeof describe>>) => Clusters?.[0]?.Hsms ?? []
   const describe = (from: CloudHSMV2Client, id: string) =>
@@ -84,7 +84,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   )
   t.is(Backups?.[0]?.ClusterId, undefined, 'a copy belongs to no cluster')
 
-  // What signs later is the restored key: the one that it is a copy of is no more.
+  // Delete the original key, so that later signatures must come from the restored key.
   await programs.asUser('--delete-object', '--type', 'privkey', '--id', '07')
   const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SourceBackupId: Backups?.[0]?.BackupId ?? '' } as const
   const SubnetIds = [...(await subnetsIn(product, 'eu-west-1'))]
@@ -110,10 +110,10 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   const verify = ['dgst', '-sha256', '-verify', publicKey, '-signature', file('signature'), file('message')]
   t.regex(await programs.openssl(...verify), /Verified OK/)
 
-  // The key in both clusters is one story.
-  const story = await storyOf(product, 'traveller')
-  t.deepEqual([...new Set(actsIn(story))].sort(), [' restored', 'user1 deleted', 'user1 generated', 'user1 sign'])
-  const holders = story.keys.flatMap((key) =>
+  // The key has a single history across both clusters.
+  const history = await storyOf(product, 'traveller')
+  t.deepEqual([...new Set(actsIn(history))].sort(), [' restored', 'user1 deleted', 'user1 generated', 'user1 sign'])
+  const holders = history.keys.flatMap((key) =>
     key.kind === 'hsm' && key.algorithm.endsWith('private key') ? [[key.clusterId, key.hsms.length]] : [],
   )
   t.deepEqual(Object.fromEntries(holders), { [clusterId]: 0, [ClusterId]: 2 })

@@ -9,7 +9,7 @@ type Created = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; 
 
 const STRANGER = '111111111111'
 
-const clusterWords = async (
+const clusterArguments = async (
   product: ProductWithAwsCli,
   backup: string,
   mode = 'FIPS',
@@ -42,7 +42,7 @@ test.serial('another account creates a cluster from a backup that a resource pol
   t.regex(await refusalFor(stranger)(...theirs(BackupId)), /ResourceNotFound/)
   const { Cluster } = await awsAs(stranger)<Created>(...theirs(BackupArn))
   t.is(Cluster.SourceBackupId, BackupId)
-  // What AWS RAM does not know of is not listed.
+  // Only backups that are shared through AWS RAM are listed as shared.
   t.deepEqual(await awsAs(stranger)('describe-backups', '--shared'), { Backups: [] })
 
   t.deepEqual(await aws('delete-resource-policy', ...of), { ResourceArn: BackupArn, Policy: good })
@@ -56,10 +56,13 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
   if (product === undefined) return
   const { aws, refusal, cloudhsmCli, configure } = product
   const { BackupId, ClusterId: origin = '' } = await newestBackup(product)
-  t.regex(await refusal(...(await clusterWords(product, MISSING))), /ResourceNotFound/)
-  t.regex(await refusal(...(await clusterWords(product, BackupId, 'NON_FIPS'))), /InvalidRequest.*cannot be restored/)
+  t.regex(await refusal(...(await clusterArguments(product, MISSING))), /ResourceNotFound/)
+  t.regex(
+    await refusal(...(await clusterArguments(product, BackupId, 'NON_FIPS'))),
+    /InvalidRequest.*cannot be restored/,
+  )
 
-  const { Cluster } = await aws<Created>(...(await clusterWords(product, BackupId)))
+  const { Cluster } = await aws<Created>(...(await clusterArguments(product, BackupId)))
   t.like(Cluster, { State: 'CREATE_IN_PROGRESS', SourceBackupId: BackupId })
   const active = await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'ACTIVE')
   const source = await untilCluster(aws, origin, () => true)
@@ -81,7 +84,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
   await addHsm()
   t.deepEqual(await usernames(), ['admin', 'app_user', 'user1'])
 
-  // The last HSM goes, and the next one comes from the backup that was made of it.
+  // After the last HSM is deleted, the next HSM is restored from the backup that the deletion triggered.
   const made = await cloudhsmCli(
     ADMIN,
     'user',
@@ -102,7 +105,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
   t.deepEqual(await usernames(), ['admin', 'app_user', 'late', 'user1'])
 })
 
-test.serial('with --backup-day, backups are made daily and deleted when their retention ends', async (t) => {
+test.serial('with --backup-day, backups are taken daily and deleted when their retention ends', async (t) => {
   const product = await startWithAwsCli(t, '--backup-day', '300ms')
   if (product === undefined) return
   const { aws } = product

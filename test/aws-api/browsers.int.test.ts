@@ -44,7 +44,7 @@ const LIST_KEYS = {
   body: '{}',
 }
 
-/** Chromium on a page of `name`, and a bucket with the object `doc`. All names that end with `.test` lead to this machine. */
+/** Opens Chromium on a page of the host `name`, and creates a bucket with the object `doc`. All `.test` hosts resolve to loopback. */
 const visit = async (t: ExecutionContext, name: string) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return undefined
@@ -60,7 +60,7 @@ const visit = async (t: ExecutionContext, name: string) => {
   await page.goto(origin)
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3, 'doc')
-  /** What the page can read of an answer. */
+  /** The part of a response that the page is allowed to read. */
   const read = (url: string, init: RequestInit = {}): Promise<string> =>
     page.evaluate(
       ([to, how]) => fetch(to, how).then(async (answer) => `${answer.status} ${await answer.text()}`, String),
@@ -75,7 +75,7 @@ const visit = async (t: ExecutionContext, name: string) => {
   return { page, origin, endpoint, s3, Bucket, read, deleteDoc, doc: `/${Bucket}/doc?${presigned('s3')}` }
 }
 
-test.serial('a page of another origin deletes nothing and reads nothing, and the log says why', async (t) => {
+test.serial('a page of another origin can neither delete nor read, and the log has the reason', async (t) => {
   const at = await visit(t, 'localhost')
   if (at === undefined) return
   await at.deleteDoc()
@@ -87,7 +87,7 @@ test.serial('a page of another origin deletes nothing and reads nothing, and the
   t.true((await (await product()).hsmlab('logs')).text.includes(`--allow-origin ${at.origin}`))
 })
 
-test.serial('a link opens an object, and calls no other service', async (t) => {
+test.serial('a link can open an S3 object, but cannot call another service', async (t) => {
   const at = await visit(t, 'localhost')
   if (at === undefined) return
   const follow = async (path: string): Promise<string> => {
@@ -102,7 +102,7 @@ test.serial('a link opens an object, and calls no other service', async (t) => {
   t.is(await follow(at.doc), '200 text')
 })
 
-test.serial('a page that has given its own name our address gets no answer from KMS, S3 or the pages', async (t) => {
+test.serial('a page that rebinds its host name to the endpoint cannot call KMS, S3 or the status pages', async (t) => {
   const at = await visit(t, 'stranger.test')
   if (at === undefined) return
   const rebound = at.endpoint.replace('127.0.0.1', 'stranger.test')
@@ -114,7 +114,7 @@ test.serial('a page that has given its own name our address gets no answer from 
   }
 })
 
-test.serial("a bucket's CORS rule lets a page in, for that bucket and those methods alone", async (t) => {
+test.serial("a bucket's CORS rule admits a page only for that bucket and the listed methods", async (t) => {
   const at = await visit(t, 'localhost')
   if (at === undefined) return
   const { s3, Bucket, endpoint } = at
@@ -128,7 +128,7 @@ test.serial("a bucket's CORS rule lets a page in, for that bucket and those meth
   t.deepEqual(await keysIn(s3, Bucket), ['doc'])
 })
 
-test.serial('--allow-origin lets a page call every service, and makes its name known', async (t) => {
+test.serial('--allow-origin lets a page call every service, and allows its host name', async (t) => {
   const at = await visit(t, 'allowed.test')
   if (at === undefined) return
   t.regex(await at.read(at.endpoint, LIST_KEYS), /^200 .*"Keys"/)
@@ -136,7 +136,7 @@ test.serial('--allow-origin lets a page call every service, and makes its name k
   t.is((await at.page.goto(`${at.endpoint.replace('127.0.0.1', 'allowed.test')}/metrics`))?.status(), 200)
 })
 
-test('programs reach the endpoint under any name', async (t) => {
+test('clients other than browsers can use any host name for the endpoint', async (t) => {
   const { endpoint } = (await product()).ready
   const agents = [
     { 'user-agent': 'curl/8.5.0' },
@@ -151,7 +151,7 @@ test('programs reach the endpoint under any name', async (t) => {
   }
 })
 
-test('a text that is no origin is refused with the form of one', async (t) => {
+test('an invalid origin is refused, and the error shows the expected format', async (t) => {
   const { status, text } = await (await makeHome(t)).hsmlab('up', '--allow-origin', 'localhost:3000')
   t.is(status, 2)
   t.regex(text, /An origin such as http:\/\/localhost:3000/)

@@ -98,7 +98,7 @@ const runLifeCycle = async (t: ExecutionContext, name: ProtocolName, active: Clu
   return outputs
 }
 
-/** What CloudTrail recorded of the calls over one protocol, oldest first. */
+/** The CloudTrail records of the calls over one protocol, oldest first. */
 const recordsOf = async (name: ProtocolName, source: string, count: number): Promise<ReadonlyArray<object>> => {
   const reader = new CloudTrail(configOf(product.endpoint, name, { accessKeyId: ACCOUNT, secretAccessKey: 'any' }))
   const LookupAttributes = [{ AttributeKey: 'AccessKeyId', AttributeValue: name } as const]
@@ -211,7 +211,7 @@ test.serial('CloudWatch Logs and CloudTrail give the same results over CBOR and 
   t.deepEqual(cbor.toSpliced(1, 1), (await resultsOver('json')).toSpliced(1, 1))
 })
 
-test('every service that accepts JSON accepts CBOR, and the others say that they do not', async (t) => {
+test('every service that accepts JSON accepts CBOR, and the other services refuse CBOR explicitly', async (t) => {
   const models = (await awsModels()).filter(({ protocol }) => protocol !== 'rest-xml')
   t.true(models.length > 10)
   for (const { title, signingName, targetPrefix, operations, serviceId } of models) {

@@ -11,7 +11,7 @@ type Backup = Readonly<{ BackupId: string; BackupState: string; CreateTimestamp:
 type Backups = Readonly<{ Backups: ReadonlyArray<Backup> }>
 type Clusters = Readonly<{ Clusters: ReadonlyArray<Readonly<{ ClusterId: string }>> }>
 
-/** Seconds since 1970, or a date, as the releases of the AWS CLI print it. */
+/** Depending on its version, the AWS CLI prints epoch seconds or a date. */
 const millisOf = (time: string | number): number => (typeof time === 'number' ? time * 1000 : Date.parse(time))
 
 const keepSevenDays = async ({ aws }: ProductWithAwsCli): Promise<void> => {
@@ -20,7 +20,7 @@ const keepSevenDays = async ({ aws }: ProductWithAwsCli): Promise<void> => {
   for (const { ClusterId } of Clusters) await aws('modify-cluster', '--cluster-id', ClusterId, ...policy)
 }
 
-/** A KMS key that is deleted in seven days. */
+/** Creates a KMS key that is scheduled for deletion in seven days. */
 const dyingKey = async ({ ready }: ProductWithAwsCli) => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const kms = new KMSClient({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
@@ -30,7 +30,7 @@ const dyingKey = async ({ ready }: ProductWithAwsCli) => {
   return { arn, describe: () => kms.send(new DescribeKeyCommand({ KeyId: arn })) }
 }
 
-test("after eight days the backups' retention has ended and a KMS key is gone, also after a restart", async (t) => {
+test('moving the clock by eight days expires backups and deletes a KMS key, and a restart preserves this', async (t) => {
   const product = await startWithAwsCli(t)
   if (product === undefined) return
   const { aws, asked } = product

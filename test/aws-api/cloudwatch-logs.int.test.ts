@@ -8,7 +8,7 @@ import { requireTool } from '../support/tools.ts'
 type Event = Readonly<{ timestamp: number; message: string; logStreamName: string }>
 type Events = Readonly<{ events: ReadonlyArray<Event>; nextForwardToken: string }>
 
-/** What `aws logs …` answers; rejects with what it printed when it failed. */
+/** Runs `aws logs …`, and resolves to its output. Rejects with its error output if it fails. */
 const logsOf =
   (command: Program, { env, ready }: Product) =>
   async <A>(...args: ReadonlyArray<string>): Promise<A> => {
@@ -73,16 +73,16 @@ test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmla
   await t.throwsAsync(nowhere, { message: /\(ResourceNotFoundException\).*The specified log group does not exist/ })
 })
 
-test('aws logs tail shows what happened last', async (t) => {
+test('aws logs tail shows the most recent events', async (t) => {
   const command = requireTool(t, 'aws logs tail')
   if (command === undefined) return
   const product = await startProduct(t)
   const [cluster] = (await product.status()).clusters
   const tail = ['--endpoint-url', product.ready.endpoint, 'logs', 'tail', `/aws/cloudhsm/${cluster?.clusterId}`]
-  const said = await until(
+  const output = await until(
     () => run(command, [...tail, '--since', '1h', '--filter-pattern', 'CN_CREATE_USER'], { env: product.env }),
     ({ status, text }) => status !== 0 || text.includes('user1'),
   )
-  t.is(said.status, 0, said.text)
-  t.regex(said.text, /hsm-\w+ Time: /)
+  t.is(output.status, 0, output.text)
+  t.regex(output.text, /hsm-\w+ Time: /)
 })

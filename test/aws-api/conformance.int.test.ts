@@ -10,11 +10,11 @@ const AUTHORIZATION =
 
 type Input = Readonly<Record<string, unknown>>
 type Body = Readonly<Record<string, unknown>>
-/** `error`: the type of the exception, where there is one. */
-type Answer = Readonly<{ status: number; body: Body; error: string | undefined }>
+/** `error` is the exception type, if the request failed. */
+type RawResponse = Readonly<{ status: number; body: Body; error: string | undefined }>
 
-/** One request as it goes over the wire, without an SDK that could smooth over what comes back. */
-const post = async ({ endpoint }: InProcessProduct, operation: string, input: Input): Promise<Answer> => {
+/** Sends a raw request, because an SDK could hide deviations in the response. */
+const post = async ({ endpoint }: InProcessProduct, operation: string, input: Input): Promise<RawResponse> => {
   const response = await fetch(endpoint, {
     method: 'POST',
     headers: {
@@ -28,8 +28,12 @@ const post = async ({ endpoint }: InProcessProduct, operation: string, input: In
   return { status: response.status, body, error: __type as string | undefined }
 }
 
-/** An error is one that the operation knows, with its status and no other members than it has. */
-const errorDeviations = (model: ServiceModel, operation: string, { status, body, error = '' }: Answer): string[] => {
+/** An error must be declared for its operation, with the declared status and only the declared members. */
+const errorDeviations = (
+  model: ServiceModel,
+  operation: string,
+  { status, body, error = '' }: RawResponse,
+): string[] => {
   const named = model.operations[operation]?.errors.find(({ shape }) => shape === error)
   if (named === undefined) return [`${operation} does not know ${error}`]
   const expected = shapeOf(model, named).fault === true ? 500 : 400
@@ -37,10 +41,10 @@ const errorDeviations = (model: ServiceModel, operation: string, { status, body,
   return [...ofStatus, ...deviations(model, named, body)]
 }
 
-/** Asks, and holds whatever comes back against the model. */
+/** Sends a request, and validates the response against the model. */
 const checkedBy =
   (t: ExecutionContext, product: InProcessProduct, model: ServiceModel, answered: Map<string, Set<string>>) =>
-  async (operation: string, input: Input): Promise<Answer> => {
+  async (operation: string, input: Input): Promise<RawResponse> => {
     const answer = await post(product, operation, input)
     const output = model.operations[operation]?.output ?? { shape: '' }
     const found =
@@ -55,7 +59,7 @@ type Ask = ReturnType<typeof checkedBy>
 const member = <A>(body: Body, ...path: ReadonlyArray<string>): A =>
   path.reduce<unknown>((value, name) => (value as Body | undefined)?.[name], body) as A
 
-/** From CreateCluster to ACTIVE, asking for its description at each step. */
+/** Takes a cluster from CreateCluster to ACTIVE, and describes it at each step. */
 const makeCluster = async (t: ExecutionContext, product: InProcessProduct, ask: Ask): Promise<string> => {
   const created = await ask('CreateCluster', {
     HsmType: 'hsm2m.medium',
@@ -151,7 +155,7 @@ const useBackups = async (ask: Ask, ClusterId: string): Promise<void> => {
   await ask('RestoreBackup', { BackupId })
 }
 
-test("all answers and errors are as the AWS CLI's own description of the service has them", async (t) => {
+test('all responses and errors conform to the service model of the AWS CLI', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined || requireTool(t, 'openssl') === undefined) return
   const model = readServiceModel(python)
@@ -183,12 +187,12 @@ test("all answers and errors are as the AWS CLI's own description of the service
   t.deepEqual(silent, [], 'every operation has answered')
 })
 
-/** A text that the pattern does not match. */
+/** A string that does not match the pattern. */
 const strangerTo = (pattern: string): string => (matches(pattern, '\u0007') ? '\n' : '\u0007')
 
 const ofType = (wrong: unknown, input: Input, name: string): Input => ({ ...input, [name]: wrong })
 
-test('whatever the description forbids in a request is refused', async (t) => {
+test('every request that violates a constraint of the service model is refused', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const model = readServiceModel(python)

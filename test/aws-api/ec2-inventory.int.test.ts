@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { startInProcess } from './in-process.ts'
 
-test('tools that take stock of an account find what is here, in the form that botocore describes', async (t) => {
+test("the EC2 calls of inventory tools return responses that conform to botocore's model", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const product = await startInProcess()

@@ -3,7 +3,7 @@ import { awsModels } from '@hsmlab/product'
 import { makeHome, up } from '../support/product.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
-test('every request that is generated from the API models gets an answer, and none an internal error', async (t) => {
+test('every request generated from the API models gets a response, and never an internal error', async (t) => {
   const home = await makeHome(t)
   const product = await up(t, home)
   const { failures, succeeded } = await sendGenerated(product.ready.endpoint, 1, 8)
@@ -14,6 +14,6 @@ test('every request that is generated from the API models gets an answer, and no
   )
   t.true(succeeded.size > 180, `${succeeded.size} operations have succeeded`)
   await product.stop()
-  // What was accepted can be read from the logs again.
+  // The logs must be readable after a restart, with everything that was accepted.
   await t.notThrowsAsync(up(t, home))
 })

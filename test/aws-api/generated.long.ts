@@ -2,7 +2,7 @@ import test from 'ava'
 import { startProduct } from '../support/product.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
-/** With these values, databases are made. */
+/** Valid values that let the generated requests create databases. */
 const DATABASES = {
   allocatedstorage: [20],
   clusteridentifier: ['one', 'two'],

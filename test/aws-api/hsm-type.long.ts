@@ -20,7 +20,7 @@ const modify = ({ aws }: Bench, clusterId: string, hsmType: string) =>
 const addresses = ({ Hsms = [] }: Cluster) =>
   Hsms.map(({ EniId, EniIp, AvailabilityZone }) => `${AvailabilityZone} ${EniId} ${EniIp}`).sort()
 
-/** Makes token keys and session keys until it is over: what became of them. */
+/** Generates token keys and session keys until `isOver`, and returns the results. */
 const writer = async ({ ready }: Bench, isOver: () => boolean) => {
   const program = await connectProgram(ready.pkcs11Socket)
   const session = await program.openSession()
@@ -44,7 +44,7 @@ const writer = async ({ ready }: Bench, isOver: () => boolean) => {
 }
 
 test.serial(
-  'programs sign throughout while the AWS CLI changes hsm1.medium to hsm2m.medium, and go back within a day',
+  'programs keep signing while the AWS CLI changes hsm1.medium to hsm2m.medium and rolls the change back',
   onBench(async (t, bench) => {
     const { cloudhsmCli, describe } = bench
     const clusterId = await hsm1Cluster(t, bench)
@@ -77,7 +77,7 @@ test.serial(
     await moreSignatures(signers, 20)
     noneFailed(t, signers, 'during the change')
 
-    // The rollback loses the keys that are made now.
+    // The rollback loses the keys that are generated now.
     const label = ['--label', 'late', '--key-length-bytes', '32']
     const late = await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', ...label)
     t.is(late.status, 0, late.text)

@@ -6,14 +6,14 @@ import { bin, exportsOf, type Product, startProduct, up } from '../support/produ
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-/** The variables of `hsmlab env` in a shell that has only these. */
+/** The environment that `hsmlab env` produces in a shell that starts with only `before`. */
 const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...args: ReadonlyArray<string>) => {
   const { PATH, HOME } = process.env
   const env = { PATH, HOME, ...before }
   return { ...env, ...exportsOf((await run(NODE, [bin('hsmlab'), 'env', '--data', data, ...args], { env })).text) }
 }
 
-test('the endpoint speaks HTTPS at the same port, and OpenSSL trusts it by hsmlab env, after a restart too', async (t) => {
+test('the endpoint serves HTTPS on the same port, and OpenSSL trusts it through hsmlab env, even after a restart', async (t) => {
   if (!hasTools(t, 'openssl')) return
   const product = await startProduct(t, '--empty')
   const env: NodeJS.ProcessEnv = await shellOf(product, { SSL_CERT_DIR: '/of/the/user' })
@@ -30,7 +30,7 @@ test('the endpoint speaks HTTPS at the same port, and OpenSSL trusts it by hsmla
   }
 })
 
-test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs stay", async (t) => {
+test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain trusted", async (t) => {
   if (!hasTools(t, 'aws')) return
   const product = await startProduct(t, '--empty')
   const own = createCa('of a company', Date.now() * 1000).certificate

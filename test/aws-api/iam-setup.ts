@@ -39,7 +39,7 @@ const reader = {
     },
   ],
 }
-/** May do everything, from an office that is not this machine. */
+/** This user may do everything, but only from an address range that excludes this machine. */
 const commuter = {
   accessKeys: [COMMUTER],
   policies: [

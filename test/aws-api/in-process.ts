@@ -17,18 +17,18 @@ const CREDENTIALS: Credentials = { accessKeyId: '000000000000', secretAccessKey:
 const POLL_MILLIS = 20
 const TIMEOUT_MILLIS = 60_000
 
-/** What a command printed when it failed. */
+/** The error output of a failed command. */
 export type Failed = Readonly<{ stderr: string }>
 
 export type Credentials = Readonly<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>
 
-/** An empty product inside the test's process, with its clients: plain `aws`, `openssl`, `cloudhsm-cli`, and AWS's SDK. */
+/** An empty hsmlab instance in the test's process, with its clients: `aws`, `openssl`, `cloudhsm-cli`, and the AWS SDK. */
 export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam' | 'empty'>> = {}) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-aws-api-'))
   const dataDirectory = join(folder, 'data')
   const logger = memoryLogger()
   const started = await startEmbedded({ dataDirectory, port: 0, empty: true, logger, version: 'test', ...options })
-  if (E.isLeft(started)) throw new Error(`the product does not start: ${started.left._tag}`)
+  if (E.isLeft(started)) throw new Error(`hsmlab did not start: ${started.left._tag}`)
   const { instance, stop } = started.right
   const env = {
     ...process.env,
@@ -47,20 +47,20 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
       service = 'cloudhsmv2',
       { accessKeyId, secretAccessKey, sessionToken = '' }: Credentials = CREDENTIALS,
     ) =>
-    async (...parts: ReadonlyArray<string>): Promise<unknown> => {
+    async (...args: ReadonlyArray<string>): Promise<unknown> => {
       const options = ['--endpoint-url', instance.endpoint, '--output', 'json', service]
       const keys = {
         AWS_ACCESS_KEY_ID: accessKeyId,
         AWS_SECRET_ACCESS_KEY: secretAccessKey,
         AWS_SESSION_TOKEN: sessionToken,
       }
-      const { stdout } = await execute(command, [...options, ...parts], { env: { ...env, ...keys }, cwd: folder })
+      const { stdout } = await execute(command, [...options, ...args], { env: { ...env, ...keys }, cwd: folder })
       return stdout === '' ? undefined : JSON.parse(stdout)
     }
-  const openssl = async (t: ExecutionContext, ...parts: ReadonlyArray<string>): Promise<string> =>
-    (await execute(toolOf(t, 'openssl'), parts, { cwd: folder })).stdout
-  const cloudhsmCli = async (...parts: ReadonlyArray<string>): Promise<unknown> => {
-    const { stdout } = await execute(NODE, [join(root, 'packages/cli/bin/cloudhsm-cli.mjs'), ...parts], { env })
+  const openssl = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<string> =>
+    (await execute(toolOf(t, 'openssl'), args, { cwd: folder })).stdout
+  const cloudhsmCli = async (...args: ReadonlyArray<string>): Promise<unknown> => {
+    const { stdout } = await execute(NODE, [join(root, 'packages/cli/bin/cloudhsm-cli.mjs'), ...args], { env })
     return JSON.parse(stdout)
   }
 
@@ -70,7 +70,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     if (cluster === undefined) throw new Error(`${clusterId} is not described`)
     return cluster
   }
-  /** Polls, as every client of this API has to. */
+  /** Polls until the cluster satisfies the condition. */
   const until = async (clusterId: string, holds: (cluster: Cluster) => boolean): Promise<Cluster> => {
     const end = Date.now() + TIMEOUT_MILLIS
     for (;;) {
@@ -92,7 +92,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     describe,
     until,
     logger,
-    /** As the endpoint itself tells them. */
+    /** The default subnets, as listed on the endpoint's root page. */
     subnetIds: [...welcome.matchAll(/subnet-[0-9a-f]{17}/g)].map(([subnetId]) => subnetId),
     write: (name: string, text: string): void => writeFileSync(join(folder, name), text),
     read: (name: string): string => readFileSync(join(folder, name), 'utf8'),
@@ -108,16 +108,16 @@ export type InProcessProduct = Awaited<ReturnType<typeof startInProcess>>
 
 export type Aws = ReturnType<InProcessProduct['aws']>
 
-/** What `aws` prints when the service refuses. */
-export const refusal = async (aws: Aws, ...parts: ReadonlyArray<string>): Promise<string> => {
+/** The error output of `aws` when the service refuses the call. */
+export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise<string> => {
   try {
-    return `accepted: ${JSON.stringify(await aws(...parts))}`
+    return `accepted: ${JSON.stringify(await aws(...args))}`
   } catch (error) {
     return (error as Failed).stderr.trim()
   }
 }
 
-/** A self-signed CA of this name, as the User Guide makes one. */
+/** Creates a self-signed CA with this name, as in the User Guide. */
 export const makeCa = async (t: ExecutionContext, { openssl }: InProcessProduct, name: string): Promise<void> => {
   await openssl(t, 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048', '-out', `${name}.key`)
   const subject = ['-subj', `/C=US/O=Example/CN=${name}`]

@@ -46,7 +46,7 @@ test('two accounts peer their VPCs with the AWS CLI', async (t) => {
   t.like(ended.VpcPeeringConnections[0], { Status: { Code: 'deleted' } })
 })
 
-test('an account shares a subnet with another one by the AWS CLI, which makes a cluster in it', async (t) => {
+test('an account shares a subnet through the AWS CLI, and the other account creates a cluster in it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const product = await startInProcess()

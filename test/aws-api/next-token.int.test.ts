@@ -5,7 +5,7 @@ const REGION = 'us-east-1'
 const JSON_TYPE = 'application/x-amz-json-1.1'
 const FORM_TYPE = 'application/x-www-form-urlencoded'
 
-/** Where no IAM file decides, a signature has to be well formed only. */
+/** Without an IAM file, a signature only has to be well formed. */
 const authorizationFor = (service: string): string =>
   `AWS4-HMAC-SHA256 Credential=000000000000/20261124/${REGION}/${service}/aws4_request, ` +
   `SignedHeaders=host;x-amz-date, Signature=${'0a'.repeat(32)}`
@@ -30,7 +30,7 @@ const ram = (operation: string, input: object): Asked => ({
   body: JSON.stringify(input),
 })
 
-test('a NextToken that is not of this list is refused by every service that pages', async (t) => {
+test('every paginated service refuses a NextToken that belongs to another list', async (t) => {
   const product = await startInProcess()
   t.teardown(product.close)
   const ask = async ({ service, path = '', type, target, body }: Asked) => {
@@ -46,7 +46,7 @@ test('a NextToken that is not of this list is refused by every service that page
   for (const _each of [1, 2]) await ask(json('cloudhsm', 'BaldrApiService.CreateCluster', create))
   const clusters = await ask(json('cloudhsm', 'BaldrApiService.DescribeClusters', { MaxResults: 1 }))
   const { NextToken: ofClusters } = JSON.parse(clusters.text) as { NextToken: string }
-  // Five is the smallest page.
+  // The minimum page size is five.
   const [subnetId = ''] = product.subnetIds
   const tags = [1, 2, 3, 4, 5, 6].map((i) => [`Tag.${i}.Key`, `key${i}`] as const)
   await ask(describe('CreateTags', { 'ResourceId.1': subnetId, ...Object.fromEntries(tags) }))

@@ -44,7 +44,7 @@ const sectionOf = async (endpoint: string, model: ServiceModel): Promise<string>
   return `## ${model.title}\n\n${names.length === 1 ? '1 operation' : `${names.length} operations`}:\n\n${lines}`
 }
 
-test(`${PAGE} lists the operations that a running product has`, async (t) => {
+test(`${PAGE} lists the operations that a running hsmlab instance supports`, async (t) => {
   const { endpoint } = (await startProduct(t, '--empty')).ready
   const sections: Array<string> = []
   for (const model of (await awsModels()).toSorted((a, b) => a.serviceId.localeCompare(b.serviceId, 'en'))) {

@@ -4,7 +4,7 @@ import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
 import { type InProcessProduct, REGION, startInProcess } from './in-process.ts'
 
-/** What both SDKs do: a cluster from its creation to its end, in pages, and an error by its name. */
+/** The results that both SDKs report: a cluster's creation and deletion, its pages, and the name of an error. */
 type Lived = Readonly<{ created: string; mode: string; years: ReadonlyArray<number>; pages: number; error: string }>
 
 const isRight = (lived: Lived): boolean =>
@@ -15,7 +15,7 @@ const isRight = (lived: Lived): boolean =>
   lived.pages === 2 &&
   lived.error === 'CloudHsmResourceNotFoundException'
 
-/** As a program with boto3 does it: that is a layer over this library. */
+/** Uses botocore, the library on which boto3 is built. */
 const PYTHON = `${BOTOCORE}
 import json, sys
 endpoint, region, *subnets = sys.argv[1:]

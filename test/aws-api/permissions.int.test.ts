@@ -58,7 +58,7 @@ const startWith = async (t: ExecutionContext, iamFile: string): Promise<InProces
   return product
 }
 
-test('callers need the permissions that CloudHSM and EC2 check besides that for the operation', async (t) => {
+test('the AWS CLI is denied if the caller lacks a dependent permission of CloudHSM or EC2', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const product = await startWith(t, file)
@@ -79,7 +79,7 @@ test('callers need the permissions that CloudHSM and EC2 check besides that for 
   )
 })
 
-test('a Deny on a log group holds however the group is named', async (t) => {
+test('a Deny on a log group applies whether the request uses its name or its ARN', async (t) => {
   const ask = askerOf(await startWith(t, file))
   const arn = `arn:aws:logs:us-east-1:${ACCOUNT}:log-group:${DENIED_GROUP}`
   for (const [operation, input] of [

@@ -17,7 +17,7 @@ const CLUSTER = 'cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS -
 const subnetIn = (zone: string): string =>
   `ec2 describe-subnets --filters Name=availability-zone,Values=${zone} --query Subnets[0].SubnetId`
 
-test('every Region has zones, and the first HSM of a zone starts its HSM node, for faults and later starts too', async (t) => {
+test('the first HSM in a zone of any Region starts an HSM node, which accepts faults and survives restarts', async (t) => {
   if (!hasTools(t, 'aws')) return
   const product = await startProduct(t, '--empty')
   const aws = awsIn(t, product, 'us-west-2')
@@ -43,7 +43,7 @@ test('every Region has zones, and the first HSM of a zone starts its HSM node, f
   await succeeds(t, product, 'replay', '--verify')
 })
 
-test('us-east-1 lists three zones, and has the others where they are named', async (t) => {
+test('us-east-1 lists three zones, and accepts its other zones by name', async (t) => {
   if (!hasTools(t, 'aws')) return
   const aws = awsIn(t, await startProduct(t, '--empty'), 'us-east-1')
   t.is(await aws('ec2 describe-availability-zones --query length(AvailabilityZones)'), '3')
@@ -54,7 +54,7 @@ test('us-east-1 lists three zones, and has the others where they are named', asy
   t.is(await aws('ec2 create-volume --size 1 --availability-zone us-east-1f --query AvailabilityZone'), 'us-east-1f')
 })
 
-test('over NATS another Region has its zones too, and the refusal of a cluster names the option', async (t) => {
+test('over NATS another Region has zones too, and the error for a cluster there names the option', async (t) => {
   const product = hasTools(t, 'aws') ? await startOverNats(t, '--empty') : undefined
   if (product === undefined) return
   const aws = awsIn(t, product, 'eu-west-1')

@@ -8,7 +8,7 @@ import { run } from '../support/run.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** The ready-made cluster as `aws cloudhsmv2 describe-clusters` prints it. */
+/** The default cluster as `aws cloudhsmv2 describe-clusters` prints it. */
 const described = async (aws: Program, { env, ready }: Product): Promise<Cluster> => {
   const args = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
   const { status, stdout, text } = await run(aws, args, { env })
@@ -20,7 +20,7 @@ const inZone = ({ Hsms = [] }: Cluster, zone: string): Hsm | undefined =>
   Hsms.find(({ AvailabilityZone }) => AvailabilityZone === zone)
 
 test.serial(
-  'DescribeClusters shows how an HSM fails, comes back, and is replaced after tampering, while programs sign',
+  'DescribeClusters shows how an HSM fails, recovers, and is replaced after tampering, while programs sign',
   async (t) => {
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
@@ -50,7 +50,7 @@ test.serial(
     t.deepEqual({ EniId, EniIp, SubnetId }, { EniId: opened?.EniId, EniIp: opened?.EniIp, SubnetId: opened?.SubnetId })
     t.is(replaced.Hsms?.length, 3)
 
-    // What a program notices of all this is a pause.
+    // The signing programs notice only a pause.
     await moreSignatures(signers, 20)
     noneFailed(t, signers, 'while HSMs failed and were replaced')
   },

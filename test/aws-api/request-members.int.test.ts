@@ -11,7 +11,7 @@ test.after.always(product.close)
 const models = await awsModels()
 const modelOf = (id: string): ServiceModel => models.find(({ serviceId }) => serviceId === id) as ServiceModel
 
-/** A request has to satisfy the model before its members are looked at. Add a text here if none fits a new pattern. */
+/** A request must satisfy the model before unsupported members are checked. Add a string here if none matches a new pattern. */
 const TEXTS = [
   'one',
   'arn:aws:iam::000000000000:role/one',
@@ -153,7 +153,7 @@ test("ListKeys lists the caller's keys for SELF, and never for shared keys", asy
   t.regex((await send(kms, 'ListRetirableGrants', {})).body, /Specify a RetiringPrincipal/)
 })
 
-test('ListPublicKeys lists a key only for the time in which it can have signed', async (t) => {
+test('ListPublicKeys lists a key only for the period in which it could have signed', async (t) => {
   const isListed = async (range: Members): Promise<boolean> =>
     (await send(modelOf('CloudTrail'), 'ListPublicKeys', range)).body.includes('Fingerprint')
   const now = Date.now() / 1000

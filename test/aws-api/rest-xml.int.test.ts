@@ -38,7 +38,7 @@ const started = async (t: ExecutionContext, command: Program) => {
   return { aws, folder, objects }
 }
 
-test('the AWS CLI stores and reads an object that is larger than other requests may be', async (t) => {
+test('the AWS CLI stores and reads an object that exceeds the size limit of other requests', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const { aws, folder, objects } = await started(t, command)
@@ -54,7 +54,7 @@ test('the AWS CLI stores and reads an object that is larger than other requests 
   t.regex(JSON.stringify(Contents), /"Key":"a folder\/é&<\.bin","LastModified":"2026-11-24T06:00:00/)
 })
 
-test('XML goes both ways, and errors have their code and status', async (t) => {
+test('XML requests and responses are converted, and errors have their code and status', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const { aws } = await started(t, command)

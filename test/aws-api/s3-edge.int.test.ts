@@ -48,7 +48,7 @@ test.after.always(async () => {
 
 const contentOf = (key: string): string => Buffer.concat(objects.get(key)?.chunks ?? []).toString()
 
-test('names, hashes and presigned URLs of botocore arrive as they were meant', async (t) => {
+test('names, hashes and presigned URLs from botocore are decoded correctly', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const argv = [join(root, 'test/aws-api/s3-edge.py'), url, KEY.accessKeyId, KEY.secretAccessKey]
@@ -98,7 +98,7 @@ const signedWith = (payload: string): ReadonlyArray<string> => [
 ]
 const signed = signedWith('UNSIGNED-PAYLOAD')
 
-test('curl signs what it sends, to buckets in paths and in host names', async (t) => {
+test("curl's signed requests work with path-style and virtual-hosted buckets", async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   t.regex(
     await curl(t, ...signed, '--upload-file', join(root, 'NOTICE'), `${url}/b/by/../curl`),
@@ -108,13 +108,13 @@ test('curl signs what it sends, to buckets in paths and in host names', async (t
   t.regex(await curl(t, ...signed, `http://b.localhost:${port}/by/curl`), /404 Not Found[^]*<Key>by\/curl<\/Key>/)
 })
 
-test('a bucket in another Region tells where it is', async (t) => {
+test("a request to a bucket in another Region reports the bucket's Region", async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   const answer = await curl(t, ...signed, `${url}/far/k`)
   t.regex(answer, /^HTTP\/1.1 301 [^]*x-amz-bucket-region: eu-west-1[^]*<Code>PermanentRedirect<\/Code>/)
 })
 
-test('what S3 has and hsmlab has not is refused by name', async (t) => {
+test('S3 features that hsmlab lacks are refused by name', async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   t.regex(await curl(t, '--form', 'key=a', `${url}/b`), /^HTTP\/1.1 501 [^]*<Code>NotImplemented<\/Code>/)
   t.regex(
@@ -123,7 +123,7 @@ test('what S3 has and hsmlab has not is refused by name', async (t) => {
   )
 })
 
-test('strangers get no object, and are not asked for the body of an upload', async (t) => {
+test('an unauthorized client gets no object, and its upload is refused before the body is sent', async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   t.regex(await curl(t, `${url}/b/signed`), /^HTTP\/1.1 403 [^]*<Code>AccessDenied<\/Code>/)
   const refused = await curl(t, '--header', 'Expect: 100-continue', '--upload-file', join(root, 'NOTICE'), `${url}/b/k`)
@@ -131,7 +131,7 @@ test('strangers get no object, and are not asked for the body of an upload', asy
   t.false(objects.has('k'))
 })
 
-test('a browser learns from the rules of a bucket what pages of other origins may do', async (t) => {
+test("a bucket's CORS rules tell a browser what pages of other origins may do", async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   const ask = (origin: string, method: string): ReadonlyArray<string> => [
     '--request',
@@ -160,7 +160,7 @@ test('an IAM file refuses signatures of version 2 by name', async (t) => {
   t.regex(answer, /^HTTP\/1.1 400 [^]*<Code>InvalidRequest<\/Code>[^]*Please use AWS4-HMAC-SHA256/)
 })
 
-test('a body with another hash stores nothing', async (t) => {
+test('a body that does not match its hash is not stored', async (t) => {
   if (requireTool(t, 'curl') === undefined) return
   const answer = await curl(t, ...signedWith('0'.repeat(64)), '--upload-file', join(root, 'NOTICE'), `${url}/b/wrong`)
   t.regex(answer, /HTTP\/1.1 400 [^]*<Code>XAmzContentSHA256Mismatch<\/Code>/)

@@ -16,7 +16,7 @@ async function* chunksOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES)
 }
 
-/** Objects in memory: what clients say to the front can be seen without a product. */
+/** An in-memory object store, so that tests can inspect client requests without starting hsmlab. */
 export const storage = (edge: Edge): Readonly<{ objects: Map<string, Stored>; table: Service }> => {
   const objects = new Map<string, Stored>()
   const found = (key: string): E.Either<ReturnType<typeof awsError>, Stored> => {

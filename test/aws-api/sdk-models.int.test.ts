@@ -41,7 +41,7 @@ test('the comparison names each operation, member and enum value that is removed
       t.deepEqual(differences({ shapes }), [`new value ${name}=${value}`])
     }
   }
-  // The SDK's side is read from its files: make sure that this found every enumeration of ours.
+  // The SDK's model is parsed from its files, so check that the parser found every enumeration that our model has.
   const enumsOf = ({ shapes }: Pick<SdkModel, 'shapes'>) =>
     Object.keys(shapes)
       .filter((name) => shapes[name]?.enum)

@@ -1,7 +1,7 @@
 import { type Program, spawnSync } from '@hsmlab/ports/programs'
 import { BOTOCORE } from '../support/tools.ts'
 
-/** A shape as botocore describes it; members name theirs. */
+/** A shape as botocore describes it. Members refer to their shapes by name. */
 type Shape = Readonly<{
   type: 'structure' | 'list' | 'map' | 'string' | 'boolean' | 'integer' | 'timestamp' | 'blob'
   members?: Readonly<Record<string, Named>>
@@ -28,7 +28,7 @@ import json, sys
 loader = session.get_session().get_component('data_loader')
 print(json.dumps(loader.load_service_model(sys.argv[1], 'service-2')))`
 
-/** The service description inside the AWS CLI and boto3: asked of them, never copied. */
+/** Reads the service model from the installed botocore, which the AWS CLI and boto3 use. The repository has no copy of it. */
 export const readServiceModel = (python: Program, service = 'cloudhsmv2'): ServiceModel => {
   const { stdout, stderr } = spawnSync(python, ['-c', PRINT, service], {
     maxBuffer: 64 * 1024 * 1024,
@@ -51,11 +51,11 @@ const JSON_TYPES: Readonly<Record<Shape['type'], (value: unknown) => boolean>> =
   blob: (value) => typeof value === 'string',
   boolean: (value) => typeof value === 'boolean',
   integer: Number.isSafeInteger,
-  /** Epoch seconds: milliseconds would be a year far away. */
+  /** Timestamps must be epoch seconds. A value in milliseconds would exceed this bound. */
   timestamp: (value) => typeof value === 'number' && value > 0 && value < 1e11,
 }
 
-/** Patterns are for the whole value, whether they say so or not. */
+/** A pattern must match the whole value, even if it has no anchors. */
 export const matches = (pattern: string, text: string): boolean => new RegExp(`^(?:${pattern})$`, 'u').test(text)
 
 const ofText = ({ min = 0, max = Infinity, pattern, enum: values }: Shape, text: string): ReadonlyArray<string> => [
@@ -64,12 +64,12 @@ const ofText = ({ min = 0, max = Infinity, pattern, enum: values }: Shape, text:
   ...(values !== undefined && !values.includes(text) ? [`is none of ${values.join(', ')}`] : []),
 ]
 
-/** What of `value` is not as the model has it: other types, members it does not know or misses, texts out of bounds. */
+/** Lists how `value` deviates from the model: wrong types, unknown or missing members, and strings that violate constraints. */
 export const deviations = (model: ServiceModel, named: Named, value: unknown, path = named.shape): string[] => {
   const shape = shapeOf(model, named)
   if (!JSON_TYPES[shape.type](value)) return [`${path} is no ${shape.type}`]
   if (shape.type === 'string') {
-    // The description has but one digit for the id of a VPC: no VPC of AWS's matches it to its end.
+    // The model's pattern for a VPC id allows only one digit, so no real VPC id matches it completely.
     const { pattern, ...loose } = shape
     const rules = named.shape === 'VpcId' ? { ...loose, pattern: `${pattern}+` } : shape
     return ofText(rules, value as string).map((what) => `${path} ${what}`)

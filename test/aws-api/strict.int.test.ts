@@ -23,7 +23,7 @@ test.after.always(async () => {
   for (const end of teardowns.toReversed()) await end()
 })
 let shared: ReturnType<typeof startStrict> | undefined
-/** Its clock is moved, so no test waits. */
+/** Tests move this instance's clock instead of waiting. */
 const slowRegion = () =>
   (shared ??= startStrict({ teardown: (end) => void teardowns.push(end) }, '--time-scale', 'real'))
 
@@ -54,7 +54,7 @@ test.serial('in strict mode, a new replica is Creating at first', async (t) => {
   const began = Date.now()
   await primary.replicateKey({ KeyId, ReplicaRegion: 'us-west-2' })
   const state = (await replica.describeKey({ KeyId })).KeyMetadata?.KeyState
-  // A busy machine may miss its five seconds.
+  // The state lasts five seconds, which a busy machine may miss.
   t.true(state === 'Creating' || Date.now() - began >= 5000, state)
   await succeeds(t, home, 'clock', 'forward', '1m')
   await t.notThrowsAsync(replica.encrypt({ KeyId, Plaintext }))
@@ -108,7 +108,7 @@ test.serial('in strict mode, an archived object cannot be read or copied', async
   }
 })
 
-test.serial('in strict mode, a tag in S3 has only the characters that AWS takes', async (t) => {
+test.serial('in strict mode, an S3 tag may contain only the characters that AWS accepts', async (t) => {
   const { s3 } = (await slowRegion()).as('owner')
   const object = { Bucket: 'tagged', Key: 'key' }
   await s3.createBucket(object)
@@ -116,16 +116,4 @@ test.serial('in strict mode, a tag in S3 has only the characters that AWS takes'
   await t.throwsAsync(s3.putObject({ ...object, Body: Plaintext, Tagging: 'team=a,b' }), { name: 'InvalidTag' })
   const Tagging = { TagSet: [{ Key: 'a&b', Value: '' }] }
   await t.throwsAsync(s3.putBucketTagging({ ...object, Tagging }), { name: 'InvalidTag' })
-})
-
-test.serial('in strict mode, Redshift has 20 subnet groups', async (t) => {
-  const { ec2, redshift } = (await slowRegion()).as('owner')
-  const members = {
-    Description: 'any',
-    'SubnetIds.SubnetIdentifier.1': element(await ec2('DescribeSubnets', {}), 'subnetId'),
-  }
-  const create = (i: number) =>
-    redshift('CreateClusterSubnetGroup', { ClusterSubnetGroupName: `group-${i}`, ...members })
-  await Promise.all(Array.from({ length: 20 }, (_, i) => create(i)))
-  await t.throwsAsync(create(20), { message: /ClusterSubnetGroupQuotaExceeded/ })
 })

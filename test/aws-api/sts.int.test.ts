@@ -16,7 +16,7 @@ const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: Issued): 
   sessionToken: SessionToken,
 })
 
-/** Operations of STS by the AWS CLI. */
+/** Calls STS operations through the AWS CLI. */
 const stsOf =
   (product: InProcessProduct, command: Program) =>
   <A>(who: Credentials | undefined, ...args: ReadonlyArray<string>): Promise<A> =>
@@ -31,7 +31,7 @@ const assume = (account: string, role: string, ...more: ReadonlyArray<string>) =
   ...more,
 ]
 
-test('the AWS CLI asks who it is, assumes a role of another account, and works there', async (t) => {
+test('the AWS CLI gets its caller identity, assumes a role in another account, and makes calls there', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const product = await startInProcess()
@@ -103,7 +103,7 @@ const IAM_FILE = JSON.stringify({
   },
 })
 
-test('with IAM a role may be assumed by whom a policy allows it, and its own policies decide then', async (t) => {
+test("with IAM, assuming a role needs permission, and the session then has the role's policies", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
   const iam = readIamFile(IAM_FILE)

@@ -7,14 +7,14 @@ import { requireTool } from '../support/tools.ts'
 export type Account = Readonly<{ account?: string; region?: string }>
 export const DEFAULT_ACCOUNT = '000000000000'
 
-/** A product of the test's own, and the AWS CLI pointed at it. */
+/** An hsmlab instance for one test, with the AWS CLI pointed at it. */
 export type ProductWithAwsCli = Product &
   Readonly<{
-    /** What `aws cloudhsmv2 …` answers; rejects when the service refuses. */
+    /** Runs `aws cloudhsmv2 …`, and resolves to its output. Rejects if the service refuses the call. */
     aws: <A>(...args: Arguments) => Promise<A>
-    /** The same in another Region, or from another account. */
+    /** Like `aws`, in another Region or account. */
     awsAs: (who: Account) => <A>(...args: Arguments) => Promise<A>
-    /** What `aws` prints when the service refuses. */
+    /** The error output of `aws` when the service refuses the call. */
     refusal: (...args: Arguments) => Promise<string>
     refusalFor: (who: Account) => (...args: Arguments) => Promise<string>
   }>
@@ -55,7 +55,7 @@ type Described = Readonly<{
   Hsms: ReadonlyArray<Readonly<{ HsmId: string; State: string }>>
 }>
 
-/** Polls, as everybody has to, until the cluster is as wanted. */
+/** Polls until the cluster satisfies the condition. */
 export const untilCluster = (
   aws: ProductWithAwsCli['aws'],
   clusterId: string,
@@ -69,7 +69,7 @@ export const untilCluster = (
     return cluster
   }, holds)
 
-/** Ids of a Region's subnets, as the endpoint tells them. */
+/** The ids of a Region's subnets, as the endpoint lists them. */
 export const subnetsIn = async ({ ready }: Product, region: string): Promise<ReadonlyArray<string>> => {
   const text = await (await fetch(ready.endpoint)).text()
   return [...text.matchAll(/(subnet-[0-9a-f]{17}) (\S+)/g)].flatMap(([, subnetId = '', zone = '']) =>

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { CANARY, databaseTools, untilSaid } from './database-tools.ts'
+import { CANARY, databaseTools, untilStatus } from './database-tools.ts'
 import { makeHome, up } from '../support/product.ts'
 
 const keyOf = (name: string) => ({ accessKeyId: `AKIA${name.toUpperCase().padEnd(16, '0')}`, secretAccessKey: name })
@@ -9,7 +9,7 @@ const userOf = (name: string, ...Statement: ReadonlyArray<object>) => ({
   policies: [{ Version: '2012-10-17', Statement }],
 })
 const DATABASES = { Effect: 'Allow', Action: ['rds:*', 'redshift:*'], Resource: '*' }
-/** Keys are for one service alone. */
+/** Allows the use of keys only through one service. */
 const through = (service: string, ...Action: ReadonlyArray<string>) => ({
   Effect: 'Allow',
   Action: ['kms:CreateGrant', 'kms:DescribeKey', 'kms:Decrypt', ...Action],
@@ -22,7 +22,7 @@ const users = {
 }
 const IAM = { accounts: { 111122223333: { root: { accessKeys: [keyOf('root')] }, users } } }
 
-test('whoever makes, copies or restores a database needs its key; a database that runs needs only its grant', async (t) => {
+test('creating, copying or restoring a database needs permission on its key, but a running database needs only its grant', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
   const home = await makeHome(t)
@@ -42,7 +42,7 @@ test('whoever makes, copies or restores a database needs its key; a database tha
   const cluster = ['redshift', 'create-cluster', ...sales, '--node-type', 'ra3.large', ...login]
   t.regex(await keyless(...cluster), /UnauthorizedOperation.*kms:DescribeKey/)
   t.regex(await operator(...cluster), /creating/)
-  await untilSaid(() => keyless('redshift', 'describe-clusters', '--query', 'Clusters[0].ClusterStatus'), 'available')
+  await untilStatus(() => keyless('redshift', 'describe-clusters', '--query', 'Clusters[0].ClusterStatus'), 'available')
   t.regex(await keyless('redshift', 'rotate-encryption-key', ...sales), /rotating-keys/)
 
   const shop = ['--db-instance-identifier', 'shop']
@@ -52,7 +52,7 @@ test('whoever makes, copies or restores a database needs its key; a database tha
   t.regex(await operator(...instance), /creating/)
   const sqlAt = async (aws: typeof far, ...statements: ReadonlyArray<string>): Promise<string> => {
     const described = (query: string) => aws('rds', 'describe-db-instances', '--query', `DBInstances[0].${query}`)
-    await untilSaid(() => described('DBInstanceStatus'), 'available')
+    await untilStatus(() => described('DBInstanceStatus'), 'available')
     const endpoint = await described('Endpoint.[Address, Port]')
     return tools.sql(`owner:Pass-word-1@${endpoint.replace('\t', ':')}/postgres`, ...statements)
   }
@@ -60,7 +60,7 @@ test('whoever makes, copies or restores a database needs its key; a database tha
 
   const first = ['--db-snapshot-identifier', 'first']
   const isComplete = (aws: typeof far) =>
-    untilSaid(() => aws('rds', 'describe-db-snapshots', '--query', 'DBSnapshots[0].Status'), 'available')
+    untilStatus(() => aws('rds', 'describe-db-snapshots', '--query', 'DBSnapshots[0].Status'), 'available')
   const arn = await keyless('rds', 'create-db-snapshot', ...shop, ...first, '--query', 'DBSnapshot.DBSnapshotArn')
   await isComplete(keyless)
   const copy = [

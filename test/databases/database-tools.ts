@@ -10,12 +10,12 @@ const LOOK_MILLIS = 500
 
 export const CANARY = 'canary in the mine'
 
-/** The AWS CLI and psql at a product; `undefined` where they or PostgreSQL are missing. */
+/** The AWS CLI and psql for an hsmlab instance, or `undefined` if they or PostgreSQL are not installed. */
 export const databaseTools = (t: ExecutionContext) => {
   const [command, psql] = [requireTool(t, 'aws'), requireTool(t, 'psql')]
   if (command === undefined || psql === undefined || requireTool(t, 'postgres') === undefined) return undefined
   return {
-    /** Answers what the AWS CLI prints, with text as its format. */
+    /** Runs the AWS CLI, and resolves to its output in text format. */
     awsAt:
       ({ ready, env }: Pick<Product, 'env' | 'ready'>) =>
       async (...args: Arguments): Promise<string> =>
@@ -26,15 +26,22 @@ export const databaseTools = (t: ExecutionContext) => {
   }
 }
 
-/** Asks until the answer begins with the status `wanted`, or is an error of that name. Throws when a database has failed: that lasts. */
-export const untilSaid = async (ask: () => Promise<string>, wanted: string): Promise<void> => {
-  for (let said = await ask(); said.split('\t')[0] !== wanted && !said.includes(`(${wanted})`); said = await ask()) {
-    if (/^(failed|hardware-failure)/.test(said)) throw new Error(said)
+/**
+ * Polls until the output starts with the status `wanted`, or is an error of that name. Throws if the database has failed, because that
+ * status is final.
+ */
+export const untilStatus = async (ask: () => Promise<string>, wanted: string): Promise<void> => {
+  for (
+    let output = await ask();
+    output.split('\t')[0] !== wanted && !output.includes(`(${wanted})`);
+    output = await ask()
+  ) {
+    if (/^(failed|hardware-failure)/.test(output)) throw new Error(output)
     await after(LOOK_MILLIS)
   }
 }
 
-/** Whether a file below `folder` has these bytes in it. Running servers remove files at any time. */
+/** Whether any file under `folder` contains these bytes. Running servers may remove files during the search. */
 export const hasBytes = async (folder: string, bytes: string): Promise<boolean> => {
   const gone = (cause: NodeJS.ErrnoException): string => {
     if (cause.code !== 'ENOENT') throw cause

@@ -4,14 +4,14 @@ import test from 'ava'
 import { storyOf } from '../support/audit/key-story.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { shareProduct } from '../support/shared-product.ts'
-import { CANARY, databaseTools, hasBytes, untilSaid } from './database-tools.ts'
+import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
 
 const shared = shareProduct(test)
 
 const WRITE = ['CREATE TABLE t (a text)', `INSERT INTO t VALUES ('${CANARY}')`, 'CHECKPOINT', 'SELECT a FROM t']
 const READ = 'SELECT a FROM t'
 
-test.serial('RDS: psql writes and reads, and the key is taken away and given back', async (t) => {
+test.serial('psql can use an RDS instance, except while its KMS key is disabled', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
   const product = await shared()
@@ -20,7 +20,7 @@ test.serial('RDS: psql writes and reads, and the key is taken away and given bac
   const named = ['--db-instance-identifier', 'shop']
   const described = (query: string) =>
     aws('rds', 'describe-db-instances', ...named, '--query', `DBInstances[0].${query}`)
-  const becomes = (status: string) => untilSaid(() => described('[DBInstanceStatus, StatusInfos[0].Message]'), status)
+  const becomes = (status: string) => untilStatus(() => described('[DBInstanceStatus, StatusInfos[0].Message]'), status)
 
   const key = await aws('kms', 'create-key', '--query', 'KeyMetadata.Arn')
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1']
@@ -28,7 +28,7 @@ test.serial('RDS: psql writes and reads, and the key is taken away and given bac
   const engine = ['--engine', 'postgres', '--port', String(port), '--db-name', 'shop']
   const args = [...named, ...engine, ...size, ...login, '--storage-encrypted', '--kms-key-id', key]
   t.is(await aws('rds', 'create-db-instance', ...args, '--query', 'DBInstance.DBInstanceStatus'), 'creating')
-  // The waiters of the AWS CLI look every 30 seconds.
+  // The waiters of the AWS CLI poll only every 30 seconds.
   await becomes('available')
   t.is(await aws('rds', 'wait', 'db-instance-available', ...named), '')
   const [address, ...more] = (await described('[Endpoint.Address, Endpoint.Port, KmsKeyId]')).split('\t')
@@ -58,7 +58,7 @@ test.serial('RDS: psql writes and reads, and the key is taken away and given bac
 })
 
 test.serial(
-  'Redshift: rows outlast a rotation and a disconnected key store, and go after 14 days without the key',
+  'Redshift data survives a key rotation and a disconnected key store, and is deleted after 14 days without the key',
   async (t) => {
     const tools = databaseTools(t)
     if (tools === undefined) return
@@ -68,7 +68,7 @@ test.serial(
     const named = ['--cluster-identifier', 'sales']
     const described = (query: string) =>
       aws('redshift', 'describe-clusters', ...named, '--query', `Clusters[0].${query}`)
-    const becomes = (status: string) => untilSaid(() => described('[ClusterStatus, ModifyStatus]'), status)
+    const becomes = (status: string) => untilStatus(() => described('[ClusterStatus, ModifyStatus]'), status)
     const statusAfter = (...args: ReadonlyArray<string>) =>
       aws('redshift', ...args, ...named, '--query', 'Cluster.ClusterStatus')
 

@@ -42,7 +42,7 @@ test('no committed row is lost when hsmlab is killed while programs write', asyn
   for (let kill = 0; kill < KILLS; kill += 1) {
     const writing = Array.from({ length: WRITERS }, (_none, writer) => write(`${kill}-${writer}`))
     await after(WRITING_MILLIS)
-    // PostgreSQL is killed with it, or ends by itself.
+    // PostgreSQL is either killed together with hsmlab, or exits by itself.
     if (kill % 2 === 0) await product.kill()
     else product.process.kill('SIGKILL')
     await product.exited
@@ -60,7 +60,7 @@ test('no committed row is lost when hsmlab is killed while programs write', asyn
   t.true(committed.length > KILLS)
 })
 
-test('a scenario disconnects the key store under a running database, and every row comes back', async (t) => {
+test('a scenario disconnects the key store of a running database, and no row is lost', async (t) => {
   if (requireTool(t, 'postgres') === undefined) return
   const home = await makeHome(t)
   const file = join(root, 'chaos/rds-key-store-disconnected.yaml')

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { CANARY, databaseTools, hasBytes, untilSaid } from './database-tools.ts'
+import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
 import { makeHome, up } from '../support/product.ts'
 
-test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the middle of each', async (t) => {
+test('Redshift data survives key changes, decryption and snapshots, with kill -9 during each', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
   const home = await makeHome(t)
@@ -12,11 +12,11 @@ test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the
   const on = (name: string, ...args: ReadonlyArray<string>) => aws('redshift', ...args, '--cluster-identifier', name)
   const described = (name: string, query: string) => on(name, 'describe-clusters', '--query', `Clusters[0].${query}`)
   const sql = async (name: string, ...statements: ReadonlyArray<string>): Promise<string> => {
-    await untilSaid(() => described(name, '[ClusterStatus, ModifyStatus]'), 'available')
+    await untilStatus(() => described(name, '[ClusterStatus, ModifyStatus]'), 'available')
     const endpoint = await described(name, 'Endpoint.[Address, Port]')
     return tools.sql(`admin:Pass-word-1@${endpoint.replace('\t', ':')}/dev`, ...statements)
   }
-  /** Kills the product as soon as it has answered. */
+  /** Kills hsmlab as soon as it has responded. */
   const cutShort = async (name: string, ...args: ReadonlyArray<string>): Promise<void> => {
     t.notRegex(await on(name, ...args), /An error occurred/)
     await product.kill()
@@ -54,7 +54,7 @@ test('rows of Redshift outlast other keys, no key, snapshots, and kill -9 in the
   )
 
   await cutShort('sales', 'delete-cluster', '--final-cluster-snapshot-identifier', 'last')
-  await untilSaid(() => described('sales', 'ClusterStatus'), 'ClusterNotFound')
+  await untilStatus(() => described('sales', 'ClusterStatus'), 'ClusterNotFound')
   await on('sales', 'restore-from-cluster-snapshot', '--snapshot-identifier', 'last')
   t.is(await read('sales'), `${CANARY}\nlater`)
   t.is((await home.hsmlab('replay', '--verify')).status, 0)

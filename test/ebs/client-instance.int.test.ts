@@ -21,9 +21,9 @@ test.before(async () => {
 })
 
 let accounts = 0
-/** Clients for an account of the test's own. */
+/** Clients for an account that only this test uses. */
 const open = (t: ExecutionContext) => {
-  if (lab === undefined) throw new Error('the product did not start')
+  if (lab === undefined) throw new Error('hsmlab did not start')
   const sdk = sdkFor(t, lab.product.ready.endpoint)
   accounts += 1
   const account = String(accounts).padStart(12, '1')
@@ -77,7 +77,7 @@ test('the usual filters find an image, whose id differs between Regions', async 
   t.not(there?.['ImageId'], (await newest('amazon', 'al2023-*'))?.['ImageId'])
 })
 
-test("an instance has its image's root volume, which stays attached and ends with it", async (t) => {
+test("an instance has its image's root volume, which stays attached and is deleted with the instance", async (t) => {
   const { ec2 } = open(t) ?? {}
   if (ec2 === undefined) return
   const [{ ImageId } = {}] = await list(ec2, 'Images', by('name', '*noble*amd64*'))
@@ -96,7 +96,7 @@ test("an instance has its image's root volume, which stays attached and ends wit
   })
 })
 
-test('ssh-keygen reads the private keys, fingerprints are those of AWS, and no record has a private key', async (t) => {
+test("ssh-keygen reads the private keys, fingerprints match AWS's, and no record contains a private key", async (t) => {
   const [world, keygen] = [open(t), requireTool(t, 'ssh-keygen')]
   if (world === undefined || keygen === undefined) return
   const { ec2, folder, client } = world
@@ -147,7 +147,7 @@ test('ssh-keygen reads the private keys, fingerprints are those of AWS, and no r
   t.is(await refusal(list(ec2, 'KeyPairs', { KeyNames: ['rsa'] })), 'InvalidKeyPair.NotFound')
 })
 
-test('an instance takes an address of its subnet, and holds the subnet and its groups', async (t) => {
+test('an instance gets an address in its subnet, and blocks the deletion of the subnet and its groups', async (t) => {
   const { ec2 } = open(t) ?? {}
   if (ec2 === undefined) return
   const { SubnetId, GroupId } = await network(ec2)
@@ -176,7 +176,7 @@ test('an instance takes an address of its subnet, and holds the subnet and its g
   t.is(await refusal(ec2('deleteSecurityGroup', { GroupId })), 'accepted')
 })
 
-test('EC2 tidies ranges and protocols, and shows one permission with all its peers', async (t) => {
+test('EC2 normalizes ranges and protocols, and groups the peers of a rule into one permission', async (t) => {
   const { ec2 } = open(t) ?? {}
   if (ec2 === undefined) return
   const { Vpc, Subnet, GroupId } = await network(ec2)
@@ -203,7 +203,7 @@ test('EC2 tidies ranges and protocols, and shows one permission with all its pee
   t.like(await list(ec2, 'SecurityGroups', by('tag-value', 'keys')), [{ GroupId }, undefined])
 })
 
-test('log groups are listed by name in pages, and take only a key whose policy lets CloudWatch Logs in', async (t) => {
+test('log groups are paginated by name, and accept only a key whose policy allows CloudWatch Logs', async (t) => {
   const { client, account } = open(t) ?? {}
   if (client === undefined) return
   const [logs, kms] = [client('CloudWatchLogs'), client('KMS')]
@@ -240,7 +240,7 @@ test('log groups are listed by name in pages, and take only a key whose policy l
   t.is(await refusal(logs('deleteLogGroup', named)), 'ResourceNotFoundException')
 })
 
-test('a trail names a log group, and says that it delivers nothing there', async (t) => {
+test('a trail accepts a log group, and reports that it delivers no events there', async (t) => {
   const { client, account } = open(t) ?? {}
   if (client === undefined) return
   const [s3, trail, Bucket] = [client('S3'), client('CloudTrail'), 'trail']
@@ -266,7 +266,7 @@ test('a trail names a log group, and says that it delivers nothing there', async
   })
 })
 
-test("an instance shows IAM's profile, until that is taken away", async (t) => {
+test('an instance shows its IAM instance profile until the profile is removed', async (t) => {
   const { client, ec2 } = open(t) ?? {}
   if (client === undefined || ec2 === undefined) return
   const { InstanceProfile } = await client('IAM')<Readonly<{ InstanceProfile: Item }>>('createInstanceProfile', {
@@ -282,7 +282,7 @@ test("an instance shows IAM's profile, until that is taken away", async (t) => {
 
 for (const options of [[], ['--strict']]) {
   const isStrict = options.length > 0
-  test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and making a cluster's log group`, async (t) => {
+  test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and the creation of a cluster's log group`, async (t) => {
     const product = await startProduct(t, ...options)
     const client = sdkFor(t, product.ready.endpoint)
     if (client === undefined) return

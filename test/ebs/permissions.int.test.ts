@@ -17,7 +17,7 @@ const userOf = (name: string, ...Statement: ReadonlyArray<object>) => [
 ]
 const allow = (...Action: ReadonlyArray<string>) => ({ Effect: 'Allow', Action, Resource: '*' })
 
-/** As guides to EBS encryption have it: keys are for EC2 alone, and no volume is made without one. */
+/** The policy from guides to EBS encryption: keys may be used only through EC2, and every volume must be encrypted. */
 const STATEMENTS = [
   allow('ec2:*', 'ebs:*'),
   { ...allow(...KMS), Condition: { StringEquals: { 'kms:ViaService': 'ec2.us-east-1.amazonaws.com' } } },
@@ -38,7 +38,7 @@ const IAM = {
   },
 }
 
-/** boto3's library signs the body of a block; AWS's SDKs for other languages leave its hash out. */
+/** botocore signs the body of a block, whereas AWS's SDKs for other languages omit its hash. */
 const PYTHON = `${BOTOCORE}
 import base64, hashlib, sys
 endpoint, access, secret, snapshot = sys.argv[1:]
@@ -48,7 +48,7 @@ data = b'x' * ${BLOCK_BYTES}
 client.put_snapshot_block(SnapshotId=snapshot, BlockIndex=1, BlockData=data, DataLength=len(data),
   Checksum=base64.b64encode(hashlib.sha256(data).digest()).decode(), ChecksumAlgorithm='SHA256')`
 
-test('IAM policies decide who makes and attaches encrypted volumes, and signatures of blocks are verified', async (t) => {
+test('IAM policies control who creates and attaches encrypted volumes, and the signatures of blocks are verified', async (t) => {
   const home = await makeHome(t)
   await writeFile(home.file('iam.json'), JSON.stringify(IAM))
   const { ready } = await up(t, home, '--empty', '--iam', home.file('iam.json'))
@@ -71,7 +71,7 @@ test('IAM policies decide who makes and attaches encrypted volumes, and signatur
   const attachment = { VolumeId, InstanceId: Instances[0]?.InstanceId, Device: '/dev/sdf' }
   t.is(await refusal(keyless('attachVolume', attachment)), 'CustomerKeyHasBeenRevoked')
   await ec2('attachVolume', attachment)
-  // Without the key, the volume is promised and does not come.
+  // Without permission on the key, CreateVolume succeeds but the volume never appears.
   const promised = await keyless<Made>('createVolume', sealed)
   t.is(await refusal(keyless('describeVolumes', { VolumeIds: [promised.VolumeId] })), 'InvalidVolume.NotFound')
 

@@ -2,19 +2,19 @@ import { createRequire } from 'node:module'
 import type { ExecutionContext } from 'ava'
 import { requireTool } from '../support/tools.ts'
 
-type Answer = Readonly<Record<string, unknown>>
-type Client = Readonly<Record<string, (input: object) => Readonly<{ promise: () => Promise<Answer> }>>>
+type Output = Readonly<Record<string, unknown>>
+type Client = Readonly<Record<string, (input: object) => Readonly<{ promise: () => Promise<Output> }>>>
 type Sdk = Readonly<Record<string, new (options: object) => Client>>
 
-/** Asks one operation of AWS. Rejects with the error's code in `code`. */
-export type Ask = <A = Answer>(operation: string, input?: object) => Promise<A>
+/** Calls an AWS operation. Rejects with an error whose `code` is the AWS error code. */
+export type Ask = <A = Output>(operation: string, input?: object) => Promise<A>
 
 type Key = Readonly<{ accessKeyId: string; secretAccessKey: string }>
 const DEFAULT_KEY: Key = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-/** Where IAM is off, such a key stands for an account. */
+/** Without IAM, an access key id of twelve digits selects that account. */
 export const keyOfAccount = (account: string): Key => ({ ...DEFAULT_KEY, accessKeyId: account })
 
-/** Clients of AWS's SDK for JavaScript, which has EC2, EBS and KMS in one package; undefined where it is missing. */
+/** Clients of the AWS SDK for JavaScript v2, which has EC2, EBS and KMS in one package. Returns `undefined` if it is not installed. */
 export const sdkFor = (t: ExecutionContext, endpoint: string) => {
   const path = requireTool(t, 'aws-sdk v2')
   if (path === undefined) return undefined
@@ -36,7 +36,7 @@ export const sdkFor = (t: ExecutionContext, endpoint: string) => {
   }
 }
 
-/** The code of the error by which AWS refuses a call. */
+/** The error code of a refused call, or `accepted`. */
 export const refusal = (asked: Promise<unknown>): Promise<string> =>
   asked.then(
     () => 'accepted',

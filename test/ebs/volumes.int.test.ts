@@ -22,7 +22,7 @@ test.before(async () => {
 })
 
 const open = (t: ExecutionContext) => {
-  if (lab === undefined) throw new Error('the product did not start')
+  if (lab === undefined) throw new Error('hsmlab did not start')
   const { home, product } = lab
   const client = sdkFor(t, product.ready.endpoint)
   const volume = (args: ReadonlyArray<string>, input?: string) =>
@@ -32,39 +32,42 @@ const open = (t: ExecutionContext) => {
 
 const sumOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('base64')
 
-test.serial('AWS CLI: a disk under a key of my own works on without the key until it is detached', async (t) => {
-  const command = requireTool(t, 'aws')
-  if (command === undefined) return
-  const { lab, volume } = open(t)
-  const { env, ready } = lab.product
-  t.is(env['AWS_ENDPOINT_URL'], ready.endpoint)
-  const aws = async (line: string): Promise<string> => {
-    const surroundings = { ...env, AWS_EC2_METADATA_DISABLED: 'true', AWS_MAX_ATTEMPTS: '1' }
-    return (await run(command, [...line.split(' '), '--output', 'text'], { env: surroundings })).text.trim()
-  }
-  const key = await aws('kms create-key --query KeyMetadata.Arn')
-  const create = `ec2 create-volume --availability-zone us-east-1a --size 1 --encrypted --kms-key-id ${key}`
-  const id = await aws(`${create} --query VolumeId`)
-  t.is(await aws(`ec2 wait volume-available --volume-ids ${id}`), '')
-  const launch = 'ec2 run-instances --image-id ami-12345678 --instance-type t3.micro'
-  const instance = await aws(`${launch} --query Instances[0].InstanceId`)
-  const attach = `ec2 attach-volume --volume-id ${id} --instance-id ${instance} --device /dev/sdf --query State`
-  t.is(await aws(attach), 'attaching')
+test.serial(
+  'an attached volume keeps working while its customer managed key is disabled, until it is detached',
+  async (t) => {
+    const command = requireTool(t, 'aws')
+    if (command === undefined) return
+    const { lab, volume } = open(t)
+    const { env, ready } = lab.product
+    t.is(env['AWS_ENDPOINT_URL'], ready.endpoint)
+    const aws = async (line: string): Promise<string> => {
+      const surroundings = { ...env, AWS_EC2_METADATA_DISABLED: 'true', AWS_MAX_ATTEMPTS: '1' }
+      return (await run(command, [...line.split(' '), '--output', 'text'], { env: surroundings })).text.trim()
+    }
+    const key = await aws('kms create-key --query KeyMetadata.Arn')
+    const create = `ec2 create-volume --availability-zone us-east-1a --size 1 --encrypted --kms-key-id ${key}`
+    const id = await aws(`${create} --query VolumeId`)
+    t.is(await aws(`ec2 wait volume-available --volume-ids ${id}`), '')
+    const launch = 'ec2 run-instances --image-id ami-12345678 --instance-type t3.micro'
+    const instance = await aws(`${launch} --query Instances[0].InstanceId`)
+    const attach = `ec2 attach-volume --volume-id ${id} --instance-id ${instance} --device /dev/sdf --query State`
+    t.is(await aws(attach), 'attaching')
 
-  // Its bytes lie in two blocks.
-  const written = await volume(['write', id, '--offset', '524285'], 'a document')
-  t.is(written.text, `Wrote 10 bytes to ${id}.\n`)
-  const read = async () => (await volume(['read', id, '--offset', '524285', '--length', '10'])).text
-  await aws(`kms disable-key --key-id ${key}`)
-  t.is(await read(), 'a document')
+    // These bytes span two blocks.
+    const written = await volume(['write', id, '--offset', '524285'], 'a document')
+    t.is(written.text, `Wrote 10 bytes to ${id}.\n`)
+    const read = async () => (await volume(['read', id, '--offset', '524285', '--length', '10'])).text
+    await aws(`kms disable-key --key-id ${key}`)
+    t.is(await read(), 'a document')
 
-  t.regex(await aws(`ec2 detach-volume --volume-id ${id}`), /detaching/)
-  t.regex(await read(), /is not attached to an instance\. Attach it first/)
-  t.regex(await aws(attach), /CustomerKeyHasBeenRevoked.* unable to access the KMS master key\. \S+ is disabled\.$/)
-  await aws(`kms enable-key --key-id ${key}`)
-  t.is(await aws(attach), 'attaching')
-  t.is(await read(), 'a document')
-})
+    t.regex(await aws(`ec2 detach-volume --volume-id ${id}`), /detaching/)
+    t.regex(await read(), /is not attached to an instance\. Attach it first/)
+    t.regex(await aws(attach), /CustomerKeyHasBeenRevoked.* unable to access the KMS master key\. \S+ is disabled\.$/)
+    await aws(`kms enable-key --key-id ${key}`)
+    t.is(await aws(attach), 'attaching')
+    t.is(await read(), 'a document')
+  },
+)
 
 type Made = Readonly<{ VolumeId: string; SnapshotId: string }>
 type Event = Readonly<{ CloudTrailEvent: string }>
@@ -74,7 +77,7 @@ type Recorded = Readonly<{
   requestParameters: Readonly<Record<string, unknown>>
 }>
 
-test.serial('KMS gets the calls, contexts and grants of EBS, and CloudTrail shows who made them', async (t) => {
+test.serial('CloudTrail records the KMS calls of EBS with their callers, encryption contexts and grants', async (t) => {
   const { client } = open(t)
   if (client === undefined) return
   const account = '111122223333'
@@ -120,7 +123,7 @@ test.serial('KMS gets the calls, contexts and grants of EBS, and CloudTrail show
 type Block = Readonly<{ BlockIndex: number; BlockToken: string }>
 type Changed = Readonly<{ BlockIndex: number; FirstBlockToken?: string; SecondBlockToken?: string }>
 
-test.serial('EBS direct APIs: blocks go in with their checksums, come out, and tell what has changed', async (t) => {
+test.serial('the EBS direct APIs write and read blocks with checksums, and list changed blocks', async (t) => {
   const { client } = open(t)
   if (client === undefined) return
   const [ebs, ec2] = [client('EBS'), client('EC2')]
@@ -174,14 +177,14 @@ test.serial('EBS direct APIs: blocks go in with their checksums, come out, and t
   t.is((await get(first, 7, ChangedBlocks[0]?.FirstBlockToken)).Checksum, sumOf(blockOf(2)))
   t.is(await refusal(ebs('listSnapshotBlocks', { SnapshotId: 'snap-12345678' })), 'ResourceNotFoundException')
 
-  // A volume from it has the same bytes.
+  // A volume that is created from the snapshot has the same bytes.
   const { VolumeId } = await ec2<Made>('createVolume', { AvailabilityZone: 'us-east-1a', SnapshotId: second })
   const { SnapshotId } = await ec2<Made>('createSnapshot', { VolumeId })
   const listed = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', { SnapshotId })
   t.is((await get(SnapshotId, 0, listed.Blocks[0]?.BlockToken)).Checksum, sumOf(blockOf(1)))
 })
 
-type Shown = Readonly<{
+type Described = Readonly<{
   Snapshots: ReadonlyArray<Readonly<{ State: string; StateMessage?: string; Encrypted: boolean; KmsKeyId?: string }>>
 }>
 
@@ -208,11 +211,12 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
   const { KeyMetadata } = await kms<Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>>('createKey')
   const copy = async (more: object): Promise<string> =>
     (await there<Made>('copySnapshot', { SourceRegion: 'us-east-1', SourceSnapshotId: SnapshotId, ...more })).SnapshotId
-  const shown = async (id: string) => (await there<Shown>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
+  const described = async (id: string) =>
+    (await there<Described>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
   const plain = await copy({})
-  t.like(await shown(plain), { State: 'completed', Encrypted: false })
+  t.like(await described(plain), { State: 'completed', Encrypted: false })
   const sealed = await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn })
-  t.like(await shown(sealed), { State: 'completed', Encrypted: true, KmsKeyId: KeyMetadata.Arn })
+  t.like(await described(sealed), { State: 'completed', Encrypted: true, KmsKeyId: KeyMetadata.Arn })
   const { Blocks } = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', {
     SnapshotId: sealed,
   })
@@ -220,7 +224,7 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
   t.is((await get()).Checksum, block.Checksum)
   await kms('disableKey', { KeyId: KeyMetadata.Arn })
   t.is(await refusal(get()), 'ValidationException')
-  const failed = await shown(await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn }))
+  const failed = await described(await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn }))
   t.is(failed?.State, 'error')
   t.regex(failed?.StateMessage ?? '', /^Given key ID is not accessible\./)
 
@@ -229,7 +233,7 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
 
 type Page = Readonly<{ Volumes: ReadonlyArray<Made> }>
 
-test.serial('what was written before kill -9 is there afterwards, on a disk that is still attached', async (t) => {
+test.serial('data written to an attached volume survives kill -9', async (t) => {
   const { lab, client, volume } = open(t)
   if (client === undefined) return
   const ec2 = client('EC2')

@@ -1,6 +1,6 @@
 import { cp } from 'node:fs/promises'
 import test from 'ava'
-import { CANARY, databaseTools, untilSaid } from '../databases/database-tools.ts'
+import { CANARY, databaseTools, untilStatus } from '../databases/database-tools.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
@@ -20,7 +20,7 @@ test('a database that is being written is saved, runs beside its original, and s
   const urlAt = async (product: Pick<Product, 'env' | 'ready'>): Promise<string> => {
     const described = (query: string) =>
       tools.awsAt(product)('rds', 'describe-db-instances', ...named, '--query', `DBInstances[0].${query}`)
-    await untilSaid(() => described('DBInstanceStatus'), 'available')
+    await untilStatus(() => described('DBInstanceStatus'), 'available')
     return `owner:pass-word-1@${await described('Endpoint.Address')}:${port}/postgres`
   }
   const product = await startProduct(t)

@@ -9,7 +9,7 @@ import { type Input, text } from './input.ts'
 
 const ANYTHING = '*'
 
-/** `cluster-…` and `backup-…` as resources of IAM policies; an ARN is one already. */
+/** Converts a cluster or backup id to the ARN that IAM policies use. An ARN is returned unchanged. */
 const resourceNamed = (accountRegion: AccountRegion, id: string | undefined): string => {
   if (id === undefined) return ANYTHING
   if (id.startsWith('arn:')) return id
@@ -17,8 +17,8 @@ const resourceNamed = (accountRegion: AccountRegion, id: string | undefined): st
 }
 
 /**
- * The member that names the resource of an operation ("Actions, resources, and condition keys for AWS CloudHSM");
- * `undefined`: IAM knows none for it, and policies have to say `*`. DeleteHsm is one of these.
+ * The request member that names each operation's resource ("Actions, resources, and condition keys for AWS CloudHSM"). `undefined`: the
+ * action has no resource type, so policies must use `*`, as for DeleteHsm.
  */
 const RESOURCE_MEMBERS: Readonly<Record<keyof Operations, string | undefined>> = {
   CopyBackupToRegion: 'BackupId',
@@ -41,7 +41,7 @@ const RESOURCE_MEMBERS: Readonly<Record<keyof Operations, string | undefined>> =
   UntagResource: 'ResourceId',
 }
 
-/** Of a cluster or a backup, which may be named by its ARN. */
+/** The tags of a cluster or backup, given its id or ARN. */
 const tagsOf = (controller: Controller, accountRegion: AccountRegion, named = ''): ReadonlyArray<Tag> => {
   const id = named.slice(named.lastIndexOf('/') + 1)
   const cluster = controller.clusters(accountRegion).find(({ clusterId }) => clusterId === id)
@@ -54,7 +54,7 @@ const requestTagsOf = (input: Input): ReadonlyArray<Tag> =>
     value: Value,
   }))
 
-/** Owner and policy of another account's backup. A share of AWS RAM needs no such policy. */
+/** The owner and resource policy of another account's backup. A backup shared through AWS RAM needs no resource policy. */
 const sharedBackupPolicies = (controller: Controller, accountRegion: AccountRegion, id = ''): Ask['policies'] => {
   const { account } = accountRegion
   const { backupId, owner } = readBackupReference(id)
@@ -62,11 +62,12 @@ const sharedBackupPolicies = (controller: Controller, accountRegion: AccountRegi
   if (controller.backups(accountRegion, 'shared').some((backup) => backup.backupId === backupId)) return undefined
   const backup = findBackup(controller.state().plane, backupId)
   if (backup?.policy === undefined || backup.account !== owner.account) return undefined
+  // An unreadable policy grants nothing.
   const policy = readDocument(ResourcePolicyCodec, backup.policy)
   return E.isRight(policy) ? { resource: { account: backup.account, policy: policy.right } } : undefined
 }
 
-/** All that the caller of an operation must be allowed to do. */
+/** All permissions that the caller of an operation needs. */
 export const asksOf = (
   controller: Controller,
   accountRegion: AccountRegion,

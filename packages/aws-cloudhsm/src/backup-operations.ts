@@ -21,7 +21,7 @@ export const modifyBackupAttributes: Run<'ModifyBackupAttributes'> = async (cont
   return answered(await controller.modifyBackupAttributes(accountRegion, request)(), withBackup)
 }
 
-/** The answer does not name the copy: a client looks for `sourceBackupIds` in its Region. */
+/** The response has no id of the copy. Clients find the copy with the filter `sourceBackupIds` in the destination Region. */
 export const copyBackupToRegion: Run<'CopyBackupToRegion'> = async (controller, accountRegion, input) => {
   const tags = readTags(input.TagList)
   if (E.isLeft(tags)) return tags
@@ -42,7 +42,7 @@ export const copyBackupToRegion: Run<'CopyBackupToRegion'> = async (controller, 
 
 type Target = Readonly<{ arn: string; backupId: BackupId }>
 
-/** Resource policies are for backups of the caller's own account and Region. */
+/** Resource policies apply only to backups in the caller's own account and Region. */
 const policyTarget = (
   { account, region }: AccountRegion,
   { ResourceArn: arn = '' }: Readonly<{ ResourceArn?: string | undefined }>,
@@ -69,7 +69,7 @@ export const putResourcePolicy: Run<'PutResourcePolicy'> = async (controller, ac
   return answered(put, () => ({ ResourceArn: arn, Policy: policy }))
 }
 
-/** Answers with the policy that was. */
+/** Returns the deleted policy. */
 export const deleteResourcePolicy: Run<'DeleteResourcePolicy'> = async (controller, accountRegion, input) => {
   const target = policyTarget(accountRegion, input)
   if (E.isLeft(target)) return target

@@ -8,7 +8,7 @@ import { type Input, text } from './input.ts'
 const CLOUDHSM = 'cloudhsm.amazonaws.com'
 const SERVICE_ROLE = `role/aws-service-role/${CLOUDHSM}/AWSServiceRoleForCloudHSM`
 
-/** AWS's text where the caller may not create the role ("Resolving cluster creation failures"). */
+/** AWS's message for a caller who may not create the service-linked role ("Resolving cluster creation failures"). */
 const NO_SERVICE_ROLE =
   'This operation requires that the caller have permission to call iam:CreateServiceLinkedRole to create the CloudHSM Service Linked Role.'
 
@@ -16,7 +16,7 @@ type Call = Readonly<{ controller: Controller; accountRegion: AccountRegion; inp
 
 const ec2 = (action: string, resource = '*'): Ask => ({ action: `ec2:${action}`, resource, calledVia: CLOUDHSM })
 
-/** CloudHSM makes a security group for each cluster. */
+/** CloudHSM creates a security group for each cluster. */
 const groupAsks = (accountRegion: AccountRegion): ReadonlyArray<Ask> => {
   const group = arnOf('ec2', accountRegion, 'security-group/*')
   return [
@@ -29,7 +29,7 @@ const groupAsks = (accountRegion: AccountRegion): ReadonlyArray<Ask> => {
   ]
 }
 
-/** The role by which CloudHSM writes audit logs. An account has it from its first cluster on. */
+/** CloudHSM writes audit logs with a service-linked role, which is created with an account's first cluster. */
 const roleAsks = ({ controller, accountRegion: { account, region } }: Call): ReadonlyArray<Ask> => {
   if (allClusters(controller.state().plane).some((cluster) => cluster.account === account)) return []
   return [
@@ -82,7 +82,7 @@ const deleteClusterAsks = (call: Call): ReadonlyArray<Ask> => [
   ),
 ]
 
-/** The copy takes the tags of its backup, or those of the request in their place. */
+/** The copy inherits the tags of its backup, unless the request has tags. */
 const copyBackupAsks = ({ accountRegion, input }: Call): ReadonlyArray<Ask> => {
   const there = { ...accountRegion, region: text(input, 'DestinationRegion') ?? accountRegion.region }
   return ['TagResource', 'UntagResource'].map((action) => ({
@@ -99,6 +99,6 @@ const DEPENDENT: Readonly<Partial<Record<keyof Operations, (call: Call) => Reado
   DeleteHsm: deleteHsmAsks,
 }
 
-/** Permissions that a caller needs besides that for the operation ("Actions defined by AWS CloudHSM": dependent actions). */
+/** Permissions that a caller needs in addition to the operation's own action ("Actions defined by AWS CloudHSM": dependent actions). */
 export const dependentAsks = (operation: keyof Operations, call: Call): ReadonlyArray<Ask> =>
   DEPENDENT[operation]?.(call) ?? []

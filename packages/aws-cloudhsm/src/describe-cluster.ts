@@ -11,8 +11,8 @@ const messageOf = ({ phase, source, stateMessage }: Cluster): string | undefined
 }
 
 /**
- * Before initialization those of the first HSM, once it is up, so that its identity can be verified; afterwards the
- * cluster's own. A cluster from a backup has that from the start.
+ * Before initialization, a cluster shows the certificates of its first HSM once that HSM is up, so that its identity can be verified. After
+ * initialization it shows the cluster certificate. A cluster restored from a backup shows that certificate from the start.
  */
 const certificatesOf = ({ phase, source, identity, certificate, hsms }: Cluster): Certificates => {
   if (phase === 'INITIALIZED' || phase === 'ACTIVE' || source !== undefined) {
@@ -64,7 +64,7 @@ export const describeCluster = (cluster: Cluster, showsTransitions: boolean): Aw
   VpcId: cluster.vpcId,
 })
 
-/** What most operations on a cluster answer. */
+/** The response of most cluster operations. */
 export const withCluster =
   ({ showsTransitions }: Readonly<{ showsTransitions: boolean }>) =>
   (cluster: Cluster): Readonly<{ Cluster: AwsCluster }> => ({ Cluster: describeCluster(cluster, showsTransitions) })

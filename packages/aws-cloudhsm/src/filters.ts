@@ -3,7 +3,7 @@ import { type AwsError, awsError } from '@hsmlab/aws-front'
 
 export type Filters<Key extends string> = Readonly<Partial<Record<Key, ReadonlyArray<string>>>>
 
-/** The `Filters` of a Describe operation that knows these keys. */
+/** Validates the `Filters` of a Describe operation against the keys that it supports. */
 export const readFilters = <Key extends string>(
   filters: Readonly<Record<string, ReadonlyArray<string>>> = {},
   keys: ReadonlyArray<Key>,
@@ -17,7 +17,7 @@ export const readFilters = <Key extends string>(
       )
 }
 
-/** Values of one key are alternatives, keys all have to match. What has no value for a key matches none. */
+/** An item must match every key, with any of that key's values. An item without a value for a key does not match. */
 export const matchesFilters = <Key extends string>(
   filters: Filters<Key>,
   values: Readonly<Record<Key, string | undefined>>,

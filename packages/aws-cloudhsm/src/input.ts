@@ -1,4 +1,4 @@
-/** The input of any operation, for rules that hold for several. */
+/** The input of any operation, for rules that several operations share. */
 export type Input = Readonly<Record<string, unknown>>
 
 export const text = (input: Input, name: string): string | undefined => {

@@ -13,7 +13,7 @@ const modifyBackupRetention: Run<'ModifyCluster'> = async (controller, accountRe
   return answered(await controller.modifyBackupRetention(accountRegion, request)(), withCluster(controller))
 }
 
-/** AWS does not say whether both can be changed at once: one of them could be refused after the other was taken. */
+/** AWS does not document changing the HSM type and the retention in one request. One change could fail after the other was applied. */
 export const modifyCluster: Run<'ModifyCluster'> = async (controller, accountRegion, input) => {
   const hsmType = input.HsmType
   if (hsmType === undefined) return modifyBackupRetention(controller, accountRegion, input)

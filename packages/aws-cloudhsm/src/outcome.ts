@@ -7,7 +7,7 @@ import { describeRefusal } from './refusal.ts'
 
 type Named = keyof Operations
 
-/** What an operation does: its input is valid by the model. */
+/** An operation's handler. Its input was already validated against the model. */
 export type Run<Name extends Named> = (
   controller: Controller,
   accountRegion: AccountRegion,
@@ -17,7 +17,7 @@ export type Run<Name extends Named> = (
 export const invalid = (message: string): E.Either<AwsError, never> =>
   E.left(awsError('CloudHsmInvalidRequestException', message))
 
-/** The controller's answer in the words of the API. */
+/** Converts the controller's result to an API response or error. */
 export const answered = <A, Output>(
   result: E.Either<ControllerRefusal, A>,
   describe: (answer: A) => Output,

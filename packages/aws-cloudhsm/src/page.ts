@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { type Listing, type Page, pageOf } from '@hsmlab/aws-kit'
 
-/** A page in the terms of CloudHSM. `list` tells the tokens of one list from those of others. */
+/** One page of a CloudHSM list. `list` names the list, so that tokens of other lists are refused. */
 export const cloudHsmPage = <Item>(
   list: string,
   listing: Listing<Item>,

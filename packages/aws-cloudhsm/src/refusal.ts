@@ -12,7 +12,7 @@ const INTERNAL =
 
 const known = (subnets: ReadonlyArray<Subnet>): string =>
   subnets.length === 0
-    ? 'There are no subnets in this Region. Make one with: aws ec2 create-subnet'
+    ? 'There are no subnets in this Region. Create one with: aws ec2 create-subnet'
     : `Subnets of this Region: ${subnets.map((s) => `${s.subnetId} (${s.availabilityZone})`).join(', ')}.`
 
 const named = ({ by, value }: HsmReference): string => {
@@ -27,8 +27,8 @@ const date = (micros: number): string => {
 }
 
 /**
- * What the service answers when the controller says no. One text is AWS's own (a second CreateHsm before activation);
- * AWS publishes no others, so the rest are ours, under the exception types of the API Reference.
+ * Converts a refusal of the controller to an AWS error. Only the message for a second CreateHsm before activation is AWS's own. AWS
+ * publishes no other messages, so the rest are ours, with the exception types of the API Reference.
  */
 export const describeRefusal = (refusal: ControllerRefusal): AwsError => {
   switch (refusal._tag) {

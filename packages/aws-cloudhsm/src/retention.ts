@@ -7,7 +7,7 @@ import { invalid } from './outcome.ts'
 const RETENTION_DAYS_MIN = 7
 const RETENTION_DAYS_MAX = 379
 
-/** The days of a `BackupRetentionPolicy`; `undefined`: none was given. */
+/** The number of days in a `BackupRetentionPolicy`, or `undefined` if it has no value. */
 export const retentionDays = ({ Value: value }: BackupRetentionPolicy = {}): E.Either<AwsError, number | undefined> => {
   if (value === undefined) return E.right(undefined)
   const days = Number(value)

@@ -9,7 +9,7 @@ import { modifyCluster } from './modify-cluster.ts'
 import type { Run } from './outcome.ts'
 import * as tags from './tag-operations.ts'
 
-/** People paste private keys where certificates belong: no message repeats them. */
+/** Users paste private keys into these fields by mistake, so no message echoes their values. */
 const CERTIFICATES = ['SignedCert', 'TrustAnchor'] as const
 
 const TEXT = { type: 'string' } as const
@@ -20,7 +20,7 @@ const withChina = (name: string): Shape => {
   return { ...shape, pattern: shape.pattern?.replace('(us-gov)', '(us-gov|cn)') ?? '' }
 }
 
-/** The model has a pattern for tags. Operations check it, because its error is CloudHsmTagException. */
+/** The operations check the model's tag pattern themselves, because a violation must raise CloudHsmTagException. */
 const SHAPES: typeof MODEL.shapes = {
   ...MODEL.shapes,
   BackupArn: withChina('BackupArn'),

@@ -32,7 +32,7 @@ export const listTags: Run<'ListTags'> = async (controller, accountRegion, input
   const resourceId = input.ResourceId as ResourceId
   const tags = controller.tags(accountRegion, resourceId)
   if (E.isLeft(tags)) return E.left(describeRefusal(tags.left))
-  // A tag keeps its place when others are added.
+  // A tag keeps its position in the list when other tags are added.
   const listing = smallListing(tags.right, (_, index) => numberKey(index))
   const page = cloudHsmPage(resourceId, listing, input, PAGE_SIZE_DEFAULT)
   if (E.isLeft(page)) return page

@@ -4,7 +4,9 @@ import type { Tag } from '@hsmlab/domain/cluster'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import type { Tag as AwsTag } from './model.ts'
 
-/** Letters, digits, white space and these signs. The model has no pattern for them: they are CloudHsmTagException's. */
+/**
+ * Letters, digits, white space and some punctuation. Checked here instead of in the model, so that a violation raises CloudHsmTagException.
+ */
 const ALLOWED = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u
 
 const refused = (message: string): E.Either<AwsError, never> => E.left(awsError('CloudHsmTagException', message))
@@ -12,13 +14,13 @@ const refused = (message: string): E.Either<AwsError, never> => E.left(awsError(
 const RESERVED = 'Tag keys that begin with aws: are reserved.'
 const SIGNS = 'Tags consist of letters, digits, white space and the signs _ . : / = + - @'
 
-/** Keys of a TagKeyList, by the same rules as the keys of new tags. */
+/** Validates a TagKeyList by the same rules as the keys of new tags. */
 export const readTagKeys = (keys: ReadonlyArray<string>): E.Either<AwsError, ReadonlyArray<string>> => {
   if (keys.some((key) => isReservedTagKey(key))) return refused(RESERVED)
   return keys.every((key) => ALLOWED.test(key)) ? E.right(keys) : refused(SIGNS)
 }
 
-/** Tags of a TagList, each key once ("Tagging AWS CloudHSM resources"). */
+/** Validates a TagList. Each key may appear only once ("Tagging AWS CloudHSM resources"). */
 export const readTags = (tagList: ReadonlyArray<AwsTag> = []): E.Either<AwsError, ReadonlyArray<Tag>> => {
   const tags = fromAwsTags(tagList)
   const { reserved, duplicate } = tagFaults(tags)

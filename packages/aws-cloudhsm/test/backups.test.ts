@@ -13,7 +13,7 @@ import {
   newHsm,
 } from './support/memory-cloudhsm.ts'
 
-test('a backup is described with what the API Reference names', async (t) => {
+test('DescribeBackups returns the fields that the API Reference lists', async (t) => {
   const api = await memoryCloudhsm()
   const { clusterId, backup } = await backedUp(api)
   const { BackupId, BackupArn, CreateTimestamp, ...rest } = backup
@@ -31,7 +31,7 @@ test('a backup is described with what the API Reference names', async (t) => {
   await api.close()
 })
 
-test('backups come newest first or oldest first, page by page, and by every filter', async (t) => {
+test('DescribeBackups sorts in both directions, paginates, and supports every filter', async (t) => {
   const api = await memoryCloudhsm()
   const { clusterId } = await backedUp(api)
   for (const zone of ['us-east-1b', 'us-east-1c']) await newHsm(api, clusterId, zone)
@@ -55,7 +55,7 @@ test('backups come newest first or oldest first, page by page, and by every filt
   await api.close()
 })
 
-test('a copy is found in its Region by its source, and nowhere else', async (t) => {
+test('a backup copy is listed only in its destination Region, and can be found by its source', async (t) => {
   const api = await memoryCloudhsm()
   const { clusterId, backup } = await backedUp(api)
   const request = { BackupId: backup.BackupId, DestinationRegion: 'eu-west-1' }
@@ -73,7 +73,7 @@ test('a copy is found in its Region by its source, and nowhere else', async (t) 
   await api.close()
 })
 
-test('a cluster from a backup shows where it comes from, and the certificate from the start', async (t) => {
+test('a restored cluster shows its source backup and its certificate immediately', async (t) => {
   const api = await memoryCloudhsm()
   const { backup } = await backedUp(api)
   const request = { ...createCluster, SourceBackupId: backup.BackupArn }

@@ -11,7 +11,7 @@ import {
   SUBNETS,
 } from './support/memory-cloudhsm.ts'
 
-test('CreateCluster answers with the cluster as it begins', async (t) => {
+test('CreateCluster returns the new cluster in its initial state', async (t) => {
   const api = await memoryCloudhsm()
   const cluster = clusterIn(await api.call('CreateCluster', createCluster))
   const { ClusterId, SecurityGroup, CreateTimestamp, ...rest } = cluster
@@ -34,7 +34,7 @@ test('CreateCluster answers with the cluster as it begins', async (t) => {
   await api.close()
 })
 
-test('CreateCluster takes retention, tags and network type', async (t) => {
+test('CreateCluster accepts a retention policy, tags and a network type', async (t) => {
   const api = await memoryCloudhsm()
   const input = {
     ...createCluster,
@@ -56,7 +56,7 @@ test('CreateCluster takes retention, tags and network type', async (t) => {
 
 const invalid = 'CloudHsmInvalidRequestException'
 
-/** What CreateCluster refuses: the change to a good request, the type and the message. */
+/** Each row has a change to a valid CreateCluster request, and the expected error message. */
 const refusedClusters: ReadonlyArray<readonly [Readonly<Record<string, Json>>, RegExp]> = [
   [{ HsmType: 'hsm1.medium' }, /can no longer be created/],
   [{ HsmType: 'hsm2m.large' }, /does not exist/],
@@ -82,7 +82,7 @@ test('the fifth cluster of an account is refused', async (t) => {
   await api.close()
 })
 
-test('CreateHsm answers with its address, and refuses a second one in the words of AWS', async (t) => {
+test("CreateHsm returns the HSM's address, and refuses a second HSM before activation with AWS's message", async (t) => {
   const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const { body } = await api.call('CreateHsm', { ClusterId: clusterId, AvailabilityZone: 'us-east-1a' })
@@ -104,7 +104,7 @@ test('CreateHsm answers with its address, and refuses a second one in the words 
   await api.close()
 })
 
-test('certificates appear with the first HSM, and give way to the cluster certificate', async (t) => {
+test('a cluster shows the certificates of its first HSM until initialization, and then the cluster certificate', async (t) => {
   const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   await newHsm(api, clusterId)
@@ -126,7 +126,7 @@ test('certificates appear with the first HSM, and give way to the cluster certif
   await api.close()
 })
 
-test("InitializeCluster refuses before there is an HSM, and a certificate that is not the cluster's", async (t) => {
+test('InitializeCluster refuses a cluster without an HSM, and a certificate for a different key', async (t) => {
   const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const input = { ClusterId: clusterId, SignedCert: 'other', TrustAnchor: 'ca' }
@@ -139,7 +139,7 @@ test("InitializeCluster refuses before there is an HSM, and a certificate that i
   await api.close()
 })
 
-test('DeleteHsm answers with the id, DeleteCluster only when it is gone', async (t) => {
+test("DeleteCluster succeeds only after the cluster's last HSM is deleted", async (t) => {
   const api = await memoryCloudhsm()
   const clusterId = await newCluster(api)
   const hsmId = await newHsm(api, clusterId)
@@ -184,7 +184,7 @@ test('DescribeClusters pages through all clusters once, in the order of their cr
   await api.close()
 })
 
-test('filters: values of one key are alternatives, keys all have to match, unknown ids match nothing', async (t) => {
+test('DescribeClusters returns the clusters that match any value of every filter key', async (t) => {
   const api = await memoryCloudhsm()
   const one = await newCluster(api)
   const two = await newCluster(api)
@@ -199,7 +199,7 @@ test('filters: values of one key are alternatives, keys all have to match, unkno
   await api.close()
 })
 
-test('what the log cannot take is an internal failure with status 500', async (t) => {
+test("a failed write to the controller's log is an internal failure with status 500", async (t) => {
   const api = await memoryCloudhsm()
   await api.close()
   const { status, body } = await api.call('CreateCluster', createCluster)
@@ -207,7 +207,7 @@ test('what the log cannot take is an internal failure with status 500', async (t
   t.is(body['__type'], 'CloudHsmInternalFailureException')
 })
 
-test('ModifyCluster changes hsm1.medium to hsm2m.medium, and shows until when there is a way back', async (t) => {
+test('ModifyCluster changes hsm1.medium to hsm2m.medium, and reports the rollback deadline', async (t) => {
   const api = await memoryCloudhsm({
     settings: { limits: { clustersPerRegion: 4, hsmsPerRegion: 6, allowsRetiredTypes: true } },
   })

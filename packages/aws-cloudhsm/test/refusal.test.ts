@@ -13,7 +13,7 @@ for (const [refusal, message] of [
   [{ _tag: 'CertificateKeyUnsupported', subject: 'CN=x', key: 'rsa 1024' }, /rsa 1024/],
   [{ _tag: 'TrustAnchorNotSelfSigned', subject: 'CN=x' }, /must end with a self-signed certificate/],
 ] as const) {
-  test(`a refusal of certificates is CloudHSM's to explain: ${message.source}`, (t) => {
+  test(`a certificate refusal becomes a CloudHSM error: ${message.source}`, (t) => {
     const error = describeRefusal(refusal)
     t.is(error.code, 'CloudHsmInvalidRequestException')
     t.regex(error.message, message)

@@ -11,7 +11,7 @@ const describe = { DescribeClusters: {} }
 const initialize = { ClusterId: cluster, SignedCert: 'x', TrustAnchor: 'x' }
 const tagged = (...tags: ReadonlyArray<Json>) => ({ ResourceId: cluster, TagList: tags })
 
-/** Operation, input, and where the message says it is wrong, with the constraint. */
+/** Each row has an operation, its input, and the location and constraint that the error message must name. */
 const violations: ReadonlyArray<readonly [string, Json, string, string]> = [
   [
     'CreateCluster',
@@ -160,7 +160,7 @@ for (const [operation, input, where, constraint] of violations) {
   })
 }
 
-test('everything that is wrong is named at once', async (t) => {
+test('one error lists all violated constraints', async (t) => {
   const { body } = await api.call('CreateHsm', { AvailabilityZone: 'x' })
   t.is(
     body['Message'],
@@ -170,13 +170,13 @@ test('everything that is wrong is named at once', async (t) => {
   )
 })
 
-test('what was pasted as a certificate is never repeated', async (t) => {
+test('an invalid certificate is not echoed in the error or in the log', async (t) => {
   const { body } = await api.call('InitializeCluster', { ...initialize, SignedCert: 'SECRET"KEY' })
   t.false(JSON.stringify(body).includes('SECRET'))
   t.false(JSON.stringify(api.logger.lines).includes('SECRET'))
 })
 
-/** Operation, input, the JSON type that was found and the one that the model has. */
+/** Each row has an operation, its input, and the message that names the actual and the expected JSON type. */
 const wrongTypes: ReadonlyArray<readonly [string, Json, string]> = [
   ['DeleteCluster', { ClusterId: 7 }, 'NUMBER_VALUE can not be converted to a String'],
   ['DeleteCluster', { ClusterId: true }, 'TRUE_VALUE can not be converted to a String'],
@@ -200,7 +200,7 @@ for (const [operation, input, message] of wrongTypes) {
   })
 }
 
-/** Rules that the model does not write down. */
+/** Rules that the API model does not express. */
 const refusals: ReadonlyArray<readonly [string, Json, string, RegExp]> = [
   ['DeleteHsm', { ClusterId: cluster }, 'CloudHsmInvalidRequestException', /exactly one of HsmId, EniId and EniIp/],
   [

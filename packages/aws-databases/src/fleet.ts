@@ -9,15 +9,15 @@ import type { ServiceRules } from './service-rules.ts'
 import type { DatabaseEvent } from './state/events.ts'
 import type { DatabasesState, Instance } from './state/state.ts'
 
-/** How long a key may be away before its database is ended, in milliseconds. */
+/** How long a key may be unusable before its database server is stopped, in milliseconds. */
 export type KeyTimeouts = Readonly<{
-  /** KMS refuses it: it is disabled, or its key store is disconnected. */
+  /** KMS refuses the key: the key is disabled, or its key store is disconnected. */
   refused: number
-  /** KMS does not get an answer for it: no HSM is there, say. */
+  /** KMS gets no response for the key, for example because no HSM is reachable. */
   silent: number
 }>
 
-/** The instances of one service, and what its operations work with. RDS and Redshift differ in `rules` and `keys`, and share the rest. */
+/** The instances of one service and the dependencies of its operations. RDS and Redshift differ only in `rules` and `keys`. */
 export type Fleet<Keys extends FileKeys = FileKeys> = Readonly<{
   rules: ServiceRules
   keys: Keys
@@ -26,7 +26,7 @@ export type Fleet<Keys extends FileKeys = FileKeys> = Readonly<{
   databases: DatabaseEngine
   servers: Servers
   secrets: SealedSecrets
-  /** Addresses that are promised to an instance, and not on the log yet. */
+  /** Addresses that are reserved for an instance, but not yet written to the log. */
   addresses: Set<string>
   keyTimeouts: KeyTimeouts
   callService: CallService
@@ -40,7 +40,7 @@ const logged = decisions<DatabasesState, DatabaseEvent>()
 
 export const { settled } = logged
 
-/** Decides at once, on the newest state, and answers when the events are on the disk. */
+/** Decides synchronously on the latest state, and resolves when the events are durable. */
 export const change = (
   fleet: HasLog,
   decide: (state: DatabasesState) => Outcome<ReadonlyArray<DatabaseEvent>>,
@@ -57,6 +57,6 @@ export const record = (fleet: HasLog, ...events: ReadonlyArray<DatabaseEvent>): 
 export const instancesOf = ({ log, rules }: Fleet): ReadonlyArray<Instance> =>
   [...log.state().instances.values()].filter(({ service }) => service === rules.name)
 
-/** The newest state of an instance; `undefined`: it was deleted. */
+/** The latest state of an instance, or `undefined` if it was deleted. */
 export const newest = ({ log }: HasLog, { resourceId }: Pick<Instance, 'resourceId'>): Instance | undefined =>
   [...log.state().instances.values()].find((each) => each.resourceId === resourceId)

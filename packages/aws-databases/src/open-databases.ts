@@ -28,7 +28,7 @@ export type DatabasesEnv = ServiceEnv &
 
 export const models: ReadonlyArray<ServiceModel> = [RDS_MODEL, REDSHIFT_MODEL]
 
-/** RDS ends a database about two hours after its key was lost ("Encrypting Amazon RDS resources"). */
+/** RDS stops a database about two hours after its key becomes unusable ("Encrypting Amazon RDS resources"). */
 const REAL_TIMEOUTS: KeyTimeouts = { refused: 7_200_000, silent: 7_200_000 }
 /** HSMs that restart are back within a minute. */
 const FAST_TIMEOUTS: KeyTimeouts = { refused: 0, silent: 60_000 }

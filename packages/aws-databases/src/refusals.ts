@@ -8,22 +8,22 @@ export const refuse = (code: string, message: string, status = 400): Refused => 
 
 export const invalidValue = (message: string): Refused => refuse('InvalidParameterValue', message)
 export const invalidCombination = (message: string): Refused => refuse('InvalidParameterCombination', message)
-/** SDKs try again. */
+/** SDKs retry this error. */
 export const internalFailure = (message: string): Refused => refuse('InternalFailure', message, 500)
 
-export const SOUND: Outcome<void> = E.right(undefined)
+export const VALID: Outcome<void> = E.right(undefined)
 
-/** The first check that fails; else nothing. */
-export const allSound = (...checks: ReadonlyArray<Outcome<unknown>>): Outcome<void> => checks.find(E.isLeft) ?? SOUND
+/** Returns the first failed check, or success if all checks pass. */
+export const allValid = (...checks: ReadonlyArray<Outcome<unknown>>): Outcome<void> => checks.find(E.isLeft) ?? VALID
 
 /** Checks a member that a request may leave out. */
 export const ifGiven = <A>(value: A | undefined, check: (value: A) => Outcome<unknown>): Outcome<unknown> =>
-  value === undefined ? SOUND : check(value)
+  value === undefined ? VALID : check(value)
 
-/** Both services name instances and snapshots alike. */
+/** RDS and Redshift have the same rules for the names of instances and snapshots. */
 export const checkIdentifier = (parameter: string, name: string, lengthMax: number): Outcome<void> =>
   name.length <= lengthMax && /^[a-z](-?[a-z0-9])*$/i.test(name)
-    ? SOUND
+    ? VALID
     : invalidValue(
         `The parameter ${parameter} is not a valid identifier. Identifiers must begin with a letter; must contain only ASCII letters, digits, and hyphens; and must not end with a hyphen or contain two consecutive hyphens. They have at most ${lengthMax} characters.`,
       )

@@ -2,20 +2,20 @@ import type { Refused } from './refusals.ts'
 import type { ServiceName } from './state/events.ts'
 import type { Instance, Status } from './state/state.ts'
 
-/** Short work on a server. It is forgotten when the product stops, because the log has its result already. */
+/** A short task on a server. It is not persisted, because the log already has its result. */
 export type Phase = 'backing-up' | 'modifying' | 'rebooting' | 'rotating-keys' | 'starting' | 'stopping'
 
-/** What a customer sees of an instance: its phase while it has one, else its status. */
+/** The state that a customer sees: the instance's phase if it has one, and otherwise its status. */
 export type Condition = Phase | Status
 
-/** How RDS and Redshift differ. All else is the same for both. */
+/** The differences between RDS and Redshift. */
 export type ServiceRules = Readonly<{
   name: ServiceName
   /** For log lines and messages: `RDS`, `DB instance`. */
   title: string
   noun: string
-  /** AWS's word for each condition. */
-  words: Readonly<Record<Condition, string>>
+  /** AWS's status name for each condition. */
+  statusNames: Readonly<Record<Condition, string>>
   /** The resource part of ARNs, from names in lower case. */
   resources: Readonly<{
     instance: (name: string) => string
@@ -23,28 +23,28 @@ export type ServiceRules = Readonly<{
     group: (name: string) => string
   }>
   usualPort: number
-  /** For one account in one Region. */
+  /** Quotas for each account and Region. */
   quotas: Readonly<{ instances: number; snapshots: number; groups: number }>
-  /** Availability Zones that a subnet group must cover. */
+  /** The minimum number of Availability Zones in a subnet group. */
   zonesMin: number
   /** What happens when the KMS key of a running instance cannot be used. */
   withoutKey: Readonly<{
-    /** Whether its server goes on. */
+    /** Whether the server keeps running. */
     goesOn: (instance: Instance) => boolean
-    /** Name of the snapshot that is taken then; left out, none is. */
+    /** The name of the snapshot to take. If omitted, no snapshot is taken. */
     backup?: (instance: Instance, atMicros: number) => string
-    /** It starts by itself when the key is back. Otherwise the customer starts it. */
+    /** Whether the instance restarts automatically when the key is usable again. Otherwise the customer must start it. */
     returns: boolean
     days: number
-    /** After these days. */
+    /** The instance's status once `days` have passed. */
     end: 'deleting' | 'key-lost'
   }>
   refusals: Readonly<{
     noSuchInstance: (name: string) => Refused
     instanceExists: Refused
     tooManyInstances: (most: number) => Refused
-    /** `word`, `wanted`: AWS's words for conditions. */
-    wrongState: (name: string, word: string, wanted: string) => Refused
+    /** The current and the required condition are given as AWS's status names. */
+    wrongState: (name: string, current: string, wanted: string) => Refused
     noSuchSnapshot: (name: string) => Refused
     snapshotExists: (name: string) => Refused
     tooManySnapshots: (most: number) => Refused
@@ -53,11 +53,11 @@ export type ServiceRules = Readonly<{
     groupExists: (name: string) => Refused
     tooManyGroups: (most: number) => Refused
     groupInUse: (name: string) => Refused
-    /** For an ARN that a request for tags names. */
+    /** The error for an unknown ARN in a tagging request. */
     noSuchResource: (arn: string) => Refused
     invalidTag: (message: string) => Refused
     tooManyTags: (message: string) => Refused
-    /** KMS refused. `code` is its error. */
+    /** The error for a key that KMS refused. `code` is the KMS error code. */
     unusableKey: (message: string, code: string) => Refused
   }>
 }>

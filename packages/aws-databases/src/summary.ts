@@ -5,9 +5,9 @@ import type { DatabasesState, Instance, Snapshot } from './state/state.ts'
 
 type Named = Readonly<{ service: ServiceName; identifier: string; region: string; status: string; keyArn?: string }>
 
-/** Instances and snapshots in the words of their services. Without `keyArn` the files are plain. */
+/** Instances and snapshots, with the status names of their services. Without `keyArn` the files are not encrypted. */
 export type DatabasesSummary = Readonly<{
-  /** `version`: of PostgreSQL. */
+  /** `version` is the PostgreSQL version. */
   instances: ReadonlyArray<Named & Readonly<{ version: string }>>
   snapshots: ReadonlyArray<Named & Readonly<{ instance: string }>>
 }>
@@ -22,10 +22,10 @@ const named = ({ service, identifier, region, seal }: Instance | Snapshot, statu
   ...(seal && { keyArn: seal.keyArn }),
 })
 
-/** What `hsmlab replay` tells of a state. */
+/** The summary that `hsmlab replay` prints. */
 export const summaryOf = ({ instances, snapshots }: DatabasesState): DatabasesSummary => ({
   instances: [...instances.values()].map((each) => ({
-    ...named(each, RULES[each.service].words[each.status]),
+    ...named(each, RULES[each.service].statusNames[each.status]),
     version: each.version,
   })),
   snapshots: [...snapshots.values()].map((each) => ({ ...named(each, each.status), instance: each.instance })),

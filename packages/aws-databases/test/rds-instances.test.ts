@@ -7,35 +7,36 @@ const NAMED = { DBInstanceIdentifier: 'shop' }
 const RECOVERABLE = 'inaccessible-encryption-credentials-recoverable'
 
 const WRONG: ReadonlyArray<readonly [string, Readonly<Record<string, unknown>>, string]> = [
-  ['another engine', { Engine: 'oracle-ee' }, 'InvalidParameterValue'],
-  ['another version', { EngineVersion: '12.1' }, 'InvalidParameterValue'],
+  ['an unsupported engine', { Engine: 'oracle-ee' }, 'InvalidParameterValue'],
+  ['an unsupported version', { EngineVersion: '12.1' }, 'InvalidParameterValue'],
   ['a name with two hyphens', { DBInstanceIdentifier: 'a--b' }, 'InvalidParameterValue'],
-  ['a class that is none', { DBInstanceClass: 'large' }, 'InvalidParameterValue'],
-  ['a small disk', { AllocatedStorage: 5 }, 'InvalidParameterValue'],
+  ['an invalid instance class', { DBInstanceClass: 'large' }, 'InvalidParameterValue'],
+  ['too little storage', { AllocatedStorage: 5 }, 'InvalidParameterValue'],
   ['a short password', { MasterUserPassword: 'short' }, 'InvalidParameterValue'],
   ['a password with @', { MasterUserPassword: 'pass@word' }, 'InvalidParameterValue'],
   ['a reserved user', { MasterUsername: 'rdsadmin' }, 'InvalidParameterValue'],
   ['a low port', { Port: 80 }, 'InvalidParameterValue'],
   [
-    'a class without encryption',
+    'encryption on a class that does not support it',
     { DBInstanceClass: 'db.t2.micro', StorageEncrypted: true },
     'InvalidParameterCombination',
   ],
   ['a key without encryption', { KmsKeyId: 'mine' }, 'InvalidParameterCombination'],
   ['TDE in an HSM', { TdeCredentialArn: 'arn:aws:cloudhsm:us-east-1:1:hapg-1' }, 'InvalidParameterCombination'],
-  ['a subnet group that is not there', { DBSubnetGroupName: 'none' }, 'DBSubnetGroupNotFoundFault'],
-  ['a parameter group that is not there', { DBParameterGroupName: 'mine' }, 'DBParameterGroupNotFound'],
+  ['a subnet group that does not exist', { DBSubnetGroupName: 'none' }, 'DBSubnetGroupNotFoundFault'],
+  ['a parameter group that does not exist', { DBParameterGroupName: 'mine' }, 'DBParameterGroupNotFound'],
 ]
 
-test('CreateDBInstance refuses what RDS refuses', async (t) => {
-  const { ask, close } = await memoryRegion('rds').open()
-  for (const [what, changes, code] of WRONG)
-    t.is(await ask('CreateDBInstance', { ...INSTANCE, ...changes }), code, what)
-  t.is(await ask('DescribeDBInstances', NAMED), 'DBInstanceNotFound')
-  await close()
-})
+for (const [name, changes, code] of WRONG) {
+  test(`CreateDBInstance refuses ${name}`, async (t) => {
+    const { ask, close } = await memoryRegion('rds').open()
+    t.is(await ask('CreateDBInstance', { ...INSTANCE, ...changes }), code)
+    t.is(await ask('DescribeDBInstances', NAMED), 'DBInstanceNotFound')
+    await close()
+  })
+}
 
-test('an instance is made, stopped, started, changed and deleted', async (t) => {
+test('an instance is created, stopped, started, modified and deleted', async (t) => {
   const { open, files, running, verifiers } = memoryRegion('rds')
   const { ask, until, statusOf, close } = await open()
   await ask('CreateDBInstance', INSTANCE)
@@ -66,7 +67,7 @@ test('an instance is made, stopped, started, changed and deleted', async (t) => 
   await close()
 })
 
-test('an empty text is a member that was left out, as Terraform sends it', async (t) => {
+test('an empty string, as Terraform sends it, counts as an omitted member', async (t) => {
   const { ask, until, close } = await memoryRegion('rds').open()
   t.is(await ask('CreateDBInstance', { ...INSTANCE, DBInstanceIdentifier: '' }), 'InvalidParameterValue')
   await ask('CreateDBInstance', { ...INSTANCE, DBName: '', KmsKeyId: '', DBSubnetGroupName: '' })
@@ -74,7 +75,7 @@ test('an empty text is a member that was left out, as Terraform sends it', async
   await close()
 })
 
-test('KMS is asked in the name of the customer once, and of RDS from then on', async (t) => {
+test("KMS is called on the customer's behalf at creation, and as RDS afterwards", async (t) => {
   const { open, kms } = memoryRegion('rds')
   const { ask, until, close } = await open()
   await ask('CreateDBInstance', ENCRYPTED)
@@ -129,7 +130,7 @@ test('without its key a database is recoverable for seven days', async (t) => {
   await close()
 })
 
-test('a database without backups goes on without its key', async (t) => {
+test('a database without backups keeps running without its key', async (t) => {
   const { open, kms, running, tick } = memoryRegion('rds')
   const { ask, until, statusOf, close } = await open()
   await ask('CreateDBInstance', { ...ENCRYPTED, BackupRetentionPeriod: 0 })
@@ -141,7 +142,7 @@ test('a database without backups goes on without its key', async (t) => {
   await close()
 })
 
-test('databases that ran are started again with the product, and those that stopped are not', async (t) => {
+test('a restart of hsmlab starts the databases that were running, but not stopped databases', async (t) => {
   const { open, running, tick } = memoryRegion('rds')
   const first = await open()
   for (const name of ['shop', 'archive']) {
@@ -156,7 +157,7 @@ test('databases that ran are started again with the product, and those that stop
   await second.until('shop', 'available')
   t.is(await second.statusOf('archive'), 'stopped')
   t.is(running.size, 1)
-  // A server that ends by itself comes back too.
+  // A crashed server is restarted too.
   await [...running.values()][0]?.kill()
   t.is(running.size, 0)
   for (let tries = 0; running.size === 0 && tries < 50; tries += 1) await tick()
@@ -164,7 +165,7 @@ test('databases that ran are started again with the product, and those that stop
   await second.close()
 })
 
-test('no two instances have one address, whether they are made at once or are stopped', async (t) => {
+test('instances get distinct addresses, even if they are created concurrently or are stopped', async (t) => {
   const { open } = memoryRegion('rds')
   const { ask, until, close } = await open()
   const make = (name: string) => ask('CreateDBInstance', { ...INSTANCE, DBInstanceIdentifier: name })
@@ -182,7 +183,7 @@ test('no two instances have one address, whether they are made at once or are st
   await close()
 })
 
-test('an instance is found until its files and its grant are gone', async (t) => {
+test('a deleted instance is listed until its files and its grant are removed', async (t) => {
   const { open, files, kms, hold, tick } = memoryRegion('rds')
   const { ask, until, statusOf, close } = await open()
   await ask('CreateDBInstance', ENCRYPTED)
@@ -198,7 +199,7 @@ test('an instance is found until its files and its grant are gone', async (t) =>
   await close()
 })
 
-test('of two starts at once one is refused', async (t) => {
+test('one of two concurrent starts is refused', async (t) => {
   const { open, running } = memoryRegion('rds')
   const { ask, until, close } = await open()
   await ask('CreateDBInstance', ENCRYPTED)
@@ -215,7 +216,7 @@ test('of two starts at once one is refused', async (t) => {
   await close()
 })
 
-test('an instance that cannot be made or started says why', async (t) => {
+test('an instance that cannot be created or started reports the cause', async (t) => {
   const { open, failing } = memoryRegion('rds')
   const { ask, until, close } = await open()
   await ask('CreateDBInstance', INSTANCE)
@@ -254,7 +255,7 @@ test('other accounts and Regions do not find an instance or a snapshot, not even
   await close()
 })
 
-test('instances come in pages, and a marker of no page is refused', async (t) => {
+test('DescribeDBInstances paginates, and refuses an invalid marker', async (t) => {
   const { ask, close } = await memoryRegion('rds').open()
   for (let number = 10; number < 31; number += 1)
     await ask('CreateDBInstance', { ...INSTANCE, DBInstanceIdentifier: `db${number}` })

@@ -4,7 +4,7 @@ import { arnOfKey } from './support/neighbours.ts'
 
 const NAMED = { DBInstanceIdentifier: 'shop' }
 
-test('a snapshot outlives its instance, is encrypted by its copy, and is restored', async (t) => {
+test('a snapshot outlives its instance, and an encrypted copy of it can be restored', async (t) => {
   const { open, files } = memoryRegion('rds')
   const { ask, until, untilSnapshot, close } = await open()
   const complete = (name: string) => untilSnapshot(name, 'available')
@@ -66,7 +66,7 @@ test('a snapshot that is deleted while it is restored keeps its files until the 
   t.is(files.size, 1)
 })
 
-test('an instance whose final snapshot cannot be written stays', async (t) => {
+test('an instance is kept if its final snapshot cannot be written', async (t) => {
   const { open, failing, running } = memoryRegion('rds')
   const { ask, until, untilSnapshot, close } = await open()
   await ask('CreateDBInstance', INSTANCE)
@@ -85,7 +85,7 @@ test('an instance whose final snapshot cannot be written stays', async (t) => {
   await close()
 })
 
-test('a subnet group covers two zones, and is kept while an instance uses it', async (t) => {
+test('a subnet group needs two zones, and cannot be deleted while an instance uses it', async (t) => {
   const { ask, until, close } = await memoryRegion('rds').open()
   const group = { DBSubnetGroupName: 'two', DBSubnetGroupDescription: 'Two zones' }
   const make = (...SubnetIds: ReadonlyArray<string>) => ask('CreateDBSubnetGroup', { ...group, SubnetIds })

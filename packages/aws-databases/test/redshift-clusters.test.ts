@@ -5,34 +5,40 @@ const NAMED = { ClusterIdentifier: 'sales' }
 const ARN = 'arn:aws:redshift:us-east-1:111122223333:cluster:sales'
 
 const WRONG: ReadonlyArray<readonly [string, Readonly<Record<string, unknown>>, string]> = [
-  ['a node type that is none', { NodeType: 'db.t4g.micro' }, 'InvalidParameterValue'],
+  ['an unknown node type', { NodeType: 'db.t4g.micro' }, 'InvalidParameterValue'],
   ['a name that ends with a hyphen', { ClusterIdentifier: 'sales-' }, 'InvalidParameterValue'],
-  ['no encryption', { Encrypted: false }, 'InvalidParameterValue'],
+  ['an unencrypted cluster', { Encrypted: false }, 'InvalidParameterValue'],
   ['a password without a capital', { MasterUserPassword: 'pass-word-1' }, 'InvalidParameterValue'],
   ['a password with a backslash', { MasterUserPassword: 'Pass\\word-1' }, 'InvalidParameterValue'],
-  ['no password', { MasterUserPassword: undefined }, 'InvalidParameterValue'],
+  ['a missing password', { MasterUserPassword: undefined }, 'InvalidParameterValue'],
   ['a reserved user', { MasterUsername: 'public' }, 'InvalidParameterValue'],
-  ['a database in capitals', { DBName: 'Sales' }, 'InvalidParameterValue'],
-  ['a port that RA3 nodes do not take', { Port: 6000 }, 'InvalidParameterValue'],
+  ['a database name with capitals', { DBName: 'Sales' }, 'InvalidParameterValue'],
+  ['a port that RA3 nodes do not allow', { Port: 6000 }, 'InvalidParameterValue'],
   ['RA3 nodes without snapshots', { AutomatedSnapshotRetentionPeriod: 0 }, 'InvalidParameterValue'],
-  ['many nodes without their number', { ClusterType: 'multi-node' }, 'InvalidParameterValue'],
-  ['one node that is two', { ClusterType: 'single-node', NumberOfNodes: 2 }, 'InvalidParameterCombination'],
+  ['a multi-node cluster without a node count', { ClusterType: 'multi-node' }, 'InvalidParameterValue'],
+  [
+    'a single-node cluster with two nodes',
+    { ClusterType: 'single-node', NumberOfNodes: 2 },
+    'InvalidParameterCombination',
+  ],
   ['too many nodes', { NumberOfNodes: 101 }, 'NumberOfNodesPerClusterLimitExceeded'],
-  ['a retention of no days', { ManualSnapshotRetentionPeriod: 0 }, 'InvalidRetentionPeriodFault'],
+  ['a retention of zero days', { ManualSnapshotRetentionPeriod: 0 }, 'InvalidRetentionPeriodFault'],
   ['a password in Secrets Manager', { ManageMasterPassword: true }, 'InvalidParameterCombination'],
-  ['a subnet group that is not there', { ClusterSubnetGroupName: 'none' }, 'ClusterSubnetGroupNotFoundFault'],
-  ['a parameter group that is not there', { ClusterParameterGroupName: 'mine' }, 'ClusterParameterGroupNotFound'],
+  ['a subnet group that does not exist', { ClusterSubnetGroupName: 'none' }, 'ClusterSubnetGroupNotFoundFault'],
+  ['a parameter group that does not exist', { ClusterParameterGroupName: 'mine' }, 'ClusterParameterGroupNotFound'],
   ['a reserved tag', { Tags: [{ Key: 'aws:x' }] }, 'InvalidTagFault'],
 ]
 
-test('CreateCluster refuses what Redshift refuses', async (t) => {
-  const { ask, close } = await memoryRegion('redshift').open()
-  for (const [what, changes, code] of WRONG) t.is(await ask('CreateCluster', { ...CLUSTER, ...changes }), code, what)
-  t.is(await ask('DescribeClusters', NAMED), 'ClusterNotFound')
-  await close()
-})
+for (const [name, changes, code] of WRONG) {
+  test(`CreateCluster refuses ${name}`, async (t) => {
+    const { ask, close } = await memoryRegion('redshift').open()
+    t.is(await ask('CreateCluster', { ...CLUSTER, ...changes }), code)
+    t.is(await ask('DescribeClusters', NAMED), 'ClusterNotFound')
+    await close()
+  })
+}
 
-test('a cluster is made, paused, resumed, changed and deleted', async (t) => {
+test('a cluster is created, paused, resumed, modified and deleted', async (t) => {
   const { open, files, running, verifiers, hold } = memoryRegion('redshift')
   const { ask, until, untilSnapshot, statusOf, close } = await open()
   t.like(await ask('CreateCluster', CLUSTER), { Cluster: { ClusterStatus: 'creating', Endpoint: undefined } })
@@ -70,7 +76,7 @@ test('a cluster is made, paused, resumed, changed and deleted', async (t) => {
   await close()
 })
 
-test('a manual snapshot goes at the end of its retention period', async (t) => {
+test('a manual snapshot is deleted at the end of its retention period', async (t) => {
   const { open, files, forward } = memoryRegion('redshift')
   const { ask, until, untilSnapshot, dueWork, close } = await open()
   await ask('CreateCluster', { ...CLUSTER, ManualSnapshotRetentionPeriod: 3 })
@@ -93,7 +99,7 @@ test('a manual snapshot goes at the end of its retention period', async (t) => {
   await close()
 })
 
-test('HSM certificates and configurations are refused, with the way to a key store', async (t) => {
+test('HSM certificates and configurations are refused with a hint to use a key store', async (t) => {
   const { ask, refusalOf, close } = await memoryRegion('redshift').open()
   await ask('CreateCluster', CLUSTER)
   const hsm = { HsmClientCertificateIdentifier: 'mine', HsmConfigurationIdentifier: 'mine' }
@@ -115,7 +121,7 @@ test('HSM certificates and configurations are refused, with the way to a key sto
   await close()
 })
 
-test('tags find clusters, and a subnet group is kept while a cluster uses it', async (t) => {
+test('clusters can be filtered by tag, and a subnet group in use cannot be deleted', async (t) => {
   const { ask, until, close } = await memoryRegion('redshift').open()
   const group = { ClusterSubnetGroupName: 'one' }
   await ask('CreateClusterSubnetGroup', { ...group, Description: 'One zone', SubnetIds: ['subnet-a1'] })

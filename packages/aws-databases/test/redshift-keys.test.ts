@@ -40,7 +40,7 @@ test('the cluster key comes from KMS, with the context that AWS documents', asyn
   await close()
 })
 
-test("a cluster without a key of the customer's is encrypted, and KMS is not asked", async (t) => {
+test('a cluster without a customer key is encrypted without calling KMS', async (t) => {
   const { open, files, kms } = memoryRegion('redshift')
   const { ask, until, close } = await open()
   await ask('CreateCluster', CLUSTER)
@@ -55,7 +55,7 @@ test("a cluster without a key of the customer's is encrypted, and KMS is not ask
   await again.close()
 })
 
-test('a rotation gives the cluster two new keys and its snapshots one, and all stay readable', async (t) => {
+test('a rotation replaces the keys of a cluster and its snapshots, and all of them stay readable', async (t) => {
   const { ask, until, state, snapshot, files, killAndOpen } = await withCluster()
   await snapshot('first')
   const seals = async () => {
@@ -79,7 +79,7 @@ test('a rotation gives the cluster two new keys and its snapshots one, and all s
   await again.close()
 })
 
-test('a cluster moves to another key, to none, and to a key again; its snapshots keep theirs', async (t) => {
+test("a cluster's key can be changed, removed and added again, while its snapshots keep their keys", async (t) => {
   const { ask, until, snapshot, files, kms, close } = await withCluster()
   await snapshot('old')
   t.like(await ask('ModifyCluster', { ...NAMED, KmsKeyId: arnOfKey('mine') }), {
@@ -109,7 +109,7 @@ test('a cluster moves to another key, to none, and to a key again; its snapshots
   await close()
 })
 
-test('a migration that fails leaves the cluster under its old key, and says why', async (t) => {
+test('a failed migration leaves the cluster under its old key, and reports the cause', async (t) => {
   const { ask, until, failing, files, kms, close } = await withCluster()
   kms.disabled.add(arnOfKey('off'))
   t.is(await ask('ModifyCluster', { ...NAMED, KmsKeyId: 'off' }), 'InvalidParameterValue')
@@ -123,7 +123,7 @@ test('a migration that fails leaves the cluster under its old key, and says why'
   await close()
 })
 
-test('without its key a cluster is backed up, and it returns by itself with the key', async (t) => {
+test('a cluster that loses its key is backed up, and recovers automatically when the key is usable again', async (t) => {
   const { ask, until, kms, running, forward, dueWork, close } = await withCluster()
   kms.disabled.add(arnOfKey('mine'))
   t.like(await until('sales', WITHOUT_KEY), { ClusterAvailabilityStatus: 'Unavailable' })
@@ -139,7 +139,7 @@ test('without its key a cluster is backed up, and it returns by itself with the 
   await close()
 })
 
-test('a key that is back just before the fourteenth day saves the cluster', async (t) => {
+test('a cluster survives if its key becomes usable just before the fourteenth day', async (t) => {
   const { until, kms, forward, dueWork, running, close } = await withCluster()
   kms.disabled.add(arnOfKey('mine'))
   await until('sales', WITHOUT_KEY)

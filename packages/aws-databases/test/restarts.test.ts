@@ -2,7 +2,7 @@ import test from 'ava'
 import { CLUSTER, INSTANCE, memoryRegion } from './support/memory-region.ts'
 import { arnOfKey } from './support/neighbours.ts'
 
-/** Work that was answered is finished after kill -9, and after a full disk. */
+/** Acknowledged work is completed after kill -9, and after a full disk. */
 
 const NAMED = { DBInstanceIdentifier: 'shop' }
 const ENCRYPTED = { ...INSTANCE, StorageEncrypted: true, KmsKeyId: 'mine' }
@@ -15,7 +15,7 @@ const withInstance = async () => {
   return { ...region, ...rds }
 }
 
-test('an instance is made with its password, which the log does not show', async (t) => {
+test('a creation resumes after kill -9, and the log does not contain the password', async (t) => {
   const { open, hold, killAndOpen, verifiers } = memoryRegion('rds')
   hold('make')
   await (await open()).ask('CreateDBInstance', ENCRYPTED)
@@ -29,7 +29,7 @@ test('an instance is made with its password, which the log does not show', async
   await close()
 })
 
-test('an instance is stopped, and started', async (t) => {
+test('a stop and a start resume after kill -9', async (t) => {
   const { ask, hold, killAndOpen, running } = await withInstance()
   hold('stop')
   await ask('StopDBInstance', NAMED)
@@ -44,7 +44,7 @@ test('an instance is stopped, and started', async (t) => {
   await third.close()
 })
 
-test('an instance is deleted after its final snapshot, which is restored', async (t) => {
+test('a deletion with a final snapshot and a restore of that snapshot resume after kill -9', async (t) => {
   const { ask, hold, killAndOpen, files, kms, tick } = await withInstance()
   hold('copy')
   await ask('DeleteDBInstance', { ...NAMED, FinalDBSnapshotIdentifier: 'last' })
@@ -60,7 +60,7 @@ test('an instance is deleted after its final snapshot, which is restored', async
   await third.close()
 })
 
-test('a snapshot is taken, and a copy that was cut short has failed', async (t) => {
+test('a snapshot resumes after kill -9, but an interrupted snapshot copy fails', async (t) => {
   const { ask, hold, killAndOpen, files, tick } = await withInstance()
   hold('copy')
   await ask('CreateDBSnapshot', { ...NAMED, DBSnapshotIdentifier: 'first' })
@@ -82,7 +82,7 @@ test('a snapshot is taken, and a copy that was cut short has failed', async (t) 
   await third.close()
 })
 
-test('a cluster moves to its new key', async (t) => {
+test("a cluster's migration to a new key resumes after kill -9", async (t) => {
   const { open, hold, killAndOpen, files, kms, tick } = memoryRegion('redshift')
   const first = await open()
   await first.ask('CreateCluster', { ...CLUSTER, KmsKeyId: 'mine' })
@@ -100,7 +100,7 @@ test('a cluster moves to its new key', async (t) => {
   await close()
 })
 
-test('a deletion whose end could not be written ends when the disk has room again', async (t) => {
+test('a deletion that a full disk interrupted completes when the disk has space again', async (t) => {
   const { ask, until, statusOf, hold, fillDisk, tick, files, close } = await withInstance()
   const letGo = hold('remove')
   await ask('DeleteDBInstance', { ...NAMED, SkipFinalSnapshot: true })

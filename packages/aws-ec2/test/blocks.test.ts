@@ -6,7 +6,7 @@ import { attached, memoryEbs } from './support/memory-ebs.ts'
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 const done = E.right(undefined)
 
-test('a write that was acknowledged is there after a restart, and what was not written reads as zeros', async (t) => {
+test('an acknowledged write survives a restart, and unwritten bytes read as zeros', async (t) => {
   const world = memoryEbs()
   const first = await world.open(true)
   const { VolumeId } = await attached(first)
@@ -18,7 +18,7 @@ test('a write that was acknowledged is there after a restart, and what was not w
   await second.close()
 })
 
-test('writes to parts of one block at once are all kept', async (t) => {
+test('concurrent writes to different ranges of one block are all kept', async (t) => {
   const ebs = await memoryEbs().open(true)
   const { VolumeId } = await attached(ebs)
   await Promise.all([...'abcdef'].map((letter, i) => ebs.volumes.write(VolumeId, i, bytes(letter))))
@@ -26,7 +26,7 @@ test('writes to parts of one block at once are all kept', async (t) => {
   await ebs.close()
 })
 
-test('a full disk refuses a write and says why; the bytes before it stay, and no file is left over', async (t) => {
+test('a write to a full disk fails with its cause, keeps the old bytes, and leaves no file behind', async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   const { VolumeId } = await attached(ebs)
@@ -35,7 +35,7 @@ test('a full disk refuses a write and says why; the bytes before it stay, and no
   const refused = await ebs.volumes.write(VolumeId, 0, bytes('new'))
   t.regex(E.isLeft(refused) ? refused.left.message : '', /the disk is full/)
   world.files.fail(undefined)
-  // The log cannot be written either: nobody knows what it holds until it is opened again.
+  // The log cannot be written either, so its content is unknown until it is reopened.
   world.setFull(true)
   t.true(E.isLeft(await ebs.volumes.write(VolumeId, 0, bytes('new'))))
   world.setFull(false)
@@ -46,7 +46,7 @@ test('a full disk refuses a write and says why; the bytes before it stay, and no
   await again.close()
 })
 
-test('a volume, its snapshot and a copy of it share files, which go with the last of them', async (t) => {
+test('a volume, its snapshot and a snapshot copy share files until all three are deleted', async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   const { VolumeId, InstanceId } = await attached(ebs)
@@ -67,7 +67,7 @@ test('a volume, its snapshot and a copy of it share files, which go with the las
   await ebs.close()
 })
 
-test('a block that was changed on the disk is not served', async (t) => {
+test('a block that was altered on disk cannot be read', async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   const { VolumeId } = await attached(ebs)

@@ -35,11 +35,14 @@ const visitsWith = async (count: number) => {
   return visits
 }
 
-test.serial('pages and calls read as many entries at ten times the volumes, snapshots and instances', async (t) => {
-  t.deepEqual(await visitsWith(100), await visitsWith(10))
-})
+test.serial(
+  'operations read the same number of entries with ten times as many volumes, snapshots and instances',
+  async (t) => {
+    t.deepEqual(await visitsWith(100), await visitsWith(10))
+  },
+)
 
-test.serial('an instance gets the highest free address, also one that was released', async (t) => {
+test.serial('an instance gets the highest free address, including a released address', async (t) => {
   const { ask, close } = await memoryEbs().open(true)
   const run = async (count: number) => (await ask<Instances>('RunInstances', { ...IMAGE, MaxCount: count })).Instances
   const [first] = await run(2)
@@ -63,7 +66,7 @@ test.serial('a page of tags may end between two tags of a volume', async (t) => 
   await close()
 })
 
-test.serial('tags are listed also when their keys are halves of surrogate pairs', async (t) => {
+test.serial('tags are listed even if their keys contain unpaired surrogates', async (t) => {
   const { ask, close } = await memoryEbs().open(true)
   await ask('CreateVolume', { ...VOLUME, TagSpecifications: [{ Tags: [{ Key: '\ud800' }, { Key: '\ud801' }] }] })
   t.is((await ask<Tags>('DescribeTags', { MaxResults: 5 })).Tags.length, 2)

@@ -5,7 +5,7 @@ import { attached, memoryEbs } from './support/memory-ebs.ts'
 const KEY = 'arn:aws:kms:us-east-1:111122223333:key/11111111-2222-3333-4444-555555555555'
 const text = Uint8Array.of(1, 2, 3)
 
-test('an attached volume goes on without its key, also through a restart, until it is detached', async (t) => {
+test('an attached volume works without its KMS key, even after a restart, until it is detached', async (t) => {
   const world = memoryEbs()
   const first = await world.open(true)
   const { VolumeId, InstanceId } = await attached(first, { Encrypted: true, KmsKeyId: KEY })
@@ -33,32 +33,33 @@ test('an attached volume goes on without its key, also through a restart, until 
   await second.close()
 })
 
-test('an instance whose key is disabled stops, and does not start again until the key is back', async (t) => {
+test('an instance whose volume key is disabled cannot start until the key is enabled', async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   const { VolumeId, InstanceId } = await attached(ebs, { Encrypted: true, KmsKeyId: KEY })
   const InstanceIds = [InstanceId]
-  type Shown = Readonly<{
+  type Described = Readonly<{
     Reservations: ReadonlyArray<
       Readonly<{ Instances: ReadonlyArray<Readonly<{ State: object; StateReason?: object }>> }>
     >
   }>
-  const shown = async () => (await ebs.ask<Shown>('DescribeInstances', { InstanceIds })).Reservations[0]?.Instances[0]
+  const described = async () =>
+    (await ebs.ask<Described>('DescribeInstances', { InstanceIds })).Reservations[0]?.Instances[0]
   await ebs.ask('StopInstances', { InstanceIds })
   t.true(E.isLeft(await ebs.volumes.read(VolumeId, 0, 1)))
   t.is(world.files.kept.size, 0, 'its host has forgotten the key')
 
   world.setKey(false)
   await ebs.ask('StartInstances', { InstanceIds })
-  t.like(await shown(), { State: { Name: 'stopped' }, StateReason: { Code: 'Client.InvalidKMSKey.InvalidState' } })
+  t.like(await described(), { State: { Name: 'stopped' }, StateReason: { Code: 'Client.InvalidKMSKey.InvalidState' } })
   world.setKey(true)
   await ebs.ask('StartInstances', { InstanceIds })
-  t.like(await shown(), { State: { Name: 'running' } })
+  t.like(await described(), { State: { Name: 'running' } })
   t.true(E.isRight(await ebs.volumes.read(VolumeId, 0, 1)))
   await ebs.close()
 })
 
-test('a volume under a key that KMS refuses is promised, and does not come', async (t) => {
+test('CreateVolume with a key that KMS refuses succeeds, but the volume never appears', async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   world.setKey(false)

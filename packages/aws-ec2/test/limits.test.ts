@@ -25,7 +25,7 @@ const VOLUMES = [
   [{ Size: 1, AvailabilityZone: undefined }, 'MissingParameter'],
 ] as const
 
-test('volumes have the limits of their types', async (t) => {
+test('CreateVolume enforces the limits of each volume type', async (t) => {
   const ebs = await memoryEbs().open(true)
   for (const [wanted, expected] of VOLUMES) {
     const made = await ebs.ask<string | Readonly<{ State: string }>>('CreateVolume', {
@@ -54,7 +54,7 @@ test('a volume is attached once, to a free device of an instance in its zone', a
   await ebs.close()
 })
 
-test('a repeated request with its token makes one volume', async (t) => {
+test('a repeated CreateVolume with the same client token creates one volume', async (t) => {
   const ebs = await memoryEbs().open(true)
   const create = (Size: number) =>
     ebs.ask<string | Readonly<{ VolumeId: string }>>('CreateVolume', {
@@ -68,7 +68,7 @@ test('a repeated request with its token makes one volume', async (t) => {
   await ebs.close()
 })
 
-test('an instance comes with its disks, which go with it; a disk that cannot be refuses the instance', async (t) => {
+test("an instance's volumes are created and deleted with it, and an invalid volume fails the launch", async (t) => {
   const world = memoryEbs()
   const ebs = await world.open(true)
   const run = (Ebs: object, DeviceName = '/dev/sdf') =>
@@ -89,9 +89,9 @@ test('an instance comes with its disks, which go with it; a disk that cannot be 
   t.is(await count(), 0)
 
   world.setKey(false)
-  type Shown = Readonly<{ Reservations: ReadonlyArray<Readonly<{ Instances: ReadonlyArray<object> }>> }>
+  type Described = Readonly<{ Reservations: ReadonlyArray<Readonly<{ Instances: ReadonlyArray<object> }>> }>
   await run({ VolumeSize: 1, Encrypted: true })
-  const { Reservations } = await ebs.ask<Shown>('DescribeInstances', {})
+  const { Reservations } = await ebs.ask<Described>('DescribeInstances', {})
   const wanted = { State: { Name: 'terminated' }, StateReason: { Code: 'Client.InvalidKMSKey.InvalidState' } }
   t.like(Reservations.at(-1)?.Instances[0], wanted)
   await ebs.close()

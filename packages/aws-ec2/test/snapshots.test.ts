@@ -4,7 +4,7 @@ import { memoryEc2 } from './support/memory-ec2.ts'
 import { ACCOUNT } from './support/memory-networks.ts'
 
 const BLOCK_BYTES = 524_288
-const BLOCK = Buffer.alloc(BLOCK_BYTES, 1)
+const BLOCK = new Uint8Array(BLOCK_BYTES).fill(1)
 const CHECKSUM = createHash('sha256').update(BLOCK).digest('base64')
 
 /** A completed snapshot of a volume of 2 GiB. */

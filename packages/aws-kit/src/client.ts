@@ -21,7 +21,7 @@ export type KmsClient = Client<KmsOperations>
 export const kmsClient = (callService: CallService): KmsClient =>
   typedClient<KmsOperations>((operation, input, call) => callService('KMS', operation, input, call))
 
-/** A member that every successful answer has, though AWS's models call all members optional. Throws if it is missing. */
+/** Unwraps a member that every successful response has, although AWS's models mark it as optional. Throws if it is missing. */
 export const present = <Value>(member: Value | undefined): Value => {
   invariant(member !== undefined, 'the answer of the other service has this member')
   return member

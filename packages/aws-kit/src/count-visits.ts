@@ -4,8 +4,8 @@ const READS = ['get', 'has', 'nextHigherPair', 'getPairOrNextHigher', 'toArray',
 const WALKS = ['keys', 'values', 'entries', 'entriesReversed', Symbol.iterator]
 
 /**
- * For tests of cost: how many entries of maps and sorted maps are read while `work` runs. It replaces their methods for that time,
- * so nothing else may run beside it.
+ * For cost tests: counts the entries of maps and sorted maps that are read while `work` runs. It patches their methods meanwhile, so
+ * nothing else may run concurrently.
  */
 export const countVisits = async (work: () => unknown): Promise<number> => {
   let visits = 0
@@ -37,7 +37,7 @@ export const countVisits = async (work: () => unknown): Promise<number> => {
   }
 }
 
-/** The visits of each of `calls`, one after the other. */
+/** Runs `calls` in sequence, and counts the visits of each. */
 export const visitsOfEach = async (
   calls: Readonly<Record<string, () => unknown>>,
 ): Promise<Readonly<Record<string, number>>> => {

@@ -3,12 +3,12 @@ import { type SortedMap, sortedMap } from './sorted-map.ts'
 /** Ids in groups, such as the keys of each account and Region. Each group is ordered by a sort key. No group is empty. */
 export type Index = Map<string, SortedMap<string, string>>
 
-/** Where an id stands in an index. The sort key is the id unless given. */
+/** The position of an id in an index. The sort key defaults to the id. */
 export type IndexEntry = readonly [index: Index, group: string, id: string, sortKey?: string]
 
 const NO_IDS = sortedMap<string, string>()
 
-/** The ids of a group by their sort keys. For reading only. */
+/** The ids of a group by their sort keys. Do not modify the result. */
 export const groupOf = (index: Index, group: string): SortedMap<string, string> => index.get(group) ?? NO_IDS
 
 /** The group of an account in a Region. */
@@ -31,7 +31,10 @@ const removeFromIndexes = (entries: ReadonlyArray<IndexEntry>): void => {
   }
 }
 
-/** Stores `item` under `id`, or deletes the id for `undefined`, and keeps the indexes in step. `entriesOf` names an item's places. */
+/**
+ * Stores `item` under `id`, or deletes the id if `item` is `undefined`, and updates the indexes. `entriesOf` returns an item's index
+ * entries.
+ */
 export const putIndexed = <Item>(
   items: Map<string, Item> | SortedMap<string, Item>,
   id: string,

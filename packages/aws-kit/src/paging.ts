@@ -3,10 +3,10 @@ import { decodeToken, encodeToken } from './tokens.ts'
 
 type Entry<Item> = readonly [sortKey: string, item: Item]
 
-/** The entries of a list that follow a sort key, or all of them. They are produced as they are read. */
+/** Lazily yields the entries of a list after a sort key, or all entries. */
 export type Listing<Item> = (after: string | undefined) => Iterable<Entry<Item>>
 
-/** Lists a sorted map. `pick` makes the item of a value, or answers `undefined` to skip it. */
+/** Lists a sorted map. `pick` converts a value to an item, or returns `undefined` to skip it. */
 export const listingOf = <Value, Item>(
   map: SortedMap<string, Value>,
   pick: (value: Value, key: string) => Item | undefined,
@@ -18,7 +18,7 @@ export const listingOf = <Value, Item>(
     }
   }
 
-/** Lists items that a small quota bounds: each page sorts all of them. Sort keys must differ. */
+/** Lists a collection that a small quota bounds. Each page sorts all items. Sort keys must be unique. */
 export const smallListing =
   <Item>(
     items: ReadonlyArray<Item>,
@@ -33,7 +33,7 @@ export const smallListing =
       .sort(([one], [other]) => (follows(one, other) ? 1 : -1))
   }
 
-/** Two ascending listings as one. */
+/** Merges two ascending listings. */
 export const mergedListing = <Item>(one: Listing<Item>, other: Listing<Item>): Listing<Item> =>
   function* (after) {
     const others = other(after)[Symbol.iterator]()
@@ -50,10 +50,10 @@ export const filteredListing = <Item>(listing: Listing<Item>, isWanted: (item: I
     for (const entry of listing(after)) if (isWanted(entry[1])) yield entry
   }
 
-/** A whole number from 0 on, such as a time, as a sort key. */
+/** Converts a non-negative integer, such as a time, to a sort key. */
 export const numberKey = (value: number): string => String(value).padStart(16, '0')
 
-/** The first `size` items. `last` is the last of them, if more follow. Reads one item beyond the page. */
+/** The first `size` items. `last` is the page's last item if more items follow. Reads one item beyond the page. */
 export const takePage = <Item>(
   all: Iterable<Item>,
   size: number,
@@ -69,8 +69,8 @@ export const takePage = <Item>(
 export type Page<Item> = Readonly<{ items: ReadonlyArray<Item>; nextToken: string | undefined }>
 
 /**
- * The page that follows `token`. A token holds the name of its `list` and the last sort key, so it stays valid when that item is
- * deleted. `undefined`: the token is not of this list.
+ * The page after `token`. A token contains the name of its `list` and the last sort key, so it stays valid if that item is deleted. Returns
+ * `undefined` if the token does not belong to this list.
  */
 export const pageOf = <Item>(
   listing: Listing<Item>,

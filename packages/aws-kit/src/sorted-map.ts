@@ -8,7 +8,7 @@ const Tree = sortedBtree.default
 
 const compare = <Key>(a: Key, b: Key): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** Texts are ordered by UTF-16 code unit, numbers by size. */
+/** Strings are ordered by UTF-16 code unit, and numbers by value. */
 export const sortedMap = <Key extends string | number, Value>(entries?: Array<[Key, Value]>): SortedMap<Key, Value> =>
   new Tree<Key, Value>(entries, compare)
 

@@ -1,6 +1,6 @@
 import { type Tag, TAGS_MAX, withTags } from '@hsmlab/domain/cluster'
 
-/** "Tagging AWS resources": the same for all services. In UTF-16 code units. */
+/** The limits of "Tagging AWS resources", which apply to all services. Lengths are in UTF-16 code units. */
 export const TAG_KEY_LENGTH_MAX = 128
 export const TAG_VALUE_LENGTH_MAX = 256
 
@@ -15,7 +15,7 @@ export const toAwsTags = (tags: ReadonlyArray<Tag>): ReadonlyArray<Readonly<{ Ke
 
 export const isReservedTagKey = (key: string, prefix = 'aws:'): boolean => key.toLowerCase().startsWith(prefix)
 
-/** For each rule, the first tag that breaks it. A service picks the rules that it has, and words its own errors. */
+/** For each rule, the first tag that violates it. Each service picks the rules that apply to it, and writes its own error messages. */
 export const tagFaults = (
   tags: ReadonlyArray<Tag>,
 ): Readonly<Record<'duplicate' | 'reserved' | 'keyLength' | 'valueLength', Tag | undefined>> => {
@@ -28,6 +28,6 @@ export const tagFaults = (
   }
 }
 
-/** Whether a resource would have more than `TAGS_MAX` tags. A tag replaces the one with its key. */
+/** Whether a resource would have more than `TAGS_MAX` tags. A new tag replaces an existing tag with the same key. */
 export const exceedsTagLimit = (before: ReadonlyArray<Tag>, added: ReadonlyArray<Tag>): boolean =>
   withTags(before, added).length > TAGS_MAX

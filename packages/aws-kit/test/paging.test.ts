@@ -20,7 +20,7 @@ test('a full last page has no token', (t) => {
   t.deepEqual(pagesOf(listingOf(numbers(0), same), 2), [[]])
 })
 
-test.serial('a page reads its own entries, the one before and the one after', async (t) => {
+test.serial('a page reads only its own entries and their two neighbours', async (t) => {
   const listing = listingOf(numbers(5000), same)
   const token = pageOf(listing, { list: 'all', token: undefined, size: 2500 })?.nextToken
   t.is(await countVisits(() => pageOf(listing, { list: 'all', token, size: 10 })), 12)
@@ -39,7 +39,7 @@ test('garbage and the token of another list are refused', (t) => {
   for (const token of [other, '', 'x', '////']) t.is(pageOf(listing, { list: 'all', token, size: 2 }), undefined)
 })
 
-test('small lists page in either direction, and merge with others', (t) => {
+test('small lists can be paged in both directions, and merged with other lists', (t) => {
   t.deepEqual(pagesOf(smallListing([2, 10, 1], numberKey, true), 2), [[10, 2], [1]])
   const odd = listingOf(numbers(5), (n) => (n % 2 === 1 ? n : undefined))
   t.deepEqual(pagesOf(mergedListing(odd, smallListing([4, 0, 2], numberKey)), 2), [[0, 1], [2, 3], [4]])

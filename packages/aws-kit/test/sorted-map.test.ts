@@ -1,7 +1,7 @@
 import test from 'ava'
 import { sortedMap } from '../src/sorted-map.ts'
 
-test('keys come in order from any start, whatever the order of insertion', (t) => {
+test('keys are iterated in order from any starting key, regardless of insertion order', (t) => {
   const map = sortedMap<string, number>([
     ['b', 1],
     ['a', 2],

@@ -12,7 +12,7 @@ export const ClientPlaceCodec = struct(
 
 type Variables = Readonly<Record<string, string | undefined>>
 
-/** The environment variables that tell a service the place of its clients. */
+/** The environment variables that pass the network location of its clients to a service. */
 export const placeVariables = (place: ClientPlace | undefined): Readonly<Record<string, string>> => ({
   HSMLAB_CLIENT_SUBNET: place?.subnetId ?? '',
   HSMLAB_CLIENT_ADDRESS: place?.address ?? '',
@@ -21,8 +21,8 @@ export const placeVariables = (place: ClientPlace | undefined): Readonly<Record<
 })
 
 /**
- * Reads those variables. Right `undefined`: no subnet is set, and clients reach all HSMs. Left: the variable that is
- * malformed, and what it should hold.
+ * Parses the variables of `placeVariables`. The result is `undefined` if no subnet is set, and then clients reach all HSMs. A Left names
+ * the malformed variable and its expected format.
  */
 export const readPlaceVariables = (environment: Variables): E.Either<string, ClientPlace | undefined> => {
   const subnetId = environment['HSMLAB_CLIENT_SUBNET'] ?? ''

@@ -17,27 +17,27 @@ import { subjects } from '@hsmlab/protocol'
 import { ReachableHsms, type ReachableHsm, ReachAnswer, ReachQuestion, reachStatement } from './reach-messages.ts'
 import { HOLD_MILLIS } from './serve-reachability.ts'
 
-/** After this time without an answer the controller has gone, and its successor is asked. */
+/** After this timeout the controller is assumed to have stopped, and the request is sent again for its successor. */
 const ANSWER_MILLIS = 2 * HOLD_MILLIS
-/** Pause after a question that brought nothing new. */
+/** The delay after a request that failed or returned no change. */
 const PAUSE_MILLIS = 50
 const NONCE_SIZE = 16
 
 export type FollowEnv = HasBus & HasClock & HasCryptoEngine & HasLogger & HasRandom
 
-export type FollowPart = Readonly<{
+export type FollowOptions = Readonly<{
   place: ClientPlace
   /** Ed25519 public key of the controller, raw. */
   controllerKey: Uint8Array
 }>
 
 /**
- * Calls `changed` with the HSMs that a client at `place` reaches: first when the controller has answered, then at every
- * change. While the controller is away nothing is called: what it said last holds.
+ * Calls `changed` with the HSMs that a client at `place` can reach: after the controller's first response, and then on every change. While
+ * the controller is unreachable, its last response stays in effect.
  */
 export const followReachability = (
   { bus, clock, engine, logger, random }: FollowEnv,
-  { place, controllerKey }: FollowPart,
+  { place, controllerKey }: FollowOptions,
   changed: (hsms: ReadonlyArray<ReachableHsm>) => void,
 ): Unsubscribe => {
   const forged = dropCounter(logger, 'an answer about reachable HSMs was dropped: the controller did not sign it', {})

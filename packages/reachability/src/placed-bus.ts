@@ -7,8 +7,8 @@ import { type FollowEnv, followReachability } from './follow-reachability.ts'
 import type { ReachableHsm } from './reach-messages.ts'
 import { reachableSubjects } from './reachable-subjects.ts'
 
-export type PlacedBusPart = Readonly<{
-  /** The client's network interfaces: it reaches what one of them reaches. None: it reaches all HSMs. */
+export type PlacedBusOptions = Readonly<{
+  /** The client's network interfaces. The client reaches every HSM that any of them reaches, or all HSMs if the list is empty. */
   places: ReadonlyArray<ClientPlace>
   /** Ed25519 public key of the controller, raw. */
   controllerKey: Uint8Array
@@ -16,11 +16,11 @@ export type PlacedBusPart = Readonly<{
 
 export type PlacedBus = Readonly<{
   bus: Bus
-  /** Ends the questions to the controller. The bus goes on with the last answer. */
+  /** Stops polling the controller. The bus keeps using the last response. */
   close: () => void
 }>
 
-/** Where an HSM sends its frames after this handshake; `undefined`: the request is no handshake. */
+/** The subject to which an HSM sends its frames after this handshake, or `undefined` if the request is not a handshake. */
 const framesAfter = (to: Subject, request: Uint8Array): string | undefined => {
   const [kind, zone = '', , what] = to.split('.')
   if (kind !== 'hsm' || what !== 'handshake') return undefined
@@ -28,14 +28,14 @@ const framesAfter = (to: Subject, request: Uint8Array): string | undefined => {
 }
 
 /**
- * The bus as a client at these places has it. Messages between the client and HSMs that it does not reach are lost, as
- * packets are that a security group drops: requests time out. Each client of a process has a bus of its own.
+ * Wraps the bus for a client at these network locations. Messages to and from unreachable HSMs are dropped, as a security group drops
+ * packets, so requests time out. Each client of a process has its own wrapper.
  */
-export const placedBus = (env: FollowEnv, { places, controllerKey }: PlacedBusPart): PlacedBus => {
+export const placedBus = (env: FollowEnv, { places, controllerKey }: PlacedBusOptions): PlacedBus => {
   const { bus, clock } = env
   if (places.length === 0) return { bus, close: () => undefined }
   const { isReachable, set } = reachableSubjects()
-  /** The HSM's end of each channel, by the subject at which the client gets its frames. */
+  /** Maps the subject on which the client receives a channel's frames to the HSM's subject. */
   const peers = new Map<string, Subject>()
   const reached = new Map<ClientPlace, ReadonlyArray<ReachableHsm>>()
   const ends = places.map((place) =>

@@ -1,14 +1,14 @@
 import type { Subject } from '@hsmlab/ports'
 import type { ReachableHsm } from './reach-messages.ts'
 
-/** The id or the address of the HSM that serves a subject; `undefined`: something else serves it. */
+/** The id or address of the HSM that serves a subject, or `undefined` if the subject does not belong to an HSM. */
 const hsmAt = (at: Subject): string | undefined => {
   const [kind, , hsmId] = at.split('.')
   if (kind === 'hsm') return hsmId
   return kind === 'eni' ? at.slice('eni.'.length, -'.hello'.length) : undefined
 }
 
-/** Knows for each subject whether messages to it arrive. At first no HSM is reached. */
+/** Decides for each subject whether messages to it are delivered. Initially no HSM is reachable. */
 export interface ReachableSubjects {
   readonly set: (hsms: ReadonlyArray<ReachableHsm>) => void
   readonly isReachable: (to: Subject) => boolean
@@ -16,7 +16,7 @@ export interface ReachableSubjects {
 
 export const reachableSubjects = (): ReachableSubjects => {
   let reachable: ReadonlySet<string> = new Set()
-  /** Every frame asks: a subject is taken apart once. */
+  /** Cached, because every frame needs this lookup. */
   let verdicts = new Map<Subject, boolean>()
   return {
     set: (hsms) => {

@@ -6,9 +6,9 @@ import { type HasBus, type HasClock, type HasCryptoEngine, subject, type Unsubsc
 import { subjects } from '@hsmlab/protocol'
 import { ReachableHsms, type ReachableHsm, ReachAnswer, ReachQuestion, reachStatement } from './reach-messages.ts'
 
-/** A question whose answer has not changed is held for this long, then answered all the same. */
+/** The longest time for which a request is held while its response is unchanged. */
 export const HOLD_MILLIS = 1000
-/** Questions that are held at a time; further ones are answered at once. */
+/** The maximum number of held requests. Further requests are answered immediately. */
 const HELD_MAX = 1000
 
 const NOTHING = new Uint8Array(0)
@@ -25,8 +25,8 @@ const isSame = (hsms: ReadonlyArray<ReachableHsm>, known: ReadonlyArray<HsmId>):
   hsms.length === known.length && hsms.every(({ hsmId }) => known.includes(hsmId))
 
 /**
- * The controller's end: tells clients which HSMs they reach. A client asks again after each answer, and its question is
- * held until the answer changes. So a change is told at once, and nothing has to be remembered about clients.
+ * Reports to clients which HSMs they can reach, by long polling: a client sends a new request after each response, and the controller holds
+ * it until the response changes. Clients see changes immediately, and the controller stores nothing about them.
  */
 export const serveReachability = (
   { bus, clock, engine }: HasBus & HasClock & HasCryptoEngine,

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { placeVariables, readPlaceVariables } from '../src/index.ts'
 
-test('a place survives the environment of a process', (t) => {
+test("a client's network location survives a round trip through environment variables", (t) => {
   const place = {
     subnetId: 'subnet-0123456789abcdef0',
     address: '10.0.1.77',
@@ -13,18 +13,18 @@ test('a place survives the environment of a process', (t) => {
   t.deepEqual(readPlaceVariables(placeVariables(undefined)), E.right(undefined))
 })
 
-test('a client is in the security group of the cluster unless another one is named', (t) => {
+test("a client is in the cluster's security group unless another group is specified", (t) => {
   const subnetId = 'subnet-01234567'
   t.deepEqual(readPlaceVariables({ HSMLAB_CLIENT_SUBNET: subnetId }), E.right({ subnetId, groups: ['cluster'] }))
 })
 
-test('a malformed variable is named', (t) => {
-  const complaint = (variables: Readonly<Record<string, string>>): string => {
+test('the error for a malformed variable names that variable', (t) => {
+  const malformedVariable = (variables: Readonly<Record<string, string>>): string => {
     const place = readPlaceVariables({ HSMLAB_CLIENT_SUBNET: 'subnet-01234567', ...variables })
     return E.isLeft(place) ? (place.left.split(' ')[0] ?? '') : 'none'
   }
-  t.is(complaint({ HSMLAB_CLIENT_SUBNET: 'my subnet' }), 'HSMLAB_CLIENT_SUBNET')
-  t.is(complaint({ HSMLAB_CLIENT_ADDRESS: '10.0.1.256' }), 'HSMLAB_CLIENT_ADDRESS')
-  t.is(complaint({ HSMLAB_CLIENT_GROUPS: 'sg-01234567, default' }), 'HSMLAB_CLIENT_GROUPS')
-  t.is(complaint({ HSMLAB_CLIENT_ACCOUNT: '12' }), 'HSMLAB_CLIENT_ACCOUNT')
+  t.is(malformedVariable({ HSMLAB_CLIENT_SUBNET: 'my subnet' }), 'HSMLAB_CLIENT_SUBNET')
+  t.is(malformedVariable({ HSMLAB_CLIENT_ADDRESS: '10.0.1.256' }), 'HSMLAB_CLIENT_ADDRESS')
+  t.is(malformedVariable({ HSMLAB_CLIENT_GROUPS: 'sg-01234567, default' }), 'HSMLAB_CLIENT_GROUPS')
+  t.is(malformedVariable({ HSMLAB_CLIENT_ACCOUNT: '12' }), 'HSMLAB_CLIENT_ACCOUNT')
 })

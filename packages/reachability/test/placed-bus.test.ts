@@ -50,7 +50,7 @@ const network = () => {
   }
   const client = (place: ClientPlace | undefined) =>
     placedBus(env, { places: place === undefined ? [] : [place], controllerKey: controllerPair.publicKey }).bus
-  /** Whether a request is answered; one that is lost costs its 10 ms. */
+  /** Whether a request gets a response. A dropped request times out after 10 ms. */
   const answers = async (from: Bus, at: string): Promise<boolean> => {
     const reply = from.request(subject(at), new Uint8Array(PROXY_ID_SIZE), 10)()
     await clock.advance(10)
@@ -61,12 +61,12 @@ const network = () => {
   return { bus, clock, logger, serve, allow, client, answers }
 }
 
-test('a client without a place has the bus itself', (t) => {
+test('a client without a network location uses the unwrapped bus', (t) => {
   const { bus, client } = network()
   t.is(client(undefined), bus)
 })
 
-test('each client reaches the HSMs of its own place, by their id and by their address', async (t) => {
+test('each client reaches the HSMs of its own network location, by id and by address', async (t) => {
   const { clock, serve, allow, client, answers } = network()
   serve()
   allow('subnet-1', one)
@@ -79,7 +79,7 @@ test('each client reaches the HSMs of its own place, by their id and by their ad
   t.false(await answers(first, subjects.helloAt(two.eniIp)))
 })
 
-test('a change holds as soon as the controller knows it', async (t) => {
+test('a change takes effect as soon as the controller has it', async (t) => {
   const { clock, serve, allow, client, answers } = network()
   serve()
   const bus = client(placeIn('subnet-1'))
@@ -121,7 +121,7 @@ test('a revoked rule cuts an open channel in both directions, and the channel su
   t.deepEqual(await both(), ['hsm', 'client'])
 })
 
-test('while the controller is away its last answer holds, and its successor is heard', async (t) => {
+test('the last response applies while the controller is down, until a restarted controller responds', async (t) => {
   const { clock, serve, allow, client, answers } = network()
   const end = serve()
   allow('subnet-1', one)
@@ -138,7 +138,7 @@ test('while the controller is away its last answer holds, and its successor is h
   t.true(await answers(bus, subjects.hello(two)))
 })
 
-test('an answer that the controller did not sign changes nothing', async (t) => {
+test('a response that the controller did not sign is ignored', async (t) => {
   const { clock, logger, serve, allow, client, answers } = network()
   allow('subnet-1', one)
   serve(stranger)
@@ -148,7 +148,7 @@ test('an answer that the controller did not sign changes nothing', async (t) => 
   t.true(logger.lines.some(({ level }) => level === 'warn'))
 })
 
-test('the controller is asked about once a second', async (t) => {
+test('the controller is polled about once a second', async (t) => {
   const { bus, clock, serve, client } = network()
   let questions = 0
   const { request } = bus

@@ -4,7 +4,7 @@ import { isOf } from '@hsmlab/domain/cluster'
 import type { AuditReader } from '@hsmlab/operator'
 import type { ControllerSide } from './controller-side.ts'
 
-/** The log groups of clusters: the controller knows whose they are, and the audit sink has their events. */
+/** The log groups of clusters. The controller provides their owners, and the audit sink provides their events. */
 export const clusterGroups = (controller: ControllerSide, audit: AuditReader): ClusterGroups =>
   clusterGroupsOf(audit, async (accountRegion) => {
     const seen = await controller.view()

@@ -2,7 +2,7 @@ import type { Controller } from '@hsmlab/controller'
 import { allClusters, cidrOf, type Cluster, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import type { ControlPlaneView, KnownCluster, KnownVpc } from '@hsmlab/protocol/local'
 
-/** Access keys that name no account belong to this one. */
+/** The account of access keys that do not identify an account. */
 export const DEFAULT_ACCOUNT = '000000000000'
 
 const clusterIn =

@@ -35,17 +35,17 @@ const controllerServices = ({ controller, random }: ControllerServicesEnv): Read
     withCauses((cause) => make({ random, controller: cause === undefined ? controller : controller.causedBy(cause) })),
   )
 
-/** The controller's part of the endpoint, in this process or in another. */
+/** The services of the endpoint that the controller provides, in this process or in another. */
 export type ControllerSide = Readonly<{
   services: ReadonlyArray<Service>
-  /** Left: the controller does not answer. */
+  /** A Left means that the controller is unreachable. */
   view: () => Promise<E.Either<AwsError, ControlPlaneView>>
   metrics: MetricSource
-  /** Causes on its log whose calls may lack their records. `undefined`: the controller does not answer. */
+  /** The causes in the controller's log whose calls may not be recorded yet, or `undefined` if the controller is unreachable. */
   causes: () => Promise<ReadonlyArray<Cause> | undefined>
 }>
 
-/** Within the process of the controller. */
+/** For a controller in the same process. */
 export const controllerSide = (env: ControllerServicesEnv): ControllerSide => ({
   services: controllerServices(env),
   view: async () => E.right(controlPlaneView(env.controller)),
@@ -55,7 +55,7 @@ export const controllerSide = (env: ControllerServicesEnv): ControllerSide => ({
 
 type Row = Service['rows'][string]
 
-/** The process of the controller answers the region's calls. The front has decided who may make them. */
+/** Handles the Region's calls in the controller's process. The front has already checked the caller's permissions. */
 export const controllerSideHandlers = (
   { logger }: HasLogger,
   { services, view, metrics, causes }: ControllerSide,
@@ -105,10 +105,10 @@ const AWAY = awsError(
   503,
 )
 
-/** For the tables alone: none of their functions that need it is called here. */
+/** A placeholder for building the operation tables. The handlers that need a controller are never called with it. */
 const ELSEWHERE = {} as Controller
 
-/** A controller that could not start, because its log is damaged. */
+/** For a controller that could not start because its log is damaged. */
 export const stoppedControllerSide = (env: HasRandom, problem: LogProblem): ControllerSide => ({
   services: controllerServices({ ...env, controller: ELSEWHERE }).map((each) => stoppable(each, () => problem.message)),
   view: async () => E.right({ clusters: [], vpcs: [], problems: [problem] }),
@@ -116,7 +116,7 @@ export const stoppedControllerSide = (env: HasRandom, problem: LogProblem): Cont
   causes: async () => [],
 })
 
-/** From another process. */
+/** For a controller in another process. */
 export const remoteControllerSide = (env: HasRandom, client: LocalClient<AwsMethods>): ControllerSide => {
   const remote =
     ({ model }: Service) =>
@@ -167,6 +167,7 @@ export const remoteControllerSide = (env: HasRandom, client: LocalClient<AwsMeth
     },
     metrics: async () => {
       const answer = await client.call('metrics', {})
+      // An unreachable controller contributes no samples, which readers see as missing data and not as zero.
       return E.isLeft(answer) ? [] : (answer.right.metrics as ReadonlyArray<Metric>)
     },
   }

@@ -25,31 +25,31 @@ export type EndpointEnv = HasClock &
     controller: ControllerSide
     /** The APIs of the controller and of the services with a log. */
     services: ReadonlyArray<Service>
-    /** What is wrong with the logs of those services. */
+    /** Reports problems with the logs of those services. */
     logHealth?: () => LogHealth
     /** Reads the HSMs' audit records. */
     audit: AuditReader
     madeGroups?: LogsEnv['madeGroups']
-    /** Who may do what; left out, any credentials may do everything. It has to know the credentials of `sessions`. */
+    /** Authenticates and authorizes callers, including the credentials of `sessions`. By default, any credentials may do everything. */
     access?: Access | undefined
     /** The faults of `hsmlab chaos aws`, and the recording of calls. */
     watch?: FrontEnv['watch']
-    /** Keeps a record of each call. */
+    /** Records each call. */
     record?: FrontEnv['record']
     begin?: FrontEnv['begin']
-    /** Issues and knows temporary credentials. */
+    /** Issues and verifies temporary credentials. */
     sessions: Sessions
-    /** When the endpoint says that it is ready; left out, when a cluster can be used. */
+    /** The conditions for reporting readiness. By default, the endpoint is ready when a cluster is usable. */
     health?: HealthOptions | undefined
-    /** Origins whose web pages may call the endpoint; left out, none. */
+    /** The origins whose web pages may call the endpoint. By default, none may. */
     allowedOrigins?: ReadonlyArray<string> | undefined
-    /** What `/metrics` shows. */
+    /** The sources of `/metrics`. */
     metrics?: ReadonlyArray<MetricSource>
-    /** Holds the calls of a service that is paused. `/metrics` is not held. */
+    /** Blocks calls while the service is paused. `/metrics` is not blocked. */
     gated?: (handler: HttpHandler<HttpIncoming>) => HttpHandler<HttpIncoming>
   }>
 
-/** The AWS endpoint, with its own pages for people and their scripts, which are unsigned GETs. */
+/** The AWS endpoint, including hsmlab's own pages, which users and scripts read with unsigned GET requests. */
 export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
   const {
     controller,

@@ -9,10 +9,10 @@ import type { Services } from './open-services.ts'
 type Env = Omit<Parameters<typeof objectFilesIn>[0] & Parameters<typeof blockFilesIn>[0], 'files'> &
   Readonly<{ filesIn: (log: string, folder: string) => ByteFiles }>
 
-/** They fit into a line, also with the longest keys. */
-const EVENT_FLAWS_MAX = 100
+/** This many damaged files fit into one line of the protocol, even with the longest object keys. */
+const EVENT_DEFECTS_MAX = 100
 
-/** `undefined`: the log has no files, or is damaged. */
+/** The files that a log refers to, or `undefined` if the log has no files or is damaged. */
 const filesNamedBy = (
   env: Env,
   services: Services,
@@ -36,8 +36,8 @@ export const fileVerifier =
       async () => filesNamedBy(env, services, log) ?? named,
       (done, total) => emit({ done, total, flaws: [] }),
     )
-    for (let at = 0; at < flaws.length; at += EVENT_FLAWS_MAX) {
-      await emit({ done: counts.files, total: counts.files, flaws: flaws.slice(at, at + EVENT_FLAWS_MAX) })
+    for (let at = 0; at < flaws.length; at += EVENT_DEFECTS_MAX) {
+      await emit({ done: counts.files, total: counts.files, flaws: flaws.slice(at, at + EVENT_DEFECTS_MAX) })
     }
     return E.right(counts)
   }

@@ -2,7 +2,10 @@ import { type CallService, requestId } from '@hsmlab/aws-front'
 import type { CallAws } from '@hsmlab/aws-kms'
 import type { HasRandom } from '@hsmlab/ports'
 
-/** By it KMS uses EC2 and CloudHSM in the customer's account ("Authorizing AWS KMS to manage AWS CloudHSM and Amazon EC2 resources"). */
+/**
+ * The role under which KMS uses EC2 and CloudHSM in the customer's account ("Authorizing AWS KMS to manage AWS CloudHSM and Amazon EC2
+ * resources").
+ */
 const SERVICE_ROLE = 'AWSServiceRoleForKeyManagementServiceCustomKeyStores'
 
 const KMS_STORES = 'cks.kms.amazonaws.com'

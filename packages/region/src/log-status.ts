@@ -14,7 +14,7 @@ const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
       title,
       log,
       live: async () => {
-        // State and length are taken together, because further commands change both while this waits for the disk.
+        // Read the state and the length together, because other commands change both while this function waits for the disk.
         const live = { length: log.length(), state: canonical(log.state()) }
         return (await log.readable()) ? live : undefined
       },
@@ -30,7 +30,7 @@ const logsOf = ({ all }: Services): ReadonlyArray<NamedLog> =>
   ])
 
 /** The logs of the Region, for `hsmlab replay` and `hsmlab audit`. */
-export const shownLogs = (services: Services): ReadonlyMap<string, StateLogSource> =>
+export const logSources = (services: Services): ReadonlyMap<string, StateLogSource> =>
   new Map(
     logsOf(services).map(({ name, log, live, flush }): readonly [string, StateLogSource] => [
       name,
@@ -46,7 +46,7 @@ export const shownLogs = (services: Services): ReadonlyMap<string, StateLogSourc
     ]),
   )
 
-/** What the logs of the Region have lost, and what is wrong with them now. */
+/** The lost records and current problems of the Region's logs. */
 export const logStatus = (services: Services): LogStatus => {
   const { losses = [], repairs = [] } = services.logOf(CLOUDTRAIL)?.state() ?? {}
   const problems = logsOf(services).flatMap(({ name, title, log }) => {

@@ -1,6 +1,9 @@
 import type { Service } from '@hsmlab/aws-front'
 
-/** An API may have two owners: EC2's networks are the controller's, and its volumes are here. Later rows replace earlier ones. */
+/**
+ * Merges services that implement the same API, such as the controller's EC2 networks and the Region's EC2 volumes. Later rows replace
+ * earlier rows.
+ */
 export const merged = (services: ReadonlyArray<Service>): ReadonlyArray<Service> => {
   const byId = new Map<string, Service>()
   for (const service of services) {

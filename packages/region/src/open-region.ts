@@ -42,9 +42,9 @@ import type { ControllerSide } from './controller-side.ts'
 import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
 import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
-import { logStatus, shownLogs } from './log-status.ts'
+import { logStatus, logSources } from './log-status.ts'
 import { merged } from './merged.ts'
-import { clusterHsms, shownAlarms } from './metrics/alarm-reader.ts'
+import { clusterHsms, alarmViews } from './metrics/alarm-reader.ts'
 import { awsCallMetrics } from './metrics/aws-call-metrics.ts'
 import { chartReader } from './metrics/chart-reader.ts'
 import { hsmGauges } from './metrics/hsm-gauges.ts'
@@ -54,10 +54,10 @@ import { regionDueWork } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
 
 type Code = Awaited<ReturnType<ListedService['load']>>
-/** What all services of the list ask for together. The compiler names what a new one lacks. */
+/** The intersection of the dependencies of all services, so that the compiler reports a dependency that a new service lacks. */
 type AllEnv = Code['open'] extends (env: infer Env, log: never) => unknown ? Env : never
 
-/** What the Region makes itself. */
+/** The dependencies that the Region creates itself. */
 type Made =
   | 'now'
   | 'callService'
@@ -73,12 +73,12 @@ type Made =
   | 'controllerCauses'
   | 'metricSources'
 
-/** The ports of the Region, and what it is given by the process that it runs in. */
+/** The ports and settings that the Region gets from its process. */
 export type RegionEnv = Omit<AllEnv, Made> &
   MayTrace &
   Readonly<{
     storageOf: (log: string) => LogStorage
-    /** The files in a folder inside that of a log. */
+    /** The files in a subfolder of a log's folder. */
     filesIn: (log: string, folder: string) => ByteFiles
     controller: ControllerSide
     sessions: Sessions
@@ -89,9 +89,9 @@ type Serving = Pick<EndpointEnv, 'clock' | 'audit' | 'access' | 'allowedOrigins'
 
 /** The running Region. */
 export type Region = Readonly<{
-  /** Starts the background work of the services, and answers the AWS endpoint. Call it once, when the HSMs can be reached. */
+  /** Starts the background work of the services, and returns the AWS endpoint. Call it once, when the HSMs are reachable. */
   serve: (serving: Serving) => HttpHandler<HttpIncoming>
-  /** What IAM's API has made. */
+  /** The users and roles that were created through the IAM API. */
   directory: Directory
   dueWork: DueWork
   logs: LogOwner
@@ -106,7 +106,7 @@ export type Region = Readonly<{
   close: () => Promise<void>
 }>
 
-/** Alarms are shown without the controller if it takes longer. */
+/** If the controller takes longer than this, alarms are listed without its data. */
 const CONTROLLER_MILLIS = 500
 
 const SILENT: Logger = { log: () => undefined, with: () => SILENT }
@@ -117,13 +117,24 @@ const without = (service: Service, others: ReadonlyArray<Service>): Service => {
   return { ...service, rows: { ...service.rows, ...rows } }
 }
 
-/** An outcome of an AWS service, for the operator. */
-const answerOf = async (outcome: Promise<Outcome<void>>): ReturnType<FixtureMaker['makeBucket']> => {
+/** Converts the outcome of an AWS service to a result for the operator. */
+const operatorResult = async (outcome: Promise<Outcome<void>>): ReturnType<FixtureMaker['makeBucket']> => {
   const made = await outcome
   return E.isLeft(made) ? E.left({ code: made.left.code, message: made.left.message }) : E.right({})
 }
 
-/** Opens the services of the Region on their logs. One whose log is damaged refuses its calls, and the others run. */
+/** Looks up instance profiles in IAM, for EC2. Any error other than a missing profile is passed on. */
+const profileFinder =
+  (apis: () => ReadonlyArray<Service>): AllEnv['profileNamed'] =>
+  async (InstanceProfileName, { caller, requestId }) => {
+    const row = apis().find(({ model }) => model.serviceId === 'IAM')?.rows['GetInstanceProfile']
+    invariant(row !== undefined, 'the list has IAM')
+    const found = await row.run({ InstanceProfileName }, { caller, requestId })
+    if (E.isRight(found)) return E.right(found.right['InstanceProfile'] as InstanceProfile)
+    return found.left.code === 'NoSuchEntity' ? E.right(undefined) : found
+  }
+
+/** Opens the services of the Region on their logs. A service with a damaged log refuses its calls, and the other services still run. */
 export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFailed, Region>> => {
   const { clock, controller, sessions, watch } = env
   const services = regionServices()
@@ -153,17 +164,13 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     ...env,
     now,
     callService,
-    // For what a service looks at every few seconds: no record, no log line.
+    // For periodic checks by services. These calls are not recorded or logged.
     watchService: serviceCalls({ logger: SILENT, watch }, () => apis),
     callAws: kmsCaller(env, callService),
     recordEvent: (event, change) => trail()?.recordEvent(event, change) ?? change(),
     files: env.filesIn(name, filesFolder),
     network,
-    profileNamed: async (InstanceProfileName, { caller, requestId }) => {
-      const row = apis.find(({ model }) => model.serviceId === 'IAM')?.rows['GetInstanceProfile']
-      const found = await row?.run({ InstanceProfileName }, { caller, requestId })
-      return found === undefined || E.isLeft(found) ? undefined : (found.right['InstanceProfile'] as InstanceProfile)
-    },
+    profileNamed: profileFinder(() => apis),
     clusterGroups: (accountRegion) => {
       invariant(audit !== undefined, 'calls come after `serve`')
       return clusterGroups(controller, audit)(accountRegion)
@@ -215,11 +222,11 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     directory,
     dueWork: regionDueWork(now, kmsLog, all),
-    logs: localStateLogs(shownLogs(services)),
+    logs: localStateLogs(logSources(services)),
     verifyFiles: fileVerifier(env, services),
     fixtures: {
-      makeKmsKey: (key) => answerOf(kms.makeKey(key)),
-      makeBucket: (bucket) => answerOf(s3.makeBucket(bucket)),
+      makeKmsKey: (key) => operatorResult(kms.makeKey(key)),
+      makeBucket: (bucket) => operatorResult(s3.makeBucket(bucket)),
     },
     awsCalls: {
       logStatus: async () => E.right(logStatus(services)),
@@ -240,7 +247,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
           return E.left({ code: 'LogDamaged', message: "CloudWatch's log cannot be read. See: hsmlab status" })
         const clusters =
           log.state().alarms.size === 0 ? [] : await inTime(clock, CONTROLLER_MILLIS, clusterHsms(controller))
-        return E.right({ nowMicros: now(), alarms: shownAlarms(log.state(), clusters) })
+        return E.right({ nowMicros: now(), alarms: alarmViews(log.state(), clusters) })
       },
     },
     refusals,

@@ -12,15 +12,15 @@ import type { Tagged } from '@hsmlab/event-sourcing'
 import type { LogStorage, OpenFailure, RecordUnreadable } from '@hsmlab/event-store'
 import { ANY_SERVICES, type AnyService } from './services.ts'
 
-/** The disk or the version is unfit for the log of a service. Damage is no such failure. */
+/** A service's log cannot be opened, because of the disk or an unsupported version. A damaged log does not cause this failure. */
 export type StateLogFailed = Tagged<'StateLogFailed', { log: string; cause: OpenFailure | RecordUnreadable }>
 
 type AnyLog = ServiceLog<unknown, unknown>
 type AnyOpen = OpenService<unknown, unknown, RunningService>
 
-/** The services of the list, while they are being opened and afterwards. */
+/** The Region's services, during and after opening. */
 export interface Services {
-  /** Opens all logs, and then all services. `envOf` is asked when the logs are open. Left: everything is closed again. */
+  /** Opens all logs, and then all services. `envOf` is called once the logs are open. On a Left, everything is closed again. */
   readonly open: (
     env: ServiceEnv,
     storageOf: (log: string) => LogStorage,
@@ -28,7 +28,7 @@ export interface Services {
   ) => Promise<E.Either<StateLogFailed, void>>
   readonly logs: ReadonlyMap<AnyService, AnyLog>
   readonly all: ReadonlyMap<AnyService, AnyOpen>
-  /** `undefined`: not open yet, or closed. */
+  /** Returns `undefined` if the log is not open. */
   readonly logOf: <State, Event, Env, Running>(
     definition: ServiceDefinition<State, Event, Env, Running>,
   ) => ServiceLog<State, Event> | undefined

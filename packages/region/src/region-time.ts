@@ -5,7 +5,7 @@ import type { DueWork } from '@hsmlab/ports'
 
 const { change, decided } = decisions<KmsState, KmsEvent>()
 
-/** The Region's time, and the work of all services that follows it. How far the time was moved stands in the log of KMS. */
+/** The Region's time, and the scheduled tasks of all services. The offset from real time is stored in the KMS log. */
 export const regionDueWork = (
   now: () => number,
   log: ServiceLog<KmsState, KmsEvent>,

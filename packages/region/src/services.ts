@@ -8,14 +8,14 @@ import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 
 /**
- * The Region's services with a log of their own. Everything else that knows all of them reads this list. They are opened in its
- * order, and closed in the opposite one: a service stands after those that it calls.
+ * The only list of the Region's services that have their own log. They are opened in this order and closed in reverse, so a service must
+ * come after the services that it calls.
  */
 export const SERVICES = [KMS, S3, EBS, CLOUDTRAIL, DATABASES, IAM, LOG_GROUPS, CLOUDWATCH] as const
 
 export type ListedService = (typeof SERVICES)[number]
 
-/** A service whose types do not matter. */
+/** A service definition with its type parameters erased. */
 export type AnyService = ServiceDefinition<unknown, unknown, unknown, RunningService>
 
 export const ANY_SERVICES = SERVICES as unknown as ReadonlyArray<AnyService>

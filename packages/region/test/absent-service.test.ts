@@ -23,7 +23,7 @@ const ask = ({ service, body = '', headers = {}, ...rest }: Sent): ReturnType<Ex
 const FORM = { 'content-type': 'application/x-www-form-urlencoded; charset=utf-8' }
 const JSON_1_0 = { 'content-type': 'application/x-amz-json-1.0' }
 
-test('AWS JSON: the type, a sentence that names the service, and its variable with its address', async (t) => {
+test('an AWS JSON error for an absent service names the service and its endpoint variable', async (t) => {
   const headers = { ...JSON_1_0, 'x-amz-target': 'DynamoDBStreams_20120810.ListStreams' }
   const answer = await ask({ service: 'dynamodb', headers, body: '{}' })
   t.is(answer.status, 400)
@@ -36,7 +36,7 @@ test('AWS JSON: the type, a sentence that names the service, and its variable wi
   })
 })
 
-test('query: an ErrorResponse, also to a client that speaks it to a service of AWS JSON', async (t) => {
+test('a query request gets an ErrorResponse, even for a service that uses AWS JSON', async (t) => {
   for (const [service, name] of [
     ['sns', 'Amazon SNS'],
     ['sqs', 'Amazon SQS'],
@@ -49,7 +49,7 @@ test('query: an ErrorResponse, also to a client that speaks it to a service of A
   }
 })
 
-test('S3: its own error to whatever is asked, by presigned URLs and without credentials too', async (t) => {
+test('every S3 request gets an S3 error, including presigned and anonymous requests', async (t) => {
   const presigned = 'X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=A%2F20261124%2Fus-east-1%2Fs3%2Faws4_request'
   const sdk = { 'user-agent': 'aws-cli/2.9.19 Python/3.11.2' }
   for (const request of [
@@ -67,11 +67,11 @@ test('S3: its own error to whatever is asked, by presigned URLs and without cred
   }
 })
 
-test('HEAD is told by the status alone', async (t) => {
+test('a HEAD request gets only a status code', async (t) => {
   t.is((await ask({ service: 's3', method: 'HEAD', path: '/bucket/key' })).status, 501)
 })
 
-test('REST-JSON and REST-XML: each its own, whichever other service the signature names too', async (t) => {
+test('REST-JSON and REST-XML requests get errors in their own protocol, even if services share a signing name', async (t) => {
   const mail = await ask({ service: 'ses', method: 'GET', path: '/v2/email/identities' })
   t.regex((JSON.parse(mail.body) as { message: string }).message, /AWS_ENDPOINT_URL_SESV2=/)
   const zones = await ask({ service: 'route53', method: 'GET', path: '/2013-04-01/hostedzone' })
@@ -81,7 +81,7 @@ test('REST-JSON and REST-XML: each its own, whichever other service the signatur
   )
 })
 
-test('Smithy RPC v2: a CBOR map', async (t) => {
+test('a Smithy RPC v2 request gets its error as a CBOR map', async (t) => {
   const path = '/service/GraniteServiceVersion20100801/operation/ListMetrics'
   const { headers, bytes } = await ask({ service: 'monitoring', path, headers: { 'smithy-protocol': 'rpc-v2-cbor' } })
   t.is(headers['smithy-protocol'], 'rpc-v2-cbor')
@@ -90,7 +90,7 @@ test('Smithy RPC v2: a CBOR map', async (t) => {
   t.regex(text, /AWS_ENDPOINT_URL_CLOUDWATCH=/)
 })
 
-test('what nobody signed is found by its target, its version or its path', async (t) => {
+test('the service of an unsigned request is identified by its target, version or path', async (t) => {
   const target = { ...JSON_1_0, 'x-amz-target': 'AWSCognitoIdentityProviderService.InitiateAuth' }
   t.regex((await ask({ headers: target, body: '{}' })).body, /AWS_ENDPOINT_URL_COGNITO_IDENTITY_PROVIDER/)
   t.regex((await ask({ headers: FORM, body: 'Action=ListTopics&Version=2010-03-31' })).body, /Amazon SNS/)

@@ -10,7 +10,7 @@ test.after.always(() => api.close())
 const DESCRIBE = 'BaldrApiService.DescribeClusters'
 const EMPTY = Buffer.from('{}')
 
-test('an answer has the content type of the protocol and a request id', async (t) => {
+test('a response has the content type of the protocol and a request id', async (t) => {
   const { status, headers, body } = await api.call('DescribeClusters', {})
   t.is(status, 200)
   t.is(headers['content-type'], 'application/x-amz-json-1.1')
@@ -43,13 +43,13 @@ for (const target of [
   'BaldrApiService.constructor',
   'BaldrApiService.describeclusters',
 ]) {
-  test(`the target ${JSON.stringify(target)} is no operation`, async (t) => {
+  test(`the target ${JSON.stringify(target)} is refused as an unknown operation`, async (t) => {
     t.is(await errorOf({ 'x-amz-target': target }), 'UnknownOperationException')
   })
 }
 
 for (const type of [undefined, 'application/json', 'text/plain', 'application/x-www-form-urlencoded']) {
-  test(`the content type ${type} is not that of the protocol`, async (t) => {
+  test(`the content type ${type} is refused`, async (t) => {
     t.is(await errorOf({ 'content-type': type }), 'UnknownOperationException')
   })
 }
@@ -91,16 +91,16 @@ for (const [body, expected] of [
   ['{"__proto__":{"MaxResults":0}}', undefined],
   ['{"MaxResults":null}', undefined],
 ] as const) {
-  test(`the body ${JSON.stringify(body)} gets ${expected ?? 'an answer'}`, async (t) => {
+  test(`the body ${JSON.stringify(body)} gets ${expected ?? 'a response'}`, async (t) => {
     t.is(await errorOf({}, Buffer.from(body)), expected)
   })
 }
 
-test('bytes that are no UTF-8 are not guessed at', async (t) => {
+test('a body that is not UTF-8 is refused', async (t) => {
   t.is(await errorOf({}, Buffer.from([0x7b, 0xff, 0x7d])), 'SerializationException')
 })
 
-test('a body that is nested without end is refused', async (t) => {
+test('an excessively nested body is refused', async (t) => {
   t.is(await errorOf({}, Buffer.from('['.repeat(200_000))), 'SerializationException')
   const deep = `{"Filters":${'{"a":'.repeat(20_000)}1${'}'.repeat(20_000)}}`
   t.is(await errorOf({}, Buffer.from(deep)), 'SerializationException')
@@ -112,7 +112,7 @@ test('a body over the limit is refused with 413', async (t) => {
   t.regex(response.body, /RequestEntityTooLargeException/)
 })
 
-test('only / takes requests, and only by POST; what is signed gets an error of the service', async (t) => {
+test('the API accepts only POST requests to /, and other signed requests get an error of their service', async (t) => {
   const request = { headers: { 'x-amz-target': DESCRIBE, authorization: AUTHORIZATION }, body: EMPTY }
   t.regex((await api.handler({ method: 'POST', path: '/other', ...request })).body, /UnknownOperationException/)
   for (const method of ['GET', 'PUT', 'DELETE']) {
@@ -122,7 +122,7 @@ test('only / takes requests, and only by POST; what is signed gets an error of t
   t.is((await api.handler({ method: 'GET', path: '/other', headers: {}, body: EMPTY })).status, 404)
 })
 
-test('people who look at the endpoint are told how to use it, and which subnets there are', async (t) => {
+test('the root page explains how to use the endpoint, and lists the subnets', async (t) => {
   const { status, headers, body } = await api.handler({ method: 'GET', path: '/', headers: {}, body: EMPTY })
   t.is(status, 200)
   t.is(headers['content-type'], 'text/plain; charset=utf-8')
@@ -130,7 +130,7 @@ test('people who look at the endpoint are told how to use it, and which subnets 
   for (const subnetId of createCluster.SubnetIds) t.true(body.includes(subnetId))
 })
 
-test('an access key of twelve digits is an account, any other the default one; the scope is the Region', async (t) => {
+test('a twelve-digit access key selects its account, and the credential scope selects the Region', async (t) => {
   const mine = authorizationOf('123456789012', 'us-east-1')
   const subnetIds = createCluster.SubnetIds.map((id) => id.replace('000000000000', '123456789012'))
   t.is((await api.call('CreateCluster', { ...createCluster, SubnetIds: subnetIds }, mine)).status, 200)
@@ -151,7 +151,7 @@ const body = fc.oneof(
     .map((members) => Buffer.from(JSON.stringify(members))),
 )
 testProp(
-  'random bytes and members get an error of a known type, or an answer',
+  'random bytes and members get a response or an error of a known type',
   [operation, body],
   async (t, name, bytes) => {
     const response = await api.send({ 'x-amz-target': `BaldrApiService.${name}` }, bytes)
@@ -160,7 +160,7 @@ testProp(
 )
 
 testProp(
-  'random headers get an error of a known type, or an answer',
+  'random headers get a response or an error of a known type',
   [fc.string({ maxLength: 100 }), fc.string({ maxLength: 100 }), fc.string({ maxLength: 100 })],
   async (t, target, authorization, contentType) => {
     const headers = { 'x-amz-target': target, authorization, 'content-type': contentType }

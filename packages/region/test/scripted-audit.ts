@@ -9,9 +9,9 @@ import {
 } from '@hsmlab/domain/hsm'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 
-type Told = Pick<AuditRecord, 'opcode'> & Partial<AuditRecord> & Readonly<{ timeMicros: number }>
+type ScriptedRecord = Pick<AuditRecord, 'opcode'> & Partial<AuditRecord> & Readonly<{ timeMicros: number }>
 
-/** An audit log that holds what a test tells it. */
+/** A fake audit log whose records a test supplies. */
 export const scriptedAudit = () => {
   const logs = new Map<HsmId, Readonly<{ clusterId: ClusterId; records: ChainedAuditRecord[] }>>()
   let isAway = false
@@ -42,10 +42,10 @@ export const scriptedAudit = () => {
     goAway: (away: boolean): void => {
       isAway = away
     },
-    tell: (clusterId: string, hsm: string, told: ReadonlyArray<Told>): void => {
+    append: (clusterId: string, hsm: string, scripted: ReadonlyArray<ScriptedRecord>): void => {
       const hsmId = hsm as HsmId
       const records: ChainedAuditRecord[] = logs.get(hsmId)?.records ?? []
-      for (const each of told) {
+      for (const each of scripted) {
         const last = records.at(-1)
         const record: AuditRecord = {
           version: 1,

@@ -7,17 +7,17 @@ import { type Members, requestOf } from './wire.ts'
 
 type Operation = Readonly<{ model: ServiceModel; name: string }>
 
-/** After so many rounds the valid calls make new resources, because chance has deleted or disabled many. */
+/** After this many rounds the valid calls create new resources, because random requests have deleted or disabled many. */
 const ROUNDS_A_STOCK = 4
 
 export type Sent = Readonly<{
-  /** Calls without an answer, or with an internal error. */
+  /** Calls that got no response or an internal error. */
   failures: ReadonlyArray<string>
   /** Operations that have succeeded at least once: `KMS CreateKey`. */
   succeeded: ReadonlySet<string>
 }>
 
-/** Sends `rounds` requests for each operation of each service, drawn from `seed`. `hints`: more valid values for members. */
+/** Sends `rounds` requests for each operation of each service, generated from `seed`. `hints` adds valid values for members. */
 export const sendGenerated = async (
   endpoint: string,
   seed: number,
@@ -31,7 +31,7 @@ export const sendGenerated = async (
   const failures: string[] = []
   const valid = new Map<string, Members>()
 
-  /** Answers whether the call has succeeded. */
+  /** Returns whether the call succeeded. */
   const send = async ({ model, name }: Operation, input: Members): Promise<boolean> => {
     const { status, body } = await sendRaw(endpoint, requestOf(model, name, input)).catch((error: unknown) => ({
       status: 500,
@@ -49,7 +49,7 @@ export const sendGenerated = async (
     for (const [service, name, input] of round % ROUNDS_A_STOCK === 0 ? VALID_CALLS : []) {
       const operation = operations.find((each) => each.model.serviceId === service && each.name === name)
       const hasSucceeded = operation !== undefined && (await send(operation, drawn.filledIn(input)))
-      // Later on, chance may have made what is in their way.
+      // In later rounds, random requests may have created resources that conflict with the valid calls.
       if (!hasSucceeded && round === 0) failures.push(`the valid call ${service} ${name} was refused`)
     }
     for (const operation of drawn.shuffled(operations)) {

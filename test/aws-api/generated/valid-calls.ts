@@ -9,8 +9,8 @@ const policyFor = (Principal: object, Action: string, Resource: string | Readonl
   JSON.stringify({ Version: '2012-10-17', Statement: [{ Effect: 'Allow', Principal, Action, Resource }] })
 
 /**
- * Calls that chance would seldom get right: they make something of each kind, and are varied later. `$keyid` stands for the newest
- * value that an answer had in a member of this name.
+ * Calls that random generation would rarely get right. They create one resource of each kind, and are mutated later. `$keyid` stands for
+ * the latest value of the response member with this name.
  */
 export const VALID_CALLS: ReadonlyArray<readonly [service: string, operation: string, input: Members]> = [
   ['KMS', 'CreateKey', { KeySpec: 'ECC_NIST_P256', KeyUsage: 'SIGN_VERIFY' }],

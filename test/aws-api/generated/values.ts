@@ -10,7 +10,7 @@ const ODD_TEXTS = [
   ['arn:', 'arn:aws:::::', 'alias/', '0.0.0.0/99', '::/0', 'bytes=9-1', 'AA==', '['.repeat(6000), 'é'.repeat(1100)],
 ].flat()
 const ODD_NUMBERS = [0, -1, 1, 2 ** 31 - 1, 2 ** 31, -(2 ** 31), 2 ** 53, 1e300, -1e300, 0.5]
-/** In seconds. Dates end at 8.64e12. */
+/** Epoch seconds. The largest JavaScript date is 8.64e12. */
 const ODD_MOMENTS = [0, -1, 0.0001, 253_402_300_800, 8.64e12 + 1, 1e20, -1e20, 1e308, '2026-02-30T00:00:00Z']
 const LENGTH_MAX = 3000
 const DEPTH_MAX = 5
@@ -20,7 +20,7 @@ const POLICY = {
   Statement: [{ Effect: 'Allow', Principal: { AWS: '000000000000' }, Action: '*', Resource: '*' }],
 }
 
-/** Valid values that no answer tells, by the names of their members in lower case. */
+/** Valid values that no response contains, keyed by member name in lower case. */
 const HINTS: Readonly<Record<string, ReadonlyArray<Value>>> = {
   aliasname: ['alias/one', 'alias/two'],
   allowedmethods: ['GET'],
@@ -44,7 +44,7 @@ const HINTS: Readonly<Record<string, ReadonlyArray<Value>>> = {
   s3bucketname: ['bucket-one'],
 }
 
-/** Members that take what answers call by another name. */
+/** Request members whose values appear in responses under a different name. */
 const SYNONYMS: Readonly<Record<string, string>> = {
   targetkeyid: 'keyid',
   destinationkeyid: 'keyid',
@@ -53,18 +53,18 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   resources: 'vpcid',
 }
 
-/** Draws the inputs of operations: mostly valid ones, so that calls get far, with odd values here and there. */
+/** Generates inputs for operations. Most values are valid, so that calls get past validation, and a few are unusual. */
 export const inputs = (seed: number | string, hints: typeof HINTS = {}) => {
   const random = seededRandom(seed)
   const below = (count: number): number => Buffer.from(random.bytes(4)).readUInt32BE() % count
   const oneOf = <A>(all: ReadonlyArray<A>): A => all[below(all.length)] as A
   const percent = (share: number): boolean => below(100) < share
-  const told = new Map<string, string[]>()
+  const learned = new Map<string, string[]>()
 
   const known = (name: string): Value | undefined => {
     const lower = name.toLowerCase()
     const found =
-      hints[lower] ?? HINTS[lower] ?? told.get(SYNONYMS[lower] ?? lower) ?? told.get(lower.replace(/s$/, ''))
+      hints[lower] ?? HINTS[lower] ?? learned.get(SYNONYMS[lower] ?? lower) ?? learned.get(lower.replace(/s$/, ''))
     return found && oneOf(found)
   }
 
@@ -110,7 +110,7 @@ export const inputs = (seed: number | string, hints: typeof HINTS = {}) => {
     )
   }
 
-  /** The value with one member, at any depth, that is odd or new. */
+  /** Mutates a value by giving one member, at any depth, an unusual or new value. */
   const changed = (model: ServiceModel, name: string, shapeName: string, value: Value | undefined): Value => {
     const shape = shapeOf(model, shapeName)
     const all = membersOf(shape)
@@ -134,9 +134,9 @@ export const inputs = (seed: number | string, hints: typeof HINTS = {}) => {
     /** The input with the newest values in place of `$name`. */
     filledIn: (input: Members): Members =>
       JSON.parse(JSON.stringify(input), (_, value: unknown) =>
-        typeof value === 'string' && value.startsWith('$') ? told.get(value.slice(1))?.at(-1) : value,
+        typeof value === 'string' && value.startsWith('$') ? learned.get(value.slice(1))?.at(-1) : value,
       ) as Members,
-    /** `valid`: an input with which the operation has succeeded. Most of the time it is taken, with one change. */
+    /** `valid` is an input with which the operation has succeeded. Usually it is reused with one mutation. */
     next: (model: ServiceModel, operation: string, valid: Members | undefined): Members => {
       const shape = model.operations[operation]?.input
       if (shape === undefined) return {}
@@ -144,13 +144,13 @@ export const inputs = (seed: number | string, hints: typeof HINTS = {}) => {
       const drawing = { model, oddShare: oneOf([0, 0, 15, 40]), optionalCount: oneOf([0, 1, 2, 4]) }
       return draw(drawing, '', shape, 0) as Members
     },
-    /** Keeps the newest names and ids of an answer in JSON or XML, for later inputs. */
+    /** Collects the names and ids in a JSON or XML response, for use in later inputs. */
     learn: (answer: string): void => {
       for (const [, name = '', value = ''] of answer
         .replaceAll('&quot;', '')
         .matchAll(/["<](\w+)(?:":"|>)([^"<]{1,2000})(?=["<])/g)) {
-        const before = told.get(name.toLowerCase()) ?? []
-        told.set(name.toLowerCase(), [...before.filter((each) => each !== value).slice(-3), value])
+        const before = learned.get(name.toLowerCase()) ?? []
+        learned.set(name.toLowerCase(), [...before.filter((each) => each !== value).slice(-3), value])
       }
     },
   }

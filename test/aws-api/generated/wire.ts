@@ -1,13 +1,13 @@
 import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '@hsmlab/aws-front'
 import { type RawRequest, signedFor } from '../../support/raw-aws.ts'
 
-/** Writes requests by the Smithy specification, whether their values are valid or not. An SDK would refuse half of them. */
+/** Serializes requests by the Smithy specification, even with invalid values. An SDK would refuse to send half of them. */
 
 export type Value = string | number | boolean | ReadonlyArray<Value> | { readonly [name: string]: Value }
 export type Members = Readonly<Record<string, Value>>
 
 const textOf = (value: Value): string => (typeof value === 'object' ? JSON.stringify(value) : String(value))
-/** A lone surrogate has no UTF-8. */
+/** A lone surrogate cannot be encoded as UTF-8. */
 const encoded = (value: Value): string => encodeURIComponent(Buffer.from(textOf(value)).toString())
 const listOf = (value: Value): ReadonlyArray<Value> => (Array.isArray(value) ? value : [value])
 
@@ -66,7 +66,7 @@ const json = (model: ServiceModel, shape: Shape, value: Value): Value =>
     }),
   )
 
-/** Headers hold bytes, and no control characters. */
+/** A header value consists of bytes, without control characters. */
 const inHeader = (value: Value): string =>
   Buffer.from(listOf(value).map(textOf).join())
     .toString('latin1')

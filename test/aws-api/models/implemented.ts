@@ -1,8 +1,7 @@
 /**
  * The request members and enum values that hsmlab implements, by service and by the name of their shape. `request-members.int.test.ts`
- * requires that all others are refused by name. No script updates this list: add a name only with the code that implements it.
- *
- * A value counts as implemented if it gets AWS's answer. That may be an error, as for an algorithm that does not fit the key.
+ * requires that all others are refused by name. No script updates this list: add a name only with the code that implements it. A value
+ * counts as implemented if it gets the same response as on AWS. That may be an error, as for an algorithm that does not fit the key.
  */
 export const IMPLEMENTED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'CloudHSM V2': {

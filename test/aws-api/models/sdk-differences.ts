@@ -18,7 +18,7 @@ export type Sdk = Readonly<{ protocols: ReadonlyArray<string>; models: Readonly<
 
 const READ_MILLIS_MAX = 900_000
 
-/** The protocol classes of the SDK that we have looked at. */
+/** The SDK's protocol classes that we have reviewed. */
 const KNOWN_PROTOCOLS = [
   'AwsEc2QueryProtocol',
   'AwsJson1_0Protocol',
@@ -67,7 +67,7 @@ const serviceDifferences = (ours: ServiceModel, sdk: SdkModel): ReadonlyArray<st
   ...(ours.targetPrefix?.endsWith(sdk.serviceTarget) === false ? [`new service name ${sdk.serviceTarget}`] : []),
 ]
 
-/** What the SDK has and our model lacks. Operations that the model omitted at its last refresh are not new. */
+/** The operations, members and values that the SDK has and our model lacks, except operations that the last refresh omitted on purpose. */
 export const differencesFrom = (ours: ServiceModel, sdk: SdkModel): ReadonlyArray<string> => {
   const found = new Set(serviceDifferences(ours, sdk))
   const visited = new Set<string>()

@@ -8,7 +8,7 @@ export type Exchange = (
   request: HttpRequest,
 ) => Promise<Omit<HttpResponse, 'body'> & Readonly<{ body: string; bytes: Uint8Array }>>
 
-/** Sends whole requests to a handler, and reads its answers to their end. */
+/** Sends complete requests to a streaming handler, and buffers the responses. */
 export const exchangeWith =
   (handler: HttpHandler<HttpIncoming>): Exchange =>
   async (request) => {

@@ -3,8 +3,8 @@ import { sealedSecrets } from '@hsmlab/event-store'
 import type { Seal } from '../state/events.ts'
 
 /**
- * The tiers below Redshift's cluster key (CEK): it encrypts the database key (DEK), and that encrypts the key of the blocks ("Amazon
- * Redshift database encryption").
+ * The key hierarchy below Redshift's cluster key (CEK): the CEK encrypts the database key (DEK), and the DEK encrypts the block key
+ * ("Amazon Redshift database encryption").
  */
 
 export type TiersEnv = Parameters<typeof sealedSecrets>[0]
@@ -20,7 +20,7 @@ const wrap = (env: TiersEnv, upper: Uint8Array, name: string, key: Uint8Array): 
 const unwrap = (env: TiersEnv, upper: Uint8Array, name: string, sealed: Sealed): Uint8Array | undefined =>
   sealedSecrets(env, upper, PURPOSE).open(name, fromBase64(sealed))
 
-/** Draws a database key, and puts it between the other two. */
+/** Generates a database key, encrypts the block key with it, and encrypts it with the cluster key. */
 export const sealTiers = (env: TiersEnv, clusterKey: Uint8Array, blockKey: Uint8Array): Tiers => {
   const databaseKey = env.random.bytes(TIER_KEY_BYTES)
   return {
@@ -29,13 +29,13 @@ export const sealTiers = (env: TiersEnv, clusterKey: Uint8Array, blockKey: Uint8
   }
 }
 
-/** The key of the blocks. `undefined`: the tiers are not under this cluster key. */
+/** Decrypts the block key. Returns `undefined` if the tiers were sealed under a different cluster key. */
 export const openTiers = (env: TiersEnv, clusterKey: Uint8Array, tiers: Tiers): Uint8Array | undefined => {
   const databaseKey = unwrap(env, clusterKey, 'database key', tiers.databaseKey)
   return databaseKey && unwrap(env, databaseKey, 'block key', tiers.blockKey)
 }
 
-/** The same database key under another cluster key. `undefined`: the tiers are not under `from`. */
+/** Re-encrypts the database key under another cluster key. Returns `undefined` if the tiers were not sealed under `from`. */
 export const moveTiers = (env: TiersEnv, from: Uint8Array, to: Uint8Array, tiers: Tiers): Tiers | undefined => {
   const databaseKey = unwrap(env, from, 'database key', tiers.databaseKey)
   return databaseKey && { ...tiers, databaseKey: wrap(env, to, 'database key', databaseKey) }

@@ -13,24 +13,24 @@ import type { FileKeys, Owner } from './file-keys.ts'
 export type KmsEnv = HasRandom &
   Readonly<{
     callService: CallService
-    /** The same without a record of the call. */
+    /** Like `callService`, but the call is not recorded. */
     watchService: CallService
   }>
 
 export type Grant = Readonly<{ keyArn: string; grantId: string }>
 type Granted = Readonly<{ operations: CreateGrantRequest['Operations']; context: Seal['context'] }>
 
-/** What RDS and Redshift ask of KMS. `open` answers `dataKey` of the seal. */
+/** The KMS calls of RDS and Redshift. `open` returns the decrypted `dataKey` of the seal. */
 export interface KmsCalls extends FileKeys {
   readonly asService: (owner: Owner) => Call
   readonly asCustomer: (call: Call) => Call
-  /** Refusals of KMS are those of the service. */
+  /** Calls KMS, and converts its errors to the database service's errors. */
   readonly ask: Client<KmsOperations, Readonly<{ keyId: string; call: Call }>>
   /** The ARN of a key that the customer names by its id or an alias. */
   readonly arnOf: (keyId: string, call: Call) => Promise<Outcome<string>>
   /**
-   * The customer grants the service the use of a key, and `use` runs. If it fails, the grant is retired. The customer's rights are
-   * needed this once: taking them away later changes nothing.
+   * Creates a grant for the service on the customer's behalf, and runs `use`. The grant is retired if `use` fails. The customer's
+   * permissions are needed only for this call, so revoking them later has no effect.
    */
   readonly withGrant: <A>(
     keyArn: string,
@@ -38,7 +38,7 @@ export interface KmsCalls extends FileKeys {
     who: Readonly<{ owner: Owner; call: Call }>,
     use: (grant: Grant) => Promise<Outcome<A>>,
   ) => Promise<Outcome<A>>
-  /** Opens the data key of a snapshot in the customer's name, in the Region of its KMS key. */
+  /** Decrypts the data key of a snapshot on the customer's behalf, in the Region of its KMS key. */
   readonly openFor: (seal: Seal, call: Call) => Promise<Outcome<Uint8Array>>
 }
 
@@ -72,8 +72,8 @@ export const kmsCalls = ({ random, callService, watchService }: KmsEnv, { name, 
     return E.isLeft(opened) ? opened : E.right(present(opened.right.Plaintext))
   }
   const release: KmsCalls['release'] = async ({ keyArn: KeyId, grantId: GrantId }, owner) => {
-    // A key that is gone has no grants any more, so a refusal changes nothing.
-    if (GrantId !== undefined) await kms('RetireGrant', { KeyId, GrantId }, asService(owner))
+    // The result is ignored: a deleted key has no grants left to retire.
+    if (GrantId !== undefined) void (await kms('RetireGrant', { KeyId, GrantId }, asService(owner)))
   }
   return {
     asService,

@@ -9,14 +9,14 @@ import type { Seal } from '../state/events.ts'
 import { FILE_KEY_BYTES, type FileKeys, type Owner, type SealedKey } from './file-keys.ts'
 import type { KmsCalls } from './kms-calls.ts'
 
-/** AWS managed key for databases whose customer names none. */
+/** The AWS managed key, used when the customer specifies no key. */
 const MANAGED_KEY = 'alias/aws/rds'
 const GRANTED = ['Decrypt', 'Encrypt', 'GenerateDataKeyWithoutPlaintext', 'ReEncryptFrom', 'ReEncryptTo'] as const
 
-/** Keys of the files of DB instances: data keys of KMS ("Encrypting Amazon RDS resources"). */
+/** The files of DB instances are encrypted with KMS data keys ("Encrypting Amazon RDS resources"). */
 export interface RdsKeys extends FileKeys {
   readonly make: (keyId: string | undefined, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
-  /** The same data key for another instance, which is made from a snapshot. */
+  /** Reuses a snapshot's data key for the instance that is restored from it. */
   readonly adopt: (seal: Seal, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
   readonly openFor: KmsCalls['openFor']
 }
@@ -24,7 +24,7 @@ export interface RdsKeys extends FileKeys {
 export const rdsKeys = ({ random }: HasRandom, kms: KmsCalls): RdsKeys => {
   const { open, openFor, look, release } = kms
 
-  /** `encrypt` gets the data key from KMS, encrypted with this context. */
+  /** `encrypt` fetches the data key from KMS, encrypted with this context. */
   const sealed = (
     keyArn: string,
     who: Readonly<{ owner: Owner; call: Call }>,
@@ -32,7 +32,7 @@ export const rdsKeys = ({ random }: HasRandom, kms: KmsCalls): RdsKeys => {
   ): Promise<Outcome<SealedKey>> => {
     const ofInstance = { 'aws:rds:db-id': who.owner.resourceId }
     return kms.withGrant(keyArn, { operations: GRANTED, context: ofInstance }, who, async (grant) => {
-      // RDS keeps files on an EBS volume, which the context names too.
+      // RDS stores its files on an EBS volume, so the context names a volume too.
       const context = { ...ofInstance, 'aws:ebs:id': drawEc2Id(random, 'vol') }
       const encrypted = await encrypt(context)
       if (E.isLeft(encrypted)) return encrypted

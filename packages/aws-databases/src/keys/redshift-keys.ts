@@ -9,30 +9,30 @@ import { FILE_KEY_BYTES, type FileKeys, type Owner, type SealedKey } from './fil
 import { moveTiers, openTiers, sealTiers, TIER_KEY_BYTES, type TiersEnv } from './key-tiers.ts'
 import type { KmsCalls } from './kms-calls.ts'
 
-/** The root key of clusters whose customer names none. It belongs to the Region: KMS does not show it, and nobody takes it away. */
+/** The root key used when the customer specifies none. The Region owns it, so KMS does not list it and nobody can disable it. */
 const OWNED_KEY = 'AWS_OWNED_KMS_KEY'
 const GRANTED = ['Decrypt', 'Encrypt', 'GenerateDataKey'] as const
 
-/** `keyId`: the root key; `undefined`: AWS's own. `blockKey`: of files that exist; left out, a new one. */
+/** `keyId` is the root key, by default the AWS owned key. `blockKey` is the key of existing files, by default a new key. */
 export type WantedKeys = Readonly<{ keyId: string | undefined; createdAt: number; blockKey?: Uint8Array | undefined }>
 
-/** `ofSnapshot` answers the seal of a snapshot under the new cluster key; `undefined`: it was not under the old one. */
+/** `ofSnapshot` re-seals a snapshot under the new cluster key. It returns `undefined` if the snapshot did not use the old key. */
 export type Rotation = SealedKey & Readonly<{ ofSnapshot: (seal: Seal) => Seal | undefined }>
 
-/** The four tiers of keys of a cluster: root key, cluster key, database key, key of the blocks. `open` answers the last one. */
+/** A cluster's four tiers of keys: root key, cluster key, database key and block key. `open` returns the block key. */
 export interface RedshiftKeys extends FileKeys {
   readonly make: (wanted: WantedKeys, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
   /** The ARN of a root key that the customer names. */
   readonly rootOf: KmsCalls['arnOf']
-  /** The key of a snapshot's blocks, in the customer's name. */
+  /** Decrypts a snapshot's block key on the customer's behalf. */
   readonly openFor: KmsCalls['openFor']
-  /** A new cluster key and a new database key. The blocks keep their key. */
+  /** Generates a new cluster key and a new database key. The block key is unchanged. */
   readonly rotate: (seal: Seal, owner: Owner) => Promise<Outcome<Rotation>>
 }
 
 type Root = Pick<Seal, 'context' | 'grantId' | 'keyArn'>
 
-/** `20150206T1832Z` */
+/** Formats a time as `20150206T1832Z`. */
 const minuteOf = (micros: number): string =>
   isoTime(micros)
     .replace(/:\d\d\.\d+Z$/, 'Z')
@@ -64,7 +64,7 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
     const seal: Seal = { ...root, dataKey: toBase64(encrypted), tiers: sealTiers(env, clusterKey, fileKey) }
     return E.right({ seal, fileKey, clusterKey })
   }
-  /** `decrypt` asks KMS for the cluster key. */
+  /** `decrypt` calls KMS to decrypt the cluster key. */
   const opened = async (seal: Seal, decrypt: () => Promise<Outcome<Uint8Array>>) => {
     const found = isOwned(seal) ? E.right(owned.open('cluster key', fromBase64(seal.dataKey))) : await decrypt()
     if (E.isLeft(found)) return found
@@ -89,7 +89,7 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
       return kms.withGrant(found.right, { operations: GRANTED, context }, { owner, call }, async (grant) => {
         const made = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
         if (E.isLeft(made)) return made
-        // The cluster gets its keys as at every later start.
+        // Decrypt the keys in the same way as at every later start.
         const fileKey = await open(made.right.seal, owner)
         return E.isLeft(fileKey) ? fileKey : made
       })

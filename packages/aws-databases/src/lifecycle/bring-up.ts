@@ -8,10 +8,10 @@ import { finishSnapshots, snapshotStarted } from './snapshots.ts'
 import { settle } from './steps.ts'
 import { withAddress } from './with-address.ts'
 
-/** Before a server that ended by itself is started again, and before a silent key is asked for again. */
+/** The delay before restarting a crashed server, and before retrying a key after a temporary failure. */
 const PAUSE_MILLIS = 500
 
-/** `undefined`: the files are plain. */
+/** `undefined` if the files are not encrypted. */
 export type FileKey = Uint8Array | undefined
 
 export const keyOf = async (
@@ -20,7 +20,7 @@ export const keyOf = async (
   { seal }: Storage = instance,
 ): Promise<Outcome<FileKey>> => (seal === undefined ? E.right(undefined) : keys.open(seal, instance))
 
-/** The same with keyTimeouts: key stores connect while the product starts, so a silent one is asked again. */
+/** Like `keyOf`, but retries temporary failures until a timeout, because key stores are still connecting while hsmlab starts. */
 export const keyInTime = async (
   fleet: Fleet,
   instance: Instance,
@@ -39,8 +39,8 @@ export const keyInTime = async (
 }
 
 /**
- * Gives an instance another address with the same port, if its own is in use: a copy of this data folder may run beside it.
- * `undefined`: the instance has not moved.
+ * Moves an instance to another address with the same port if its address is in use, for example by a copy of this data folder. Returns
+ * `undefined` if the instance was not moved.
  */
 const moveAside = async (fleet: Fleet, instance: Instance): Promise<Instance | undefined> => {
   const { arn, port } = instance
@@ -56,11 +56,11 @@ const moveAside = async (fleet: Fleet, instance: Instance): Promise<Instance | u
   return newest(fleet, instance)
 }
 
-/** Starts the server of an instance, and starts it again whenever it ends by itself. */
+/** Starts the server of an instance, and restarts it whenever it crashes. */
 export const bringUp = async (fleet: Fleet, instance: Instance, fileKey: FileKey): Promise<void> => {
   const { servers, env, rules } = fleet
   const crashed = (): void => {
-    env.logger.log('error', `${rules.title}: a server ended by itself and is started again`, { arn: instance.arn })
+    env.logger.log('error', `${rules.title}: a server exited unexpectedly and is restarted`, { arn: instance.arn })
     void servers.work(instance, 'starting', async () => {
       await sleep(env.clock, PAUSE_MILLIS)
       const now = newest(fleet, instance)
@@ -79,13 +79,14 @@ export const bringUp = async (fleet: Fleet, instance: Instance, fileKey: FileKey
   } else if (E.isLeft(started)) await settle(fleet, instance, 'available', 'stopped', started.left)
 }
 
-/** Ends the server of an instance whose key cannot be used, and takes the backup that its service takes then. */
+/** Kills the server of an instance whose key is unusable, and takes a backup if the service's rules require one. */
 export const loseKey = async (fleet: Fleet, seen: Instance, why: string): Promise<void> => {
   const { env, rules, servers } = fleet
   const { backup, days: keptDays } = rules.withoutKey
   env.logger.log('error', `${rules.title}: the KMS key of a ${rules.noun} cannot be used`, { arn: seen.arn, why })
   await servers.end(seen, 'kill')
-  await change(fleet, () => {
+  // If this write fails, the instance is still `available` without a server, so `resume` checks its key again.
+  void (await change(fleet, () => {
     const instance = newest(fleet, seen)
     if (instance?.status !== 'available') return E.right([])
     const lost = { type: 'InstanceSettled', arn: instance.arn, status: 'key-away', why } as const
@@ -93,11 +94,11 @@ export const loseKey = async (fleet: Fleet, seen: Instance, why: string): Promis
     const taken =
       name === undefined ? undefined : snapshotStarted(fleet, instance, { name, tags: [], keptDays, isAutomated: true })
     return E.right(taken === undefined || E.isLeft(taken) ? [lost] : [lost, taken.right])
-  })
+  }))
   await finishSnapshots(fleet, seen)
 }
 
-/** Asks KMS for the key of an available instance, and starts its server. */
+/** Decrypts the key of an available instance through KMS, and starts its server. */
 export const reopen = async (fleet: Fleet, seen: Instance): Promise<void> => {
   const instance = newest(fleet, seen)
   if (instance?.status !== 'available' || fleet.servers.running(instance) !== undefined) return
@@ -106,7 +107,7 @@ export const reopen = async (fleet: Fleet, seen: Instance): Promise<void> => {
   await (E.isRight(fileKey) ? bringUp(fleet, instance, fileKey.right) : loseKey(fleet, instance, fileKey.left.message))
 }
 
-/** Stops the server, and starts it with a key that is open already. */
+/** Restarts the server with a key that is already decrypted. */
 export const restart = async (fleet: Fleet, instance: Instance, fileKey: FileKey): Promise<void> => {
   await fleet.servers.end(instance, 'stop')
   await bringUp(fleet, instance, fileKey)

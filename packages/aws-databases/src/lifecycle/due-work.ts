@@ -8,12 +8,12 @@ import { finishRemoval } from './remove.ts'
 import { deleteSnapshot } from './snapshots.ts'
 import { begin } from './steps.ts'
 
-/** Work with its date in microseconds. `run` answers a sentence about it, or `undefined` where nothing was left to do. */
+/** A task and its due date in microseconds. `run` returns a sentence for the log, or `undefined` if there was nothing to do. */
 type Due = Readonly<{ at: number; run: () => Promise<string | undefined> }>
 
 const giveUp = async (fleet: Fleet, instance: Instance): Promise<string | undefined> => {
   const { noun, withoutKey } = fleet.rules
-  // The key may have come back since the last look.
+  // The key may have become usable since the last check.
   if (await returnWithKey(fleet, instance)) return undefined
   const isDeleted = withoutKey.end === 'deleting'
   const begun = await begin(fleet, instance, {
@@ -25,7 +25,7 @@ const giveUp = async (fleet: Fleet, instance: Instance): Promise<string | undefi
     run: async (now) => (isDeleted ? finishRemoval(fleet, now) : undefined),
   })
   if (E.isLeft(begun)) return undefined
-  // Empty work ends after all work before it.
+  // Queue an empty task to wait for all earlier tasks.
   await fleet.servers.work(instance, undefined, async () => undefined)
   const fate = isDeleted ? 'was deleted' : 'can no longer be started'
   return `The ${noun} ${instance.identifier} was without its KMS key for ${withoutKey.days} days, and ${fate}.`
@@ -52,7 +52,7 @@ const allDue = (fleet: Fleet): ReadonlyArray<Due> => {
   return [...instances, ...snapshots]
 }
 
-/** Gives up instances whose keys have been away for too long, and deletes snapshots at the end of their time. */
+/** Gives up instances whose keys have been unusable for too long, and deletes snapshots whose retention has expired. */
 export const databasesDueTasks = ({ now }: Pick<Fleet, 'now'>, fleets: ReadonlyArray<Fleet>): DueTasks => {
   const inOrder = (): ReadonlyArray<Due> => fleets.flatMap(allDue).sort((a, b) => a.at - b.at)
   return {

@@ -4,35 +4,35 @@ import type { Instance } from '../state/state.ts'
 import { keyOf, loseKey } from './bring-up.ts'
 import { start } from './power.ts'
 
-/** Starts an instance whose key is back, if its service does that by itself. Answers whether it did. */
+/** Starts an instance whose key is usable again, if its service does so automatically. Returns whether it was started. */
 export const returnWithKey = async (fleet: Fleet, instance: Instance): Promise<boolean> => {
   const { seal } = instance
   if (!fleet.rules.withoutKey.returns || seal === undefined) return false
   return (await fleet.keys.look(seal, instance)) === 'usable' && E.isRight(await start(fleet, instance, ['key-away']))
 }
 
-/** Makes a function that looks whether the keys of a service's instances have gone or come back. */
+/** Creates a function that checks which keys of a service's instances have become unusable or usable again. */
 export const keyWatch = (fleet: Fleet): (() => Promise<void>) => {
   const { env, keys, servers, rules, keyTimeouts } = fleet
-  /** By folder: a migration brings another key. */
+  /** Keyed by folder, because a migration changes both the folder and the key. */
   let awaySince = new Map<string, number>()
 
   const end = (instance: Instance): Promise<void> =>
     servers.work(instance, undefined, async () => {
-      // This call stands in CloudTrail, and its refusal has the reason.
+      // This call is recorded in CloudTrail, and its error has the reason.
       const fileKey = await keyOf(fleet, instance)
       if (E.isLeft(fileKey)) await loseKey(fleet, instance, fileKey.left.message)
     })
 
-  /** Answers since when the key is away, while the server goes on. */
+  /** Returns the time since which the key has been unusable, or `undefined` if the server has no key problem. */
   const look = async (instance: Instance): Promise<number | undefined> => {
     const { seal, files } = instance
     if (seal === undefined || rules.withoutKey.goesOn(instance)) return undefined
-    const sight = await keys.look(seal, instance)
-    if (sight === 'usable') return undefined
+    const keyStatus = await keys.look(seal, instance)
+    if (keyStatus === 'usable') return undefined
     const now = env.clock.monotonicMillis()
     const since = awaySince.get(files) ?? now
-    if (now - since >= keyTimeouts[sight] && servers.isIdle(instance)) void end(instance)
+    if (now - since >= keyTimeouts[keyStatus] && servers.isIdle(instance)) void end(instance)
     return since
   }
 

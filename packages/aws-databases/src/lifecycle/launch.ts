@@ -4,7 +4,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { fromBase64, toBase64, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { change, type Fleet, newest } from '../fleet.ts'
 import type { Owner, SealedKey } from '../keys/file-keys.ts'
-import { SOUND } from '../refusals.ts'
+import { VALID } from '../refusals.ts'
 import { hasName, instanceArn, instancesIn } from '../resources/find.ts'
 import type { DatabaseEventOf, Origin } from '../state/events.ts'
 import { type Instance, namedFiles, type Snapshot } from '../state/state.ts'
@@ -20,11 +20,11 @@ type Wanted = Omit<
 
 export type Launch = Readonly<{
   wanted: Wanted
-  /** `undefined`: any will do. */
+  /** `undefined` selects any free port. */
   port: number | undefined
-  /** The password of the master user of an empty database, or the snapshot that is restored. */
+  /** The master password for an empty database, or the snapshot to restore. */
   from: Readonly<{ password: string }> | Snapshot
-  /** Gets the key of the files from KMS; left out, they are plain. */
+  /** Fetches the file key from KMS. If omitted, the files are not encrypted. */
   key?: ((owner: Owner) => Promise<Outcome<SealedKey>>) | undefined
 }>
 
@@ -33,7 +33,7 @@ const originOf = ({ secrets, databases }: Fleet, resourceId: string, from: Launc
     ? { verifier: toBase64(secrets.seal(resourceId, utf8Bytes(databases.verifierOf(from.password)))) }
     : { files: from.files, isEncrypted: from.seal !== undefined }
 
-/** Answers the version of the server, which may have been fetched for it. */
+/** Returns the version of the server, which may have been downloaded for this instance. */
 const makeFiles = async (
   { databases, secrets }: Fleet,
   instance: Instance,
@@ -52,17 +52,18 @@ const makeFiles = async (
   return E.isLeft(made) ? E.left(made.left.message) : made
 }
 
-/** Makes the files of an instance that is `creating`, and starts its server. */
+/** Creates the files of an instance that is `creating`, and starts its server. */
 export const build = async (fleet: Fleet, instance: Instance, fileKey: FileKey): Promise<void> => {
   const made = await makeFiles(fleet, instance, fileKey)
-  // The next start makes them anew.
+  // The next start of hsmlab creates the files again.
   if (fleet.servers.isClosed()) return
   if (E.isLeft(made)) await settle(fleet, instance, 'creating', 'failed', made.left)
   else {
     const version = made.right
-    await change(fleet, () =>
+    // If this write fails, the instance is still `creating`, so `resume` builds it again.
+    void (await change(fleet, () =>
       E.right(version === instance.version ? [] : [{ type: 'InstanceModified', arn: instance.arn, version }]),
-    )
+    ))
     await bringUp(fleet, { ...instance, version }, fileKey)
   }
   if ('files' in instance.origin) await dropFiles(fleet, instance.origin.files)
@@ -75,10 +76,10 @@ const checkRoom = (fleet: Fleet, place: AccountRegion, { wanted, from }: Launch)
   if (others.length >= quotas.instances) return refusals.tooManyInstances(quotas.instances)
   return 'files' in from && !namedFiles(fleet.log.state()).has(from.files)
     ? refusals.noSuchSnapshot(from.identifier)
-    : SOUND
+    : VALID
 }
 
-/** Makes an instance. Answers while its files are still being made: its status is `creating` then. */
+/** Creates an instance. Resolves with the status `creating`, while the files are still being written. */
 export const launch = async (fleet: Fleet, place: AccountRegion, asked: Launch): Promise<Outcome<Instance>> => {
   const { wanted, port, from, key } = asked
   const { servers, keys, rules } = fleet
@@ -105,7 +106,7 @@ export const launch = async (fleet: Fleet, place: AccountRegion, asked: Launch):
       origin,
       ...(seal && { seal }),
     }
-    // Another call may have come while KMS was asked.
+    // Check again: another request may have arrived during the KMS call.
     const written = change(fleet, () =>
       E.map(() => [{ type: 'InstanceCreationStarted', ...instance } as const])(checkRoom(fleet, place, asked)),
     )
@@ -116,7 +117,7 @@ export const launch = async (fleet: Fleet, place: AccountRegion, asked: Launch):
     return written
   })
   const instance = newest(fleet, owner)
-  // After a failed write the instance may exist, and needs its grant then.
+  // After a failed write the instance may still exist, and then it needs its grant.
   if (instance === undefined && seal !== undefined) await keys.release(seal, owner)
   if (E.isLeft(created)) return created
   return instance === undefined ? rules.refusals.noSuchInstance(wanted.identifier) : E.right(instance)

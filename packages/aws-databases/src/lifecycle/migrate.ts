@@ -17,14 +17,15 @@ const copyFiles = async (
   return fleet.databases.copy({ id: instance.files, dataKey: from.right }, { id: target.files, dataKey: to.right })
 }
 
-/** Encrypts the files of an instance that is `migrating` anew, or decrypts them. The old ones count until the copy is complete. */
+/** Re-encrypts or decrypts the files of an instance that is `migrating`. The old files stay in use until the copy is complete. */
 export const migrate = async (fleet: Fleet, instance: Instance): Promise<void> => {
   const { arn, target } = instance
   if (target === undefined) return
   await fleet.servers.end(instance, 'stop')
   const copied = await copyFiles(fleet, instance, target)
   if (fleet.servers.isClosed()) return
-  if (E.isRight(copied)) await record(fleet, { type: 'InstanceMigrated', arn })
+  // A failed write is detected by `log.settled` below.
+  if (E.isRight(copied)) void (await record(fleet, { type: 'InstanceMigrated', arn }))
   else await settle(fleet, instance, 'migrating', 'available', `Its encryption was not changed: ${copied.left.message}`)
   if (!(await fleet.log.settled())) return
   const unused = E.isRight(copied) ? instance : target

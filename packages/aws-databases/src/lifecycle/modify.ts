@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import type { Fleet } from '../fleet.ts'
-import { allSound, internalFailure, SOUND } from '../refusals.ts'
+import { allValid, internalFailure, VALID } from '../refusals.ts'
 import { hasName, instanceArn, instancesIn } from '../resources/find.ts'
 import type { DatabaseEvent, DatabaseEventOf, Storage } from '../state/events.ts'
 import type { Instance } from '../state/state.ts'
@@ -17,13 +17,13 @@ export type Modification = Readonly<{
   name: string | undefined
   port: number | undefined
   password: string | undefined
-  /** Where the files go, under other keys. */
+  /** The new folder and keys, if the files are migrated. */
   target?: Storage | undefined
 }>
 
 const checkName = (fleet: Fleet, instance: Instance, name: string | undefined): Outcome<void> => {
   const holder = name === undefined ? undefined : instancesIn(fleet, instance).find(hasName(name))
-  return holder === undefined || holder.resourceId === instance.resourceId ? SOUND : fleet.rules.refusals.instanceExists
+  return holder === undefined || holder.resourceId === instance.resourceId ? VALID : fleet.rules.refusals.instanceExists
 }
 
 const setPassword = async (
@@ -34,7 +34,7 @@ const setPassword = async (
   const login = { user: instance.masterUser, verifier: databases.verifierOf(password) }
   const set = await servers.running(instance)?.setPassword(login)
   if (set === undefined) return internalFailure('The database is starting. Try again.')
-  return E.isLeft(set) ? internalFailure(set.left.message) : SOUND
+  return E.isLeft(set) ? internalFailure(set.left.message) : VALID
 }
 
 const eventsOf = (
@@ -49,13 +49,13 @@ const eventsOf = (
   return target === undefined ? [modified] : [modified, { type: 'InstanceMigrationStarted', arn, target }]
 }
 
-/** Changes an instance at once: there is no maintenance window to wait for. Another port or other keys restart its server. */
+/** Changes an instance immediately, because hsmlab has no maintenance windows. A new port or new keys restart the server. */
 export const modify = async (fleet: Fleet, instance: Instance, wanted: Modification): Promise<Outcome<Instance>> => {
   const { from, name, port, password, target } = wanted
-  const sound = allSound(checkCondition(fleet, instance, from), checkName(fleet, instance, name))
-  if (E.isLeft(sound)) return sound
+  const validated = allValid(checkCondition(fleet, instance, from), checkName(fleet, instance, name))
+  if (E.isLeft(validated)) return validated
   const apply = async (address?: Address): Promise<Outcome<Instance>> => {
-    const set = password === undefined ? SOUND : await setPassword(fleet, instance, password)
+    const set = password === undefined ? VALID : await setPassword(fleet, instance, password)
     if (E.isLeft(set)) return set
     return begin(fleet, instance, {
       from,

@@ -6,7 +6,7 @@ import { bringUp, type FileKey, keyOf, restart } from './bring-up.ts'
 import { finishSnapshots, snapshotStarted, type WantedSnapshot } from './snapshots.ts'
 import { begin, checkCondition, type Conditions, type Step } from './steps.ts'
 
-/** A step that needs the key of the files. It is refused at once where KMS refuses. */
+/** Begins a step that needs the file key. The step is refused immediately if KMS refuses the key. */
 const beginWithKey = async (
   fleet: Fleet,
   instance: Instance,

@@ -7,7 +7,7 @@ import { reopen } from './bring-up.ts'
 import { deleteSnapshot, finishSnapshots, snapshotStarted, type WantedSnapshot } from './snapshots.ts'
 import { begin, type Conditions, settle } from './steps.ts'
 
-/** All but `migrating` and `deleting`. */
+/** Every condition except `migrating` and `deleting`. */
 const REMOVABLE: Conditions = [
   'available',
   'backing-up',
@@ -29,7 +29,7 @@ export const finishRemoval = async (fleet: Fleet, instance: Instance): Promise<v
   const { arn, resourceId, lastSnapshot, seal } = instance
   await servers.end(instance, lastSnapshot === undefined ? 'kill' : 'stop')
   await finishSnapshots(fleet, instance)
-  // The rows go only when the disk knows of their snapshot.
+  // Delete the data only after the record of its final snapshot is durable.
   if (!(await log.settled())) return
   const { status = 'available' } = (lastSnapshot && log.state().snapshots.get(lastSnapshot)) || {}
   if (status !== 'available') {
@@ -43,18 +43,21 @@ export const finishRemoval = async (fleet: Fleet, instance: Instance): Promise<v
     return reopen(fleet, instance)
   }
   for (const snapshot of snapshotsIn(fleet, instance)) {
-    if (snapshot.resourceId === resourceId && snapshot.isAutomated === true) await deleteSnapshot(fleet, snapshot)
+    // The instance is deleted even if the log refuses to delete one of its snapshots.
+    if (snapshot.resourceId === resourceId && snapshot.isAutomated === true)
+      void (await deleteSnapshot(fleet, snapshot))
   }
   await databases.remove(instance.files)
   if (seal !== undefined) await keys.release(seal, instance)
-  await record(fleet, { type: 'InstanceDeleted', arn })
+  // If this write fails, the instance is still `deleting`, so `resume` finishes the deletion.
+  void (await record(fleet, { type: 'InstanceDeleted', arn }))
 }
 
-/** Begins to delete an instance. Only one that is available can have a `last` snapshot. */
+/** Starts deleting an instance. Only an available instance can get a final snapshot (`last`). */
 export const remove = (fleet: Fleet, instance: Instance, last?: WantedSnapshot): Promise<Outcome<Instance>> =>
   begin(fleet, instance, {
     from: last === undefined ? REMOVABLE : ['available'],
-    // Seen only if its last snapshot fails, and it stays.
+    // This phase is visible only if the final snapshot fails and the instance is kept.
     phase: 'starting',
     events: (now) => {
       const deletion = { type: 'InstanceDeletionStarted', arn: now.arn } as const

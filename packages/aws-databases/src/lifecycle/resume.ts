@@ -41,8 +41,8 @@ const isBehind = (fleet: Fleet, instance: Instance): boolean =>
   unfinishedSnapshots(fleet, instance).length > 0
 
 /**
- * Makes servers and files agree with the log, where no work is doing so: after the start of the product, and after a write to the log
- * has failed. All that the log shows must be on the disk.
+ * Reconciles servers and files with the log, unless a task is already doing so. This is needed after hsmlab starts, and after a failed
+ * write to the log. The log's state must be durable.
  */
 export const resume = (fleet: Fleet): void => {
   const { servers, log, rules } = fleet
@@ -56,7 +56,7 @@ export const resume = (fleet: Fleet): void => {
   for (const copy of log.state().snapshots.values()) {
     if (copy.service !== rules.name || copy.status !== 'creating' || copy.source === undefined) continue
     if (!servers.isIdle(copying(copy))) continue
-    // Its keys were opened in the name of a caller, who is gone.
+    // The copy cannot be resumed: its keys were decrypted on behalf of a caller whose request is over.
     const cut = E.left({ message: 'The copy was interrupted. Delete it, and copy the snapshot again.' })
     void servers.work(copying(copy), undefined, () => settleSnapshot(fleet, copy, cut))
   }

@@ -4,7 +4,7 @@ import { resume } from './resume.ts'
 
 const ROUND_MILLIS = 5000
 
-/** Looks after the instances every few seconds: unfinished work, and their keys. */
+/** Every few seconds, resumes unfinished work and checks the keys of all instances. */
 export const makeRounds = (
   { env, log }: Pick<Fleet, 'env' | 'log'>,
   fleets: ReadonlyArray<Fleet>,

@@ -6,27 +6,27 @@ import type { Instance } from '../state/state.ts'
 /** An instance, or the copy of a snapshot. */
 type Subject = Pick<Instance, 'arn' | 'resourceId'>
 
-/** The servers of the instances, and the work that is being done with them. */
+/** The database servers of the instances, and their queues of tasks. */
 export interface Servers {
   readonly conditionOf: (instance: Instance) => Condition
   readonly running: (instance: Subject) => RunningDatabase | undefined
   readonly isIdle: (subject: Subject) => boolean
-  /** Does one piece of work after the other with an instance. It is in `phase` from now on, until all its work has ended. */
+  /** Queues a task. The tasks of an instance run one at a time, and the instance reports `phase` until its queue is empty. */
   readonly work: (subject: Subject, phase: Phase | undefined, run: () => Promise<unknown>) => Promise<void>
-  /** `crashed` is called when the server ends and nobody asked for it. Left: why it does not start. */
+  /** `crashed` is called if the server exits unexpectedly. A Left has the reason why the server did not start. */
   readonly start: (
     instance: Instance,
     fileKey: Uint8Array | undefined,
     crashed: () => void,
   ) => Promise<E.Either<string, void>>
   readonly end: (instance: Subject, how: 'kill' | 'stop') => Promise<void>
-  /** The product is stopping: what happens to servers from now on says nothing about their instances. */
+  /** True while hsmlab shuts down. Server exits after that point must not change the status of instances. */
   readonly isClosed: () => boolean
   readonly close: () => Promise<void>
 }
 
 export const databaseServers = ({ databases, logger }: HasDatabases & HasLogger): Servers => {
-  /** All by resource id. */
+  /** These maps are keyed by resource id. */
   const running = new Map<string, RunningDatabase>()
   const busy = new Map<string, Readonly<{ phase: Phase | undefined; work: Promise<void> }>>()
   let isClosed = false

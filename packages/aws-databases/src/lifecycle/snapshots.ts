@@ -13,10 +13,10 @@ import { begin, dropFiles, type Step } from './steps.ts'
 
 type Started = DatabaseEventOf<'SnapshotStarted'>
 
-/** `keptDays`: left out, until somebody deletes it. */
+/** Without `keptDays`, the snapshot is kept until it is deleted. */
 export type WantedSnapshot = Readonly<{ name: string; tags: Tags; keptDays?: number | undefined; isAutomated?: true }>
 
-/** What a snapshot has of the instance that it is taken from, or of the snapshot that it copies. */
+/** The fields that a snapshot inherits from its source instance or source snapshot. */
 type Content = Omit<Started, 'arn' | 'files' | 'identifier' | 'isAutomated' | 'keptDays' | 'seal' | 'tags' | 'type'>
 
 const started = (fleet: Fleet, from: Content, seal: Seal | undefined, wanted: WantedSnapshot): Outcome<Started> => {
@@ -75,19 +75,20 @@ export const settleSnapshot = async (
       why: written.left.message,
     })
   }
-  await record(fleet, { type: 'SnapshotSettled', arn, status: E.isRight(written) ? 'available' : 'failed' })
+  // If this write fails, the snapshot is still `creating`, so `resume` settles it.
+  void (await record(fleet, { type: 'SnapshotSettled', arn, status: E.isRight(written) ? 'available' : 'failed' }))
   await dropFiles(fleet, files)
   if (source !== undefined) await dropFiles(fleet, source.files)
 }
 
-/** Snapshots of an instance that were begun and have no files yet. */
+/** The snapshots of an instance that were started but have no files yet. */
 export const unfinishedSnapshots = ({ log }: Fleet, instance: Instance): ReadonlyArray<Snapshot> =>
   [...log.state().snapshots.values()].filter(
     ({ status, source, resourceId }) =>
       status === 'creating' && source === undefined && resourceId === instance.resourceId,
   )
 
-/** Writes the files of these. Those of a server that does not run are copied as they are: their key is not needed. */
+/** Writes the files of unfinished snapshots. The files of a stopped server are copied unchanged, so their key is not needed. */
 export const finishSnapshots = async (fleet: Fleet, seen: Instance): Promise<void> => {
   const { databases, servers } = fleet
   const instance = newest(fleet, seen) ?? seen
@@ -98,7 +99,7 @@ export const finishSnapshots = async (fleet: Fleet, seen: Instance): Promise<voi
   }
 }
 
-/** Answers while the files are still being written: the snapshot is `creating` then. */
+/** Resolves with the status `creating`, while the files are still being written. */
 export const takeSnapshot = async (
   fleet: Fleet,
   instance: Instance,
@@ -113,13 +114,13 @@ export const takeSnapshot = async (
   return E.isLeft(begun) ? begun : findSnapshot(fleet, instance, wanted.name)
 }
 
-/** `from`, `to`: keys of the files, where the copy is encrypted anew. */
+/** `from` and `to` are the old and new file keys if the copy is re-encrypted. */
 export type CopyKeys = Readonly<{ seal: Seal | undefined; from?: Uint8Array | undefined; to?: Uint8Array }>
 
-/** The work on a copy has a queue of its own. */
+/** Each snapshot copy has its own task queue. */
 export const copying = ({ arn, files }: Snapshot): Pick<Instance, 'arn' | 'resourceId'> => ({ arn, resourceId: files })
 
-/** Copies a snapshot to `place`. Answers while the files are still being written. */
+/** Copies a snapshot to `place`. Resolves while the files are still being written. */
 export const copySnapshot = async (
   fleet: Fleet,
   source: Snapshot,
@@ -145,7 +146,7 @@ export const copySnapshot = async (
   return E.isLeft(done) ? done : E.right(copy)
 }
 
-/** A restore or a copy that reads its files goes on. */
+/** A restore or copy that is reading the snapshot's files continues. */
 export const deleteSnapshot = async (fleet: Fleet, { arn, identifier, files }: Snapshot): Promise<Outcome<void>> => {
   const { refusals } = fleet.rules
   const done = await change(fleet, ({ snapshots }) => {

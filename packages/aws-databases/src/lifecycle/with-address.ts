@@ -9,8 +9,8 @@ export type Address = Omit<DatabaseServer, 'version'>
 const nameOf = ({ address, port }: Address): string => `${address}:${port}`
 
 /**
- * Finds an address that no instance has, not even one that is stopped or being made. Nobody else gets it while `use` runs, which puts it
- * on the log. `port`: `undefined` where any will do.
+ * Finds an address that no instance has, including stopped and new instances. The address is reserved while `use` writes it to the log. If
+ * `port` is `undefined`, any port is used.
  */
 export const withAddress = async <A>(
   { databases, log, addresses, rules }: Fleet,
@@ -23,7 +23,7 @@ export const withAddress = async <A>(
   for (;;) {
     const found = await databases.freeAddress({ number: port ?? rules.usualPort, isFixed: port !== undefined }, isTaken)
     if (E.isLeft(found)) return invalidValue(found.left.message)
-    // Another call may have found the same one meanwhile.
+    // A concurrent call may have found the same address.
     if (isTaken(found.right)) continue
     addresses.add(nameOf(found.right))
     return use(found.right).finally(() => addresses.delete(nameOf(found.right)))

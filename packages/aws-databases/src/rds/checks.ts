@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { invalidCombination, invalidValue, SOUND } from '../refusals.ts'
+import { invalidCombination, invalidValue, VALID } from '../refusals.ts'
 
 /** "CreateDBInstance" and "DB instance classes": what RDS for PostgreSQL accepts. */
 
@@ -11,9 +11,9 @@ const PASSWORD = { least: 8, most: 128 }
 const BACKUP_DAYS_MAX = 35
 export const USUAL_BACKUP_DAYS = 1
 
-/** The engines of AWS, of which PostgreSQL is here. */
+/** Of AWS's engines, hsmlab supports only PostgreSQL. */
 export const checkEngine = (engine: string): Outcome<void> =>
-  engine === 'postgres' ? SOUND : invalidValue(`Invalid DB engine: ${engine}. Valid choices here: postgres.`)
+  engine === 'postgres' ? VALID : invalidValue(`Invalid DB engine: ${engine}. Valid choices here: postgres.`)
 
 export const checkClass = (name: string, isEncrypted: boolean): Outcome<void> => {
   if (!/^db\.[a-z0-9-]+\.[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(name)) {
@@ -21,7 +21,7 @@ export const checkClass = (name: string, isEncrypted: boolean): Outcome<void> =>
   }
   return isEncrypted && /^db\.(m1|m2)\.|^db\.t2\.micro$/.test(name)
     ? invalidCombination(`DB Instance class ${name} does not support encryption at rest.`)
-    : SOUND
+    : VALID
 }
 
 export const checkStorage = (gib: number | undefined): Outcome<number> => {
@@ -35,12 +35,12 @@ export const checkStorage = (gib: number | undefined): Outcome<number> => {
 
 export const checkPort = (port: number): Outcome<void> =>
   port >= PORTS.least && port <= PORTS.most
-    ? SOUND
+    ? VALID
     : invalidValue(`Invalid endpoint port ${port}. Valid port range is ${PORTS.least}-${PORTS.most}.`)
 
 export const checkBackupDays = (days: number): Outcome<void> =>
   days >= 0 && days <= BACKUP_DAYS_MAX
-    ? SOUND
+    ? VALID
     : invalidValue(`Invalid backup retention period: ${days}. It has 0 to ${BACKUP_DAYS_MAX} days.`)
 
 const RESERVED = /^(pg_.*|rds_.*|rdsadmin|admin|public|none|user|current_user|session_user|replication)$/i
@@ -73,7 +73,7 @@ export const checkPassword = (password: string | undefined): Outcome<string> => 
 export const checkDatabase = (name: string | undefined): Outcome<void> =>
   name === undefined ||
   (/^[a-z_][a-z0-9_]*$/i.test(name) && name.length <= NAME_MAX && !/^(template[01]|rdsadmin)$/.test(name))
-    ? SOUND
+    ? VALID
     : invalidValue(
         `DBName ${name} is not valid: it has 1 to ${NAME_MAX} letters, digits and underscores, and begins with a letter or an underscore.`,
       )

@@ -2,12 +2,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Rds, Rows } from './rows.ts'
 
 const ENGINE = 'postgres'
-/** Any class is accepted, because all run on this machine. These are the ones that AWS's own examples name. */
+/** Any instance class is accepted, because all instances run on the local machine. These classes appear in AWS's examples. */
 const CLASSES = ['db.t3.micro', 'db.t3.medium', 'db.t4g.micro', 'db.t4g.medium', 'db.m6g.large', 'db.r6g.large']
 const STORAGE_TYPES = ['gp2', 'gp3']
 const STORAGE_GIB = { MinStorageSize: 20, MaxStorageSize: 65_536 }
 
-/** What an instance can be made with. */
+/** Operations that list the engine versions and options for new instances. */
 export const choiceRows = ({
   databases,
 }: Rds): Rows<'DescribeDBEngineVersions' | 'DescribeOrderableDBInstanceOptions'> => {

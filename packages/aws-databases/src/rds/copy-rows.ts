@@ -12,7 +12,7 @@ import type { Snapshot } from '../state/state.ts'
 import type { Rds, Row } from './rows.ts'
 import { describeSnapshot } from './snapshot-description.ts'
 
-/** Under the same key the copy has the data key of its source. Under another one its files are encrypted anew. */
+/** A copy under the same KMS key shares the data key of its source. Under a different key, its files are re-encrypted. */
 const keysFor = async (
   { keys }: Rds,
   { seal, region }: Snapshot,
@@ -49,8 +49,8 @@ export const copyDbSnapshot = (rds: Rds): Row<'CopyDBSnapshot'> => ({
     const found = findCompleteSnapshot(rds, { ...place, region }, sourceName)
     if (E.isLeft(found)) return found
     const source = found.right
-    const sound = checkIdentifier('TargetDBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
-    if (E.isLeft(sound)) return sound
+    const validated = checkIdentifier('TargetDBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
+    if (E.isLeft(validated)) return validated
     const tags = readTags(rds, input.Tags, input.CopyTags === true ? source.tags : [])
     if (E.isLeft(tags)) return tags
     // The context of a new data key names the copy, not the instance.

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromAwsTags } from '@hsmlab/aws-kit'
 import { launch } from '../lifecycle/launch.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination, invalidValue } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination, invalidValue } from '../refusals.ts'
 import { askAboutInstance, namedGroup } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import { readTags } from '../resources/tags.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './instance-description.ts'
 import type { Rds, Row } from './rows.ts'
-import { checkOffered, SHOWN } from './shown.ts'
+import { checkOffered, ECHOED_DEFAULTS } from './settings.ts'
 
 export const createInstance = (rds: Rds): Row<'CreateDBInstance'> => ({
   asks: ({ DBInstanceIdentifier: name, Tags }, call) => [
@@ -21,7 +21,7 @@ export const createInstance = (rds: Rds): Row<'CreateDBInstance'> => ({
     const isEncrypted = input.StorageEncrypted === true
     const { DBInstanceIdentifier: name, DBName: database, Port: port } = input
     const { BackupRetentionPeriod: backupDays = checks.USUAL_BACKUP_DAYS } = input
-    const sound = allSound(
+    const validated = allValid(
       checks.checkEngine(input.Engine),
       checkOffered(input, undefined),
       checkIdentifier('DBInstanceIdentifier', name, INSTANCE_NAME_MAX),
@@ -30,7 +30,7 @@ export const createInstance = (rds: Rds): Row<'CreateDBInstance'> => ({
       checks.checkBackupDays(backupDays),
       ifGiven(port, checks.checkPort),
     )
-    if (E.isLeft(sound)) return sound
+    if (E.isLeft(validated)) return validated
     if (input.KmsKeyId !== undefined && !isEncrypted) {
       return invalidCombination('KmsKeyId needs StorageEncrypted: without it the storage is not encrypted.')
     }
@@ -56,7 +56,7 @@ export const createInstance = (rds: Rds): Row<'CreateDBInstance'> => ({
         masterUser: user.right,
         backupDays,
         tags: tags.right,
-        shown: shownIn(SHOWN, input),
+        shown: echoedIn(ECHOED_DEFAULTS, input),
         ...(database && { database }),
         ...group.right,
       },

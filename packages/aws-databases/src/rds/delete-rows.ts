@@ -24,8 +24,8 @@ export const deleteInstance = (rds: Rds): Row<'DeleteDBInstance'> => ({
           'Cannot delete protected DB Instance, please disable deletion protection and try again.',
         )
       }
-      const sound = ifGiven(name, (given) => checkIdentifier('FinalDBSnapshotIdentifier', given, SNAPSHOT_NAME_MAX))
-      if (E.isLeft(sound)) return sound
+      const validated = ifGiven(name, (given) => checkIdentifier('FinalDBSnapshotIdentifier', given, SNAPSHOT_NAME_MAX))
+      if (E.isLeft(validated)) return validated
       return answerWith(
         rds,
         await remove(rds, instance, name === undefined ? undefined : { name, tags: inheritedTags(instance) }),

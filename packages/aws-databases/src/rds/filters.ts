@@ -3,7 +3,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import { invalidValue } from '../refusals.ts'
 import type { Filter } from './model.ts'
 
-/** The filters of an operation by their names, and the values that each compares. */
+/** Maps each filter name of an operation to the values of an item that the filter compares. */
 export type Filters<A> = ReadonlyMap<string, (item: A) => ReadonlyArray<string>>
 
 /** The items that pass all filters of a request. */

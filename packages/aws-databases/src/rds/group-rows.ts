@@ -4,7 +4,7 @@ import { settled } from '../fleet.ts'
 import { invalidValue } from '../refusals.ts'
 import { askAboutGroup, groupsIn, oneOrAll } from '../resources/find.ts'
 import { recordsPage } from '../resources/page.ts'
-import { createGroup, deleteGroup, modifyGroup, shownSubnets } from '../resources/subnet-groups.ts'
+import { createGroup, deleteGroup, modifyGroup, subnetViews } from '../resources/subnet-groups.ts'
 import type { SubnetGroup } from '../state/state.ts'
 import type { DBSubnetGroup } from './model.ts'
 import type { Rds, Rows } from './rows.ts'
@@ -17,7 +17,7 @@ export const describeGroup = (group: SubnetGroup): DBSubnetGroup => ({
   DBSubnetGroupDescription: group.description,
   VpcId: group.vpcId,
   SubnetGroupStatus: 'Complete',
-  Subnets: shownSubnets(group),
+  Subnets: subnetViews(group),
   DBSubnetGroupArn: group.arn,
   SupportedNetworkTypes: ['IPV4'],
 })

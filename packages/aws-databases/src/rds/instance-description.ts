@@ -6,13 +6,13 @@ import type { Instance } from '../state/state.ts'
 import { describeGroup } from './group-rows.ts'
 import type { DBInstance, Endpoint } from './model.ts'
 import type { Rds } from './rows.ts'
-import { SHOWN } from './shown.ts'
+import { ECHOED_DEFAULTS } from './settings.ts'
 
 const ENGINE = 'postgres'
 /** A zone that every Region has. */
 const ZONE = 'a'
 
-/** Connections are possible, or were: an endpoint is known from the first start on. */
+/** An instance has an endpoint from its first start on, even while it is stopped. */
 const endpointOf = ({ address, port, status }: Instance): Endpoint | undefined =>
   status === 'creating' || status === 'failed' ? undefined : { Address: address, Port: port }
 
@@ -25,12 +25,12 @@ export const describeInstance = (rds: Rds, instance: Instance): DBInstance => {
     EnablePerformanceInsights: PerformanceInsightsEnabled = false,
     VpcSecurityGroupIds: groups = [],
     AvailabilityZone = `${region}${ZONE}`,
-    ...shown
-  }: Instance['shown'] = { ...SHOWN, ...own }
+    ...echoed
+  }: Instance['shown'] = { ...ECHOED_DEFAULTS, ...own }
   const group = groupOf(rds, instance)
-  const status = rds.rules.words[rds.servers.conditionOf(instance)]
+  const status = rds.rules.statusNames[rds.servers.conditionOf(instance)]
   return {
-    ...shown,
+    ...echoed,
     AvailabilityZone: AvailabilityZone as string,
     EnabledCloudwatchLogsExports: EnabledCloudwatchLogsExports as ReadonlyArray<string> | undefined,
     PerformanceInsightsEnabled: PerformanceInsightsEnabled as boolean,
@@ -73,6 +73,6 @@ export const describeInstance = (rds: Rds, instance: Instance): DBInstance => {
   }
 }
 
-/** The answer of an operation that makes or changes an instance. */
+/** The response of an operation that creates or changes an instance. */
 export const answerWith = (rds: Rds, done: Outcome<Instance>): Outcome<Readonly<{ DBInstance: DBInstance }>> =>
   E.isLeft(done) ? done : E.right({ DBInstance: describeInstance(rds, done.right) })

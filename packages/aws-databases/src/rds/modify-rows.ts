@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { modify } from '../lifecycle/modify.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
 import { askAboutInstance, namedGroup, withInstance } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import type { Instance } from '../state/state.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './instance-description.ts'
 import type { Input, Rds, Row } from './rows.ts'
-import { checkOffered, SHOWN } from './shown.ts'
+import { checkOffered, ECHOED_DEFAULTS } from './settings.ts'
 
 const checkAll = (
   { identifier, version: own, storageGib = 0, seal }: Instance,
@@ -24,7 +24,7 @@ const checkAll = (
       `Cannot upgrade postgres from ${own} to ${version}: hsmlab does not upgrade to another major version. Restore the rows with pg_dump.`,
     )
   }
-  return allSound(
+  return allValid(
     checkOffered(asked, major),
     ifGiven(asked.Engine, checks.checkEngine),
     ifGiven(asked.DBInstanceClass, (name) => checks.checkClass(name, seal !== undefined)),
@@ -45,8 +45,8 @@ export const modifyInstance = (rds: Rds): Row<'ModifyDBInstance'> => ({
   about: ({ DBInstanceIdentifier: instance }) => ({ instance }),
   run: (input, call) =>
     withInstance(rds, call, input.DBInstanceIdentifier, async (instance) => {
-      const sound = checkAll(instance, input)
-      if (E.isLeft(sound)) return sound
+      const validated = checkAll(instance, input)
+      if (E.isLeft(validated)) return validated
       const group = namedGroup(rds, instance, input.DBSubnetGroupName)
       if (E.isLeft(group)) return group
       const { DBInstanceClass: size, AllocatedStorage: storageGib, BackupRetentionPeriod: backupDays } = input
@@ -54,7 +54,7 @@ export const modifyInstance = (rds: Rds): Row<'ModifyDBInstance'> => ({
       const modified = await modify(rds, instance, {
         from: password === undefined ? ['available', 'stopped'] : ['available'],
         settings: {
-          shown: shownIn(SHOWN, input),
+          shown: echoedIn(ECHOED_DEFAULTS, input),
           ...(size && { class: size }),
           ...(storageGib && { storageGib }),
           ...(backupDays !== undefined && { backupDays }),

@@ -24,13 +24,13 @@ export const powerRows = (rds: Rds): Rows<Power> => {
       ),
   })
   return {
-    // After a lost key it is the customer who starts it again.
+    // After its key was unusable, an instance must be started by the customer.
     StartDBInstance: row('StartDBInstance', (instance) => start(rds, instance, ['stopped', 'key-away'])),
     RebootDBInstance: row('RebootDBInstance', (instance) => reboot(rds, instance)),
     StopDBInstance: row('StopDBInstance', async (instance, { DBSnapshotIdentifier: name }) => {
       if (name === undefined) return stop(rds, instance)
-      const sound = checkIdentifier('DBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
-      return E.isLeft(sound) ? sound : stop(rds, instance, { name, tags: inheritedTags(instance) })
+      const validated = checkIdentifier('DBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
+      return E.isLeft(validated) ? validated : stop(rds, instance, { name, tags: inheritedTags(instance) })
     }),
   }
 }

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromAwsTags } from '@hsmlab/aws-kit'
 import { launch } from '../lifecycle/launch.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination, invalidValue } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination, invalidValue } from '../refusals.ts'
 import { askAboutInstance, askAboutSnapshot, findCompleteSnapshot, namedGroup } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import { readTags } from '../resources/tags.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './instance-description.ts'
 import type { Rds, Row } from './rows.ts'
-import { checkOffered, SHOWN } from './shown.ts'
+import { checkOffered, ECHOED_DEFAULTS } from './settings.ts'
 
 const OPERATION = 'RestoreDBInstanceFromDBSnapshot'
 
@@ -30,7 +30,7 @@ export const restoreInstance = (rds: Rds): Row<typeof OPERATION> => ({
     const { seal, version, storageGib = 0, masterUser, database } = snapshot
     const { DBInstanceClass: size = snapshot.class, BackupRetentionPeriod: backupDays = checks.USUAL_BACKUP_DAYS } =
       input
-    const sound = allSound(
+    const validated = allValid(
       checkOffered(input, version.split('.')[0]),
       ifGiven(input.Engine, checks.checkEngine),
       checkIdentifier('DBInstanceIdentifier', name, INSTANCE_NAME_MAX),
@@ -40,7 +40,7 @@ export const restoreInstance = (rds: Rds): Row<typeof OPERATION> => ({
       ifGiven(port, checks.checkPort),
       ifGiven(input.DBName, () => invalidCombination('DBName is not for postgres: the snapshot has its databases.')),
     )
-    if (E.isLeft(sound)) return sound
+    if (E.isLeft(validated)) return validated
     const tags = readTags(rds, input.Tags)
     if (E.isLeft(tags)) return tags
     const group = namedGroup(rds, place, input.DBSubnetGroupName)
@@ -55,7 +55,7 @@ export const restoreInstance = (rds: Rds): Row<typeof OPERATION> => ({
         masterUser,
         backupDays,
         tags: tags.right,
-        shown: { ...snapshot.shown, DeletionProtection: false, ...shownIn(SHOWN, input) },
+        shown: { ...snapshot.shown, DeletionProtection: false, ...echoedIn(ECHOED_DEFAULTS, input) },
         ...(database && { database }),
         ...group.right,
       },

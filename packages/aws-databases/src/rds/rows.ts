@@ -3,7 +3,7 @@ import type { Fleet } from '../fleet.ts'
 import type { RdsKeys } from '../keys/rds-keys.ts'
 import type { Operations } from './model.ts'
 
-/** What the operations of RDS work with. */
+/** The dependencies of the RDS operations. */
 export type Rds = Fleet<RdsKeys>
 
 export type Name = keyof Operations

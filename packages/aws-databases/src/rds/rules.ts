@@ -16,7 +16,7 @@ export const RDS_RULES: ServiceRules = {
   name: 'rds',
   title: 'RDS',
   noun: 'DB instance',
-  words: {
+  statusNames: {
     available: 'available',
     'backing-up': 'backing-up',
     creating: 'creating',
@@ -40,19 +40,19 @@ export const RDS_RULES: ServiceRules = {
   usualPort: 5432,
   quotas: { instances: 40, snapshots: 100, groups: 50 },
   zonesMin: 2,
-  // Without backups there is nothing to recover from: the server goes on until it is stopped.
+  // Without backups there is nothing to recover from, so the server keeps running until it is stopped.
   withoutKey: { goesOn: ({ backupDays }) => backupDays === 0, returns: false, days: 7, end: 'key-lost' },
   refusals: {
     noSuchInstance,
     instanceExists: refuse('DBInstanceAlreadyExists', 'DB instance already exists'),
     tooManyInstances: (most) =>
       refuse('InstanceQuotaExceeded', `An account has at most ${most} DB instances in a Region.`),
-    wrongState: (name, word, wanted) =>
+    wrongState: (name, current, wanted) =>
       refuse(
         'InvalidDBInstanceState',
-        word === 'deleting'
+        current === 'deleting'
           ? `Instance ${name} is already being deleted.`
-          : `Instance ${name} is not in ${wanted} state. It is ${word}.`,
+          : `Instance ${name} is not in ${wanted} state. It is ${current}.`,
       ),
     noSuchSnapshot,
     snapshotExists: (name) =>

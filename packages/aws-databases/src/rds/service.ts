@@ -13,7 +13,7 @@ import type { Rds } from './rows.ts'
 import { snapshotRows } from './snapshot-rows.ts'
 import { tagRows } from './tag-rows.ts'
 
-/** Amazon RDS: a row for each operation that it has here. */
+/** Amazon RDS, with one row for each supported operation. */
 export const rdsService = (rds: Rds): Service =>
   service<Operations>(
     MODEL,

@@ -60,8 +60,8 @@ export const snapshotRows = (
       ],
       run: ({ DBSnapshotIdentifier: name, DBInstanceIdentifier, Tags }, call) =>
         withInstance(rds, call, DBInstanceIdentifier, async (instance) => {
-          const sound = checkIdentifier('DBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
-          if (E.isLeft(sound)) return sound
+          const validated = checkIdentifier('DBSnapshotIdentifier', name, SNAPSHOT_NAME_MAX)
+          if (E.isLeft(validated)) return validated
           const tags = readTags(rds, Tags, inheritedTags(instance))
           if (E.isLeft(tags)) return tags
           const taken = await takeSnapshot(
@@ -100,7 +100,7 @@ export const snapshotRows = (
     },
     ModifyDBSnapshot: {
       asks: asks('ModifyDBSnapshot'),
-      // It upgrades the engine of old snapshots, and these have the newest already.
+      // This operation upgrades the engine of old snapshots. hsmlab's snapshots already have the newest version.
       run: (input, { caller }) => {
         const found = findCompleteSnapshot(rds, caller.accountRegion, input.DBSnapshotIdentifier)
         return settled(rds, E.isLeft(found) ? found : E.right({ DBSnapshot: describeSnapshot(found.right) }))

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { invalidCombination, invalidValue, refuse, SOUND } from '../refusals.ts'
+import { invalidCombination, invalidValue, refuse, VALID } from '../refusals.ts'
 
-/** "CreateCluster": what Redshift accepts. */
+/** The node types that Redshift accepts ("CreateCluster"). */
 
 const NODE_TYPES = [
   'dc2.large',
@@ -16,7 +16,7 @@ const NODE_TYPES = [
 ]
 const NODES_MAX = 100
 const PASSWORD = { least: 8, most: 64 }
-/** PostgreSQL's limit. Redshift takes 128 characters for users, and 64 for databases. */
+/** PostgreSQL's limit. Redshift allows 128 characters for users, and 64 for databases. */
 const NAME_MAX = 63
 const BACKUP_DAYS_MAX = 35
 const KEPT_DAYS_MAX = 3653
@@ -34,10 +34,10 @@ const isDc2 = (nodeType: string): boolean => nodeType.startsWith('dc2.')
 
 export const checkNodeType = (nodeType: string): Outcome<void> =>
   NODE_TYPES.includes(nodeType)
-    ? SOUND
+    ? VALID
     : invalidValue(`Invalid node type: ${nodeType}. Valid choices: ${NODE_TYPES.join(', ')}.`)
 
-/** The number of nodes. `otherwise`: where the request names neither. */
+/** The number of nodes. `otherwise` applies if the request has neither a cluster type nor a number. */
 export const checkNodes = (
   clusterType: string | undefined,
   nodes: number | undefined,
@@ -64,7 +64,7 @@ export const checkNodes = (
 export const checkPort = (port: number, nodeType: string): Outcome<void> => {
   const ranges = isDc2(nodeType) ? DC2_PORTS : PORTS
   return ranges.some(([least, most]) => port >= least && port <= most)
-    ? SOUND
+    ? VALID
     : invalidValue(
         `Invalid port ${port}. Clusters with ${nodeType} nodes take ${ranges.map((range) => range.join('-')).join(' or ')}.`,
       )
@@ -74,13 +74,13 @@ export const checkPort = (port: number, nodeType: string): Outcome<void> => {
 export const checkBackupDays = (days: number, nodeType: string): Outcome<void> => {
   const least = isDc2(nodeType) ? 0 : 1
   return days >= least && days <= BACKUP_DAYS_MAX
-    ? SOUND
+    ? VALID
     : invalidValue(
         `Invalid automated snapshot retention period: ${days}. With ${nodeType} nodes it has ${least} to ${BACKUP_DAYS_MAX} days.`,
       )
 }
 
-/** Days for which a manual snapshot is kept; `undefined`: for ever. */
+/** The number of days for which a manual snapshot is kept, or `undefined` to keep it indefinitely. */
 export const checkKeptDays = (days: number = FOR_EVER): Outcome<number | undefined> => {
   if (days === FOR_EVER) return E.right(undefined)
   return days >= 1 && days <= KEPT_DAYS_MAX
@@ -97,7 +97,7 @@ export const checkUser = (user: string): Outcome<void> => {
   if (RESERVED_USER.test(user))
     return invalidValue(`MasterUsername ${user} cannot be used as it is a reserved word used by the engine`)
   return user.length <= NAME_MAX && /^[a-z][a-z0-9_+.@-]*$/.test(user)
-    ? SOUND
+    ? VALID
     : invalidValue(
         `The parameter MasterUsername is not valid: it has 1 to ${NAME_MAX} lower-case letters, digits and signs of _+.@-, and begins with a letter.`,
       )
@@ -121,7 +121,7 @@ export const checkPassword = (password: string | undefined): Outcome<string> => 
 
 export const checkDatabase = (name: string): Outcome<void> =>
   name.length <= NAME_MAX && /^[a-z][a-z0-9_]*$/.test(name) && !/^template[01]$/.test(name)
-    ? SOUND
+    ? VALID
     : invalidValue(
         `DBName ${name} is not valid: it has 1 to ${NAME_MAX} lower-case letters, digits and underscores, and begins with a letter.`,
       )

@@ -6,9 +6,9 @@ import type { Condition } from '../service-rules.ts'
 import type { Instance } from '../state/state.ts'
 import type { Cluster, ClusterNode, RestoreStatus } from './model.ts'
 import type { Redshift } from './rows.ts'
-import { CLUSTER_VERSION, PARAMETER_GROUP, settingsOf } from './shown.ts'
+import { CLUSTER_VERSION, PARAMETER_GROUP, settingsOf } from './settings.ts'
 
-/** Whether queries are possible. In all other conditions they are not. */
+/** The cluster's availability for queries, by condition. In all other conditions it is unavailable. */
 const AVAILABILITY: Readonly<Partial<Record<Condition, string>>> = {
   available: 'Available',
   creating: 'Modifying',
@@ -19,7 +19,7 @@ const AVAILABILITY: Readonly<Partial<Record<Condition, string>>> = {
   'rotating-keys': 'Modifying',
 }
 
-/** All nodes are the one server. */
+/** One server stands in for all nodes. */
 const nodesOf = ({ address }: Instance, count: number): ReadonlyArray<ClusterNode> => {
   const roles =
     count === 1 ? ['SHARED'] : ['LEADER', ...Array.from({ length: count }, (_none, node) => `COMPUTE-${node}`)]
@@ -33,7 +33,7 @@ const restoreOf = ({ origin, status }: Instance): RestoreStatus | undefined => {
 }
 
 const statusOf = ({ log, rules }: Redshift, { lastSnapshot = '' }: Instance, condition: Condition): string =>
-  log.state().snapshots.get(lastSnapshot)?.status === 'creating' ? 'final-snapshot' : rules.words[condition]
+  log.state().snapshots.get(lastSnapshot)?.status === 'creating' ? 'final-snapshot' : rules.statusNames[condition]
 
 /** A cluster as Redshift describes it. */
 export const describeCluster = (redshift: Redshift, cluster: Instance): Cluster => {
@@ -72,6 +72,6 @@ export const describeCluster = (redshift: Redshift, cluster: Instance): Cluster 
   }
 }
 
-/** The answer of an operation that makes or changes a cluster. */
+/** The response of an operation that creates or changes a cluster. */
 export const answerWith = (redshift: Redshift, done: Outcome<Instance>): Outcome<Readonly<{ Cluster: Cluster }>> =>
   E.isLeft(done) ? done : E.right({ Cluster: describeCluster(redshift, done.right) })

@@ -11,7 +11,7 @@ import { answerWith, describeCluster } from './cluster-description.ts'
 import type { DeleteClusterResult } from './model.ts'
 import { rotateKeys } from './rotate-keys.ts'
 import type { Input, Redshift, Rows } from './rows.ts'
-import { settingsOf } from './shown.ts'
+import { settingsOf } from './settings.ts'
 import { wantedSnapshot } from './snapshot-rows.ts'
 import { hasWantedTag } from './tag-rows.ts'
 
@@ -36,7 +36,7 @@ const deleteCluster = async (
   return E.isLeft(last) ? last : remove(redshift, cluster, last.right)
 }
 
-/** Operations on clusters that exist, but for ModifyCluster. */
+/** Operations on existing clusters, except ModifyCluster. */
 export const clusterRows = (redshift: Redshift): Rows<OnCluster | 'DescribeClusters' | 'DescribeLoggingStatus'> => {
   const row = <Name extends OnCluster>(
     operation: Name,
@@ -69,7 +69,7 @@ export const clusterRows = (redshift: Redshift): Rows<OnCluster | 'DescribeClust
         )
       },
     },
-    // Terraform asks for it with every cluster. There is no EnableLogging.
+    // Terraform calls this for every cluster. hsmlab does not support EnableLogging.
     DescribeLoggingStatus: {
       asks: ({ ClusterIdentifier: name }, call) => [askAboutInstance(redshift, 'DescribeLoggingStatus', call, name)],
       run: ({ ClusterIdentifier: name }, call) =>

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { fromAwsTags } from '@hsmlab/aws-kit'
 import { launch } from '../lifecycle/launch.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidValue, SOUND } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidValue, VALID } from '../refusals.ts'
 import { askAboutInstance, namedGroup } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import { readTags } from '../resources/tags.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './cluster-description.ts'
 import type { Redshift, Row } from './rows.ts'
-import { checkOffered, SHOWN } from './shown.ts'
+import { checkOffered, ECHOED_DEFAULTS } from './settings.ts'
 
 const USUAL_DATABASE = 'dev'
 
@@ -22,7 +22,7 @@ export const createCluster = (redshift: Redshift): Row<'CreateCluster'> => ({
     const place = call.caller.accountRegion
     const { ClusterIdentifier: name, NodeType: nodeType, Port: port, DBName: database = USUAL_DATABASE } = input
     const { AutomatedSnapshotRetentionPeriod: backupDays = checks.USUAL_BACKUP_DAYS } = input
-    const sound = allSound(
+    const validated = allValid(
       checkOffered(input),
       checkIdentifier('ClusterIdentifier', name, INSTANCE_NAME_MAX),
       checks.checkNodeType(nodeType),
@@ -34,10 +34,10 @@ export const createCluster = (redshift: Redshift): Row<'CreateCluster'> => ({
         ? invalidValue(
             'New clusters are encrypted. Leave Encrypted out; ModifyCluster can decrypt the cluster afterwards.',
           )
-        : SOUND,
+        : VALID,
     )
-    if (E.isLeft(sound)) return sound
-    const nodes = checks.checkNodes(input.ClusterType, input.NumberOfNodes, SHOWN.NumberOfNodes)
+    if (E.isLeft(validated)) return validated
+    const nodes = checks.checkNodes(input.ClusterType, input.NumberOfNodes, ECHOED_DEFAULTS.NumberOfNodes)
     if (E.isLeft(nodes)) return nodes
     const password = checks.checkPassword(input.MasterUserPassword)
     if (E.isLeft(password)) return password
@@ -57,7 +57,7 @@ export const createCluster = (redshift: Redshift): Row<'CreateCluster'> => ({
         database,
         backupDays,
         tags: tags.right,
-        shown: { ...shownIn(SHOWN, input), NumberOfNodes: nodes.right },
+        shown: { ...echoedIn(ECHOED_DEFAULTS, input), NumberOfNodes: nodes.right },
         ...group.right,
       },
       port,

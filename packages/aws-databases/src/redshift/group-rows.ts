@@ -5,7 +5,7 @@ import { settled } from '../fleet.ts'
 import { invalidValue } from '../refusals.ts'
 import { askAboutGroup, groupsIn, oneOrAll } from '../resources/find.ts'
 import { recordsPage } from '../resources/page.ts'
-import { createGroup, deleteGroup, modifyGroup, shownSubnets } from '../resources/subnet-groups.ts'
+import { createGroup, deleteGroup, modifyGroup, subnetViews } from '../resources/subnet-groups.ts'
 import type { SubnetGroup } from '../state/state.ts'
 import type { ClusterSubnetGroup } from './model.ts'
 import type { Redshift, Rows } from './rows.ts'
@@ -18,7 +18,7 @@ const describeGroup = (group: SubnetGroup): ClusterSubnetGroup => ({
   Description: group.description,
   VpcId: group.vpcId,
   SubnetGroupStatus: 'Complete',
-  Subnets: shownSubnets(group),
+  Subnets: subnetViews(group),
   Tags: toAwsTags(group.tags),
   SupportedClusterIpAddressTypes: ['ipv4'],
 })

@@ -13,7 +13,7 @@ const noCertificate = (name: string): Refused =>
 const noConfiguration = (name: string): Refused =>
   refuse('HsmConfigurationNotFoundFault', `HSM configuration ${name} not found. ${CLASSIC}`)
 
-/** There are none, and none can be made. Lists answer, because inventory tools ask for them. */
+/** HSM certificates and configurations cannot be created. The list operations return empty lists, because inventory tools call them. */
 export const HSM_ROWS: Rows<
   | 'CreateHsmClientCertificate'
   | 'CreateHsmConfiguration'

@@ -4,21 +4,21 @@ import { newest } from '../fleet.ts'
 import { modify } from '../lifecycle/modify.ts'
 import { newId } from '../lifecycle/new-id.ts'
 import { checkCondition } from '../lifecycle/steps.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
 import { askAboutInstance, withInstance } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import type { Storage } from '../state/events.ts'
 import type { Instance } from '../state/state.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './cluster-description.ts'
 import type { Input, Redshift, Row } from './rows.ts'
-import { checkOffered, settingsOf, SHOWN } from './shown.ts'
+import { checkOffered, settingsOf, ECHOED_DEFAULTS } from './settings.ts'
 
 type Asked = Input<'ModifyCluster'>
 
 const checkAll = (redshift: Redshift, cluster: Instance, asked: Asked): Outcome<void> => {
   const { NodeType: nodeType = cluster.class } = asked
-  return allSound(
+  return allValid(
     checkOffered(asked),
     checks.checkNodeType(nodeType),
     ifGiven(asked.Port, (port) => checks.checkPort(port, nodeType)),
@@ -29,7 +29,7 @@ const checkAll = (redshift: Redshift, cluster: Instance, asked: Asked): Outcome<
   )
 }
 
-/** Where the files go ("Changing cluster encryption"). `undefined`: they are as the request wants them. */
+/** The folder and keys to migrate to ("Changing cluster encryption"), or `undefined` if the encryption does not change. */
 const targetOf = async (
   redshift: Redshift,
   cluster: Instance,
@@ -50,15 +50,15 @@ const targetOf = async (
   return E.isLeft(made) ? made : E.right({ files, seal: made.right.seal })
 }
 
-/** All changes take effect at once. Another root key, or none, migrates the files: the cluster is `resizing` meanwhile. */
+/** All changes apply immediately. Changing or removing the root key migrates the files, and the cluster is `resizing` meanwhile. */
 export const modifyCluster = (redshift: Redshift): Row<'ModifyCluster'> => ({
   asks: ({ ClusterIdentifier: name }, call) => [askAboutInstance(redshift, 'ModifyCluster', call, name)],
   hides: ['MasterUserPassword'],
   about: ({ ClusterIdentifier: cluster }) => ({ cluster }),
   run: (input, call) =>
     withInstance(redshift, call, input.ClusterIdentifier, async (cluster) => {
-      const sound = checkAll(redshift, cluster, input)
-      if (E.isLeft(sound)) return sound
+      const validated = checkAll(redshift, cluster, input)
+      if (E.isLeft(validated)) return validated
       const nodes = checks.checkNodes(input.ClusterType, input.NumberOfNodes, settingsOf(cluster).NumberOfNodes)
       if (E.isLeft(nodes)) return nodes
       const found = await targetOf(redshift, cluster, input, call)
@@ -68,7 +68,7 @@ export const modifyCluster = (redshift: Redshift): Row<'ModifyCluster'> => ({
       const modified = await modify(redshift, cluster, {
         from: ['available'],
         settings: {
-          shown: { ...shownIn(SHOWN, input), NumberOfNodes: nodes.right },
+          shown: { ...echoedIn(ECHOED_DEFAULTS, input), NumberOfNodes: nodes.right },
           ...(nodeType && { class: nodeType }),
           ...(backupDays !== undefined && { backupDays }),
         },
@@ -77,7 +77,7 @@ export const modifyCluster = (redshift: Redshift): Row<'ModifyCluster'> => ({
         password: input.MasterUserPassword,
         target,
       })
-      // After a failed write the migration may go on, and needs its grant then.
+      // After a failed write the migration may still proceed, and then it needs its grant.
       if (
         E.isLeft(modified) &&
         target?.seal !== undefined &&

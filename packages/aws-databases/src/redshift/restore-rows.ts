@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call } from '@hsmlab/aws-front'
 import { type Launch, launch } from '../lifecycle/launch.ts'
-import { allSound, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
+import { allValid, checkIdentifier, ifGiven, INSTANCE_NAME_MAX, invalidCombination } from '../refusals.ts'
 import { askAboutInstance, askAboutSnapshot, findCompleteSnapshot, namedGroup } from '../resources/find.ts'
-import { shownIn } from '../resources/shown.ts'
+import { echoedIn } from '../resources/settings.ts'
 import type { Snapshot } from '../state/state.ts'
 import * as checks from './checks.ts'
 import { answerWith } from './cluster-description.ts'
 import type { Input, Redshift, Row } from './rows.ts'
-import { checkOffered, settingsOf, SHOWN } from './shown.ts'
+import { checkOffered, settingsOf, ECHOED_DEFAULTS } from './settings.ts'
 
 const OPERATION = 'RestoreFromClusterSnapshot'
 
@@ -48,7 +48,7 @@ export const restoreCluster = (redshift: Redshift): Row<typeof OPERATION> => ({
       NodeType: nodeType = snapshot.class,
       AutomatedSnapshotRetentionPeriod: backupDays = checks.USUAL_BACKUP_DAYS,
     } = input
-    const sound = allSound(
+    const validated = allValid(
       checkOffered(input),
       checkIdentifier('ClusterIdentifier', name, INSTANCE_NAME_MAX),
       checks.checkNodeType(nodeType),
@@ -56,7 +56,7 @@ export const restoreCluster = (redshift: Redshift): Row<typeof OPERATION> => ({
       checks.checkBackupDays(backupDays, nodeType),
       ifGiven(port, (given) => checks.checkPort(given, nodeType)),
     )
-    if (E.isLeft(sound)) return sound
+    if (E.isLeft(validated)) return validated
     const group = namedGroup(redshift, place, input.ClusterSubnetGroupName)
     if (E.isLeft(group)) return group
 
@@ -68,7 +68,7 @@ export const restoreCluster = (redshift: Redshift): Row<typeof OPERATION> => ({
         masterUser,
         backupDays,
         tags: [],
-        shown: { ...snapshot.shown, ...shownIn(SHOWN, input) },
+        shown: { ...snapshot.shown, ...echoedIn(ECHOED_DEFAULTS, input) },
         ...(database && { database }),
         ...group.right,
       },

@@ -3,7 +3,7 @@ import type { Fleet } from '../fleet.ts'
 import type { RedshiftKeys } from '../keys/redshift-keys.ts'
 import type { Operations } from './model.ts'
 
-/** What the operations of Redshift work with. Its clusters are the fleet's instances. */
+/** The dependencies of the Redshift operations. Its clusters are the fleet's instances. */
 export type Redshift = Fleet<RedshiftKeys>
 
 export type Name = keyof Operations

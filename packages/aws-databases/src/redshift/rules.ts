@@ -4,13 +4,13 @@ import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404
 
-/** Errors of KMS for which Redshift has one of its own. */
+/** KMS errors that Redshift translates to its own error codes. */
 const KEY_ERRORS: ReadonlyMap<string, string> = new Map([
   ['AccessDeniedException', 'UnauthorizedOperation'],
   ['ThrottlingException', 'DependentServiceRequestThrottlingFault'],
 ])
 
-/** `2026-12-25-18-30-00` */
+/** Formats a time as `2026-12-25-18-30-00`. */
 const secondOf = (micros: number): string =>
   isoTime(micros)
     .replace(/\.\d+Z$/, '')
@@ -21,7 +21,7 @@ export const REDSHIFT_RULES: ServiceRules = {
   name: 'redshift',
   title: 'Redshift',
   noun: 'Redshift cluster',
-  words: {
+  statusNames: {
     available: 'available',
     'backing-up': 'available',
     creating: 'creating',
@@ -56,8 +56,8 @@ export const REDSHIFT_RULES: ServiceRules = {
     noSuchInstance: (name) => refuse('ClusterNotFound', `Cluster ${name} not found.`, NOT_FOUND),
     instanceExists: refuse('ClusterAlreadyExists', 'Cluster already exists'),
     tooManyInstances: (most) => refuse('ClusterQuotaExceeded', `An account has at most ${most} clusters in a Region.`),
-    wrongState: (name, word, wanted) =>
-      refuse('InvalidClusterState', `The cluster ${name} is not in the ${wanted} state. It is ${word}.`),
+    wrongState: (name, current, wanted) =>
+      refuse('InvalidClusterState', `The cluster ${name} is not in the ${wanted} state. It is ${current}.`),
     noSuchSnapshot: (name) => refuse('ClusterSnapshotNotFound', `Snapshot ${name} not found.`, NOT_FOUND),
     snapshotExists: (name) =>
       refuse(

@@ -10,7 +10,7 @@ import type { Redshift } from './rows.ts'
 import { snapshotRows } from './snapshot-rows.ts'
 import { tagRows } from './tag-rows.ts'
 
-/** Amazon Redshift: a row for each operation that it has here. */
+/** Amazon Redshift, with one row for each supported operation. */
 export const redshiftService = (redshift: Redshift): Service =>
   service<Operations>(
     MODEL,

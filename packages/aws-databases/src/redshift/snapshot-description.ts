@@ -3,7 +3,7 @@ import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { Snapshot } from '../state/state.ts'
 import type { Snapshot as Described } from './model.ts'
 import type { Redshift } from './rows.ts'
-import { CLUSTER_VERSION, settingsOf } from './shown.ts'
+import { CLUSTER_VERSION, settingsOf } from './settings.ts'
 
 export const snapshotTypeOf = ({ isAutomated }: Snapshot): string => (isAutomated === true ? 'automated' : 'manual')
 

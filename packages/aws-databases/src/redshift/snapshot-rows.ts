@@ -18,11 +18,11 @@ import { readTags, type Tags } from '../resources/tags.ts'
 import type { Snapshot } from '../state/state.ts'
 import { checkKeptDays } from './checks.ts'
 import type { Input, Redshift, Rows } from './rows.ts'
-import { settingsOf } from './shown.ts'
+import { settingsOf } from './settings.ts'
 import { describeSnapshot, snapshotTypeOf } from './snapshot-description.ts'
 import { hasWantedTag } from './tag-rows.ts'
 
-/** A manual snapshot as a request asks for it. `parameter` has its name. */
+/** Validates a request for a manual snapshot. `parameter` is the request member that contains the snapshot's name. */
 export const wantedSnapshot = (
   parameter: string,
   name: string,
@@ -75,7 +75,7 @@ export const snapshotRows = (
             : answer(await takeSnapshot(redshift, cluster, { from: ['available'] }, wanted.right))
         }),
     },
-    // It keeps the backup of a cluster without a key beyond the end of that cluster.
+    // Copying preserves the automated backup of a cluster that lost its key, after that cluster is deleted.
     CopyClusterSnapshot: {
       asks: ({ SourceSnapshotIdentifier: name }, call) => [
         askAboutSnapshot(redshift, 'CopyClusterSnapshot', call, name),
@@ -123,7 +123,7 @@ export const snapshotRows = (
         if (found.right.isAutomated === true) {
           return refuse(
             'InvalidClusterSnapshotState',
-            `The snapshot ${name} is an automated one. It goes with its cluster.`,
+            `The snapshot ${name} is an automated snapshot. It is deleted with its cluster.`,
           )
         }
         const done = await deleteSnapshot(redshift, found.right)

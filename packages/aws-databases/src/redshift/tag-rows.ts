@@ -8,11 +8,11 @@ import type { Input, Redshift, Rows } from './rows.ts'
 
 type TagFilter = Pick<Input<'DescribeTags'>, 'TagKeys' | 'TagValues'>
 
-/** One of the keys or one of the values is enough. */
+/** A tag matches if it has any of the keys or any of the values. */
 const isWanted = ({ TagKeys: keys = [], TagValues: values = [] }: TagFilter, { key, value }: Tags[number]): boolean =>
   keys.length + values.length === 0 || keys.includes(key) || values.includes(value)
 
-/** For lists whose request may name tags. */
+/** The tag filter of Describe operations. */
 export const hasWantedTag =
   (filter: TagFilter) =>
   ({ tags }: Readonly<{ tags: Tags }>): boolean =>

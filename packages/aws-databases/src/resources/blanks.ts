@@ -1,6 +1,6 @@
 import { type Input, type Service, shapeOf } from '@hsmlab/aws-front'
 
-/** Takes an empty text for a member that was left out, unless the member is required. Terraform sends `DBName=` for "no name". */
+/** Treats an empty string as an omitted member, unless the member is required. Terraform sends `DBName=` for "no name". */
 export const ignoringBlanks = (service: Service): Service => {
   const { model } = service
   const rows = Object.entries(service.rows).map(([operation, row]) => {

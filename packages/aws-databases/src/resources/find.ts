@@ -6,7 +6,7 @@ import type { Fleet } from '../fleet.ts'
 import type { Refused } from '../refusals.ts'
 import type { Instance, Snapshot, SubnetGroup } from '../state/state.ts'
 
-/** Callers find only what their own account has in their own Region, by its name in any letter case or by its ARN. */
+/** Lookups are limited to the caller's account and Region. They accept a case-insensitive name or an ARN. */
 
 type Named = Readonly<{ arn: string; identifier: string }>
 type Book = Pick<Fleet, 'log' | 'rules'>
@@ -35,7 +35,7 @@ export const hasName =
   ({ arn, identifier }: Named): boolean =>
     arn === name || identifier === name.toLowerCase()
 
-/** What a request lists: the one that it names, or all where it names none. */
+/** The item that a Describe request names, or all items if it names none. */
 export const oneOrAll = <A extends Named>(
   all: ReadonlyArray<A>,
   name: string | undefined,
@@ -68,7 +68,7 @@ export const findGroup = (fleet: Book, place: AccountRegion, name: string): Outc
   return found === undefined ? fleet.rules.refusals.noSuchGroup(name) : E.right(found)
 }
 
-/** The member `subnetGroup` of an instance, for a request that may name none. */
+/** The `subnetGroup` member of a new instance. It is absent if the request names no group. */
 export const namedGroup = (
   fleet: Book,
   place: AccountRegion,
@@ -94,13 +94,13 @@ const askAbout = ({ rules }: Book, operation: string, found: Outcome<Tagged>, ot
   ...(E.isRight(found) ? { resource: found.right.arn, resourceTags: found.right.tags } : { resource: otherwise }),
 })
 
-/** What IAM is asked about an instance. Without a name: about all. */
+/** The IAM permission for an operation on an instance, or on all instances if no name is given. */
 export const askAboutInstance = (fleet: Book, operation: string, { caller }: Call, name = '*'): Ask => {
   const place = caller.accountRegion
   return askAbout(fleet, operation, findInstance(fleet, place, name), instanceArn(fleet, place, name))
 }
 
-/** `instance`: of a snapshot that does not exist yet. */
+/** `instance` is the source instance of a snapshot that does not exist yet. */
 export const askAboutSnapshot = (fleet: Book, operation: string, { caller }: Call, name = '*', instance = '*'): Ask => {
   const place = caller.accountRegion
   const otherwise = name.startsWith('arn:') ? name : snapshotArn(fleet, place, name, instance)

@@ -13,7 +13,7 @@ import { type AwsTags, readTags } from './tags.ts'
 type Subnets = Pick<SubnetGroup, 'subnets' | 'vpcId'>
 type Wanted = Readonly<{ name: string; description: string | undefined; subnetIds: ReadonlyArray<string> }>
 
-/** The subnets as EC2 knows them. They lie in one VPC. */
+/** Looks up the subnets in EC2. They must be in one VPC. */
 const findSubnets = async (
   { callService, rules }: Fleet,
   ids: ReadonlyArray<string>,
@@ -101,8 +101,8 @@ export const groupOf = (
   { subnetGroup }: Readonly<{ subnetGroup?: string | undefined }>,
 ): SubnetGroup | undefined => (subnetGroup === undefined ? undefined : log.state().subnetGroups.get(subnetGroup))
 
-/** The member `Subnets` of a description, which both services write alike. */
-export const shownSubnets = ({ subnets }: SubnetGroup) =>
+/** The `Subnets` member of a description, which has the same form in RDS and Redshift. */
+export const subnetViews = ({ subnets }: SubnetGroup) =>
   subnets.map(({ subnetId, zone }) => ({
     SubnetIdentifier: subnetId,
     SubnetAvailabilityZone: { Name: zone },

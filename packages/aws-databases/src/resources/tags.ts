@@ -14,10 +14,10 @@ import type { Instance } from '../state/state.ts'
 import { groupsIn, instancesIn, snapshotsIn } from './find.ts'
 
 export type Tags = Instance['tags']
-/** As requests and answers have them. */
+/** Tags in the format of requests and responses. */
 export type AwsTags = ReadonlyArray<AwsTag>
 
-/** The tags of a request, added to `before`. Of two tags with one key the later one counts. */
+/** Adds the tags of a request to `before`. If two tags have the same key, the later tag wins. */
 export const readTags = ({ rules }: Fleet, given: AwsTags | undefined, before: Tags = []): Outcome<Tags> => {
   const tags = fromAwsTags(given)
   const { reserved, keyLength, valueLength } = tagFaults(tags)
@@ -31,7 +31,7 @@ export const readTags = ({ rules }: Fleet, given: AwsTags | undefined, before: T
   return all.length <= TAGS_MAX ? E.right(all) : rules.refusals.tooManyTags(`A resource has at most ${TAGS_MAX} tags.`)
 }
 
-/** Everything that can have tags. */
+/** All resources that can be tagged. */
 export const taggedIn = (fleet: Fleet, place: AccountRegion): ReadonlyArray<Pick<Instance, 'arn' | 'tags'>> => [
   ...instancesIn(fleet, place),
   ...snapshotsIn(fleet, place),
@@ -43,7 +43,7 @@ export const tagsOf = (fleet: Fleet, place: AccountRegion, arn: string): Outcome
   return found === undefined ? fleet.rules.refusals.noSuchResource(arn) : E.right(found.tags)
 }
 
-/** What IAM is asked about the tags of a resource. */
+/** The IAM permission for an operation on the tags of a resource. */
 export const askAboutTags = (fleet: Fleet, operation: string, { caller }: Call, arn: string): Ask => {
   const tags = tagsOf(fleet, caller.accountRegion, arn)
   return {

@@ -2,62 +2,62 @@ import * as t from 'io-ts'
 import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /**
- * An instance is one database server: a DB instance of RDS, or a cluster of Redshift. Instances, snapshots and subnet groups are
- * named by ARNs. Moments are microseconds of the Region's time.
+ * An instance is one database server: an RDS DB instance or a Redshift cluster. Instances, snapshots and subnet groups are identified by
+ * their ARNs. Timestamps are microseconds of the Region's time.
  */
 
 const ServiceName = oneOf('rds', 'redshift')
 export type ServiceName = t.TypeOf<typeof ServiceName>
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
-/** Members of AWS's description that change nothing here: `StorageType`, `MultiAZ` … */
-const Shown = t.readonly(t.record(t.string, t.unknown))
+/** Settings that are echoed in descriptions and have no effect, such as `StorageType` and `MultiAZ`. */
+const EchoedSettings = t.readonly(t.record(t.string, t.unknown))
 
-/** How the key of the files is found again. `dataKey` is encrypted by the KMS key, with the encryption context `context`. */
+/** The encrypted file key. `dataKey` is encrypted under the KMS key, with the encryption context `context`. */
 const Seal = struct(
   { keyArn: t.string, dataKey: Base64Codec, context: t.readonly(t.record(t.string, t.string)) },
   {
-    /** By this grant the service uses the KMS key for as long as the instance lives. */
+    /** The grant that lets the service use the KMS key for the lifetime of the instance. */
     grantId: t.string,
-    /** Redshift: `dataKey` is the cluster key. It encrypts the database key, and that encrypts the key of the blocks. */
+    /** Redshift only. `dataKey` is the cluster key, which encrypts the database key. The database key encrypts the block key. */
     tiers: t.strict({ databaseKey: Base64Codec, blockKey: Base64Codec }),
   },
 )
 export type Seal = t.TypeOf<typeof Seal>
 
-/** A folder of files. Without `seal` they are plain. */
+/** A folder of database files. Without `seal` the files are not encrypted. */
 const Storage = struct({ files: t.string }, { seal: Seal })
 export type Storage = t.TypeOf<typeof Storage>
 
-/** What instances and their snapshots have in common. */
+/** The fields that instances and snapshots have in common. */
 const Common = t.intersection([
   t.strict({
     arn: t.string,
     service: ServiceName,
     account: t.string,
     region: t.string,
-    /** The name that people chose, in lower case. */
+    /** The name that the customer chose, in lower case. */
     identifier: t.string,
-    /** Of the instance. It stays the same when the instance is renamed. */
+    /** The instance's id, which does not change when the instance is renamed. */
     resourceId: t.string,
-    /** `db.t4g.micro`, `ra3.large` */
+    /** The instance class or node type, such as `db.t4g.micro` or `ra3.large`. */
     class: t.string,
-    /** Of PostgreSQL. */
+    /** The PostgreSQL version. */
     version: t.string,
     port: t.number,
     masterUser: t.string,
     tags: Tags,
-    shown: Shown,
+    shown: EchoedSettings,
   }),
   t.exact(t.partial({ database: t.string, storageGib: t.number })),
   Storage,
 ])
 
-/** What the files of a new instance are made from: the sealed verifier of the master user's password, or the files of a snapshot. */
+/** The source of a new instance's files: the sealed verifier of the master password, or the files of a snapshot. */
 const Origin = t.union([t.strict({ verifier: Base64Codec }), t.strict({ files: t.string, isEncrypted: t.boolean })])
 export type Origin = t.TypeOf<typeof Origin>
 
-/** `key-away`: the KMS key cannot be used, and may come back. `key-lost`: it stayed away for too long. */
+/** `key-away`: the KMS key is unusable, but the instance can recover. `key-lost`: the key was unusable for too long. */
 const Settled = oneOf('available', 'stopped', 'failed', 'key-away', 'key-lost')
 export type Settled = t.TypeOf<typeof Settled>
 
@@ -67,7 +67,7 @@ const EVENTS = {
     t.exact(t.partial({ subnetGroup: t.string })),
     Common,
   ]),
-  /** What a customer changes. `newArn` and `identifier` rename it. */
+  /** Changes by the customer. `newArn` and `identifier` rename the instance. */
   InstanceModified: struct(
     { arn: t.string },
     {
@@ -78,31 +78,31 @@ const EVENTS = {
       port: t.number,
       address: t.string,
       subnetGroup: t.string,
-      shown: Shown,
+      shown: EchoedSettings,
       newArn: t.string,
       identifier: t.string,
     },
   ),
-  /** `why`: what went wrong. It ends a migration that is not finished. */
+  /** `why` describes a failure. This event also aborts an unfinished migration. */
   InstanceSettled: struct({ arn: t.string, status: Settled }, { why: t.string }),
-  /** Its files are copied to `target`, under other keys or under none. */
+  /** The instance's files are being copied to `target`, with different keys or without encryption. */
   InstanceMigrationStarted: t.strict({ arn: t.string, target: Storage }),
   InstanceMigrated: t.strict({ arn: t.string }),
-  /** `lastSnapshot` must be complete before the instance goes. */
+  /** `lastSnapshot` must be complete before the instance is deleted. */
   InstanceDeletionStarted: struct({ arn: t.string }, { lastSnapshot: t.string }),
   InstanceDeleted: t.strict({ arn: t.string }),
-  /** Of an instance or a snapshot. Its files stay as they are. */
+  /** Applies to an instance or a snapshot. The files are not rewritten. */
   KeysRotated: t.strict({ arn: t.string, seal: Seal }),
-  /** `instance`, `instanceCreatedAt`: name and date of the instance that it is taken from. */
+  /** `instance` and `instanceCreatedAt` are the name and creation time of the source instance. */
   SnapshotStarted: t.intersection([
     t.strict({ instance: t.string, instanceCreatedAt: t.number }),
     t.exact(
       t.partial({
-        /** Of a copy: the snapshot that is copied. */
+        /** The source snapshot, if this snapshot is a copy. */
         source: t.strict({ arn: t.string, files: t.string }),
-        /** The service took it by itself. It goes with its instance. */
+        /** An automated snapshot is taken by the service, and deleted with its instance. */
         isAutomated: t.boolean,
-        /** Left out: it is kept until somebody deletes it. */
+        /** If omitted, the snapshot is kept until it is deleted. */
         keptDays: t.number,
       }),
     ),
@@ -110,7 +110,7 @@ const EVENTS = {
   ]),
   SnapshotSettled: t.strict({ arn: t.string, status: oneOf('available', 'failed') }),
   SnapshotDeleted: t.strict({ arn: t.string }),
-  /** Created, or changed. */
+  /** A subnet group was created or changed. */
   SubnetGroupSet: t.strict({
     arn: t.string,
     identifier: t.string,
@@ -120,7 +120,7 @@ const EVENTS = {
     tags: Tags,
   }),
   SubnetGroupDeleted: t.strict({ arn: t.string }),
-  /** Of whatever the ARN names. */
+  /** Replaces the tags of the resource with this ARN. */
   TagsSet: t.strict({ arn: t.string, tags: Tags }),
 } as const
 
@@ -128,5 +128,5 @@ type Codecs = typeof EVENTS
 export type DatabaseEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type DatabaseEvent = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of RDS and Redshift lie on their log. */
+/** The log encoding of RDS and Redshift events. */
 export const databaseFacts: TableFacts<DatabaseEvent> = tableFacts('a fact of databases', EVENTS)

@@ -15,7 +15,7 @@ const modified = (instance: Instance, event: DatabaseEventOf<'InstanceModified'>
   return { ...instance, ...changes, arn: newArn, shown: { ...instance.shown, ...shown } }
 }
 
-/** What belonged to the status before goes with it. */
+/** Drops the fields that belonged to the previous status. */
 const withStatus = (instance: Instance, status: Status, statusAt: number): Instance => {
   const { why: _why, target: _target, lastSnapshot: _lastSnapshot, ...rest } = instance
   return { ...rest, status, statusAt }
@@ -26,7 +26,7 @@ const migrated = (instance: Instance, at: number): Instance => {
   return { ...rest, ...instance.target }
 }
 
-/** Total: a fact on the log is applied, never questioned. It changes `state`. */
+/** Applies a logged event without validating it. Mutates `state`. */
 export const evolveDatabases = (state: DatabasesState, { at, event }: Fact<DatabaseEvent>): DatabasesState => {
   const { instances, snapshots, subnetGroups } = state
   const { arn } = event

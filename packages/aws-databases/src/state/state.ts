@@ -1,6 +1,6 @@
 import type { DatabaseEventOf, Settled, Storage } from './events.ts'
 
-/** Work that `creating`, `migrating` and `deleting` name goes on after a restart. */
+/** The work for `creating`, `migrating` and `deleting` is resumed after a restart. */
 export type Status = Settled | 'creating' | 'deleting' | 'migrating'
 
 /** A DB instance of RDS, or a cluster of Redshift. */
@@ -8,13 +8,13 @@ export type Instance = Readonly<
   Omit<DatabaseEventOf<'InstanceCreationStarted'>, 'type'> & {
     createdAt: number
     status: Status
-    /** Since when it has this status. */
+    /** The time at which the instance entered this status. */
     statusAt: number
-    /** What went wrong last. */
+    /** The most recent failure. */
     why?: string
-    /** While it is `migrating`: where its files go. */
+    /** The destination of the files, while the status is `migrating`. */
     target?: Storage
-    /** While it is `deleting`: the ARN of its last snapshot. */
+    /** The ARN of the final snapshot, while the status is `deleting`. */
     lastSnapshot?: string
   }
 >
@@ -23,7 +23,7 @@ export type Snapshot = Readonly<
 >
 export type SubnetGroup = Readonly<Omit<DatabaseEventOf<'SubnetGroupSet'>, 'type'>>
 
-/** All by their ARNs. */
+/** Each map is keyed by ARN. */
 export type DatabasesState = Readonly<{
   instances: Map<string, Instance>
   snapshots: Map<string, Snapshot>
@@ -47,6 +47,6 @@ const filesOfSnapshot = ({ files, status, source }: Snapshot): ReadonlyArray<str
   ...(status === 'creating' && source !== undefined ? [source.files] : []),
 ]
 
-/** Folders that instances and snapshots have, or are being copied from. */
+/** The folders that instances and snapshots use, including the sources of unfinished copies. */
 export const namedFiles = ({ instances, snapshots }: DatabasesState): ReadonlySet<string> =>
   new Set([...[...instances.values()].flatMap(filesOfInstance), ...[...snapshots.values()].flatMap(filesOfSnapshot)])

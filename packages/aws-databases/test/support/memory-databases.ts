@@ -9,12 +9,12 @@ const failed = (message: string) => E.left({ _tag: 'DatabaseFailed', message } a
 const keyOf = ({ dataKey }: Pick<DatabaseFiles, 'dataKey'>): string =>
   dataKey === undefined ? 'plain' : toBase64(dataKey)
 
-/** Servers that are entries in maps. `files`: for each folder, the key that it is encrypted by. A server starts with that key alone. */
+/** Fake database servers. `files` maps each folder to its encryption key, and a server starts only with that key. */
 export const memoryDatabases = () => {
   const files = new Map<string, string>()
   const running = new Map<string, RunningDatabase>()
   const verifiers: string[] = []
-  /** Work that waits until it is let go, and work that fails. */
+  /** Kinds of work that a test has blocked, or has set to fail. */
   const held = new Map<Slow, Promise<void>>()
   const failing = new Set<Slow>()
 
@@ -83,7 +83,7 @@ export const memoryDatabases = () => {
     },
     close: () => undefined,
   }
-  /** Lets work of one kind wait, until the answer is called. */
+  /** Blocks one kind of work until the returned function is called. */
   const hold = (work: Slow): (() => void) => {
     let letGo = (): void => undefined
     held.set(work, new Promise((resolve) => (letGo = resolve)))
@@ -92,7 +92,7 @@ export const memoryDatabases = () => {
       letGo()
     }
   }
-  /** As kill -9: servers are gone, and work that waits never ends. */
+  /** Simulates kill -9: the servers disappear, and blocked work never completes. */
   const killAll = (): void => {
     running.clear()
     held.clear()

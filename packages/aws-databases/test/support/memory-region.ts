@@ -44,7 +44,7 @@ const handClock = () => {
   return { clock, tick, forgetTimers: () => timers.clear() }
 }
 
-/** A disk that can be full, and can be taken from the process that has it open. */
+/** A disk that a test can fill up, or close under the service that uses it. */
 const breakableDisk = () => {
   const whole = memoryDisk()
   const state: { isFull: boolean; store?: KeyValueStore } = { isFull: false }
@@ -64,7 +64,7 @@ const breakableDisk = () => {
   return { disk, state }
 }
 
-/** How a service lists its instances and its snapshots: operation, name in the request, list in the answer, member with the status. */
+/** How a service lists instances or snapshots: the operation, the request's name member, the response's list, and the status member. */
 type Listing = readonly [string, string, string, string]
 const LISTINGS: Readonly<Record<'rds' | 'redshift', readonly [Listing, Listing]>> = {
   rds: [
@@ -88,12 +88,12 @@ const clientOf = (
     if (row === undefined) throw new Error(`There is no ${operation}.`)
     return row.run(input, { caller: callerIn(place), requestId: 'test' })
   }
-  /** The answer, or the error's code. */
+  /** Resolves to the output, or to the error code. */
   const ask = async (operation: string, input: Input = {}): Promise<Input | string> => {
     const answered = await run(operation, input)
     return E.isLeft(answered) ? answered.left.code : answered.right
   }
-  /** The error's message. */
+  /** Resolves to the error message. */
   const refusalOf = async (operation: string, input: Input): Promise<string> => {
     const answered = await run(operation, input)
     return E.isLeft(answered) ? answered.left.message : 'it was not refused'
@@ -103,7 +103,7 @@ const clientOf = (
     const [first = {}] = typeof found === 'string' ? [] : (found[list] as ReadonlyArray<Input>)
     return { described: first, status: typeof found === 'string' ? found : String(first[status]) }
   }
-  /** Lets timers run until it has a status, or an error has that code. Answers its description. */
+  /** Runs timers until the resource has the wanted status or error code, and returns its description. */
   const untilIn =
     (listing: Listing) =>
     async (name: string, wanted: string): Promise<Input> => {
@@ -118,8 +118,8 @@ const clientOf = (
   return { ask, refusalOf, statusOf, until: untilIn(instances), untilSnapshot: untilIn(snapshots) }
 }
 
-/** RDS or Redshift on a disk in memory, with servers that are entries in maps. */
-export const memoryRegion = (name: 'rds' | 'redshift') => {
+/** RDS or Redshift on an in-memory disk, with fake database servers. */
+export const memoryRegion = (name: 'rds' | 'redshift', strict = false) => {
   const [random, memory] = [seededRandom('databases'), memoryDatabases()]
   const { disk, state: diskState } = breakableDisk()
   const { clock, tick, forgetTimers } = handClock()
@@ -137,7 +137,7 @@ export const memoryRegion = (name: 'rds' | 'redshift') => {
     }
     const opened = await openService(
       DATABASES,
-      { ...ports, databaseEngine: () => memory.databases, callService, watchService: callService },
+      { ...ports, strict, databaseEngine: () => memory.databases, callService, watchService: callService },
       { disk, create: diskState.store === undefined },
     )
     if (E.isLeft(opened)) throw new Error(opened.left._tag)
@@ -152,7 +152,7 @@ export const memoryRegion = (name: 'rds' | 'redshift') => {
       }
     return { ...clientIn({}), clientIn, close, dueWork, state, store }
   }
-  /** As kill -9 and a new start. */
+  /** Simulates kill -9 and a restart. */
   const killAndOpen = async () => {
     await diskState.store?.close()()
     forgetTimers()
@@ -170,7 +170,7 @@ export const memoryRegion = (name: 'rds' | 'redshift') => {
   }
 }
 
-/** What CreateDBInstance needs at least. */
+/** The minimal input of CreateDBInstance. */
 export const INSTANCE = {
   DBInstanceIdentifier: 'shop',
   DBInstanceClass: 'db.t4g.micro',
@@ -180,7 +180,7 @@ export const INSTANCE = {
   MasterUserPassword: 'pass-word-1',
 }
 
-/** What CreateCluster needs at least. */
+/** The minimal input of CreateCluster. */
 export const CLUSTER = {
   ClusterIdentifier: 'sales',
   NodeType: 'ra3.large',

@@ -10,7 +10,7 @@ type Blob = Readonly<{ keyArn: string; context: string; plaintext: Uint8Array }>
 const textOf = (context: unknown): string =>
   JSON.stringify(Object.entries(context as Input).sort(([a], [b]) => (a < b ? -1 : 1)))
 
-/** KMS, which has every key that is named, and EC2, whose subnets are named by their zones: `subnet-a1`. */
+/** A fake KMS in which every key exists, and a fake EC2 whose subnet ids contain their zone, as in `subnet-a1`. */
 export const neighbours = (random: Random) => {
   const disabled = new Set<string>()
   const grants = new Set<string>()

@@ -6,7 +6,7 @@ import { taggedAs } from './state/state.ts'
 
 const TYPES: Readonly<Record<string, string>> = { vol: 'volume', snap: 'snapshot', i: 'instance', key: 'key-pair' }
 
-/** `volume`; `undefined`: the id is that of a network's resource. */
+/** The resource type of an id, such as `volume`. Returns `undefined` for network resources. */
 export const typeOfId = (id: string): string | undefined => TYPES[id.slice(0, id.indexOf('-'))]
 
 /** ARNs of snapshots and images name no account ("Actions, resources, and condition keys for Amazon EC2"). */
@@ -19,7 +19,7 @@ export const arnOfType = (accountRegion: AccountRegion, type: string, id: string
 
 type Further = Pick<Ask, 'requestTags' | 'tagKeys'> & Readonly<{ context?: Readonly<Record<string, string>> }>
 
-/** What IAM is asked about something that exists. */
+/** The IAM permission for an action on an existing resource. */
 export const askAbout = (
   { log }: Pick<Ebs, 'log'>,
   { caller: { accountRegion } }: Call,
@@ -38,7 +38,7 @@ export const askAbout = (
   }
 }
 
-/** About something that is to be made. Its tags take a permission of their own ("Grant permission to tag resources during creation"). */
+/** The IAM permissions for creating a resource. Tags need a separate permission ("Grant permission to tag resources during creation"). */
 export const askToMake = (
   { caller: { accountRegion } }: Call,
   action: string,

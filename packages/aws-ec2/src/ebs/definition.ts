@@ -5,7 +5,7 @@ import { type EbsEvent, ebsFacts } from './state/events.ts'
 import { evolveEbs } from './state/evolve.ts'
 import { type EbsState, emptyState } from './state/state.ts'
 
-/** Sizes are GiB. */
+/** Sizes are in GiB. */
 type EbsSummary = Readonly<{
   volumes: ReadonlyArray<
     Readonly<{ volumeId: string; region: string; size: number; instances: ReadonlyArray<string>; keyArn?: string }>

@@ -1,4 +1,4 @@
-import type { Call, Operation, Service } from '@hsmlab/aws-front'
+import type { Call, Outcome, Operation, Service } from '@hsmlab/aws-front'
 import { decisions, type ServiceLog } from '@hsmlab/aws-kit'
 import type { Operations } from '../model.ts'
 import type { SealedSecrets } from '@hsmlab/event-store'
@@ -16,10 +16,10 @@ export type InstanceProfile = Readonly<{
   Roles: ReadonlyArray<Readonly<{ Arn: string }>>
 }>
 
-/** Finds one in the caller's account. No policy is asked. */
-export type ProfileFinder = (name: string, call: Call) => Promise<InstanceProfile | undefined>
+/** Finds an instance profile in the caller's account, without a permission check. A Left means that IAM is unavailable. */
+export type ProfileFinder = (name: string, call: Call) => Promise<Outcome<InstanceProfile | undefined>>
 
-/** What the operations of EBS work with. */
+/** The dependencies of the EBS operations. */
 export type Ebs = Readonly<{
   env: HasRandom & HasLogger & HasCryptoEngine
   log: ServiceLog<EbsState, EbsEvent>
@@ -28,15 +28,15 @@ export type Ebs = Readonly<{
   hosts: HostKeys
   profileNamed: ProfileFinder
   secrets: SealedSecrets
-  /** Encrypts the blocks of volumes that have no key of KMS. */
+  /** Encrypts the blocks of volumes that have no KMS key. */
   ownKey: Uint8Array
-  /** Removes those of these files that nothing names any more. */
+  /** Removes any of these files that the state no longer refers to. */
   sweep: (files: Iterable<string>) => Promise<void>
-  /** Why volumes that were asked for did not come about. */
+  /** The reasons why requested volumes were not created, by volume id. */
   failures: Map<string, string>
   /** How long a snapshot of a volume, or a copy, is pending. */
   snapshotMicros: number
-  /** Refuses what AWS refuses, where hsmlab is more lenient. */
+  /** Also refuses requests that AWS refuses but hsmlab normally accepts. */
   strict: boolean
   /** The Region's time in microseconds. */
   now: () => number
@@ -48,7 +48,7 @@ export type Out<Of extends Name> = Operations[Of]['output']
 export type Row<Of extends Name> = Operation<In<Of>, Out<Of>>
 export type Rows<Of extends Name> = Readonly<{ [Each in Of]: Row<Each> }>
 
-/** EC2 as the controller has it: networks. */
+/** The controller's EC2 operations, which manage networks. */
 export type Network = Pick<Service, 'rows'>
 
 export const { change, decided, settled } = decisions<EbsState, EbsEvent>()

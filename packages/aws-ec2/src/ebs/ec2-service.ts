@@ -15,7 +15,7 @@ import { tagRows } from './tags/tag-rows.ts'
 import { attachRows } from './volumes/attach-rows.ts'
 import { volumeRows } from './volumes/volume-rows.ts'
 
-/** The operations of EC2 on volumes, snapshots and instances. `network` is what the controller has of EC2. */
+/** The EC2 operations on volumes, snapshots and instances. `network` has the controller's EC2 operations. */
 export const volumeService = (ebs: Ebs, network: Service): Service => {
   const rows: Table<Operations> = {
     ...volumeRows(ebs),

@@ -25,7 +25,7 @@ export type EbsEnv = ServiceEnv &
   HasDiskCipher &
   HasByteFiles &
   Readonly<{
-    /** EC2 as the controller has it. */
+    /** The controller's EC2 operations. */
     network: Service
     profileNamed: ProfileFinder
   }>
@@ -34,7 +34,7 @@ export type RunningEbs = RunningService & Readonly<{ disk: Disk }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
-/** AWS names no time. */
+/** AWS does not document how long a snapshot takes. */
 const SLOW_SNAPSHOT_MICROS = 60_000_000
 
 export const open = async (env: EbsEnv, log: Ebs['log']): Opening<RunningEbs> => {

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import type { StoreFailure } from '@hsmlab/ports'
 
-/** Errors of EC2 in the words of the service ("Error codes for the Amazon EC2 API"). */
+/** Errors with EC2's codes and messages ("Error codes for the Amazon EC2 API"). */
 
 export type Refused = E.Either<AwsError, never>
 export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
@@ -26,7 +26,7 @@ const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
 }
 
 /** Why blocks cannot be written or read. */
-const fileFault = ({ _tag }: StoreFailure): string => REASONS[_tag] ?? "see the product's log"
+const fileFault = ({ _tag }: StoreFailure): string => REASONS[_tag] ?? 'see hsmlab logs'
 
 export const fileError = (failure: StoreFailure): AwsError =>
   awsError('InternalError', `EBS cannot use its files: ${fileFault(failure)}.`)

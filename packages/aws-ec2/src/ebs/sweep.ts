@@ -3,8 +3,8 @@ import type { EbsEvent } from './state/events.ts'
 import type { EbsState } from './state/state.ts'
 
 /**
- * Removes files that neither volume nor snapshot nor host needs. Only synced events count: a deletion that is not synced yet may
- * still be undone. After a failed write the files wait for the next call, or for the next start.
+ * Removes files that no volume, snapshot or host needs. Only synced events count, because an unsynced deletion may still be lost. After a
+ * failed write, the files are removed by the next call or at the next start.
  */
 export const sweeper = (
   log: Pick<StateLog<EbsState, EbsEvent>, 'state' | 'settled'>,
@@ -17,7 +17,7 @@ export const sweeper = (
     const state = log.state()
     const gone = asked.filter((file) => !state.files.has(file))
     const isKnown = await log.settled()
-    // Opened again, the log may have another state.
+    // If the log was reopened, its state may have changed.
     if (!isKnown || log.state() !== state) return
     for (const file of asked) doubtful.delete(file)
     drop(gone)

@@ -7,7 +7,7 @@ import { zoneIdOf } from '../network/zones.ts'
 import type { Network } from './ebs.ts'
 import { refuse } from './refusals.ts'
 
-/** Reads something of the networks. No policy is asked: the caller does not see the answer. */
+/** A client for the controller's network operations. It skips permission checks, because the caller does not see the results. */
 export const networkClient = ({ rows }: Network): Client<Operations> =>
   typedClient<Operations>(
     async (operation, input, { caller, requestId, cause }) =>
@@ -17,7 +17,7 @@ export const networkClient = ({ rows }: Network): Client<Operations> =>
 
 type Asked = Readonly<{ AvailabilityZone?: string | undefined; AvailabilityZoneId?: string | undefined }>
 
-/** The name of the zone that a request names by its name or its id. */
+/** Resolves the zone name or zone id in a request to a zone name. */
 export const zoneOf = ({ AvailabilityZone: name, AvailabilityZoneId: id }: Asked, call: Call): Outcome<string> => {
   if (name === undefined && id === undefined) {
     return refuse('MissingParameter', 'The request must contain the parameter AvailabilityZone or AvailabilityZoneId')

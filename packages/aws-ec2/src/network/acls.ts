@@ -22,7 +22,7 @@ import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
 
-/** The last entry of every ACL drops what no other entry has allowed. */
+/** The last entry of every ACL denies all traffic that no other entry allows. */
 const LAST = 32_767
 const lastEntry = (isEgress: boolean): AclEntry => ({
   ruleNumber: LAST,
@@ -109,12 +109,12 @@ const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError(
 const setEntry =
   (isNew: boolean): Run<'CreateNetworkAclEntry' | 'ReplaceNetworkAclEntry'> =>
   async (call, input) => {
-    const { RuleNumber: ruleNumber, Protocol: told, CidrBlock, Ipv6CidrBlock, IcmpTypeCode, PortRange } = input
+    const { RuleNumber: ruleNumber, Protocol: requested, CidrBlock, Ipv6CidrBlock, IcmpTypeCode, PortRange } = input
     if (ruleNumber < 1 || ruleNumber >= LAST) {
       return invalid(`Invalid value '${ruleNumber}' for ruleNumber. Use 1 to ${LAST - 1}.`)
     }
-    const protocol = PROTOCOLS[told.toLowerCase()] ?? told
-    if (!/^(-1|\d{1,3})$/.test(protocol)) return invalid(`Invalid value '${told}' for protocol.`)
+    const protocol = PROTOCOLS[requested.toLowerCase()] ?? requested
+    if (!/^(-1|\d{1,3})$/.test(protocol)) return invalid(`Invalid value '${requested}' for protocol.`)
     const cidr = CidrBlock === undefined ? Ipv6CidrBlock : tidyCidr(CidrBlock)
     if (cidr === undefined) return E.left(awsError('MissingParameter', 'The request must contain a CidrBlock'))
     const [from, to] =

@@ -60,7 +60,7 @@ const FILTERS: FilterValues<Address> = {
   'network-interface-id': ({ NetworkInterfaceId }) => NetworkInterfaceId ?? [],
 }
 
-/** Those of `own` that a request names. */
+/** The addresses in `own` that a request selects. */
 export const chooseAddresses = (
   input: DescribeAddressesRequest,
   own: ReadonlyArray<Address>,

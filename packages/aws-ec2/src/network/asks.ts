@@ -27,7 +27,7 @@ const FURTHER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 /** Resources that an action creates without naming them in its request. */
 const CREATED: Readonly<Record<string, string>> = { CreateVpcPeeringConnection: 'vpc-peering-connection' }
 
-/** All that IAM is asked about a request: each resource that it names, and the tags that it sets. */
+/** All IAM permissions for a request: one for each resource that it names, and one for the tags that it sets. */
 export const asksAbout = (
   controller: Controller,
   { caller: { accountRegion } }: Call,
@@ -58,7 +58,7 @@ export const asksAbout = (
   const accepting = action === 'AcceptVpcPeeringConnection' ? ids : []
   const accepted = accepting.flatMap((id) => networks.peerings[id]?.accepter.vpcId ?? [])
   const created = subject.ids === undefined ? type : CREATED[action]
-  // Tags that come with a creation take a permission of their own ("Grant permission to tag resources during creation").
+  // Tagging a resource at creation needs a separate permission ("Grant permission to tag resources during creation").
   const tagged = created === undefined || (tagging.requestTags ?? []).length === 0 ? [] : [allOf(created)]
   return [
     ...(ids.length === 0 ? [allOf(type)] : ids.map((id) => askAbout(type, id))),

@@ -4,7 +4,7 @@ import type { Networks, NetworkRequest } from '@hsmlab/domain/cluster'
 import type { Ec2Call } from './ec2-call.ts'
 import { describeNetworkRefusal } from './ec2-error.ts'
 
-/** Lets the controller do it, and answers with what `view` finds in the changed networks. */
+/** Sends a change to the controller, and builds the response from the changed networks with `view`. */
 export const changed = async <Output>(
   { controller, accountRegion }: Ec2Call,
   request: NetworkRequest,

@@ -64,7 +64,7 @@ export const describeSubnets: Run<'DescribeSubnets'> = async (call, input) => {
   )
 }
 
-/** Groups that have a rule like this. */
+/** Filters that select security groups by their rules. */
 const ruleFilters = (prefix: string, isEgress: boolean): FilterValues<SecurityGroup> => {
   const of =
     (valueOf: (rule: GroupRule) => string | number | undefined) =>

@@ -23,15 +23,15 @@ export type Kind<A> = Readonly<{
 const PAGE_SIZE_MIN = 5
 const PAGE_SIZE_MAX = 1000
 
-/** Items that are too many to go through for each request. */
+/** An indexed collection, for items that are too many to scan on each request. */
 export type Collection<A> = Readonly<{
-  /** Those of these ids that exist. */
+  /** The existing items with these ids. */
   named: (ids: ReadonlyArray<string>) => ReadonlyArray<A>
-  /** For a request without pages. */
+  /** All items, for a request without pagination. */
   whole: () => ReadonlyArray<A>
-  /** In the order of the ids. */
+  /** The items, sorted by id. */
   listing: Listing<A>
-  /** The items that may match a filter with these exact values. `undefined`: this filter has no index. */
+  /** The candidates for a filter with these exact values, or `undefined` if the filter has no index. */
   lookUp: (filter: string, values: ReadonlyArray<string>) => ReadonlyArray<A> | undefined
 }>
 
@@ -42,7 +42,7 @@ const smallCollection = <A>(items: ReadonlyArray<A>, idOf: (item: A) => string):
   lookUp: () => undefined,
 })
 
-/** A page in the terms of EC2 ("Pagination"). `list` tells the tokens of one list from those of others. */
+/** One page of an EC2 list ("Pagination"). `list` names the list, so that tokens of other lists are refused. */
 export const ec2Page = <A>(
   { MaxResults: size = PAGE_SIZE_MAX, NextToken: token }: Wanted,
   listing: Listing<A>,
@@ -60,7 +60,7 @@ export const ec2Page = <A>(
 
 const WILDCARD = /[*?\\]/
 
-/** The few items that an index finds for one of the filters. */
+/** The candidates that an index finds for one of the filters. */
 const lookedUp = <A>({ lookUp }: Collection<A>, filters: Wanted['Filters'] = []): ReadonlyArray<A> | undefined =>
   filters
     .filter(({ Values = [] }) => !Values.some((value) => WILDCARD.test(value)))
@@ -69,7 +69,7 @@ const lookedUp = <A>({ lookUp }: Collection<A>, filters: Wanted['Filters'] = [])
 
 export type Described<View> = Readonly<{ views: ReadonlyArray<View>; NextToken: string | undefined }>
 
-/** The items that a Describe request names by ids and filters: all of them, unless it asks for pages. */
+/** The items that a Describe request selects by ids and filters. They are paginated only if the request asks for it. */
 export const described = <A extends object, View>(
   wanted: Wanted,
   all: ReadonlyArray<A> | Collection<A>,
@@ -93,7 +93,7 @@ export const described = <A extends object, View>(
   return E.right({ views: page.right.items.map(view), NextToken: page.right.nextToken })
 }
 
-/** The answer of a Describe operation: its items under the name that the model gives them. */
+/** The response of a Describe operation, with the items under the member name of the model. */
 export const listed = <Name extends string, View>(
   name: Name,
   found: E.Either<AwsError, Described<View>>,

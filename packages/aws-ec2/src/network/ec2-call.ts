@@ -12,7 +12,7 @@ export type Ec2Call = Readonly<{
   identity: Identity
 }>
 
-/** What an operation does: its input is valid by the model. */
+/** An operation's handler. Its input was already validated against the model. */
 export type Run<Name extends keyof Operations> = (
   call: Ec2Call,
   input: Operations[Name]['input'],
@@ -20,7 +20,7 @@ export type Run<Name extends keyof Operations> = (
 
 export const networksOf = ({ controller, accountRegion }: Ec2Call): Networks => controller.networks(accountRegion)
 
-/** A request makes one resource, and all its `TagSpecifications` are for that one. */
+/** A request creates one resource, so all its `TagSpecifications` apply to that resource. */
 export const tagsIn = ({
   TagSpecifications = [],
 }: Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | undefined }>): ReadonlyArray<Tag> =>

@@ -5,7 +5,7 @@ import { matches } from '@hsmlab/policy'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import type { Filter } from '../model.ts'
 
-/** What a filter's name stands for in a resource. */
+/** Maps each filter name to the values of a resource that the filter compares. */
 export type FilterValues<A> = Readonly<Record<string, (item: A) => string | ReadonlyArray<string>>>
 
 const tagValues = (tags: ReadonlyArray<Tag>, name: string): ReadonlyArray<string> | undefined => {
@@ -17,10 +17,10 @@ const tagValues = (tags: ReadonlyArray<Tag>, name: string): ReadonlyArray<string
 
 type Tagged = Readonly<{ tags?: ReadonlyArray<Tag>; Tags?: ReadonlyArray<AwsTag>; TagSet?: ReadonlyArray<AwsTag> }>
 
-/** Of a resource as it is stored, or as it is described. Not every resource can be tagged. */
+/** The tags of a stored or described resource. Not every resource can be tagged. */
 const tagsOf = ({ tags, Tags, TagSet }: Tagged): ReadonlyArray<Tag> => tags ?? fromAwsTags(Tags ?? TagSet)
 
-/** Whether an item matches all filters. Values of one filter are alternatives. Left: a filter is unknown. */
+/** Builds a predicate that requires every filter to match with any of its values. Returns a Left for an unknown filter. */
 export const matcherOf = <A extends object>(
   wanted: ReadonlyArray<Filter> | undefined,
   filters: FilterValues<A>,

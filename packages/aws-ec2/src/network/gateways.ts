@@ -84,7 +84,7 @@ const natView =
     }
   }
 
-/** Near the end of its subnet: HSMs get addresses from the beginning. */
+/** A NAT gateway gets an address near the end of its subnet, because HSMs get the first addresses. */
 const NAT_HOST = 3
 
 const lastAddresses = (cidr: string): string => {
@@ -130,6 +130,6 @@ export const describeNatGateways: Run<'DescribeNatGateways'> = async (call, inpu
   return listed('NatGateways', described(wanted, gatewaysIn(call, 'nat-'), kind, natView(networks)))
 }
 
-/** It is gone at once. AWS lists it as `deleted` for an hour. */
+/** The gateway disappears immediately, whereas AWS lists it as `deleted` for an hour. */
 export const deleteNatGateway: Run<'DeleteNatGateway'> = (call, { NatGatewayId }) =>
   changed(call, { type: 'DeleteGateway', gatewayId: NatGatewayId }, () => ({ NatGatewayId }))

@@ -2,7 +2,7 @@ import { type AwsError, awsError } from '@hsmlab/aws-front'
 
 const NAMES_RESOURCES = /(Ids?|Groups|Resources)$/
 
-/** Networks lie in plain objects, by their ids. Every object has `constructor` and its like, so they must never be looked up. */
+/** Networks are stored in plain objects keyed by id. Inherited property names such as `constructor` must never be looked up in them. */
 const inheritedIn = (value: unknown, isId: boolean): string | undefined => {
   if (typeof value === 'string') return isId && value in Object.prototype ? value : undefined
   if (typeof value !== 'object' || value === null) return undefined
@@ -11,7 +11,7 @@ const inheritedIn = (value: unknown, isId: boolean): string | undefined => {
     .find((found) => found !== undefined)
 }
 
-/** The error for an input with an id that is a word of JavaScript. */
+/** Refuses an input in which an id is the name of a property of `Object.prototype`. */
 export const idFault = (input: unknown): AwsError | undefined => {
   const id = inheritedIn(input, false)
   return id === undefined ? undefined : awsError('InvalidParameterValue', `Invalid id: "${id}"`)

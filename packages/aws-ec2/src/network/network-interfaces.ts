@@ -21,22 +21,22 @@ import { type Ec2Call, networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 
-type Shown = Readonly<{
+type InterfaceFields = Readonly<{
   eniId: string
   address: string
   subnet: Readonly<{ subnetId: string; vpcId: string; availabilityZone: string; region: string }>
   account: string
   groups: ReadonlyArray<string>
   description: string
-  /** An AWS service made it, and uses it. */
+  /** An AWS service created the interface and manages it. */
   isManaged: boolean
   tags: Gateway['tags']
 }>
 
-/** Locally administered; the other octets are the end of the interface's id. */
+/** A locally administered MAC address that ends with the last digits of the interface's id. */
 export const macAddressOf = (eniId: string): string => `02:${eniId.slice(-10).replaceAll(/(..)(?!$)/g, '$1:')}`
 
-const viewOf = (call: Ec2Call, one: Shown): aws.NetworkInterface => {
+const viewOf = (call: Ec2Call, one: InterfaceFields): aws.NetworkInterface => {
   const { eniId, address, subnet, account, groups, description, isManaged, tags } = one
   const all = networksOf(call).groups
   const name = `ip-${address.replaceAll('.', '-')}.${subnet.region}.compute.internal`
@@ -60,8 +60,8 @@ const viewOf = (call: Ec2Call, one: Shown): aws.NetworkInterface => {
   }
 }
 
-/** The HSM itself stands in a VPC of AWS. The customer has this interface, which AWS manages. */
-const ofHsm = ({ vpcId, region, account, securityGroup }: Cluster, { hsmId, place }: Hsm): Shown => ({
+/** The HSM runs in a VPC of AWS. The customer sees only this interface, which AWS manages. */
+const ofHsm = ({ vpcId, region, account, securityGroup }: Cluster, { hsmId, place }: Hsm): InterfaceFields => ({
   eniId: place.eniId,
   address: place.eniIp,
   subnet: { subnetId: place.subnetId, vpcId, availabilityZone: place.availabilityZone, region },
@@ -72,7 +72,7 @@ const ofHsm = ({ vpcId, region, account, securityGroup }: Cluster, { hsmId, plac
   tags: [],
 })
 
-const made = (call: Ec2Call, { gatewayId, needs, facts, account, tags }: Gateway): Shown | undefined => {
+const made = (call: Ec2Call, { gatewayId, needs, facts, account, tags }: Gateway): InterfaceFields | undefined => {
   const subnet = needs.map((id) => networksOf(call).subnets[id]).find((found) => found !== undefined)
   const { privateIpAddress: address = '', description = '', isManaged } = facts
   const groups = needs.filter((id) => id.startsWith('sg-'))
@@ -86,14 +86,14 @@ const allOf = (call: Ec2Call): ReadonlyArray<aws.NetworkInterface> => {
     (one) => one.gatewayId.startsWith('eni-') && isOf(call.accountRegion)(one),
   )
   const clusters = call.controller.clusters(call.accountRegion)
-  const shown = [
+  const selected = [
     ...clusters.flatMap((cluster) => hsmsOf(cluster).map((hsm) => ofHsm(cluster, hsm))),
     ...own.flatMap((one) => made(call, one) ?? []),
   ]
-  return shown.map((one) => viewOf(call, one))
+  return selected.map((one) => viewOf(call, one))
 }
 
-/** Those of `all` that a request names. */
+/** The interfaces in `all` that a request selects. */
 export const chooseInterfaces = (
   input: aws.DescribeNetworkInterfacesRequest,
   all: ReadonlyArray<aws.NetworkInterface>,
@@ -177,8 +177,8 @@ export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call
   }
   return changed(call, request, ({ gateways = {} }) => ({
     NetworkInterface: seen(gateways[eniId], (one) => {
-      const shown = made(call, one)
-      return shown === undefined ? {} : viewOf(call, shown)
+      const selected = made(call, one)
+      return selected === undefined ? {} : viewOf(call, selected)
     }),
   }))
 }

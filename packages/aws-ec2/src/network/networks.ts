@@ -10,7 +10,7 @@ import { zoneIdOf } from './zones.ts'
 
 const NOT_HERE = ['Ipv6CidrBlock', 'Ipv6IpamPoolId', 'Ipv6Pool', 'Ipv4IpamPoolId', 'OutpostArn'] as const
 
-/** Why a VPC or subnet cannot be made here, though AWS could. */
+/** The error message for VPC and subnet options that AWS supports and hsmlab does not. */
 const rangeFault = (input: Partial<CreateVpcRequest & CreateSubnetRequest>): string | undefined => {
   const other = NOT_HERE.find((name) => input[name] !== undefined)
   if (other !== undefined)

@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { ec2Page, type Wanted } from './described.ts'
 
-/** The member of the answer, the parameter that names ids, and the error code for an id that does not exist. */
+/** The response's list member, the request's id parameter, and the error code for an unknown id. */
 type Kind = readonly [list: string, ids: string, missing: string]
 
-/** Resources that inventory tools list and nobody can make here. The list is empty, and no id exists. */
+/** Resource types that inventory tools list, but that hsmlab cannot create. Their lists are always empty. */
 export const NONE_HERE = {
   DescribeCarrierGateways: ['CarrierGateways', 'CarrierGatewayIds', 'InvalidCarrierGatewayID.NotFound'],
   DescribeCustomerGateways: ['CustomerGateways', 'CustomerGatewayIds', 'InvalidCustomerGatewayID.NotFound'],

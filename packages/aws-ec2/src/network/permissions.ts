@@ -17,15 +17,15 @@ const malformed = (cidr: string): Refusal => invalid(`CIDR block ${cidr} is malf
 type Traffic = Pick<GroupRule, 'protocol' | 'fromPort' | 'toPort'>
 type AwsTraffic = Pick<IpPermission, 'IpProtocol' | 'FromPort' | 'ToPort'>
 
-/** Protocol and ports; for ICMP, its type and code, of which -1 is any. */
+/** Validates the protocol and ports. For ICMP, the ports are the type and code, and -1 means any. */
 const trafficIn = ({
-  IpProtocol: told = '-1',
+  IpProtocol: requested = '-1',
   FromPort: from,
   ToPort: to,
 }: AwsTraffic): E.Either<AwsError, Traffic> => {
-  const protocol = PROTOCOLS[told.toLowerCase()] ?? told.toLowerCase()
+  const protocol = PROTOCOLS[requested.toLowerCase()] ?? requested.toLowerCase()
   if (!/^(-1|tcp|udp|icmp|icmpv6|\d{1,3})$/.test(protocol)) {
-    return invalid(`Invalid value '${told}' for IP protocol. Unknown protocol.`)
+    return invalid(`Invalid value '${requested}' for IP protocol. Unknown protocol.`)
   }
   if (protocol === 'tcp' || protocol === 'udp') {
     return from !== undefined && to !== undefined && from >= 0 && to <= 65_535 && from <= to
@@ -52,7 +52,7 @@ const rulesOf = (
   if (E.isLeft(traffic)) return traffic
   const { PrefixListIds = [], IpRanges = [], Ipv6Ranges = [], UserIdGroupPairs = [] } = permission
   if (PrefixListIds.length > 0) return invalid('There are no prefix lists here: name their ranges.')
-  // Older releases stored a range as it was spelled, and that spelling still names the rule.
+  // Older releases stored ranges without normalizing them, so the stored spelling must still match its rule.
   const peerOf = (range: string): string => (stored.some(({ peer }) => peer === range) ? range : tidyCidr(range))
   const ranges = IpRanges.map(({ CidrIp = '', Description }) => ({ peer: peerOf(CidrIp), description: Description }))
   const ranges6 = Ipv6Ranges.map(({ CidrIpv6: peer = '', Description }) => ({ peer, description: Description }))

@@ -155,7 +155,7 @@ const OTHER_TARGETS = [
   'VpcEndpointId',
 ] as const
 
-/** Why there can be no such route. */
+/** The error message for a route that hsmlab does not support. */
 const routeFault = (input: aws.CreateRouteRequest): string | undefined => {
   const other = OTHER_TARGETS.find((name) => input[name] !== undefined)
   if (other !== undefined) {

@@ -92,14 +92,14 @@ export const modifySecurityGroupRules: Run<'ModifySecurityGroupRules'> = async (
   return changed(call, { type: 'ModifySecurityGroupRules', groupId, rules: rules.right }, returnTrue)
 }
 
-/** `IpPermissions` name rules, or their ids do. */
+/** A request selects rules by `IpPermissions` or by rule id. */
 export const updateDescriptions =
   (
     isEgress: boolean,
   ): Run<'UpdateSecurityGroupRuleDescriptionsEgress' | 'UpdateSecurityGroupRuleDescriptionsIngress'> =>
   async (call, input) => {
-    const told = readRules(call, input, isEgress)
-    if (E.isLeft(told)) return told
+    const requested = readRules(call, input, isEgress)
+    if (E.isLeft(requested)) return requested
     const byId = (input.SecurityGroupRuleDescriptions ?? []).map((one): GroupRule => ({
       ruleId: one.SecurityGroupRuleId ?? '',
       isEgress,
@@ -107,7 +107,7 @@ export const updateDescriptions =
       peer: '',
       description: one.Description,
     }))
-    const rules = [...told.right, ...byId]
+    const rules = [...requested.right, ...byId]
     if (rules.length === 0) return NO_RULES
     const groupId = groupIdOf(call, input)
     return changed(call, { type: 'DescribeSecurityGroupRules', groupId, isEgress, rules }, returnTrue)

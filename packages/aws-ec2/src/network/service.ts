@@ -29,10 +29,10 @@ type Tagged = Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | u
 const [VPC, TABLE, ACL, PEERING] = ['vpc', 'route-table', 'network-acl', 'vpc-peering-connection']
 const INTERNET_GATEWAY = 'internet-gateway'
 
-/** `AttributeName` takes more names than the model lists. */
+/** `AttributeName` accepts more names than the model lists. */
 const SHAPES = { ...MODEL.shapes, AccountAttributeName: { type: 'string' } } as const
 
-/** The part of the EC2 API that CloudHSM's networks need, and what Terraform and inventory tools ask first. */
+/** The EC2 operations that CloudHSM's networks need, and those that Terraform and inventory tools call first. */
 export const ec2 = ({ controller, random }: Ec2Env): Service => {
   const row = <Name extends keyof Operations>(
     name: Name,

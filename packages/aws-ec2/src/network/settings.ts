@@ -5,7 +5,7 @@ import { changed, RETURN, returnTrue } from './changed.ts'
 import { type Ec2Call, networksOf, type Run } from './ec2-call.ts'
 import type { AttributeBooleanValue } from '../model.ts'
 
-/** In a VPC of one's own, host names are off until somebody turns them on ("DNS attributes for your VPC"). */
+/** DNS host names are disabled by default, except in the default VPC ("DNS attributes for your VPC"). */
 const vpcDefaults = ({ isDefault }: OwnedVpc) => ({
   enableDnsSupport: true,
   enableDnsHostnames: isDefault,
@@ -39,7 +39,7 @@ const given = (flags: Flags): NetworkSettings =>
     Object.entries(flags).flatMap(([name, flag]) => (flag?.Value === undefined ? [] : [[name, flag.Value]])),
   )
 
-/** One attribute a request, as the API Reference says of both operations. */
+/** Both operations change only one attribute in each request, as the API Reference specifies. */
 const modify = async (call: Ec2Call, resourceId: string, settings: NetworkSettings) => {
   const count = Object.keys(settings).length
   if (count === 0) return E.left(awsError('MissingParameter', 'The request must name an attribute to modify'))

@@ -14,7 +14,7 @@ import { networksOf, type Run } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { tagId } from './tag-id.ts'
 
-/** Names of resources in tags, in ARNs, and in IAM's policies. */
+/** The names of resource types in tags, ARNs and IAM policies. */
 const TYPES: Readonly<Partial<Record<NetworkResource, string>>> = {
   vpc: 'vpc',
   subnet: 'subnet',
@@ -30,7 +30,7 @@ const TYPES: Readonly<Partial<Record<NetworkResource, string>>> = {
 
 export const typeOf = (id: string): string => TYPES[kindOf(id)] ?? '*'
 
-/** Why EC2 would not take these tags ("Tag restrictions"). */
+/** The error message for tags that EC2 refuses ("Tag restrictions"). */
 export const tagsFault = (tags: ReadonlyArray<Tag>): string | undefined => {
   const { duplicate, reserved, keyLength, valueLength } = tagFaults(tags)
   if (duplicate) return `Duplicate tag key '${duplicate.key}' specified.`

@@ -36,10 +36,10 @@ export const vpcView = ({ account, vpcId, cidr, isDefault, tags, settings }: Own
   Tags: toAwsTags(tags),
 })
 
-/** AWS keeps five addresses of each subnet for itself. */
+/** AWS reserves five addresses of each subnet. */
 const RESERVED_COUNT = 5
 
-/** `used`: how many of its addresses are taken. */
+/** `used` is the number of addresses in use. */
 export const subnetView = (subnet: OwnedSubnet, used: number): aws.Subnet => {
   const { account, subnetId, vpcId, cidr, availabilityZone, isDefault, tags, settings = {} } = subnet
   return {

@@ -10,7 +10,7 @@ const refused = (message: string): E.Either<AwsError, never> => E.left(awsError(
 
 type Region = Readonly<{ name: string; endpoint: string }>
 
-/** The Regions that every account has, the caller's, and those with HSM nodes. */
+/** Lists the default Regions, the caller's Region, and the Regions with HSM nodes. */
 export const describeRegions: Run<'DescribeRegions'> = async ({ controller, accountRegion }, input) => {
   const names = [...new Set([...DEFAULT_REGIONS, accountRegion.region, ...controller.regions()])].sort()
   const all = names.map((name): Region => ({ name, endpoint: `ec2.${name}.amazonaws.com` }))
@@ -49,7 +49,7 @@ export const zoneIdOf = (zone: string): string => {
   return `${place}-az${letter.charCodeAt(0) - 96}`
 }
 
-/** A zone that the Region does not list is shown when it is named. */
+/** A zone that is not listed by default is still described if the request names it. */
 export const describeAvailabilityZones: Run<'DescribeAvailabilityZones'> = async (
   { accountRegion: { region } },
   input,
@@ -93,7 +93,7 @@ export const describeAvailabilityZones: Run<'DescribeAvailabilityZones'> = async
   return E.right({ AvailabilityZones: views })
 }
 
-/** Quotas of EC2's older days, which tools still ask for. There may be 20 instances, and five addresses. */
+/** Legacy EC2 quotas that tools still query: 20 instances and five addresses. */
 export const describeAccountAttributes: Run<'DescribeAccountAttributes'> = async (
   { controller, accountRegion },
   input,
@@ -113,8 +113,8 @@ export const describeAccountAttributes: Run<'DescribeAccountAttributes'> = async
   const named: ReadonlyArray<string> = input.AttributeNames ?? []
   const unknown = named.find((name) => !Object.hasOwn(attributes, name))
   if (unknown !== undefined) return refused(`Invalid attribute name: ${unknown}`)
-  const shown = Object.entries(attributes).filter(([name]) => named.length === 0 || named.includes(name))
-  const views = shown.map(([attributeName, attributeValue]) => ({
+  const selected = Object.entries(attributes).filter(([name]) => named.length === 0 || named.includes(name))
+  const views = selected.map(([attributeName, attributeValue]) => ({
     AttributeName: attributeName,
     AttributeValues: [{ AttributeValue: attributeValue }],
   }))

@@ -26,16 +26,16 @@ const shareView = (share: ResourceShare): AwsShare => ({
   featureSet: 'STANDARD',
 })
 
-type Part = Readonly<{ type: 'PRINCIPAL' | 'RESOURCE'; entity: string }>
+type Association = Readonly<{ type: 'PRINCIPAL' | 'RESOURCE'; entity: string }>
 
-const partsOf = ({ resourceArns = [], principals = [] }: Partial<ResourceShare>): ReadonlyArray<Part> => [
-  ...principals.map((entity): Part => ({ type: 'PRINCIPAL', entity })),
-  ...resourceArns.map((entity): Part => ({ type: 'RESOURCE', entity })),
+const associationsOf = ({ resourceArns = [], principals = [] }: Partial<ResourceShare>): ReadonlyArray<Association> => [
+  ...principals.map((entity): Association => ({ type: 'PRINCIPAL', entity })),
+  ...resourceArns.map((entity): Association => ({ type: 'RESOURCE', entity })),
 ]
 
 const associationView = (
   share: ResourceShare,
-  { type, entity }: Part,
+  { type, entity }: Association,
   status: 'ASSOCIATED' | 'ASSOCIATING' | 'DISASSOCIATED' | 'DISASSOCIATING',
 ): ResourceShareAssociation => ({
   resourceShareArn: share.shareArn,
@@ -53,7 +53,7 @@ type Shared = Readonly<{
   principals?: ReadonlyArray<string> | undefined
 }>
 
-/** The ARNs and principals of a request, when all are well formed. */
+/** Validates the ARNs and principals of a request. */
 const sharedIn = ({ resourceArns = [], principals = [] }: Shared) => {
   const arn = resourceArns.find((each) => parseAccountArn(each) === undefined)
   if (arn !== undefined)
@@ -117,7 +117,10 @@ const associate =
     const shareArn = input.resourceShareArn
     return changed(env, accountRegion, { type, shareArn, ...shared.right }, ({ shares }) => {
       const share = shares[shareArn]
-      const parts = share === undefined ? [] : partsOf(shared.right).map((part) => associationView(share, part, status))
+      const parts =
+        share === undefined
+          ? []
+          : associationsOf(shared.right).map((association) => associationView(share, association, status))
       return { resourceShareAssociations: parts }
     })
   }
@@ -135,7 +138,7 @@ type Wanted = Readonly<{
   resourceShareStatus?: string | undefined
 }>
 
-/** The account's own shares, or those of others that are shared with it. */
+/** The account's own shares, or the shares that other accounts have shared with it. */
 const visibleShares = (
   { controller }: RamEnv,
   accountRegion: AccountRegion,
@@ -163,9 +166,9 @@ export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> =
   const { associationType, resourceArn, principal, resourceShareArns } = input
   const wanted = resourceArn ?? principal
   const associations = visibleShares(env, accountRegion, { resourceShareArns }).flatMap((share) =>
-    partsOf(share)
+    associationsOf(share)
       .filter(({ type, entity }) => type === associationType && (wanted === undefined || entity === wanted))
-      .map((part) => associationView(share, part, share.isDeleted ? 'DISASSOCIATED' : 'ASSOCIATED')),
+      .map((association) => associationView(share, association, share.isDeleted ? 'DISASSOCIATED' : 'ASSOCIATED')),
   )
   return E.right({ resourceShareAssociations: associations })
 }

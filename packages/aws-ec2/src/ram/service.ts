@@ -27,7 +27,7 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input) => [askOf(name, input as Named)],
     run: async (input, { caller }) =>
-      // Lists come whole, so that no token was ever given out.
+      // Lists are never paginated, so any token is invalid.
       (input as Paged).nextToken === undefined
         ? run(env, caller.accountRegion, input)
         : E.left(awsError('InvalidNextTokenException', 'The specified value for NextToken is not valid.')),

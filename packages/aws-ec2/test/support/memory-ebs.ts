@@ -15,7 +15,7 @@ const clock: Clock = {
   },
 }
 
-/** The real one has tests of its own; here keys only have to matter. */
+/** A fake cipher whose output depends on the key. The real cipher has its own tests. */
 const mixed = (key: Uint8Array, unit: number, bytes: Uint8Array): Uint8Array => {
   const out = bytes.slice()
   for (const [i, byte] of key.entries()) out[i] = (bytes[i] ?? 0) ^ byte ^ (unit & 255)
@@ -37,8 +37,8 @@ const PROFILE = {
   Roles: [{ Arn: `arn:aws:iam::${ACCOUNT}:role/client` }],
 }
 
-/** EC2's networks: one subnet in each of two zones. */
-const STUB_NETWORK = {
+/** A stub of the network operations, with two zones and one subnet. */
+export const STUB_NETWORK = {
   model: { serviceId: 'EC2' },
   rows: {
     DescribeAvailabilityZones: {
@@ -59,7 +59,7 @@ const STUB_NETWORK = {
   },
 } as unknown as Service
 
-/** EBS on a disk and with files in memory. Its KMS notes what it is asked, and refuses while `setKey(false)`. */
+/** EBS with an in-memory disk and files. Its fake KMS records all calls, and refuses them after `setKey(false)`. */
 export const memoryEbs = (strict = false, network = STUB_NETWORK) => {
   const [disk, files, random] = [memoryDisk(), memoryFiles(), seededRandom('ebs')]
   const asked: string[] = []
@@ -97,7 +97,10 @@ export const memoryEbs = (strict = false, network = STUB_NETWORK) => {
       rootKey: new Uint8Array(32),
       network,
       strict,
-      profileNamed: async (name: string) => (name === 'client' ? PROFILE : undefined),
+      profileNamed: async (name: string) =>
+        name === 'iam-is-down'
+          ? E.left(awsError('ServiceUnavailable', 'IAM is stopped.', 503))
+          : E.right(name === 'client' ? PROFILE : undefined),
       files,
       callService,
       now: clock.wallMicros,
@@ -106,12 +109,12 @@ export const memoryEbs = (strict = false, network = STUB_NETWORK) => {
     if (E.isLeft(opened)) throw new Error(opened.left._tag)
     const { services, running, close } = opened.right
     const rows = Object.assign({}, network.rows, ...services.map((each) => each.rows)) as Service['rows']
-    /** The answer, or the error's code. */
-    const ask = async <Answer = Input>(operation: string, input: Input): Promise<Answer> => {
+    /** Resolves to the output, or to the error code. */
+    const ask = async <Output = Input>(operation: string, input: Input): Promise<Output> => {
       const call: Call = { caller: owner, requestId: 'test' }
       const answer = await rows[operation]?.run(input, call)
       if (answer === undefined) throw new Error(`there is no ${operation}`)
-      return (E.isLeft(answer) ? answer.left.code : answer.right) as Answer
+      return (E.isLeft(answer) ? answer.left.code : answer.right) as Output
     }
     return { ask, services, volumes: running.disk, close }
   }

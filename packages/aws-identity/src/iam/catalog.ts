@@ -1,9 +1,12 @@
 import { parseArn } from '@hsmlab/policy'
 import { AWS } from './given-entities.ts'
 import type { Kind } from './state/events.ts'
-import { type Entity, type EntityName, type IamState, shelfOf } from './state/state.ts'
+import { type Entity, type EntityName, type IamState, scopeKeyOf } from './state/state.ts'
 
-/** All entities: those of a state, and those that AWS and the IAM file give. A given one hides a made one of its name. */
+/**
+ * The entities of a state, plus the predefined entities of AWS and the IAM file. A predefined entity hides a created entity of the same
+ * name.
+ */
 export interface Catalog {
   readonly find: (name: EntityName) => Entity | undefined
   readonly all: (account: string, kind: Kind) => ReadonlyArray<Entity>
@@ -11,7 +14,7 @@ export interface Catalog {
   readonly policy: (reference: string) => Entity | undefined
   /** A managed policy of this account or of AWS, by its ARN. */
   readonly policyAt: (account: string, arn: string) => Entity | undefined
-  /** The user who has this key of the state. */
+  /** The user who owns this access key, for keys that were created through the API. */
   readonly ownerOf: (accessKeyId: string) => Entity | undefined
 }
 
@@ -22,23 +25,23 @@ export const arnOfEntity = (
   { account, kind, path, name }: EntityName & Pick<Entity, 'path'>,
 ): string => `arn:${partition}:iam::${account}:${kind}${path}${name}`
 
-/** The catalog of any state with these given entities. */
+/** Returns a function that builds the catalog of a state with these predefined entities. */
 export const catalogsWith = (entities: ReadonlyArray<Entity>): ((state: IamState) => Catalog) => {
   const given = new Map<string, Map<string, Entity>>()
   for (const entity of entities) {
-    const shelf = given.get(shelfOf(entity)) ?? new Map<string, Entity>()
-    given.set(shelfOf(entity), shelf.set(entity.name.toLowerCase(), entity))
+    const scope = given.get(scopeKeyOf(entity)) ?? new Map<string, Entity>()
+    given.set(scopeKeyOf(entity), scope.set(entity.name.toLowerCase(), entity))
   }
   return (state) => {
     const find: Catalog['find'] = (wanted) => {
-      const [shelf, name] = [shelfOf(wanted), wanted.name.toLowerCase()]
-      return given.get(shelf)?.get(name) ?? state.entities.get(shelf)?.get(name)
+      const [scope, name] = [scopeKeyOf(wanted), wanted.name.toLowerCase()]
+      return given.get(scope)?.get(name) ?? state.entities.get(scope)?.get(name)
     }
     return {
       find,
       all: (account, kind) => {
-        const shelf = shelfOf({ account, kind })
-        return [...new Map([...(state.entities.get(shelf) ?? []), ...(given.get(shelf) ?? [])]).values()]
+        const scope = scopeKeyOf({ account, kind })
+        return [...new Map([...(state.entities.get(scope) ?? []), ...(given.get(scope) ?? [])]).values()]
       },
       policy: (reference) => {
         const [account = '', name = ''] = reference.split('/')

@@ -4,13 +4,13 @@ import { type IamEvent, iamFacts } from './state/events.ts'
 import { evolveIam } from './state/evolve.ts'
 import { emptyState, type Entity, type EntityName, type IamState } from './state/state.ts'
 
-/** `policies`: the names of inline and attached ones. */
-type Shown = EntityName &
+/** `policies` has the names of inline and attached policies. */
+type EntitySummary = EntityName &
   Readonly<{ path: string; policies: ReadonlyArray<string>; accessKeyIds: ReadonlyArray<string> }>
-type IamSummary = Readonly<{ entities: ReadonlyArray<Shown> }>
+type IamSummary = Readonly<{ entities: ReadonlyArray<EntitySummary> }>
 
 const entitiesIn = ({ entities }: IamState): ReadonlyArray<Entity> =>
-  sortedEntries(entities).flatMap(([, shelf]) => sortedEntries(shelf).map(([, entity]) => entity))
+  sortedEntries(entities).flatMap(([, scope]) => sortedEntries(scope).map(([, entity]) => entity))
 
 export type IamDefinition = ServiceDefinition<IamState, IamEvent, IamEnv, RunningIam, 'iam', IamSummary>
 

@@ -18,10 +18,10 @@ const UNREADABLE: Policy = [
   },
 ]
 
-/** Who the API has made, for signatures and permissions. It follows each change at once. */
+/** The users and roles that were created through the API, for signature and permission checks. Changes take effect immediately. */
 export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): Directory => {
   const known = new WeakMap<Written, Policy>()
-  /** A document that can no longer be read denies everything: it may have had a Deny. */
+  /** A document that can no longer be parsed denies everything, because it may have contained a Deny. */
   const read = (written: Written): Policy => {
     const before = known.get(written)
     if (before !== undefined) return before
@@ -29,7 +29,7 @@ export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): 
     known.set(written, policy)
     return policy
   }
-  /** A policy that is missing, as after a repair, allows nothing. */
+  /** A missing policy, for example after a log repair, allows nothing. */
   const inForce = (policy: Entity | undefined): Policy => {
     const version = policy?.versions.find(({ number }) => number === policy.defaultVersion)
     return version === undefined ? [] : read(version)

@@ -3,7 +3,7 @@ import { type Outcome, warnOfKeys } from '@hsmlab/aws-front'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { type Policy, PolicyCodec, readDocument, TrustPolicyCodec } from '@hsmlab/policy'
 import { malformed, overQuota } from './refusals.ts'
-import type { Scene } from './row.ts'
+import type { CallContext } from './row.ts'
 
 /** "IAM and AWS STS quotas". */
 const POLICY_SIZE_MAX = 6144
@@ -12,16 +12,16 @@ const TRUST_POLICY_SIZE_MAX = 2048
 /** IAM does not count white space. */
 export const sizeOf = (document: string): number => document.replaceAll(/\s/g, '').length
 
-/** As IAM returns documents (RFC 3986 §2.1). */
+/** URL-encodes a document, as IAM returns it (RFC 3986 §2.1). */
 export const encoded = (document: string): string =>
   encodeURIComponent(document).replaceAll(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/** Why IAM does not take a document. `owner`: the ARN for which the log warns of its condition keys. */
+/** Validates a policy document. `owner` is the ARN that log warnings about its condition keys refer to. */
 export const documentRefusal = (
   use: 'inline' | 'managed' | 'trust',
   document: string,
   owner: string,
-  { env }: Scene,
+  { env }: CallContext,
 ): Outcome<never> | undefined => {
   if (parseJson(document) === undefined) {
     return malformed(use === 'trust' ? 'This policy contains invalid Json' : 'Syntax errors in policy. It is not JSON.')

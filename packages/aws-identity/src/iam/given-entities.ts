@@ -5,7 +5,7 @@ import { type Entity, type EntityName, newEntity } from './state/state.ts'
 /** The account of AWS managed policies, as their ARNs spell it. */
 export const AWS = 'aws'
 
-/** STS's own limit, which is all that roles of the IAM file have. */
+/** The maximum that STS allows. Roles of the IAM file have no lower limit. */
 const SESSION_SECONDS_MAX = 43_200
 
 type UniqueId = Sessions['uniqueId']
@@ -37,7 +37,7 @@ export const awsEntities = (uniqueId: UniqueId): ReadonlyArray<Entity> =>
     }
   })
 
-/** What a role without a trust policy comes to: each account decides by the policies of its callers. */
+/** The effective trust policy of a role that has none: it trusts every account, so the caller's own policies decide. */
 const trustIn = ({ people }: Iam): string => {
   const roots = people.filter(({ kind }) => kind === 'root').map(({ account }) => `arn:aws:iam::${account}:root`)
   const Action = ['sts:AssumeRole', 'sts:SetSourceIdentity', 'sts:TagSession']

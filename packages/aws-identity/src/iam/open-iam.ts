@@ -8,11 +8,11 @@ import { awsEntities, fileEntities } from './given-entities.ts'
 import { MODEL } from './model.ts'
 import type { Iam } from './row.ts'
 import { iamService } from './service.ts'
-import { type Entity, shelfOf } from './state/state.ts'
+import { type Entity, scopeKeyOf } from './state/state.ts'
 
 export type IamEnv = ServiceEnv &
   Readonly<{
-    /** That of `--iam`. */
+    /** The file given with `--iam`. */
     iamFile?: IamFile | undefined
     uniqueId: Sessions['uniqueId']
   }>
@@ -23,8 +23,8 @@ export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
 const warnOfHidden = ({ logger }: IamEnv, log: Iam['log'], ofFile: ReadonlyArray<Entity>): void => {
   for (const { account, kind, name } of ofFile) {
-    if (log.state().entities.get(shelfOf({ account, kind }))?.has(name.toLowerCase()) !== true) continue
-    logger.log('warn', 'the IAM file hides a user or role that the API made, with its keys', { account, kind, name })
+    if (log.state().entities.get(scopeKeyOf({ account, kind }))?.has(name.toLowerCase()) !== true) continue
+    logger.log('warn', 'the IAM file hides a user or role that the API created, with its keys', { account, kind, name })
   }
 }
 

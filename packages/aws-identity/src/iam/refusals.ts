@@ -22,16 +22,16 @@ const unmodifiable = refusal('UnmodifiableEntity', 400)
 export const overQuota = (quota: string, most: number): Refused =>
   limitExceeded(`Cannot exceed quota for ${quota}: ${most}`)
 
-/** `must`: `delete access keys`. */
+/** `must` is the required step, such as `delete access keys`. */
 export const inUse = (must: string): Refused => deleteConflict(`Cannot delete entity, must ${must} first.`)
 
-/** For a policy that may be missing only here. */
+/** A hint for an AWS managed policy, which may exist on AWS but not in hsmlab. */
 export const hintFor = (arn: string): string =>
   arn.includes(':iam::aws:')
     ? ' hsmlab has only some AWS managed policies. To list them: aws iam list-policies --scope AWS'
     : ''
 
-/** `name`: of a policy, its ARN. */
+/** For a policy, `name` is its ARN. */
 export const notFound = ({ kind, name }: EntityName): Refused => {
   if (kind === 'policy') return noSuchEntity(`Policy ${name} was not found.${hintFor(name)}`)
   return noSuchEntity(

@@ -10,7 +10,7 @@ import { accessDenied, invalid, notFound, ofFile, protectedRole } from './refusa
 import type { IamEvent, Kind } from './state/events.ts'
 import { type Entity, type EntityName, type IamState, nameOf } from './state/state.ts'
 
-/** What the operations of IAM work with. */
+/** The dependencies of the IAM operations. */
 export type Iam = Readonly<{
   env: ServiceEnv
   log: ServiceLog<IamState, IamEvent>
@@ -19,34 +19,34 @@ export type Iam = Readonly<{
   secrets: SealedSecrets
 }>
 
-/** What one call sees. `now`: microseconds of the Region's time, in whole seconds. */
-export type Scene = Pick<Iam, 'env' | 'secrets'> &
+/** The context of one call. `now` is the Region's time in microseconds, rounded down to whole seconds. */
+export type CallContext = Pick<Iam, 'env' | 'secrets'> &
   Readonly<{ catalog: Catalog; identity: Identity; account: string; partition: string; now: number }>
 
-export type Answer<Output> = Decided<IamEvent, Output>
+export type IamDecision<Output> = Decided<IamEvent, Output>
 
 /** An operation of IAM. */
 export type Row<Input, Output> = Readonly<{
-  /** What its action is asked for, with the values of conditions. Left out: `*`. */
-  target?: (input: Input, scene: Scene) => Omit<Ask, 'action'>
+  /** The resource and condition values for the permission check. The default resource is `*`. */
+  target?: (input: Input, callContext: CallContext) => Omit<Ask, 'action'>
   /** Further permissions. */
-  alsoAsks?: (input: Input, scene: Scene) => ReadonlyArray<Ask>
-  decide: (input: Input, scene: Scene) => Answer<Output>
+  alsoAsks?: (input: Input, callContext: CallContext) => ReadonlyArray<Ask>
+  decide: (input: Input, callContext: CallContext) => IamDecision<Output>
 }>
 
 export type Rows = Readonly<{ [Name in keyof Operations]?: Row<Operations[Name]['input'], Operations[Name]['output']> }>
 
 export type Done = Readonly<Record<string, unknown>>
 
-export const answer = <Output>(reply: Output, ...events: ReadonlyArray<IamEvent>): Answer<Output> =>
+export const answer = <Output>(reply: Output, ...events: ReadonlyArray<IamEvent>): IamDecision<Output> =>
   E.right({ events, reply })
 
 type Without<Event> = Event extends unknown ? Omit<Event, keyof EntityName> : never
 
 export const eventOf = (entity: EntityName, change: Without<IamEvent>): IamEvent => ({ ...nameOf(entity), ...change })
 
-/** Changes an entity, and has nothing to tell. */
-export const done = (entity: Entity, ...changes: ReadonlyArray<Without<IamEvent>>): Answer<Done> =>
+/** Changes an entity, with an empty response. */
+export const done = (entity: Entity, ...changes: ReadonlyArray<Without<IamEvent>>): IamDecision<Done> =>
   answer({}, ...changes.map((change) => eventOf(entity, change)))
 
 const NAME_MEMBERS = {
@@ -59,8 +59,8 @@ const NAME_MEMBERS = {
 
 export type Named = Readonly<{ [Member in (typeof NAME_MEMBERS)[Kind]]?: string | undefined }>
 
-/** The entity that a request names. Without a user's name it is about the caller. */
-export const entityIn = (kind: Kind, input: Named, { catalog, account, identity }: Scene): Outcome<Entity> => {
+/** The entity that a request names. If the user name is omitted, the entity is the caller. */
+export const entityIn = (kind: Kind, input: Named, { catalog, account, identity }: CallContext): Outcome<Entity> => {
   const name = input[NAME_MEMBERS[kind]] ?? (identity.kind === 'user' ? identity.name : undefined)
   if (name === undefined) return invalid('Must specify userName when calling with non-User credentials')
   if (kind === 'policy' && parseArn(name) === undefined) return invalid('Invalid ARN:  Could not be parsed!')
@@ -68,10 +68,10 @@ export const entityIn = (kind: Kind, input: Named, { catalog, account, identity 
   return entity === undefined ? notFound({ account, kind, name }) : E.right(entity)
 }
 
-/** One that does not exist has no path and no tags. */
-export const targetIn = (kind: Kind, input: Named, scene: Scene): Omit<Ask, 'action'> => {
-  const { partition, account, catalog } = scene
-  const entity = entityIn(kind, input, scene)
+/** The resource for the permission check. An entity that does not exist has no path and no tags. */
+export const targetIn = (kind: Kind, input: Named, callContext: CallContext): Omit<Ask, 'action'> => {
+  const { partition, account, catalog } = callContext
+  const entity = entityIn(kind, input, callContext)
   if (E.isLeft(entity)) {
     const name = input[NAME_MEMBERS[kind]]
     if (name === undefined) return { resource: '*' }
@@ -96,35 +96,38 @@ export const refusalToChange = (entity: Entity, mayBeLinked = false): Outcome<ne
   return entity.kind === 'role' && isLinked(entity) && !mayBeLinked ? protectedRole(entity) : undefined
 }
 
-type OnEntity<Input, Output> = (entity: Entity, input: Input, scene: Scene) => Answer<Output>
+type OnEntity<Input, Output> = (entity: Entity, input: Input, callContext: CallContext) => IamDecision<Output>
 
 /** An operation on the entity that its request names. */
 export const on = <Input extends Named, Output>(kind: Kind, decide: OnEntity<Input, Output>): Row<Input, Output> => ({
-  target: (input, scene) => targetIn(kind, input, scene),
-  decide: (input, scene) => {
-    const entity = entityIn(kind, input, scene)
-    return E.isLeft(entity) ? entity : decide(entity.right, input, scene)
+  target: (input, callContext) => targetIn(kind, input, callContext),
+  decide: (input, callContext) => {
+    const entity = entityIn(kind, input, callContext)
+    return E.isLeft(entity) ? entity : decide(entity.right, input, callContext)
   },
 })
 
-/** The same for one that changes it. `mayBeLinked`: service-linked roles take this change too. */
+/** Like `on`, for an operation that changes the entity. `mayBeLinked` allows the change for service-linked roles too. */
 export const changing = <Input extends Named, Output>(
   kind: Kind,
   decide: OnEntity<Input, Output>,
   mayBeLinked = false,
 ): Row<Input, Output> =>
-  on(kind, (entity, input: Input, scene) => refusalToChange(entity, mayBeLinked) ?? decide(entity, input, scene))
+  on(
+    kind,
+    (entity, input: Input, callContext) => refusalToChange(entity, mayBeLinked) ?? decide(entity, input, callContext),
+  )
 
 export type Paged = Readonly<{ Marker?: string | undefined; MaxItems?: number | undefined }>
 export type PageEnd = Readonly<{ IsTruncated: boolean; Marker: string | undefined }>
 
-/** One page of items in the order of `keyOf`, whatever its case. */
+/** One page of items, sorted case-insensitively by `keyOf`. */
 export const paged = <Item, Output>(
   { Marker: token, MaxItems: size = 100 }: Paged,
   items: ReadonlyArray<Item>,
   keyOf: (item: Item) => string,
   show: (items: ReadonlyArray<Item>) => Output,
-): Answer<Output & PageEnd> => {
+): IamDecision<Output & PageEnd> => {
   const page = pageOf(
     smallListing(items, (item) => keyOf(item).toLowerCase()),
     { list: 'iam', token, size },
@@ -135,12 +138,12 @@ export const paged = <Item, Output>(
 
 export type Listed = Paged & Readonly<{ PathPrefix?: string | undefined }>
 
-/** The same for entities, of those below the request's path. */
+/** Like `paged`, for the entities under the request's path prefix. */
 export const listed = <Output>(
   input: Listed,
   entities: ReadonlyArray<Entity>,
   show: (entities: ReadonlyArray<Entity>) => Output,
-): Answer<Output & PageEnd> =>
+): IamDecision<Output & PageEnd> =>
   paged(
     input,
     entities.filter(({ path }) => path.startsWith(input.PathPrefix ?? '/')),

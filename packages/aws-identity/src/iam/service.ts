@@ -4,7 +4,7 @@ import { type AwsTag, decisions, fromAwsTags } from '@hsmlab/aws-kit'
 import { partitionOf, tagValues } from '@hsmlab/policy'
 import { arnOfEntity } from './catalog.ts'
 import { MODEL } from './model.ts'
-import type { Iam, Row, Scene } from './row.ts'
+import type { Iam, Row, CallContext } from './row.ts'
 import { accessKeyRows } from './rows/access-keys.ts'
 import { holderRows } from './rows/holders.ts'
 import { linkedRoleRows } from './rows/linked-roles.ts'
@@ -17,7 +17,7 @@ import type { IamState } from './state/state.ts'
 
 type AnyRow = Row<Input, Input>
 
-/** The members of any request that conditions can ask about. */
+/** The request members that policy conditions can refer to. */
 type Asked = Readonly<{
   Tags?: ReadonlyArray<AwsTag>
   TagKeys?: ReadonlyArray<string>
@@ -38,12 +38,12 @@ const TABLES = [
   tagRows,
 ]
 
-/** IAM is a global service, and CloudTrail has its calls in this Region ("Global service events"). */
+/** IAM is a global service, so CloudTrail records its calls in us-east-1 ("Global service events"). */
 const inHomeRegion = (view: TrailView): TrailView => ({ ...view, region: 'us-east-1' })
 
 const { change, settled } = decisions<IamState, IamEvent>()
 
-const sceneOf = ({ env, secrets, catalogOf }: Iam, state: IamState, { caller }: Call): Scene => ({
+const callContextOf = ({ env, secrets, catalogOf }: Iam, state: IamState, { caller }: Call): CallContext => ({
   env,
   secrets,
   catalog: catalogOf(state),
@@ -53,24 +53,25 @@ const sceneOf = ({ env, secrets, catalogOf }: Iam, state: IamState, { caller }: 
   now: Math.floor(env.now() / 1_000_000) * 1_000_000,
 })
 
-/** An ARN finds its policy in other spellings too. Conditions see the policy's own. */
-const ownArn = (arn: string, { catalog, account, partition }: Scene): string => {
+/** Several spellings of an ARN resolve to the same policy. Conditions are evaluated against the canonical spelling. */
+const ownArn = (arn: string, { catalog, account, partition }: CallContext): string => {
   const policy = catalog.policyAt(account, arn)
   return policy === undefined ? arn : arnOfEntity(partition, policy)
 }
 
 /** "Actions, resources, and condition keys for AWS Identity and Access Management (IAM)". */
-const asksOf = (operation: string, row: AnyRow, input: Input, scene: Scene): ReadonlyArray<Ask> => {
+const asksOf = (operation: string, row: AnyRow, input: Input, callContext: CallContext): ReadonlyArray<Ask> => {
   const { Tags, TagKeys: tagKeys = [], PolicyArn, PermissionsBoundary } = input as Asked
-  const target = row.target?.(input, scene) ?? { resource: '*' }
+  const target = row.target?.(input, callContext) ?? { resource: '*' }
   const context = {
     ...ownValuesOf(target),
     ...tagValues('iam:ResourceTag/', target.resourceTags),
-    ...(PermissionsBoundary !== undefined && { 'iam:PermissionsBoundary': ownArn(PermissionsBoundary, scene) }),
-    ...(PolicyArn !== undefined && /^(At|De)tach/.test(operation) && { 'iam:PolicyARN': ownArn(PolicyArn, scene) }),
+    ...(PermissionsBoundary !== undefined && { 'iam:PermissionsBoundary': ownArn(PermissionsBoundary, callContext) }),
+    ...(PolicyArn !== undefined &&
+      /^(At|De)tach/.test(operation) && { 'iam:PolicyARN': ownArn(PolicyArn, callContext) }),
   }
   const own = { ...target, action: `iam:${operation}`, context, requestTags: fromAwsTags(Tags), tagKeys }
-  return [own, ...(row.alsoAsks?.(input, scene) ?? [])]
+  return [own, ...(row.alsoAsks?.(input, callContext) ?? [])]
 }
 
 /** AWS IAM: roles, users, groups, policies and instance profiles. */
@@ -79,10 +80,11 @@ export const iamService = (iam: Iam): Service => {
   const rows = all.map(([operation, row]): readonly [string, Service['rows'][string]] => [
     operation,
     {
-      asks: (input, call) => asksOf(operation, row, input, sceneOf(iam, iam.log.state(), call)),
+      asks: (input, call) => asksOf(operation, row, input, callContextOf(iam, iam.log.state(), call)),
       run: (input, call) => {
-        if (!/^(Get|List)/.test(operation)) return change(iam, (state) => row.decide(input, sceneOf(iam, state, call)))
-        const read = row.decide(input, sceneOf(iam, iam.log.state(), call))
+        if (!/^(Get|List)/.test(operation))
+          return change(iam, (state) => row.decide(input, callContextOf(iam, state, call)))
+        const read = row.decide(input, callContextOf(iam, iam.log.state(), call))
         return settled(iam, E.isLeft(read) ? read : E.right(read.right.reply))
       },
     },

@@ -2,24 +2,24 @@ import { toAwsTags } from '@hsmlab/aws-kit'
 import { arnOfEntity } from './catalog.ts'
 import { encoded } from './documents.ts'
 import type { Group, InstanceProfile, Role, User } from './model.ts'
-import type { Scene } from './row.ts'
+import type { CallContext } from './row.ts'
 import type { Entity } from './state/state.ts'
 
-export const commonOf = (entity: Entity, { partition }: Scene): Pick<Role, 'Path' | 'Arn' | 'CreateDate'> => ({
+export const commonOf = (entity: Entity, { partition }: CallContext): Pick<Role, 'Path' | 'Arn' | 'CreateDate'> => ({
   Path: entity.path,
   Arn: arnOfEntity(partition, entity),
   CreateDate: entity.createdAt,
 })
 
-/** What lists leave out. */
+/** The members that List operations omit. */
 export const detailsOf = (
   { tags, boundary }: Entity,
-  { catalog, partition }: Scene,
+  { catalog, partition }: CallContext,
 ): Pick<Role, 'Tags' | 'PermissionsBoundary'> => {
   const policy = catalog.policy(boundary)
   return {
     Tags: tags.length === 0 ? undefined : toAwsTags(tags),
-    // AWS's answers have `Policy`, and its model has another word.
+    // AWS returns `Policy`, although its model lists a different value.
     PermissionsBoundary: policy && {
       PermissionsBoundaryType: 'Policy' as 'PermissionsBoundaryPolicy',
       PermissionsBoundaryArn: arnOfEntity(partition, policy),
@@ -27,37 +27,37 @@ export const detailsOf = (
   }
 }
 
-const briefRoleView = (role: Entity, scene: Scene): Role => ({
-  ...commonOf(role, scene),
+const briefRoleView = (role: Entity, callContext: CallContext): Role => ({
+  ...commonOf(role, callContext),
   RoleName: role.name,
   RoleId: role.id,
   AssumeRolePolicyDocument: encoded(role.trustPolicy),
 })
 
-export const roleView = (role: Entity, scene: Scene): Role => ({
-  ...briefRoleView(role, scene),
+export const roleView = (role: Entity, callContext: CallContext): Role => ({
+  ...briefRoleView(role, callContext),
   Description: role.description === '' ? undefined : role.description,
   MaxSessionDuration: role.maxSessionSeconds,
 })
 
-export const userView = (user: Entity, scene: Scene): User => ({
-  ...commonOf(user, scene),
+export const userView = (user: Entity, callContext: CallContext): User => ({
+  ...commonOf(user, callContext),
   UserName: user.name,
   UserId: user.id,
 })
 
-export const groupView = (group: Entity, scene: Scene): Group => ({
-  ...commonOf(group, scene),
+export const groupView = (group: Entity, callContext: CallContext): Group => ({
+  ...commonOf(group, callContext),
   GroupName: group.name,
   GroupId: group.id,
 })
 
-export const profileView = (profile: Entity, scene: Scene): InstanceProfile => {
-  const role = scene.catalog.find({ account: profile.account, kind: 'role', name: profile.role })
+export const profileView = (profile: Entity, callContext: CallContext): InstanceProfile => {
+  const role = callContext.catalog.find({ account: profile.account, kind: 'role', name: profile.role })
   return {
-    ...commonOf(profile, scene),
+    ...commonOf(profile, callContext),
     InstanceProfileName: profile.name,
     InstanceProfileId: profile.id,
-    Roles: role === undefined ? [] : [briefRoleView(role, scene)],
+    Roles: role === undefined ? [] : [briefRoleView(role, callContext)],
   }
 }

@@ -29,7 +29,7 @@ import { readWebIdentity, sessionNameOf } from './web-identity.ts'
 
 export const denied = (message: string): E.Either<AwsError, never> => E.left(awsError('AccessDenied', message, 403))
 
-type Wish = Pick<
+type RequestMembers = Pick<
   AssumeRoleRequest,
   'RoleArn' | 'RoleSessionName' | 'Policy' | 'PolicyArns' | 'DurationSeconds' | 'MinimumSessionTokenSize'
 >
@@ -39,16 +39,16 @@ const findRole = ({ access }: StsEnv, arn: string): Principal | undefined => {
   return E.isLeft(role) ? undefined : access.directory.personOf({ ...role.right, kind: 'role' })
 }
 
-/** hsmlab has no MFA devices, so any code is right. */
+/** hsmlab has no MFA devices, so any code is accepted. */
 const bringsMfa = ({ SerialNumber, TokenCode }: AssumeRoleRequest): boolean =>
   SerialNumber !== undefined && TokenCode !== undefined
 
-/** AWS does not tell whether the role exists, nor which policy refuses. */
+/** AWS does not reveal whether the role exists, or which policy denied the call. */
 const notAuthorized = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
   `User: ${identityArn(identity, partitionOf(accountRegion.region))} is not authorized to perform: ${action} on resource: ${arn}`
 
-/** Credentials of a role. The caller may have them. */
-const credentialsOfRole = (env: StsEnv, input: Wish, facts: SessionFacts = {}) => {
+/** Issues credentials for a role. The caller must already be authorized. */
+const credentialsOfRole = (env: StsEnv, input: RequestMembers, facts: SessionFacts = {}) => {
   const { sessions } = env
   const role = roleOf(input.RoleArn)
   if (E.isLeft(role)) return role
@@ -73,7 +73,7 @@ const credentialsOfRole = (env: StsEnv, input: Wish, facts: SessionFacts = {}) =
   })
 }
 
-/** A trust policy has to allow the caller or its account, as a key policy has. */
+/** Like a key policy, a trust policy must allow the caller or its account. An unreadable trust policy allows nobody. */
 const trustOf = ({ account, trustPolicy }: Principal): Ask['policies'] => {
   if (trustPolicy === undefined) return undefined
   const read = readDocument(TrustPolicyCodec, trustPolicy)
@@ -94,7 +94,7 @@ export const asksForRole = (env: StsEnv, input: AssumeRoleRequest, caller: Calle
     ...tagValues('iam:ResourceTag/', role?.tags),
     ...(bringsMfa(input) && { 'aws:MultiFactorAuthPresent': true, 'aws:MultiFactorAuthAge': 0 }),
   }
-  // A role of the IAM file without a trust policy asks nothing for the source identity that a session inherits.
+  // For a role of the IAM file without a trust policy, an inherited source identity needs no permission.
   const setsSource = (policies === undefined ? input.SourceIdentity : SourceIdentity) !== undefined
   return [
     'sts:AssumeRole',
@@ -120,7 +120,7 @@ export const assumeRole = (env: StsEnv, input: AssumeRoleRequest, caller: Caller
   if (known === undefined && !env.access.isOpen) {
     const error = awsError('AccessDenied', notAuthorized(caller, 'sts:AssumeRole', arn), 403)
     return E.left(
-      explained(error, 'There is no such role.', 'Make it with aws iam create-role, or in the file of --iam.'),
+      explained(error, 'There is no such role.', 'Create it with aws iam create-role, or in the file of --iam.'),
     )
   }
   if (isTemporary && identity.kind === 'role' && seconds > HOUR) {

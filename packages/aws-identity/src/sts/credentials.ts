@@ -4,7 +4,7 @@ import type { Credentials as AwsCredentials } from './model.ts'
 export const HOUR = 3600
 export const DEFAULT_SESSION_SECONDS = 12 * HOUR
 
-/** Temporary credentials in the words of the API. */
+/** Temporary credentials in the format of the API. */
 export const describeCredentials = (credentials: Credentials): AwsCredentials => ({
   AccessKeyId: credentials.accessKeyId,
   SecretAccessKey: credentials.secretAccessKey,

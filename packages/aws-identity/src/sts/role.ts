@@ -4,7 +4,7 @@ import { parseAccountArn } from '@hsmlab/policy'
 
 export type Role = Readonly<{ account: string; name: string }>
 
-/** A path may stand before the name; sessions do not tell it. */
+/** A path may precede the name. Session ARNs do not include the path. */
 const ROLE = /^role\/(?:[\x21-\x7e]+\/)?([\w+=,.@-]{1,64})$/
 
 /** The role that an ARN names. */

@@ -60,7 +60,7 @@ const getAccessKeyInfo = (
     : E.right({ Account: account ?? accountRegion.account })
 }
 
-/** AWS wants 16 characters; here an account of twelve digits is an access key id too. */
+/** AWS requires 16 characters, but hsmlab also accepts a twelve-digit account as an access key id. */
 const SHAPES = {
   ...MODEL.shapes,
   accessKeyIdType: { ...MODEL.shapes['accessKeyIdType'], type: 'string', min: 12 },
@@ -75,7 +75,7 @@ const UNSUPPORTED: Unsupported<keyof Operations> = {
   },
 }
 
-/** AWS STS: who calls, and temporary credentials that work at this endpoint. */
+/** AWS STS: the caller's identity, and temporary credentials that work at this endpoint. */
 export const sts = (env: StsEnv): Service =>
   service<Operations>(
     { ...MODEL, shapes: SHAPES },
@@ -121,7 +121,7 @@ export const sts = (env: StsEnv): Service =>
         run: (input, { caller }) => {
           const { DurationSeconds: seconds = DEFAULT_SESSION_SECONDS, SerialNumber, TokenCode } = input
           if (caller.isTemporary) return denied('Cannot call GetSessionToken with session credentials')
-          // hsmlab has no MFA devices, so any code is right.
+          // hsmlab has no MFA devices, so any code is accepted.
           const session = { identity: caller.identity, hasMfa: SerialNumber !== undefined && TokenCode !== undefined }
           return E.right({
             Credentials: describeCredentials(env.sessions.issue(session, seconds, input.MinimumSessionTokenSize)),

@@ -3,15 +3,15 @@ import { awsError, type Outcome, type SessionFacts } from '@hsmlab/aws-front'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { AssumeRoleRequest } from './model.ts'
 
-/** What a session token has room for beside a policy, as it travels in a header. */
+/** The space for tags in a session token. It is limited because the token is sent in an HTTP header. */
 const TAGS_BYTES_MAX = 4000
 
 const TAG_CONFLICT =
   "One of the specified transitive tag keys can't be set because it conflicts with a transitive tag key from the calling session."
 
-type Wish = Pick<AssumeRoleRequest, 'Tags' | 'TransitiveTagKeys' | 'SourceIdentity'>
+type RequestMembers = Pick<AssumeRoleRequest, 'Tags' | 'TransitiveTagKeys' | 'SourceIdentity'>
 
-export const tagsIn = ({ Tags = [] }: Wish) => Tags.map(({ Key: key, Value: value }) => ({ key, value }))
+export const tagsIn = ({ Tags = [] }: RequestMembers) => Tags.map(({ Key: key, Value: value }) => ({ key, value }))
 
 const isSame = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase()
 
@@ -19,16 +19,16 @@ const isSame = (one: string, other: string): boolean => one.toLowerCase() === ot
  * The tags and the source identity of a new session. Transitive tags and the source identity of the session `before` cannot change
  * ("Pass session tags in AWS STS", "Monitor and control actions taken with assumed roles").
  */
-export const sessionFactsOf = (wish: Wish, before: SessionFacts = {}): Outcome<SessionFacts> => {
-  const { TransitiveTagKeys: transitive = [], SourceIdentity: asked } = wish
+export const sessionFactsOf = (request: RequestMembers, before: SessionFacts = {}): Outcome<SessionFacts> => {
+  const { TransitiveTagKeys: transitive = [], SourceIdentity: asked } = request
   const inherited = (before.tags ?? []).filter(({ isTransitive }) => isTransitive === true)
-  if (tagsIn(wish).some(({ key }) => inherited.some((tag) => isSame(tag.key, key)))) {
+  if (tagsIn(request).some(({ key }) => inherited.some((tag) => isSame(tag.key, key)))) {
     return E.left(awsError('InvalidParameterValue', TAG_CONFLICT))
   }
   if (asked !== undefined && asked !== (before.sourceIdentity ?? asked)) {
     return E.left(awsError('ValidationError', 'The source identity is already set for this assume role session'))
   }
-  const own = tagsIn(wish).map((tag) =>
+  const own = tagsIn(request).map((tag) =>
     transitive.some((key) => isSame(tag.key, key)) ? { ...tag, isTransitive: true } : tag,
   )
   const tags = [...inherited, ...own]

@@ -5,12 +5,12 @@ import { type AwsError, awsError, warnOfKeys } from '@hsmlab/aws-front'
 import type { AssumeRoleRequest } from './model.ts'
 import type { StsEnv } from './sts-env.ts'
 
-/** What a session token has room for, as it travels in a header. */
+/** The space for a policy in a session token. It is limited because the token is sent in an HTTP header. */
 const POLICY_LENGTH_MAX = 6000
 const ARNS_MAX = 10
 
-type Wish = Pick<AssumeRoleRequest, 'Policy' | 'PolicyArns'>
-/** With neither, the session has all permissions of its user or role. */
+type RequestMembers = Pick<AssumeRoleRequest, 'Policy' | 'PolicyArns'>
+/** Without session policies, the session has all permissions of its user or role. */
 type SessionPolicies = Readonly<{ policy: string | undefined; policyArns: ReadonlyArray<string> | undefined }>
 
 /** The session policies of a request for a session in `account`. */
@@ -18,7 +18,7 @@ export const sessionPolicyOf = (
   { access: { isOpen, directory }, logger }: StsEnv,
   account: string,
   sessionArn: string,
-  { Policy: policy, PolicyArns: given = [] }: Wish,
+  { Policy: policy, PolicyArns: given = [] }: RequestMembers,
 ): E.Either<AwsError, SessionPolicies> => {
   const arns = isOpen ? [] : given.map(({ arn = '' }) => arn)
   if (arns.length > ARNS_MAX)
@@ -41,6 +41,6 @@ export const sessionPolicyOf = (
   return E.right(policies)
 }
 
-/** `PackedPolicySize`: percent of the room. */
+/** `PackedPolicySize`: the policy's length as a percentage of the limit. */
 export const packedSizeOf = (policy: string | undefined): number | undefined =>
   policy === undefined ? undefined : Math.ceil((policy.length * 100) / POLICY_LENGTH_MAX)

@@ -2,7 +2,7 @@ import { type EndedCall, longDate, type TrailObject, type TrailRules, type Trail
 import { parseArn } from '@hsmlab/policy'
 import type { AssumeRoleWithWebIdentityResponse } from './model.ts'
 
-/** The session that was issued, without its secrets: so its later calls can be traced to the caller that asked for it. */
+/** The issued session without its secrets, so that its later calls can be traced to the caller who requested it. */
 const issued = (output: EndedCall['output']): TrailObject | null => {
   if (output === undefined) return null
   const { Credentials, AssumedRoleUser: role } = output as AssumeRoleWithWebIdentityResponse
@@ -16,7 +16,7 @@ const issued = (output: EndedCall['output']): TrailObject | null => {
 
 const assumed = (view: TrailView, { output }: EndedCall): TrailView => ({ ...view, responseElements: issued(output) })
 
-/** The call is unsigned. It stands in the account of the role. */
+/** The call is unsigned, so it is recorded in the account of the role. */
 const byWebIdentity = (view: TrailView, call: EndedCall): TrailView => {
   const { SubjectFromWebIdentityToken: subject = '', Provider: provider = '' } = (call.output ??
     {}) as AssumeRoleWithWebIdentityResponse

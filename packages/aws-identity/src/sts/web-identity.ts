@@ -4,7 +4,7 @@ import { type AwsError, awsError } from '@hsmlab/aws-front'
 import { parseJsonBytes, type Json } from '@hsmlab/event-sourcing'
 import { base64UrlBytes } from './base64-url.ts'
 
-/** What a token of an OpenID Connect provider says of its bearer (RFC 7519 §4.1). */
+/** The claims of an OpenID Connect token (RFC 7519 §4.1). */
 export type WebIdentity = Readonly<{
   subject: string
   issuer: string
@@ -28,7 +28,7 @@ const jsonOf = (part: string | undefined): Json | undefined => {
   return bytes === undefined ? undefined : parseJsonBytes(bytes)
 }
 
-/** Reads a JSON Web Token. Its signature is not verified: hsmlab asks no provider for its keys. */
+/** Parses a JSON Web Token. Its signature is not verified, because hsmlab does not fetch keys from providers. */
 export const readWebIdentity = (token: string, nowMicros: number): E.Either<AwsError, WebIdentity> => {
   const parts = token.split('.')
   const claims = Claims.decode(jsonOf(parts[1]))

@@ -5,9 +5,9 @@ import { causedBy, type Decision, type StateLog } from '@hsmlab/event-store'
 /** The log of a service, with the errors that its callers get. */
 export type ServiceLog<State, Event> = StateLog<State, Event> &
   Readonly<{
-    /** A write has failed. The change may have happened. */
+    /** The error after a failed write. The change may have been applied. */
     unconfirmed: Outcome<never>
-    /** The change was refused for lack of space. */
+    /** The error for a change that was refused for lack of space. */
     diskFull: Outcome<never>
   }>
 
@@ -17,15 +17,15 @@ export type Decided<Event, Reply> = E.Either<AwsError, Decision<Event, Reply>>
 
 /** How the operations of a service use its log. */
 export type Decisions<State, Event> = Readonly<{
-  /** Events, and the answer that follows them. */
+  /** A decision: the events to write, and the reply to return afterwards. */
   decided: <Reply>(events: ReadonlyArray<Event>, reply: Reply) => Decided<Event, Reply>
-  /** Decides on the newest state, and answers once the decision is on the disk. */
+  /** Decides on the latest state, and resolves when the events are durable. */
   change: <Reply>(on: HasLog<State, Event>, decide: (state: State) => Decided<Event, Reply>) => Promise<Outcome<Reply>>
-  /** Answers a read once the state that it shows is on the disk. */
+  /** Resolves to the reply of a read once the state that it reflects is durable. */
   settled: <Reply>(on: HasLog<State, Event>, reply: Outcome<Reply>) => Promise<Outcome<Reply>>
 }>
 
-/** The three functions with the types of one service. */
+/** `decided`, `change` and `settled`, typed for one service. */
 export const decisions = <State, Event>(): Decisions<State, Event> => ({
   decided: (events, reply) => E.right({ events, reply }),
   change: async ({ log }, decide) => {
@@ -37,7 +37,7 @@ export const decisions = <State, Event>(): Decisions<State, Event> => ({
   settled: async ({ log }, reply) => ((await log.readable()) ? reply : log.unconfirmed),
 })
 
-/** The API that `make` builds on `context`. Its changes carry the calls that caused them. `make` must be quick and keep no state. */
+/** Builds a service's API with `make`, so that each change records the call that caused it. `make` must be fast and stateless. */
 export const serviceOn = <State, Event, Context extends HasLog<State, Event>>(
   context: Context & HasLog<State, Event>,
   make: (context: Context) => Service,

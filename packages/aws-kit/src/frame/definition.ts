@@ -8,7 +8,7 @@ import type { ServiceLog } from './decisions.ts'
 import type { DueTasks } from './due-work.ts'
 import { reviveState, stringifyState } from './state-json.ts'
 
-/** What every service is given. */
+/** The dependencies of every service. */
 export type ServiceEnv = HasClock &
   HasRandom &
   HasLogger &
@@ -18,27 +18,27 @@ export type ServiceEnv = HasClock &
     rootKey: Uint8Array
     /** The Region's time in microseconds. */
     now: () => number
-    /** Does what AWS does where hsmlab is more lenient. */
+    /** Behave exactly like AWS in the cases where hsmlab is normally more lenient. */
     strict?: boolean | undefined
-    /** What waits on AWS waits as long here. */
+    /** Delays take as long as they do on AWS. */
     isRealTime?: boolean | undefined
   }>
 
-/** For a service that calls others of the Region. */
+/** For a service that calls other services of the Region. */
 export type HasCallService = Readonly<{ callService: CallService }>
 
-/** What a service hands to the frame. */
+/** The interface of an opened service towards the frame. */
 export type RunningService = Readonly<{
-  /** Its APIs. One that the controller has too, such as EC2, gets these operations added. */
+  /** The service's APIs. If the controller serves the same API, as for EC2, the operations are merged. */
   services: ReadonlyArray<Service>
   due?: DueTasks
-  /** Logs that it has opened itself, by the names in `otherLogs` of its definition. */
+  /** Additional logs that the service opened itself, keyed by the names in its definition's `otherLogs`. */
   otherLogs?: Readonly<Record<string, Pick<StateLog<unknown, unknown>, 'store' | 'trouble'>>>
-  /** Writes the records that it has buffered for these logs, if the disk takes them. */
+  /** Writes the buffered records of these logs, if the disk accepts writes. */
   flush?: () => Promise<void>
-  /** Removes the files that the state does not name. The frame calls it once, and never for a damaged log. */
+  /** Removes the files that the state does not refer to. The frame calls it once, and never for a damaged log. */
   removeUnnamed?: () => Promise<void>
-  /** Takes up what a stop cut short. The other services answer by now. Never called for a damaged log. */
+  /** Resumes work that a shutdown interrupted. The other services are available by then. Never called for a damaged log. */
   start?: () => void
   /** The frame closes the log afterwards. */
   close?: () => Promise<void>
@@ -48,42 +48,42 @@ export type Opening<Running> = Promise<Either<OpenFailure | RecordUnreadable, Ru
 
 /** The operations of a service. `open` also gets a damaged log, with an empty state: it must not act on the state. */
 export type ServiceCode<State, Event, Env, Running> = Readonly<{
-  /** AWS's models of its APIs. */
+  /** AWS's models of the service's APIs. */
   models: ReadonlyArray<ServiceModel>
   open: (env: Env, log: ServiceLog<State, Event>) => Opening<Running>
 }>
 
-/** Something that cannot be read without a KMS key. `name`: as its service's API takes it. */
+/** A resource that cannot be read without a KMS key. `name` is its identifier in its service's API. */
 export type Dependant = Readonly<{
   keyArn: string
   kind: 'object' | 'upload' | 'volume' | 'snapshot' | 'database' | 'database snapshot' | 'trail'
   name: string
 }>
 
-/** All that is known of a service's log without running the service. */
+/** Everything needed to read a service's log without running the service. */
 export type LogDefinition<State, Event, Name extends string = string, Summary extends object = object> = Readonly<{
-  /** Names the log and its folder, and is part of its key. It never changes. */
+  /** The name of the log and its folder. The log's key is derived from it, so it must never change. */
   name: Name
   /** Names the service in messages. */
   title: string
   facts: TableFacts<Event>
-  /** A state holds plain JSON values, `Map`, `Set` and `sortedMap`. No object that changes is reachable in two ways. */
+  /** A state consists of plain JSON values, `Map`, `Set` and `sortedMap`. A mutable object must not be referenced twice. */
   empty: () => State
-  /** Answers the state after `fact`. It may change `state`. It throws only when an earlier record is missing. */
+  /** Returns the state after `fact`, and may mutate `state`. Throws only if an earlier record is missing. */
   evolve: (state: State, fact: Fact<Event>) => State
-  /** Raise it when the same records fold to another state. The golden test says when. */
+  /** Increase it when the same records fold to a different state. The golden test detects this. */
   stateVersion: number
   /** The state as text. Two states are equal if and only if their texts are. */
   canonical: (state: State) => string
-  /** What `hsmlab replay` shows of a state, without secrets. */
+  /** The summary that `hsmlab replay` prints. It must contain no secrets. */
   summary: (state: State) => Summary
-  /** What it has encrypted under KMS keys, for `hsmlab audit`. */
+  /** The resources that the service has encrypted under KMS keys, for `hsmlab audit`. */
   dependants?: (state: State) => Iterable<Dependant>
-  /** The error of calls while the log cannot be written. */
+  /** The error that calls return while the log cannot be written. */
   internalError: Readonly<{ code: string; status: number }>
-  /** Whether an event makes room on the disk. Such a change is written when the disk is full too. */
+  /** Whether an event frees disk space. Such events are written even when the disk is full. */
   makesRoom?: (event: Event) => boolean
-  /** The folder of its files, inside that of the log. */
+  /** The folder for the service's files, inside the log's folder. */
   filesFolder?: string
   /** Names of further logs, which the service opens itself. They fold to no state. */
   otherLogs?: ReadonlyArray<string>

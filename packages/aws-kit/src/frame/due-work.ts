@@ -1,27 +1,27 @@
 import type { StateLog } from '@hsmlab/event-store'
 import type { HasClock, HasLogger } from '@hsmlab/ports'
 
-/** Work of a service that falls due at a date. Dates are microseconds of the Region's time. */
+/** A service's scheduled tasks. Dates are microseconds of the Region's time. */
 export type DueTasks = Readonly<{
-  /** The date of the next piece; `undefined`: none is planned. Asked after every change, unless there is `wakeAt`. */
+  /** The date of the next task, or `undefined` if none is scheduled. Called after every change, unless `wakeAt` is given. */
   nextDue: () => number | undefined
-  /** When `run` is to be called, for a service whose `nextDue` takes long. */
+  /** The date at which to call `run`, for a service whose `nextDue` is slow. */
   wakeAt?: () => number | undefined
-  /** Does the work that is due, and answers one sentence for each piece. What is still due afterwards is tried again. */
+  /** Runs the tasks that are due, and returns one sentence for each. Tasks that are still due afterwards are retried. */
   run: () => Promise<ReadonlyArray<string>>
 }>
 
 /** The timer that runs the due work of one service, one run at a time. */
 export interface DueRunner {
   readonly nextDue: () => number | undefined
-  /** Runs now: the Region's time has moved. */
+  /** Runs the due tasks immediately, after the Region's time was moved. */
   readonly run: () => Promise<ReadonlyArray<string>>
-  /** Sets the timer, and keeps it set as the state changes. */
+  /** Starts the timer, and reschedules it as the state changes. */
   readonly start: () => void
   readonly close: () => Promise<void>
 }
 
-/** The longest timer. A later date is reached by setting it again. */
+/** The longest timer delay. For a later date, the timer is set again when it fires. */
 const WAIT_MILLIS_MAX = 3_600_000
 const RETRY_MILLIS = 1000
 
@@ -53,7 +53,7 @@ export const dueRunner = ({ clock, logger, now }: Env, title: string, log: Log, 
       logger.log('error', `${title}: due work failed, trying again`, { cause: String(cause) }),
     )
   }
-  /** `overdueMillis`: how long work waits that is due already. */
+  /** `overdueMillis` is the delay for tasks that are already due. */
   const plan = (overdueMillis: number): void => {
     timer?.cancel()
     timer = undefined

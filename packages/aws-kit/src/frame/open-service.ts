@@ -13,14 +13,14 @@ import {
 } from './definition.ts'
 import { type DueRunner, dueRunner } from './due-work.ts'
 
-/** A service in its frame. */
+/** An opened service with its log and its timer. */
 export type OpenService<State, Event, Running> = Readonly<{
   log: ServiceLog<State, Event>
   running: Running
-  /** Its APIs, which refuse all calls while the log is damaged. */
+  /** The service's APIs, which refuse all calls while the log is damaged. */
   services: ReadonlyArray<Service>
   due: DueRunner | undefined
-  /** Call it when the other services answer. */
+  /** Call this once the other services are available. */
   start: () => void
   close: () => Promise<void>
 }>
@@ -34,7 +34,10 @@ const stopped = (message: string): AwsError => awsError('ServiceUnavailable', me
 
 type LogEnv = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
-/** Opens the log of a service. A damaged one is no failure: it stops that service alone. Left: the disk or the version is unfit. */
+/**
+ * Opens the log of a service. A damaged log is not a failure, and stops only that service. A Left means an unusable disk or an unsupported
+ * version.
+ */
 export const openServiceLog = async <State, Event>(
   definition: LogDefinition<State, Event>,
   { clock, logger, engine, rootKey, now }: LogEnv,
@@ -54,7 +57,7 @@ export const openServiceLog = async <State, Event>(
   return E.right({ ...damagedLog(env, options, cause), unconfirmed: refused, diskFull: refused })
 }
 
-/** The same API, which answers every call with 503 while `why` answers a message. */
+/** Wraps an API so that every call fails with status 503 while `why` returns a message. */
 export const stoppable = (service: Service, why: () => string | undefined): Service => {
   const rows = Object.entries(service.rows).map(([name, row]): readonly [string, typeof row] => {
     const { asks, run } = row
@@ -108,7 +111,7 @@ export const openServiceOn = async <State, Event, Env, Running extends RunningSe
   })
 }
 
-/** Opens one service by itself: for the simulation, and for tests. */
+/** Opens a single service, for the simulation and for tests. */
 export const openService = async <State, Event, Env, Running extends RunningService>(
   definition: ServiceDefinition<State, Event, Env, Running>,
   env: NoInfer<Env> & ServiceEnv,

@@ -1,7 +1,7 @@
 import { invariant } from '@hsmlab/event-sourcing'
 import { isSortedMap, sortedMap } from '../sorted-map.ts'
 
-/** Every collection becomes a JSON array that begins with its kind, so that no text of a user can pass for one. */
+/** Every collection is encoded as a JSON array that starts with a type tag, so that user data cannot be mistaken for a collection. */
 const [ARRAY, MAP, SET, SORTED_MAP] = [0, 1, 2, 3]
 
 const withEntries = (kind: number, entries: Iterable<readonly [unknown, unknown]>): ReadonlyArray<unknown> => {
@@ -10,7 +10,7 @@ const withEntries = (kind: number, entries: Iterable<readonly [unknown, unknown]
   return flat
 }
 
-/** It reads the member itself, because JSON would hand it a `Date` as text. */
+/** Reads the member from `this`, because JSON.stringify would pass a `Date` as a string. */
 function replacer(this: Readonly<Record<string, unknown>>, name: string): unknown {
   const value = this[name]
   if (typeof value !== 'object' || value === null) {
@@ -25,7 +25,7 @@ function replacer(this: Readonly<Record<string, unknown>>, name: string): unknow
   return withEntries(SORTED_MAP, value.entries())
 }
 
-/** A state as JSON text. Throws for a value that would not come back as it is. */
+/** Serializes a state as JSON. Throws for a value that would not survive a round trip. */
 export const stringifyState = (state: unknown): string => JSON.stringify(state, replacer)
 
 const entriesIn = (flat: ReadonlyArray<unknown>): Array<[string | number, unknown]> => {
@@ -34,7 +34,7 @@ const entriesIn = (flat: ReadonlyArray<unknown>): Array<[string | number, unknow
   return entries
 }
 
-/** The state from the parsed text of `stringifyState`. It takes the objects of `json` over. */
+/** Rebuilds a state from the parsed output of `stringifyState`. It takes ownership of the objects in `json`. */
 export const reviveState = (json: unknown): unknown => {
   if (typeof json !== 'object' || json === null) return json
   if (!Array.isArray(json)) {

@@ -30,7 +30,7 @@ test('a start folds only the records after the newest snapshot', async (t) => {
   await second.close()
 })
 
-test('a snapshot of another state version is passed over', async (t) => {
+test('a snapshot of another state version is ignored', async (t) => {
   const world = notesWorld()
   const first = await world.open()
   await first.record(...many(1000))
@@ -41,7 +41,7 @@ test('a snapshot of another state version is passed over', async (t) => {
   t.is((await world.open(2)).seen.evolved, 0)
 })
 
-test('damage before the snapshot is found in the background, and the service goes on', async (t) => {
+test('damage before the snapshot is detected in the background, and the service keeps running', async (t) => {
   const world = notesWorld()
   const first = await world.open()
   await first.record(...many(1000))
@@ -56,7 +56,7 @@ test('damage before the snapshot is found in the background, and the service goe
   t.is(await second.record(written('more')), 'done')
 })
 
-test('a service with a damaged log refuses calls, names the cure, and removes no file', async (t) => {
+test('a service with a damaged log refuses calls with a hint, and removes no file', async (t) => {
   const world = notesWorld()
   const first = await world.open()
   await first.record(written('a'), written('b'))
@@ -68,7 +68,7 @@ test('a service with a damaged log refuses calls, names the cure, and removes no
   t.like(first.seen, { swept: 1, started: 1 })
 })
 
-test('a salvage keeps the sound records, except those that need a lost one', async (t) => {
+test('a salvage keeps the intact records, except those that depend on a lost record', async (t) => {
   const world = notesWorld()
   const first = await world.open()
   await first.record(written('a'), written('b'), { type: 'NoteRenewed', name: 'b' }, written('c'))
@@ -111,7 +111,7 @@ for (const [failing, afterwards] of [
   })
 }
 
-test('with little space only deletions are written, into the reserve', async (t) => {
+test('when disk space is low, only deletions are written, using the reserve', async (t) => {
   const world = notesWorld()
   const notes = await world.open()
   await notes.record(written('a'), written('b'))
@@ -127,7 +127,7 @@ test('with little space only deletions are written, into the reserve', async (t)
   t.true(world.faults.hasReserve)
 })
 
-test('due work runs at its date, also when a change has moved that date forward', async (t) => {
+test('a scheduled task runs at its date, even after a change has moved that date forward', async (t) => {
   const world = notesWorld()
   const notes = await world.open()
   await notes.record(written('late', world.env.now() + 5 * 3_600_000_000))
@@ -141,7 +141,7 @@ test('due work runs at its date, also when a change has moved that date forward'
   t.is(notes.seen.dueRuns, 2)
 })
 
-test('due work that the disk does not take is done when it takes writes again', async (t) => {
+test('a scheduled task whose write fails is completed when the disk accepts writes again', async (t) => {
   const world = notesWorld()
   const notes = await world.open()
   await notes.record(written('a', world.env.now() + 1000))

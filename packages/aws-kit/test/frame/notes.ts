@@ -24,7 +24,7 @@ type Notes = Map<string, number>
 export const NEVER = 9e15
 export const { change, decided, settled } = decisions<Notes, NoteEvent>()
 
-/** A whole service: notes that expire. `seen` counts what the frame has called. */
+/** A minimal service that stores expiring notes. `seen` counts the frame's calls to it. */
 export const notesService = (stateVersion = 1) => {
   const seen = { evolved: 0, swept: 0, started: 0, dueRuns: 0 }
   const definition: ServiceDefinition<Notes, NoteEvent, ServiceEnv, RunningService> = {
@@ -69,7 +69,7 @@ export const notesService = (stateVersion = 1) => {
   return { definition, seen }
 }
 
-/** A disk in memory that fails on request, and the ports of a service. */
+/** The ports of a service, with an in-memory disk that a test can make fail. */
 export const notesWorld = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const random = seededRandom('notes')
@@ -112,14 +112,15 @@ export const notesWorld = () => {
     if (E.isLeft(opened)) throw new Error(opened.left._tag)
     const { log, services } = opened.right
     opened.right.start()
-    const told = <A>(outcome: E.Either<Readonly<{ message: string }>, A>) =>
+    const resultOf = <A>(outcome: E.Either<Readonly<{ message: string }>, A>) =>
       E.isLeft(outcome) ? outcome.left.message : outcome.right
     return {
       ...opened.right,
       definition,
       seen,
-      record: async (...events: ReadonlyArray<NoteEvent>) => told(await change({ log }, () => decided(events, 'done'))),
-      list: async () => told(await services[0]!.rows['List']!.run({}, undefined as never)),
+      record: async (...events: ReadonlyArray<NoteEvent>) =>
+        resultOf(await change({ log }, () => decided(events, 'done'))),
+      list: async () => resultOf(await services[0]!.rows['List']!.run({}, undefined as never)),
     }
   }
   return { env, clock, disk, faults, open }

@@ -19,7 +19,7 @@ const { value } = fc.letrec((tie) => {
   }
 })
 
-/** The kind and the content of everything, as lists. */
+/** Converts a value to nested lists of types and contents, for comparison. */
 const described = (one: unknown): unknown => {
   if (typeof one !== 'object' || one === null) return one
   if (isSortedMap(one)) return ['sorted', one.toArray().map(described)]
@@ -29,7 +29,7 @@ const described = (one: unknown): unknown => {
 }
 
 testProp(
-  'a state comes back from its snapshot as it was',
+  'a state survives a round trip through its snapshot',
   [value],
   (t, state) => {
     t.deepEqual(described(reviveState(JSON.parse(stringifyState(state)))), described(state))
@@ -37,6 +37,6 @@ testProp(
   { seed: 27, numRuns: 300 },
 )
 
-test('a value that would not come back is refused', (t) => {
+test('a value that would not survive a round trip is refused', (t) => {
   for (const unfit of [new Uint8Array(1), new Date(0), Infinity]) t.throws(() => stringifyState({ unfit }))
 })

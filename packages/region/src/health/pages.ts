@@ -28,7 +28,7 @@ const healthJson = (health: Health, { problems }: LogHealth): HttpResponse => {
   return json(statusOf(health), { status, missing, clusters, ...(problems.length > 0 && { problems }) })
 }
 
-/** As tools read it that were made for LocalStack: a state for each service. */
+/** The state of each service, in the format that tools for LocalStack expect. */
 const localStackJson = (health: Health, { stopped }: LogHealth, services: ReadonlyArray<Service>): HttpResponse => {
   const state = health.missing === undefined ? 'running' : 'starting'
   return json(statusOf(health), {
@@ -44,8 +44,8 @@ const NOTHING: ControlPlaneView = { clusters: [], vpcs: [], problems: [] }
 const PATHS = new Set(['/', '/health', '/_localstack/health'])
 
 /**
- * Pages that people and their scripts read at the endpoint, unsigned. They answer 200 once a cluster can be used, and 503
- * before, so that a script can wait for any of them.
+ * The endpoint's unsigned pages for users and scripts. They return status 503 until a cluster is usable and 200 afterwards, so that a
+ * script can wait on any of them.
  */
 export const ownPages = (
   { view, access, health: options, logHealth = () => ({ problems: [], stopped: [] }) }: PagesEnv,

@@ -17,7 +17,7 @@ const regionLines = ({ region, vpcId, subnets }: KnownVpc): ReadonlyArray<string
   '',
 ]
 
-/** The page at `/`: services, clusters, how to call them, and the subnets that CreateCluster wants. */
+/** The page at `/`. It lists the services, the clusters, how to call them, and the subnets for CreateCluster. */
 export const welcome = (
   services: ReadonlyArray<string>,
   vpcs: ReadonlyArray<KnownVpc>,

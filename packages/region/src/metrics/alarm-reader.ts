@@ -12,7 +12,7 @@ import type { ControllerSide } from '../controller-side.ts'
 
 const CHANGES_MAX = 100
 
-/** `undefined`: the controller does not answer. */
+/** Resolves to `undefined` if the controller is unreachable. */
 export const clusterHsms = async ({ view }: ControllerSide): Promise<ReadonlyArray<ClusterHsms> | undefined> => {
   const seen = await view()
   if (E.isLeft(seen) || seen.right.problems.some(({ kind }) => kind !== 'history-damaged')) return undefined
@@ -20,7 +20,7 @@ export const clusterHsms = async ({ view }: ControllerSide): Promise<ReadonlyArr
 }
 
 /** All alarms, as the console and scenarios need them. */
-export const shownAlarms = (
+export const alarmViews = (
   { alarms, changes }: AlarmsState,
   clusters?: ReadonlyArray<ClusterHsms>,
 ): ReadonlyArray<AlarmView> => {

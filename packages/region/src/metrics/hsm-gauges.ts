@@ -5,9 +5,9 @@ import { CLOUDWATCH_NAMES } from '@hsmlab/operator'
 import { type Clock, inTime } from '@hsmlab/ports'
 import type { ControllerSide } from '../controller-side.ts'
 
-const PATIENCE_MILLIS = 1000
+const TIMEOUT_MILLIS = 1000
 
-/** The metrics of `AWS/CloudHSM`, as the controller sees the HSMs. While it does not answer they have no data. */
+/** The metrics of `AWS/CloudHSM`, from the controller's view of the HSMs. While the controller is unreachable they have no data points. */
 export const hsmGauges = (clock: Clock, controller: ControllerSide): (() => Promise<ReadonlyArray<Gauge>>) => {
   const owners = new Map<string, AccountRegion>()
   const read = async (): Promise<ReadonlyArray<Gauge>> => {
@@ -22,6 +22,7 @@ export const hsmGauges = (clock: Clock, controller: ControllerSide): (() => Prom
       }))
     })
     if (values.some(({ clusterId }) => !owners.has(clusterId))) {
+      // If the controller is unreachable, clusters with an unknown owner get no data point until the next reading.
       const seen = await controller.view()
       for (const { clusterId, account, region } of E.isLeft(seen) ? [] : seen.right.clusters)
         owners.set(clusterId, { account, region })
@@ -37,5 +38,5 @@ export const hsmGauges = (clock: Clock, controller: ControllerSide): (() => Prom
   }
   let asking: Promise<ReadonlyArray<Gauge>> | undefined
   return async () =>
-    (await inTime(clock, PATIENCE_MILLIS, (asking ??= read().finally(() => (asking = undefined))))) ?? []
+    (await inTime(clock, TIMEOUT_MILLIS, (asking ??= read().finally(() => (asking = undefined))))) ?? []
 }

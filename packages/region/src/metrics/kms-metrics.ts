@@ -4,10 +4,12 @@ import type { CallRecord } from '@hsmlab/aws-front'
 import { itemsIn } from '@hsmlab/aws-kit'
 import { isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 
-/** The metrics of `AWS/KMS` ("Monitor KMS keys with Amazon CloudWatch", AWS KMS Developer Guide). They are the key owner's. */
+/**
+ * The metrics of `AWS/KMS` ("Monitor KMS keys with Amazon CloudWatch", AWS KMS Developer Guide). They belong to the key owner's account.
+ */
 export interface KmsMetrics {
   readonly count: (call: CallRecord) => void
-  /** What was counted since the last call. */
+  /** The values that were counted since the previous call. */
   readonly occurred: () => ReadonlyArray<Occurred>
   readonly gauges: () => ReadonlyArray<Gauge>
 }

@@ -10,7 +10,7 @@ const EMPTY = new Uint8Array(0)
 const healthIn = (controller: Controller, options?: HealthOptions, wasReady?: boolean) =>
   healthOf(controlPlaneView(controller).clusters, options, wasReady)
 
-test('unsigned reading tells the clusters, in JSON where that is wanted; the same paths signed are others', async (t) => {
+test('unsigned GET requests list the clusters as text or JSON, but signed requests go to the API', async (t) => {
   const api = await apiLab()
   t.teardown(() => api.close())
   const clusterId = await newCluster(api)
@@ -26,7 +26,7 @@ test('unsigned reading tells the clusters, in JSON where that is wanted; the sam
   t.regex((await get('/health', { authorization })).body, /does not have Amazon S3/)
 })
 
-test('without a cluster that can be used, the product is not ready, and says why', async (t) => {
+test('without a usable cluster, hsmlab reports that it is not ready and why', async (t) => {
   const api = await apiLab()
   t.teardown(() => api.close())
   t.is(healthIn(api.controller()).missing, 'There is no cluster.')
@@ -53,7 +53,7 @@ const inUse = async (api: Awaited<ReturnType<typeof apiLab>>, states: ReadonlyAr
   }
 }
 
-test('keys need two HSMs; one that is added later does not make a cluster less ready', async (t) => {
+test('readiness needs two HSMs, and adding another HSM later does not affect it', async (t) => {
   const api = await apiLab()
   t.teardown(() => api.close())
   t.regex(healthIn(await inUse(api, ['ACTIVE'])).missing ?? '', /has 1 HSM\(s\) that serve clients/)

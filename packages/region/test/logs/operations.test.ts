@@ -8,14 +8,14 @@ const api = await apiLab()
 const A = 'hsm-aaaaaaaaaaa'
 const B = 'hsm-bbbbbbbbbbb'
 const SECOND = 1_000_000
-/** Second 1000, 1001, … since 1970. */
+/** An audit record at `1000 + second` seconds after the epoch. */
 const at = (second: number) => ({ opcode: 'CN_LOGIN', timeMicros: (1000 + second) * SECOND }) as const
 
 const clusterId = await newCluster(api)
 const logGroupName = `/aws/cloudhsm/${clusterId}`
-api.audit.tell(clusterId, A, [at(0), at(2), at(4), { ...at(6), opcode: 'CN_LOGOUT' }, at(8)])
-api.audit.tell(clusterId, B, [at(1), at(3), at(5)])
-// Before it nothing may wait: AVA wants to know all tests at once.
+api.audit.append(clusterId, A, [at(0), at(2), at(4), { ...at(6), opcode: 'CN_LOGOUT' }, at(8)])
+api.audit.append(clusterId, B, [at(1), at(3), at(5)])
+// Nothing may be awaited after this line, because AVA needs all tests to be declared synchronously.
 test.after.always(() => api.close())
 
 type Event = Readonly<{ timestamp: number; message: string; logStreamName?: string; eventId?: string }>
@@ -35,7 +35,7 @@ test('a cluster whose HSMs have recorded something has a log group', async (t) =
   t.is(group?.['creationTime'], 1_000_000)
 })
 
-test('a log group is found by prefix, by part and by ARN', async (t) => {
+test('a log group is found by prefix, by substring and by ARN', async (t) => {
   const countOf = async (input: Json): Promise<number> =>
     ((await api.logs('DescribeLogGroups', input)).body['logGroups'] as ReadonlyArray<Json>).length
   t.is(await countOf({ logGroupNamePrefix: '/aws/cloudhsm/' }), 1)
@@ -45,7 +45,7 @@ test('a log group is found by prefix, by part and by ARN', async (t) => {
   t.is(await countOf({ logGroupClass: 'DELIVERY' }), 0)
 })
 
-test('streams are named after HSMs and come by name or by their last event', async (t) => {
+test('log streams are named after HSMs, and are sorted by name or by their last event', async (t) => {
   const names = async (input: Readonly<Record<string, Json>>): Promise<ReadonlyArray<unknown>> => {
     const { body } = await api.logs('DescribeLogStreams', { logGroupName, ...input })
     return (body['logStreams'] as ReadonlyArray<Record<string, Json>>).map((stream) => stream['logStreamName'])
@@ -56,7 +56,7 @@ test('streams are named after HSMs and come by name or by their last event', asy
   t.deepEqual(await names({ logStreamNamePrefix: 'hsm-b' }), [B])
 })
 
-test('streams come in pages', async (t) => {
+test('log streams are paginated', async (t) => {
   const first = await api.logs('DescribeLogStreams', { logGroupName, limit: 1 })
   const second = await api.logs('DescribeLogStreams', { logGroupName, limit: 1, nextToken: tokenIn(first) ?? '' })
   t.is((second.body['logStreams'] as ReadonlyArray<Record<string, Json>>)[0]?.['logStreamName'], B)
@@ -66,7 +66,7 @@ test('streams come in pages', async (t) => {
 const get = (input: Readonly<Record<string, Json>>): Promise<JsonResponse> =>
   api.logs('GetLogEvents', { logGroupName, logStreamName: A, ...input })
 
-test('the newest events of a stream come first, in their order, and a token leads back to the oldest', async (t) => {
+test('GetLogEvents starts with the newest events, and its backward token leads to the oldest', async (t) => {
   const newest = await get({ limit: 2 })
   t.deepEqual(seconds(newest), [6, 8])
   const before = await get({ limit: 2, nextToken: tokenIn(newest, 'nextBackwardToken') ?? '' })
@@ -80,10 +80,10 @@ test('the newest events of a stream come first, in their order, and a token lead
   t.deepEqual(seconds(await get({ limit: 2, nextToken: tokenIn(oldest, 'nextForwardToken') ?? '' })), [2, 4])
 })
 
-test('from the head, tokens lead forward, and the last one gives what comes later', async (t) => {
+test('from the head of a stream, forward tokens lead to the end and then to later events', async (t) => {
   const hsm = 'hsm-ccccccccccc'
   const other = await newCluster(api)
-  api.audit.tell(other, hsm, [at(0), at(1), at(2)])
+  api.audit.append(other, hsm, [at(0), at(1), at(2)])
   const read = (input: Readonly<Record<string, Json>>): Promise<JsonResponse> =>
     api.logs('GetLogEvents', { logGroupName: `/aws/cloudhsm/${other}`, logStreamName: hsm, ...input })
   const first = await read({ startFromHead: true, limit: 2 })
@@ -92,17 +92,17 @@ test('from the head, tokens lead forward, and the last one gives what comes late
   t.deepEqual(seconds(rest), [2])
   const token = tokenIn(rest, 'nextForwardToken') ?? ''
   t.is(tokenIn(await read({ nextToken: token }), 'nextForwardToken'), token)
-  api.audit.tell(other, hsm, [at(3)])
+  api.audit.append(other, hsm, [at(3)])
   t.deepEqual(seconds(await read({ nextToken: token })), [3])
 })
 
-test('GetLogEvents leaves the end of a time range out, FilterLogEvents takes it in', async (t) => {
+test('GetLogEvents excludes the end of a time range, and FilterLogEvents includes it', async (t) => {
   const range = { startTime: 1_002_000, endTime: 1_006_000 }
   t.deepEqual(seconds(await get(range)), [2, 4])
   t.deepEqual(seconds(await api.logs('FilterLogEvents', { logGroupName, ...range })), [2, 3, 4, 5, 6])
 })
 
-test('a search goes through all streams by time, page by page, and misses nothing that comes later', async (t) => {
+test('FilterLogEvents pages through all streams in time order, and also returns later events', async (t) => {
   const pages: Array<ReadonlyArray<number>> = []
   let nextToken: string | undefined
   do {
@@ -117,7 +117,7 @@ test('a search goes through all streams by time, page by page, and misses nothin
   ])
 })
 
-test('a search takes a pattern and streams by name or prefix', async (t) => {
+test('FilterLogEvents accepts a pattern, and stream names or a prefix', async (t) => {
   const search = async (input: Readonly<Record<string, Json>>): Promise<ReadonlyArray<number>> =>
     seconds(await api.logs('FilterLogEvents', { logGroupName, ...input }))
   t.deepEqual(await search({ filterPattern: 'CN_LOGOUT' }), [6])
@@ -125,7 +125,7 @@ test('a search takes a pattern and streams by name or prefix', async (t) => {
   t.deepEqual(await search({ logStreamNamePrefix: 'hsm-a', filterPattern: 'CN_LOGIN' }), [0, 2, 4, 8])
 })
 
-test('every event has an id of its own', async (t) => {
+test('every event has a unique id', async (t) => {
   const events = eventsIn(await api.logs('FilterLogEvents', { logGroupName }))
   t.is(new Set(events.map(({ eventId }) => eventId)).size, 8)
   t.regex(events[0]?.eventId ?? '', /^\d{56}$/)
@@ -133,7 +133,7 @@ test('every event has an id of its own', async (t) => {
 
 const UNKNOWN = [400, 'ResourceNotFoundException', 'The specified log group does not exist.']
 
-test('what is not there is said to be not there', async (t) => {
+test('an unknown log group or stream is reported as not found', async (t) => {
   const nowhere = { logGroupName: '/aws/cloudhsm/cluster-zzzzzzzzzzz' }
   t.deepEqual(refusal(await api.logs('DescribeLogStreams', nowhere)), UNKNOWN)
   t.deepEqual(refusal(await api.logs('FilterLogEvents', nowhere)), UNKNOWN)
@@ -164,13 +164,13 @@ for (const [operation, input] of [
   })
 }
 
-test('writing events is refused, with the way out', async (t) => {
+test('writing log events is refused with a hint', async (t) => {
   const { body } = await api.logs('PutLogEvents', {})
   t.is(body['__type'], 'UnknownOperationException')
   t.regex(JSON.stringify(body['message']), /only HSMs write to them: leave out streams/)
 })
 
-test.serial('while the audit log cannot be read, clients are told to ask again', async (t) => {
+test.serial('while the audit log cannot be read, clients get a retryable error', async (t) => {
   api.audit.goAway(true)
   const { status, body } = await api.logs('DescribeLogGroups', {})
   api.audit.goAway(false)

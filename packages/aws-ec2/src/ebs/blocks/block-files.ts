@@ -4,15 +4,14 @@ import { type FilesInUse, filesInUse } from '@hsmlab/event-store'
 import type { ByteFiles, HasByteFiles, HasCryptoEngine, HasDiskCipher, StoreFailure } from '@hsmlab/ports'
 import type { Block } from '../state/events.ts'
 
-/** "The size of the blocks in the snapshot" (EBS direct APIs). Volumes have the same ones. */
+/** "The size of the blocks in the snapshot" (EBS direct APIs). Volumes use the same block size. */
 export const BLOCK_BYTES = 524_288
-/** Blocks in a GiB. */
 export const BLOCKS_PER_GIB = 2048
 
-type Answer<A> = Promise<E.Either<StoreFailure, A>>
+type FileResult<A> = Promise<E.Either<StoreFailure, A>>
 
-/** The first bytes of a file. */
-export const readFile = async (files: ByteFiles, id: string, bytesMax: number): Answer<Uint8Array> => {
+/** Reads at most `bytesMax` bytes from the start of a file. */
+export const readFile = async (files: ByteFiles, id: string, bytesMax: number): FileResult<Uint8Array> => {
   const opened = await files.open(id)
   if (E.isLeft(opened)) return opened
   const bytes = await opened.right.read(0, bytesMax)
@@ -21,16 +20,16 @@ export const readFile = async (files: ByteFiles, id: string, bytesMax: number): 
 }
 
 export interface BlockFiles extends Pick<FilesInUse, 'drop'> {
-  /** Encrypts a whole block under the 64 bytes of a data key. It is on the disk when this answers, and counts when the log names it. */
-  readonly store: (dataKey: Uint8Array, index: number, bytes: Uint8Array) => Answer<Block>
-  /** `StoreDamaged`: these are not the bytes that were stored. */
-  readonly read: (dataKey: Uint8Array, block: Block) => Answer<Uint8Array>
+  /** Encrypts a whole block with a 64-byte data key. The file is durable when this resolves, but is used only once the log refers to it. */
+  readonly store: (dataKey: Uint8Array, index: number, bytes: Uint8Array) => FileResult<Block>
+  /** Fails with `StoreDamaged` if the file differs from the stored bytes. */
+  readonly read: (dataKey: Uint8Array, block: Block) => FileResult<Uint8Array>
   readonly close: () => Promise<void>
 }
 
 /**
- * One file a block, under AES-256-XTS. The index is the number of the data unit: a volume and its snapshots have a block at the same
- * index, so that they can share its file. XTS does not authenticate, so the log has the sum of the encrypted bytes.
+ * Stores each block in its own file, encrypted with AES-256-XTS. The block index is the XTS data unit number. A block has the same index in
+ * a volume and in its snapshots, so they can share the file. XTS does not authenticate, so the log has a checksum of the ciphertext.
  */
 export const blockFiles = ({
   files,

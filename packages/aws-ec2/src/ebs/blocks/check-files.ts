@@ -11,7 +11,7 @@ type Env = HasByteFiles &
   HasRandom &
   Readonly<{ engine: Pick<Primitives, 'sha256' | 'hkdfSha256' | 'aesGcm'>; rootKey: Uint8Array }>
 
-/** `block`: its index. Left out: the file has the data key of an attached volume. */
+/** `block` is the block index. It is omitted for the file that contains the data key of an attached volume. */
 export type BlockHolder =
   Readonly<{ volumeId: string; block?: number }> | Readonly<{ snapshotId: string; block: number }>
 
@@ -20,11 +20,11 @@ export const blockFilesIn = (env: Env, { volumes, snapshots }: EbsState): Readon
   const { files, engine, rootKey } = env
   const secrets = sealedSecrets(env, rootKey, SECRETS)
   const named = new Map<string, NamedFile<BlockHolder> & Readonly<{ holders: BlockHolder[] }>>()
-  const add = (id: string, holder: BlockHolder, isSound: (bytes: Uint8Array) => boolean): void => {
+  const add = (id: string, holder: BlockHolder, isIntact: (bytes: Uint8Array) => boolean): void => {
     const check = async (): Promise<FileState> => {
       const bytes = await readFile(files, id, BLOCK_BYTES)
       if (E.isLeft(bytes)) return stateAfter(bytes.left)
-      return isSound(bytes.right) ? 'sound' : 'damaged'
+      return isIntact(bytes.right) ? 'sound' : 'damaged'
     }
     const known = named.get(id) ?? { id, holders: [], check }
     known.holders.push(holder)

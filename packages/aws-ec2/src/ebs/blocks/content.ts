@@ -6,18 +6,18 @@ import { filesFailed } from '../refusals.ts'
 import type { Block, EbsEvent, Seal } from '../state/events.ts'
 import type { Blocks } from '../state/state.ts'
 
-/** Blocks that are encrypted anew at once. */
+/** The number of blocks that are re-encrypted concurrently. */
 const AT_ONCE = 4
-/** Blocks in one record of the log. */
+/** The maximum number of blocks in one log record. */
 const BLOCKS_PER_EVENT = 1000
 
 /** A volume or snapshot whose blocks are copied. */
 export type Source = Readonly<{ id: string; blocks: Blocks; seal?: Seal | undefined }>
 
-/** `blocksOf`: the source, where its blocks can be shared. `blocks`: the blocks that were encrypted anew. */
+/** `blocksOf` is the source, if its blocks can be shared. `blocks` are the re-encrypted blocks. */
 export type Content = Readonly<{ seal?: Seal; blocksOf?: string; blocks: ReadonlyArray<Block> }>
 
-/** Blocks as records of the log. */
+/** The log events that record these blocks. */
 export const written = (id: string, blocks: ReadonlyArray<Block>): ReadonlyArray<EbsEvent> =>
   Array.from({ length: Math.ceil(blocks.length / BLOCKS_PER_EVENT) }, (_, i) => ({
     type: 'BlocksWritten',
@@ -50,14 +50,14 @@ const rewrite = async (
   return E.right(done)
 }
 
-/** KMS has refused: what was asked for does not come about, and the caller learns it later. */
+/** KMS refused the key. The request is accepted, but the resource is not created and the caller sees the failure later. */
 export type KeyRefused = Readonly<{ _tag: 'KeyRefused'; error: AwsError }>
 export const isKeyRefused = (why: KeyRefused | AwsError): why is KeyRefused => '_tag' in why
 const keyRefused = (error: AwsError): E.Either<KeyRefused, never> => E.left({ _tag: 'KeyRefused', error })
 
 /**
- * The blocks of a new volume or copy, and the key that they are encrypted under. `keyId` left out: without a key of KMS, or under that of
- * the source. The key of the source is opened by `sourceCall`, in the Region where the source is.
+ * The blocks of a new volume or snapshot copy, and their encryption key. Without `keyId`, the source's KMS key is used, if it has one.
+ * `sourceCall` decrypts the source's data key in the source's Region.
  */
 export const contentFrom = async (
   ebs: Ebs,

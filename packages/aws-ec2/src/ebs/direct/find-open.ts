@@ -28,7 +28,7 @@ export const findIn = (
     : invalid('INVALID_SNAPSHOT_ID', `The status of the snapshot '${snapshotId}' is ${status}: ${NEEDS[needed]}.`)
 }
 
-/** The open data key of a snapshot, in the name of the caller. */
+/** Decrypts the data key of a snapshot on the caller's behalf. */
 export const openKeyOf = async (ebs: Ebs, { seal }: Snapshot, call: Call): Promise<Outcome<Uint8Array>> => {
   if (seal === undefined) return E.right(ebs.ownKey)
   const opened = await ebs.kms.open(seal, call)

@@ -11,7 +11,7 @@ import { findIn, openKeyOf } from './find-open.ts'
 import { invalid, passedOn } from './refusals.ts'
 import { type DirectRows, ofEbs } from './rows.ts'
 
-/** "If you don't specify a value", AWS gives 10,000 blocks at most. */
+/** "If you don't specify a value", AWS returns at most 10,000 blocks. */
 const PAGE_MAX = 10_000
 
 type Paged = Readonly<{
@@ -19,10 +19,10 @@ type Paged = Readonly<{
   MaxResults?: number | undefined
   StartingBlockIndex?: number | undefined
 }>
-/** Tokens of blocks are good for seven days ("ListSnapshotBlocks", EBS direct APIs). */
+/** Block tokens are valid for seven days ("ListSnapshotBlocks", EBS direct APIs). */
 const TOKEN_MICROS = 7 * DAY_MICROS
 
-/** A page of the block indexes that `from` gives in order. `list` tells the tokens of one list from those of others. */
+/** One page of the block indexes that `from` yields in order. `list` names the list, so that tokens of other lists are refused. */
 const blockPage = (
   from: (first: number) => Iterable<number>,
   list: string,

@@ -10,12 +10,12 @@ export const invalid = (reason: string, message: string): Refused => because('Va
 export const noSuchSnapshot = (snapshotId: string): Refused =>
   because('ResourceNotFoundException', 'SNAPSHOT_NOT_FOUND', `The snapshot '${snapshotId}' does not exist.`)
 
-/** KMS's errors as the service passes them on. */
+/** Converts a KMS error to an error of the direct APIs. */
 export const keyRefused = ({ code, message }: AwsError): Refused =>
   code.startsWith('AccessDenied')
     ? because('AccessDeniedException', 'DEPENDENCY_ACCESS_DENIED', message)
     : invalid('INVALID_CUSTOMER_KEY', message)
 
-/** EC2's errors for the log and the files have another name here. */
+/** The direct APIs use a different code than EC2 for failures of the log and the files. */
 export const passedOn = (error: AwsError): AwsError =>
   error.code === 'InternalError' ? { ...error, code: 'InternalServerException' } : error

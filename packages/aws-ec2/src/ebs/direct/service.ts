@@ -5,7 +5,7 @@ import { MODEL, type Operations } from './model.ts'
 import { readRows } from './read-rows.ts'
 import { writeRows } from './write-rows.ts'
 
-/** Blocks are read whole, because their checksum decides. */
+/** A block is buffered instead of streamed, because its checksum must be verified first. */
 const SHAPES = { ...MODEL.shapes, BlockData: { type: 'blob', sensitive: true } } as const
 
 /** The EBS direct APIs: blocks of snapshots over HTTP. */

@@ -23,7 +23,7 @@ const SIZE_MAX = 65_536
 const TIMEOUT_MINUTES = 60
 const SUM_BYTES = 32
 
-/** The key that a new snapshot is encrypted under ("Encryption outcomes"). `undefined`: none. */
+/** The KMS key for a new snapshot ("Encryption outcomes"), or `undefined` if it needs no new data key. */
 const keyFor = (
   input: StartSnapshotRequest,
   parent: Snapshot | undefined,
@@ -59,7 +59,7 @@ export const writeRows = (ebs: Ebs): DirectRows<'StartSnapshot' | 'PutSnapshotBl
     Tags: toAwsTags(snapshot.tags),
     ...(snapshot.seal === undefined ? { SseType: 'none' } : { KmsKeyArn: snapshot.seal.keyArn, SseType: 'sse-kms' }),
   })
-  /** The sum of the sums of the blocks that were written one by one, in the order of their indexes. */
+  /** The SHA-256 of the concatenated checksums of the blocks from PutSnapshotBlock, in index order. */
   const sumOfSums = async (snapshot: Snapshot, dataKey: Uint8Array): Promise<Outcome<string>> => {
     const sums = new Uint8Array(snapshot.written.size * SUM_BYTES)
     for (const [place, index] of [...snapshot.written].sort((a, b) => a - b).entries()) {

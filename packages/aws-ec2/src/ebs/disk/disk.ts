@@ -7,20 +7,20 @@ import type { Block } from '../state/events.ts'
 import type { EbsState, Volume } from '../state/state.ts'
 import { missingVolume } from '../volumes/find-volume.ts'
 
-/** The disk that an instance has in a volume, for the program that stands in for the machine. All errors are those of EC2. */
+/** Block access to an attached volume, for a program that stands in for the instance. Failures are EC2 errors. */
 export interface Disk {
-  /** Bytes of the volume in all. */
+  /** The size of the volume in bytes. */
   readonly size: (volumeId: string) => Outcome<number>
-  /** Bytes `offset` (inclusive) to `offset + length` (exclusive), of one block. */
+  /** Reads `length` bytes from `offset`. The range must be within one block. */
   readonly read: (volumeId: string, offset: number, length: number) => Promise<Outcome<Uint8Array>>
-  /** Answers when the bytes are on the disk. They lie in one block. */
+  /** Resolves when the bytes are durable. The range must be within one block. */
   readonly write: (volumeId: string, offset: number, bytes: Uint8Array) => Promise<Outcome<void>>
 }
 
 type Open = Readonly<{ volume: Volume; dataKey: Uint8Array }>
 const bytesIn = ({ size }: Volume): number => size * BLOCKS_PER_GIB * BLOCK_BYTES
 
-/** A running instance that has the volume. */
+/** Finds a running instance to which the volume is attached. */
 const attachmentIn = (ebs: Ebs, { volumes, instances }: EbsState, volumeId: string) => {
   const volume = volumes.get(volumeId)
   if (volume === undefined) return missingVolume(ebs, volumeId)
@@ -37,7 +37,7 @@ const attachmentIn = (ebs: Ebs, { volumes, instances }: EbsState, volumeId: stri
 }
 
 export const diskOf = (ebs: Ebs): Disk => {
-  /** Writes to one volume wait for one another: two may change parts of one block. */
+  /** Writes to a volume are serialized, because two writes may change parts of the same block. */
   const writing = new Map<string, Promise<unknown>>()
 
   const open = async (volumeId: string): Promise<Outcome<Open>> => {

@@ -1,6 +1,6 @@
 import { derivedId } from '@hsmlab/domain/cluster'
 
-/** A line of public images. Its images are records: their root volumes are empty. */
+/** A family of public images. The images are only metadata, so their root volumes are empty. */
 type Line = Readonly<{
   /** `%` stands for the release. */
   name: string
@@ -9,15 +9,15 @@ type Line = Readonly<{
   owner: string
   architecture: 'x86_64' | 'arm64'
   rootDevice: string
-  /** Of the root volume, in GiB. */
+  /** The size of the root volume in GiB. */
   size: number
   volumeType: 'gp2' | 'gp3' | 'standard'
-  /** Its instances require IMDSv2. */
+  /** Instances of this image require IMDSv2. */
   needsTokens?: boolean
   isWindows?: boolean
 }>
 
-/** `rank`: the lower, the newer. */
+/** A lower `rank` means a newer image. */
 export type Image = Line & Readonly<{ imageId: string; rank: number }>
 
 const AMAZON = { owner: '137112412989', rootDevice: '/dev/xvda', size: 8 } as const
@@ -105,7 +105,7 @@ export const imagesIn = (region: string): ReadonlyArray<Image> =>
 
 export const isImageId = (text: string): boolean => /^ami-[\da-f]{8,17}$/.test(text)
 
-/** Files name images of AWS by their ids, which nobody can check here. Each such id stands for a small Linux. */
+/** Configuration files contain ids of real AWS images, which hsmlab cannot check. Any such id stands for a small Linux image. */
 export const standInFor = (imageId: string): Image => ({
   ...AMAZON,
   imageId,

@@ -14,7 +14,7 @@ const descriptionOf = ({ description, release }: Image): string => description.r
 const platformOf = ({ isWindows }: Image): string => (isWindows === true ? 'Windows' : 'Linux/UNIX')
 const creationDateOf = ({ rank }: Image): string => `2025-09-08T12:${String(59 - rank).padStart(2, '0')}:00.000Z`
 
-/** The image in the release that a filter pins, as `debian-12-amd64-20240717-*` does. It keeps the id of its line. */
+/** The image with the release that a filter pins, such as `debian-12-amd64-20240717-*`. It keeps the id of its image family. */
 const pinnedBy = (patterns: ReadonlyArray<string>, image: Image): Image => {
   const [start = ''] = image.name.split('%')
   const releases = patterns.flatMap((pattern) => {
@@ -37,7 +37,7 @@ const imageView = (image: Image): aws.Image => ({
   ImageLocation: `${ALIAS}/${nameOf(image)}`,
   CreationDate: creationDateOf(image),
   Architecture: image.architecture,
-  // The model has `Windows`, and EC2 answers in lower case.
+  // The model has `Windows`, but EC2 returns the value in lower case.
   Platform: image.isWindows === true ? ('windows' as never) : undefined,
   PlatformDetails: platformOf(image),
   ImdsSupport: image.needsTokens === true ? 'v2.0' : undefined,

@@ -18,7 +18,7 @@ const NO_ADDRESS: Instance['settings'] = { AllocationId: '', ElasticIp: '' }
 
 const associationIdOf = (allocationId: string): string => allocationId.replace('eipalloc-', 'eipassoc-')
 
-/** The controller has the Elastic IP addresses, and an instance notes the one that it has. */
+/** The controller stores the Elastic IP addresses. An instance records which address is associated with it. */
 export const addressRows = (
   ebs: Ebs,
   network: Network,

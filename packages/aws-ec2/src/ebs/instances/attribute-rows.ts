@@ -51,9 +51,9 @@ const attributeOf = (ebs: Ebs, instance: Instance, name: string): Outcome<Attrib
   }
 }
 
-/** The settings that a request changes, by the names that they are kept under. */
+/** The settings that a request changes, keyed by their stored names. */
 const settingsIn = (input: In<'ModifyInstanceAttribute'>): Readonly<Record<string, string>> => {
-  const told = {
+  const requested = {
     DisableApiTermination: input.DisableApiTermination?.Value,
     DisableApiStop: input.DisableApiStop?.Value,
     EbsOptimized: input.EbsOptimized?.Value,
@@ -61,11 +61,11 @@ const settingsIn = (input: In<'ModifyInstanceAttribute'>): Readonly<Record<strin
     InstanceInitiatedShutdownBehavior: input.InstanceInitiatedShutdownBehavior?.Value,
   }
   return Object.fromEntries(
-    Object.entries(told).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
+    Object.entries(requested).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
   )
 }
 
-/** Types of today have names such as `m7g.large`. Any of them may be asked for. */
+/** Current instance types have names such as `m7g.large`. Any name of this form is accepted. */
 const TYPE = /^[a-z][a-z\d-]*\.(nano|micro|small|medium|large|\d*xlarge|metal[\w-]*)$/
 const isBurstable = (kind: string): boolean => /^t\d/.test(kind)
 
@@ -84,7 +84,7 @@ const withMember = (input: Modification): Modification => {
     : input
 }
 
-/** The events for the one attribute that a request changes, unless that is the groups. */
+/** The events for the single attribute that a request changes. Security groups are handled separately. */
 const modified = (
   ebs: Ebs,
   state: EbsState,
@@ -133,15 +133,15 @@ export const attributeRows = (
     run: ({ InstanceId: id, Attribute: name }, { caller }) => {
       const found = findInstance(ebs.log.state(), caller.accountRegion, id)
       if (E.isLeft(found)) return found
-      const shown = attributeOf(ebs, found.right, name)
-      return settled(ebs, E.isLeft(shown) ? shown : E.right({ InstanceId: id, ...shown.right }))
+      const output = attributeOf(ebs, found.right, name)
+      return settled(ebs, E.isLeft(output) ? output : E.right({ InstanceId: id, ...output.right }))
     },
   },
   ModifyInstanceAttribute: {
     hides: ['UserData'],
     asks: ({ InstanceId: id }, call) => [askAbout(ebs, call, 'ModifyInstanceAttribute', id)],
-    run: (told, call) => {
-      const input = withMember(told)
+    run: (requested, call) => {
+      const input = withMember(requested)
       const { InstanceId: id, InstanceType, UserData, BlockDeviceMappings, Groups: groups } = input
       const found = findLiving(ebs.log.state(), call, id)
       if (E.isLeft(found)) return found

@@ -7,7 +7,7 @@ import { invalid, refuse } from '../refusals.ts'
 import { checkDevice } from '../volumes/find-volume.ts'
 import { planVolume } from '../volumes/make-volume.ts'
 
-/** The volumes that come with an instance, the root volume first. */
+/** The volumes that are created with an instance, starting with the root volume. */
 export type Disks = Readonly<{
   rootDevice: string
   volumes: ReadonlyArray<readonly [device: string, aws.EbsBlockDevice]>
@@ -16,7 +16,9 @@ export type Disks = Readonly<{
 /** The root device of many images, Ubuntu's and Windows' among them. */
 const OTHER_ROOT = '/dev/sda1'
 
-/** The image's root volume, changed and joined by the mappings of the request. `known`: `undefined` for an image of AWS. */
+/**
+ * The image's root volume, merged with the request's block device mappings. `known` is `undefined` for an image that is not in the catalog.
+ */
 export const disksOf = (ebs: Ebs, input: In<'RunInstances'>, known: Image | undefined, call: Call): Outcome<Disks> => {
   const { BlockDeviceMappings: mappings = [] } = input
   const devices = mappings.map(({ DeviceName: name = '' }) => name)

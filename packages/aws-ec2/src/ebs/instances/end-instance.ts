@@ -8,22 +8,22 @@ import { volumesOf } from './find-instance.ts'
 
 type Reason = NonNullable<Instance['reason']>
 
-/** What EC2 tells of an instance whose volumes have no usable key. */
+/** EC2's state reason for an instance whose volumes have no usable key. */
 export const KEY_REFUSED: Reason = {
   code: 'Client.InvalidKMSKey.InvalidState',
   message: 'Client.InvalidKMSKey.InvalidState: The KMS key provided is in an incorrect state',
 }
 
-/** Codes by which volumes tell that KMS has refused their key. */
+/** The error codes with which volume operations report that KMS refused the key. */
 const OF_KEYS = ['CustomerKeyHasBeenRevoked', 'InvalidVolume.NotFound']
 
-/** Why an instance that was launched or started did not stay. */
+/** The state reason for an instance that failed right after its launch or start. */
 export const reasonFor = ({ code, message }: AwsError): Reason =>
   OF_KEYS.includes(code)
     ? { ...KEY_REFUSED, message: `${KEY_REFUSED.message}. ${message}` }
     : { code: 'Server.InternalError', message: `Server.InternalError: ${message}` }
 
-/** Ends an instance for good. Volumes that came with it go, others are detached. */
+/** Terminates an instance. Volumes marked for deletion on termination are deleted, and the others are detached. */
 export const endInstance = async (ebs: Ebs, instanceId: string, reason: Reason, call: Call): Promise<Outcome<void>> => {
   let volumes: ReturnType<typeof volumesOf> = []
   const done = await change(ebs, (state) => {
@@ -42,7 +42,7 @@ export const endInstance = async (ebs: Ebs, instanceId: string, reason: Reason, 
   return done
 }
 
-/** The host of a stopped instance forgets the keys of its volumes. */
+/** The host of a stopped instance discards the data keys of its volumes. */
 export const stopInstance = async (
   ebs: Ebs,
   instanceId: string,

@@ -13,7 +13,7 @@ export const findInstance = (state: EbsState, accountRegion: AccountRegion, inst
   return instance !== undefined && isOf(accountRegion)(instance) ? E.right(instance) : noSuchInstance(instanceId)
 }
 
-/** In the order of their devices. */
+/** The volumes of an instance, sorted by device name. */
 export const volumesOf = (
   { volumes, indexes }: EbsState,
   instanceId: string,

@@ -9,7 +9,7 @@ import { ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
 import { endInstance, stopInstance } from './end-instance.ts'
 import { findInstance } from './find-instance.ts'
-import { asksToPass } from './profile.ts'
+import { withPassRole } from './profile.ts'
 import { runInstances, tagsFor } from './run-instances.ts'
 import { startInstance } from './start-instance.ts'
 import { instanceFilters } from './filters.ts'
@@ -18,8 +18,8 @@ import { instanceView, stateView } from './views.ts'
 const USER = 'Client.UserInitiatedShutdown'
 const BY_USER = { code: USER, message: `${USER}: User initiated shutdown` }
 
-/** What a new instance is made of: RunInstances needs permission for each. */
-const partsOf = ({
+/** The resources that a new instance uses. RunInstances needs a permission for each. */
+const resourcesOf = ({
   ImageId = '*',
   SubnetId = '*',
   SecurityGroupIds: groups = ['*'],
@@ -44,8 +44,8 @@ export const instanceRows = (
   | 'TerminateInstances'
 > => {
   const filters = instanceFilters(ebs)
-  const own = ({ caller }: Call, isShown?: (instance: Instance) => boolean): Collection<Instance> =>
-    ownedBy(ebs.log.state(), 'instances', caller.accountRegion, isShown)
+  const own = ({ caller }: Call, isListed?: (instance: Instance) => boolean): Collection<Instance> =>
+    ownedBy(ebs.log.state(), 'instances', caller.accountRegion, isListed)
   const kindOf = (ids: ReadonlyArray<string> | undefined) => ({
     ids,
     missing: 'InvalidInstanceID.NotFound',
@@ -59,14 +59,14 @@ export const instanceRows = (
     Instances: instances.map((instance) => instanceView(ebs.log.state(), instance)),
   })
 
-  /** All or none: an id that does not exist, or a state that forbids it, ends the request before anything changes. */
+  /** Checks all instances first, so that an unknown id or an invalid state fails the request before anything changes. */
   const changing = async (
     ids: ReadonlyArray<string>,
     call: Call,
     check: (instance: Instance) => Outcome<void>,
     isThere: (instance: Instance) => boolean,
     run: (instanceId: string) => Promise<Outcome<void>>,
-    shown: 'pending' | 'stopping' | 'shutting-down',
+    transition: 'pending' | 'stopping' | 'shutting-down',
   ): Promise<Outcome<ReadonlyArray<aws.InstanceStateChange>>> => {
     const found = ids.map((id) => {
       const instance = findInstance(ebs.log.state(), call.caller.accountRegion, id)
@@ -85,7 +85,7 @@ export const instanceRows = (
       }
       const done = await run(instanceId)
       if (E.isLeft(done)) return done
-      changes.push({ ...before, CurrentState: stateView(shown) })
+      changes.push({ ...before, CurrentState: stateView(transition) })
     }
     return E.right(changes)
   }
@@ -104,18 +104,18 @@ export const instanceRows = (
   return {
     RunInstances: {
       hides: ['UserData'],
-      asks: async (input, call) => [
-        ...askToMake(call, 'RunInstances', 'instance', tagsFor(input, 'instance'), {
-          ...(input.InstanceType !== undefined && { 'ec2:InstanceType': input.InstanceType }),
-        }),
-        ...askToMake(call, 'RunInstances', 'volume', tagsFor(input, 'volume')),
-        ...partsOf(input).map(([type, id]) => ({
-          action: 'ec2:RunInstances',
-          resource: arnOfType(call.caller.accountRegion, type, id),
-          context: { 'ec2:Region': call.caller.accountRegion.region },
-        })),
-        ...(await asksToPass(ebs, input.IamInstanceProfile, call)),
-      ],
+      asks: (input, call) =>
+        withPassRole(ebs, input.IamInstanceProfile, call, [
+          ...askToMake(call, 'RunInstances', 'instance', tagsFor(input, 'instance'), {
+            ...(input.InstanceType !== undefined && { 'ec2:InstanceType': input.InstanceType }),
+          }),
+          ...askToMake(call, 'RunInstances', 'volume', tagsFor(input, 'volume')),
+          ...resourcesOf(input).map(([type, id]) => ({
+            action: 'ec2:RunInstances',
+            resource: arnOfType(call.caller.accountRegion, type, id),
+            context: { 'ec2:Region': call.caller.accountRegion.region },
+          })),
+        ]),
       run: async (input, call) => {
         const ran = await runInstances(ebs, network, input, call)
         if (E.isLeft(ran)) return ran
@@ -146,7 +146,7 @@ export const instanceRows = (
     },
     DescribeInstanceStatus: {
       run: (input, call) => {
-        const isShown = ({ state }: Instance): boolean => state === 'running' || input.IncludeAllInstances === true
+        const isListed = ({ state }: Instance): boolean => state === 'running' || input.IncludeAllInstances === true
         const view = ({ instanceId, zone, state }: Instance): aws.InstanceStatus => {
           const summary = {
             Status: state === 'running' ? ('ok' as const) : ('not-applicable' as const),
@@ -165,11 +165,11 @@ export const instanceRows = (
         if (missing !== undefined) {
           return refuse('InvalidInstanceID.NotFound', `The instance ID '${missing}' does not exist`)
         }
-        const ids = named.filter(isShown).map(({ instanceId }) => instanceId)
+        const ids = named.filter(isListed).map(({ instanceId }) => instanceId)
         const isNone = named.length > 0 && ids.length === 0
         return settled(
           ebs,
-          listed('InstanceStatuses', described(input, isNone ? [] : own(call, isShown), kindOf(ids), view)),
+          listed('InstanceStatuses', described(input, isNone ? [] : own(call, isListed), kindOf(ids), view)),
         )
       },
     },

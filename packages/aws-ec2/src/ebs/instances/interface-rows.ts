@@ -38,7 +38,7 @@ const describeInterfaces = async (
   return settled(ebs, chooseInterfaces(input, [...all.values()]))
 }
 
-/** The interfaces of instances are in the log of EBS, and all others in the controller's. These operations see both. */
+/** The EBS log stores the network interfaces of instances, and the controller's log stores all others. These operations combine both. */
 export const interfaceRows = (
   ebs: Ebs,
   network: Network,
@@ -98,8 +98,11 @@ export const interfaceRows = (
       if (id !== undefined) return inUse(id) ?? ask('DeleteSecurityGroup', input, call)
       // A name alone means a group of the default VPC.
       const vpcs = await ask('DescribeVpcs', { Filters: [{ Name: 'is-default', Values: ['true'] }] }, call)
+      if (E.isLeft(vpcs)) return vpcs
       const named = await ask('DescribeSecurityGroups', { GroupNames: [name] }, call)
-      const vpcId = E.isRight(vpcs) ? vpcs.right.Vpcs?.[0]?.VpcId : undefined
+      // An unknown name is left to the controller, which has the error message for it.
+      if (E.isLeft(named) && !named.left.code.endsWith('.NotFound')) return named
+      const vpcId = vpcs.right.Vpcs?.[0]?.VpcId
       const group = E.isRight(named) ? named.right.SecurityGroups?.find(({ VpcId }) => VpcId === vpcId) : undefined
       return inUse(group?.GroupId ?? '') ?? ask('DeleteSecurityGroup', input, call)
     }),
@@ -130,7 +133,7 @@ export const interfaceRows = (
         return E.isLeft(found)
           ? found
           : invalid(
-              "hsmlab changes Groups and SourceDestCheck of an instance's interface. Make any other interface anew.",
+              "hsmlab changes Groups and SourceDestCheck of an instance's interface. To change another interface, create it again.",
             )
       },
     },

@@ -1,7 +1,7 @@
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import type { In, Name, Network, Out, Row } from '../ebs.ts'
 
-/** An operation of the controller that instances have a say in. IAM is asked what the controller's row asks. */
+/** Wraps a controller operation that also depends on instances. It needs the same permissions as the controller's row. */
 export const networkRow = <Of extends Name>(
   { rows }: Network,
   name: Of,

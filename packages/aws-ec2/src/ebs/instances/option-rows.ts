@@ -10,7 +10,7 @@ import { type OptionName, optionSettings, optionsOf } from './options.ts'
 
 type Named = Readonly<{ InstanceId: string; DryRun?: boolean | undefined }>
 
-/** Changes of what an instance only shows. */
+/** Operations that change options which only appear in an instance's description. */
 export const optionRows = (
   ebs: Ebs,
 ): Rows<
@@ -27,12 +27,12 @@ export const optionRows = (
     action: string,
     name: OptionName,
     answer: (options: aws.Instance, instanceId: string) => Output,
-    told: (input: Input) => object = ({ InstanceId: _id, DryRun: _isDry, ...options }) => options,
+    requested: (input: Input) => object = ({ InstanceId: _id, DryRun: _isDry, ...options }) => options,
   ) => ({
     asks: ({ InstanceId }: Input, call: Call) => [askAbout(ebs, call, action, InstanceId)],
     run: (input: Input, call: Call) =>
       changeInstance(ebs, call, input.InstanceId, (instance) => {
-        const settings = optionSettings(instance.settings, { [name]: told(input) })
+        const settings = optionSettings(instance.settings, { [name]: requested(input) })
         return decided(
           [setting(instance, settings)],
           answer(optionsOf({ ...instance.settings, ...settings }), input.InstanceId),
@@ -40,7 +40,7 @@ export const optionRows = (
       }),
   })
 
-  /** All or none. */
+  /** Changes all instances or none. */
   const setAll = <Output>(
     call: Call,
     changes: ReadonlyArray<readonly [instanceId: string, settings: Instance['settings']]>,

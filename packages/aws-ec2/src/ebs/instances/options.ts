@@ -2,7 +2,7 @@ import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import type * as aws from '../../model.ts'
 import type { Instance } from '../state/state.ts'
 
-/** Structures that a description repeats, and that change nothing without a machine. An instance's settings hold them as JSON. */
+/** Options that are echoed in descriptions and have no effect without a real machine. An instance's settings store them as JSON. */
 const USUAL = {
   CapacityReservationSpecification: { CapacityReservationPreference: 'open' },
   CpuOptions: { CoreCount: 1, ThreadsPerCore: 2 },
@@ -39,14 +39,14 @@ const storedIn = (settings: Settings, name: OptionName): object => {
 export const optionsOf = (settings: Settings): Options =>
   Object.fromEntries(NAMES.map((name) => [name, { ...USUAL[name], ...storedIn(settings, name) }]))
 
-/** The settings that put `told` on top of the options in `before`. */
+/** The settings that result from merging the requested options into the options in `before`. */
 export const optionSettings = (
   before: Settings,
-  told: Readonly<Partial<Record<OptionName, object | undefined>>>,
+  requested: Readonly<Partial<Record<OptionName, object | undefined>>>,
 ): Settings =>
   Object.fromEntries(
     NAMES.flatMap((name) => {
-      const given = Object.entries(told[name] ?? {}).filter(([, value]) => value !== undefined && value !== '')
+      const given = Object.entries(requested[name] ?? {}).filter(([, value]) => value !== undefined && value !== '')
       return given.length === 0
         ? []
         : [[name, JSON.stringify({ ...storedIn(before, name), ...Object.fromEntries(given) })]]

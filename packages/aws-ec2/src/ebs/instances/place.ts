@@ -9,7 +9,7 @@ import type { EbsState, Instance } from '../state/state.ts'
 import { networkClient } from '../zones.ts'
 import { changeInstance } from './change-instance.ts'
 
-/** `taken`: the addresses of the interfaces that the controller has. */
+/** `taken` lists the addresses of the controller's network interfaces. */
 type Subnet = Readonly<{
   zone: string
   subnetId: string
@@ -22,15 +22,15 @@ type Subnet = Readonly<{
 /** `card`: the network interface that the request names. */
 export type Place = Readonly<{ subnet: Subnet; groups: Instance['groups']; card?: aws.NetworkInterface | undefined }>
 
-/** AWS keeps the first four and the last address of a subnet for itself. */
+/** AWS reserves the first four addresses and the last address of a subnet. */
 const HOST_MIN = 4
 
-/** Terraform sends empty texts for what nobody has set. */
+/** Terraform sends empty strings for unset arguments. */
 export const given = (text: string | undefined): string | undefined => (text === '' ? undefined : text)
 
 const filter = (Name: string, ...Values: ReadonlyArray<string>): aws.Filter => ({ Name, Values })
 
-/** The first subnet that `wanted` finds. */
+/** The first subnet that matches `wanted`. */
 export const subnetOf = async (
   network: Network,
   wanted: In<'DescribeSubnets'>,
@@ -51,7 +51,7 @@ export const subnetOf = async (
   return E.right({ zone, subnetId, vpcId, cidr, mapsPublicIp: subnet.MapPublicIpOnLaunch === true, taken })
 }
 
-/** By their ids, else by their names, else the VPC's default group. */
+/** Finds security groups by id, or else by name. The default is the VPC's default group. */
 const groupsOf = async (
   network: Network,
   { vpcId, subnetId }: Pick<Subnet, 'vpcId' | 'subnetId'>,
@@ -97,7 +97,7 @@ export const changeGroups = async (
   )
 }
 
-/** The subnet and security groups of a new instance: as named, else the defaults of the zone and the VPC. */
+/** The subnet and security groups of a new instance. The defaults are the zone's default subnet and the VPC's default group. */
 export const placeOf = async (network: Network, input: In<'RunInstances'>, call: Call): Promise<Outcome<Place>> => {
   const [asked] = input.NetworkInterfaces ?? []
   const eniId = given(asked?.NetworkInterfaceId)
@@ -120,7 +120,7 @@ export const placeOf = async (network: Network, input: In<'RunInstances'>, call:
   return E.isLeft(groups) ? groups : E.right({ subnet: subnet.right, groups: groups.right, card })
 }
 
-/** `count` free addresses: the one that is asked for, or the highest ones, because HSMs have low ones. */
+/** Picks `count` free addresses: the requested address, or else the highest addresses, because HSMs use the lowest. */
 export const addressesIn = (
   { indexes }: EbsState,
   { subnetId, zone, cidr, taken }: Subnet,

@@ -9,7 +9,7 @@ import { incorrectState, refuse } from '../refusals.ts'
 import { holderOf, ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
 import { changeInstance, setting } from './change-instance.ts'
-import { asksToPass, associated, findProfile, NO_PROFILE, profileOf } from './profile.ts'
+import { associated, findProfile, NO_PROFILE, profileOf, withPassRole } from './profile.ts'
 
 type Changed = aws.AssociateIamInstanceProfileResult
 
@@ -47,7 +47,7 @@ export const profileRows = (
     ({ AssociationId }: Readonly<{ AssociationId: string }>, call: Call) => [
       askAbout(ebs, call, action, instanceIdOf(AssociationId) ?? 'i-*'),
     ]
-  /** `replaced`: the id of the association that the instance must have; empty for none. */
+  /** `replaced` is the id of the association that the instance must currently have, or empty if it must have none. */
   const associate = async (
     instanceId: string,
     replaced: string,
@@ -67,17 +67,18 @@ export const profileRows = (
   }
   return {
     AssociateIamInstanceProfile: {
-      asks: async ({ InstanceId, IamInstanceProfile }, call) => [
-        askAbout(ebs, call, 'AssociateIamInstanceProfile', InstanceId),
-        ...(await asksToPass(ebs, IamInstanceProfile, call)),
-      ],
+      asks: ({ InstanceId, IamInstanceProfile }, call) =>
+        withPassRole(ebs, IamInstanceProfile, call, [askAbout(ebs, call, 'AssociateIamInstanceProfile', InstanceId)]),
       run: ({ InstanceId, IamInstanceProfile }, call) => associate(InstanceId, '', IamInstanceProfile, call),
     },
     ReplaceIamInstanceProfileAssociation: {
-      asks: async (input, call) => [
-        ...asksAbout('ReplaceIamInstanceProfileAssociation')(input, call),
-        ...(await asksToPass(ebs, input.IamInstanceProfile, call)),
-      ],
+      asks: (input, call) =>
+        withPassRole(
+          ebs,
+          input.IamInstanceProfile,
+          call,
+          asksAbout('ReplaceIamInstanceProfileAssociation')(input, call),
+        ),
       run: ({ AssociationId: id, IamInstanceProfile }, call) => {
         const instanceId = instanceIdOf(id)
         return instanceId === undefined ? noSuchAssociation(id) : associate(instanceId, id, IamInstanceProfile, call)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
+import type { Ask, AwsError, Call, Outcome } from '@hsmlab/aws-front'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
 import { partitionOf } from '@hsmlab/policy'
 import type * as aws from '../../model.ts'
@@ -18,25 +18,34 @@ const lookUp = async (
   ebs: Ebs,
   { Name: name = '', Arn: arn = '' }: Named,
   call: Call,
-): Promise<InstanceProfile | undefined> => {
+): Promise<Outcome<InstanceProfile | undefined>> => {
   const wanted = arn === '' ? name : arn.slice(arn.lastIndexOf('/') + 1)
-  const found = NAME.test(wanted) ? await ebs.profileNamed(wanted, call) : undefined
-  return arn === '' || found?.Arn === arn ? found : undefined
+  const found = NAME.test(wanted) ? await ebs.profileNamed(wanted, call) : E.right(undefined)
+  if (E.isLeft(found)) return found
+  return arn === '' || found.right?.Arn === arn ? found : E.right(undefined)
 }
 
-/** Whoever gives an instance a profile passes its role to EC2. */
-export const asksToPass = async (ebs: Ebs, named: Named | undefined, call: Call): Promise<ReadonlyArray<Ask>> =>
-  ((await lookUp(ebs, named ?? {}, call))?.Roles ?? []).map(({ Arn }) => ({
-    action: 'iam:PassRole',
-    resource: Arn,
-    context: { 'iam:PassedToService': 'ec2.amazonaws.com' },
-  }))
+/** Adds iam:PassRole for the role of the named instance profile to `asks`. Returns IAM's error if the profile cannot be looked up. */
+export const withPassRole = async (
+  ebs: Ebs,
+  named: Named | undefined,
+  call: Call,
+  asks: ReadonlyArray<Ask>,
+): Promise<ReadonlyArray<Ask> | AwsError> => {
+  const found = await lookUp(ebs, named ?? {}, call)
+  if (E.isLeft(found)) return found.left
+  const context = { 'iam:PassedToService': 'ec2.amazonaws.com' }
+  return [...asks, ...(found.right?.Roles ?? []).map(({ Arn }) => ({ action: 'iam:PassRole', resource: Arn, context }))]
+}
 
-/** The instance profile with this name or ARN. Files name profiles of a real account, so only strict mode needs it to exist. */
+/**
+ * Finds an instance profile by name or ARN. Configuration files name profiles of real accounts, so only strict mode requires it to exist.
+ */
 export const findProfile = async (ebs: Ebs, named: Named, call: Call): Promise<Outcome<aws.IamInstanceProfile>> => {
   const { Name: name = '', Arn: arn = '' } = named
   const found = await lookUp(ebs, named, call)
-  if (found !== undefined) return E.right({ Arn: found.Arn, Id: found.InstanceProfileId })
+  if (E.isLeft(found)) return found
+  if (found.right !== undefined) return E.right({ Arn: found.right.Arn, Id: found.right.InstanceProfileId })
   if (!ebs.strict && (arn === '' ? NAME.test(name) : ARN.test(arn))) {
     const { account, region } = call.caller.accountRegion
     return E.right({ Arn: arn || `arn:${partitionOf(region)}:iam::${account}:instance-profile/${name}` })

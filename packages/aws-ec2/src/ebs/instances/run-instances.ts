@@ -31,7 +31,7 @@ export const tagsFor = (
 
 export const userDataName = (instanceId: string): string => `user data of ${instanceId}`
 
-/** "Use the Instance Metadata Service": what an image with `ImdsSupport` gives its instances. */
+/** The metadata options of instances whose image has `ImdsSupport` ("Use the Instance Metadata Service"). */
 const IMDS_V2 = { HttpTokens: 'required', HttpPutResponseHopLimit: 2 }
 
 const settingsIn = (
@@ -40,7 +40,7 @@ const settingsIn = (
   { subnet, card }: Place,
 ): Instance['settings'] => {
   const isPublic = input.NetworkInterfaces?.[0]?.AssociatePublicIpAddress ?? (card === undefined && subnet.mapsPublicIp)
-  const told = {
+  const requested = {
     AssociatePublicIpAddress: isPublic || undefined,
     NetworkInterfaceId: card?.NetworkInterfaceId,
     Platform: image?.isWindows === true ? 'windows' : undefined,
@@ -53,13 +53,13 @@ const settingsIn = (
     CpuCredits: input.CreditSpecification?.CpuCredits,
   }
   const ofImage = optionSettings({}, { MetadataOptions: image?.needsTokens === true ? IMDS_V2 : undefined })
-  const plain = Object.entries(told).flatMap(([name, value]) =>
+  const plain = Object.entries(requested).flatMap(([name, value]) =>
     value === undefined || value === '' ? [] : [[name, String(value)] as const],
   )
   return { ...Object.fromEntries(plain), ...ofImage, ...optionSettings(ofImage, input) }
 }
 
-/** Why these instances cannot be recorded. */
+/** Validates a RunInstances request. */
 const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> => {
   const { ImageId: image, MinCount: least, MaxCount: most, UserData: userData } = input
   if (input.LaunchTemplate !== undefined)
@@ -92,14 +92,14 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   if (cards.some(({ Ipv6AddressCount = 0, Ipv6Addresses = [] }) => Ipv6AddressCount + Ipv6Addresses.length > 0)) {
     return invalid('Subnets have IPv4 alone here: leave out the IPv6 addresses.')
   }
-  // Files name key pairs that somebody made by hand in a real account.
+  // Configuration files name key pairs that were created manually in a real account.
   const keyName = ebs.strict ? given(input.KeyName) : undefined
   return keyName === undefined || keyPairNamed(ebs.log.state(), call.caller.accountRegion, keyName) !== undefined
     ? E.right(undefined)
     : noSuchKeyPair(keyName)
 }
 
-/** The addresses of the new instances. A network interface that the request names has one already. */
+/** The addresses of the new instances. An existing network interface in the request already has an address. */
 const addressesFor = (
   state: EbsState,
   { subnet, card }: Place,
@@ -117,7 +117,7 @@ const addressesFor = (
     : refuse('InvalidNetworkInterface.InUse', `Interface: [${id}] in use.`)
 }
 
-/** Makes the volumes that come with an instance. Left: why one of them is not there. */
+/** Creates the volumes of a new instance. A Left has the reason why a volume was not created. */
 const addVolumes = async (
   ebs: Ebs,
   instance: Instance,
@@ -140,7 +140,7 @@ const addVolumes = async (
   return E.right(undefined)
 }
 
-/** An instance is a record, and the disks that belong to it. No machine starts. */
+/** Records the instances and creates their volumes. No machine is started. */
 export const runInstances = async (
   ebs: Ebs,
   network: Network,
@@ -204,7 +204,8 @@ export const runInstances = async (
         : await addVolumes(ebs, instance, disks.right, tagsFor(input, 'volume'), call)
     if (E.isLeft(added)) {
       ebs.env.logger.log('error', 'ebs: an instance lacks a volume', { instanceId: id, why: added.left.message })
-      await endInstance(ebs, id, reasonFor(added.left), call)
+      const terminated = await endInstance(ebs, id, reasonFor(added.left), call)
+      if (E.isLeft(terminated)) return terminated
     }
   }
   return E.right(ids.flatMap((id) => ebs.log.state().instances.get(id) ?? []))

@@ -7,7 +7,7 @@ import { lendKey, takeKeyBack } from '../volumes/attach-rows.ts'
 import { KEY_REFUSED } from './end-instance.ts'
 import { volumesOf } from './find-instance.ts'
 
-/** Its host gets the keys of its volumes. If KMS refuses one, the instance stops at once, and tells the reason. */
+/** Gives the instance's host the data keys of its volumes. If KMS refuses a key, the instance stops immediately with a state reason. */
 export const startInstance = async (ebs: Ebs, instanceId: string, call: Call): Promise<Outcome<void>> => {
   const lent: Array<Readonly<{ volume: Volume; key: HostKey }>> = []
   let refusal: string | undefined
@@ -35,7 +35,7 @@ export const startInstance = async (ebs: Ebs, instanceId: string, call: Call): P
     ...key,
   }))
   const done = await change(ebs, ({ instances }) => {
-    // Two starts at once: the host has the keys of the other one.
+    // A concurrent start may have won, and then the host already has the keys from that start.
     const isLate = instances.get(instanceId)?.state !== 'stopped'
     return decided(isLate ? [] : [{ type: 'InstanceStarted', instanceId }, ...keys], isLate)
   })

@@ -17,11 +17,11 @@ export const rootDeviceOf = ({ settings }: Instance): string => settings['RootDe
 
 const dashed = (address: string): string => address.replaceAll('.', '-')
 
-/** `ip-172-31-0-5.ec2.internal`. */
+/** The private DNS name, such as `ip-172-31-0-5.ec2.internal`. */
 const hostOf = ({ address, region }: Instance): string =>
   `ip-${dashed(address)}.${region === 'us-east-1' ? 'ec2' : `${region}.compute`}.internal`
 
-/** An Elastic IP address stays while the instance is stopped. Others are in TEST-NET-2 (RFC 5737), where no host is. */
+/** A stopped instance keeps its Elastic IP address. Other public addresses are in TEST-NET-2 (RFC 5737), which is not routed. */
 const associationOf = ({
   state,
   settings,
@@ -77,7 +77,7 @@ export const interfaceView = (instance: Instance): aws.InstanceNetworkInterface 
 
 export const isArm = (kind: string): boolean => /^(a1|t4g|[a-z]+\d+g[a-z]*)\./.test(kind)
 
-/** Members without a meaning here are left out. There is no machine, so there is no address that answers. */
+/** Members that have no meaning in hsmlab are omitted. There is no machine, so the addresses are not reachable. */
 export const instanceView = (state: EbsState, instance: Instance): aws.Instance => {
   const { instanceId, settings, groups, reason } = instance
   const isGone = instance.state === 'terminated'

@@ -16,7 +16,7 @@ import { generateKeyPair, type PublicKey, readPublicKey } from './ssh-keys.ts'
 
 /** "You can have up to 5,000 key pairs per Amazon Web Services Region" (CreateKeyPair). */
 const KEY_PAIRS_MAX = 5000
-/** Far more than the file of a key of 16,384 bits. */
+/** Much larger than the file of a 16,384-bit key. */
 const KEY_FILE_BYTES_MAX = 16_384
 
 type Wanted = Pick<In<'CreateKeyPair'>, 'KeyName' | 'TagSpecifications'>
@@ -81,7 +81,7 @@ export const keyPairRows = (
     },
   },
   ImportKeyPair: {
-    // People send the private key by mistake.
+    // Users send the private key by mistake.
     hides: ['PublicKeyMaterial'],
     asks: asksToAdd('ImportKeyPair'),
     run: (input, call) => {
@@ -122,7 +122,7 @@ export const keyPairRows = (
         if ((input.KeyName ?? input.KeyPairId) === undefined) {
           return refuse('MissingParameter', 'The request must contain the parameter KeyName or KeyPairId')
         }
-        // As on AWS, deleting one that does not exist succeeds.
+        // As on AWS, deleting a key pair that does not exist succeeds.
         const keyPairId = meant(state, input, call)?.keyPairId
         return decided(keyPairId === undefined ? [] : [{ type: 'KeyPairDeleted', keyPairId }], {
           Return: true,

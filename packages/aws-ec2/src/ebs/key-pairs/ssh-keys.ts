@@ -7,7 +7,7 @@ import { Base64Codec, fromBase64, invariant, toBase64, utf8Bytes, utf8Text } fro
 import { pemBlocks, pemText } from '@hsmlab/user-files'
 import type { KeyPair } from '../state/state.ts'
 
-/** Keys in the forms of SSH, with the fingerprints of EC2 ("Verify the fingerprint of your key pair"). */
+/** Keys in SSH formats, with EC2's fingerprints ("Verify the fingerprint of your key pair"). */
 
 export type PublicKey = Pick<KeyPair, 'kind' | 'fingerprint' | 'publicKey'>
 type RsaKey = Readonly<{ modulus: Uint8Array; publicExponent: Uint8Array }>
@@ -20,7 +20,7 @@ const F4 = Uint8Array.of(1, 0, 1)
 
 const uint32 = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
 
-/** Each with its length before it (RFC 4251 §5). */
+/** Encodes length-prefixed strings (RFC 4251 §5). */
 const strings = (...parts: ReadonlyArray<Uint8Array | string>): Uint8Array =>
   concatBytes(
     ...parts
@@ -28,7 +28,7 @@ const strings = (...parts: ReadonlyArray<Uint8Array | string>): Uint8Array =>
       .flatMap((bytes) => [uint32(bytes.length), bytes]),
   )
 
-/** Empty: the bytes are no sequence of strings. */
+/** Decodes length-prefixed strings. Returns an empty list if the bytes are malformed. */
 const stringsIn = (bytes: Uint8Array): ReadonlyArray<Uint8Array> => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const parts: Uint8Array[] = []
@@ -63,7 +63,7 @@ const ed25519Key = (point: Uint8Array): PublicKey => {
   return { kind: 'ed25519', fingerprint: toBase64(sha256(blob)), publicKey: `${ED25519} ${toBase64(blob)}` }
 }
 
-/** Of the blob of SSH, or of a SubjectPublicKeyInfo. */
+/** Parses an SSH public key blob or a SubjectPublicKeyInfo. */
 const keyIn = (bytes: Uint8Array): PublicKey | undefined => {
   const [type, first, second, ...rest] = stringsIn(bytes)
   const name = type === undefined || rest.length > 0 ? '' : utf8Text(type)
@@ -85,7 +85,7 @@ const bodyOfSsh2 = (text: string): string | undefined =>
     .filter((line) => !line.includes(':'))
     .join('')
 
-/** Reads a line of OpenSSH, a file of RFC 4716, or a SubjectPublicKeyInfo in Base64. Left: the cause, without the key. */
+/** Parses an OpenSSH line, an RFC 4716 file, or a Base64 SubjectPublicKeyInfo. A Left has the cause, and never contains the key. */
 export const readPublicKey = (file: Uint8Array): E.Either<string, PublicKey> => {
   // Keys are ASCII. This drops byte order marks, and the zeros of UTF-16.
   const text = utf8Text(file.filter((byte) => byte > 0 && byte < 0x80)) ?? ''
@@ -100,9 +100,9 @@ export const readPublicKey = (file: Uint8Array): E.Either<string, PublicKey> => 
   )
 }
 
-/** PROTOCOL.key of OpenSSH, without a passphrase. */
+/** Encodes an unencrypted private key as specified in OpenSSH's PROTOCOL.key. */
 const openSshPrivateKey = (seed: Uint8Array, point: Uint8Array): Uint8Array => {
-  // Two equal numbers show that a passphrase was right.
+  // The format repeats a check number, so that a reader can detect a wrong passphrase.
   const check = point.subarray(0, 4)
   const secret = concatBytes(check, check, strings(ED25519, point, concatBytes(seed, point), ''))
   const padding = Uint8Array.from({ length: (8 - (secret.length % 8)) % 8 }, (_, i) => i + 1)

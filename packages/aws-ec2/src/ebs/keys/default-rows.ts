@@ -5,7 +5,7 @@ import { refuse } from '../refusals.ts'
 import { type Defaults, defaultsAt } from '../state/state.ts'
 import { defaultKeyOf } from './wanted-key.ts'
 
-/** "Encryption by default": for each Region of an account. */
+/** "Encryption by default" is set for each account and Region. */
 export const defaultRows = (
   ebs: Ebs,
 ): Rows<
@@ -22,16 +22,16 @@ export const defaultRows = (
       const defaults = next(defaultsAt(state, call.caller.accountRegion))
       return decided([{ type: 'DefaultsSet', ...defaults }], defaults)
     })
-  const shown = ({ isEncrypted }: Defaults) => ({ EbsEncryptionByDefault: isEncrypted })
-  const shownKey = (defaults: Defaults) => ({ KmsKeyId: defaultKeyOf(defaults) })
+  const encryptionView = ({ isEncrypted }: Defaults) => ({ EbsEncryptionByDefault: isEncrypted })
+  const keyView = (defaults: Defaults) => ({ KmsKeyId: defaultKeyOf(defaults) })
   const switching = (isEncrypted: boolean) => async (_input: unknown, call: Call) =>
-    E.map(shown)(await set(call, (before) => ({ ...before, isEncrypted })))
+    E.map(encryptionView)(await set(call, (before) => ({ ...before, isEncrypted })))
 
   return {
     EnableEbsEncryptionByDefault: { run: switching(true) },
     DisableEbsEncryptionByDefault: { run: switching(false) },
-    GetEbsEncryptionByDefault: { run: (_input, call) => settled(ebs, E.right(shown(defaultsOf(call)))) },
-    GetEbsDefaultKmsKeyId: { run: (_input, call) => settled(ebs, E.right(shownKey(defaultsOf(call)))) },
+    GetEbsEncryptionByDefault: { run: (_input, call) => settled(ebs, E.right(encryptionView(defaultsOf(call)))) },
+    GetEbsDefaultKmsKeyId: { run: (_input, call) => settled(ebs, E.right(keyView(defaultsOf(call)))) },
     ModifyEbsDefaultKmsKeyId: {
       run: async ({ KmsKeyId: keyId }, call) => {
         const found = await ebs.kms.describe(keyId, call)
@@ -40,12 +40,12 @@ export const defaultRows = (
         if (!isSymmetric) {
           return refuse('InvalidParameterValue', 'Amazon EBS does not support asymmetric KMS keys.')
         }
-        return E.map(shownKey)(await set(call, (before) => ({ ...before, keyId: arn })))
+        return E.map(keyView)(await set(call, (before) => ({ ...before, keyId: arn })))
       },
     },
     ResetEbsDefaultKmsKeyId: {
       run: async (_input, call) =>
-        E.map(shownKey)(await set(call, ({ account, region, isEncrypted }) => ({ account, region, isEncrypted }))),
+        E.map(keyView)(await set(call, ({ account, region, isEncrypted }) => ({ account, region, isEncrypted }))),
     },
   }
 }

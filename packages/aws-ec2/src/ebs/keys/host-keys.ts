@@ -3,21 +3,21 @@ import type { SealedSecrets } from '@hsmlab/event-store'
 import type { HasByteFiles, StoreFailure } from '@hsmlab/ports'
 import { readFile } from '../blocks/block-files.ts'
 
-type Answer<A> = Promise<E.Either<StoreFailure, A>>
+type FileResult<A> = Promise<E.Either<StoreFailure, A>>
 
 /**
- * Data keys as the hosts of instances have them. An instance runs on while hsmlab restarts, so that each key also lies in a file,
- * sealed under the Region's root key. The file is removed when the volume is detached.
+ * The data keys that the hosts of instances hold. An instance keeps running across a restart of hsmlab, so each key is also stored in a
+ * file, sealed under the Region's root key. The file is removed when the volume is detached.
  */
 export interface HostKeys {
-  /** Answers the name of the file. */
-  readonly keep: (volumeId: string, dataKey: Uint8Array) => Answer<string>
-  readonly find: (volumeId: string, file: string) => Answer<Uint8Array>
-  /** For files that are dropped. */
+  /** Stores a key, and returns the name of its file. */
+  readonly keep: (volumeId: string, dataKey: Uint8Array) => FileResult<string>
+  readonly find: (volumeId: string, file: string) => FileResult<Uint8Array>
+  /** Discards the keys of files that are being removed. */
   readonly forget: (files: Iterable<string>) => void
 }
 
-/** A sealed key is shorter. */
+/** An upper bound for the size of a sealed key. */
 const FILE_BYTES_MAX = 1024
 
 /** Names the secrets that EBS seals under the root key. */

@@ -8,34 +8,34 @@ import { arnOf } from '@hsmlab/policy'
 import type { Seal } from '../state/events.ts'
 
 const EC2 = 'ec2.amazonaws.com'
-/** The hosts of instances, as KMS knows them. */
+/** The role under which the hosts of instances call KMS. */
 const HOSTS = 'aws:ec2-infrastructure'
 /** "AES-256-XTS needs 512 bits". */
 export const DATA_KEY_BYTES = 64
 
-/** An open data key, and the grant by which a host got it. */
+/** A plaintext data key, and the grant under which a host decrypted it. */
 export type Lent = Readonly<{ dataKey: Uint8Array; grantId: string }>
 
 /**
- * What EBS and EC2 ask of KMS ("How Amazon EBS uses AWS KMS"). Without another word, in the name of the caller. `context` is the id of
- * a volume or snapshot.
+ * The KMS calls of EBS and EC2 ("How Amazon EBS uses AWS KMS"). They are made on the caller's behalf unless stated otherwise. `context` is
+ * the id of a volume or snapshot.
  */
 export interface KmsKeys {
   /** The ARN of a key, which may be named by its alias. */
   readonly arnOfKey: (keyId: string, call: Call) => Promise<Outcome<string>>
   readonly describe: (keyId: string, call: Call) => Promise<Outcome<Readonly<{ arn: string; isSymmetric: boolean }>>>
-  /** A new data key, which nobody has seen open. */
+  /** Generates a data key without returning its plaintext. */
   readonly make: (keyId: string, context: string, call: Call) => Promise<Outcome<Seal>>
-  /** A new one for blocks that are encrypted at once: EBS is granted its use, and opens it. */
+  /** Generates a data key for blocks that are encrypted immediately. EBS gets a grant, and decrypts the key. */
   readonly makeOpen: (
     keyId: string,
     context: string,
     call: Call,
   ) => Promise<Outcome<Readonly<{ seal: Seal; dataKey: Uint8Array }>>>
   readonly open: (seal: Seal, call: Call) => Promise<Outcome<Uint8Array>>
-  /** Grants the host of an instance the use of a data key, and lets it open the key. */
+  /** Creates a grant for the host of an instance, and decrypts the data key as that host. */
   readonly lend: (seal: Seal, instanceId: string, call: Call) => Promise<Outcome<Lent>>
-  /** EC2 retires the grant of a host. If that fails, the grant stays, and serves nobody. */
+  /** Retires the grant of a host as EC2. If this fails, the grant remains but is never used. */
   readonly retire: (keyArn: string, grantId: string, accountRegion: AccountRegion, requestId: string) => Promise<void>
 }
 
@@ -47,7 +47,7 @@ export const kmsKeys = (callService: CallService): KmsKeys => {
   const kms = kmsClient(callService)
   const ask: KmsClient = (operation, input, call) => kms(operation, input, { ...call, via: EC2 })
 
-  /** A host calls for itself. */
+  /** A host calls KMS under its own identity. */
   const openAs = async (
     session: string,
     { keyArn, dataKey, context }: Seal,
@@ -103,7 +103,8 @@ export const kmsKeys = (callService: CallService): KmsKeys => {
 
   const retire: KmsKeys['retire'] = async (keyArn, grantId, accountRegion, requestId) => {
     const caller = serviceCaller(`ec2.${accountRegion.region}.amazonaws.com`, { accountRegion, sourceArn: keyArn })
-    await kms('RetireGrant', { KeyId: keyArn, GrantId: grantId }, { caller, requestId })
+    // A failure is ignored: the host has discarded the key, so the grant is never used again.
+    void (await kms('RetireGrant', { KeyId: keyArn, GrantId: grantId }, { caller, requestId }))
   }
 
   return {

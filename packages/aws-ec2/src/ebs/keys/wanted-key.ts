@@ -4,17 +4,17 @@ import { refuse } from '../refusals.ts'
 import type { Seal } from '../state/events.ts'
 import type { Defaults } from '../state/state.ts'
 
-/** "Amazon EBS uses the AWS managed key aws/ebs", unless another one is the default. */
+/** "Amazon EBS uses the AWS managed key aws/ebs", unless the account has set another default key. */
 const MANAGED_KEY = 'alias/aws/ebs'
 export const defaultKeyOf = ({ keyId = MANAGED_KEY }: Defaults): string => keyId
 
 type Asked = Readonly<{ Encrypted?: boolean | undefined; KmsKeyId?: string | undefined }>
 
-/** Whether a volume or copy is to be encrypted. What comes from something encrypted stays so. */
+/** Whether a new volume or snapshot copy is encrypted. It always is if its source is encrypted. */
 export const isToEncrypt = ({ Encrypted }: Asked, defaults: Defaults, source: Seal | undefined): boolean =>
   Encrypted === true || defaults.isEncrypted || source !== undefined
 
-/** Refuses what a client cannot ask for. */
+/** Refuses invalid combinations of encryption parameters. */
 export const checkAsked = (asked: Asked, defaults: Defaults, source: Seal | undefined): Outcome<void> => {
   if (asked.KmsKeyId !== undefined && !isToEncrypt(asked, defaults, source)) {
     return refuse('InvalidParameterDependency', 'The parameter KmsKeyId requires the parameter Encrypted to be set.')

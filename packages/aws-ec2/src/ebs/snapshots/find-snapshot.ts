@@ -22,7 +22,7 @@ export const failureOf = (snapshot: Snapshot, now: number): string | undefined =
 
 export type SnapshotClock = Pick<Ebs, 'now' | 'snapshotMicros'>
 
-/** When a snapshot became complete, in microseconds. One that a client writes (it has a timeout) takes no further time. */
+/** The completion time of a snapshot in microseconds. Snapshots from the direct APIs, which have a timeout, complete without delay. */
 export const completionOf = ({ now, snapshotMicros }: SnapshotClock, snapshot: Snapshot): number | undefined => {
   const { completedAt, timeout } = snapshot
   if (completedAt === undefined || snapshotMicros === 0 || timeout !== undefined) return completedAt
@@ -34,7 +34,7 @@ export const statusOf = (clock: SnapshotClock, snapshot: Snapshot): SnapshotStat
   return completionOf(clock, snapshot) === undefined ? 'pending' : 'completed'
 }
 
-/** `completeBy`: refuses a snapshot that is not complete by this clock. */
+/** With `completeBy`, a snapshot that is not yet complete by that clock is refused. */
 export const findSnapshot = (
   state: EbsState,
   accountRegion: AccountRegion,

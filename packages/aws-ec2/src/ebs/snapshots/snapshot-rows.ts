@@ -30,7 +30,7 @@ const tooMany = refuse('SnapshotLimitExceeded', `A Region has at most ${SNAPSHOT
 export const snapshotRows = (
   ebs: Ebs,
 ): Rows<'CreateSnapshot' | 'CopySnapshot' | 'DeleteSnapshot' | 'DescribeSnapshots' | 'DescribeSnapshotAttribute'> => {
-  /** One for each data key: volumes and snapshots that share a key have the same. */
+  /** An id derived from the data key, so volumes and snapshots that share a key have the same id. */
   const keyIdOf = ({ seal }: Snapshot): string | undefined => {
     if (seal === undefined) return undefined
     const hex = bytesToHex(ebs.env.engine.sha256(fromBase64(seal.dataKey)))
@@ -99,13 +99,13 @@ export const snapshotRows = (
             tags,
             ...(seal && { seal }),
           }
-          const shown = view({ ...started, at: ebs.now(), writtenAt: 0, blocks: sortedMap(), written: new Set() })
+          const output = view({ ...started, at: ebs.now(), writtenAt: 0, blocks: sortedMap(), written: new Set() })
           return decided(
             [
               { type: 'SnapshotStarted', ...started, blocksOf: volumeId },
               { type: 'SnapshotCompleted', snapshotId },
             ],
-            shown,
+            output,
           )
         })
       },
@@ -208,8 +208,8 @@ export const snapshotRows = (
       run: ({ SnapshotId: id, Attribute: attribute }, { caller }) => {
         const found = findSnapshot(ebs.log.state(), caller.accountRegion, id)
         if (E.isLeft(found)) return found
-        const shown = attribute === 'productCodes' ? { ProductCodes: [] } : { CreateVolumePermissions: [] }
-        return settled(ebs, E.right({ SnapshotId: id, ...shown }))
+        const output = attribute === 'productCodes' ? { ProductCodes: [] } : { CreateVolumePermissions: [] }
+        return settled(ebs, E.right({ SnapshotId: id, ...output }))
       },
     },
   }

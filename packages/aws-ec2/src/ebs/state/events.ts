@@ -1,12 +1,12 @@
 import * as t from 'io-ts'
 import { Base64Codec, type EventOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
-/** Volumes, snapshots and instances are named as in EC2's API. Moments are microseconds of the Region's time; sizes are GiB. */
+/** Volumes, snapshots and instances have the ids of the EC2 API. Timestamps are microseconds of the Region's time, and sizes are in GiB. */
 
 const yes = t.literal(true)
 const Texts = t.readonly(t.record(t.string, t.string))
 
-/** The data key, as KMS encrypted it. `context`: the volume or snapshot that it was made for, in `aws:ebs:id`. */
+/** A data key encrypted by KMS. `context` is the volume or snapshot id in the encryption context `aws:ebs:id`. */
 const Seal = t.strict({ keyArn: t.string, dataKey: Base64Codec, context: t.string })
 export type Seal = t.TypeOf<typeof Seal>
 
@@ -17,12 +17,12 @@ export type Block = t.TypeOf<typeof Block>
 const Tag = t.strict({ key: t.string, value: t.string })
 const Tags = t.readonlyArray(Tag)
 
-/** `token`: with which the client makes sure that a repeated request makes nothing new. */
+/** `token` is the client token that makes a repeated request idempotent. */
 const Owned = struct({ account: t.string, region: t.string, tags: Tags }, { token: t.string })
 
 const Performance = t.exact(t.partial({ iops: t.number, throughput: t.number, isShared: yes }))
 
-/** `hostKey`: the file with the data key that the host of the instance has. `grantId`: the grant by which it got the key. */
+/** `hostKey` is the file with the data key of the instance's host. `grantId` is the grant under which the host decrypted the key. */
 const HostKey = t.exact(t.partial({ hostKey: t.string, grantId: t.string }))
 export type HostKey = t.TypeOf<typeof HostKey>
 
@@ -31,14 +31,14 @@ const Groups = t.readonlyArray(t.strict({ id: t.string, name: t.string }))
 const Reason = t.strict({ code: t.string, message: t.string })
 
 const EVENTS = {
-  /** `blocksOf`: the snapshot whose blocks are the first ones of the volume. */
+  /** `blocksOf` is the snapshot that provides the volume's initial blocks. */
   VolumeCreated: t.intersection([
     t.strict({ volumeId: t.string, zone: t.string, size: t.number, kind: t.string }),
     Owned,
     Performance,
     t.exact(t.partial({ snapshotId: t.string, seal: Seal, blocksOf: t.string })),
   ]),
-  /** The volume as it is from now on. */
+  /** The new settings of the volume. */
   VolumeModified: t.intersection([t.strict({ volumeId: t.string, size: t.number, kind: t.string }), Performance]),
   VolumeDeleted: t.strict({ volumeId: t.string }),
   VolumeAttached: t.intersection([
@@ -47,13 +47,13 @@ const EVENTS = {
     HostKey,
   ]),
   VolumeDetached: t.strict({ volumeId: t.string, instanceId: t.string }),
-  /** Without a key: the host has forgotten it, because the instance has stopped. */
+  /** An event without a key means that the instance has stopped and its host has discarded the key. */
   HostKeyChanged: t.intersection([t.strict({ volumeId: t.string, instanceId: t.string }), HostKey]),
-  /** Of a volume, or of a snapshot that is being written. */
+  /** `id` is a volume, or a snapshot that is being written. */
   BlocksWritten: t.strict({ id: t.string, blocks: t.readonlyArray(Block) }),
   /**
-   * `volumeId`: what DescribeSnapshots calls so. `line`: the same in snapshots that can be compared. `blocksOf`: the volume or
-   * snapshot whose blocks it has. `timeout`: minutes without a write after which a snapshot that is written block by block fails.
+   * `volumeId` is the volume that DescribeSnapshots reports. Snapshots with the same `line` can be compared. `blocksOf` is the volume or
+   * snapshot whose blocks are shared. A snapshot from the direct APIs fails after `timeout` minutes without a write.
    */
   SnapshotStarted: t.intersection([
     t.strict({ snapshotId: t.string, volumeId: t.string, size: t.number, description: t.string, line: t.string }),
@@ -63,7 +63,7 @@ const EVENTS = {
   SnapshotCompleted: t.strict({ snapshotId: t.string }),
   SnapshotFailed: t.strict({ snapshotId: t.string, message: t.string }),
   SnapshotDeleted: t.strict({ snapshotId: t.string }),
-  /** `settings`: what clients asked for and get back, by the names of EC2's API. */
+  /** `settings` are request values that descriptions echo, keyed by their names in the EC2 API. */
   InstanceLaunched: t.intersection([
     t.strict({
       instanceId: t.string,
@@ -84,12 +84,12 @@ const EVENTS = {
   InstanceStarted: t.strict({ instanceId: t.string }),
   InstanceStopped: t.strict({ instanceId: t.string, reason: Reason }),
   InstanceTerminated: t.strict({ instanceId: t.string, reason: Reason }),
-  /** An empty text takes a setting away. */
+  /** An empty string removes a setting. */
   InstanceSet: t.strict({ instanceId: t.string, settings: Texts }),
-  /** What is left out stays. `userData` is sealed. */
+  /** Omitted fields are unchanged. `userData` is sealed. */
   InstanceModified: struct({ instanceId: t.string }, { kind: t.string, groups: Groups, userData: Base64Codec }),
   AttachmentModified: t.strict({ volumeId: t.string, instanceId: t.string, endsWithInstance: t.boolean }),
-  /** `publicKey`: type and key as in a line of OpenSSH. The private key is stored nowhere. */
+  /** `publicKey` has the type and the key in OpenSSH format. The private key is never stored. */
   KeyPairAdded: t.intersection([
     t.strict({
       keyPairId: t.string,
@@ -101,10 +101,10 @@ const EVENTS = {
     Owned,
   ]),
   KeyPairDeleted: t.strict({ keyPairId: t.string }),
-  /** What new volumes of a Region are encrypted with. Without `keyId`: the AWS managed key of EBS. */
+  /** The default encryption of new volumes in a Region. Without `keyId`, the AWS managed key for EBS is used. */
   DefaultsSet: struct({ account: t.string, region: t.string, isEncrypted: t.boolean }, { keyId: t.string }),
   Tagged: t.strict({ ids: t.readonlyArray(t.string), tags: Tags }),
-  /** Without a value: whatever it is. Without any tags: all of them. */
+  /** A tag without a value is removed whatever its value. If no tags are given, all tags are removed. */
   Untagged: t.strict({
     ids: t.readonlyArray(t.string),
     tags: t.readonlyArray(struct({ key: t.string }, { value: t.string })),
@@ -115,5 +115,5 @@ type Codecs = typeof EVENTS
 export type EbsEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type EbsEvent = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of EBS lie on its log. */
+/** The log encoding of EBS events. */
 export const ebsFacts: TableFacts<EbsEvent> = tableFacts('a fact of EBS', EVENTS)

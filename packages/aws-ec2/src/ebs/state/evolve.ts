@@ -4,7 +4,7 @@ import type { EbsEvent, EbsEventOf, HostKey } from './events.ts'
 import { instanceEntries, keyPairEntries, snapshotEntries, volumeEntries } from './indexes.ts'
 import type { Attachment, Blocks, EbsState, Instance, InstanceState, KeyPair, Snapshot, Volume } from './state.ts'
 
-/** EC2 shows instances for about an hour after their end. */
+/** EC2 lists instances for about an hour after their termination. */
 const TERMINATED_MICROS = 3_600_000_000
 
 const need = ({ files }: EbsState, file: string | undefined): void => {
@@ -135,7 +135,7 @@ const retag = (state: EbsState, ids: ReadonlyArray<string>, change: (tags: Volum
   }
 }
 
-/** Total: a fact on the log is applied, never questioned. It changes `state`. */
+/** Applies a logged event without validating it. Mutates `state`. */
 export const evolveEbs = (state: EbsState, { at, event }: Fact<EbsEvent>): EbsState => {
   switch (event.type) {
     case 'VolumeCreated': {

@@ -15,7 +15,7 @@ const ID_FILTERS = { volumes: 'volume-id', snapshots: 'snapshot-id', instances: 
 const oldestFirst = (one: Resources[ResourceKind], other: Resources[ResourceKind]): number =>
   one.at - other.at || ('index' in one && 'index' in other ? one.index - other.index : 0)
 
-/** What the request with this client token made. */
+/** The resources that the request with this client token created. */
 export const madeWith = <Kind extends ResourceKind>(
   state: EbsState,
   kind: Kind,
@@ -32,10 +32,10 @@ export const ownedBy = <Kind extends ResourceKind>(
   state: EbsState,
   kind: Kind,
   scope: AccountRegion,
-  isShown: (item: Resources[Kind]) => boolean = () => true,
+  isListed: (item: Resources[Kind]) => boolean = () => true,
 ): Collection<Resources[Kind]> => {
   const all = mapOf(state, kind)
-  const isWanted = (item: Resources[Kind]): boolean => isOf(scope)(item) && isShown(item)
+  const isWanted = (item: Resources[Kind]): boolean => isOf(scope)(item) && isListed(item)
   const at = (id: string): Resources[Kind] | undefined => {
     const item = all.get(id)
     return item !== undefined && isWanted(item) ? item : undefined
@@ -54,7 +54,7 @@ export const ownedBy = <Kind extends ResourceKind>(
   }
 }
 
-/** An instance that holds this subnet, security group, network interface, Elastic IP address or profile association. */
+/** Finds an instance that uses this subnet, security group, network interface, Elastic IP address or profile association. */
 export const holderOf = ({ indexes, instances }: EbsState, id: string): Instance | undefined => {
   const [instanceId = ''] = groupOf(indexes.holders, id).values()
   return instances.get(instanceId)

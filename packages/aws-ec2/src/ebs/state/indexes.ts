@@ -3,7 +3,7 @@ import type { Instance, KeyPair, Snapshot, Volume } from './state.ts'
 
 export type ResourceKind = 'volumes' | 'snapshots' | 'instances' | 'keyPairs'
 
-/** What lists and calls look up. All of it follows from the events. */
+/** Lookup indexes, all derived from the events. */
 export type EbsIndexes = Readonly<{
   /** Ids by kind, account and Region. */
   byScope: Index
@@ -15,9 +15,12 @@ export type EbsIndexes = Readonly<{
   attached: Index
   /** Ids of instances by state, in the order in which they reached it. */
   byState: Index
-  /** Ids of instances by the interface, group, Elastic IP address, profile association or subnet that they hold. In a subnet, by their addresses. */
+  /**
+   * Ids of instances by the interface, group, Elastic IP address, profile association or subnet that they use. A subnet's entries are
+   * sorted by address.
+   */
   holders: Index
-  /** Ids by account and Region, and there by name. */
+  /** Ids of key pairs by account and Region, sorted by name. */
   keyPairsByName: Index
 }>
 
@@ -52,7 +55,7 @@ export const volumeEntries = (indexes: EbsIndexes, volume: Volume): ReadonlyArra
 export const snapshotEntries = (indexes: EbsIndexes, snapshot: Snapshot): ReadonlyArray<IndexEntry> =>
   resourceEntries(indexes, 'snapshots', snapshot.snapshotId, snapshot)
 
-/** The network interface that an instance was launched with, or the one that came with it. */
+/** The network interface that the launch request named, or else the interface that was created with the instance. */
 export const interfaceIdOf = ({ instanceId, settings }: Instance): string =>
   settings['NetworkInterfaceId'] ?? instanceId.replace('i-', 'eni-')
 
@@ -65,7 +68,7 @@ const holderEntries = ({ holders }: EbsIndexes, instance: Instance): ReadonlyArr
     settings['IamInstanceProfileAssociationId'],
   ]
   const entries = held.flatMap((id): IndexEntry[] => (id ? [[holders, id, instanceId]] : []))
-  // The controller counts the address of an interface that was made there.
+  // The controller already tracks the addresses of the interfaces that it created.
   return 'NetworkInterfaceId' in settings ? entries : [...entries, [holders, subnetId, instanceId, address]]
 }
 

@@ -3,7 +3,7 @@ import type { Tag } from '@hsmlab/domain/cluster'
 import type { Block, EbsEventOf, HostKey } from './events.ts'
 import { type EbsIndexes, emptyIndexes } from './indexes.ts'
 
-/** By their indexes. Blocks that are not there were never written, and read as zeros. */
+/** Blocks by index. Missing blocks were never written, and read as zeros. */
 export type Blocks = SortedMap<number, Omit<Block, 'index'>>
 
 export type Attachment = HostKey &
@@ -15,7 +15,7 @@ type Made<Type extends 'VolumeCreated' | 'SnapshotStarted' | 'InstanceLaunched' 
 > &
   Readonly<{ at: number }>
 
-/** `before`: as it was before its last modification. */
+/** `before` is the volume as it was before its last modification. */
 export type Volume = Made<'VolumeCreated'> &
   Readonly<{
     attachments: ReadonlyArray<Attachment>
@@ -23,7 +23,7 @@ export type Volume = Made<'VolumeCreated'> &
     modification?: Readonly<{ at: number; before: Omit<EbsEventOf<'VolumeModified'>, 'type'> }>
   }>
 
-/** `written`: indexes of the blocks that were put one by one. */
+/** `written` has the indexes of the blocks from PutSnapshotBlock. */
 export type Snapshot = Made<'SnapshotStarted'> &
   Readonly<{
     blocks: Blocks
@@ -41,7 +41,7 @@ export type KeyPair = Made<'KeyPairAdded'>
 
 export type Defaults = Omit<EbsEventOf<'DefaultsSet'>, 'type'>
 
-/** The whole of EBS, in all accounts and Regions. One process folds it; nobody else holds its maps. */
+/** The EBS state of all accounts and Regions. The fold mutates its maps, which belong to a single process. */
 export type EbsState = {
   readonly volumes: Map<string, Volume>
   readonly snapshots: Map<string, Snapshot>
@@ -49,7 +49,7 @@ export type EbsState = {
   readonly keyPairs: Map<string, KeyPair>
   /** By account and Region. */
   readonly defaults: Map<string, Defaults>
-  /** How many volumes, snapshots and hosts need a file. */
+  /** The reference count of each file, over volumes, snapshots and hosts. */
   readonly files: Map<string, number>
   readonly indexes: EbsIndexes
 }
@@ -69,7 +69,7 @@ type Place = Readonly<{ account: string; region: string }>
 export const defaultsAt = ({ defaults }: EbsState, { account, region }: Place): Defaults =>
   defaults.get(`${account} ${region}`) ?? { account, region, isEncrypted: false }
 
-/** What can be tagged here, by its id. */
+/** Finds a taggable resource of EBS by its id. */
 export const taggedAs = (
   { volumes, snapshots, instances, keyPairs }: EbsState,
   id: string,

@@ -46,8 +46,8 @@ const allTags = (state: EbsState, scope: AccountRegion, others: ReadonlyArray<Ta
 const isOurs = (id: string): boolean => typeOfId(id) !== undefined
 
 /**
- * One request may name volumes and networks, which have two owners. Each keeps the tags of its own resources. What cannot be tagged
- * here is found before anything changes.
+ * One request may name both EBS resources and network resources, whose tags are stored in different logs. Resources that EBS cannot tag are
+ * detected before anything changes.
  */
 export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'DeleteTags' | 'DescribeTags'> => {
   const both = <Of extends 'CreateTags' | 'DeleteTags'>(

@@ -9,12 +9,12 @@ import type { Attachment, EbsState, Instance, Volume } from '../state/state.ts'
 import { checkDevice, findVolume } from './find-volume.ts'
 import { attachmentView } from './views.ts'
 
-/** "Instance volume limits": instances of today's types have 28 attachments, and need one of them for the network. */
+/** "Instance volume limits": current instance types allow 28 attachments, and the network interface uses one. */
 const ATTACHMENTS_MAX = 27
 /** "You can attach the volume to up to 16 instances". */
 const SHARED_MAX = 16
 
-/** Why a volume cannot become this device of an instance. */
+/** Checks that a volume can be attached to an instance as this device. */
 const checkPlaces = (state: EbsState, volume: Volume, instance: Instance, device: string): Outcome<void> => {
   const { volumeId, zone, attachments, isShared = false } = volume
   const { instanceId } = instance
@@ -44,9 +44,7 @@ const checkPlaces = (state: EbsState, volume: Volume, instance: Instance, device
     : E.right(undefined)
 }
 
-/**
- * Hands the data key of a volume to the host of an instance. Left: the reason in KMS's words, where KMS is it.
- */
+/** Gives the data key of a volume to the host of an instance. If KMS refuses, the error includes its message. */
 export const lendKey = async (ebs: Ebs, volume: Volume, instanceId: string, call: Call): Promise<Outcome<HostKey>> => {
   if (volume.seal === undefined) return E.right({})
   const lent = await ebs.kms.lend(volume.seal, instanceId, call)
@@ -58,7 +56,7 @@ export const lendKey = async (ebs: Ebs, volume: Volume, instanceId: string, call
   return filesFailed(kept.left)
 }
 
-/** The host forgets a key, and its grant is retired. */
+/** Discards a host's data key, and retires its grant. */
 export const takeKeyBack = async (
   ebs: Ebs,
   { seal }: Volume,
@@ -73,7 +71,7 @@ export const takeKeyBack = async (
 
 type Wanted = Omit<EbsEventOf<'VolumeAttached'>, 'type' | 'hostKey' | 'grantId'>
 
-/** Attaches a volume. The hosts of stopped instances have no keys: they get them at the start. */
+/** Attaches a volume. The host of a stopped instance gets the data key only when the instance starts. */
 export const attach = async (ebs: Ebs, wanted: Wanted, call: Call): Promise<Outcome<void>> => {
   const { volumeId, instanceId, device } = wanted
   const { accountRegion } = call.caller
@@ -105,7 +103,7 @@ export const attach = async (ebs: Ebs, wanted: Wanted, call: Call): Promise<Outc
   return done
 }
 
-/** The attachment that a request means. Only a volume with several needs the instance. */
+/** The attachment that a request refers to. The instance id is required only if the volume has several attachments. */
 const meant = (
   { volumeId, attachments }: Volume,
   {

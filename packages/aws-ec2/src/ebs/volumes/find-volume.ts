@@ -5,10 +5,10 @@ import type { Ebs } from '../ebs.ts'
 import { invalid, noSuchVolume, refuse } from '../refusals.ts'
 import type { EbsState, Volume } from '../state/state.ts'
 
-/** The newest reasons are kept. */
+/** Only the newest failures are kept. */
 const FAILURES_MAX = 1000
 
-/** Notes why a volume that a client has an id of does not exist. */
+/** Records why a volume was not created although the client received its id. */
 export const noteFailure = ({ failures, env }: Pick<Ebs, 'failures' | 'env'>, volumeId: string, why: string): void => {
   const [oldest] = failures.keys()
   if (failures.size >= FAILURES_MAX && oldest !== undefined) failures.delete(oldest)
@@ -16,7 +16,7 @@ export const noteFailure = ({ failures, env }: Pick<Ebs, 'failures' | 'env'>, vo
   env.logger.log('error', 'ebs: a volume was not created', { volumeId, why })
 }
 
-/** AWS tells the reason in an event of EventBridge alone. */
+/** AWS reports the reason only in an EventBridge event. */
 export const missingVolume = ({ failures }: Pick<Ebs, 'failures'>, volumeId: string) => {
   const why = failures.get(volumeId)
   return noSuchVolume(volumeId, why === undefined ? '' : ` It was not created: ${why}`)
@@ -38,7 +38,7 @@ export const findVolume = (
   return volume !== undefined && isOf(accountRegion)(volume) ? E.right(volume) : missingVolume(ebs, volumeId)
 }
 
-/** Names of devices that EC2 takes ("Device names for volumes"). */
+/** The device names that EC2 accepts ("Device names for volumes"). */
 const DEVICE = /^(\/dev\/)?(sd|xvd|hd)[a-z]{1,2}\d{0,2}$|^xvd[a-z]{1,2}$/
 
 export const checkDevice = (device: string): Outcome<string> =>

@@ -3,7 +3,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import { invalid, refuse } from '../refusals.ts'
 
 type Range = Readonly<{ least: number; most: number }>
-/** `perGib`: the most IOPS for each GiB. */
+/** `perGib` is the maximum IOPS for each GiB. */
 type Kind = Readonly<{ size: Range; iops?: Range & Readonly<{ usual?: number; perGib: number }>; throughput?: Range }>
 
 /** Limits of the types of volumes ("CreateVolume", Amazon EC2 API Reference; "Amazon EBS volume types"). */
@@ -37,7 +37,7 @@ const gp2Iops = (size: number): number => Math.min(Math.max(3 * size, 100), 16_0
 
 const outside = ({ least, most }: Range, value: number): boolean => value < least || value > most
 
-/** The volume that a client asks for, or why there can be none like it. */
+/** Validates the type, size and performance that a client requests for a volume. */
 export const shapeOf = ({ kind, size, iops, throughput, isShared }: Asked): Outcome<Shape> => {
   const limits = KINDS[kind]
   if (limits === undefined) return refuse('UnknownVolumeType', `Unsupported volume type '${kind}'`)

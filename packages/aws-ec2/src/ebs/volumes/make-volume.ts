@@ -14,7 +14,7 @@ import { type Shape, shapeOf } from './kinds.ts'
 
 type Created = Omit<EbsEventOf<'VolumeCreated'>, 'type' | 'blocksOf'>
 
-/** What a client asks of a new volume, alone or with an instance. */
+/** The parameters of a new volume, from CreateVolume or RunInstances. */
 export type WantedVolume = Readonly<{
   zone: string
   tags: ReadonlyArray<Tag>
@@ -29,7 +29,7 @@ export type WantedVolume = Readonly<{
   KmsKeyId?: string | undefined
 }>
 
-/** "If you specify a snapshot, the default is the snapshot size": not less than that. */
+/** "If you specify a snapshot, the default is the snapshot size". A smaller size is refused. */
 const sizeOf = ({ Size: size }: Pick<WantedVolume, 'Size'>, source: Snapshot | undefined): Outcome<number> => {
   const given = size ?? source?.size
   if (given === undefined) return refuse('MissingParameter', 'The request must contain the parameter size/snapshot')
@@ -38,7 +38,7 @@ const sizeOf = ({ Size: size }: Pick<WantedVolume, 'Size'>, source: Snapshot | u
     : E.right(given)
 }
 
-/** The same request again has the same token, and makes nothing new. */
+/** A repeated request has the same client token, and creates nothing. */
 const madeBefore = (
   ebs: Ebs,
   { token, zone }: WantedVolume,
@@ -54,7 +54,7 @@ const madeBefore = (
 
 type Planned = Readonly<{ shape: Shape; source: Snapshot | undefined; defaults: Defaults }>
 
-/** What a new volume is to be like, or why there can be none. Nothing is made. */
+/** Validates a request and computes the settings of the new volume, without creating it. */
 export const planVolume = (ebs: Ebs, wanted: Omit<WantedVolume, 'zone' | 'tags'>, call: Call): Outcome<Planned> => {
   const { accountRegion } = call.caller
   const { SnapshotId: snapshotId } = wanted
@@ -78,8 +78,8 @@ export const planVolume = (ebs: Ebs, wanted: Omit<WantedVolume, 'zone' | 'tags'>
 }
 
 /**
- * Makes a volume. Where KMS refuses its key, the answer is as for any other, and the volume is not there afterwards: "AWS authenticates
- * the KMS key asynchronously" ("CreateVolume", Amazon EC2 API Reference).
+ * Creates a volume. If KMS refuses its key, the response still reports success but the volume never appears: "AWS authenticates the KMS key
+ * asynchronously" ("CreateVolume", Amazon EC2 API Reference).
  */
 export const makeVolume = async (ebs: Ebs, wanted: WantedVolume, call: Call): Promise<Outcome<Created>> => {
   const { accountRegion } = call.caller
@@ -92,7 +92,7 @@ export const makeVolume = async (ebs: Ebs, wanted: WantedVolume, call: Call): Pr
 
   const volumeId = drawEc2Id(ebs.env.random, 'vol')
   const encrypts = isToEncrypt(wanted, defaults, source?.seal)
-  // "Encrypted by the same key", unless the client names another one.
+  // "Encrypted by the same key", unless the client specifies another key.
   const keyId = !encrypts ? undefined : (KmsKeyId ?? (source?.seal === undefined ? defaultKeyOf(defaults) : undefined))
   const made: Created = {
     volumeId,

@@ -29,7 +29,7 @@ export const statusOf = ({ attachments }: Volume): 'in-use' | 'available' =>
 
 type Made = Omit<Volume, 'blocks' | 'attachments' | 'at'>
 
-/** A volume as its creation shows it. */
+/** A volume as CreateVolume returns it. */
 export const createdView = (volume: Made, at: number): aws.Volume => ({
   VolumeId: volume.volumeId,
   Size: volume.size,
@@ -53,7 +53,7 @@ export const volumeView = (volume: Volume): aws.Volume => ({
   Attachments: volume.attachments.map((attachment) => attachmentView(volume.volumeId, attachment)),
 })
 
-/** Modifications take no time here. */
+/** Modifications complete immediately. */
 export const modificationView = ({
   volumeId,
   size,

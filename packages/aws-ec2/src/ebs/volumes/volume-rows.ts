@@ -51,15 +51,15 @@ export const volumeRows = (
   | 'ModifyVolume'
   | 'DescribeVolumesModifications'
 > => {
-  const owned = (scope: AccountRegion, isShown?: (volume: Volume) => boolean): Collection<Volume> =>
-    ownedBy(ebs.log.state(), 'volumes', scope, isShown)
+  const owned = (scope: AccountRegion, isListed?: (volume: Volume) => boolean): Collection<Volume> =>
+    ownedBy(ebs.log.state(), 'volumes', scope, isListed)
   const kindOf = (ids: ReadonlyArray<string> | undefined) => ({
     ids,
     missing: 'InvalidVolume.NotFound',
     filters: FILTERS,
     idOf: ({ volumeId }: Volume) => volumeId,
   })
-  /** An id whose creation failed gets its reason. */
+  /** The error for a volume whose creation failed includes the reason. */
   const unknownIn = (ids: ReadonlyArray<string> | undefined) => {
     const failed = ids?.find((id) => ebs.failures.has(id))
     return failed === undefined ? undefined : missingVolume(ebs, failed)
@@ -144,8 +144,8 @@ export const volumeRows = (
       run: ({ VolumeId: id, Attribute: attribute }, { caller }) => {
         const found = findVolume(ebs, ebs.log.state(), caller.accountRegion, id)
         if (E.isLeft(found)) return found
-        const shown = attribute === 'autoEnableIO' ? { AutoEnableIO: { Value: false } } : { ProductCodes: [] }
-        return settled(ebs, E.right({ VolumeId: id, ...shown }))
+        const output = attribute === 'autoEnableIO' ? { AutoEnableIO: { Value: false } } : { ProductCodes: [] }
+        return settled(ebs, E.right({ VolumeId: id, ...output }))
       },
     },
     ModifyVolume: {

@@ -1,7 +1,7 @@
 import { keyIdOf, numberOf, type Outcome } from '@hsmlab/aws-front'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
-import { answer, changing, done, eventOf, on, paged, type Rows, type Scene, targetIn } from '../row.ts'
+import { answer, changing, done, eventOf, on, paged, type Rows, type CallContext, targetIn } from '../row.ts'
 import type { Entity } from '../state/state.ts'
 
 const KEYS_MAX = 2
@@ -13,7 +13,7 @@ const has = ({ keys }: Entity, wanted: string): boolean => keys.some(({ accessKe
 const noSuchKey = (accessKeyId: string): Outcome<never> =>
   noSuchEntity(`The Access Key with id ${accessKeyId} cannot be found.`)
 
-const userWith = (accessKeyId: string, { catalog, account }: Scene): Entity | undefined =>
+const userWith = (accessKeyId: string, { catalog, account }: CallContext): Entity | undefined =>
   catalog.all(account, 'user').find((user) => has(user, accessKeyId))
 
 export const accessKeyRows = (): Rows => ({
@@ -59,11 +59,12 @@ export const accessKeyRows = (): Rows => ({
   DeleteAccessKey: changing('user', (user, { AccessKeyId: accessKeyId }) =>
     has(user, accessKeyId) ? done(user, { type: 'AccessKeyDeleted', accessKeyId }) : noSuchKey(accessKeyId),
   ),
-  // Tools find the user of a key by it. Uses are not kept.
+  // Tools call this to find the user of a key. hsmlab does not track when a key was used.
   GetAccessKeyLastUsed: {
-    target: ({ AccessKeyId }, scene) => targetIn('user', { UserName: userWith(AccessKeyId, scene)?.name }, scene),
-    decide: ({ AccessKeyId }, scene) => {
-      const user = userWith(AccessKeyId, scene)
+    target: ({ AccessKeyId }, callContext) =>
+      targetIn('user', { UserName: userWith(AccessKeyId, callContext)?.name }, callContext),
+    decide: ({ AccessKeyId }, callContext) => {
+      const user = userWith(AccessKeyId, callContext)
       return user === undefined
         ? noSuchKey(AccessKeyId)
         : answer({ UserName: user.name, AccessKeyLastUsed: { ServiceName: 'N/A', Region: 'N/A' } })

@@ -5,12 +5,12 @@ import { parseArn } from '@hsmlab/policy'
 import { arnOfEntity, referenceOf } from '../catalog.ts'
 import { documentRefusal } from '../documents.ts'
 import { hintFor, invalid, nameTaken, noSuchEntity, overQuota } from '../refusals.ts'
-import { type Answer, answer, isLinked, type Row, type Scene } from '../row.ts'
+import { type IamDecision, answer, isLinked, type Row, type CallContext } from '../row.ts'
 import type { Kind } from '../state/events.ts'
 import { type Entity, newEntity } from '../state/state.ts'
 import { tagsRefusal } from './tags.ts'
 
-/** "IAM identifiers", and the defaults of "IAM and AWS STS quotas". `tagAction`: what tags on a new one need. */
+/** From "IAM identifiers" and the defaults of "IAM and AWS STS quotas". `tagAction` is the permission for tagging a new entity. */
 const KINDS = {
   role: { prefix: 'AROA', quota: 'RolesPerAccount', most: 1000, tagAction: 'iam:TagRole' },
   user: { prefix: 'AIDA', quota: 'UsersPerAccount', most: 5000, tagAction: 'iam:TagUser' },
@@ -24,8 +24,8 @@ const KINDS = {
   },
 } as const
 
-/** What the requests for a new entity have in common. */
-export type Wish = Readonly<{
+/** The members that all requests to create an entity have in common. */
+export type RequestMembers = Readonly<{
   Path?: string | undefined
   Description?: string | undefined
   Tags?: ReadonlyArray<AwsTag> | undefined
@@ -35,8 +35,8 @@ export type Wish = Readonly<{
   PolicyDocument?: string | undefined
 }>
 
-/** The reference to a managed policy that users, roles and groups can have. */
-export const attachable = (arn: string, { catalog, account }: Scene): Outcome<string> => {
+/** Resolves the ARN of an attachable managed policy to its reference. */
+export const attachable = (arn: string, { catalog, account }: CallContext): Outcome<string> => {
   if (parseArn(arn) === undefined) return invalid('Invalid ARN:  Could not be parsed!')
   const policy = catalog.policyAt(account, arn)
   return policy === undefined || (policy.account !== account && isLinked(policy))
@@ -44,20 +44,27 @@ export const attachable = (arn: string, { catalog, account }: Scene): Outcome<st
     : E.right(referenceOf(policy))
 }
 
-/** Makes an entity, and replies with it. */
-export const create = (kind: Kind, name: string, wish: Wish, scene: Scene): Answer<Entity> => {
-  const { catalog, account, partition, env, now } = scene
-  const { Path: path = '/', PermissionsBoundary: boundaryArn, AssumeRolePolicyDocument: trust } = wish
+/** Creates an entity, and returns it. */
+export const create = (
+  kind: Kind,
+  name: string,
+  request: RequestMembers,
+  callContext: CallContext,
+): IamDecision<Entity> => {
+  const { catalog, account, partition, env, now } = callContext
+  const { Path: path = '/', PermissionsBoundary: boundaryArn, AssumeRolePolicyDocument: trust } = request
   const { prefix, quota, most } = KINDS[kind]
-  const [document, tags] = [trust ?? wish.PolicyDocument, fromAwsTags(wish.Tags)]
+  const [document, tags] = [trust ?? request.PolicyDocument, fromAwsTags(request.Tags)]
   const arn = arnOfEntity(partition, { account, kind, path, name })
   const refusal =
     tagsRefusal(kind, tags) ??
-    (document === undefined ? undefined : documentRefusal(kind === 'role' ? 'trust' : 'managed', document, arn, scene))
+    (document === undefined
+      ? undefined
+      : documentRefusal(kind === 'role' ? 'trust' : 'managed', document, arn, callContext))
   if (refusal !== undefined) return refusal
   if (catalog.find({ account, kind, name }) !== undefined) return nameTaken({ account, kind, name })
   if (catalog.all(account, kind).length >= most) return overQuota(quota, most)
-  const boundary = boundaryArn === undefined ? E.right('') : attachable(boundaryArn, scene)
+  const boundary = boundaryArn === undefined ? E.right('') : attachable(boundaryArn, callContext)
   if (E.isLeft(boundary)) return boundary
   const creation = {
     account,
@@ -67,33 +74,33 @@ export const create = (kind: Kind, name: string, wish: Wish, scene: Scene): Answ
     id: prefix + base32(numberOf(env.random.bytes(10)), 17),
     createdAt: now,
     tags,
-    description: wish.Description ?? '',
+    description: request.Description ?? '',
     document: document ?? '',
     boundary: boundary.right,
-    maxSessionSeconds: kind === 'role' ? (wish.MaxSessionDuration ?? 3600) : 0,
+    maxSessionSeconds: kind === 'role' ? (request.MaxSessionDuration ?? 3600) : 0,
   }
   return answer(newEntity(creation), { type: 'EntityCreated', ...creation })
 }
 
-/** The operation that makes an entity of this kind. */
-export const creating = <Input extends Wish, Output>(
+/** The operation that creates an entity of this kind. */
+export const creating = <Input extends RequestMembers, Output>(
   kind: Kind,
   nameIn: (input: Input) => string,
-  show: (entity: Entity, scene: Scene) => Output,
+  show: (entity: Entity, callContext: CallContext) => Output,
 ): Row<Input, Output> => {
-  const arnIn = (input: Input, { partition, account }: Scene): string =>
+  const arnIn = (input: Input, { partition, account }: CallContext): string =>
     arnOfEntity(partition, { account, kind, path: input.Path ?? '/', name: nameIn(input) })
   return {
-    target: (input, scene) => ({ resource: arnIn(input, scene) }),
-    alsoAsks: (input, scene) => {
+    target: (input, callContext) => ({ resource: arnIn(input, callContext) }),
+    alsoAsks: (input, callContext) => {
       const requestTags = fromAwsTags(input.Tags)
       return requestTags.length === 0
         ? []
-        : [{ action: KINDS[kind].tagAction, resource: arnIn(input, scene), requestTags }]
+        : [{ action: KINDS[kind].tagAction, resource: arnIn(input, callContext), requestTags }]
     },
-    decide: (input, scene) => {
-      const made = create(kind, nameIn(input), input, scene)
-      return E.isLeft(made) ? made : answer(show(made.right.reply, scene), ...made.right.events)
+    decide: (input, callContext) => {
+      const made = create(kind, nameIn(input), input, callContext)
+      return E.isLeft(made) ? made : answer(show(made.right.reply, callContext), ...made.right.events)
     },
   }
 }

@@ -22,7 +22,10 @@ import {
 import { type Entity, type InlinePolicy, isSameName } from '../state/state.ts'
 import { attachable } from './create.ts'
 
-/** The kinds that hold policies. `inlineSizeMax` is for all inline policies of one together ("IAM and AWS STS quotas"). */
+/**
+ * The kinds of entity that can have policies. `inlineSizeMax` limits the total size of an entity's inline policies ("IAM and AWS STS
+ * quotas").
+ */
 const HOLDERS = {
   role: { inlineSizeMax: 10_240, quota: 'PoliciesPerRole', attachedMax: 20 },
   user: { inlineSizeMax: 2048, quota: 'PoliciesPerUser', attachedMax: 10 },
@@ -33,7 +36,7 @@ type Holder = keyof typeof HOLDERS
 type OfInline = Named & Readonly<{ PolicyName: string }>
 type OfManaged = Named & Readonly<{ PolicyArn: string }>
 
-/** Why the policies of a role, user or group keep it from being deleted. */
+/** The error for deleting a role, user or group that still has policies. */
 export const policiesInUse = ({ attached, inline }: Entity): Outcome<never> | undefined => {
   if (attached.length > 0) return inUse('detach all policies')
   return inline.length > 0 ? inUse('delete policies') : undefined
@@ -45,8 +48,8 @@ const inlineOf = ({ kind, inline }: Entity, name: string): Outcome<InlinePolicy>
 }
 
 const putInline = (kind: Holder): Row<OfInline & Readonly<{ PolicyDocument: string }>, Done> =>
-  changing(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, scene) => {
-    const refusal = documentRefusal('inline', document, arnOfEntity(scene.partition, entity), scene)
+  changing(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, callContext) => {
+    const refusal = documentRefusal('inline', document, arnOfEntity(callContext.partition, entity), callContext)
     if (refusal !== undefined) return refusal
     const { inlineSizeMax } = HOLDERS[kind]
     const others = entity.inline.filter(({ name }) => !isSameName(name, policyName))
@@ -86,8 +89,8 @@ const listInline = (kind: Holder): Row<Named & Paged, PageEnd & Readonly<{ Polic
   )
 
 const attach = (kind: Holder): Row<OfManaged, Done> =>
-  changing(kind, (entity, { PolicyArn }, scene) => {
-    const policy = attachable(PolicyArn, scene)
+  changing(kind, (entity, { PolicyArn }, callContext) => {
+    const policy = attachable(PolicyArn, callContext)
     if (E.isLeft(policy)) return policy
     if (entity.attached.includes(policy.right)) return done(entity)
     const { quota, attachedMax } = HOLDERS[kind]
@@ -121,8 +124,8 @@ const listAttached = (
   )
 
 const putBoundary = (kind: Holder): Row<Named & Readonly<{ PermissionsBoundary: string }>, Done> =>
-  changing(kind, (entity, { PermissionsBoundary }, scene) => {
-    const policy = attachable(PermissionsBoundary, scene)
+  changing(kind, (entity, { PermissionsBoundary }, callContext) => {
+    const policy = attachable(PermissionsBoundary, callContext)
     return E.isLeft(policy) ? policy : done(entity, { type: 'BoundarySet', policy: policy.right })
   })
 

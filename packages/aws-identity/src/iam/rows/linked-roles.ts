@@ -8,7 +8,7 @@ import { answer, changing, eventOf, isLinked, LINKED_PATH, type Rows } from '../
 import { roleView } from '../views.ts'
 import { create } from './create.ts'
 
-/** By the service: the end of the role's name, and its policy. */
+/** Maps each service to the suffix of its role's name and to the role's policy. */
 const LINKED_ROLES: ReadonlyMap<string, readonly [role: string, policy: string]> = new Map([
   ['autoscaling.amazonaws.com', ['AutoScaling', 'AutoScalingServiceRolePolicy']],
   ['backup.amazonaws.com', ['Backup', 'AWSBackupServiceLinkedRolePolicyForBackup']],
@@ -54,7 +54,7 @@ export const linkedRoleRows = (): Rows => ({
       resource: arnOfEntity(partition, { account, kind: 'role', ...placeOf(input) }),
       context: { 'iam:AWSServiceName': input.AWSServiceName },
     }),
-    decide: (input, scene) => {
+    decide: (input, callContext) => {
       const { AWSServiceName: service, CustomSuffix: suffix, Description } = input
       const [, policy] = LINKED_ROLES.get(service) ?? []
       if (policy === undefined) {
@@ -67,14 +67,19 @@ export const linkedRoleRows = (): Rows => ({
       const { path, name } = placeOf(input)
       if (name.length > NAME_LENGTH_MAX)
         return invalidInput(`The role name ${name} has more than ${NAME_LENGTH_MAX} characters.`)
-      if (scene.catalog.find({ account: scene.account, kind: 'role', name }) !== undefined) {
+      if (callContext.catalog.find({ account: callContext.account, kind: 'role', name }) !== undefined) {
         return invalidInput(`Service role name ${name} has been taken in this account, please try a different suffix.`)
       }
-      const made = create('role', name, { Path: path, Description, AssumeRolePolicyDocument: trustIn(service) }, scene)
+      const made = create(
+        'role',
+        name,
+        { Path: path, Description, AssumeRolePolicyDocument: trustIn(service) },
+        callContext,
+      )
       if (E.isLeft(made)) return made
       const { reply: role, events } = made.right
       return answer(
-        { Role: roleView(role, scene) },
+        { Role: roleView(role, callContext) },
         ...events,
         eventOf(role, { type: 'PolicyAttached', policy: `${AWS}/${policy}` }),
       )
@@ -91,7 +96,7 @@ export const linkedRoleRows = (): Rows => ({
         : noSuchEntity(`The role ${role.name} is not a service-linked role. Delete it with DeleteRole.`),
     true,
   ),
-  // A deletion is over when it is answered, so no task is kept.
+  // Deletions are synchronous, so no task is stored.
   GetServiceLinkedRoleDeletionStatus: {
     target: ({ DeletionTaskId }, { partition, account }) => {
       const [, path = '/', name = '*'] = TASK.exec(DeletionTaskId) ?? []

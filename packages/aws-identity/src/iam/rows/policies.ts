@@ -6,21 +6,21 @@ import { documentRefusal, encoded } from '../documents.ts'
 import { AWS } from '../given-entities.ts'
 import type { ListPoliciesRequest, Policy, PolicyVersion as AwsVersion } from '../model.ts'
 import { deleteConflict, limitExceeded, noSuchEntity } from '../refusals.ts'
-import { answer, changing, done, eventOf, listed, on, paged, type Rows, type Scene } from '../row.ts'
+import { answer, changing, done, eventOf, listed, on, paged, type Rows, type CallContext } from '../row.ts'
 import type { Entity, PolicyVersion } from '../state/state.ts'
 import { commonOf } from '../views.ts'
 import { creating } from './create.ts'
 
 const VERSIONS_MAX = 5
 
-/** Who has a policy attached, and whose boundary it is. */
+/** The entities that have a policy attached, and those that use it as their permissions boundary. */
 type Uses = Readonly<{ PermissionsPolicy: Entity[]; PermissionsBoundary: Entity[] }>
 type UsesOf = (policy: Entity) => Uses
 
 const unused = (): Uses => ({ PermissionsPolicy: [], PermissionsBoundary: [] })
 
 /** Reads the roles, users and groups of the account once. */
-const usesIn = ({ catalog, account }: Scene): UsesOf => {
+const usesIn = ({ catalog, account }: CallContext): UsesOf => {
   const all = new Map<string, Uses>()
   const note = (reference: string, usage: keyof Uses, holder: Entity): void => {
     const uses = all.get(reference) ?? unused()
@@ -37,8 +37,8 @@ const usesIn = ({ catalog, account }: Scene): UsesOf => {
 const holdersIn = (uses: Uses, usage?: keyof Uses): ReadonlyArray<Entity> =>
   usage === undefined ? [...new Set([...uses.PermissionsPolicy, ...uses.PermissionsBoundary])] : uses[usage]
 
-const policyView = (policy: Entity, uses: Uses, scene: Scene): Policy => ({
-  ...commonOf(policy, scene),
+const policyView = (policy: Entity, uses: Uses, callContext: CallContext): Policy => ({
+  ...commonOf(policy, callContext),
   PolicyName: policy.name,
   PolicyId: policy.id,
   DefaultVersionId: `v${policy.defaultVersion}`,
@@ -48,9 +48,9 @@ const policyView = (policy: Entity, uses: Uses, scene: Scene): Policy => ({
   UpdateDate: policy.versions.at(-1)?.createdAt,
 })
 
-const wholePolicy = (policy: Entity, scene: Scene): Readonly<{ Policy: Policy }> => ({
+const wholePolicy = (policy: Entity, callContext: CallContext): Readonly<{ Policy: Policy }> => ({
   Policy: {
-    ...policyView(policy, usesIn(scene)(policy), scene),
+    ...policyView(policy, usesIn(callContext)(policy), callContext),
     Description: policy.description === '' ? undefined : policy.description,
     Tags: toAwsTags(policy.tags),
   },
@@ -62,7 +62,7 @@ const versionView = ({ number, createdAt }: Omit<PolicyVersion, 'document'>, def
   CreateDate: createdAt,
 })
 
-const versionOf = (policy: Entity, versionId: string, { partition }: Scene): Outcome<PolicyVersion> => {
+const versionOf = (policy: Entity, versionId: string, { partition }: CallContext): Outcome<PolicyVersion> => {
   const version = policy.versions.find(({ number }) => `v${number}` === versionId)
   return version === undefined
     ? noSuchEntity(`Policy ${arnOfEntity(partition, policy)} version ${versionId} does not exist or is not attachable.`)
@@ -72,7 +72,7 @@ const versionOf = (policy: Entity, versionId: string, { partition }: Scene): Out
 const policiesFor = (
   input: ListPoliciesRequest,
   usesOf: UsesOf,
-  { catalog, account }: Scene,
+  { catalog, account }: CallContext,
 ): ReadonlyArray<Entity> => {
   const { Scope = 'All', OnlyAttached = false, PolicyUsageFilter: usage } = input
   const all = { All: [account, AWS], AWS: [AWS], Local: [account] }[Scope].flatMap((owner) =>
@@ -85,17 +85,17 @@ const policiesFor = (
 
 export const policyRows = (): Rows => ({
   CreatePolicy: creating('policy', ({ PolicyName }) => PolicyName, wholePolicy),
-  GetPolicy: on('policy', (policy, _, scene) => answer(wholePolicy(policy, scene))),
+  GetPolicy: on('policy', (policy, _, callContext) => answer(wholePolicy(policy, callContext))),
   ListPolicies: {
-    decide: (input, scene) => {
-      const usesOf = usesIn(scene)
-      return listed(input, policiesFor(input, usesOf, scene), (page) => ({
-        Policies: page.map((policy) => policyView(policy, usesOf(policy), scene)),
+    decide: (input, callContext) => {
+      const usesOf = usesIn(callContext)
+      return listed(input, policiesFor(input, usesOf, callContext), (page) => ({
+        Policies: page.map((policy) => policyView(policy, usesOf(policy), callContext)),
       }))
     },
   },
-  ListEntitiesForPolicy: on('policy', (policy, input, scene) => {
-    const holders = holdersIn(usesIn(scene)(policy), input.PolicyUsageFilter)
+  ListEntitiesForPolicy: on('policy', (policy, input, callContext) => {
+    const holders = holdersIn(usesIn(callContext)(policy), input.PolicyUsageFilter)
     const wanted = holders.filter(({ kind }) => kind === (input.EntityFilter?.toLowerCase() ?? kind))
     return listed(input, wanted, (page) => ({
       PolicyGroups: page
@@ -105,8 +105,8 @@ export const policyRows = (): Rows => ({
       PolicyRoles: page.filter(({ kind }) => kind === 'role').map(({ name, id }) => ({ RoleName: name, RoleId: id })),
     }))
   }),
-  DeletePolicy: changing('policy', (policy, _, scene) => {
-    if (holdersIn(usesIn(scene)(policy)).length > 0)
+  DeletePolicy: changing('policy', (policy, _, callContext) => {
+    if (holdersIn(usesIn(callContext)(policy)).length > 0)
       return deleteConflict('Cannot delete a policy attached to entities.')
     return policy.versions.length > 1
       ? deleteConflict(
@@ -117,23 +117,23 @@ export const policyRows = (): Rows => ({
 })
 
 export const versionRows = (): Rows => ({
-  CreatePolicyVersion: changing('policy', (policy, { PolicyDocument: document, SetAsDefault = false }, scene) => {
-    const refusal = documentRefusal('managed', document, arnOfEntity(scene.partition, policy), scene)
+  CreatePolicyVersion: changing('policy', (policy, { PolicyDocument: document, SetAsDefault = false }, callContext) => {
+    const refusal = documentRefusal('managed', document, arnOfEntity(callContext.partition, policy), callContext)
     if (refusal !== undefined) return refusal
     if (policy.versions.length >= VERSIONS_MAX) {
       return limitExceeded(
         `A managed policy can have up to ${VERSIONS_MAX} versions. Before you create a new version, you must delete an existing version.`,
       )
     }
-    const [number, createdAt] = [policy.lastVersion + 1, scene.now]
+    const [number, createdAt] = [policy.lastVersion + 1, callContext.now]
     return answer(
       { PolicyVersion: versionView({ number, createdAt }, SetAsDefault ? number : policy.defaultVersion) },
       eventOf(policy, { type: 'PolicyVersionCreated', number, document, createdAt }),
       ...(SetAsDefault ? [eventOf(policy, { type: 'DefaultVersionSet', number })] : []),
     )
   }),
-  GetPolicyVersion: on('policy', (policy, { VersionId }, scene) => {
-    const version = versionOf(policy, VersionId, scene)
+  GetPolicyVersion: on('policy', (policy, { VersionId }, callContext) => {
+    const version = versionOf(policy, VersionId, callContext)
     if (E.isLeft(version)) return version
     return answer({
       PolicyVersion: {
@@ -142,7 +142,7 @@ export const versionRows = (): Rows => ({
       },
     })
   }),
-  // The newest first.
+  // Versions are listed newest first.
   ListPolicyVersions: on('policy', ({ versions, defaultVersion }, input) =>
     paged(
       input,
@@ -153,12 +153,12 @@ export const versionRows = (): Rows => ({
       }),
     ),
   ),
-  SetDefaultPolicyVersion: changing('policy', (policy, { VersionId }, scene) => {
-    const version = versionOf(policy, VersionId, scene)
+  SetDefaultPolicyVersion: changing('policy', (policy, { VersionId }, callContext) => {
+    const version = versionOf(policy, VersionId, callContext)
     return E.isLeft(version) ? version : done(policy, { type: 'DefaultVersionSet', number: version.right.number })
   }),
-  DeletePolicyVersion: changing('policy', (policy, { VersionId }, scene) => {
-    const version = versionOf(policy, VersionId, scene)
+  DeletePolicyVersion: changing('policy', (policy, { VersionId }, callContext) => {
+    const version = versionOf(policy, VersionId, callContext)
     if (E.isLeft(version)) return version
     const { number } = version.right
     return number === policy.defaultVersion

@@ -16,7 +16,7 @@ import {
   on,
   type Row,
   type Rows,
-  type Scene,
+  type CallContext,
   targetIn,
 } from '../row.ts'
 import { type Entity, isSameName } from '../state/state.ts'
@@ -24,31 +24,33 @@ import { detailsOf, profileView, roleView } from '../views.ts'
 import { creating } from './create.ts'
 import { policiesInUse } from './holders.ts'
 
-const wholeRole = (role: Entity, scene: Scene): CreateRoleResponse => ({
-  Role: { ...roleView(role, scene), ...detailsOf(role, scene) },
+const wholeRole = (role: Entity, callContext: CallContext): CreateRoleResponse => ({
+  Role: { ...roleView(role, callContext), ...detailsOf(role, callContext) },
 })
 
-const profilesOf = ({ account, name }: Entity, { catalog }: Scene): ReadonlyArray<Entity> =>
+const profilesOf = ({ account, name }: Entity, { catalog }: CallContext): ReadonlyArray<Entity> =>
   catalog.all(account, 'instance-profile').filter(({ role }) => isSameName(role, name))
 
 const createRole = (): Row<CreateRoleRequest, CreateRoleResponse> => {
   const row = creating('role', ({ RoleName }: CreateRoleRequest) => RoleName, wholeRole)
   return {
     ...row,
-    decide: (input, scene) =>
+    decide: (input, callContext) =>
       input.Path?.startsWith(LINKED_PATH) === true
         ? invalidInput(`Path prefix '${LINKED_PATH}' can only be used for AWS Service linked Roles`)
-        : row.decide(input, scene),
+        : row.decide(input, callContext),
   }
 }
 
 export const roleRows = (): Rows => ({
   CreateRole: createRole(),
-  GetRole: on('role', (role, _, scene) => answer({ Role: { ...wholeRole(role, scene).Role, RoleLastUsed: {} } })),
+  GetRole: on('role', (role, _, callContext) =>
+    answer({ Role: { ...wholeRole(role, callContext).Role, RoleLastUsed: {} } }),
+  ),
   ListRoles: {
-    decide: (input, scene) =>
-      listed(input, scene.catalog.all(scene.account, 'role'), (page) => ({
-        Roles: page.map((role) => roleView(role, scene)),
+    decide: (input, callContext) =>
+      listed(input, callContext.catalog.all(callContext.account, 'role'), (page) => ({
+        Roles: page.map((role) => roleView(role, callContext)),
       })),
   },
   UpdateRole: changing(
@@ -64,21 +66,21 @@ export const roleRows = (): Rows => ({
   ),
   UpdateRoleDescription: changing(
     'role',
-    (role, { Description: description }, scene) =>
+    (role, { Description: description }, callContext) =>
       answer(
-        wholeRole({ ...role, description }, scene),
+        wholeRole({ ...role, description }, callContext),
         eventOf(role, { type: 'RoleUpdated', description, maxSessionSeconds: role.maxSessionSeconds }),
       ),
     true,
   ),
   UpdateAssumeRolePolicy: changing(
     'role',
-    (role, { PolicyDocument: document }, scene) =>
-      documentRefusal('trust', document, arnOfEntity(scene.partition, role), scene) ??
+    (role, { PolicyDocument: document }, callContext) =>
+      documentRefusal('trust', document, arnOfEntity(callContext.partition, role), callContext) ??
       done(role, { type: 'TrustPolicySet', document }),
   ),
-  DeleteRole: changing('role', (role, _, scene) =>
-    profilesOf(role, scene).length > 0
+  DeleteRole: changing('role', (role, _, callContext) =>
+    profilesOf(role, callContext).length > 0
       ? inUse('remove roles from instance profile')
       : (policiesInUse(role) ?? done(role, { type: 'EntityDeleted' })),
   ),
@@ -90,34 +92,36 @@ export const profileRows = (): Rows => ({
   CreateInstanceProfile: creating(
     'instance-profile',
     ({ InstanceProfileName }) => InstanceProfileName,
-    (profile, scene) => ({ InstanceProfile: { ...profileView(profile, scene), Tags: detailsOf(profile, scene).Tags } }),
+    (profile, callContext) => ({
+      InstanceProfile: { ...profileView(profile, callContext), Tags: detailsOf(profile, callContext).Tags },
+    }),
   ),
-  GetInstanceProfile: on('instance-profile', (profile, _, scene) =>
-    answer({ InstanceProfile: { ...profileView(profile, scene), Tags: toAwsTags(profile.tags) } }),
+  GetInstanceProfile: on('instance-profile', (profile, _, callContext) =>
+    answer({ InstanceProfile: { ...profileView(profile, callContext), Tags: toAwsTags(profile.tags) } }),
   ),
   ListInstanceProfiles: {
-    decide: (input, scene) =>
-      listed(input, scene.catalog.all(scene.account, 'instance-profile'), (page) => ({
-        InstanceProfiles: page.map((profile) => profileView(profile, scene)),
+    decide: (input, callContext) =>
+      listed(input, callContext.catalog.all(callContext.account, 'instance-profile'), (page) => ({
+        InstanceProfiles: page.map((profile) => profileView(profile, callContext)),
       })),
   },
-  ListInstanceProfilesForRole: on('role', (role, input, scene) =>
-    listed(input, profilesOf(role, scene), (page) => ({
-      InstanceProfiles: page.map((profile) => profileView(profile, scene)),
+  ListInstanceProfilesForRole: on('role', (role, input, callContext) =>
+    listed(input, profilesOf(role, callContext), (page) => ({
+      InstanceProfiles: page.map((profile) => profileView(profile, callContext)),
     })),
   ),
   AddRoleToInstanceProfile: {
-    ...changing('instance-profile', (profile, input: RoleInProfile, scene) => {
-      const role = entityIn('role', input, scene)
+    ...changing('instance-profile', (profile, input: RoleInProfile, callContext) => {
+      const role = entityIn('role', input, callContext)
       if (E.isLeft(role)) return role
       if (isLinked(role.right)) return protectedRole(role.right)
-      return profileView(profile, scene).Roles.length > 0
+      return profileView(profile, callContext).Roles.length > 0
         ? overQuota('InstanceSessionsPerInstanceProfile', 1)
         : done(profile, { type: 'ProfileRoleSet', role: role.right.name })
     }),
-    alsoAsks: (input, scene) => [
+    alsoAsks: (input, callContext) => [
       {
-        ...targetIn('role', input, scene),
+        ...targetIn('role', input, callContext),
         action: 'iam:PassRole',
         context: { 'iam:PassedToService': 'ec2.amazonaws.com' },
       },
@@ -128,8 +132,8 @@ export const profileRows = (): Rows => ({
       ? done(profile, { type: 'ProfileRoleSet', role: '' })
       : noSuchEntity(`Role ${RoleName} in Instance Profile ${profile.name} cannot be found.`),
   ),
-  DeleteInstanceProfile: changing('instance-profile', (profile, _, scene) =>
-    profileView(profile, scene).Roles.length > 0
+  DeleteInstanceProfile: changing('instance-profile', (profile, _, callContext) =>
+    profileView(profile, callContext).Roles.length > 0
       ? inUse('remove roles from instance profile')
       : done(profile, { type: 'EntityDeleted' }),
   ),

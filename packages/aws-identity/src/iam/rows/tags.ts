@@ -16,7 +16,7 @@ import {
 } from '../row.ts'
 import type { Kind } from '../state/events.ts'
 
-/** Keys of users' and roles' tags are the same in any case ("Tags for AWS Identity and Access Management resources"). */
+/** The tag keys of users and roles are case-insensitive ("Tags for AWS Identity and Access Management resources"). */
 const spelling = (kind: Kind, key: string): string => (kind === 'user' || kind === 'role' ? key.toLowerCase() : key)
 
 const without = (kind: Kind, tags: ReadonlyArray<Tag>, keys: ReadonlyArray<string>): ReadonlyArray<Tag> =>

@@ -4,7 +4,7 @@ import { arnOfEntity } from '../catalog.ts'
 import type { GetUserRequest, GetUserResponse } from '../model.ts'
 import { inUse, nameTaken, noSuchEntity, overQuota } from '../refusals.ts'
 import {
-  type Answer,
+  type IamDecision,
   answer,
   changing,
   type Done,
@@ -17,7 +17,7 @@ import {
   refusalToChange,
   type Row,
   type Rows,
-  type Scene,
+  type CallContext,
 } from '../row.ts'
 import { type Entity, isSameName } from '../state/state.ts'
 import { detailsOf, groupView, userView } from '../views.ts'
@@ -26,21 +26,21 @@ import { policiesInUse } from './holders.ts'
 
 const GROUPS_MAX = 10
 
-const wholeUser = (user: Entity, scene: Scene): GetUserResponse => ({
-  User: { ...userView(user, scene), ...detailsOf(user, scene) },
+const wholeUser = (user: Entity, callContext: CallContext): GetUserResponse => ({
+  User: { ...userView(user, callContext), ...detailsOf(user, callContext) },
 })
 
-const membersOf = ({ account, name }: Entity, { catalog }: Scene): ReadonlyArray<Entity> =>
+const membersOf = ({ account, name }: Entity, { catalog }: CallContext): ReadonlyArray<Entity> =>
   catalog.all(account, 'user').filter(({ groups }) => groups.includes(name))
 
-/** The root user has no name, and can ask for itself too. */
+/** The root user has no name, but can describe itself too. */
 const getUser = (): Row<GetUserRequest, GetUserResponse> => {
-  const row = on('user', (user, _: GetUserRequest, scene) => answer(wholeUser(user, scene)))
+  const row = on('user', (user, _: GetUserRequest, callContext) => answer(wholeUser(user, callContext)))
   return {
     ...row,
-    decide: (input, scene) => {
-      const { identity, partition, account } = scene
-      if (input.UserName !== undefined || identity.kind !== 'root') return row.decide(input, scene)
+    decide: (input, callContext) => {
+      const { identity, partition, account } = callContext
+      if (input.UserName !== undefined || identity.kind !== 'root') return row.decide(input, callContext)
       return answer({
         User: { UserId: account, Arn: identityArn(identity, partition), CreateDate: 0 },
       } as GetUserResponse)
@@ -51,12 +51,12 @@ const getUser = (): Row<GetUserRequest, GetUserResponse> => {
 type Renaming = Named &
   Readonly<{ NewPath?: string | undefined; NewUserName?: string | undefined; NewGroupName?: string | undefined }>
 
-const rename = (entity: Entity, input: Renaming, scene: Scene): Answer<Done> => {
+const rename = (entity: Entity, input: Renaming, callContext: CallContext): IamDecision<Done> => {
   const { account, kind, name } = entity
   const newName = input.NewUserName ?? input.NewGroupName ?? name
   const wanted = { account, kind, name: newName }
-  if (!isSameName(name, newName) && scene.catalog.find(wanted) !== undefined) return nameTaken(wanted)
-  const moves = (kind === 'group' ? membersOf(entity, scene) : []).flatMap((user) => [
+  if (!isSameName(name, newName) && callContext.catalog.find(wanted) !== undefined) return nameTaken(wanted)
+  const moves = (kind === 'group' ? membersOf(entity, callContext) : []).flatMap((user) => [
     eventOf(user, { type: 'GroupLeft', group: name }),
     eventOf(user, { type: 'GroupJoined', group: newName }),
   ])
@@ -66,8 +66,8 @@ const rename = (entity: Entity, input: Renaming, scene: Scene): Answer<Done> => 
 /** The caller needs the permission for the new name too ("UpdateUser", IAM API Reference). */
 const renaming = (kind: 'user' | 'group', action: string): Row<Renaming, Done> => ({
   ...changing(kind, rename),
-  alsoAsks: (input, scene) => {
-    const found = entityIn(kind, input, scene)
+  alsoAsks: (input, callContext) => {
+    const found = entityIn(kind, input, callContext)
     if (E.isLeft(found)) return []
     const { account, name, path, tags } = found.right
     const renamed = {
@@ -76,11 +76,11 @@ const renaming = (kind: 'user' | 'group', action: string): Row<Renaming, Done> =
       name: input.NewUserName ?? input.NewGroupName ?? name,
       path: input.NewPath ?? path,
     }
-    return [{ action, resource: arnOfEntity(scene.partition, renamed), resourceTags: tags }]
+    return [{ action, resource: arnOfEntity(callContext.partition, renamed), resourceTags: tags }]
   },
 })
 
-/** hsmlab has no passwords, MFA devices and the like. Tools ask for them before they delete a user. */
+/** hsmlab has no passwords, MFA devices or similar credentials. Tools list them before they delete a user. */
 const noLoginProfile = ({ name }: Entity): Outcome<never> =>
   noSuchEntity(`Login Profile for User ${name} cannot be found.`)
 
@@ -88,9 +88,9 @@ export const userRows = (): Rows => ({
   CreateUser: creating('user', ({ UserName }) => UserName, wholeUser),
   GetUser: getUser(),
   ListUsers: {
-    decide: (input, scene) =>
-      listed(input, scene.catalog.all(scene.account, 'user'), (page) => ({
-        Users: page.map((user) => userView(user, scene)),
+    decide: (input, callContext) =>
+      listed(input, callContext.catalog.all(callContext.account, 'user'), (page) => ({
+        Users: page.map((user) => userView(user, callContext)),
       })),
   },
   UpdateUser: renaming('user', 'iam:UpdateUser'),
@@ -112,9 +112,9 @@ export const userRows = (): Rows => ({
   ListAccountAliases: { decide: (input) => listed(input, [], () => ({ AccountAliases: [] })) },
 })
 
-const membership = (decide: (user: Entity, group: string) => Answer<Done>): Row<Named, Done> =>
-  on('group', (group, input, scene) => {
-    const user = entityIn('user', input, scene)
+const membership = (decide: (user: Entity, group: string) => IamDecision<Done>): Row<Named, Done> =>
+  on('group', (group, input, callContext) => {
+    const user = entityIn('user', input, callContext)
     return E.isLeft(user) ? user : (refusalToChange(user.right) ?? decide(user.right, group.name))
   })
 
@@ -122,32 +122,32 @@ export const groupRows = (): Rows => ({
   CreateGroup: creating(
     'group',
     ({ GroupName }) => GroupName,
-    (group, scene) => ({ Group: groupView(group, scene) }),
+    (group, callContext) => ({ Group: groupView(group, callContext) }),
   ),
-  GetGroup: on('group', (group, input, scene) =>
-    listed(input, membersOf(group, scene), (page) => ({
-      Group: groupView(group, scene),
-      Users: page.map((user) => userView(user, scene)),
+  GetGroup: on('group', (group, input, callContext) =>
+    listed(input, membersOf(group, callContext), (page) => ({
+      Group: groupView(group, callContext),
+      Users: page.map((user) => userView(user, callContext)),
     })),
   ),
   ListGroups: {
-    decide: (input, scene) =>
-      listed(input, scene.catalog.all(scene.account, 'group'), (page) => ({
-        Groups: page.map((group) => groupView(group, scene)),
+    decide: (input, callContext) =>
+      listed(input, callContext.catalog.all(callContext.account, 'group'), (page) => ({
+        Groups: page.map((group) => groupView(group, callContext)),
       })),
   },
-  ListGroupsForUser: on('user', ({ account, groups }, input, scene) =>
+  ListGroupsForUser: on('user', ({ account, groups }, input, callContext) =>
     listed(
       input,
-      groups.flatMap((name) => scene.catalog.find({ account, kind: 'group', name }) ?? []),
+      groups.flatMap((name) => callContext.catalog.find({ account, kind: 'group', name }) ?? []),
       (page) => ({
-        Groups: page.map((group) => groupView(group, scene)),
+        Groups: page.map((group) => groupView(group, callContext)),
       }),
     ),
   ),
   UpdateGroup: renaming('group', 'iam:UpdateGroup'),
-  DeleteGroup: changing('group', (group, _, scene) =>
-    membersOf(group, scene).length > 0
+  DeleteGroup: changing('group', (group, _, callContext) =>
+    membersOf(group, callContext).length > 0
       ? inUse('remove users from group')
       : (policiesInUse(group) ?? done(group, { type: 'EntityDeleted' })),
   ),

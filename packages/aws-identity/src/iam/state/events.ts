@@ -2,12 +2,12 @@ import * as t from 'io-ts'
 import { Base64Codec, type EventOf, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
 /**
- * Every event names the entity that it changes. A managed policy is referred to as `ACCOUNT/NAME`, with `aws` as the account of
- * AWS's. An empty text stands for none. Moments are microseconds of the Region's time.
+ * Every event names the entity that it changes. A managed policy is referred to as `ACCOUNT/NAME`, and AWS managed policies have the
+ * account `aws`. An empty string means none. Timestamps are microseconds of the Region's time.
  */
 
 const Kind = t.keyof({ role: null, user: null, group: null, policy: null, 'instance-profile': null })
-/** As ARNs spell it. */
+/** The entity type, spelled as in ARNs. */
 export type Kind = t.TypeOf<typeof Kind>
 
 const ENTITY = { account: t.string, kind: Kind, name: t.string }
@@ -51,5 +51,5 @@ type Codecs = typeof EVENTS
 export type IamEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type IamEvent = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of IAM lie on their log. */
+/** The log encoding of IAM events. */
 export const iamFacts: TableFacts<IamEvent> = tableFacts('a fact of IAM', EVENTS)

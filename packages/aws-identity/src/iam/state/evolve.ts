@@ -1,6 +1,6 @@
 import { type Fact, invariant } from '@hsmlab/event-sourcing'
 import type { IamEvent } from './events.ts'
-import { type Entity, type IamState, isSameName, nameOf, newEntity, shelfOf } from './state.ts'
+import { type Entity, type IamState, isSameName, nameOf, newEntity, scopeKeyOf } from './state.ts'
 
 type Change = Exclude<IamEvent, { type: 'EntityCreated' | 'EntityDeleted' }>
 
@@ -67,14 +67,14 @@ const entityAfter = (before: Entity | undefined, event: IamEvent): Entity | unde
 }
 
 export const evolveIam = (state: IamState, { event }: Fact<IamEvent>): IamState => {
-  const shelf = state.entities.get(shelfOf(event)) ?? new Map<string, Entity>()
-  const before = shelf.get(event.name.toLowerCase())
+  const scope = state.entities.get(scopeKeyOf(event)) ?? new Map<string, Entity>()
+  const before = scope.get(event.name.toLowerCase())
   const after = entityAfter(before, event)
-  state.entities.set(shelfOf(event), shelf)
-  shelf.delete(event.name.toLowerCase())
+  state.entities.set(scopeKeyOf(event), scope)
+  scope.delete(event.name.toLowerCase())
   for (const { accessKeyId } of before?.keys ?? []) state.owners.delete(accessKeyId)
   if (after === undefined) return state
-  shelf.set(after.name.toLowerCase(), after)
+  scope.set(after.name.toLowerCase(), after)
   for (const { accessKeyId } of after.keys) state.owners.set(accessKeyId, nameOf(after))
   return state
 }

@@ -17,28 +17,28 @@ export type Entity = EntityName &
     createdAt: number
     tags: ReadonlyArray<Tag>
     description: string
-    /** Of roles, users and groups. `attached` and `boundary` are references, as in events. */
+    /** For roles, users and groups. `attached` and `boundary` are policy references, as in events. */
     inline: ReadonlyArray<InlinePolicy>
     attached: ReadonlyArray<string>
     boundary: string
-    /** Of roles. */
+    /** For roles only. */
     trustPolicy: string
     maxSessionSeconds: number
-    /** Of users. */
+    /** For users only. */
     groups: ReadonlyArray<string>
     keys: ReadonlyArray<UserKey>
-    /** Of policies; the oldest version first. The number of a deleted version is not used again. */
+    /** For policies only, oldest version first. The number of a deleted version is not reused. */
     versions: ReadonlyArray<PolicyVersion>
     defaultVersion: number
     lastVersion: number
-    /** Of instance profiles. */
+    /** For instance profiles only. */
     role: string
-    /** The IAM file defines it. Such an entity is in no state. */
+    /** Set if the IAM file defines the entity. Such entities are not part of the state. */
     isOfFile?: true
   }>
 
 export type IamState = Readonly<{
-  /** By `shelfOf`, and then by the name in lower case: names differ by more than their case. */
+  /** Keyed by `scopeKeyOf`, and then by the name in lower case, because names are case-insensitive. */
   entities: Map<string, Map<string, Entity>>
   /** The user of each access key. */
   owners: Map<string, EntityName>
@@ -46,7 +46,7 @@ export type IamState = Readonly<{
 
 export const emptyState = (): IamState => ({ entities: new Map(), owners: new Map() })
 
-export const shelfOf = ({ account, kind }: Omit<EntityName, 'name'>): string => `${account} ${kind}`
+export const scopeKeyOf = ({ account, kind }: Omit<EntityName, 'name'>): string => `${account} ${kind}`
 
 export const nameOf = ({ account, kind, name }: EntityName): EntityName => ({ account, kind, name })
 

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { invalidCombination, refuse, SOUND } from '../refusals.ts'
-import { checkPresent } from '../resources/shown.ts'
+import { invalidCombination, refuse, VALID } from '../refusals.ts'
+import { checkPresent } from '../resources/settings.ts'
 
-/** Settings that a description repeats and that change nothing here: there is one machine. With what AWS takes when none is given. */
-export const SHOWN = {
+/** Settings that are only echoed in descriptions, with AWS's defaults. They have no effect on a single machine. */
+export const ECHOED_DEFAULTS = {
   AutoMinorVersionUpgrade: true,
   AvailabilityZone: undefined,
   CACertificateIdentifier: 'rds-ca-rsa2048-g1',
@@ -28,7 +28,7 @@ export const SHOWN = {
   VpcSecurityGroupIds: undefined,
 } as const
 
-/** What AWS has and this product does not. Accepting it would promise something. */
+/** AWS features that hsmlab lacks. They are refused, because accepting them would mislead the caller. */
 const ABSENT: Readonly<Record<string, string>> = {
   CustomIamInstanceProfile: 'RDS Custom',
   DBClusterIdentifier: 'DB clusters',
@@ -38,7 +38,7 @@ const ABSENT: Readonly<Record<string, string>> = {
   ManageMasterUserPassword: 'passwords in Secrets Manager: give MasterUserPassword',
 }
 
-/** Refuses a request for something that is missing here. `major`: of the instance, where it is known. */
+/** Refuses a request for a feature that hsmlab lacks. `major` is the instance's major version, if known. */
 export const checkOffered = (input: Readonly<Record<string, unknown>>, major: string | undefined): Outcome<void> => {
   if (input['TdeCredentialArn'] !== undefined || input['TdeCredentialPassword'] !== undefined) {
     return invalidCombination(
@@ -54,6 +54,6 @@ export const checkOffered = (input: Readonly<Record<string, unknown>>, major: st
     return refuse('DBParameterGroupNotFound', `DBParameterGroup not found: ${parameters}`, 404)
   }
   return isDefault(options, ':postgres-')
-    ? SOUND
+    ? VALID
     : refuse('OptionGroupNotFoundFault', `Specified OptionGroupName: ${options} not found.`, 404)
 }

@@ -1,13 +1,13 @@
 import type { Outcome } from '@hsmlab/aws-front'
-import { allSound, ifGiven, invalidValue, refuse, SOUND } from '../refusals.ts'
-import { checkPresent } from '../resources/shown.ts'
+import { allValid, ifGiven, invalidValue, refuse, VALID } from '../refusals.ts'
+import { checkPresent } from '../resources/settings.ts'
 import type { Instance } from '../state/state.ts'
 import { checkKeptDays } from './checks.ts'
 import { NO_HSM } from './hsm-rows.ts'
 import type { Input } from './rows.ts'
 
-/** Settings that a description repeats: there is one machine. With what AWS takes when none is given. */
-export const SHOWN = {
+/** Settings that are only echoed in descriptions, with AWS's defaults. They have no effect on a single machine. */
+export const ECHOED_DEFAULTS = {
   AllowVersionUpgrade: true,
   AvailabilityZone: undefined as string | undefined,
   AvailabilityZoneRelocation: false,
@@ -25,8 +25,11 @@ export const SHOWN = {
 }
 
 /** The settings of a cluster or a snapshot. */
-export const settingsOf = ({ shown, region }: Pick<Instance, 'region' | 'shown'>): Readonly<typeof SHOWN> => ({
-  ...SHOWN,
+export const settingsOf = ({
+  shown,
+  region,
+}: Pick<Instance, 'region' | 'shown'>): Readonly<typeof ECHOED_DEFAULTS> => ({
+  ...ECHOED_DEFAULTS,
   AvailabilityZone: `${region}a`,
   ...shown,
 })
@@ -34,7 +37,7 @@ export const settingsOf = ({ shown, region }: Pick<Instance, 'region' | 'shown'>
 export const CLUSTER_VERSION = '1.0'
 export const PARAMETER_GROUP = 'default.redshift-2.0'
 
-/** What AWS has and hsmlab does not. Accepting it would promise something. */
+/** AWS features that hsmlab lacks. They are refused, because accepting them would mislead the caller. */
 const ABSENT: Readonly<Record<string, string>> = {
   ClusterSecurityGroups: 'security groups of EC2-Classic: give VpcSecurityGroupIds',
   ElasticIp: 'Elastic IP addresses',
@@ -44,20 +47,20 @@ const ABSENT: Readonly<Record<string, string>> = {
   SnapshotScheduleIdentifier: 'snapshot schedules',
 }
 
-/** Checks what CreateCluster, ModifyCluster and RestoreFromClusterSnapshot have in common. */
+/** Validates the parameters that CreateCluster, ModifyCluster and RestoreFromClusterSnapshot have in common. */
 export const checkOffered = (input: Input<'ModifyCluster'>): Outcome<void> =>
-  allSound(
+  allValid(
     ifGiven(input.HsmClientCertificateIdentifier ?? input.HsmConfigurationIdentifier, () => NO_HSM),
     checkPresent(ABSENT, input),
     checkKeptDays(input.ManualSnapshotRetentionPeriod),
     ifGiven(input.ClusterVersion, (version) =>
       version === CLUSTER_VERSION
-        ? SOUND
+        ? VALID
         : invalidValue(`Invalid cluster version: ${version}. Valid choices: ${CLUSTER_VERSION}.`),
     ),
     ifGiven(input.ClusterParameterGroupName, (name) =>
       /^default\.redshift-[12]\.0$/.test(name)
-        ? SOUND
+        ? VALID
         : refuse(
             'ClusterParameterGroupNotFound',
             `ClusterParameterGroup not found: ${name}. hsmlab has ${PARAMETER_GROUP}.`,
