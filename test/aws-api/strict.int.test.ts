@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { ACCOUNT, allow, clientsOf, element, policy, userArn, verdict } from '../policies/lab.ts'
+import { ACCOUNT, allow, policy, userArn, verdict } from '@hsmlab/aws-front/testing'
+import { clientsOf, element } from '../policies/lab.ts'
 import { succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { makeHome, type Owner, up } from '../support/product.ts'

@@ -1,4 +1,5 @@
-import { ACCOUNT, allow, type Clients, deny, element, get, type Lab, roleArn, userArn } from './lab.ts'
+import { ACCOUNT, allow, deny, roleArn, userArn } from '@hsmlab/aws-front/testing'
+import { type Clients, element, get, type Lab } from './lab.ts'
 import { bySession, nothing, type Probe } from './probe.ts'
 
 const STARTED = Math.floor(Date.now() / 1000) - 1

@@ -3,21 +3,16 @@ import test from 'ava'
 import {
   ACCOUNT,
   allow,
-  type Clients,
-  clientsOf,
   deny,
-  element,
-  type Lab,
   PARTNER,
-  Plaintext,
   policy,
   roleArn,
-  shareLab,
   type Statement,
   to,
   userArn,
   verdict,
-} from './lab.ts'
+} from '@hsmlab/aws-front/testing'
+import { type Clients, clientsOf, element, type Lab, Plaintext, shareLab } from './lab.ts'
 
 const withIam = shareLab(test)
 const withoutIam = shareLab(test, false)

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import { ACCOUNT, type Lab, policy, roleArn, to } from './lab.ts'
+import { ACCOUNT, policy, roleArn, to } from '@hsmlab/aws-front/testing'
+import { type Lab } from './lab.ts'
 import { bySession, nothing, type Probe } from './probe.ts'
 
 const READ_ONLY = 'arn:aws:iam::aws:policy/ReadOnlyAccess'

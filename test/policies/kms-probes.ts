@@ -1,7 +1,8 @@
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import type { CreateKeyCommandInput } from '@aws-sdk/client-kms'
+import { ACCOUNT, userArn } from '@hsmlab/aws-front/testing'
 import { importInto } from '../kms/clients.ts'
-import { ACCOUNT, type Clients, type Lab, Plaintext, userArn } from './lab.ts'
+import { type Clients, type Lab, Plaintext } from './lab.ts'
 import { bySession, nothing, type Probe } from './probe.ts'
 
 const SIGNING = { KeySpec: 'ECC_NIST_P256', KeyUsage: 'SIGN_VERIFY' } as const

@@ -1,62 +1,24 @@
 import { randomUUID } from 'node:crypto'
 import { type CreateKeyCommandInput, KMS } from '@aws-sdk/client-kms'
 import { type CreateBucketCommandInput, S3 } from '@aws-sdk/client-s3'
-import { readIamFile } from '@hsmlab/aws-front'
+import {
+  ACCOUNT,
+  allow,
+  credentialsOf,
+  policy,
+  roleArn,
+  type Statement,
+  testIam,
+  to,
+  type UserName,
+} from '@hsmlab/aws-front/testing'
 import type { TestFn } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
 import { type Credentials, REGION, startInProcess } from '../aws-api/in-process.ts'
 
 // The SDK would warn of Node 20.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-export const ACCOUNT = '111122223333'
-export const PARTNER = '444455556666'
 export const Plaintext = Buffer.from('hello')
-
-export type Statement = Readonly<Record<string, unknown>>
-export const allow = (Action: string | ReadonlyArray<string>, more: Statement = {}): Statement => ({
-  Effect: 'Allow',
-  Action,
-  Resource: '*',
-  ...more,
-})
-export const deny = (Action: string | ReadonlyArray<string>, more: Statement = {}): Statement =>
-  allow(Action, { Effect: 'Deny', ...more })
-export const to = (AWS: string): Statement => ({ Principal: { AWS } })
-export const policy = (...Statement: ReadonlyArray<Statement>): string =>
-  JSON.stringify({ Version: '2012-10-17', Statement })
-
-export const userArn = (name: string, account = ACCOUNT): string => `arn:aws:iam::${account}:user/${name}`
-export const roleArn = (name: string): string => `arn:aws:iam::${ACCOUNT}:role/${name}`
-
-/** `owner` and `guest` may do everything that their accounts may; `nobody` and `visitor` have no policies. */
-type Name = 'owner' | 'nobody' | 'guest' | 'visitor'
-const keyOf = (name: Name) => ({ accessKeyId: `AKIA${name.toUpperCase()}`.padEnd(20, '0'), secretAccessKey: name })
-const policiesOf = (statement: Statement) => [{ Version: '2012-10-17', Statement: statement }]
-const ALL = policiesOf(allow('*'))
-
-/** The role `admin` may do everything, and `idle` nothing. */
-const IAM = {
-  accounts: {
-    [ACCOUNT]: {
-      users: {
-        owner: { accessKeys: [keyOf('owner')], policies: ALL },
-        nobody: { accessKeys: [keyOf('nobody')], policies: [] },
-      },
-      roles: {
-        admin: { policies: ALL, tags: { team: 'keys', floor: '1' } },
-        idle: { policies: [] },
-        member: { policies: policiesOf(allow('*', { Condition: { StringEquals: { 'aws:PrincipalOrgID': 'o-1' } } })) },
-      },
-    },
-    [PARTNER]: {
-      users: {
-        guest: { accessKeys: [keyOf('guest')], policies: ALL },
-        visitor: { accessKeys: [keyOf('visitor')], policies: [] },
-      },
-    },
-  },
-}
 
 type Members = Readonly<Record<string, string>>
 
@@ -118,24 +80,9 @@ export const get = async (url: string, headers: Members = {}): Promise<void> => 
   if (!response.ok) throw new Error(text)
 }
 
-/** `allowed`, `denied`, or the error that is no refusal by a policy. */
-export const verdict = (call: Promise<unknown>): Promise<string> =>
-  call.then(
-    () => 'allowed',
-    ({ name, message }: Error) =>
-      /AccessDenied|UnauthorizedOperation|InsufficientS3BucketPolicy/.test(name + message)
-        ? 'denied'
-        : `${name}: ${message}`,
-  )
-
 const startLab = async (hasIam: boolean) => {
-  const iam = readIamFile(JSON.stringify(IAM))
-  if (E.isLeft(iam)) throw new Error(iam.left)
-  const { endpoint, logger, close } = await startInProcess(hasIam ? { iam: iam.right } : {})
-  const as = (name: Name, region?: string): Clients => {
-    const account = name === 'guest' || name === 'visitor' ? PARTNER : ACCOUNT
-    return clientsOf(endpoint, hasIam ? keyOf(name) : { accessKeyId: account, secretAccessKey: name }, region)
-  }
+  const { endpoint, logger, close } = await startInProcess(hasIam ? { iam: testIam() } : {})
+  const as = (name: UserName, region?: string): Clients => clientsOf(endpoint, credentialsOf(name, hasIam), region)
   const owner = as('owner')
   const sessionIn = (xml: string): Clients =>
     clientsOf(endpoint, {

@@ -1,5 +1,6 @@
 import type { ConditionKey } from '@hsmlab/policy'
-import { allow, type Clients, deny, type Lab, type Statement } from './lab.ts'
+import { allow, deny, type Statement } from '@hsmlab/aws-front/testing'
+import { type Clients, type Lab } from './lab.ts'
 
 /** What a condition key is in a request: a text, a comparison with another operator, or `undefined` for no value. */
 export type Value = string | readonly [operator: string, value: string] | undefined

@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { ACCOUNT, type Clients, get, type Lab } from './lab.ts'
+import { ACCOUNT } from '@hsmlab/aws-front/testing'
+import { type Clients, get, type Lab } from './lab.ts'
 import { bySession, nothing, type Probe } from './probe.ts'
 
 const Key = 'file'

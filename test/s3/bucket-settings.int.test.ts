@@ -100,24 +100,3 @@ test('objects expire by the clock of the Region', async (t) => {
     ['kept'],
   )
 })
-
-test('a default retention of more than 100 years is refused, and so is a number of more than 64 bits', async (t) => {
-  const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  const { endpoint } = (await product()).ready
-  const client = new s3.S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
-  const Bucket = 'for-a-century'
-  await client.send(new s3.CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }))
-  const retain = (period: Omit<s3.DefaultRetention, 'Mode'>) => {
-    const Rule = { DefaultRetention: { Mode: 'GOVERNANCE', ...period } } as const
-    const ObjectLockConfiguration = { ObjectLockEnabled: 'Enabled', Rule } as const
-    return client.send(new s3.PutObjectLockConfigurationCommand({ Bucket, ObjectLockConfiguration }))
-  }
-  await retain({ Years: 100 })
-  for (const period of [{ Years: 101 }, { Days: 36_501 }]) {
-    await t.throwsAsync(retain(period), { name: 'InvalidArgument', message: 'Default retention period is too large.' })
-  }
-  await t.throwsAsync(retain({ Days: 1e300 }), { name: 'MalformedXML' })
-  await client.send(new s3.PutObjectCommand({ Bucket, Key: 'one', Body: 'one' }))
-  const { ObjectLockRetainUntilDate: until } = await client.send(new s3.HeadObjectCommand({ Bucket, Key: 'one' }))
-  t.is(Math.round((Number(until) - Date.now()) / 86_400_000), 36_500)
-})

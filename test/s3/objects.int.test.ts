@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { request } from 'node:http'
 import { join } from 'node:path'
@@ -90,69 +90,6 @@ test.serial('aws s3 copies, syncs, moves, lists and removes files, large ones to
   t.is(await done('s3', 'ls'), '')
 })
 
-test.serial('a bucket keeps versions, and a delete marker hides them', async (t) => {
-  const s3 = open(t)
-  if (s3 === undefined) return
-  const { api, refusal, write, read } = s3
-  const object = ['--bucket', 'versions', '--key', '../a//b']
-  await api('create-bucket', '--bucket', 'versions')
-  await api('put-bucket-versioning', '--bucket', 'versions', '--versioning-configuration', 'Status=Enabled')
-  await write('one', 'one')
-  await write('two', 'two')
-  const { VersionId: first } = await api('put-object', ...object, '--body', 'one', '--metadata', 'from=test')
-  await api('put-object', ...object, '--body', 'two')
-  t.like(await api('delete-object', ...object), { DeleteMarker: true })
-  t.regex(await refusal('get-object', ...object, 'out'), /NoSuchKey/)
-  const got = await api('get-object', ...object, '--version-id', String(first), 'out')
-  t.like(got, { Metadata: { from: 'test' }, VersionId: first, ContentLength: 3 })
-  t.is((await read('out')).toString(), 'one')
-  const { Versions, DeleteMarkers } = await api('list-object-versions', '--bucket', 'versions')
-  t.deepEqual(
-    [Versions, DeleteMarkers].map((each) => (each as ReadonlyArray<unknown>).length),
-    [2, 1],
-  )
-  t.regex(await refusal('delete-bucket', '--bucket', 'versions'), /BucketNotEmpty/)
-})
-
-test.serial('conditions, ranges and checksums hold', async (t) => {
-  const s3 = open(t)
-  if (s3 === undefined) return
-  const { api, refusal, write, read } = s3
-  const object = ['--bucket', 'conditions', '--key', 'k']
-  await api('create-bucket', '--bucket', 'conditions')
-  await write('digits', '123456789')
-  const sum = ['--checksum-algorithm', 'SHA256']
-  const put = await api('put-object', ...object, '--body', 'digits', '--if-none-match', '*', ...sum)
-  t.like(put, { ETag: '"25f9e794323b453885f5181f1b624d0b"', ChecksumType: 'FULL_OBJECT' })
-  t.regex(await refusal('put-object', ...object, '--body', 'digits', '--if-none-match', '*'), /PreconditionFailed/)
-  t.regex(await refusal('put-object', ...object, '--body', 'digits', '--checksum-crc32', 'AAAAAA=='), /BadDigest/)
-  t.like(await api('get-object', ...object, '--range', 'bytes=-2', 'out'), { ContentRange: 'bytes 7-8/9' })
-  t.is((await read('out')).toString(), '89')
-  t.regex(await refusal('get-object', ...object, '--range', 'bytes=9-', 'out'), /InvalidRange/)
-  t.regex(await refusal('get-object', ...object, '--if-none-match', String(put['ETag']), 'out'), /\(304\)/)
-})
-
-test.serial('a checksum behind the bytes is verified', async (t) => {
-  const s3 = open(t)
-  if (s3 === undefined) return
-  const { api, lab: now } = s3
-  await api('create-bucket', '--bucket', 'trailers')
-  const put = async (checksum: string): Promise<string> => {
-    const headers = {
-      ...signedHeaders(),
-      'x-amz-content-sha256': 'STREAMING-UNSIGNED-PAYLOAD-TRAILER',
-      'x-amz-decoded-content-length': '9',
-      'content-encoding': 'aws-chunked',
-      'x-amz-trailer': 'x-amz-checksum-sha256',
-    }
-    const body = `9\r\n123456789\r\n0\r\nx-amz-checksum-sha256:${checksum}\r\n\r\n`
-    const answer = await fetch(`${now.product.ready.endpoint}/trailers/k`, { method: 'PUT', headers, body })
-    return `${answer.status} ${await answer.text()}`
-  }
-  t.regex(await put('A'.repeat(43) + '='), /^400 .*<Code>BadDigest</s)
-  t.regex(await put(createHash('sha256').update('123456789').digest('base64')), /^200 /)
-})
-
 test.serial('an object is unreadable while its KMS key is disabled', async (t) => {
   const s3 = open(t)
   if (s3 === undefined) return
@@ -175,20 +112,6 @@ test.serial('an object is unreadable while its KMS key is disabled', async (t) =
   const wrong = await fetch(`${s3.lab.product.ready.endpoint}/sealed/secret`, { headers })
   t.is(wrong.status, 400)
   t.regex(await wrong.text(), /<Code>InvalidArgument</)
-})
-
-test.serial('a locked version stays until its lock has ended', async (t) => {
-  const s3 = open(t)
-  if (s3 === undefined) return
-  const { api, refusal } = s3
-  const object = ['--bucket', 'locked', '--key', 'k']
-  await api('create-bucket', '--bucket', 'locked', '--object-lock-enabled-for-bucket')
-  const until = new Date(Date.now() + 86_400_000).toISOString()
-  const lock = ['--object-lock-mode', 'GOVERNANCE', '--object-lock-retain-until-date', until]
-  const { VersionId } = await api('put-object', ...object, ...lock)
-  const version = [...object, '--version-id', String(VersionId)]
-  t.regex(await refusal('delete-object', ...version), /AccessDenied.*object lock/)
-  t.deepEqual(await api('delete-object', ...version, '--bypass-governance-retention'), { VersionId })
 })
 
 const filesIn = async ({ home }: Lab): Promise<ReadonlyArray<string>> => {

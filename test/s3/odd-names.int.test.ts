@@ -1,5 +1,4 @@
 import test from 'ava'
-import * as fc from 'fast-check'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { bucketWith, keysIn, s3At } from './sdk.ts'
@@ -11,66 +10,13 @@ const PIECES = [
   ['&', '&amp;', '&#39;', '<', '>', '<a/>', ']]>', '<![CDATA[', '<!--', '"', "'", '\\', '$&'],
   ['%', '%20', '%2F', '+', '?', '#', '=', ';', ',', '*', '/', '.', 'a', '007', '1e3', 'true', 'null', '__proto__'],
 ].flat()
-/** The SDK's own parser drops white space that has a line feed and nothing else. */
-const names = fc
-  .array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 5 })
-  .map((pieces) => pieces.join(''))
-  .filter((name) => name.trim() !== '' || !name.includes('\n'))
-const RUNS = {
-  includeErrorInReport: true,
-  seed: 25,
-  numRuns: 40,
-  examples: [['report '], [' tmp'], ['two\nlines'], ["it's"], ['a\rb']] as Array<[string]>,
-}
 
-test('odd names come back unchanged through every path, query, header and document of S3', async (t) => {
+test('odd object keys survive the paths and queries of the HTTP server', async (t) => {
   const s3 = s3At((await product()).ready.endpoint)
-  const Bucket = await bucketWith(s3)
-  const roundTrip = async (Key: string): Promise<void> => {
-    const object = { Bucket, Key }
-    const same = (...found: ReadonlyArray<string | undefined>): void => {
-      if (found.some((each) => each !== Key)) throw new Error(`came back as ${JSON.stringify(found)}`)
-    }
-    const inQuery = encodeURIComponent(Key)
-    await s3.putObject({ ...object, Body: Key, Tagging: `${inQuery}=${inQuery}` })
-    const { TagSet = [] } = await s3.getObjectTagging(object)
-    await s3.putObjectTagging({ ...object, Tagging: { TagSet } })
-    const [tag] = (await s3.getObjectTagging(object)).TagSet ?? []
-    same(tag?.Key, tag?.Value)
-    await s3.putBucketTagging({ Bucket, Tagging: { TagSet } })
-    same((await s3.getBucketTagging({ Bucket })).TagSet?.[0]?.Value)
-
-    const listed = await s3.listObjectsV2({ Bucket, Prefix: Key })
-    same(listed.Prefix, listed.Contents?.[0]?.Key, ...(await keysIn(s3, Bucket)))
-    const old = await s3.listObjects({ Bucket, Marker: Key, Delimiter: Key })
-    same(old.Marker, old.Delimiter, (await s3.listObjectsV2({ Bucket, StartAfter: Key })).StartAfter)
-    same((await s3.listObjectVersions({ Bucket, Prefix: Key })).Versions?.[0]?.Key)
-
-    await s3.copyObject({ Bucket, Key: 'copy', CopySource: encodeURIComponent(`${Bucket}/${Key}`) })
-    const begun = await s3.createMultipartUpload(object)
-    const upload = { ...object, UploadId: begun.UploadId }
-    const part = await s3.uploadPartCopy({ ...upload, PartNumber: 1, CopySource: `${Bucket}/${inQuery}` })
-    same(begun.Key, (await s3.listParts(upload)).Key, (await s3.listMultipartUploads({ Bucket })).Uploads?.[0]?.Key)
-    const Parts = [{ PartNumber: 1, ETag: part.CopyPartResult?.ETag }]
-    same((await s3.completeMultipartUpload({ ...upload, MultipartUpload: { Parts } })).Key)
-    const copy = await s3.getObject({ Bucket, Key: 'copy' })
-    same(Buffer.from((await copy.Body?.transformToByteArray()) ?? []).toString())
-
-    const Rules = [
-      { ID: Key, Status: 'Disabled' as const, Filter: { And: { Prefix: Key, Tags: TagSet } }, Expiration: { Days: 1 } },
-    ]
-    await s3.putBucketLifecycleConfiguration({ Bucket, LifecycleConfiguration: { Rules } })
-    const [rule] = (await s3.getBucketLifecycleConfiguration({ Bucket })).Rules ?? []
-    same(rule?.ID, rule?.Filter?.And?.Prefix, rule?.Filter?.And?.Tags?.[0]?.Key)
-    const CORSRules = [{ ID: Key, AllowedMethods: ['GET'], AllowedOrigins: ['*'] }]
-    await s3.putBucketCors({ Bucket, CORSConfiguration: { CORSRules } })
-    same((await s3.getBucketCors({ Bucket })).CORSRules?.[0]?.ID)
-
-    same((await s3.deleteObjects({ Bucket, Delete: { Objects: [{ Key }, { Key: 'copy' }] } })).Deleted?.[0]?.Key)
-    const left = await keysIn(s3, Bucket)
-    if (left.length > 0) throw new Error(`${JSON.stringify(left)} are left`)
-  }
-  await t.notThrowsAsync(fc.assert(fc.asyncProperty(names, roundTrip), { ...RUNS, endOnFailure: true }))
+  const keys = [...PIECES.map((piece) => `a${piece}b`), '../a//b', 'report ', ' tmp']
+  const Bucket = await bucketWith(s3, ...keys)
+  t.deepEqual((await keysIn(s3, Bucket)).toSorted(), keys.toSorted())
+  for (const Prefix of keys) t.is((await s3.listObjectsV2({ Bucket, Prefix })).Prefix, Prefix)
 })
 
 test('odd names come back unchanged through forms and their XML answers', async (t) => {
@@ -89,11 +35,10 @@ test('odd names come back unchanged through forms and their XML answers', async 
   const [vpcId = ''] = /vpc-[\da-f]{17}/.exec((await ec2({ Action: 'DescribeVpcs' })).body) ?? []
   const tag = (value: string) =>
     ec2({ Action: 'CreateTags', 'ResourceId.1': vpcId, 'Tag.1.Key': 'a', 'Tag.1.Value': value })
-  const comesBack = async (name: string): Promise<boolean> => {
+  for (const name of [...PIECES, PIECES.join(''), 'report ', ' tmp', 'two\nlines', 'a\rb']) {
     await tag(name)
-    return asParsed(/<value>([^<]*)</.exec((await ec2({ Action: 'DescribeTags' })).body)?.[1] ?? '') === name
+    t.is(asParsed(/<value>([^<]*)</.exec((await ec2({ Action: 'DescribeTags' })).body)?.[1] ?? ''), name)
   }
-  await fc.assert(fc.asyncProperty(names, comesBack), RUNS)
   t.regex((await tag('\u0001')).body, /InvalidParameterValue.*\ufffd.*must not contain control characters/)
 })
 

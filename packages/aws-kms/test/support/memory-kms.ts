@@ -53,5 +53,5 @@ export const memoryKms = async (strict = false) => {
   }
   const newKey = async (): Promise<string> =>
     ((await ask('CreateKey', {}))['KeyMetadata'] as Readonly<{ Arn: string }>).Arn
-  return { ask, newKey, close, pass: (more: number): void => void (micros += more) }
+  return { ask, newKey, close, env, services, pass: (more: number): void => void (micros += more) }
 }

@@ -5,7 +5,7 @@ import { quickEngine } from '@hsmlab/crypto/testing'
 import { memoryFiles, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
 import { CHUNK_BYTES } from '../../src/bytes/chunk-form.ts'
 import { objectFiles, type StoredBytes } from '../../src/bytes/object-files.ts'
-import { startChecksum } from '../support/memory-s3.ts'
+import { startChecksum } from '../support/checksums.ts'
 
 const random = seededRandom(20_261_224)
 const engine = quickEngine({ random })

@@ -1,11 +1,11 @@
-import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, CallService, Caller, Input } from '@hsmlab/aws-front'
 import { openService } from '@hsmlab/aws-kit'
 import { quickEngine } from '@hsmlab/crypto/testing'
-import type { Clock, Disk, StartChecksum } from '@hsmlab/ports'
+import type { Clock, Disk } from '@hsmlab/ports'
 import { memoryDisk, memoryFiles, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
 import { S3 } from '../../src/definition.ts'
+import { startChecksum } from './checksums.ts'
 
 const clock: Clock = {
   wallMicros: () => Date.now() * 1000,
@@ -14,16 +14,6 @@ const clock: Clock = {
     const timer = setTimeout(run, millis).unref()
     return () => clearTimeout(timer)
   },
-}
-
-/** Checksums have tests of their own; here they only have to differ. */
-export const startChecksum: StartChecksum = (kind) => {
-  const hash = createHash('md5').update(kind === 'MD5' ? '' : kind)
-  return {
-    update: (part) => void hash.update(part),
-    digest: () => new Uint8Array(hash.digest()),
-    drop: () => undefined,
-  }
 }
 
 const ACCOUNT = '111122223333'
@@ -39,6 +29,7 @@ export const memoryS3 = () => {
   const [disk, files, random] = [memoryDisk(), memoryFiles(), seededRandom('s3')]
   const asked: string[] = []
   let isFull = false
+  let aheadMicros = 0
 
   const fillable: Disk = {
     nvram: disk.nvram,
@@ -70,11 +61,11 @@ export const memoryS3 = () => {
       rootKey: new Uint8Array(32),
       files,
       callService,
-      now: clock.wallMicros,
+      now: () => clock.wallMicros() + aheadMicros,
     }
     const opened = await openService(S3, env, { disk: fillable, create })
     if (E.isLeft(opened)) throw new Error(opened.left._tag)
-    const { services, close } = opened.right
+    const { services, close, due } = opened.right
     const service = services[0]!
     /** The answer, or the error's code. */
     const ask = async (operation: string, input: Input, caller: Caller = owner): Promise<string | Input> => {
@@ -87,7 +78,12 @@ export const memoryS3 = () => {
       if (answer === undefined) throw new Error(`there is no ${operation}`)
       return E.isLeft(answer) ? answer.left.code : answer.right
     }
-    return { ask, close }
+    /** Advances the Region's clock, and runs the lifecycle rules that are due. */
+    const forwardDays = async (days: number): Promise<void> => {
+      aheadMicros += days * 86_400_000_000
+      await due?.run()
+    }
+    return { ask, close, forwardDays, env, services }
   }
   return {
     open,

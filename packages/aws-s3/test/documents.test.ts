@@ -1,17 +1,13 @@
 import test from 'ava'
-import { sendRaw, signedFor } from '../support/raw-aws.ts'
-import { shareProduct } from '../support/shared-product.ts'
-import { bucketWith, keysIn, s3At } from './sdk.ts'
+import { shareLab } from './support/s3-lab.ts'
 
-const product = shareProduct(test, '--empty')
+const shared = shareLab(test)
 
 const open = async (...keys: ReadonlyArray<string>) => {
-  const { endpoint } = (await product()).ready
-  const s3 = s3At(endpoint)
-  const Bucket = await bucketWith(s3, ...keys)
-  const send = async (method: string, rest: string, body: string | Uint8Array): Promise<string> =>
-    (await sendRaw(endpoint, { method, path: `/${Bucket}${rest}`, headers: signedFor('s3'), body })).body
-  return { s3, Bucket, send, keys: () => keysIn(s3, Bucket) }
+  const { bucketWith, keysIn, sendRaw } = await shared()
+  const { s3, Bucket } = await bucketWith(...keys)
+  const send = (method: string, rest: string, body: string | Uint8Array) => sendRaw(method, `/${Bucket}${rest}`, body)
+  return { s3, Bucket, send, keys: () => keysIn(Bucket) }
 }
 
 const deleting = (key: string): string => `<Delete><Object><Key>${key}</Key></Object></Delete>`
@@ -84,7 +80,7 @@ test('a lifecycle filter that would match more than was meant is refused', async
 test('a lifecycle prefix that ends with a blank expires only the keys that have it', async (t) => {
   const { send, keys } = await open('tmp file', 'tmpfile')
   await send('PUT', '?lifecycle', expiring('<Prefix>tmp </Prefix>'))
-  await (await product()).hsmlab('clock', 'forward', '3d')
+  await (await shared()).forwardDays(3)
   t.deepEqual(await keys(), ['tmpfile'])
 })
 

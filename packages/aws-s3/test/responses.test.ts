@@ -1,31 +1,22 @@
-import { KMS } from '@aws-sdk/client-kms'
-import { S3 } from '@aws-sdk/client-s3'
 import test from 'ava'
-import { shareProduct } from '../support/shared-product.ts'
-import { bucketWith, s3At } from './sdk.ts'
+import { KEY_ARN, shareLab } from './support/s3-lab.ts'
 
 /** The expected answers are those that LocalStack's tests have recorded of AWS. */
 
-const product = shareProduct(test, '--empty')
-const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
+const shared = shareLab(test)
 const DAY_MILLIS = 86_400_000
 const Key = 'k'
 
-const setUp = async (...keys: ReadonlyArray<string>) => {
-  const { endpoint } = (await product()).ready
-  const s3 = s3At(endpoint)
-  return { s3, endpoint, Bucket: await bucketWith(s3, ...keys) }
-}
+const setUp = async (...keys: ReadonlyArray<string>) => (await shared()).bucketWith(...keys)
 
 test('a copy in place brings an object under the key of its bucket, and back', async (t) => {
-  const { s3, endpoint, Bucket } = await setUp(Key)
+  const { s3, Bucket } = await setUp(Key)
   const copy = () => s3.copyObject({ Bucket, Key, CopySource: `${Bucket}/${Key}` })
   await t.throwsAsync(copy(), { name: 'InvalidRequest' })
-  const KMSMasterKeyID = (await new KMS({ endpoint, region: 'us-east-1', credentials }).createKey({})).KeyMetadata?.Arn
-  const Rules = [{ ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID } } as const]
+  const Rules = [{ ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID: KEY_ARN } } as const]
   await s3.putBucketEncryption({ Bucket, ServerSideEncryptionConfiguration: { Rules } })
   await copy()
-  t.like(await s3.headObject({ Bucket, Key }), { SSEKMSKeyId: KMSMasterKeyID })
+  t.like(await s3.headObject({ Bucket, Key }), { SSEKMSKeyId: KEY_ARN })
   await s3.deleteBucketEncryption({ Bucket })
   t.like(await copy(), { ServerSideEncryption: 'AES256' })
 })
@@ -84,10 +75,10 @@ test('versions and delete markers are named as by AWS', async (t) => {
 })
 
 test('errors have the codes and members that clients act on', async (t) => {
-  const { s3, endpoint, Bucket } = await setUp(Key)
+  const { s3, Bucket } = await setUp(Key)
   const object = { Bucket, Key, Body: 'x' }
   const wrong = 'wrong' as never
-  const signedForUs = new S3({ endpoint, region: 'US', credentials, forcePathStyle: true, maxAttempts: 1 })
+  const signedForUs = (await shared()).as('owner', 'US').s3
   const cases: ReadonlyArray<readonly [() => Promise<unknown>, Readonly<Record<string, string>>]> = [
     [() => signedForUs.createBucket({ Bucket }), { name: 'AuthorizationHeaderMalformed', Region: 'us-east-1' }],
     [
@@ -121,9 +112,13 @@ test('errors have the codes and members that clients act on', async (t) => {
   for (const [call, expected] of cases) t.like(await t.throwsAsync(call), expected)
 })
 
-test('new tags of a bucket are answered with 204, and a checksum mode may be in lower case', async (t) => {
+test('PutBucketTagging returns status 204', async (t) => {
   const { s3, Bucket } = await setUp(Key)
   const tagged = await s3.putBucketTagging({ Bucket, Tagging: { TagSet: [{ Key, Value: '' }] } })
   t.is(tagged.$metadata.httpStatusCode, 204)
+})
+
+test('the checksum mode may be in lower case', async (t) => {
+  const { s3, Bucket } = await setUp(Key)
   t.like(await s3.headObject({ Bucket, Key, ChecksumMode: 'enabled' as never }), { ChecksumType: 'FULL_OBJECT' })
 })

@@ -1,11 +1,10 @@
 import type { CompletedPart, CreateMultipartUploadRequest, S3 } from '@aws-sdk/client-s3'
 import test from 'ava'
-import { shareProduct } from '../support/shared-product.ts'
-import { bucketWith, s3At } from './sdk.ts'
+import { shareLab } from '../support/s3-lab.ts'
 
 /** The expected answers are those that LocalStack's tests have recorded of AWS. */
 
-const product = shareProduct(test, '--empty')
+const shared = shareLab(test)
 const Key = 'file'
 /** Of `abc`. */
 const CRC32 = 'NSRBwg=='
@@ -22,10 +21,7 @@ const begin = async (s3: S3, Bucket: string, more: Partial<CreateMultipartUpload
   return { upload, part, completion }
 }
 
-const setUp = async (...keys: ReadonlyArray<string>) => {
-  const s3 = s3At((await product()).ready.endpoint)
-  return { s3, Bucket: await bucketWith(s3, ...keys) }
-}
+const setUp = async (...keys: ReadonlyArray<string>) => (await shared()).bucketWith(...keys)
 
 test('a copied part has both ends of its range, within its source', async (t) => {
   const { s3, Bucket } = await setUp()

@@ -1,18 +1,6 @@
 import test from 'ava'
-import {
-  ACCOUNT,
-  allow,
-  type Clients,
-  deny,
-  PARTNER,
-  Plaintext,
-  policy,
-  roleArn,
-  shareLab,
-  type Statement,
-  to,
-  verdict,
-} from './lab.ts'
+import { ACCOUNT, allow, deny, PARTNER, policy, roleArn, type Statement, to, verdict } from '@hsmlab/aws-front/testing'
+import { type Clients, Plaintext, shareLab } from './support/kms-lab.ts'
 
 const withIam = shareLab(test)
 const withoutIam = shareLab(test, false)
@@ -31,7 +19,7 @@ for (const [mode, shared] of [
 ] as const) {
   test(`${mode} an IAM file, the lockout check knows the caller's role and the values of conditions`, async (t) => {
     const lab = await shared()
-    const { kms } = await lab.assume('admin')
+    const { kms } = lab.assume('admin')
     const cases: ReadonlyArray<readonly [string, ...Statement[]]> = [
       ['allowed', allow('kms:*', to(roleArn('admin')))],
       ['allowed', allow('kms:*', everybodyIf('StringEquals', 'kms:CallerAccount', ACCOUNT))],
@@ -63,7 +51,7 @@ for (const [mode, shared] of [
 }
 
 test('a key policy that trusts the account locks out a caller whose own policies lack PutKeyPolicy', async (t) => {
-  const { kms } = await (await withIam()).limitedTo(allow('kms:CreateKey'))
+  const { kms } = (await withIam()).limitedTo(allow('kms:CreateKey'))
   t.is(await verdict(kms.createKey({ Policy: policy(TRUSTS) })), LOCKED_OUT)
   t.is(await verdict(kms.createKey({ Policy: policy(TRUSTS), BypassPolicyLockoutSafetyCheck: true })), 'allowed')
 })
@@ -87,7 +75,7 @@ test('another account decrypts by the id of a key, and cannot give the key an al
 
 test('tags on a new key or replica need kms:TagResource', async (t) => {
   const lab = await withIam()
-  const { kms } = await lab.limitedTo(allow('*'), deny('kms:TagResource'))
+  const { kms } = lab.limitedTo(allow('*'), deny('kms:TagResource'))
   const replica = { KeyId: await lab.newKey({ MultiRegion: true }), ReplicaRegion: 'eu-west-1' }
   const Tags = [{ TagKey: 'team', TagValue: 'a' }]
   t.is(await verdict(kms.createKey({ Tags })), 'denied')
@@ -100,6 +88,6 @@ test('UpdatePrimaryRegion needs the permission on the replica too', async (t) =>
   const KeyId = await lab.newKey({ MultiRegion: true })
   await lab.owner.kms.replicateKey({ KeyId, ReplicaRegion: 'eu-west-1' })
   const update = ({ kms }: Clients) => verdict(kms.updatePrimaryRegion({ KeyId, PrimaryRegion: 'eu-west-1' }))
-  t.is(await update(await lab.limitedTo(allow('kms:*', { Resource: KeyId }))), 'denied')
-  t.is(await update(await lab.limitedTo(allow('kms:*', { Resource: KeyId.replace('us-east-1', '*') }))), 'allowed')
+  t.is(await update(lab.limitedTo(allow('kms:*', { Resource: KeyId }))), 'denied')
+  t.is(await update(lab.limitedTo(allow('kms:*', { Resource: KeyId.replace('us-east-1', '*') }))), 'allowed')
 })

@@ -1,22 +1,9 @@
 import type { GrantConstraints, GrantOperation } from '@aws-sdk/client-kms'
 import test from 'ava'
-import {
-  ACCOUNT,
-  allow,
-  type Clients,
-  deny,
-  element,
-  PARTNER,
-  Plaintext,
-  roleArn,
-  shareLab,
-  to,
-  userArn,
-  verdict,
-} from './lab.ts'
+import { ACCOUNT, allow, deny, PARTNER, roleArn, to, userArn, verdict } from '@hsmlab/aws-front/testing'
+import { type Clients, Plaintext, shareLab } from './support/kms-lab.ts'
 
 const withIam = shareLab(test)
-const withoutIam = shareLab(test, false)
 
 const subset = (pairs: Record<string, string>): GrantConstraints => ({ EncryptionContextSubset: pairs })
 const equals = (pairs: Record<string, string>): GrantConstraints => ({ EncryptionContextEquals: pairs })
@@ -57,33 +44,6 @@ for (const [name, account] of [
   })
 }
 
-for (const [mode, shared] of [
-  ['with', withIam],
-  ['without', withoutIam],
-] as const) {
-  test(`${mode} an IAM file, an account that the key policy trusts makes grants, attaches volumes and reads the rotation`, async (t) => {
-    const lab = await shared()
-    const KeyId = await lab.newKey({}, allow('kms:*', to(PARTNER)))
-    const { kms, ec2 } = lab.as('guest')
-    const grant = { KeyId, GranteePrincipal: `arn:aws:iam::${PARTNER}:root`, Operations: ['Decrypt' as const] }
-    t.is(await verdict(kms.createGrant(grant)), 'allowed')
-    t.is(await verdict(kms.getKeyRotationStatus({ KeyId })), 'allowed')
-    const volume = await ec2('CreateVolume', {
-      AvailabilityZone: 'us-east-1a',
-      Size: '1',
-      Encrypted: 'true',
-      KmsKeyId: KeyId,
-    })
-    const instance = await ec2('RunInstances', { ImageId: 'ami-12345678', MinCount: '1', MaxCount: '1' })
-    const attachment = {
-      VolumeId: element(volume, 'volumeId'),
-      InstanceId: element(instance, 'instanceId'),
-      Device: '/dev/sdf',
-    }
-    t.is(await verdict(ec2('AttachVolume', attachment)), 'allowed')
-  })
-}
-
 test('the keys of a constraint match in any case, and its values do not', async (t) => {
   const lab = await withIam()
   const KeyId = await lab.newKey()
@@ -112,14 +72,14 @@ test('the grant says who retires it, and the key policy has no say', async (t) =
     })
     return verdict(kms.retireGrant({ KeyId, GrantId }))
   }
-  const idle = await lab.assume('idle')
+  const idle = lab.assume('idle')
   t.is(await retire(idle, roleArn('idle')), 'allowed')
   t.is(await retire(idle, roleArn('path/to/idle')), 'allowed')
   t.is(await retire(idle, undefined, roleArn('idle'), 'RetireGrant'), 'allowed')
   t.is(await retire(idle, undefined, roleArn('idle')), 'denied')
   t.is(await retire(lab.as('nobody')), 'denied')
   t.is(await retire(lab.owner), 'allowed')
-  t.is(await retire(await lab.limitedTo(allow('*'), deny('kms:RetireGrant')), roleArn('admin')), 'denied')
+  t.is(await retire(lab.limitedTo(allow('*'), deny('kms:RetireGrant')), roleArn('admin')), 'denied')
   const partner = `arn:aws:iam::${PARTNER}:root`
   t.is(await retire(lab.as('guest'), partner), 'allowed')
   t.is(await retire(lab.as('visitor'), partner), 'denied')

@@ -1,17 +1,18 @@
 import { randomUUID } from 'node:crypto'
 import type { CreateMultipartUploadCommandInput } from '@aws-sdk/client-s3'
 import test from 'ava'
-import { allow, type Clients, deny, type Lab, PARTNER, shareLab, to, verdict } from './lab.ts'
+import { allow, deny, PARTNER, to, verdict } from '@hsmlab/aws-front/testing'
+import { type Clients, KEY_ARN, type Lab, shareLab } from './support/s3-lab.ts'
 
-const withIam = shareLab(test)
-const withoutIam = shareLab(test, false)
+const withIam = shareLab(test, { hasIam: true })
+const withoutIam = shareLab(test)
 
 const Key = 'file'
 const RETAINED = { ObjectLockMode: 'GOVERNANCE', ObjectLockRetainUntilDate: new Date(Date.now() + 86_400_000) } as const
 const HELD = { ObjectLockLegalHoldStatus: 'ON' } as const
 const OWNERS = { ACL: 'bucket-owner-full-control' } as const
 
-const allBut = (lab: Lab, action: string): Promise<Clients> => lab.limitedTo(allow('*'), deny(action))
+const allBut = (lab: Lab, action: string): Clients => lab.limitedTo(allow('*'), deny(action))
 
 /** A bucket with Object Lock, and an object with tags and locks. */
 const stored = async (lab: Lab) => {
@@ -34,7 +35,7 @@ for (const [action, members] of [
       const copy = s3.copyObject({ ...input, CopySource: `${Bucket}/${Key}`, TaggingDirective: 'REPLACE' })
       return Promise.all([s3.putObject({ ...input, Body: 'a' }), s3.createMultipartUpload(input), copy].map(verdict))
     }
-    const caller = await allBut(lab, action)
+    const caller = allBut(lab, action)
     t.deepEqual(await writes(caller, members), ['denied', 'denied', 'denied'])
     t.deepEqual(await writes(caller, {}), ['allowed', 'allowed', 'allowed'])
     t.deepEqual(await writes(lab.owner, members), ['allowed', 'allowed', 'allowed'])
@@ -59,7 +60,7 @@ test('a copy with the tags of its source needs the permissions to read and to wr
   const { Bucket } = await stored(lab)
   await lab.owner.s3.putObject({ Bucket, Key: 'plain', Body: 'a' })
   for (const action of ['s3:GetObjectTagging', 's3:PutObjectTagging']) {
-    const { s3 } = await allBut(lab, action)
+    const { s3 } = allBut(lab, action)
     t.is(await verdict(s3.copyObject({ Bucket, Key: 'copy', CopySource: `${Bucket}/${Key}` })), 'denied')
     t.is(await verdict(s3.copyObject({ Bucket, Key: 'copy', CopySource: `${Bucket}/plain` })), 'allowed')
   }
@@ -68,7 +69,7 @@ test('a copy with the tags of its source needs the permissions to read and to wr
 test('writing or deleting if an ETag matches needs s3:GetObject', async (t) => {
   const lab = await withIam()
   const { Bucket, ETag } = await stored(lab)
-  const { s3 } = await allBut(lab, 's3:GetObject')
+  const { s3 } = allBut(lab, 's3:GetObject')
   t.is(await verdict(s3.putObject({ Bucket, Key, Body: 'a', IfMatch: ETag })), 'denied')
   t.is(await verdict(s3.deleteObject({ Bucket, Key, IfMatch: ETag })), 'denied')
   t.is(await verdict(s3.deleteObject({ Bucket, Key, IfMatch: '*' })), 'allowed')
@@ -88,9 +89,10 @@ test('HeadObject shows tags and locks only to callers that may read them', async
   const lab = await withIam()
   const { Bucket } = await stored(lab)
   const shownWithout = async (action: string) => {
-    const { TagCount, ObjectLockMode, ObjectLockLegalHoldStatus } = await (
-      await allBut(lab, action)
-    ).s3.headObject({ Bucket, Key })
+    const { TagCount, ObjectLockMode, ObjectLockLegalHoldStatus } = await allBut(lab, action).s3.headObject({
+      Bucket,
+      Key,
+    })
     return [TagCount, ObjectLockMode, ObjectLockLegalHoldStatus]
   }
   t.deepEqual(await shownWithout('s3:GetObjectTagging'), [undefined, 'GOVERNANCE', 'ON'])
@@ -102,7 +104,7 @@ test('only a caller that may list the source bucket learns that the source of a 
   const lab = await withIam()
   const [source, Bucket] = [await lab.newBucket(), await lab.newBucket()]
   const copyWithoutListing = async (bucket: string) => {
-    const { s3 } = await lab.limitedTo(allow('*'), deny('s3:ListBucket', { Resource: `arn:aws:s3:::${bucket}` }))
+    const { s3 } = lab.limitedTo(allow('*'), deny('s3:ListBucket', { Resource: `arn:aws:s3:::${bucket}` }))
     return verdict(s3.copyObject({ Bucket, Key, CopySource: `${source}/missing` }))
   }
   t.is(await copyWithoutListing(source), 'denied')
@@ -118,7 +120,7 @@ test('each setting of a new bucket needs its own permission', async (t) => {
     ['s3:PutBucketAcl', { ACL: 'public-read' as const }],
     ['s3:TagResource', { CreateBucketConfiguration: { Tags: [{ Key: 'a', Value: 'b' }] } }],
   ] satisfies ReadonlyArray<readonly [string, object]>) {
-    const { s3 } = await allBut(lab, action)
+    const { s3 } = allBut(lab, action)
     t.is(await verdict(s3.createBucket({ Bucket: randomUUID(), ...members })), 'denied', action)
     t.is(await verdict(s3.createBucket({ Bucket: randomUUID(), ACL: 'private' })), 'allowed', action)
   }
@@ -156,7 +158,7 @@ for (const Condition of [
     await lab.putPolicy(Bucket, deny('s3:PutObject', { Sid: '', Condition }))
     t.is(await verdict(begin(lab, Bucket)), 'denied')
     t.deepEqual(await plain(lab.owner), ['denied', 'denied', 'allowed', 'denied'])
-    const encrypted = await begin(lab, Bucket, { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: await lab.newKey() })
+    const encrypted = await begin(lab, Bucket, { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: KEY_ARN })
     t.deepEqual(await encrypted(lab.owner), ALLOWED)
     // A client that missed the answer completes again.
     t.is((await encrypted(lab.owner)).at(-1), 'allowed')
@@ -179,13 +181,4 @@ test('a policy that requires If-None-Match of new objects lets parts pass, and n
   const Condition = { Null: { 's3:if-none-match': 'true' }, Bool: { 's3:ObjectCreationOperation': 'true' } }
   await lab.putPolicy(Bucket, deny('s3:PutObject', { Condition }))
   t.deepEqual(await (await begin(lab, Bucket))(lab.owner), ['allowed', 'allowed', 'allowed', 'denied'])
-})
-
-test('every step of an upload under a KMS key needs kms:Decrypt', async (t) => {
-  const lab = await withIam()
-  const upload = await begin(lab, await withSource(lab), {
-    ServerSideEncryption: 'aws:kms',
-    SSEKMSKeyId: await lab.newKey(),
-  })
-  t.deepEqual(await upload(await allBut(lab, 'kms:Decrypt')), ['denied', 'denied', 'denied', 'denied'])
 })

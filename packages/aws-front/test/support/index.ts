@@ -1,0 +1,16 @@
+export { type ClientOptions, memoryEndpoint } from './memory-endpoint.ts'
+export {
+  ACCOUNT,
+  allow,
+  credentialsOf,
+  deny,
+  PARTNER,
+  policy,
+  roleArn,
+  type Statement,
+  testIam,
+  to,
+  userArn,
+  type UserName,
+  verdict,
+} from './test-accounts.ts'
