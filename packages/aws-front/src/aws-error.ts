@@ -1,17 +1,17 @@
-/** What hsmlab knows beyond AWS's message. The caller does not get it; `hsmlab why` shows it. */
+/** An explanation beyond AWS's message. It is not sent to the caller, but `hsmlab why` prints it. */
 export type Reason = Readonly<{ cause: string; cure?: string | undefined }>
 
 /** An error as AWS reports it: a code of the service's model, or one of "Common Errors". */
 export type AwsError = Readonly<{
   code: string
   message: string
-  /** Needed where AWS's message does not tell the cause. */
+  /** Needed if AWS's message does not explain the cause. */
   reason?: Reason | undefined
-  /** Left out: the model's, else 400. */
+  /** Default: the status in the model, or else 400. */
   status?: number | undefined
-  /** Members of the error's shape beside its message. */
+  /** Members of the error's shape other than the message. */
   members?: Readonly<Record<string, unknown>> | undefined
-  /** Headers of the answer: S3 has `x-amz-delete-marker` for an object that was deleted. */
+  /** Response headers, such as S3's `x-amz-delete-marker` for a deleted object. */
   headers?: Readonly<Record<string, string>> | undefined
 }>
 
@@ -22,5 +22,5 @@ export const explained = (error: AwsError, cause: string, cure?: string): AwsErr
   reason: { cause, cure },
 })
 
-/** Lets SDKs try again. */
+/** SDKs retry this error. */
 export const internalError = (message: string): AwsError => awsError('InternalFailure', message, 500)

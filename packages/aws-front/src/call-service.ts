@@ -12,11 +12,11 @@ import { refuseUnsupported } from './unsupported.ts'
 
 export type CallsEnv = RecordEnv &
   Readonly<{
-    /** The faults and the recording of calls, by their actions: `kms:Decrypt`. */
+    /** Injects faults into calls and records them, by IAM action such as `kms:Decrypt`. */
     watch?: CallWatch | undefined
   }>
 
-/** Waits as long as a fault asks for, and resolves to its error. */
+/** Waits for the delay of an injected fault, and returns its error, if any. */
 export const suffer = async ({ wait, error }: Strike): Promise<AwsError | undefined> => {
   await wait()
   return error
@@ -27,7 +27,7 @@ const dryRunOf = ({ model }: Service): AwsError => {
   return awsError(code, 'Request would have succeeded, but DryRun flag is set.', 412)
 }
 
-/** What a call came to, and what IAM was asked for it. `noted`: see `TrailRules`. */
+/** The outcome of a call, and the permissions that it needed. See `TrailRules` for `noted`. */
 export type Ran = Readonly<{
   outcome: Outcome<Input>
   asks: ReadonlyArray<Ask>
@@ -37,7 +37,7 @@ export type Ran = Readonly<{
 
 const refused = (error: AwsError, asks: ReadonlyArray<Ask> = []): Ran => ({ outcome: E.left(error), asks })
 
-/** Asks whether the caller may, and runs the operation, unless `strike` fails it first. Never rejects. */
+/** Authorizes a call and runs its operation, unless the injected fault `strike` fails it first. Never rejects. */
 export const runCall = async (
   { logger, begin }: CallsEnv,
   service: Service,
@@ -78,13 +78,13 @@ export const runCall = async (
 }
 
 /**
- * Calls an operation of another service of this endpoint on a caller's behalf: asks IAM, runs and records it as a request by
- * HTTP would. `via`: the calling service, `s3.amazonaws.com`; left out where a service calls in its own name. The input is not checked against the model. An operation that
- * is not here answers `InternalFailure`.
+ * Calls another service of this endpoint on a caller's behalf. The call is authorized, run and recorded like an HTTP request, but its input
+ * is not validated against the model. `via` is the calling service, such as `s3.amazonaws.com`, and is omitted if the service calls as
+ * itself. An unknown operation returns `InternalFailure`.
  */
 export type CallService = (serviceId: string, operation: string, input: Input, call: Call) => Promise<Outcome<Input>>
 
-/** `services` is asked at each call: services are opened one after the other, and each may call all. */
+/** `services` is evaluated at each call, because services are opened one after another and each may call any other. */
 export const serviceCalls =
   (env: CallsEnv, services: () => ReadonlyArray<Service>): CallService =>
   async (serviceId, operation, input, call) => {

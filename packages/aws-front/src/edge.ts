@@ -7,10 +7,10 @@ import type { Found } from './protocols/protocol.ts'
 /** Fields that follow a body, in lower case: `x-amz-checksum-crc32`. */
 export type Trailers = Readonly<Record<string, string>>
 
-/** A request whose sender is known. */
+/** An authenticated request. */
 export type Received = Readonly<{
   caller: Caller
-  /** With the whole body, unless the operation reads it as it arrives. */
+  /** Includes the whole body, unless the operation streams it. */
   request: HttpRequest
   /** Reading it may throw a `RefusedBody`. */
   stream: AsyncIterable<Uint8Array>
@@ -23,29 +23,29 @@ export type Arrival = Readonly<{
   incoming: HttpIncoming
   /** The operation reads the body as it arrives. */
   isStreaming: boolean
-  /** Of a body that is read whole, in bytes; left out: the service's usual limit. */
+  /** The size limit in bytes for a body that is not streamed. Default: the service's limit. */
   documentSizeMax: number | undefined
 }>
 
-/** HTTP as a service speaks it that has addresses, signatures and bodies of its own: Amazon S3. */
+/** Hooks for a service with its own addressing, signatures and body encodings. Amazon S3 needs them. */
 export interface Edge {
-  /** The request with the path that the service's model has. */
+  /** Rewrites the request's path to the form in the service's model. */
   readonly locate: <Head extends HttpHead>(head: Head) => Head
-  /** Finds out who calls, and decodes the body. */
+  /** Authenticates the request, and decodes its body. */
   readonly receive: (arrival: Arrival) => Promise<E.Either<AwsError, Received>>
-  /** The answer to a request that names no operation, such as a browser's question before a request. */
+  /** Responds to a request that is not an operation, such as a CORS preflight request. */
   readonly answer: (located: HttpHead) => E.Either<AwsError, HttpResponse> | undefined
   /** Whether the service's own rules let a web page of `origin` make this request. */
   readonly allowsPage: (located: HttpHead, origin: string) => boolean
-  /** An error with what the service tells beside its message. */
+  /** Adds service-specific members to an error. */
   readonly explain: (error: AwsError, found: Found | undefined, located: HttpHead) => AwsError
-  /** The answer with the headers that all answers of the service have. */
+  /** Adds the headers that all responses of the service have. */
   readonly finish: (response: HttpResponse, requestId: string, located: HttpHead) => HttpResponse
 }
 
 /**
- * Thrown by a body that turns out to be wrong while it is read: its hash is another one, say. An operation removes what it has
- * stored and lets the error pass; the front answers with `error`.
+ * Thrown while reading a body that turns out to be invalid, for example because its hash does not match. The operation removes any stored
+ * data and rethrows. The front then responds with `error`.
  */
 export class RefusedBody extends Error {
   readonly error: AwsError

@@ -32,7 +32,7 @@ import { tellRefusal } from './tell-refusal.ts'
 
 export type FrontEnv = CallsEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
-/** Messages repeat names up to this length. */
+/** Longer names are truncated in messages. */
 const NAME_LENGTH_MAX = 64
 const NOTHING = new Uint8Array(0)
 const METHODS = 'GET, POST'
@@ -46,7 +46,7 @@ const plain = (status: number, body: string): HttpResponse => ({
 const noSuchPage = ({ method }: HttpRequest): HttpResponse =>
   method === 'GET' || method === 'HEAD' ? plain(404, 'There is nothing here. See /\n') : plain(405, `Use ${METHODS}.\n`)
 
-/** What is known of a call so far. Each step adds to it, so that a call is recorded with it wherever it ends. */
+/** Details of a call, filled in step by step, so that the call can be recorded whichever step fails. */
 type Known = { found?: Found; caller?: Caller; input?: Input; watched?: WatchedCall; errorCode?: string }
 
 const refused = (error: AwsError): Ran => ({ asks: [], outcome: E.left(error) })
@@ -56,14 +56,14 @@ const NOT_OFFERED: Readonly<Partial<Record<ProtocolName, string>>> = {
   'rest-xml': 'NotImplemented',
 }
 
-/** The operation is AWS's, and the table has no row for it. */
+/** The error for an AWS operation that hsmlab does not implement. */
 const notOffered = ({ model, rows, offers }: Service, name: string): AwsError =>
   awsError(
     NOT_OFFERED[model.protocol] ?? 'InvalidAction',
     `hsmlab does not have the operation ${name.slice(0, NAME_LENGTH_MAX)} of ${model.title}. ${offers ?? `It has ${Object.keys(rows).join(', ')}.`}`,
   )
 
-/** One call of a service, from its first line to its outcome. Each step may end it. */
+/** Parses, authenticates, authorizes and runs one call. Each step can fail the call. */
 const perform = async (
   env: FrontEnv,
   service: Service,
@@ -94,7 +94,7 @@ const perform = async (
   const { caller, request, stream, trailers } = received.right
   known.caller = caller
 
-  // The signature covers the bytes as they came.
+  // The signature covers the bytes as they were sent, before decompression.
   const whole = request === form ? named : await unpacked(service, request)
   if (E.isLeft(whole)) return refused(whole.left)
   const read = protocol.read(model, found, whole.right, new Set(row.hides))
@@ -128,7 +128,7 @@ const responseTo = (
   return finished
 }
 
-/** How a trace names the failure of a call. Errors in CBOR have no header with their code. */
+/** The error name for the trace of a failed call. CBOR errors have no header with their code. */
 const failureOf = ({ status, headers }: HttpResponse, { errorCode }: Known): string | undefined => {
   if (status < 400) return undefined
   return (headers['smithy-protocol'] === undefined ? headers['x-amzn-errortype'] : errorCode) ?? String(status)
@@ -140,9 +140,9 @@ const discard = async ({ body }: HttpResponse): Promise<void> => {
 }
 
 /**
- * The AWS endpoint. Each request takes the same steps: find the service and the operation, who calls, read the input, may they,
- * run, answer, record. Requests for services that are not here are refused in their own protocol. An exception in
- * any step is logged as a bug, and answered with 500 in the service's protocol.
+ * The AWS endpoint. For each request it finds the service and operation, authenticates the caller, reads the input, authorizes and runs the
+ * call, records it and responds. Requests for services that hsmlab does not have are refused in their own protocol. An exception in any
+ * step is logged as a bug, and returns status 500 in the service's protocol.
  */
 export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpHandler<HttpIncoming> => {
   const { random, logger, tracer } = env
@@ -192,7 +192,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       eventId,
       request: incoming,
     })
-    // CloudTrail has what the call did, also where its answer is lost.
+    // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
     const lost = watched?.after && (await suffer(watched.after))
     watched?.end(lost ?? (E.isLeft(ran.outcome) ? ran.outcome.left : undefined))
     if (lost === undefined) return response

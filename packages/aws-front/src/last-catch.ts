@@ -6,7 +6,7 @@ const BUG = internalError(
   'hsmlab has a bug, and could not finish this call. A change may have happened. Please report it with what this command shows: hsmlab logs',
 )
 
-/** The error for a call that ended with an exception. All but those of its body are bugs, and are logged with `fields`. */
+/** Maps an exception to an AWS error. Unless reading the request body threw it, the exception is logged as a bug, with `fields`. */
 export const errorOfException = (logger: Logger, cause: unknown, fields: LogFields): AwsError => {
   if (cause instanceof RefusedBody) return cause.error
   if (cause instanceof ClientGone) return awsError('IncompleteBody', 'The request body terminated unexpectedly', 400)

@@ -3,13 +3,13 @@ import type { Clock } from '@hsmlab/ports'
 import type { AwsError } from './aws-error.ts'
 import type { Service } from './service.ts'
 
-/** With more buckets, all start again full. */
+/** Beyond this number, all token buckets are reset to full. */
 const BUCKETS_MAX = 10_000
 
-/** Counts a call under a name. False: the name has used up its rate. */
+/** Counts a call under a name. Returns false if the name has exceeded its rate. */
 export type RateLimit = (name: string, perSecond: number) => boolean
 
-/** Token buckets that hold the calls of one second. */
+/** Token buckets with a capacity of one second of calls. */
 export const rateLimit = ({ monotonicMillis }: Pick<Clock, 'monotonicMillis'>): RateLimit => {
   const buckets = new Map<string, Readonly<{ tokens: number; atMillis: number }>>()
   return (name, perSecond) => {
@@ -24,8 +24,8 @@ export const rateLimit = ({ monotonicMillis }: Pick<Clock, 'monotonicMillis'>): 
 }
 
 /**
- * Answers `throttled` where an account calls an operation in a Region too often. `rates`: calls a second, by operation.
- * Calls of other services are not counted.
+ * Returns `throttled` if an account calls an operation too often in a Region. `rates` has the calls per second for each operation. Calls by
+ * other services are not counted.
  */
 export const withRates = (
   service: Service,

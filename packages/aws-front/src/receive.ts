@@ -16,7 +16,7 @@ export const UNSIGNED_PAYLOAD = 'UNSIGNED-PAYLOAD'
 
 const NOTHING = new Uint8Array(0)
 
-/** Reads the body and the signature of a request as most services take them. */
+/** Reads the body and authenticates the request, for services without an `Edge`. */
 export const receive = async (
   { access, incoming, isStreaming }: Arrival,
   { form, signingName, isUnsigned, bodySizeMax: own }: Rules,
@@ -27,14 +27,14 @@ export const receive = async (
     const why = `A request has at most ${sizeMax} bytes.`
     return E.left(awsError('RequestEntityTooLargeException', why, 413))
   }
-  // Of a body whose hash is not signed, the signature covers the headers alone.
+  // With UNSIGNED-PAYLOAD, the signature covers only the headers.
   const isBare = own !== undefined && request.headers['x-amz-content-sha256'] === UNSIGNED_PAYLOAD
   const signed = isBare ? { ...request, body: NOTHING } : request
   const authenticated = isUnsigned ? E.right(ANONYMOUS) : await access.authenticate(signed, signingName)
   return E.map((caller: Received['caller']) => ({ caller, request, stream: incoming.body }))(authenticated)
 }
 
-/** A request with its body decompressed, where the service takes gzip. */
+/** Decompresses the body of a request, if the service accepts gzip. */
 export const unpacked = async ({ gunzip }: Service, request: HttpRequest): Promise<E.Either<AwsError, HttpRequest>> => {
   const isPacked = gunzip !== undefined && request.body.length > 0 && request.headers['content-encoding'] === 'gzip'
   if (!isPacked) return E.right(request)

@@ -7,7 +7,7 @@ import type { Input } from './protocols/protocol.ts'
 import type { Service } from './service.ts'
 import { type MayHearRefusals, tellRefusal } from './tell-refusal.ts'
 
-/** What happened to one call. `operation`, `caller` and `input` are missing where the call ended before they were known. */
+/** The details and outcome of one call. `operation`, `caller` and `input` are missing if the call failed before they were known. */
 export type CallRecord = Readonly<{
   service: Service
   requestId: string
@@ -15,13 +15,13 @@ export type CallRecord = Readonly<{
   caller: Caller | undefined
   input: Input | undefined
   outcome: E.Either<AwsError, Input>
-  /** What IAM was asked; empty where the call ended before. */
+  /** The permissions that the call needed. Empty if it failed before authorization. */
   asks: ReadonlyArray<Ask>
-  /** What the service noted before the operation ran: see `TrailRules`. */
+  /** Data that the service captured before the operation ran. See `TrailRules`. */
   noted?: unknown
-  /** As `begin` gave it. */
+  /** The id that `begin` returned. */
   eventId?: string | undefined
-  /** The first lines of the request that brought the call; `undefined`: a service made it. */
+  /** The head of the HTTP request, or `undefined` for a call by another service. */
   request?: HttpHead | undefined
   /** The service that made the call on the caller's behalf: `s3.amazonaws.com`. */
   via?: string | undefined
@@ -30,19 +30,19 @@ export type CallRecord = Readonly<{
 /** A call that is allowed, and about to run. */
 export type BegunCall = Omit<CallRecord, 'outcome'> & Readonly<{ operation: string }>
 
-/** The id that the record of a call will have, and what its changes are to carry. */
+/** The id of the call's future CloudTrail record, and the cause to attach to its changes. */
 export type Begun = Readonly<{ eventId: string; cause: CauseOf }>
 
 export type RecordEnv = HasLogger &
   MayHearRefusals &
   Readonly<{
-    /** Told of a call before it runs; `record` follows. `undefined`: its changes need no cause. */
+    /** Called before an operation runs, and followed by `record`. Returns `undefined` if the call's changes need no cause. */
     begin?: ((call: BegunCall) => Begun | undefined) | undefined
-    /** Keeps a record of each call. The answer leaves when it has resolved. */
+    /** Stores a record of each call. The response is sent after this resolves. */
     record?: ((record: CallRecord) => Promise<void> | void) | undefined
   }>
 
-/** A successful call that changes nothing and is no data event: CloudTrail's history has it, so the log needs no line. */
+/** Successful read-only management calls are in CloudTrail's event history, so they need no log line. */
 const isInHistory = ({ service, operation = '', outcome, eventId }: CallRecord): boolean =>
   E.isRight(outcome) && eventId === undefined && service.trail?.data?.has(operation) !== true
 
@@ -67,7 +67,7 @@ const logCall = (logger: Logger, level: LogLevel, record: CallRecord): void => {
   })
 }
 
-/** Logs and records a call. To be awaited before its answer leaves. A bug here does not take the answer away. */
+/** Logs and records a call. Await it before sending the response. An exception here is logged, and does not affect the response. */
 export const finishCall = (env: RecordEnv, call: CallRecord): Promise<void> | void => {
   const { logger, begin, record } = env
   try {

@@ -1,7 +1,7 @@
 import type { Random } from '@hsmlab/ports'
 
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
-/** A dash stands before these bytes. */
+/** The indexes of the bytes that follow a dash. */
 const DASHES = new Set([4, 6, 8, 10])
 
 /** A UUID, version 4 (RFC 9562). */

@@ -14,11 +14,11 @@ export type Call = Readonly<{
   requestId: string
   /** The service that makes the call on the caller's behalf: `s3.amazonaws.com`. */
   via?: string | undefined
-  /** Given: the call may change something, and its changes are to carry this. See `withCauses`. */
+  /** Set if the call may change state. Its events must carry this cause. See `withCauses`. */
   cause?: CauseOf | undefined
-  /** For `run`: the permissions that `asks` named, and IAM gave. */
+  /** For `run`: the permissions that `asks` returned, all of which the caller has. */
   allowed?: ReadonlyArray<Ask> | undefined
-  /** What the client sent after a streaming body, such as its checksum. Complete when the body was read to its end. */
+  /** Fields that the client sent after a streaming body, such as its checksum. They are complete once the body has been read. */
   trailers?: (() => Trailers) | undefined
 }>
 
@@ -28,16 +28,13 @@ type Now<A> = A | Promise<A>
 type Asks = ReadonlyArray<Ask> | AwsError
 export const isRefusal = (asks: Asks): asks is AwsError => 'code' in asks
 
-/** What an operation is: one row of a service's table. */
+/** The implementation of an operation: one row of a service's table. */
 export type Operation<Input, Output> = Readonly<{
-  /**
-   * The permissions that the call needs; left out, `service:Operation` on `*`. An empty list: everybody may. An error ends the
-   * call.
-   */
+  /** The permissions that the call needs. Default: `service:Operation` on `*`. An empty list allows everybody. An error fails the call. */
   asks?: (input: Input, call: Call) => Now<Asks>
-  /** Members that no log, trace or message repeats. */
+  /** Secret members, which must not appear in logs, traces or messages. */
   hides?: ReadonlyArray<(keyof Input | keyof Output) & string>
-  /** What the call is about, for its log line. */
+  /** Extra fields for the call's log line, such as its resource. */
   about?: (input: Input, output: Output | undefined) => LogFields
   run: (input: Input, call: Call) => Now<Outcome<Output>>
 }>
@@ -49,22 +46,22 @@ export type Table<Operations extends Shapes> = Readonly<{
 }>
 
 export type ServiceOptions = Readonly<{
-  /** The error for a request that breaks the model's constraints, and for one that is not allowed. */
+  /** The error codes for a request that violates the model's constraints, and for a denied request. */
   invalid?: string
   denied?: string
-  /** Its operations see to `DryRun` themselves. */
+  /** The operations handle `DryRun` themselves. */
   runsDry?: boolean
-  /** Added to the refusal of an operation that AWS has and the table does not. */
+  /** Appended to the error message for an AWS operation that the table lacks. */
   offers?: string
   /** Request members and values that are refused by name before the operation runs. */
   unsupported?: Unsupported
-  /** For bodies that are larger than usual. They are read whole. Their hash may be left out of the signature. */
+  /** Raises the size limit of request bodies, which are not streamed. The service then also accepts UNSIGNED-PAYLOAD. */
   bodySizeMax?: number
-  /** Given: a body may come compressed. Rejects if it is no gzip, or holds more than `sizeMax` bytes. */
+  /** If set, bodies may be compressed. Rejects if the bytes are not gzip, or expand to more than `sizeMax` bytes. */
   gunzip?: (bytes: Uint8Array, sizeMax: number) => Promise<Uint8Array>
-  /** Left out: the service speaks HTTP as most do. */
+  /** Only for services whose HTTP handling differs from the default. */
   edge?: Edge
-  /** What CloudTrail shows of its calls; left out, their members as they are. */
+  /** Customizes the CloudTrail records of the service. By default they have the members of the call unchanged. */
   trail?: TrailRules
 }>
 
@@ -75,7 +72,7 @@ export type Service = Readonly<{
 }> &
   ServiceOptions
 
-/** A service of its table. Each row is typed by the model; the front gives it the input that the model allows. */
+/** Builds a service from its table. The model types each row, and the front validates the input against the model. */
 export const service = <Operations extends Shapes>(
   model: Omit<ServiceModel, 'operations'> &
     Readonly<{ operations: Readonly<Record<keyof Operations & string, OperationModel>> }>,

@@ -7,10 +7,10 @@ import { PROTOCOLS } from './protocols/protocols.ts'
 import type { CallRecord } from './record.ts'
 import { actionOf } from './service-model.ts'
 
-/** `refused` hears of every refused call, for `hsmlab why`. */
+/** `refused` is called for every refused call, for `hsmlab why`. */
 export type MayHearRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => void) | undefined }>
 
-/** Answers that callers ask for, although they have the form of an error. */
+/** Expected responses that only have the form of an error. */
 const WANTED = /^(?:DryRunOperation|NotModified)/
 
 const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined): string =>
@@ -19,7 +19,7 @@ const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined):
 type Refused = Pick<CallRecord, 'service'> &
   Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input'>>
 
-/** What IAM was asked about. If the call ended before that, what its log line names: `bucket orders`. */
+/** The resource of the permission check. If the call failed earlier, the resource in its log line, such as `bucket orders`. */
 const resourceOf = ({ service, operation = '', asks = [], input }: Refused): string => {
   const { resource = '*' } = asks[0] ?? {}
   if (resource !== '*') return resource
@@ -29,7 +29,7 @@ const resourceOf = ({ service, operation = '', asks = [], input }: Refused): str
     .join(', ')
 }
 
-/** Tells of a refused call, under the code that its caller gets. */
+/** Reports a refused call, with the error code that its caller receives. */
 export const tellRefusal = ({ refused }: MayHearRefusals, call: Refused, error: AwsError): void => {
   if (refused === undefined || WANTED.test(error.code)) return
   const { service, operation = 'a request', caller, via } = call

@@ -5,25 +5,25 @@ import type { Input } from './protocols/protocol.ts'
 
 /** Members in lowerCamelCase, as CloudTrail writes them. */
 export type TrailObject = Readonly<Record<string, Json>>
-/** `ARNPrefix` stands in place of `ARN` where a call is about many objects. */
+/** `ARNPrefix` replaces `ARN` for calls on many objects. */
 export type TrailResource = Readonly<{ accountId?: string; type: string; ARN?: string; ARNPrefix?: string }>
 
-/** The members of a CloudTrail record that follow from the service ("CloudTrail record contents"). `null`: nothing to show. */
+/** The service-specific members of a CloudTrail record ("CloudTrail record contents"). Empty members are `null`. */
 export type TrailView = Readonly<{
   requestParameters: TrailObject | null
   responseElements: TrailObject | null
   additionalEventData?: TrailObject | undefined
   resources?: ReadonlyArray<TrailResource> | undefined
-  /** Of calls that AWS takes unsigned: who called, and whose account the call is about. */
+  /** For unsigned operations: the caller, and the account that the call concerns. */
   userIdentity?: TrailObject
   accountId?: string
   /** The Region of the resource, if the request need not name it. */
   region?: string
-  /** Accounts that get a copy of the record, whatever came of the call. Left out: the owner of a key that was used. */
+  /** Accounts that receive a copy of the record, whether or not the call succeeded. Default: the owner of the key that was used. */
   owners?: ReadonlyArray<string>
 }>
 
-/** A call after its end. */
+/** A completed call. */
 export type EndedCall = Readonly<{
   input: Input
   /** `undefined`: the call failed. */
@@ -32,21 +32,21 @@ export type EndedCall = Readonly<{
   noted: unknown
 }>
 
-/** What CloudTrail shows of a service's calls, as far as it does not follow from AWS's model. */
+/** Rules for a service's CloudTrail records that cannot be derived from AWS's model. */
 export type TrailRules = Readonly<{
-  /** Read-only operations whose names do not say so: `Decrypt`. */
+  /** Read-only operations that cannot be recognized by their name, such as `Decrypt`. */
   reads?: ReadonlySet<string>
   /** Operations on single objects or blocks. Their records are data events. */
   data?: ReadonlySet<string>
-  /** Type of a resource that IAM was asked about: `AWS::KMS::Key`. Left out: records name no resources. */
+  /** The type of a resource in a permission check, such as `AWS::KMS::Key`. Without it, records list no resources. */
   typeOf?: (arn: string) => string | undefined
-  /** What to note before an operation runs, because nobody knows it afterwards. */
+  /** Captures data before an operation runs, if the data is unavailable afterwards. */
   notes?: Readonly<Record<string, (input: Input) => unknown>>
-  /** Changes what follows from the call's members. */
+  /** Adjusts the default record of an operation. */
   shows?: Readonly<Record<string, (view: TrailView, call: EndedCall) => TrailView>>
 }>
 
-/** What a service did by itself, such as the deletion of a key at its date: an `AwsServiceEvent`. */
+/** An `AwsServiceEvent`: an action that a service initiates, such as the scheduled deletion of a key. */
 export type ServiceEvent = Readonly<{
   accountRegion: AccountRegion
   /** `kms.amazonaws.com`. */

@@ -19,7 +19,7 @@ const valuesAt = (value: unknown, [name, ...rest]: ReadonlyArray<string>): Reado
   return [value].flat().flatMap((each) => (isObject(each) ? valuesAt(each[name], rest) : []))
 }
 
-/** Empty texts and lists count as not given: Terraform sends them for unset arguments. */
+/** Empty strings and lists are treated as absent, because Terraform sends them for unset arguments. */
 const isGiven = (input: Input, key: string): boolean => {
   const [path = '', refused] = key.split('=')
   return valuesAt(input, path.split('.')).some((value) => {

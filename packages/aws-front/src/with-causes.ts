@@ -2,8 +2,8 @@ import type { CauseOf } from '@hsmlab/event-sourcing'
 import type { Service } from './service.ts'
 
 /**
- * A service whose changes carry the calls that caused them. `make` builds it on a log that adds a cause to all that is submitted; it
- * is called again for each call that may change something, so it must be quick and keep no state of its own.
+ * Builds a service whose events record the call that caused them. `make` must return the service on a log that adds `cause` to every event.
+ * It runs for each call that may change state, so it must be fast and stateless.
  */
 export const withCauses = (make: (cause: CauseOf | undefined) => Service): Service => {
   const plain = make(undefined)

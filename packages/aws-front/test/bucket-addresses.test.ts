@@ -25,7 +25,7 @@ for (const [host, bucket] of [
     t.is(bucketOfHost(get(host)), bucket))
 }
 
-test('unsigned requests are for S3 when no other service takes them', (t) => {
+test('an unsigned request goes to S3 if no other service matches', (t) => {
   const served = new Set(['S3', 'KMS'])
   t.is(findService(get('127.0.0.1', '/b/k'), served)?.serviceId, 'S3')
   t.is(findService(get('b.localhost', '/'), served)?.serviceId, 'S3')

@@ -43,7 +43,7 @@ const world = (refusal?: string) => {
   return { asked, records, ask: (name: string) => callService('Dates', name, { Zone: 'UTC' }, call) }
 }
 
-test('a service calls another one on behalf of its caller: IAM hears of both, and the call is recorded', async (t) => {
+test('a call on behalf of a caller is authorized with the calling service, and recorded', async (t) => {
   const { asked, records, ask } = world()
   t.deepEqual(await ask('GetDate'), E.right({ Date: 'UTC' }))
   t.deepEqual(asked, [{ action: 'dates:GetDate', resource: '*', calledVia: 's3.amazonaws.com' }])
@@ -61,11 +61,11 @@ test('a refused call of a service is recorded with its error', async (t) => {
   t.deepEqual(records[0]?.outcome, refused)
 })
 
-test('an operation that is not here is an error of the server', async (t) => {
+test('a call of an unimplemented operation by a service is a server error', async (t) => {
   t.like(await world().ask('SetDate'), { left: { code: 'InternalFailure', status: 500 } })
 })
 
-test('a service that calls in its own name needs a policy that names it and its errand', (t) => {
+test('a service principal needs a resource policy that matches its name and source ARN', (t) => {
   const sourceArn = 'arn:aws:cloudtrail:us-east-1:111122223333:trail/audit'
   const caller = serviceCaller('cloudtrail.amazonaws.com', { accountRegion, sourceArn })
   const ask = (principal: string, source: string): Ask => {

@@ -69,7 +69,7 @@ const broken = (): never => {
 }
 
 for (const [model, sent, form] of PROTOCOLS) {
-  test(`an exception of an operation is answered with 500 in the protocol ${model.protocol}, logged and recorded`, async (t) => {
+  test(`an exception in an operation returns status 500 in the protocol ${model.protocol}, and is logged and recorded`, async (t) => {
     const { status, body, bugs, records } = await call(model, sent, { run: broken })
     t.is(status, 500)
     t.regex(body, form)
@@ -79,18 +79,18 @@ for (const [model, sent, form] of PROTOCOLS) {
   })
 }
 
-test('an exception while the permissions are worked out is answered too', async (t) => {
+test('an exception while computing the permissions also returns an error response', async (t) => {
   const { status, bugs } = await call(S3, REST, { asks: broken, run: () => E.right({}) })
   t.deepEqual([status, bugs.length], [500, 1])
 })
 
-test('an answer that HTTP cannot carry is recorded as the error that the client gets', async (t) => {
+test('a response that HTTP cannot encode is recorded as the error that the client receives', async (t) => {
   const { status, bugs, records } = await call(S3, REST, { run: () => E.right({ Name: '€' }) })
   t.deepEqual([status, bugs.length], [500, 1])
   t.like(records, [{ outcome: { left: { status: 500 } } }])
 })
 
-test('a client that goes away is no bug', async (t) => {
+test('a client that disconnects is not logged as a bug', async (t) => {
   async function* cutOff(): AsyncGenerator<Uint8Array> {
     yield* bytesOf('<')
     throw new ClientGone()

@@ -12,7 +12,7 @@ import type { LastUses } from './use/last-uses.ts'
 
 export type KmsPorts = HasClock & HasRandom & HasLogger & HasCryptoEngine
 
-/** What the operations of KMS work with. */
+/** The dependencies of the KMS operations. */
 export type Kms = Readonly<{
   env: KmsPorts
   log: ServiceLog<KmsState, KmsEvent>
@@ -24,11 +24,11 @@ export type Kms = Readonly<{
   now: () => number
   /** How long a new grant needs its token. */
   grantDelayMicros: number
-  /** A new replica is `Creating` for a while, and grant tokens must be real, as on AWS. */
+  /** As on AWS, a new replica is `Creating` for a few seconds, and grant tokens are validated. */
   strict: boolean
-  /** Runs a change that KMS makes by itself, and puts it on record if it answers true. */
+  /** Runs a change that KMS itself initiates, and records it in CloudTrail if `change` returns true. */
   recordEvent: (event: ServiceEvent, change: (cause?: CauseOf) => Promise<boolean>) => Promise<unknown>
-  /** Makes the key of an alias that gets one at its first use. Right: also for aliases that do not. */
+  /** Creates the key of an alias whose key is created on first use. For other aliases it succeeds without a change. */
   makeAtFirstUse: (accountRegion: AccountRegion, aliasName: string) => Promise<Outcome<void>>
 }>
 

@@ -22,13 +22,13 @@ export type KmsEnv = ServiceEnv & StoresEnv & ReadyMadeEnv & Partial<Pick<Kms, '
 
 export type RunningKms = RunningService &
   Readonly<{
-    /** Makes a key with a given id; for fixtures of tests. */
+    /** Creates a key with a given id, for test fixtures. */
     makeKey: (key: GivenKey) => Promise<Outcome<void>>
   }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
-/** AWS says "usually less than five minutes" ("Grants in AWS KMS"). The short time shows a missing token too. */
+/** AWS documents "usually less than five minutes" ("Grants in AWS KMS"). The short delay is enough to expose a missing token. */
 const GRANT_DELAY_MICROS = { fast: 5_000_000, real: 300_000_000 }
 export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> => {
   const { clock, random, logger, engine, rootKey, now, strict = false, isRealTime = false } = env
@@ -36,7 +36,7 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
   const vault = openVault(ports, rootKey)
   const making = new Map<string, Promise<Outcome<void>>>()
 
-  /** Calls that come together wait for one key. */
+  /** Concurrent calls for the same alias share one key creation. */
   const together = (name: string, make: () => Promise<Outcome<void>>): Promise<Outcome<void>> => {
     const before = making.get(name)
     if (before !== undefined) return before

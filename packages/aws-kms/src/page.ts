@@ -6,7 +6,7 @@ import { refuse } from './refusals.ts'
 type PageRequest = Readonly<{ Limit?: number | undefined; Marker?: string | undefined }>
 type KmsPage<Item> = Readonly<{ items: ReadonlyArray<Item>; NextMarker?: string; Truncated: boolean }>
 
-/** A page in the terms of KMS. `limits`: the default and the maximum of `Limit`. */
+/** Paginates with the member names of KMS. `limits` has the default and the maximum of `Limit`. */
 export const kmsPage = <Item>(
   list: string,
   listing: Listing<Item>,

@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 
-/** Errors of KMS in the words of the service ("Errors" of each operation, AWS KMS API Reference). */
+/** The error codes and messages follow the "Errors" section of each operation in the AWS KMS API Reference. */
 
 export type Refused = E.Either<AwsError, never>
 export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
-/** For errors whose message does not tell the cause. KMS has some without any message. */
+/** For errors whose message does not explain the cause. Some KMS errors have no message at all. */
 export const refuseBecause = (code: string, message: string, cause: string, cure?: string): Refused =>
   E.left(explained(awsError(code, message), cause, cure))
 
@@ -22,7 +22,7 @@ export const wrongOrigin = (arn: string, origin: string): Refused =>
 export const wrongUsage = (arn: string, usage: string, operation: string): Refused =>
   refuse('InvalidKeyUsageException', `${arn} key usage is ${usage} which is not valid for ${operation}.`)
 export const unsupported = (message: string): Refused => refuse('UnsupportedOperationException', message)
-/** Every operation knows this error. */
+/** Uses ValidationException, which every operation can return. */
 export const notHere = (what: string): Refused => invalid(`hsmlab does not have ${what}.`)
 export const invalidCiphertext: Refused = refuseBecause(
   'InvalidCiphertextException',

@@ -3,7 +3,7 @@ import { type AwsError, type RateLimit, type Service, withRates } from '@hsmlab/
 import type { Name } from './rows.ts'
 import type { KeyStores } from './stores/key-stores.ts'
 
-/** Default quotas of an account in a Region, in requests a second ("Request quotas", AWS KMS Developer Guide). */
+/** Default quotas per account and Region, in requests per second ("Request quotas", AWS KMS Developer Guide). */
 const RATES: Readonly<Partial<Record<Name, number>>> = {
   CancelKeyDeletion: 5,
   CreateAlias: 5,
@@ -19,7 +19,7 @@ const RATES: Readonly<Partial<Record<Name, number>>> = {
   UpdateAlias: 5,
   UpdateKeyDescription: 5,
 }
-/** All keys of a key store share it. */
+/** Requests per second, shared by all keys of a key store. */
 const STORE_RATE = 1800
 
 const THROTTLED: AwsError = {

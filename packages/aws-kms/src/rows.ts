@@ -18,20 +18,20 @@ type Now<A> = A | Promise<A>
 
 /** An operation on one key. */
 type KeyRow<Of extends Name> = Readonly<{
-  /** The request names the key by this text; `KeyId` unless told. */
+  /** Reads the key identifier from the request. Default: the member `KeyId`. */
   keyIdOf?: (input: Input<Of>) => string
-  /** Aliases name keys too. */
+  /** The key identifier may be an alias. */
   takesAlias?: boolean
-  /** Callers of other accounts may use it, if the key's policy or a grant allows it. */
+  /** The operation supports cross-account use, if the key policy or a grant allows it. */
   isShared?: boolean
   circumstances?: (input: Input<Of>, found: FoundKey, call: Call) => Circumstances
-  /** Permissions that the call needs besides that on the key. */
+  /** Permissions that the call needs in addition to the permission on the key. */
   alsoAsks?: (input: Input<Of>, key: KmsKey, call: Call) => ReadonlyArray<Ask>
   hides?: Row<Of>['hides']
   run: (found: FoundKey, input: Input<Of>, call: Call) => Now<Outcome<Output<Of>>>
 }>
 
-/** Besides cryptography, these wait until a new replica is created ("Key states of AWS KMS keys"). */
+/** Like cryptographic operations, these are refused while a new replica is `Creating` ("Key states of AWS KMS keys"). */
 const AFTER_CREATION: ReadonlyArray<Name> = [
   'CreateGrant',
   'DeleteImportedKeyMaterial',
@@ -50,7 +50,10 @@ const AFTER_CREATION: ReadonlyArray<Name> = [
 const keyIdIn = (input: unknown): string => (input as Readonly<{ KeyId?: string }>).KeyId ?? ''
 const tokensIn = (input: unknown) => (input as Readonly<{ GrantTokens?: ReadonlyArray<string> }>).GrantTokens
 
-/** Some aliases get their key when they are first used: those of AWS managed keys, and `alias/hsmlab`. That is before IAM answers, because its answer depends on the key's policy. */
+/**
+ * The keys of AWS managed aliases and of `alias/hsmlab` are created on first use. This happens before authorization, because the decision
+ * depends on the key policy.
+ */
 export const findOrMake = async (
   kms: Kms,
   call: Call,
@@ -95,7 +98,7 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
     },
     about: (input) => ({ keyId: keyIdOf(input) }),
     run: (input, call) => {
-      // The key that IAM has judged, even if its alias has moved since.
+      // Use the key that was authorized, even if the alias now points to another key.
       const key = kms.log.state().keys.get(call.allowed?.[0]?.resource ?? '')
       const found = key ? E.right({ key }) : findKey(kms.log.state(), call.caller, keyIdOf(input), options)
       if (E.isLeft(found)) return found
@@ -106,7 +109,7 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
   }
 }
 
-/** Cryptography with one key. */
+/** A cryptographic operation on one key. */
 type UseRow<Of extends Name> = Omit<KeyRow<Of>, 'run' | 'takesAlias' | 'isShared'> &
   Readonly<{
     usage: KeyUsage
@@ -115,7 +118,7 @@ type UseRow<Of extends Name> = Omit<KeyRow<Of>, 'run' | 'takesAlias' | 'isShared
 
 type MayRunDry = Readonly<{ DryRun?: boolean | undefined }>
 
-/** After the work of a call: notes that the key was used, or says that it would have been. */
+/** Completes a successful call: records the use of the key, or returns DryRunOperationException for a dry run. */
 export const finish = async <Result>(
   kms: Kms,
   key: KmsKey,
@@ -142,6 +145,6 @@ export const withKey = <Of extends Name>(kms: Kms, operation: Of, { usage, run, 
     },
   })
 
-/** The algorithm is for other keys. */
+/** The error for an algorithm that the key spec does not support. */
 export const wrongAlgorithm = (algorithm: string, { spec }: KmsKey) =>
   refuse('InvalidKeyUsageException', `Algorithm ${algorithm} is incompatible with key spec ${spec}.`)

@@ -1,7 +1,7 @@
 import { keyStateOf } from './keys/key-state.ts'
 import { grantsOf, type KmsGrant, type KmsState } from './state/state.ts'
 
-/** A grant, with the members that ListGrants answers. `retiring`: the principal that may retire it. */
+/** A grant, with the members that ListGrants returns. `retiring` is the principal that may retire it. */
 type GrantSummary = Pick<
   KmsGrant,
   'grantId' | 'name' | 'grantee' | 'operations' | 'retiring' | 'contextEquals' | 'contextSubset'

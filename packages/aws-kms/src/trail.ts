@@ -3,7 +3,7 @@ import { parseArn } from '@hsmlab/policy'
 import type { Kms } from './kms.ts'
 import type { KeyStore, KmsKey, KmsState } from './state/state.ts'
 
-/** "Logging AWS KMS API calls with AWS CloudTrail": what records of KMS show, operation by operation. */
+/** The contents of CloudTrail records for each KMS operation ("Logging AWS KMS API calls with AWS CloudTrail"). */
 
 type Rule = (view: TrailView, call: EndedCall) => TrailView
 type Json = TrailObject[string]
@@ -11,7 +11,7 @@ type Json = TrailObject[string]
 const SYMMETRIC = 'SYMMETRIC_DEFAULT'
 const KEY = 'AWS::KMS::Key'
 
-/** Cryptography counts as reading. */
+/** Cryptographic operations are read-only events. */
 const READS = new Set([
   'Decapsulate',
   'Decrypt',
@@ -37,7 +37,7 @@ const parameters =
     return { ...view, requestParameters: Object.keys(requestParameters).length === 0 ? null : requestParameters }
   }
 
-/** The same object, where it has none of them. */
+/** Removes members. Returns the same object if it has none of them. */
 const without = (members: TrailObject, ...names: ReadonlyArray<string>): TrailObject =>
   names.some((name) => name in members)
     ? Object.fromEntries(Object.entries(members).filter(([name]) => !names.includes(name)))
@@ -53,13 +53,13 @@ const all =
 const additional = (view: TrailView, data: TrailObject | undefined): TrailView =>
   data === undefined ? view : { ...view, additionalEventData: data }
 
-/** Members of AWS's records that hold JSON hold it as text. */
+/** Where AWS's records have a member with JSON, they have it as a string. */
 const backing = ({ backingId }: NonNullable<KmsKey['backing']>) => ({ backingKeyId: backingId })
 
 const rulesIn = (state: () => KmsState): Readonly<Record<string, Rule>> => {
   const keyOf = ({ asks }: EndedCall): KmsKey | undefined => state().keys.get(asks[0]?.resource ?? '')
 
-  /** Which key store or which key material was used. */
+  /** Adds the key store or the key material that the call used. */
   const use: Rule = (view, call) => {
     const key = keyOf(call)
     if (key?.backing !== undefined) return additional(view, { customKeyStoreId: key.backing.storeId })
@@ -102,7 +102,7 @@ const rulesIn = (state: () => KmsState): Readonly<Record<string, Rule>> => {
       },
     )
   }
-  /** IAM is asked about the alias, the key that it pointed to, and the one that it is to point to. */
+  /** The permissions of the call cover the alias, its old target key and its new target key. */
   const alias: Rule = (view) => {
     const [own, ...keys] = view.resources ?? []
     const key = keys.at(-1)
@@ -176,7 +176,7 @@ export const kmsTrail = ({ log }: Pick<Kms, 'log'>): TrailRules => {
   }
 }
 
-/** KMS deletes a key when its waiting period is over. */
+/** The service event for the deletion of a key at the end of its waiting period. */
 export const deletionEvent = ({ arn, account, region, backing: stored }: KmsKey, isRemoved: boolean): ServiceEvent => ({
   accountRegion: { account, region },
   source: 'kms.amazonaws.com',

@@ -20,7 +20,7 @@ const head = fc.record({
 const bytes = fc.uint8Array({ minLength: 28, maxLength: 200 })
 
 testProp(
-  'a ciphertext says which key and material made it',
+  'the header of a ciphertext identifies its key and key material',
   [head, bytes],
   (t, wanted, sealed) => {
     const found = readCiphertext(concatBytes(headBytesOf(wanted), sealed))
@@ -31,7 +31,7 @@ testProp(
 )
 
 testProp(
-  'other bytes are no ciphertext, and no error',
+  'parsing arbitrary bytes as a ciphertext never throws',
   [fc.uint8Array({ maxLength: 100 })],
   (t, blob) => {
     const found = readCiphertext(blob)
@@ -47,7 +47,7 @@ const context = fc.dictionary(
 )
 
 testProp(
-  'two encryption contexts have the same bytes only if they are the same',
+  'different encryption contexts have different encodings',
   [context, context],
   (t, one, other) => {
     const sorted = (all: Readonly<Record<string, string>>): string =>
@@ -59,7 +59,7 @@ testProp(
 )
 
 testProp(
-  'the order of the pairs does not count',
+  'the encoding of an encryption context ignores the order of its pairs',
   [context],
   (t, pairs) => {
     t.deepEqual(contextBytes(Object.fromEntries(Object.entries(pairs).toReversed())), contextBytes(pairs))

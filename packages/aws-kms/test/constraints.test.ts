@@ -3,7 +3,7 @@ import { memoryKms } from './support/memory-kms.ts'
 
 const GUEST = '444455556666'
 
-test('an empty constraint beside another one, as Terraform sends it, does not count', async (t) => {
+test('the empty second constraint that Terraform sends is ignored', async (t) => {
   const { ask, newKey, close } = await memoryKms()
   const KeyId = await newKey()
   const Constraints = { EncryptionContextEquals: {}, EncryptionContextSubset: { team: 'a' } }

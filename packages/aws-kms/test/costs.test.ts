@@ -35,11 +35,11 @@ const visitsWith = async (count: number) => {
   return visits
 }
 
-test.serial('pages and calls read as many entries at ten times the keys, aliases and grants', async (t) => {
+test.serial('calls read the same number of entries with ten times as many keys, aliases and grants', async (t) => {
   t.deepEqual(await visitsWith(200), await visitsWith(20))
 })
 
-test.serial('a call uses the key that was checked, even if its alias has moved since', async (t) => {
+test.serial('a call uses the key that was authorized, even if the alias changes in between', async (t) => {
   const { ask, newKey, close } = await memoryKms()
   const [checked, other] = [await newKey(), await newKey()]
   await ask('CreateAlias', { AliasName: 'alias/app', TargetKeyId: checked })

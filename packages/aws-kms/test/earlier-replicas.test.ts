@@ -7,7 +7,7 @@ import type { KmsEvent, Material } from '../src/state/events.ts'
 import { evolveKms } from '../src/state/evolve.ts'
 import { emptyState } from '../src/state/state.ts'
 
-/** Earlier releases let a replica take any material, and rotated it without an import. The ARNs here are the Regions. */
+/** Earlier releases let a replica import any material, and rotated it without an import. These tests use Region names as ARNs. */
 
 const materialOf = (materialId: string): Material => ({ materialId, sealed: toBase64(Uint8Array.of(1)) })
 
@@ -39,7 +39,7 @@ const rotated = (arn: string, id: string): KmsEvent => ({
   rotation: 'ON_DEMAND',
 })
 
-/** The state of the replica and its materials: after the stored facts, and after each import. */
+/** The state and materials of the replica after the stored events, and after each import. */
 const replicaAfter = (stored: ReadonlyArray<KmsEvent>, ...imports: ReadonlyArray<string>): ReadonlyArray<string> => {
   const state = emptyState()
   const apply = (events: ReadonlyArray<KmsEvent>): string => {
@@ -55,7 +55,7 @@ const replicaAfter = (stored: ReadonlyArray<KmsEvent>, ...imports: ReadonlyArray
   return [first, ...later]
 }
 
-test('a stored replica with material of its own keeps it, and takes that of its primary key', (t) =>
+test("a replica of an earlier release keeps its own key material and accepts the primary's", (t) =>
   t.deepEqual(replicaAfter([imported('away', 'own')], 'own', 'other', 'a'), [
     'Enabled own',
     'Enabled own',
@@ -63,8 +63,8 @@ test('a stored replica with material of its own keeps it, and takes that of its 
     'Enabled own,a',
   ]))
 
-test('a stored replica that was rotated without its first material takes it as the older one', (t) =>
+test('a replica that an earlier release rotated without its first material imports it as the older material', (t) =>
   t.deepEqual(replicaAfter([rotated('home', 'b'), rotated('away', 'b')], 'a'), ['Enabled b', 'Enabled a,b']))
 
-test('a stored replica without material waits for all of its primary key', (t) =>
+test('a replica of an earlier release without material needs all materials of its primary key', (t) =>
   t.deepEqual(replicaAfter([rotated('home', 'b')], 'b', 'a'), ['PendingImport ', 'PendingImport a,b', 'Enabled a,b']))

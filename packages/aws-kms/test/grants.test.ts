@@ -12,7 +12,7 @@ for (const [name, account] of [
   ['nobody', ACCOUNT],
   ['visitor', PARTNER],
 ] as const) {
-  /** The user gets a grant for Encrypt and CreateGrant. Resolves to the verdicts on the grants that the user then asks for. */
+  /** Grants Encrypt and CreateGrant to the user. Returns a function that tries to create a grant as that user. */
   const grantee = async (Constraints?: GrantConstraints) => {
     const lab = await withIam()
     const grant = { KeyId: await lab.newKey(), GranteePrincipal: userArn(name, account) }
@@ -23,14 +23,14 @@ for (const [name, account] of [
   }
   const who = `a grantee of ${account === ACCOUNT ? "the key's" : 'another'} account`
 
-  test(`${who} passes on only operations of the grant that has CreateGrant`, async (t) => {
+  test(`${who} can delegate only the operations of the grant that has CreateGrant`, async (t) => {
     const passOn = await grantee()
     t.is(await passOn(['Encrypt']), 'allowed')
     t.is(await passOn(['Encrypt', 'Decrypt']), 'denied')
     t.is(await passOn(['ReEncryptTo']), 'denied')
   })
 
-  test(`${who} passes on only constraints that are as strict`, async (t) => {
+  test(`${who} can delegate only with constraints that are at least as strict`, async (t) => {
     const bySubset = await grantee(subset({ team: 'a' }))
     t.is(await bySubset(['Encrypt'], subset({ team: 'a' })), 'allowed')
     t.is(await bySubset(['Encrypt'], subset({ team: 'a', page: '1' })), 'allowed')
@@ -44,7 +44,7 @@ for (const [name, account] of [
   })
 }
 
-test('the keys of a constraint match in any case, and its values do not', async (t) => {
+test('the keys of a grant constraint are case-insensitive, and its values are case-sensitive', async (t) => {
   const lab = await withIam()
   const KeyId = await lab.newKey()
   const grant = { KeyId, GranteePrincipal: userArn('nobody'), Constraints: equals({ Team: 'a' }) }
@@ -55,7 +55,7 @@ test('the keys of a constraint match in any case, and its values do not', async 
   t.is(await encrypt({ Team: 'A' }), 'denied')
 })
 
-test('the grant says who retires it, and the key policy has no say', async (t) => {
+test('the grant, not the key policy, determines who may retire it', async (t) => {
   const lab = await withIam()
   const KeyId = await lab.newKey({}, allow('kms:*', to(userArn('nobody'))), deny('kms:RetireGrant', to('*')))
   const retire = async (
@@ -86,7 +86,7 @@ test('the grant says who retires it, and the key policy has no say', async (t) =
   t.is(await retire(lab.as('guest')), 'denied')
 })
 
-test("ListRetirableGrants stays in its Region, and hides the grants of other accounts' principals", async (t) => {
+test("ListRetirableGrants omits other Regions, and the grants of other accounts' principals", async (t) => {
   const lab = await withIam()
   const KeyId = await lab.newKey()
   const [ours, theirs] = [userArn('lister'), userArn('lister', PARTNER)]

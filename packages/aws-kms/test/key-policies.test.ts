@@ -17,7 +17,7 @@ for (const [mode, shared] of [
   ['with', withIam],
   ['without', withoutIam],
 ] as const) {
-  test(`${mode} an IAM file, the lockout check knows the caller's role and the values of conditions`, async (t) => {
+  test(`${mode} an IAM file, the lockout check uses the caller's role and the condition values`, async (t) => {
     const lab = await shared()
     const { kms } = lab.assume('admin')
     const cases: ReadonlyArray<readonly [string, ...Statement[]]> = [
@@ -64,7 +64,7 @@ test('a key policy with ForAllValues for a pair of the encryption context is ref
   )
 })
 
-test('another account decrypts by the id of a key, and cannot give the key an alias', async (t) => {
+test('another account can decrypt with a bare key id, but cannot create an alias for the key', async (t) => {
   const lab = await withIam()
   const KeyId = await lab.newKey({}, allow('kms:*', to(PARTNER)))
   const { kms } = lab.as('guest')

@@ -12,7 +12,7 @@ import type { CallAws } from '../src/stores/customer-cluster.ts'
 
 const SEED = { seed: 20_261_224, numRuns: 60 }
 
-/** A fault of the cluster when KMS connects, and the code that DescribeCustomKeyStores then shows. */
+/** Faults of the cluster while KMS connects, and the error code that DescribeCustomKeyStores then returns. */
 const TROUBLE = {
   none: undefined,
   deleted: 'CLUSTER_NOT_FOUND',
@@ -57,7 +57,7 @@ const awsIn =
     return E.right(answers[operation] ?? {})
   }
 
-/** An HSM client that answers as a cluster in this trouble. */
+/** A stub HSM client that behaves like a cluster with this fault. */
 const clientIn = (trouble: Trouble): ClusterClient => {
   let isLoggedIn = false
   const user = {
@@ -121,7 +121,7 @@ const open = async () => {
     },
     requestId: 'test',
   }
-  /** The answer, or the error's code. */
+  /** Returns the output, or the code of the error. */
   const ask = async (operation: string, input: object): Promise<string | Readonly<Record<string, unknown>>> => {
     const answer = await service.rows[operation]?.run(input as Readonly<Record<string, unknown>>, call)
     if (answer === undefined) throw new Error(`there is no ${operation}`)
@@ -132,7 +132,7 @@ const open = async () => {
     const described = await ask('DescribeCustomKeyStores', {})
     return typeof described === 'string' ? undefined : (described['CustomKeyStores'] as ReadonlyArray<Shown>)[0]
   }
-  /** The store when it connects and disconnects no more. */
+  /** Waits until the store is neither connecting nor disconnecting, and returns its description. */
   const rested = async (): Promise<Shown | undefined> => {
     const store = await shown()
     if (store?.ConnectionState !== 'CONNECTING' && store?.ConnectionState !== 'DISCONNECTING') return store
@@ -152,7 +152,7 @@ const CREATE = {
 }
 
 testProp(
-  'a key store takes each operation in the states in which AWS does, and shows why it cannot connect',
+  'a key store accepts each operation in the same states as on AWS, and reports why it cannot connect',
   [
     fc.array(
       fc.tuple(fc.constantFrom(...STEPS), fc.constantFrom(...(Object.keys(TROUBLE) as ReadonlyArray<Trouble>))),

@@ -8,7 +8,7 @@ import type { KeyStores } from '../src/stores/key-stores.ts'
 const NOTHING = new Uint8Array(0)
 const keyIn = (storeId: string): KmsKey => ({ backing: { storeId } }) as KmsKey
 
-test('a key store encrypts and decrypts 1,800 times a second, whatever other stores do', async (t) => {
+test('each key store has its own quota of 1,800 cryptographic operations per second', async (t) => {
   let millis = 0
   const answer: KeyStores['seal'] = async () => E.right(NOTHING)
   const admits = rateLimit({ monotonicMillis: () => millis })

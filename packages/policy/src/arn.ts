@@ -1,6 +1,6 @@
 type Place = Readonly<{ account: string; region: string }>
 
-/** "Amazon Resource Names": Regions in China and those for the US government are partitions of their own. */
+/** The China and GovCloud Regions have their own partitions ("Amazon Resource Names"). */
 export const partitionOf = (region: string): string => {
   if (region.startsWith('cn-')) return 'aws-cn'
   return region.startsWith('us-gov-') ? 'aws-us-gov' : 'aws'
@@ -10,12 +10,12 @@ export const partitionOf = (region: string): string => {
 export const arnOf = (service: string, { account, region }: Place, resource: string): string =>
   `arn:${partitionOf(region)}:${service}:${region}:${account}:${resource}`
 
-/** The parts of an ARN. `region` and `account` are empty where a service has none. */
+/** The fields of an ARN. `region` and `account` are empty for services that do not use them. */
 export type Arn = Readonly<{ partition: string; service: string; region: string; account: string; resource: string }>
 
 const ARN = /^arn:([^:]*):([^:]*):([^:]*):([^:]*):(.*)$/s
 
-/** Splits an ARN; its resource may hold colons. `undefined`: the text is not an ARN. The parts are not checked. */
+/** Splits an ARN without validating its fields. The resource may contain colons. Returns `undefined` if the text is not an ARN. */
 export const parseArn = (text: string): Arn | undefined => {
   const found = ARN.exec(text)
   if (found === null) return undefined
@@ -23,7 +23,7 @@ export const parseArn = (text: string): Arn | undefined => {
   return { partition, service, region, account, resource }
 }
 
-/** Like `parseArn`, but the partition must be one of AWS, the account twelve digits, and the resource not empty. */
+/** Like `parseArn`, but requires an AWS partition, an account of twelve digits and a non-empty resource. */
 export const parseAccountArn = (text: string): Arn | undefined => {
   const arn = parseArn(text)
   if (arn === undefined || arn.resource === '') return undefined

@@ -6,12 +6,11 @@ const GLOBAL_KEYS = [...KEYS_WITH_VALUE, ...KEYS_WITHOUT_VALUE].filter((key) => 
 const KNOWN = new Set(GLOBAL_KEYS.map((key) => key.toLowerCase()))
 const WITH_VALUE = new Set(KEYS_WITH_VALUE.map((key) => key.toLowerCase()))
 
-/** The name of a key in the table: `aws:RequestTag/` of `aws:RequestTag/team`. */
+/** The table entry for a key: `aws:RequestTag/` for `aws:RequestTag/team`. */
 const nameOf = (key: string): string => /^[^:/]*:?[^:/]*[:/]?/.exec(key)?.[0] ?? key
 
 /**
- * Why there is no such condition key. Global keys are a closed list; keys of services begin with the service's name and are
- * not checked. `undefined`: the key may exist.
+ * Returns a message if a condition key cannot exist. Global keys must be in the table. Keys with the prefix of a service are not checked.
  */
 export const keyProblem = (key: string): string | undefined => {
   const name = nameOf(key).toLowerCase()
@@ -28,7 +27,7 @@ type Statement = Readonly<{
   hasVariables: boolean
 }>
 
-/** `${aws:username}`, but not `${*}`. */
+/** Matches `${aws:username}`, but not `${*}`. */
 const VARIABLE = /\$\{\s*([^},]*:[^},]*?)\s*[,}]/g
 
 const keysIn = ({ resources, conditions, hasVariables }: Statement): ReadonlyArray<string> => {
@@ -38,6 +37,6 @@ const keysIn = ({ resources, conditions, hasVariables }: Statement): ReadonlyArr
   return [...compared.map(([key]) => key), ...variables]
 }
 
-/** The keys in conditions and variables of a policy that never have a value. Keys that the table lacks are among them. */
+/** The keys in a policy's conditions and variables that never have a value in hsmlab, including keys that are not in the table. */
 export const keysWithoutValue = (policy: ReadonlyArray<Statement>): ReadonlyArray<string> =>
   [...new Set(policy.flatMap(keysIn))].filter((key) => !WITH_VALUE.has(nameOf(key).toLowerCase()))

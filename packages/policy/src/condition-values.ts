@@ -1,11 +1,11 @@
 import ipaddr from 'ipaddr.js'
 import { Base64Codec } from '@hsmlab/event-sourcing'
 
-/** Values of one kind, as policies and requests write them. */
+/** A type of condition value, such as a date, and its parser. */
 export type ValueKind<A> = Readonly<{
-  /** What a policy may write, in words. */
+  /** Describes the valid values, for error messages. */
   name: string
-  /** `undefined`: the text is no value of this kind. */
+  /** Returns `undefined` if the text is not a value of this type. */
   read: (text: string) => A | undefined
 }>
 
@@ -19,7 +19,7 @@ export const BOOLEAN: ValueKind<boolean> = {
   read: (text) => (/^(?:true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined),
 }
 
-/** The same bytes have one text. */
+/** Compared as Base64 text, because equal bytes have the same encoding. */
 export const BINARY: ValueKind<string> = {
   name: 'bytes in base64',
   read: (text) => (Base64Codec.is(text) ? text : undefined),
@@ -29,7 +29,7 @@ const MONTH_DAYS = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
 const isLeapYear = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
 
-/** Days from 1970-01-01 to a day of the Gregorian calendar; `undefined` where there is no such day, as on February 30. */
+/** Days from 1970-01-01 to a date of the Gregorian calendar. Returns `undefined` for an invalid date, such as February 30. */
 const dayNumber = (year: number, month: number, dayOfMonth: number): number | undefined => {
   const last = month === 2 && isLeapYear(year) ? 29 : MONTH_DAYS[month - 1]
   if (last === undefined || dayOfMonth < 1 || dayOfMonth > last) return undefined
@@ -40,11 +40,11 @@ const dayNumber = (year: number, month: number, dayOfMonth: number): number | un
 }
 
 const EPOCH = /^\d{1,12}$/
-/** The forms of "Date and Time Formats" (W3C note): a time has its time zone. Four digits alone are a year. */
+/** The formats of the W3C note "Date and Time Formats". A time requires a time zone. Four digits alone are a year. */
 const DATE =
   /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d|60)(?:\.\d+)?)?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d)))?)?)?$/
 
-/** In seconds since 1970: conditions compare no parts of them. */
+/** In seconds since 1970. Conditions ignore fractions of a second. */
 export const MOMENT: ValueKind<number> = {
   name: 'a date such as 2026-12-24T07:00:00Z, or seconds since 1970',
   read: (text) => {
@@ -60,16 +60,16 @@ export const MOMENT: ValueKind<number> = {
 }
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6
-/** An address with the number of bits that count. */
+/** An IP address with its prefix length. */
 export type AddressRange = Readonly<{ address: Address; bits: number }>
 
-/** Not as a C library does, to which `10.1` and `0x0a000001` are addresses too. */
+/** Stricter than C libraries, which also accept `10.1` and `0x0a000001`. */
 const addressOf = (text: string): Address | undefined => {
   if (text.includes(':')) return ipaddr.IPv6.isValid(text) && !text.includes('%') ? ipaddr.process(text) : undefined
   return ipaddr.IPv4.isValidFourPartDecimal(text) ? ipaddr.IPv4.parse(text) : undefined
 }
 
-/** Without a length, one address is meant ("IP address condition operators"). */
+/** Without a prefix length, the range is a single address ("IP address condition operators"). */
 export const ADDRESS: ValueKind<AddressRange> = {
   name: 'an IP address or a range such as 203.0.113.0/24 or 2001:db8::/32',
   read: (text) => {

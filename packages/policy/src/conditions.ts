@@ -5,12 +5,12 @@ import type { RequestContext } from './request-context.ts'
 /** Operator → condition key → the values that the policy compares with. */
 export type Conditions = Readonly<Record<string, Readonly<Record<string, ReadonlyArray<string>>>>>
 
-/** Whether a value of the request agrees with one of the policy's. */
+/** Whether a value of the request matches a value of the policy. */
 type Test = (wanted: string, value: string) => boolean
 type Operator = Readonly<{
   test: Test
   isNegated: boolean
-  /** Left out: any text, with variables such as `${aws:username}`. */
+  /** Default: any text, which may contain variables such as `${aws:username}`. */
   kind?: ValueKind<unknown>
 }>
 
@@ -20,7 +20,7 @@ const sameIgnoringCase: Test = (wanted, value) => same(wanted.toLowerCase(), val
 const positive = (test: Test): Operator => ({ test, isNegated: false })
 const negative = (test: Test): Operator => ({ test, isNegated: true })
 
-/** Compares values of one kind. A text that is no such value agrees with nothing. */
+/** An operator for values of one type. A text that cannot be parsed as that type matches nothing. */
 const compared = <A>(kind: ValueKind<A>, agree: (wanted: A, value: A) => boolean, isNegated = false): Operator => ({
   kind,
   isNegated,
@@ -71,13 +71,13 @@ const askedOf = (operator: string): Asked => {
   return { name, set, ifExists: ifExists !== undefined }
 }
 
-/** An operator's name without prefix and suffix: `StringLike` of `ForAnyValue:StringLikeIfExists`. */
+/** An operator's name without prefix and suffix: `StringLike` for `ForAnyValue:StringLikeIfExists`. */
 export const bareOperator = (operator: string): string => askedOf(operator).name || operator
 
 export const isOperator = (operator: string): boolean =>
   operator === NULL || Object.hasOwn(OPERATORS, askedOf(operator).name)
 
-/** The kind of values that an operator compares, if one of these is of another kind; `undefined`: all fit. */
+/** Describes the values that the operator expects, if any of `values` is invalid. Otherwise returns `undefined`. */
 export const complaintOf = (operator: string, values: ReadonlyArray<string>): string | undefined => {
   const kind = operator === NULL ? BOOLEAN : OPERATORS[askedOf(operator).name]?.kind
   return kind === undefined || values.every((value) => kind.read(value) !== undefined) ? undefined : kind.name
@@ -106,8 +106,8 @@ const holdsFor = (
 }
 
 /**
- * The first condition that does not hold; `undefined`: all do. Several values of one key are alternatives. `variables`: as
- * for `filledIn`.
+ * The first condition that is false, or `undefined` if all are true. Several values of one key are alternatives. See `filledIn` for
+ * `variables`.
  */
 export const failedCondition = (
   conditions: Conditions,

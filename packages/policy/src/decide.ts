@@ -6,17 +6,17 @@ import type { RequestContext } from './request-context.ts'
 import type { ResourcePolicy, ResourceStatement } from './resource-policy.ts'
 import type { Names, Statement } from './statement.ts'
 
-/** One thing that somebody wants to do. */
+/** A request to authorize: one principal, one action and one resource. */
 export type PolicyRequest = Readonly<{
   principal: Principal
   /** `cloudhsm:CreateHsm`. */
   action: string
-  /** An ARN, or `*` where an action knows no resources. */
+  /** An ARN, or `*` for actions without resource-level permissions. */
   resource: string
   context: RequestContext
 }>
 
-/** Permission for one principal, as AWS KMS gives it. The service leaves out grants whose constraints do not hold. */
+/** An AWS KMS grant for one principal. The service omits grants whose constraints are not satisfied. */
 export type Grant = Readonly<{
   /** ARN of a user, a role, a session or an account's root, or the name of a service. */
   grantee: string
@@ -25,22 +25,22 @@ export type Grant = Readonly<{
 }>
 
 export type Policies = Readonly<{
-  /** Policies of the user or role. Left out: an account's root user or a service, which needs none. */
+  /** The policies of the user or role. Omitted for a root user or a service, which needs none. */
   identity?: ReadonlyArray<Policy>
-  /** What IAM's API calls each of `identity`. Left out: they are those of the IAM file. */
+  /** The name of each `identity` policy in the IAM API. Omitted for policies from the IAM file. */
   identityNames?: ReadonlyArray<string> | undefined
-  /** The permissions boundary of the user or role. Left out: there is no limit. */
+  /** The permissions boundary of the user or role, if any. */
   boundary?: Policy | undefined
-  /** Policies that were passed when the session was made. Left out: there is no limit. */
+  /** The session policies, if any were passed when the session was created. */
   session?: ReadonlyArray<Policy>
-  /** The side of the resource. Left out: the resource is the caller's own and has no policy. */
+  /** The owner and policy of the resource. Default: the caller's account, and no policy. */
   resource?: Readonly<{
     /** Account that owns the resource. */
     account: string
     policy?: ResourcePolicy | undefined
     /**
-     * Identity policies count only if the resource's policy allows the account. So it is with KMS keys; for other resources of
-     * the caller's own account they always count.
+     * Identity policies apply only if the resource policy allows the account, as for KMS keys. For other resources of the caller's account
+     * they always apply.
      */
     mustAllow?: boolean
   }>
@@ -48,13 +48,13 @@ export type Policies = Readonly<{
   grants?: ReadonlyArray<Grant> | ((grantee: string) => ReadonlyArray<Grant>)
 }>
 
-/** As messages of AWS call them. */
+/** The types of policy, as named in AWS's error messages. */
 export type PolicyKind = 'identity-based policy' | 'permissions boundary' | 'session policy' | 'resource-based policy'
 
 /** `isExplicit`: a Deny of this kind of policy applies. Otherwise no policy of this kind allows the request. */
 export type Denial = Readonly<{ kind: PolicyKind; isExplicit: boolean }>
 
-/** Names of actions are the same in any case. */
+/** Action names are case-insensitive. */
 export const namesAction = ({ patterns, isExcluded }: Names, action: string): boolean =>
   patterns.some((pattern) => matches(pattern.toLowerCase(), action.toLowerCase())) !== isExcluded
 
@@ -78,7 +78,7 @@ export const isAbout = ({ effect, principals }: ResourceStatement, principal: Pr
   return effect === 'Deny' ? !isExempt(names, principal) : reachOf(names, principal) === undefined
 }
 
-/** The most direct of several ways. */
+/** The most direct of several matches. */
 const closestOf = (reaches: ReadonlyArray<Reach | undefined>): Reach | undefined =>
   (['self', 'entity', 'account'] as const).find((reach) => reaches.includes(reach))
 
@@ -102,8 +102,8 @@ const has = (statements: ReadonlyArray<Statement>, wanted: Statement['effect']):
 const notAllowedBy = (kind: PolicyKind): Denial => ({ kind, isExplicit: false })
 
 /**
- * Decides as "Policy evaluation logic" of the IAM User Guide and "Troubleshooting key access" of AWS KMS document it. One Deny
- * outweighs every Allow, and a request that no policy allows is denied.
+ * Evaluates a request as documented in "Policy evaluation logic" (IAM User Guide) and "Troubleshooting key access" (AWS KMS). An explicit
+ * Deny overrides every Allow, and a request that no policy allows is denied.
  */
 export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | Denial => {
   const { principal } = request
@@ -124,7 +124,7 @@ export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | 
   const [byPolicy, byGrants] = [reachByPolicy(resource, principal), reachByGrants(policies.grants, request)]
   const isOpen = (isOwn && !mustAllow) || byPolicy !== undefined || byGrants !== undefined
   if (!isOpen) return notAllowedBy('resource-based policy')
-  // Between accounts, the caller's account has to agree, except to grants.
+  // Across accounts, the caller's account must also allow the request, unless a grant allows it.
   const direct = closestOf([byGrants, isOwn ? byPolicy : undefined])
   if (direct === 'self') return 'allowed'
   const isUpToAccount = direct !== 'entity'
@@ -133,7 +133,7 @@ export const decide = (policies: Policies, request: PolicyRequest): 'allowed' | 
   return session === undefined || has(session, 'Allow') ? 'allowed' : notAllowedBy('session policy')
 }
 
-/** The sentence by which AWS refuses a request ("Troubleshoot access denied error messages"). */
+/** AWS's message for a denied request ("Troubleshoot access denied error messages"). */
 export const denialText = (
   { principal, action, resource }: Omit<PolicyRequest, 'context'>,
   { kind, isExplicit }: Denial,

@@ -14,16 +14,16 @@ import type { Policy } from './policy.ts'
 import type { ResourceStatement } from './resource-policy.ts'
 import type { Statement } from './statement.ts'
 
-/** Why a request was denied, in more detail than AWS tells, and what helps. */
+/** Why a request was denied, in more detail than AWS gives, and how to fix it. */
 export type DenialReason = Readonly<{ cause: string; cure: string }>
 
-/** A statement, and where it stands: `statement 2 ("ReadOnly") of the key policy`. */
+/** A statement and its location: `statement 2 ("ReadOnly") of the key policy`. */
 type Placed = Readonly<{ statement: Statement | ResourceStatement; place: string }>
 
-/** The policies of one kind. `change`: where they can be changed. */
+/** The policies of one type. `change` describes where the user can edit them. */
 type Side = Readonly<{ name: string; statements: ReadonlyArray<Placed>; change: string }>
 
-/** The most statements and values that a reason names. */
+/** The maximum number of statements or values in a reason. */
 const NAMED_MAX = 3
 
 const placedIn = (policy: Policy, name: string): ReadonlyArray<Placed> =>
@@ -88,7 +88,7 @@ const valueIn = ({ context }: PolicyRequest, key: string): string => {
   return values === undefined ? 'none' : listed(values)
 }
 
-/** Why an Allow for the action does not help. */
+/** Explains why an Allow statement for the action does not apply to the request. */
 const shortfallOf = ({ statement, place }: Placed, request: PolicyRequest): string => {
   const begin = `${place.charAt(0).toUpperCase()}${place.slice(1)} allows the action, but`
   if (!isAboutCaller(statement, request)) return `${begin} not to this caller.`
@@ -131,7 +131,7 @@ const implicit = ({ name, statements, change }: Side, request: PolicyRequest, ta
   }
 }
 
-/** Names the policy and the statement that deny a request, or what no statement allows. `denial`: what `decide` gave. */
+/** Names the policy and statement that deny a request, or explains that no statement allows it. `denial` is the result of `decide`. */
 export const denialReason = (
   policies: Policies,
   request: PolicyRequest,

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { closest, isObject } from '@hsmlab/event-sourcing'
 
-/** Codecs for JSON files that people write. An error names its place in the file and what belongs there. */
+/** Codecs for JSON files that users write. An error has its path in the document and the expected value. */
 
 const told = <A>(name: string, codec: t.Type<A, unknown>): t.Type<A> =>
   new t.Type<A>(
@@ -44,7 +44,7 @@ export const oneOrMore = <A>(codec: t.Type<A>): t.Type<ReadonlyArray<A>> => {
   )
 }
 
-/** An object with these members and no others: a misspelled member would be a rule that does not apply. */
+/** An object with exactly these members. Ignoring a misspelled member would silently disable a rule. */
 export const members = <Props extends t.Props>(props: Props): t.Type<t.TypeOf<t.TypeC<Props>>> => {
   const codec = t.type(props)
   const names = Object.keys(props)
@@ -63,7 +63,7 @@ export const members = <Props extends t.Props>(props: Props): t.Type<t.TypeOf<t.
   )
 }
 
-/** An object that checks both its names and its values. io-ts's own record drops names that do not fit. */
+/** A record that validates both its keys and its values. The record of io-ts silently drops invalid keys. */
 export const table = <A>(key: t.Type<string>, value: t.Type<A>, name: string): t.Type<Readonly<Record<string, A>>> =>
   new t.Type<Readonly<Record<string, A>>>(
     name,
@@ -83,7 +83,7 @@ export const table = <A>(key: t.Type<string>, value: t.Type<A>, name: string): t
     t.identity,
   )
 
-/** The first error with its place. It never repeats a value, which may be a secret. */
+/** The first error and its path. The message never contains a value, which may be a secret. */
 export const problemOf = (errors: t.Errors): Readonly<{ path: ReadonlyArray<string>; message: string }> => {
   const [error] = errors
   const path = (error?.context ?? []).map(({ key }) => key).filter((key) => key !== '')

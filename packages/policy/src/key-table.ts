@@ -1,9 +1,9 @@
 /**
- * The condition keys of "AWS global condition context keys", and those of KMS and S3 in the "Service Authorization Reference". A
- * name that ends in `/` or `:` stands for all keys that begin with it.
+ * The condition keys of "AWS global condition context keys", and those of KMS and S3 in the "Service Authorization Reference". A name that
+ * ends in `/` or `:` is a prefix.
  */
 
-/** Keys that have their value in the requests for which AWS documents them. Services can give values to no others. */
+/** Keys that have a value in the requests for which AWS documents them. Services cannot set any other key. */
 export const KEYS_WITH_VALUE = [
   'aws:CalledVia',
   'aws:CalledViaFirst',
@@ -181,6 +181,6 @@ export const KEYS_WITHOUT_VALUE: ReadonlyArray<string> = [
 ]
 
 type Listed = (typeof KEYS_WITH_VALUE)[number]
-/** `aws:RequestTag/`. */
+/** A prefix such as `aws:RequestTag/`. */
 export type KeyPrefix = Extract<Listed, `${string}/` | `${string}:`>
 export type ConditionKey = Exclude<Listed, KeyPrefix> | `${KeyPrefix}${string}`

@@ -1,6 +1,6 @@
 import type { RequestContext } from './request-context.ts'
 
-/** Stand for the wildcards of a pattern, so that a value that is filled in may hold `*` itself. */
+/** Placeholders for the wildcards of a pattern, so that a substituted value can contain a literal `*`. */
 const MANY = '\u{e000}'
 const ONE = '\u{e001}'
 
@@ -11,9 +11,8 @@ const SIGNS = new Map([
 ])
 
 /**
- * A pattern with the policy's variables filled in. Without `variables`, `${aws:username}` is plain text, as in documents
- * older than version 2012-10-17. `undefined`: the request has no value for a variable, and the pattern matches nothing
- * ("IAM policy elements: Variables and tags").
+ * Substitutes the policy variables in a pattern. Without `variables`, `${aws:username}` is plain text, as in documents before version
+ * 2012-10-17. Returns `undefined` if a variable has no value; the pattern then matches nothing ("IAM policy elements: Variables and tags").
  */
 export const filledIn = (pattern: string, variables: RequestContext | undefined): string | undefined => {
   let isWhole = true
@@ -29,14 +28,14 @@ export const filledIn = (pattern: string, variables: RequestContext | undefined)
   return isWhole ? filled : undefined
 }
 
-/** The text as it was written, for operators that know no wildcards. */
+/** Restores the literal `*` and `?`, for operators without wildcards. */
 export const withoutWildcards = (filled: string): string => filled.replaceAll(MANY, '*').replaceAll(ONE, '?')
 
-/** `*` stands for any text, `?` for one character. Takes steps in proportion to both lengths at most. */
+/** `*` matches any text, and `?` one character. The worst-case time is proportional to the product of both lengths. */
 export const matchesFilled = (filled: string, text: string): boolean => {
   let at = 0
   let from = 0
-  /** Place of the last `*`, and how much of the text it has taken. */
+  /** The position of the last `*`, and how far it has consumed the text. */
   let star = -1
   let taken = 0
   while (from < text.length) {
@@ -60,15 +59,15 @@ export const matchesFilled = (filled: string, text: string): boolean => {
 
 const ARN_PARTS = 6
 
-/** The parts of an ARN. The last may hold colons itself. */
+/** The fields of an ARN. The last field may contain colons. */
 const partsOf = (arn: string): ReadonlyArray<string> => {
   const parts = arn.split(':')
   return parts.length <= ARN_PARTS ? parts : [...parts.slice(0, ARN_PARTS - 1), parts.slice(ARN_PARTS - 1).join(':')]
 }
 
 /**
- * Compares the six parts of an ARN one by one: a wildcard never reaches over a colon into the next part ("Amazon Resource
- * Name (ARN) condition operators"). Parts that the pattern leaves out at its end are any.
+ * Compares the six fields of an ARN separately, so a wildcard never spans two fields ("Amazon Resource Name (ARN) condition operators").
+ * Trailing fields that the pattern omits match anything.
  */
 export const matchesArn = (filled: string, arn: string): boolean => {
   const [wanted, parts] = [partsOf(filled), partsOf(arn)]
@@ -87,8 +86,8 @@ export const matches = (pattern: string, text: string, variables?: RequestContex
 }
 
 /**
- * Whether a `Resource` element names this resource. AWS completes an ARN that has fewer than six parts: `arn:aws:ec2` is
- * `arn:aws:ec2:*:*:*` ("Identify AWS resources with Amazon Resource Names").
+ * Whether a `Resource` element matches this resource. AWS completes an ARN with fewer than six fields: `arn:aws:ec2` is `arn:aws:ec2:*:*:*`
+ * ("Identify AWS resources with Amazon Resource Names").
  */
 export const matchesResource = (pattern: string, resource: string, variables?: RequestContext): boolean => {
   const isShort = pattern.startsWith('arn:') && partsOf(pattern).length < ARN_PARTS

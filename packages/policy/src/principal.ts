@@ -1,15 +1,15 @@
 import { withoutPartition } from './arn.ts'
 
-/** Who makes a request, as policies name them. */
+/** The caller of a request, as policies identify it. */
 export type Principal = Readonly<{
   /** Twelve digits; empty for a service of AWS and for anonymous requests. */
   account: string
   /**
-   * ARN of the user, the root user, or the session of a role or a federated user. Of a service, its name:
+   * The ARN of the user, the root user, or the session of a role or federated user. For a service, its name, such as
    * `cloudtrail.amazonaws.com`. Empty for anonymous requests.
    */
   arn: string
-  /** Of a session: ARN of the role that was assumed, or of the user who asked for the federated session. */
+  /** For a session, the ARN of the assumed role, or of the user who requested the federated session. */
   entityArn?: string | undefined
 }>
 
@@ -17,27 +17,29 @@ export type Principal = Readonly<{
 export type PrincipalName = Readonly<{ type: 'AWS' | 'Service' | 'Federated' | 'CanonicalUser'; id: string }>
 
 /**
- * How a name reaches a principal ("How AWS enforcement code logic evaluates requests"). `self`: directly. `entity`: by the role
- * or user behind its session, and then a session policy still limits it. `account`: it hands the decision to the account.
+ * How a name in a policy matches a principal ("How AWS enforcement code logic evaluates requests").
+ * `self`: directly.
+ * `entity`: through the role or user behind the session, so a session policy still applies.
+ * `account`: through the account, whose IAM policies then decide.
  */
 export type Reach = 'self' | 'entity' | 'account'
 
 const rootOf = (account: string): string => `arn::iam::${account}:root`
 
-/** A name is unique in its account, so `role/team/deploy` is the role `deploy`. */
+/** User and role names are unique in an account, so `role/team/deploy` is the role `deploy`. */
 const withoutPath = (arn: string): string => arn.replace(/:(role|user)\/.*\//, ':$1/')
 
-/** One spelling for all names of the same principal: without partition and path, and an account as its root user. */
+/** The canonical name of a principal: without partition and path, and with an account id as the ARN of its root user. */
 export const normalName = (id: string): string => (/^\d{12}$/.test(id) ? rootOf(id) : withoutPath(withoutPartition(id)))
 
-/** All ARNs of a principal, the closest first. */
+/** All ARNs that match a principal, the most direct first. */
 const namesOf = ({ account, arn, entityArn }: Principal): ReadonlyArray<readonly [Reach, string]> => [
   ['self', normalName(arn)],
   ...(entityArn === undefined ? [] : [['entity', normalName(entityArn)] as const]),
   ...(account === '' ? [] : [['account', rootOf(account)] as const]),
 ]
 
-/** Every `normalName` that may be about a principal. */
+/** Every `normalName` that can match a principal. */
 export const normalNamesOf = (principal: Principal): ReadonlyArray<string> => [
   '*',
   ...namesOf(principal).map(([, arn]) => arn),
@@ -45,9 +47,9 @@ export const normalNamesOf = (principal: Principal): ReadonlyArray<string> => [
 
 const isNamed = ({ id }: PrincipalName, arn: string): boolean => normalName(id) === arn
 
-/** `undefined`: none of the names is about this principal. */
+/** Returns `undefined` if none of the names matches the principal. */
 export const reachOf = (names: ReadonlyArray<PrincipalName>, principal: Principal): Reach | undefined => {
-  // Everybody, anonymous callers too.
+  // `*` matches everybody, including anonymous callers.
   if (names.some(({ id }) => id === '*')) return 'self'
   return namesOf(principal).find(([, arn]) => arn !== '' && names.some((name) => isNamed(name, arn)))?.[0]
 }
@@ -55,8 +57,8 @@ export const reachOf = (names: ReadonlyArray<PrincipalName>, principal: Principa
 const isSession = ({ id }: PrincipalName): boolean => /:(assumed-role|federated-user)\//.test(id)
 
 /**
- * Whether `NotPrincipal` exempts a principal from a Deny. The element has to name the account too, and of a session the role;
- * the session itself only if it names sessions ("AWS JSON policy elements: NotPrincipal").
+ * Whether `NotPrincipal` exempts a principal from a Deny. The element must also list the account and, for a session, its role. The session
+ * itself is required only if the element lists any session ("AWS JSON policy elements: NotPrincipal").
  */
 export const isExempt = (names: ReadonlyArray<PrincipalName>, principal: Principal): boolean =>
   namesOf(principal).every(

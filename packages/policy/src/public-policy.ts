@@ -1,6 +1,6 @@
 import type { ResourcePolicy, ResourceStatement } from './resource-policy.ts'
 
-/** Keys whose values can narrow a statement for everybody down to some callers. */
+/** Condition keys that can restrict a statement with the principal `*` to specific callers. */
 const NARROWING_KEYS = new Set(
   [
     'aws:PrincipalAccount',
@@ -20,7 +20,7 @@ const NARROWING_KEYS = new Set(
   ].map((key) => key.toLowerCase()),
 )
 const NARROWING_OPERATOR = /^(?:ForAnyValue:)?(?:String(?:Equals(?:IgnoreCase)?|Like)|Arn(?:Equals|Like)|IpAddress)$/
-/** Wider ranges of addresses count as everybody. */
+/** An IP range with a shorter prefix is treated as public. */
 const PREFIX_MIN = 8
 
 const isFixed = (value: string): boolean => {
@@ -39,7 +39,10 @@ const isNarrowed = ({ conditions }: ResourceStatement, ownKeys: ReadonlyArray<st
       ),
   )
 
-/** Whether a policy lets everybody in ("The meaning of 'public'", Amazon S3 User Guide). `ownKeys`: narrowing keys of another service. */
+/**
+ * Whether a policy grants public access ("The meaning of 'public'", Amazon S3 User Guide). `ownKeys` adds the restricting condition keys of
+ * another service.
+ */
 export const isPublicPolicy = (policy: ResourcePolicy, ownKeys: ReadonlyArray<string> = []): boolean =>
   policy.some((statement) => {
     const { effect, principals } = statement

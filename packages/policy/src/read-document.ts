@@ -4,7 +4,7 @@ import type { FileProblem } from '@hsmlab/user-files'
 import { readJson } from '@hsmlab/user-files/json'
 import { problemOf } from './document.ts'
 
-/** Reads the text of a document by its codec. Left: the first error with its line, the first line being 1. */
+/** Parses and decodes a document. Returns the first error as Left, with its line number counted from 1. */
 export const readDocument = <A>(codec: t.Type<A>, text: string): E.Either<FileProblem, A> => {
   const json = readJson(text)
   if (E.isLeft(json)) return json

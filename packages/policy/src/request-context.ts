@@ -1,9 +1,9 @@
 import type { ConditionKey, KeyPrefix } from './key-table.ts'
 
-/** `isDefault`: the request leaves the parameter out. Operators compare its default, and for `Null` the key is missing. */
+/** `isDefault`: the request omits the parameter. Operators compare its default value, but `Null` treats the key as missing. */
 type Values = ReadonlyArray<string> & Readonly<{ isDefault?: true }>
 
-/** Values that a request has for condition keys, by the name of the key in lower case. */
+/** The values of a request's condition keys, by lowercase key name. */
 export interface RequestContext {
   readonly get: (key: string) => Values | undefined
 }
@@ -29,7 +29,7 @@ const byKey = (values: ConditionValues): ReadonlyMap<string, Values> => {
   return map
 }
 
-/** Collects the values when the first is needed: most policies have no conditions. */
+/** Computes the values lazily, because most policies have no conditions. */
 export const requestContext = (collect: () => ConditionValues): RequestContext => {
   let values: ReadonlyMap<string, Values> | undefined
   return { get: (key) => (values ??= byKey(collect())).get(key) }

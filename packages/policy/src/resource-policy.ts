@@ -6,10 +6,10 @@ import { policyCodec, STATEMENT, type Statement, statementOf } from './statement
 
 export type ResourceStatement = Statement &
   Readonly<{ principals: Readonly<{ names: ReadonlyArray<PrincipalName>; isExcluded: boolean }> }>
-/** Attached to a resource: a backup, a KMS key, a bucket. */
+/** A policy that is attached to a resource, such as a backup, a KMS key or a bucket. */
 export type ResourcePolicy = ReadonlyArray<ResourceStatement>
 
-/** AWS takes no wildcard for a part of a principal's name ("AWS JSON policy elements: Principal"). */
+/** AWS does not allow a wildcard within a principal's name ("AWS JSON policy elements: Principal"). */
 const AwsPrincipal = text(
   'an account of 12 digits, the ARN of a user, a role, a session or an account, or *',
   /^(\*|\d{12}|arn:aws[a-z-]*:(iam|sts)::\d{12}:[^\s*?]+)$/,
@@ -64,7 +64,7 @@ const orResource = (given: Given, Resource: ReadonlyArray<string>): Given =>
 const orNoAction = (given: Given): Given =>
   (given.Action ?? given.NotAction) === undefined ? { ...given, Action: [] } : given
 
-/** A policy that is attached to a resource. A statement without `Resource` is about that resource. */
+/** Decodes a resource policy. A statement without `Resource` applies to the resource that has the policy. */
 export const ResourcePolicyCodec: t.Type<ResourcePolicy> = policyCodec(
   'a resource policy',
   ResourceStatementDocument,
@@ -78,7 +78,7 @@ export const KeyPolicyCodec: t.Type<ResourcePolicy> = policyCodec(
   (given, version) => resourceStatementOf(orNoAction(orResource(given, [])), version),
 )
 
-/** Says who may assume a role. */
+/** Decodes a trust policy, which defines who may assume a role. */
 export const TrustPolicyCodec: t.Type<ResourcePolicy> = policyCodec(
   'a trust policy',
   ResourceStatementDocument,

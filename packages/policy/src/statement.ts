@@ -5,7 +5,7 @@ import { keyProblem } from './condition-keys.ts'
 import { bareOperator, complaintOf, type Conditions, isOperator, OPERATOR_NAMES } from './conditions.ts'
 import { members, oneOrMore, optional, table, text } from './document.ts'
 
-/** `Action`, or `NotAction`, which means all but these; the same for resources. */
+/** The patterns of `Action` or `Resource`. `isExcluded` means `NotAction` or `NotResource`. */
 export type Names = Readonly<{ patterns: ReadonlyArray<string>; isExcluded: boolean }>
 export type Statement = Readonly<{
   sid?: string
@@ -13,7 +13,7 @@ export type Statement = Readonly<{
   actions: Names
   resources: Names
   conditions: Conditions
-  /** Only documents with `"Version": "2012-10-17"` know variables such as `${aws:username}`. */
+  /** Only documents with `"Version": "2012-10-17"` support variables such as `${aws:username}`. */
   hasVariables: boolean
 }>
 
@@ -53,7 +53,7 @@ const ConditionKey = new t.Type<string>(
 const Keys = table(ConditionKey, oneOrMore(Value), 'values by their condition keys')
 const Operators = table(Operator, Keys, 'conditions by their operators')
 
-/** The same, with values that their operators can compare. */
+/** Also checks that each value is valid for its operator. */
 const ConditionDocument = new t.Type<Conditions>(
   Operators.name,
   Operators.is,
@@ -76,7 +76,7 @@ const ConditionDocument = new t.Type<Conditions>(
 /** AWS's own examples have `"Sid": ""`. */
 const Label = text('a text', /^/)
 
-/** Elements that statements of all policies have. */
+/** The elements that statements have in all types of policy. */
 export const STATEMENT = {
   Sid: optional(Label),
   Effect: t.keyof({ Allow: null, Deny: null }, 'Allow or Deny'),
@@ -97,7 +97,7 @@ const documentOf = <A>(statement: t.Type<A>) =>
 
 type Given = ReadonlyArray<string> | undefined
 
-/** One of the two members, and not both. */
+/** Exactly one of the two elements must be present. */
 const namesOf = (included: Given, excluded: Given): Names | undefined => {
   const patterns = included ?? excluded
   if (patterns === undefined || (included !== undefined && excluded !== undefined)) return undefined
@@ -122,7 +122,7 @@ export const statementOf = (document: StatementDocument, version: string | undef
   })
 }
 
-/** A document whose statements are read with its version. */
+/** Decodes a policy document. Its version determines how the statements are read. */
 export const policyCodec = <A, S extends Statement>(
   name: string,
   statement: t.Type<A>,

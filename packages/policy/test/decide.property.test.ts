@@ -32,7 +32,7 @@ const resourcePolicyOf = (Statement: ReadonlyArray<object>): ResourcePolicy => {
 }
 
 testProp(
-  'one more Deny never allows a request, and one more Allow never denies one',
+  'adding a Deny never allows a request, and adding an Allow never denies one',
   [fc.array(statement), fc.array(resourceStatement), statement, resourceStatement, fc.boolean()],
   (t, own, ofResource, more, moreOfResource, mustAllow) => {
     const isAllowed = (identity: ReadonlyArray<object>, resource: ReadonlyArray<object>): boolean => {

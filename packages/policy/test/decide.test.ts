@@ -30,7 +30,7 @@ const session: Principal = { account: ACCOUNT, arn: SESSION_ARN, entityArn: iam(
 const allow = { Effect: 'Allow', Action: '*', Resource: '*' }
 const allowing = (...principals: ReadonlyArray<string>) => resourcePolicy({ ...allow, Principal: { AWS: principals } })
 
-test('Carlos may use his bucket, and not the one for logs ("Policy evaluation for requests within a single account")', (t) => {
+test("Carlos may use his own bucket but not the log bucket, as in AWS's example of policy evaluation", (t) => {
   const carlos = userOf('123456789012', 'carlossalazar')
   const own = ['arn:aws:s3:::carlossalazar/*', 'arn:aws:s3:::carlossalazar']
   const identity = [
@@ -67,7 +67,7 @@ for (const [names, principal, expected] of [
   })
 }
 
-test('between accounts both sides have to allow a request ("Cross-account policy evaluation logic")', (t) => {
+test('a cross-account request must be allowed by both accounts', (t) => {
   const identity = [policy(allow)]
   for (const named of [OTHER, iam('root', OTHER), bob.arn, '*']) {
     const resource = { account: ACCOUNT, policy: allowing(named) }
@@ -142,7 +142,7 @@ for (const [what, policies, principal, expected] of [
   test(`a KMS key: ${what}`, (t) => t.is(decided(policies, principal, 'kms:Decrypt'), expected))
 }
 
-test('NotPrincipal denies everybody but those it names with their account', (t) => {
+test('a Deny with NotPrincipal exempts only principals that are listed together with their account', (t) => {
   const denying = (...names: ReadonlyArray<string>) => ({
     identity: [policy(allow)],
     resource: {
@@ -164,7 +164,7 @@ test('NotPrincipal denies everybody but those it names with their account', (t) 
   )
 })
 
-test('a service is allowed what a resource policy allows it by its name', (t) => {
+test('a resource policy can allow a service by its service principal', (t) => {
   const trail: Principal = { account: '', arn: 'cloudtrail.amazonaws.com' }
   const bucket = resourcePolicy({ ...allow, Principal: { Service: trail.arn }, Action: 's3:PutObject' })
   t.is(decided({ resource: { account: ACCOUNT, policy: bucket } }, trail, 's3:PutObject'), 'allowed')
@@ -174,7 +174,7 @@ test('a service is allowed what a resource policy allows it by its name', (t) =>
   )
 })
 
-test('a refusal is told in the words of AWS', (t) => {
+test("the message of a denial has AWS's wording", (t) => {
   const request = { principal: alice, action: 'kms:Decrypt', resource: '*' }
   const start = `User: ${alice.arn} is not authorized to perform: kms:Decrypt on resource: * `
   t.is(

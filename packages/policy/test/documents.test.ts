@@ -24,7 +24,7 @@ for (const [what, statement, expected] of [
   })
 }
 
-test('an error names its line', (t) => {
+test('an error in a policy document has its line number', (t) => {
   const text = JSON.stringify({ Statement: allow }, undefined, 2)
   t.deepEqual(
     readDocument(PolicyCodec, text),

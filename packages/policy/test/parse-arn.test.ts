@@ -12,7 +12,7 @@ test('the resource of an ARN keeps its colons', (t) => {
   t.is(parseArn('arn:aws:kms:us-east-1'), undefined)
 })
 
-test('the ARN of a bucket names no account', (t) => {
+test('the ARN of a bucket has no account', (t) => {
   t.is(parseArn('arn:aws:s3:::docs')?.account, '')
   t.is(parseAccountArn('arn:aws:s3:::docs'), undefined)
   t.is(parseAccountArn('arn:aws:iam::111122223333:root')?.resource, 'root')

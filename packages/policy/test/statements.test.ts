@@ -36,7 +36,7 @@ for (const [pattern, text, expected] of [
   })
 }
 
-test('what nobody allows is refused, and one Deny outweighs every Allow', (t) => {
+test('requests are denied by default, and an explicit Deny overrides every Allow', (t) => {
   const ask = ['cloudhsm:DeleteCluster', CLUSTER, NOTHING] as const
   t.is(evaluate([], ...ask), 'notAllowed')
   t.is(evaluate([policy(allow)], ...ask), 'allowed')
@@ -45,7 +45,7 @@ test('what nobody allows is refused, and one Deny outweighs every Allow', (t) =>
   t.is(evaluate([policy(deny), policy(allow)], 'cloudhsm:DescribeClusters', '*', NOTHING), 'allowed')
 })
 
-test('names of actions are the same in any case, ARNs are not', (t) => {
+test('action names are case-insensitive, and ARNs are case-sensitive', (t) => {
   const own = policy({ ...allow, Action: 'CloudHSM:describeclusters' })
   t.is(evaluate([own], 'cloudhsm:DescribeClusters', '*', NOTHING), 'allowed')
   const one = policy({ ...allow, Resource: CLUSTER })
@@ -54,7 +54,7 @@ test('names of actions are the same in any case, ARNs are not', (t) => {
   t.is(evaluate([one], 'cloudhsm:DescribeClusters', '*', NOTHING), 'notAllowed')
 })
 
-test('NotAction and NotResource mean all but these', (t) => {
+test('NotAction and NotResource match everything that they do not list', (t) => {
   const own = policy({ Effect: 'Allow', NotAction: 'cloudhsm:Delete*', NotResource: `${CLUSTER}x` })
   t.is(evaluate([own], 'cloudhsm:CreateHsm', CLUSTER, NOTHING), 'allowed')
   t.is(evaluate([own], 'cloudhsm:DeleteCluster', CLUSTER, NOTHING), 'notAllowed')
@@ -156,7 +156,7 @@ test('variables are plain text without "Version": "2012-10-17"', (t) => {
   t.is(verdictOn({ Version: '2012-10-17', Statement: { ...allow, Condition: condition } }, own), 'allowed')
 })
 
-test('an ARN with missing parts names all that begin with it', (t) => {
+test('an ARN with missing fields matches every ARN that starts with its fields', (t) => {
   const one = policy({ ...allow, Resource: 'arn:aws:cloudhsm' })
   t.is(evaluate([one], 'cloudhsm:CreateHsm', CLUSTER, NOTHING), 'allowed')
   t.is(evaluate([one], 'cloudhsm:CreateHsm', CLUSTER.replace('cloudhsm', 'cloudhsm2'), NOTHING), 'notAllowed')

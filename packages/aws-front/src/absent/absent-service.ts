@@ -9,11 +9,14 @@ import type { KnownService } from './known-service.ts'
 const DEFAULT_REGION = 'us-east-1'
 const JSON_TYPE = /^application\/x-amz-json-1\.[01]/
 
-/** `AWS_ENDPOINT_URL_DYNAMODB_STREAMS` ("Service-specific endpoints", AWS SDKs and Tools Reference Guide). */
+/**
+ * The endpoint variable of a service, such as `AWS_ENDPOINT_URL_DYNAMODB_STREAMS` ("Service-specific endpoints", AWS SDKs and Tools
+ * Reference Guide).
+ */
 const variableOf = ({ serviceId }: KnownService): string =>
   `AWS_ENDPOINT_URL_${serviceId.replace(/[ -]/g, '_').toUpperCase()}`
 
-/** What does the job here, for services that stand beside a cluster or a key in people's files. */
+/** Alternatives for missing services that users' files often combine with a cluster or a key. */
 const WAYS_OUT: Readonly<Record<string, string>> = {
   CloudFormation: "Make the stack's resources with Terraform or the AWS CLI.",
   Lambda: "Run the function's code as a local program, with the variables of `hsmlab env`.",
@@ -42,7 +45,7 @@ const [UNKNOWN_OPERATION, INVALID_ACTION, NOT_IMPLEMENTED] = [
 const xml = (body: string): Form => ({ contentType: 'text/xml', body })
 const error = (Code: string, Message: string) => ({ Error: { Type: 'Sender', Code, Message } })
 
-/** The error as the protocol of the request has it: services speak several, and a client knows the one that it used. */
+/** Formats the error in the request's protocol. A service may support several, and the client can parse only the protocol that it used. */
 const formFor = (request: HttpRequest, service: KnownService, message: string, id: string): Form => {
   const { headers } = request
   if (isCborRequest(request)) {
@@ -70,8 +73,8 @@ const formFor = (request: HttpRequest, service: KnownService, message: string, i
 }
 
 /**
- * Refuses a request to a service that is not here. SDKs do not try again after 400. To HEAD, whose answer has no body,
- * the status alone can tell it.
+ * Refuses a request to a service that hsmlab does not have. SDKs do not retry status 400. A response to HEAD has no body, so only its
+ * status can signal the cause.
  */
 export const refuseAbsent = (request: HttpRequest, service: KnownService, id: string): HttpResponse => {
   const message = absenceOf(service, request)

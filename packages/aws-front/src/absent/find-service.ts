@@ -4,7 +4,7 @@ import { formOf, textAt } from '../codec/form.ts'
 import { rpcRouteOf, shortNameOf } from '../protocols/rpc-route.ts'
 import { KNOWN_SERVICES, type KnownService } from './known-service.ts'
 
-/** Paths of operations that are called without a signature: signing in ("IAM Identity Center OIDC API Reference"). */
+/** Paths of the sign-in operations, which are called without a signature ("IAM Identity Center OIDC API Reference"). */
 const UNSIGNED_PATHS: Readonly<Record<string, string>> = {
   '/federation/credentials': 'SSO',
   '/assignment/accounts': 'SSO',
@@ -23,7 +23,7 @@ const targetOf = (request: HttpRequest): string | undefined =>
 const hasTarget = ({ targetPrefix }: KnownService, target: string | undefined): boolean =>
   targetPrefix !== '' && target !== undefined && shortNameOf(targetPrefix) === shortNameOf(target)
 
-/** SDKs tell the service that they were called for: `api/dynamodb#3.332.0`. */
+/** SDKs name the service in their user agent: `api/dynamodb#3.332.0`. */
 const toldByAgent = ({ headers }: HttpRequest): string | undefined => {
   const agent = `${headers['x-amz-user-agent'] ?? ''} ${headers['user-agent'] ?? ''}`
   return /\bapi\/([\w-]+)/.exec(agent)?.[1]?.replace(/[_-]/g, '').toLowerCase()
@@ -42,7 +42,7 @@ const kindOf = ({ protocol }: KnownService): string => {
 
 const plainId = ({ serviceId }: KnownService): string => serviceId.replace(/[ -]/g, '').toLowerCase()
 
-/** Of several services that a request may be for, the one that most speaks for; `served` ones before others. */
+/** Chooses the candidate service that best matches the request, preferring `served` services. */
 const likeliest = (
   request: HttpRequest,
   services: ReadonlyArray<KnownService>,
@@ -69,7 +69,7 @@ const ofHost = ({ headers }: HttpRequest): ReadonlyArray<KnownService> => {
   )
 }
 
-/** An unsigned request of an AWS client: it has headers that nobody else sends. */
+/** Recognizes an unsigned request of an AWS client by headers that no other client sends. */
 const isOfSdk = ({ headers }: HttpRequest): boolean =>
   /aws-|boto/i.test(headers['user-agent'] ?? '') || Object.keys(headers).some((name) => name.startsWith('x-amz-'))
 
@@ -93,7 +93,7 @@ const CLOUDHSM = KNOWN_SERVICES.find(({ serviceId }) => serviceId === 'CloudHSM 
 
 const unsigned = (request: HttpRequest, served: ReadonlySet<string>): KnownService | undefined => {
   const target = targetOf(request)
-  // CloudHSM answers for targets that no service has, and names its own.
+  // Targets of unknown services go to CloudHSM, whose error names its own target prefix.
   if (target !== undefined) return KNOWN_SERVICES.find((service) => hasTarget(service, target)) ?? CLOUDHSM
   const version = versionOf(request)
   if (version !== undefined)
@@ -102,15 +102,15 @@ const unsigned = (request: HttpRequest, served: ReadonlySet<string>): KnownServi
       KNOWN_SERVICES.filter(({ apiVersion }) => apiVersion === version),
       served,
     )
-  // Everybody may read public objects, with any program.
+  // Any HTTP client may read public objects.
   if (!isOfSdk(request)) return served.has('S3') && request.path !== '/' ? S3 : undefined
   const id = UNSIGNED_PATHS[request.path]
   if (id !== undefined) return KNOWN_SERVICES.find(({ serviceId }) => serviceId === id)
-  // Unsigned reads are mostly of public files in S3.
+  // Most unsigned reads are for public objects in S3.
   return likeliest(request, ofHost(request), served) ?? S3
 }
 
-/** The service of AWS that a request is for: by its signature's scope, else by target, version, path and host. */
+/** Finds the AWS service of a request by the signature's scope, or else by target, API version, path and host. */
 export const findService = (
   request: HttpRequest,
   served: ReadonlySet<string> = new Set(),

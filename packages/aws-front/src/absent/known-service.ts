@@ -2,9 +2,9 @@ import { AWS_SERVICES } from './aws-services.ts'
 
 /** One of AWS's services, as its model describes it. */
 export type KnownService = Readonly<{
-  /** By which a signature names it. Several services may share one. */
+  /** The service name in signatures. Several services may share it. */
   signingName: string
-  /** `DynamoDB Streams`. */
+  /** The name in SDKs, such as `DynamoDB Streams`. */
   serviceId: string
   title: string
   /** `json`, `query`, `ec2`, `rest-json`, `rest-xml` or `smithy-rpc-v2-cbor`. */
@@ -13,7 +13,7 @@ export type KnownService = Readonly<{
   hostPrefix: string
   /** `X-Amz-Target` up to the dot; empty where there is none. */
   targetPrefix: string
-  /** With `{region}` where the Region belongs. */
+  /** The host name, with `{region}` as a placeholder. */
   host: string
 }>
 

@@ -7,77 +7,77 @@ import type { Directory } from '../iam/directory.ts'
 import type { Identity } from './identity.ts'
 import type { SessionFacts } from './sessions.ts'
 
-/** One thing that a caller wants to do, as IAM policies name it ("Service Authorization Reference"). */
+/** A permission that a call needs: an IAM action on a resource ("Service Authorization Reference"). */
 export type Ask = Readonly<{
   /** `cloudhsm:CreateHsm`. */
   action: string
-  /** An ARN, or `*` where an action knows no resources. */
+  /** An ARN, or `*` for actions without resource-level permissions. */
   resource: string
   /** Tags that the resource has. */
   resourceTags?: ReadonlyArray<Tag>
-  /** Tags that the request brings. */
+  /** Tags in the request. */
   requestTags?: ReadonlyArray<Tag>
   /** Keys of tags that the request names without their values. */
   tagKeys?: ReadonlyArray<string>
   /** Values for the service's own condition keys: `{ 'iam:AWSServiceName': 'cloudhsm.amazonaws.com' }`. */
   context?: ConditionValues | (() => ConditionValues)
-  /** Tells the time for conditions where the caller brings none: without an IAM file, and in calls of services. */
+  /** The clock for time conditions if the caller has none: without an IAM file, and in calls by services. */
   clock?: Pick<Clock, 'wallMicros'>
   /** The service that makes this call on behalf of the caller: `cloudhsm.amazonaws.com`. */
   calledVia?: string
-  /** Owner and policy of the resource, and grants on it. Left out: the resource is the caller's own and has none. */
+  /** The owner, policy and grants of the resource. Default: the caller's account, without a policy or grants. */
   policies?: Pick<Policies, 'resource' | 'grants'>
-  /** The resource's policy counts without an IAM file, too. */
+  /** The resource policy is evaluated even without an IAM file. */
   isAlwaysJudged?: boolean
-  /** Text by which AWS refuses this call. Left out: the usual sentence. */
+  /** Replaces the default message of the access-denied error. */
   refusal?: string
 }>
 
-/** The values that an ask brings for the service's own condition keys. */
+/** The values of the service-specific condition keys in a permission check. */
 export const ownValuesOf = ({ context = {} }: Pick<Ask, 'context'>): ConditionValues =>
   typeof context === 'function' ? context() : context
 
 /** How a request to S3 was signed. */
 export type Signing = Readonly<{
   isPresigned: boolean
-  /** By Signature Version 2. */
+  /** The request uses Signature Version 2. */
   isOld: boolean
-  /** The hash of the body, or a word for bodies that have none. */
+  /** The hash of the body, or a marker such as `UNSIGNED-PAYLOAD`. */
   payload: string
-  /** Of presigned URLs of version 4: the older ones do not tell when they were signed. */
+  /** Only for presigned URLs of version 4. Version 2 URLs have no signing time. */
   ageMillis: number | undefined
 }>
 
-/** The sentence by which AWS refuses a call, and the policy that is the cause. */
+/** AWS's access-denied message, and the policy that caused the denial. */
 export type Denied = Readonly<{ message: string; reason: Reason }>
 
-/** Who asks. */
+/** The authenticated sender of a request. */
 export interface Caller {
   readonly accountRegion: AccountRegion
   readonly identity: Identity
-  /** Left out for services of AWS. */
+  /** Omitted for AWS services. */
   readonly accessKeyId?: string | undefined
-  /** By temporary credentials. */
+  /** The caller uses temporary credentials. */
   readonly isTemporary: boolean
-  /** When these were issued, in microseconds since 1970, where hsmlab issued them. */
+  /** When hsmlab issued the temporary credentials, in microseconds since 1970. */
   readonly issuedAtMicros?: number | undefined
-  /** Of temporary credentials that hsmlab issued. */
+  /** Only for temporary credentials that hsmlab issued. */
   readonly session?: SessionFacts | undefined
-  /** Of signed requests to S3. */
+  /** Only for signed requests to S3. */
   readonly signing?: Signing | undefined
-  /** `undefined`: the call is allowed. */
+  /** Returns `undefined` if the caller has the permission. */
   readonly refusalOf: (ask: Ask) => Denied | undefined
 }
 
-/** What a request says of its sender. */
+/** The unverified credential of a request. */
 export type Credential = Readonly<{ accessKeyId: string; sessionToken: string | undefined; region: string }>
 
-/** `secretAccessKey` is left out where signatures are not verified. */
+/** `secretAccessKey` is omitted if signatures are not verified. */
 export type Holder = Readonly<{ caller: Caller; secretAccessKey?: string | undefined }>
 
-/** Who may ask what. */
+/** Authenticates requests. The resulting `Caller` authorizes them. */
 export interface Access {
-  /** Who has a key. The request is there for conditions; its signature is not verified. */
+  /** Looks up the owner of an access key, without verifying the signature. The request only supplies condition values. */
   readonly holderOf: (credential: Credential, request: HttpHead) => E.Either<AwsError, Holder>
   readonly authenticate: (request: HttpRequest, signingName: string) => Promise<E.Either<AwsError, Caller>>
   /** Signatures are not verified, and every call is allowed. */
@@ -85,7 +85,7 @@ export interface Access {
   readonly directory: Directory
 }
 
-/** A caller without credentials, for operations that AWS takes unsigned. */
+/** A caller without credentials, for operations that AWS accepts unsigned. */
 export const ANONYMOUS: Caller = {
   accountRegion: { account: 'anonymous', region: 'us-east-1' },
   identity: { account: 'anonymous', kind: 'user', name: 'anonymous' },

@@ -7,7 +7,7 @@ const PRINCIPAL = { account: '', arn: '' }
 const NO_POLICY = { kind: 'resource-based policy', isExplicit: false } as const
 const VALUES = { 'aws:PrincipalAccount': 'anonymous', 'aws:PrincipalType': 'Anonymous', 'aws:userid': 'anonymous' }
 
-/** The sender of a request without a signature: resources may let everybody in by their policy. `region`: of the resource. */
+/** The sender of an unsigned request, which a resource policy may allow. `region` is the Region of the resource. */
 export const anonymousCaller = (head: HttpHead, region = ANONYMOUS.accountRegion.region): Caller => ({
   ...ANONYMOUS,
   refusalOf: (ask) => {
@@ -19,7 +19,7 @@ export const anonymousCaller = (head: HttpHead, region = ANONYMOUS.accountRegion
     }))
     const request = { principal: PRINCIPAL, action, resource, context }
     const named = { ...request, principal: { ...PRINCIPAL, arn: 'anonymous' } }
-    // Only the policy of a resource lets anonymous callers in.
+    // Only a resource policy can allow an anonymous caller.
     const decision = policies?.resource === undefined ? NO_POLICY : decide(policies, request)
     if (decision === 'allowed') return undefined
     const { cause } = denialReason(policies ?? {}, request, decision)

@@ -1,21 +1,25 @@
-/** The caller, as STS tells it. */
+/** The identity of a caller, as STS reports it. */
 export type Identity = Readonly<{
   /** Twelve digits; empty for a service of AWS. */
   account: string
   kind: 'root' | 'user' | 'role' | 'federated' | 'service'
-  /** Of the user, the role or the federated user; `root` of the root user; `cloudtrail.amazonaws.com` of a service. */
+  /**
+   * The name of the user, role or federated user. It is `root` for the root user, and `cloudtrail.amazonaws.com` or the like for a service.
+   */
   name: string
-  /** Of a role: the name that AssumeRole gave the session. */
+  /** The session name from AssumeRole. Only roles have it. */
   sessionName?: string | undefined
-  /** Of users and roles that IAM's API made: their path, and their unique id. */
+  /** The path and the unique id. Only users and roles created through the IAM API have them. */
   path?: string | undefined
   id?: string | undefined
 }>
 
-/** For a role's long-lived keys, which AWS does not have. */
+/** The session name for the long-term keys of a role, which exist only in hsmlab. */
 export const UNNAMED_SESSION = 'hsmlab'
 
-/** "IAM identifiers"; of a service, its name. The partition is that of the Region in which the identity is used. */
+/**
+ * The ARN of an identity ("IAM identifiers"), or the name of a service. `partition` is that of the Region in which the identity is used.
+ */
 export const identityArn = (identity: Identity, partition = 'aws'): string => {
   const { account, kind, name, path = '/', sessionName = UNNAMED_SESSION } = identity
   const arn = `arn:${partition}`

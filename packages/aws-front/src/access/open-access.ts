@@ -13,8 +13,8 @@ const DEFAULT_ACCOUNT = '000000000000'
 const ACCOUNT = /^\d{12}$/
 
 /**
- * KMS keys and buckets of another account: only their policy and grants can let a caller in, IAM or not. The policy of a bucket
- * counts in its own account, too.
+ * Whether policies are evaluated even without an IAM file. They are for KMS keys and buckets of another account, and for buckets of the
+ * caller's account that have a policy.
  */
 const isJudged = ({ policies, isAlwaysJudged = false }: Ask, caller: string): boolean => {
   const { account = caller, mustAllow = false, policy } = policies?.resource ?? {}
@@ -22,9 +22,10 @@ const isJudged = ({ policies, isAlwaysJudged = false }: Ask, caller: string): bo
 }
 
 /**
- * Any credentials are good, and may do everything in their account. They say whose Region a request is about: the Region of the credential
- * scope, and the account that the access key stands for (12 digits are that account; the key of a session or of a user
- * is their account; any other key is the default one's). The signature must be there and well formed; it is not verified.
+ * Access without an IAM file: any credentials are accepted, and may do everything in their account. The signature must be well formed, but
+ * is not verified.
+ * The Region comes from the credential scope, and the account from the access key id. Twelve digits are the account itself. The key of a
+ * session or user belongs to their account, and any other key to the default account.
  */
 export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>, directory: Directory = NOBODY): Access => {
   const holderOf: Access['holderOf'] = (credential, head) => {
@@ -69,5 +70,5 @@ export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>, dir
   }
 }
 
-/** The same where nobody issues temporary credentials: those of AWS are as good as any. */
+/** Open access for endpoints that issue no temporary credentials. Session tokens are ignored. */
 export const openAccess = openAccessFor({ open: () => E.left('foreign'), uniqueId: (prefix) => prefix })

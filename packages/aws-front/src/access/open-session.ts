@@ -10,7 +10,7 @@ export const INVALID_TOKEN = explained(
 )
 const EXPIRED_TOKEN = awsError('ExpiredTokenException', 'The security token included in the request is expired')
 
-/** The session whose token a request brings; `undefined`: it brings none of ours. */
+/** Decodes the session token of a request. The result is `undefined` if the request has no token from hsmlab. */
 export const openSession = (
   sessions: Pick<Sessions, 'open'>,
   { accessKeyId, sessionToken: token }: Pick<Credential, 'accessKeyId' | 'sessionToken'>,

@@ -5,7 +5,7 @@ const ALGORITHM = 'AWS4-HMAC-SHA256'
 const HEADER_LENGTH_MAX = 4096
 const REGION = /^[a-z]{2}(-gov)?-(east|west|north|south|central){1,2}-\d$/
 
-/** What an `Authorization` header says; nothing of it is verified yet. */
+/** The unverified contents of an `Authorization` header. */
 export type Authorization = Readonly<{
   accessKeyId: string
   /** `YYYYMMDD`. */
@@ -15,13 +15,13 @@ export type Authorization = Readonly<{
   signature: string
 }>
 
-/** As every SDK writes it. Another one is read part by part, so that the answer can name the error. */
+/** Fast path for the format that all SDKs send. Other headers are parsed field by field, so that the error can be specific. */
 const USUAL =
   /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\/(\d{8})\/([a-z\d-]+)\/([a-z\d-]+)\/aws4_request, ?SignedHeaders=([a-z\d;_.-]+), ?Signature=([\da-f]{64})$/
 
 const incomplete = (what: string): E.Either<AwsError, never> => E.left(awsError('IncompleteSignatureException', what))
 
-/** `Credential=…, SignedHeaders=…, Signature=…` as a map; parts that are no such pair are left out. */
+/** Parses `Credential=…, SignedHeaders=…, Signature=…` into a map, skipping malformed fields. */
 const partsOf = (text: string): ReadonlyMap<string, string> => {
   const parts = new Map<string, string>()
   for (const part of text.split(',')) {

@@ -3,8 +3,8 @@ import { refusalOf } from '../iam/refusal-of.ts'
 import type { Caller } from './access.ts'
 
 /**
- * A role that only AWS can assume in a customer's account: `aws:ec2-infrastructure`, in a session for each instance. It has no
- * policies of its own, so that grants and policies of resources alone let it in.
+ * A role that only AWS can assume in a customer's account, such as `aws:ec2-infrastructure` with a session per instance. It has no identity
+ * policies, so only grants and resource policies can allow it.
  */
 export const serviceRoleCaller = (accountRegion: AccountRegion, name: string, sessionName: string): Caller => {
   const identity = { account: accountRegion.account, kind: 'role', name, sessionName } as const

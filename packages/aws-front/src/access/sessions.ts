@@ -6,24 +6,24 @@ import type { CryptoEngine, HasClock, HasRandom } from '@hsmlab/ports'
 import { base32, keyIdOf, numberOf } from './access-key-id.ts'
 import type { Identity } from './identity.ts'
 
-/** What conditions can ask of a session. */
+/** The properties of a session that policy conditions can test. */
 export type SessionFacts = Readonly<{
   issuedAtMicros?: number | undefined
-  /** `isTransitive`: sessions of roles that this one assumes have the tag too. */
+  /** `isTransitive`: the tag is passed on when this session assumes another role. */
   tags?: ReadonlyArray<Tag & Readonly<{ isTransitive?: boolean }>> | undefined
   sourceIdentity?: string | undefined
   hasMfa?: boolean | undefined
 }>
 
-/** What temporary credentials are for. */
+/** The identity and policies that temporary credentials represent. */
 export type Session = Omit<SessionFacts, 'issuedAtMicros'> &
   Readonly<{
     identity: Identity
-    /** Of a federated user: whose permissions it has a part of. */
+    /** For a federated user, the IAM user whose permissions limit the session. */
     grantor?: Identity | undefined
     /** An IAM policy document. The session may do nothing that it does not allow. */
     policy?: string | undefined
-    /** Managed policies that count as `policy` does. */
+    /** Managed policies that also act as session policies. */
     policyArns?: ReadonlyArray<string> | undefined
   }>
 
@@ -36,7 +36,7 @@ export type Credentials = Readonly<{
 
 export type OpenedSession = Session & Omit<Credentials, 'sessionToken'> & SessionFacts
 
-/** Without the credentials: callers are passed on to logs and records. */
+/** Omits the credentials, because callers are passed to logs and CloudTrail records. */
 export const factsOf = ({ issuedAtMicros, tags, sourceIdentity, hasMfa }: SessionFacts): SessionFacts => ({
   issuedAtMicros,
   tags,
@@ -44,16 +44,19 @@ export const factsOf = ({ issuedAtMicros, tags, sourceIdentity, hasMfa }: Sessio
   hasMfa,
 })
 
-/** Temporary credentials of one instance of the product. */
+/** The temporary credentials of one hsmlab instance. */
 export interface Sessions {
   /** The session token has at least `tokenSizeMin` characters. */
   readonly issue: (session: Session, seconds: number, tokenSizeMin?: number) => Credentials
-  /** `foreign`: somebody else's token. `invalid`: it looks like one of ours, and is none, or it is of another key. */
+  /**
+   * `foreign`: hsmlab did not issue the token. `invalid`: the token has hsmlab's prefix, but fails authentication or belongs to another
+   * access key.
+   */
   readonly open: (
     sessionToken: string,
     accessKeyId: string,
   ) => E.Either<'foreign' | 'invalid' | 'expired', OpenedSession>
-  /** The unique id of a user, role or policy that IAM's API did not make: the same at each start. */
+  /** A stable unique id for a user, role or policy that was not created through the IAM API. */
   readonly uniqueId: (prefix: 'AIDA' | 'AROA' | 'ANPA', arn: string) => string
 }
 
@@ -89,7 +92,7 @@ const Sealed = t.intersection([
   }),
 ])
 
-/** Tokens begin with it, so that those of AWS are told from ours. It has a multiple of 3 bytes: base64 keeps it apart. */
+/** Distinguishes hsmlab's tokens from AWS's. The length is a multiple of 3 bytes, so the Base64 prefix is constant too. */
 const MARK = utf8Bytes('hsmlab-session:')
 const MARK_TEXT = toBase64(MARK)
 const NONCE_BYTES = 12
@@ -98,8 +101,8 @@ const SECRET_BYTES = 30
 const NOTHING = new Uint8Array(0)
 
 /**
- * Issues temporary credentials that hold all they stand for in their session token, sealed under a key of the instance:
- * nothing is kept, and they work after a restart.
+ * Issues stateless temporary credentials. The session token contains the whole session, encrypted under a key of the instance, so the
+ * credentials work after a restart.
  */
 export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey: Uint8Array): Sessions => {
   const key = engine.hkdfSha256(instanceKey, NOTHING, utf8Bytes('hsmlab session tokens 1'), 32)
@@ -108,7 +111,7 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
     issue: (session, seconds, tokenSizeMin = 0) => {
       const accessKeyId = keyIdOf('ASIA', session.identity.account, numberOf(random.bytes(8)))
       const secretAccessKey = toBase64(random.bytes(SECRET_BYTES))
-      // AWS tells whole seconds.
+      // AWS reports whole seconds.
       const issuedAtMicros = Math.floor(clock.wallMicros() / 1_000_000) * 1_000_000
       const expiresAtMicros = issuedAtMicros + seconds * 1_000_000
       const content = canonicalJson({ ...session, accessKeyId, secretAccessKey, issuedAtMicros, expiresAtMicros })

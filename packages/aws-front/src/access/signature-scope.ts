@@ -4,13 +4,13 @@ import type { HttpHead } from '@hsmlab/ports'
 export type SignatureScope = Readonly<{ region?: string | undefined; signingName: string }>
 
 const CREDENTIAL = /(?:Credential=|[?&]X-Amz-Credential=)([^,&\s]+)/
-/** Signature version 2, which only S3 still takes. */
+/** Signature Version 2, which only S3 still accepts. */
 const OLD_HEADER = /^AWS [^:\s]+:/
 const OLD_QUERY = /(^|&)AWSAccessKeyId=/
 
 /**
- * Reads `<key>/<date>/<Region>/<service>/aws4_request` of a header or of a presigned URL. Signatures for several Regions
- * (`AWS4-ECDSA-P256-SHA256`) name none.
+ * Reads `<key>/<date>/<Region>/<service>/aws4_request` from a header or a presigned URL. Multi-Region signatures (`AWS4-ECDSA-P256-SHA256`)
+ * have no Region.
  */
 export const signatureScope = ({ headers, query = '' }: HttpHead): SignatureScope | undefined => {
   const header = headers['authorization'] ?? ''

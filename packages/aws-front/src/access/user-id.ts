@@ -1,7 +1,7 @@
 import { type Identity, identityArn, UNNAMED_SESSION } from './identity.ts'
 import type { Sessions } from './sessions.ts'
 
-/** `UserId` and `aws:userid`: the unique id of a user or role, with the session's name behind a role's. */
+/** The value of `UserId` and `aws:userid`: the unique id of a user, or that of a role followed by the session name. */
 export const userIdOf = ({ uniqueId }: Pick<Sessions, 'uniqueId'>, identity: Identity): string => {
   const { account, kind, name, id, sessionName = UNNAMED_SESSION } = identity
   if (kind === 'root') return account

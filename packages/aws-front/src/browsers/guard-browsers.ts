@@ -12,7 +12,7 @@ export type BrowsersEnv = HasLogger &
   }>
 
 const NOTHING = new Uint8Array(0)
-/** Messages repeat origins up to this length. */
+/** Longer origins are truncated in messages. */
 const ORIGIN_LENGTH_MAX = 200
 
 const reasonOf = (visit: Visit): string => {
@@ -39,7 +39,7 @@ const preflightFor = ({ headers }: HttpHead): HttpResponse => ({
   body: '',
 })
 
-/** Lets the page read the answer, with all of its headers. */
+/** Adds the CORS headers that let the page read the response and all its headers. */
 const readableBy = (page: string, response: HttpResponse): HttpResponse => ({
   ...response,
   headers: {
@@ -51,8 +51,9 @@ const readableBy = (page: string, response: HttpResponse): HttpResponse => ({
 })
 
 /**
- * Keeps web pages from calling `handler`, which takes any credentials. A browser gets through from the endpoint's own pages, by a
- * link to a page or an object, from one of `allowedOrigins`, or by the CORS rules of a bucket. Other programs always get through.
+ * Protects `handler`, which accepts any credentials, from requests of foreign web pages. A browser request passes if it comes from the
+ * endpoint's own pages or from `allowedOrigins`, follows a link to a page or object, or matches a bucket's CORS rules. Requests of other
+ * programs always pass.
  */
 export const guardBrowsers = (
   { logger, allowedOrigins }: BrowsersEnv,
@@ -70,7 +71,7 @@ export const guardBrowsers = (
     if (isForm(head) && !isForBucket(head)) return false
     const known = findService({ ...head, body: NOTHING }, served)
     if (known === undefined) return isKnownHost && isLink
-    // Only in S3 is a GET sure to change nothing.
+    // Only S3 guarantees that a GET changes nothing.
     const edge = services.find(({ model }) => model.serviceId === known.serviceId)?.edge
     if (edge === undefined) return false
     return (isKnownHost && isLink) || head.method === 'OPTIONS' || edge.allowsPage(edge.locate(head), page)

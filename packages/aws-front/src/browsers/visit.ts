@@ -2,21 +2,21 @@ import type { HttpHead } from '@hsmlab/ports'
 
 /** A request of a browser. */
 export type Visit = Readonly<{
-  /** The origin of the endpoint, by the name that the browser used. */
+  /** The origin of the endpoint, with the host name that the browser used. */
   own: string
-  /** The origin of the page that made the request; `null` where the browser does not tell. */
+  /** The origin of the page that sent the request, or `null` if the browser does not disclose it. */
   page: string
-  /** The browser opens the answer as a page, which the one before cannot read; or it tells nothing of a page at all. */
+  /** The request is a navigation, whose response the previous page cannot read, or it has no sign of a page at all. */
   isLink: boolean
 }>
 
-/** PowerShell and some libraries say `Mozilla` too, but name no engine. */
+/** The user agents of PowerShell and some libraries also start with `Mozilla`, but name no engine. */
 const BROWSER = /^Mozilla\/.*(AppleWebKit|Gecko)\//
 const ORIGIN = /^https?:\/\/[^/]+/
 
 /**
- * Browsers send `Origin` with all but GET and HEAD, and `Sec-Fetch-Site` to localhost (Fetch Standard, Fetch Metadata). Other
- * requests are known by their user agent. A page in Firefox can replace that, but cannot remove `Priority`.
+ * Browsers send `Origin` except with GET and HEAD, and `Sec-Fetch-Site` to localhost (Fetch Standard, Fetch Metadata). Other browser
+ * requests are recognized by their user agent. A page in Firefox can replace the user agent, but cannot remove `Priority`.
  */
 const isOfBrowser = ({ method, headers }: HttpHead): boolean =>
   headers['origin'] !== undefined ||
@@ -25,7 +25,7 @@ const isOfBrowser = ({ method, headers }: HttpHead): boolean =>
     (BROWSER.test(headers['user-agent'] ?? '') ||
       (headers['priority'] !== undefined && headers['accept-language'] !== undefined)))
 
-/** `undefined`: the request is not a browser's. */
+/** Returns `undefined` if the request is not from a browser. */
 export const visitOf = (head: HttpHead): Visit | undefined => {
   if (!isOfBrowser(head)) return undefined
   const {
@@ -44,7 +44,7 @@ export const visitOf = (head: HttpHead): Visit | undefined => {
   return { own, page: ORIGIN.exec(referer ?? '')?.[0] ?? 'null', isLink: isLink && head.method !== 'POST' }
 }
 
-/** IP addresses, and names that only this machine resolves (RFC 6761 §6.3). A stranger can give any other name our address. */
+/** IP addresses, and names that only this machine resolves (RFC 6761 §6.3). An attacker could point any other name at this address. */
 const SAFE_HOST = /^https?:\/\/(\d+(\.\d+){3}|\[[\da-f:.]+\]|([^:]+\.)?localhost\.?)(:\d+)?$/
 
 export const hasSafeHost = ({ own }: Visit): boolean => SAFE_HOST.test(own)

@@ -1,12 +1,12 @@
 import { utf8Text } from '@hsmlab/event-sourcing'
 import { readQuery } from './query-string.ts'
 
-/** Parameters of a form by the parts of their names: `Filter.1.Name=vpc-id` is `vpc-id` at `Filter`, `1`, `Name`. */
+/** Form parameters as a tree: `Filter.1.Name=vpc-id` is the text `vpc-id` at the path `Filter`, `1`, `Name`. */
 export type Form = Readonly<{ text?: string | undefined; below: ReadonlyMap<string, Form> }>
 
 type Growing = { text?: string; readonly below: Map<string, Growing> }
 
-/** More than the largest PutMetricData has. */
+/** Enough for the largest PutMetricData request. */
 const PARAMETERS_MAX = 100_000
 const DEPTH_MAX = 20
 
@@ -40,8 +40,8 @@ export const isForm = ({ method, headers }: Pick<Posted, 'method' | 'headers'>):
   method === 'POST' && (headers['content-type'] ?? '').toLowerCase().startsWith(FORM)
 
 /**
- * The parameters of a request of the query protocol: a form in the body, or the query string of a
- * presigned URL. `undefined`: the request names no `Action`, so it is of another protocol.
+ * The parameters of a query-protocol request, from the body or from the query string of a presigned URL. Returns `undefined` if there is no
+ * `Action`, which means another protocol.
  */
 export const formOf = (request: Posted): Form | undefined => {
   const { query = '', body = new Uint8Array(0) } = request

@@ -4,7 +4,7 @@ import { writeTimestamp } from './timestamps.ts'
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 const FORM = /^(\d+)-(\d\d)-(\d\d)T(\d\d):(\d\d:\d\d)/
 
-/** As CloudTrail writes dates within requests and answers: `Oct 14, 2021, 5:39:50 PM`. */
+/** The date format within CloudTrail's request parameters and response elements: `Oct 14, 2021, 5:39:50 PM`. */
 export const longDate = (at: Micros): string => {
   const [, year = '', month = '', day = '', hour = '', rest = ''] =
     FORM.exec(String(writeTimestamp(at, 'iso8601'))) ?? []

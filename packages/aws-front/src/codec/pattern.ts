@@ -1,6 +1,6 @@
 const compiled = new Map<string, RegExp>()
 
-/** AWS's patterns are Java's: some are valid here only without the `u` flag. A value has to match as a whole. */
+/** AWS's patterns use Java syntax, and some compile only without the `u` flag. The whole value must match. */
 const compile = (pattern: string): RegExp => {
   const whole = `^(?:${pattern})$`
   try {

@@ -1,4 +1,4 @@
-/** Names and values in their order; a name may come several times. */
+/** Names and values in request order. A name may be repeated. */
 export type Parameters = Iterable<readonly [name: string, value: string]> &
   Readonly<{
     has: (name: string) => boolean
@@ -6,7 +6,7 @@ export type Parameters = Iterable<readonly [name: string, value: string]> &
     getAll: (name: string) => ReadonlyArray<string>
   }>
 
-// Every runtime has it; this package knows no runtime's types.
+// Every runtime has this class, but this package is compiled without the types of any runtime.
 declare const URLSearchParams: new (text: string) => Parameters
 
 /** Reads `application/x-www-form-urlencoded` text (URL Standard): a query string, or a form in a body. */

@@ -6,7 +6,7 @@ type Model = Pick<ServiceModel, 'protocol' | 'shapes'>
 
 const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
 
-/** EC2 has names of its own for query parameters ("AWS EC2 query protocol", Smithy specification). */
+/** EC2 has its own names for query parameters ("AWS EC2 query protocol", Smithy specification). */
 const nameOf = ({ protocol }: Model, name: string, { queryName, locationName }: Member): string => {
   if (protocol !== 'ec2') return locationName ?? name
   return queryName ?? (locationName === undefined ? name : capitalised(locationName))
@@ -25,7 +25,7 @@ const readList = (model: Model, shape: Shape, member: Member, form: Form): Json 
   if (element === undefined) return undefined
   const isFlat = model.protocol === 'ec2' || shape.flattened === true || member.flattened === true
   const all = numbered(isFlat ? form : (form.below.get(element.locationName ?? 'member') ?? NOTHING))
-  // Nobody can send an empty list: no member, no list. botocore sends an empty text for one.
+  // A form cannot express an empty list, except that botocore sends an empty string for it.
   return all.length === 0
     ? form.text === ''
       ? []
@@ -51,7 +51,7 @@ const readMember = (model: Model, member: Member, form: Form): Json | undefined 
   return shape.type === 'map' ? readMap(model, shape, form) : form.text
 }
 
-/** The parameters of a form as the members of a request, all of them texts. */
+/** Converts form parameters to request members. All scalar values are strings. */
 export const readFormInput = (model: Model, shape: Shape, form: Form): Readonly<Record<string, Json>> =>
   Object.fromEntries(
     Object.entries(shape.members ?? {}).flatMap(([name, member]) => {

@@ -7,24 +7,24 @@ import { readTimestamp } from './timestamps.ts'
 import { EpochTime, isWireMap, type WireValue } from './wire-value.ts'
 import { fitsXml } from './xml-text.ts'
 
-/** Why a request cannot be served: it has a value of another type, or breaks constraints of the model. */
+/** Why an input is refused: a value has the wrong type, or violates a constraint of the model. */
 export type InputFault =
   | Readonly<{ kind: 'malformed'; message: string }>
   | Readonly<{ kind: 'invalid'; message: string; missing: ReadonlyArray<string> }>
 
 export type ReadOptions = Readonly<{
   model: Pick<ServiceModel, 'shapes'>
-  /** Forms, headers and XML have numbers and booleans as texts. */
+  /** Forms, headers and XML encode numbers and booleans as strings. */
   isText: boolean
   /** CBOR has blobs as bytes, never as Base64. */
   isBinary?: boolean
-  /** Texts that XML cannot hold are refused: no client could read the answers that repeat them. */
+  /** Refuses strings that XML cannot represent, because no client could parse a response that contains them. */
   isAnsweredInXml?: boolean
-  /** How the wire names a member. */
+  /** Returns the name of a member on the wire. */
   nameOf: (name: string, member: Member) => string
-  /** Members whose values no message repeats. */
+  /** Members whose values must not appear in messages. */
   hidden: ReadonlySet<string>
-  /** Whether a member of the request itself is read from `value`; left out, all are. */
+  /** Selects the top-level members to read from `value`. Default: all. */
   isHere?: (name: string, member: Member) => boolean
 }>
 
@@ -45,10 +45,10 @@ const wrongType = (reading: Reading, value: WireValue, wanted: string): undefine
   return undefined
 }
 
-/** Says where a value is, and shows it. Called for wrong values only. */
+/** Returns the path and the printable form of a value. Called only for invalid values. */
 type Where = () => Pick<Violation, 'path' | 'value'>
 
-/** Complains about a value that is too small or too large; `what` is its length or its value. */
+/** Reports a violation if `size` is out of range. `what` is the word for it in the message: length or value. */
 const checkRange = (reading: Reading, { min, max }: Shape, size: number, what: string, where: Where): boolean => {
   if (max !== undefined && size > max) {
     reading.violations.push({ ...where(), constraint: `Member must have ${what} less than or equal to ${max}` })
@@ -65,7 +65,7 @@ const readString = (reading: Reading, shape: Shape, value: WireValue, path: stri
   const text = shape.takesNumbers === true && typeof value === 'number' ? String(value) : value
   if (typeof text !== 'string') return wrongType(reading, value, 'String')
   const where: Where = () => ({ path, value: isHidden ? undefined : shown(text) })
-  // A text of the wrong length is not also held against a pattern: matching is for texts of bounded length.
+  // Skip the pattern for a string of invalid length, so that matching runs only on bounded input.
   const isInRange = checkRange(reading, shape, text.length, 'length', where)
   const { pattern, enum: values } = shape
   if (isInRange && pattern !== undefined && !patternOf(pattern).test(text)) {
@@ -80,7 +80,7 @@ const readString = (reading: Reading, shape: Shape, value: WireValue, path: stri
   return text
 }
 
-/** No whole number of AWS has more than 64 bits. So products of them stay finite. */
+/** AWS's integers have at most 64 bits. This limit also keeps their products finite. */
 const fitsLong = (number: number): boolean => Number.isInteger(number) && Math.abs(number) <= 2 ** 63
 
 const readNumber = (reading: Reading, shape: Shape, value: WireValue, path: string) => {
@@ -152,7 +152,7 @@ const readMap = (reading: Reading, shape: Shape, value: WireValue, path: string,
   )
 }
 
-/** Members that the model does not have are ignored, as all AWS services do; `null` is the same as not given. */
+/** Like all AWS services, ignores members that are not in the model, and treats `null` as absent. */
 const readStructure = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
   if (!isWireMap(value)) return wrongType(reading, value, 'Structure')
   const read: Record<string, unknown> = {}
@@ -206,7 +206,7 @@ const readValue = (
   }
 }
 
-/** The members of a request that the model knows, each of its type and within its constraints. */
+/** Reads the request members that are in the model, and validates their types and constraints. */
 export const readInput = (
   options: ReadOptions,
   shape: string | undefined,

@@ -5,7 +5,7 @@ import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '
 
 type Model = Pick<ServiceModel, 'shapes'>
 
-/** Names are without the prefixes of their namespaces. */
+/** Element names have no namespace prefix. */
 type Element = {
   readonly name: string
   readonly attributes: Readonly<Record<string, string>>
@@ -16,10 +16,10 @@ type Element = {
 /** The largest document has 10,000 parts, each with its number, ETag and checksums. */
 const ELEMENTS_MAX = 80_000
 const DEPTH_MAX = 16
-/** Messages repeat names up to this length. */
+/** Longer names are truncated in messages. */
 const NAME_LENGTH_MAX = 64
 
-/** Ends the reading. Its message is for the client. */
+/** Aborts parsing. The message is sent to the client. */
 class Malformed extends Error {}
 
 const malformed = (why: string): never => {
@@ -29,7 +29,7 @@ const malformed = (why: string): never => {
 const localName = (name: string): string => name.slice(name.indexOf(':') + 1)
 const tagOf = ({ name }: Element): string => `<${name.slice(0, NAME_LENGTH_MAX)}>`
 
-/** The root element of a document of XML 1.0. */
+/** Parses an XML 1.0 document, and returns its root element. */
 const parse = (text: string): Element => {
   const top: Element = { name: '', attributes: {}, children: [], text: '' }
   const open = [top]
@@ -65,7 +65,7 @@ const readText = ({ type, enum: values }: Shape, element: Element): string => {
   return type === 'string' && values === undefined ? element.text : element.text.trim()
 }
 
-/** The children of an element that holds no text. `isKnown`: whether the model has a child of this name. */
+/** The children of an element that must not contain text. `isKnown` checks whether the model has a child of this name. */
 const childrenOf = (reading: Reading, element: Element, isKnown: (name: string) => boolean): ReadonlyArray<Element> => {
   if (element.text.trim() !== '') malformed(`${tagOf(element)} must hold elements, not text`)
   const unknown = reading.refusesUnknown ? element.children.find(({ name }) => !isKnown(name)) : undefined
@@ -83,7 +83,7 @@ const readValue = (reading: Reading, member: Member, element: Element): Json => 
     .map((child) => readValue(reading, each, child))
 }
 
-/** `each`: the member is a flattened list, whose elements stand side by side in the structure. */
+/** `each` is set for a flattened list, whose elements are direct children of the structure. */
 type Place = Readonly<{ name: string; member: Member; wireName: string; each: Member | undefined }>
 
 const placesOf = (model: Model, shape: Shape): ReadonlyArray<Place> =>
@@ -116,8 +116,8 @@ const readStructure = (reading: Reading, shape: Shape, element: Element): Json =
 }
 
 /**
- * The members of a structure that an XML document holds, all of them as texts. Left: why the document is not well-formed, or does
- * not have the form of the structure. `refusesUnknown` false: elements that the model does not have are ignored.
+ * Reads the members of a structure from an XML document, with all scalar values as strings. Returns the reason as Left if the document is
+ * malformed or does not match the structure. Unless `refusesUnknown` is set, elements that are not in the model are ignored.
  */
 export const readXml = (reading: Reading, shape: Shape, body: Uint8Array): E.Either<string, Json> => {
   try {

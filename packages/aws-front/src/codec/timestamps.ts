@@ -22,7 +22,7 @@ export const writeTimestamp = (micros: Micros, format: TimestampFormat): string 
   }
 }
 
-/** All formats have the years 1 to 9999. */
+/** All formats can represent the years 1 to 9999. */
 const [FIRST_MICROS, END_MICROS] = [-62_135_596_800e6, 253_402_300_800e6]
 
 const microsIn = (value: string | number): Micros => {
@@ -30,7 +30,7 @@ const microsIn = (value: string | number): Micros => {
   return /^(\d{4}-|[A-Z][a-z]{2}, )/.test(value) ? Date.parse(value) * 1000 : Number.NaN
 }
 
-/** Any of the formats, whichever the model names. `undefined`: the text is no moment. */
+/** Accepts any of the formats, regardless of the model. Returns `undefined` for an invalid timestamp. */
 export const readTimestamp = (value: string | number): Micros | undefined => {
   const micros = microsIn(value)
   return micros >= FIRST_MICROS && micros < END_MICROS ? micros : undefined

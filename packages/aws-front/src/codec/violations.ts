@@ -1,7 +1,7 @@
-/** A constraint of the model that a member breaks. `value` as messages show it; `undefined`: messages do not repeat it. */
+/** A constraint of the model that a member violates. `value` is formatted for messages, and `undefined` if they must omit it. */
 export type Violation = Readonly<{ path: string; value: string | undefined; constraint: string; missing?: string }>
 
-/** Messages repeat values up to this length. */
+/** The maximum length of a value in a message. */
 const SHOWN_LENGTH_MAX = 128
 const VIOLATIONS_SHOWN_MAX = 10
 
@@ -12,7 +12,7 @@ export const shown = (text: string): string => {
 
 export const lowerCamel = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)
 
-/** AWS's sentence for requests that do not fit the model. */
+/** AWS's validation message for a request that violates the model. */
 export const describeViolations = (violations: ReadonlyArray<Violation>): string => {
   const count = violations.length === 1 ? '1 validation error' : `${violations.length} validation errors`
   const texts = violations

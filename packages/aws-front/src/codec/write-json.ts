@@ -6,7 +6,7 @@ type Options = Readonly<{
   model: Pick<ServiceModel, 'shapes'>
   nameOf: (name: string, member: Member) => string
   timestampFormat: TimestampFormat
-  /** For CBOR, which has types of its own for these values. */
+  /** Encoders for CBOR, which has native types for these values. */
   native?: Readonly<{
     blob: (bytes: Uint8Array) => Json
     float: (value: number) => Json

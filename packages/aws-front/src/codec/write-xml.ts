@@ -12,7 +12,7 @@ const escaped = (_: string, value: unknown): string => escapeXml(String(value))
 const builder = new XmlBuilder({
   ignoreAttributes: false,
   attributeNamePrefix: ATTRIBUTE,
-  // The builder's own escaping leaves carriage returns, which parsers read as line feeds.
+  // The builder does not escape carriage returns, which parsers would read as line feeds.
   processEntities: false,
   tagValueProcessor: escaped,
   attributeValueProcessor: escaped,
@@ -30,11 +30,11 @@ export const xmlDocument = (root: string, content: Xml, namespace?: string): str
   return `<?xml version="1.0" encoding="UTF-8"?>\n${builder.build({ [root]: element })}`
 }
 
-/** The same for an error. It repeats what the client sent, and the client must be able to read it whatever that was. */
+/** An error document. It may quote any input, so characters that XML cannot represent are replaced. */
 export const xmlError = (root: string, content: Xml, namespace?: string): string =>
   xmlDocument(root, readable(content), namespace)
 
-/** Repeated elements in an element of their own, or side by side where the model says `flattened`. */
+/** Wraps the list's elements in a parent element, unless the model marks the list as `flattened`. */
 const writeList = (model: Model, shape: Shape, member: Member, value: ReadonlyArray<unknown>): Xml => {
   const { member: element } = shape
   if (element === undefined) return []
@@ -82,7 +82,7 @@ export const writeXmlStructure = (
     Object.entries(shape.members ?? {}).flatMap(([name, member]) => {
       const written = member.location === undefined ? writeValue(model, member, value[name]) : undefined
       const prefix = member.xmlAttribute === true ? ATTRIBUTE : ''
-      // A flattened list names its elements after itself, or after its member.
+      // The elements of a flattened list are named after the list, or after its member.
       const { type, flattened, member: element } = shapeOf(model, member.shape)
       const isFlat = type === 'list' && (flattened === true || member.flattened === true)
       const wireName = (isFlat ? element?.locationName : undefined) ?? member.locationName ?? name

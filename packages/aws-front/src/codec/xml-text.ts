@@ -1,4 +1,4 @@
-/** All but the characters of XML 1.0 (§2.2). No document can hold these, not even as references. */
+/** Characters that are illegal in XML 1.0 (§2.2), even as character references. */
 const NOT_XML = /[^\t\n\r\x20-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu
 
 /** Whether an XML document can hold the text. */
@@ -15,9 +15,9 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&apos;',
 }
 
-/** Markup, control characters but tab and line feed, and what parsers take for the end of a line (§2.11). */
+/** Markup characters, control characters except tab and line feed, and characters that parsers treat as line ends (§2.11). */
 const ESCAPED = /[&<>"'\u2028\uFFFE\uFFFF]|[^\P{Cc}\t\n]/gu
 
-/** The text as the content of an element. A parser reads the same text, if it `fitsXml`. */
+/** Escapes text for element content. If the text `fitsXml`, a parser reads it back unchanged. */
 export const escapeXml = (text: string): string =>
   text.replace(ESCAPED, (sign) => ENTITIES[sign] ?? `&#x${sign.charCodeAt(0).toString(16).toUpperCase()};`)

@@ -12,7 +12,7 @@ export interface Directory {
 
 export const NOBODY: Directory = { personOf: () => undefined, keyOf: () => undefined, policyOf: () => undefined }
 
-/** Those of the IAM file, and behind them those that IAM's API has made. Every account has a root user. */
+/** Looks in the IAM file first, and then at the entities created through the IAM API. Every account has a root user. */
 export const withFile = (file: Iam, made: Directory): Directory => ({
   personOf: ({ account, kind, name }) =>
     kind === 'root'

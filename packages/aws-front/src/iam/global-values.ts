@@ -7,7 +7,7 @@ import type { Signer } from './signer.ts'
 
 const PRINCIPAL_TYPES = { root: 'Account', user: 'User', role: 'AssumedRole', federated: 'FederatedUser' } as const
 
-/** When, from where and by which program a request was made. */
+/** The time, source address and user agent of a request. */
 export type Occasion = Readonly<{
   nowMicros?: number | undefined
   sourceIp?: string | undefined
@@ -22,7 +22,7 @@ export const occasionOf = ({ sourceIp, headers }: HttpHead, nowMicros?: number):
   referer: headers['referer'],
 })
 
-/** Who makes a request, with the policies of the user or role. */
+/** The caller's identity, with the policies of the user or role. */
 export type Holder = Pick<Signer, 'identity' | 'grantor' | 'policies' | 'tags' | 'session'> &
   Readonly<{ isTemporary?: boolean; userId?: () => string }>
 
@@ -33,7 +33,7 @@ const dateOf = (micros: number | undefined): string | undefined =>
 
 const secondsOf = (micros: number): number => Math.floor(micros / 1_000_000)
 
-/** The global condition keys about the caller. `principalArn`: of a role's session, that of the role. */
+/** The global condition keys about the caller. For a role session, `principalArn` is the ARN of the role. */
 export const principalValues = (
   holder: Holder,
   principalArn: string,
@@ -63,7 +63,7 @@ export const principalValues = (
     'aws:MultiFactorAuthPresent': isTemporary ? hasMfa : undefined,
     'aws:MultiFactorAuthAge':
       hasMfa && now !== undefined && issuedAtMicros !== undefined ? secondsOf(now - issuedAtMicros) : undefined,
-    // A tag of the session replaces that of the user or role.
+    // A session tag overrides the tag of the user or role.
     ...tagValues('aws:PrincipalTag/', [...tags, ...sessionTags]),
   }
 }
@@ -75,11 +75,11 @@ export const requestValues = ({ account, region }: AccountRegion, occasion: Occa
   return {
     'aws:CurrentTime': dateOf(now),
     'aws:EpochTime': now === undefined ? undefined : secondsOf(now),
-    // A socket for both families shows IPv4 addresses within IPv6 ones (RFC 4291 §2.5.5.2).
+    // A dual-stack socket reports IPv4 addresses as IPv4-mapped IPv6 addresses (RFC 4291 §2.5.5.2).
     'aws:SourceIp': occasion.sourceIp?.replace(/^::ffff:(?=\d+\.)/, ''),
     'aws:UserAgent': occasion.userAgent,
     'aws:Referer': occasion.referer,
-    // The endpoint speaks plain HTTP on the own machine. The usual guard denies requests without TLS, and would deny them all.
+    // The local endpoint uses plain HTTP. Many policies deny requests without TLS, and would otherwise deny everything.
     'aws:SecureTransport': true,
     'aws:RequestedRegion': region,
     'aws:ResourceAccount': policies?.resource?.account ?? account,

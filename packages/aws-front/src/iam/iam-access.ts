@@ -23,7 +23,7 @@ const UNKNOWN = E.left(INVALID_TOKEN)
 const MISMATCH =
   'The request signature we calculated does not match the signature you provided. Check your AWS Secret Access Key and signing method. Consult the service documentation for details.'
 
-/** `20261124T060000Z`: moments in this form compare like their texts. */
+/** Formats a time as `20261124T060000Z`. These strings sort chronologically. */
 const amzDate = (micros: number): string => {
   const seconds = Math.floor(micros / 1_000_000)
   const { year, month, dayOfMonth } = civilDate(Math.floor(seconds / 86_400))
@@ -35,7 +35,7 @@ const amzDate = (micros: number): string => {
   return `${year}${date}T${time}Z`
 }
 
-/** AWS accepts five minutes between the clocks. */
+/** AWS tolerates five minutes of clock skew. */
 const skewOf = (date: string, nowMicros: number): string | undefined => {
   const minutes = SKEW_MINUTES * 60_000_000
   const now = amzDate(nowMicros)
@@ -47,7 +47,7 @@ const skewOf = (date: string, nowMicros: number): string | undefined => {
   return undefined
 }
 
-/** The headers that a signature has to cover, each with its value. */
+/** The signed headers with their values. Returns `undefined` if one is missing, or if a required header is not signed. */
 const signedHeadersOf = (
   { headers }: HttpRequest,
   { signedHeaders }: Authorization,
@@ -58,7 +58,7 @@ const signedHeadersOf = (
   return isWhole && isBound ? Object.fromEntries(values.map(([name, value]) => [name, value ?? ''])) : undefined
 }
 
-/** Accepts requests that are signed by a key of the IAM file or one that IAM's API `made`, and lets policies decide what they may do. */
+/** Verifies signatures and evaluates policies. Access keys come from the IAM file, or from `made`, the directory of the IAM API. */
 export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, made: Directory = NOBODY): Access => {
   const directory = withFile(file, made)
   const verify = async (

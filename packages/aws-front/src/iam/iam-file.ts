@@ -13,11 +13,11 @@ export type Principal = Readonly<{
   name: string
   policies: ReadonlyArray<Policy>
   tags?: ReadonlyArray<Tag>
-  /** Of a role, as JSON. Left out: the policies of the caller alone decide who may assume it. */
+  /** A role's trust policy as JSON. Without it, only the caller's policies decide who may assume the role. */
   trustPolicy?: string | undefined
-  /** Only those of the file have it: `policies` as JSON. */
+  /** `policies` as JSON. Only principals from the IAM file have it. */
   documents?: ReadonlyArray<string>
-  /** Only those that IAM's API made have the rest. */
+  /** Only principals created through the IAM API have the remaining members. */
   id?: string
   path?: string
   policyNames?: ReadonlyArray<string>
@@ -28,13 +28,13 @@ export type Principal = Readonly<{
 export type AccessKey = Readonly<{
   accessKeyId: string
   secretAccessKey: string
-  /** Of temporary credentials: requests must bring it. */
+  /** Set for temporary credentials. Requests must include this token. */
   sessionToken?: string | undefined
   isInactive?: boolean
   principal: Principal
 }>
 
-/** Access keys by their ids, and everybody, with keys or without: a role can be assumed. */
+/** Access keys by id. `people` has all principals, including roles without keys, which can be assumed. */
 export type Iam = ReadonlyMap<string, AccessKey> & Readonly<{ people: ReadonlyArray<Principal> }>
 
 const KeyCodec = members({
@@ -43,14 +43,14 @@ const KeyCodec = members({
   sessionToken: optional(text('a session token')),
 })
 const keys = t.readonlyArray(KeyCodec, 'a list of access keys')
-/** Roles that are assumed have none. */
+/** Access keys are optional for roles, which can be assumed instead. */
 const keysIfAny = new t.Type<t.TypeOf<typeof keys>>(
   keys.name,
   keys.is,
   (value, context) => (value === undefined ? t.success([]) : keys.validate(value, context)),
   t.identity,
 )
-/** A policy with its JSON, which IAM's API shows. */
+/** Keeps the JSON of a policy, which the IAM API returns. */
 const withDocument = <A>(codec: t.Type<A>): t.Type<Readonly<{ policy: A; document: string }>> =>
   new t.Type<Readonly<{ policy: A; document: string }>>(
     codec.name,
@@ -83,7 +83,7 @@ type Given = t.TypeOf<typeof KeyCodec>
 
 const PEOPLE = { users: 'user', roles: 'role' } as const
 
-/** Reads what the file of `hsmlab up --iam` holds. Left: the first thing that is wrong with it, behind the path and its line. */
+/** Parses the file of `hsmlab up --iam`. Returns the first error as Left, prefixed with the file name and line. */
 export const readIamFile = (text: string, file = 'the IAM file'): E.Either<string, Iam> => {
   const refused = (problem: FileProblem): E.Either<string, never> => E.left(problemText(file, [problem]))
   const json = readJson(text)

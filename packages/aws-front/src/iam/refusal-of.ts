@@ -4,13 +4,13 @@ import { type Ask, type Denied, ownValuesOf } from '../access/access.ts'
 import { identityArn } from '../access/identity.ts'
 import { type Holder, type Occasion, principalValues, requestValues } from './global-values.ts'
 
-/** The user or role behind an identity: a session has the role that was assumed, or the user who asked for it. */
+/** The ARN of the user or role behind an identity. For a session, that is the assumed role or the user who requested it. */
 const entityArnOf = ({ identity, grantor = identity }: Holder, partition: string): string =>
   identity.kind === 'role'
     ? `arn:${partition}:iam::${identity.account}:role${identity.path ?? '/'}${identity.name}`
     : identityArn(grantor, partition)
 
-/** Why policies do not allow a call; `undefined`: they allow it. */
+/** Evaluates the policies, and returns the denial, or `undefined` if they allow the call. */
 export const refusalOf = (
   holder: Holder,
   { region }: AccountRegion,

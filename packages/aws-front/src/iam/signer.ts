@@ -7,16 +7,16 @@ import { factsOf, type OpenedSession, type SessionFacts } from '../access/sessio
 import { type Directory, identityOf } from './directory.ts'
 import type { AccessKey } from './iam-file.ts'
 
-/** The holder of a key, the key, and the policies that decide what the holder may do. */
+/** An access key, its owner, and the policies that apply to the owner. */
 export type Signer = Readonly<{
   accessKeyId: string
   secretAccessKey: string
   sessionToken?: string | undefined
   session?: SessionFacts | undefined
-  /** Of the user or role. */
+  /** The tags of the user or role. */
   tags?: ReadonlyArray<Tag> | undefined
   identity: Identity
-  /** Of a federated user: the user whose permissions the session has a part of. */
+  /** For a federated user, the IAM user whose permissions limit the session. */
   grantor?: Identity | undefined
   policies: Pick<Policies, 'identity' | 'identityNames' | 'boundary' | 'session'>
 }>
@@ -24,20 +24,20 @@ export type Signer = Readonly<{
 const identityBased = ({ kind, policies, policyNames, boundary }: AccessKey['principal']): Signer['policies'] =>
   kind === 'root' ? {} : { identity: policies, identityNames: policyNames, boundary }
 
-/** By a long-lived key; `undefined`: there is no such key, or it is inactive. */
+/** The signer for a long-term key. Returns `undefined` if the key is unknown or inactive. */
 export const signerOfKey = (key: AccessKey | undefined): Signer | undefined => {
   if (key === undefined || key.isInactive === true) return undefined
   const { principal, ...credentials } = key
   return { ...credentials, identity: identityOf(principal), tags: principal.tags, policies: identityBased(principal) }
 }
 
-/** A session without a policy, or with one that can no longer be read, has no permissions. */
+/** A missing or unparsable session policy allows nothing. */
 const documentsOf = (policy: string | undefined): ReadonlyArray<Policy> => {
   const read = PolicyCodec.decode(parseJson(policy))
   return E.isRight(read) ? [read.right] : []
 }
 
-/** By temporary credentials; `undefined`: the user or role behind them is gone, even if a new one has its name. */
+/** The signer for temporary credentials. Returns `undefined` if their user or role was deleted, even if its name was reused. */
 export const signerOfSession = (
   directory: Directory,
   session: OpenedSession & Readonly<{ sessionToken: string | undefined }>,

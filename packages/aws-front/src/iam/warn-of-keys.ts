@@ -1,7 +1,7 @@
 import { keysWithoutValue, type Policy } from '@hsmlab/policy'
 import type { Logger } from '@hsmlab/ports'
 
-/** Warns of condition keys that never have a value: the policy may decide otherwise on AWS. `owner`: an ARN. */
+/** Warns about condition keys that never have a value in hsmlab, because AWS may evaluate the policy differently. `owner` is an ARN. */
 export const warnOfKeys = (logger: Logger, owner: string, policy: Policy): void => {
   const keys = keysWithoutValue(policy)
   if (keys.length === 0) return

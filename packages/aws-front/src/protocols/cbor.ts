@@ -13,7 +13,7 @@ import { RPC_V2_CBOR, rpcRouteOf, shortNameOf } from './rpc-route.ts'
 
 const MEDIA_TYPE = 'application/cbor'
 
-/** Not a tag of CBOR: it marks a number that is written as a float even if it is whole. */
+/** A pseudo-tag that is never sent. It forces a whole number to be encoded as a float. */
 const FLOAT = Number.MAX_SAFE_INTEGER
 
 const ENCODING = {

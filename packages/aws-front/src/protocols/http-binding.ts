@@ -7,20 +7,20 @@ import type { Found, Input } from './protocol.ts'
 
 const decoded = (text: string): string => unlessThrown(() => decodeURIComponent(text)) ?? text
 
-/** An operation as a request finds it. */
+/** The criteria that match a request to an operation. */
 type Route = Readonly<{
   name: string
   path: RegExp
   labels: ReadonlyArray<string>
-  /** Parameters that the path names; an empty value stands for any. */
+  /** Constant query parameters in the model's path. An empty value matches any value. */
   constants: ReadonlyArray<readonly [name: string, value: string]>
-  /** Operations may differ in a required parameter or header alone, such as UploadPart and PutObject. */
+  /** Some operations differ only in a required parameter or header, such as UploadPart and PutObject. */
   parameters: ReadonlyArray<string>
   headers: ReadonlyArray<string>
   weight: number
 }>
 
-/** `/{Bucket}/{Key+}`; the last label may span several parts of the path. */
+/** Compiles a path such as `/{Bucket}/{Key+}`. The last label may span several path segments. */
 const routeOf = (name: string, { path: whole, input }: OperationModel, shapes: ServiceModel['shapes']): Route => {
   const [template = '', query = ''] = whole.split('?', 2)
   const labels: string[] = []
@@ -115,7 +115,7 @@ const boundValue = (
   }
 }
 
-/** The members of a request that stand in its path, query and headers, as texts. */
+/** Reads the request members that are bound to the path, query and headers, as strings. */
 export const boundInput = (
   model: ServiceModel,
   shape: Shape,
@@ -134,7 +134,7 @@ export const boundInput = (
 /** Whether a header can hold the text: Latin-1 without control characters (RFC 9110 §5.5). */
 export const isHeaderValue = (text: string): boolean => /^[\t\x20-\x7e\x80-\xff]*$/.test(text)
 
-/** The headers of an answer that the model binds to members. */
+/** The response headers that the model binds to output members. */
 export const boundHeaders = (model: ServiceModel, shape: Shape, output: Input): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(shape.members ?? {}).flatMap(([name, member]): ReadonlyArray<readonly [string, string]> => {

@@ -11,12 +11,15 @@ const contentTypeOf = ({ jsonVersion = '1.0' }: ServiceModel): string => `applic
 
 const unknown = (message: string) => E.left(awsError('UnknownOperationException', message))
 
-/** The front checks that hsmlab has this operation. */
+/** Checks only the syntax. The front checks that hsmlab has the operation. */
 const OPERATION = /^\w{1,128}$/
 
 const plainName = (name: string): string => name
 
-/** The operation that a target names; empty: it is of another service. SDK v3 and Terraform send the last part of a long prefix. */
+/**
+ * The operation in a target, or an empty string if the target is for another service. SDK v3 and Terraform send only the last segment of a
+ * long prefix.
+ */
 const operationIn = (target: string, targetPrefix: string): string => {
   if (target.startsWith(`${targetPrefix}.`)) return target.slice(targetPrefix.length + 1)
   const short = shortNameOf(targetPrefix)
@@ -67,7 +70,7 @@ export const jsonProtocol: Protocol = {
     },
     body: JSON.stringify({
       __type: error.code,
-      // Some errors of KMS have no text.
+      // Some KMS errors have no message.
       ...(error.message === '' ? {} : { [messageMemberOf(model, error.code)]: error.message }),
     }),
   }),

@@ -4,16 +4,16 @@ import type { AwsError } from '../aws-error.ts'
 import type { InputFault } from '../codec/read-input.ts'
 import type { ServiceModel } from '../service-model.ts'
 
-/** An operation of the model, with what its path says. */
+/** An operation of the model, with the labels from the request's path. */
 export type Found = Readonly<{ name: string; labels: Readonly<Record<string, string>> }>
 
 export type Input = Readonly<Record<string, unknown>>
 
-/** How a service's requests and answers look on the wire. */
+/** The wire format of a service's requests and responses. */
 export interface Protocol {
-  /** Right: the operation that a request names. */
+  /** Finds the operation of a request. */
   readonly find: (model: ServiceModel, request: HttpRequest) => E.Either<AwsError, Found>
-  /** The members of a request. A streaming member is not among them. */
+  /** Reads the members of a request, except for a streaming member. */
   readonly read: (
     model: ServiceModel,
     found: Found,
@@ -22,9 +22,9 @@ export interface Protocol {
   ) => E.Either<InputFault, Input>
   readonly answer: (model: ServiceModel, name: string, requestId: string, output: Input) => HttpResponse
   readonly refuse: (model: ServiceModel, requestId: string, error: AwsError) => HttpResponse
-  /** The protocol's own error for an input that does not fit the model; `undefined`: the service's. */
+  /** The protocol's error for an invalid input. If it is `undefined`, the service's error is used. */
   readonly fault?: (fault: InputFault) => AwsError | undefined
-  /** The protocol's own names and statuses for errors that have others in AWS JSON ("Common Errors"). */
+  /** Translates the codes and statuses of AWS JSON to those of this protocol ("Common Errors"). */
   readonly named: (error: AwsError) => AwsError
 }
 
@@ -42,7 +42,7 @@ const commonStatusOf = (code: string): number => {
   return found[1] === undefined ? 503 : 500
 }
 
-/** The status that the model has for an error: 500 for the service's own faults. */
+/** The HTTP status of an error according to the model. Server faults have 500. */
 export const statusOf = ({ shapes }: ServiceModel, { code, status }: AwsError): number => {
   if (status !== undefined) return status
   const shape = shapes[code] ?? Object.values(shapes).find(({ error }) => error?.code === code)
@@ -50,7 +50,7 @@ export const statusOf = ({ shapes }: ServiceModel, { code, status }: AwsError): 
   return shape.error?.httpStatusCode ?? (shape.fault === true ? 500 : 400)
 }
 
-/** The name under which a service's errors carry their text: `message` or `Message`. */
+/** The member that holds an error's text in this service: `message` or `Message`. */
 export const messageMemberOf = ({ shapes }: ServiceModel, code: string): string => {
   const errors = [shapes[code], ...Object.values(shapes).filter(({ exception }) => exception === true)]
   const names = errors.flatMap((shape) => Object.keys(shape?.members ?? {}))

@@ -4,8 +4,8 @@ import { type Protocol, statusOf } from './protocol.ts'
 import { queryProtocol } from './query.ts'
 
 /**
- * For a service that began with the query protocol ("awsQueryCompatible", Smithy specification). The body of an error names its
- * shape, and a header has the code that the query protocol gave it. Programs go on seeing that code.
+ * For services that migrated from the query protocol ("awsQueryCompatible", Smithy specification). The body of an error has its shape name,
+ * and a header has the old query error code, which SDKs still expose.
  */
 const compatible = (protocol: Protocol): Protocol => ({
   ...protocol,

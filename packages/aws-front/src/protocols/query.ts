@@ -9,7 +9,7 @@ import { type Protocol, statusOf } from './protocol.ts'
 
 const XML = 'text/xml'
 
-/** "Common Errors" of the services that speak the query protocol. */
+/** "Common Errors" of the services that use the query protocol. */
 const COMMON: Readonly<Record<string, readonly [code: string, status: number]>> = {
   AccessDeniedException: ['AccessDenied', 403],
   ExpiredTokenException: ['ExpiredToken', 403],
@@ -23,7 +23,7 @@ const COMMON: Readonly<Record<string, readonly [code: string, status: number]>> 
   ValidationException: ['ValidationError', 400],
 }
 
-/** The operation that a form names, for both protocols that send forms. */
+/** Reads the `Action` of a form, for the query and EC2 protocols. */
 export const findAction: Protocol['find'] = (_, request) => {
   const form = formOf(request)
   const name = form && textAt(form, 'Action')

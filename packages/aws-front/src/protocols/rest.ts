@@ -14,10 +14,10 @@ const XML_TYPE = 'application/xml'
 
 type Reading = Readonly<{ model: ServiceModel; input: string; hidden: ReadonlySet<string>; refusesUnknown: boolean }>
 
-/** What the two REST protocols do in ways of their own. */
+/** The differences between REST JSON and REST XML. */
 type Format = Readonly<{
   contentType: string
-  /** The body as the members of a structure. Left: why it cannot be read. */
+  /** Parses the body into the members of a structure, or returns the reason as Left. */
   parse: (reading: Reading, shape: Shape, body: Uint8Array) => E.Either<string, Json>
   print: (model: ServiceModel, name: string, shape: Shape, value: Input) => string
   nameOf: (name: string, member: Member) => string
@@ -38,7 +38,7 @@ const payloadOf = (model: ServiceModel, { payload, members }: Shape) => {
     : { name: payload, member, shape: shapeOf(model, member.shape) }
 }
 
-/** The members of a request that its body holds. */
+/** Reads the request members that are in the body. */
 const readBody = (format: Format, reading: Reading, body: Uint8Array): E.Either<InputFault, Input> => {
   const { model, input, hidden } = reading
   const shape = shapeOf(model, input)
@@ -55,7 +55,7 @@ const readBody = (format: Format, reading: Reading, body: Uint8Array): E.Either<
     return E.isLeft(value) ? unreadable(value.left) : readInput(options, input, value.right)
   }
   if (payload.member.streaming === true || payload.shape.streaming === true) return nothing
-  // Complains if the member is required.
+  // An empty body is an error if the member is required.
   if (body.length === 0)
     return payload.shape.type === 'blob' ? E.right({ [payload.name]: body }) : readInput(options, input, {})
   if (payload.shape.type === 'blob') return E.right({ [payload.name]: body })
@@ -84,11 +84,11 @@ const restProtocol = (format: Format): Protocol => ({
       input,
       boundInput(model, shapeOf(model, input), request, found),
     )
-    // A wrong value in the path, the query or a header is no fault of the document.
+    // A wrong value in the path, query or headers is an invalid argument, not a malformed document.
     if (E.isLeft(bound)) return E.left({ missing: [], ...bound.left, kind: 'invalid' })
     const body = readBody(format, { model, input, hidden, refusesUnknown }, request.body)
     if (E.isRight(body)) return E.right({ ...bound.right, ...body.right })
-    // To S3, a document that breaks its schema is malformed.
+    // S3 reports a schema violation as a malformed document.
     return format.contentType === XML_TYPE ? unreadable(body.left.message) : body
   },
   answer: (model, name, requestId, output) => {
@@ -109,7 +109,7 @@ const restProtocol = (format: Format): Protocol => ({
       const body = format.print(model, payload.member.locationName ?? payload.name, payload.shape, value as Input)
       return { ...answered, headers: { 'content-type': format.contentType, ...all }, body }
     }
-    // All of it stands in headers.
+    // An XML response has no body if all its members are bound to headers.
     const isInHeaders = format.contentType === XML_TYPE && Object.values(shape.members ?? {}).every(isBound)
     if (isInHeaders) return { ...answered, headers: all, body: '' }
     const body = format.print(model, shape.locationName ?? outputName, shape, output)
@@ -138,10 +138,10 @@ export const restJsonProtocol: Protocol = restProtocol({
   named: (error) => (FORBIDDEN.test(error.code) ? { status: 403, ...error } : error),
 })
 
-/** `x-amz-id-2`, by which AWS's support finds a request. */
+/** The header `x-amz-id-2`, which AWS Support uses to find a request. */
 export const hostIdOf = (requestId: string): string => toBase64(utf8Bytes(`hsmlab ${requestId}`))
 
-/** S3's names for errors that have others in AWS JSON ("Error responses", Amazon S3 API Reference). */
+/** Maps the error codes of AWS JSON to those of S3 ("Error responses", Amazon S3 API Reference). */
 const S3_CODES: Readonly<Record<string, readonly [code: string, status: number]>> = {
   AccessDenied: ['AccessDenied', 403],
   AccessDeniedException: ['AccessDenied', 403],

@@ -21,7 +21,7 @@ test('credentials work after a restart, until they expire', async (t) => {
   t.deepEqual(restarted.open(sessionToken, accessKeyId), E.left('expired'))
 })
 
-test('tokens of another instance, of another key and changed ones are invalid; those of AWS are foreign', (t) => {
+test("altered tokens and tokens of another instance or key are invalid, and AWS's tokens are foreign", (t) => {
   const sessions = openSessions(env, key)
   const { accessKeyId, sessionToken } = sessions.issue({ identity }, 900)
   const changed = sessionToken.replace(
@@ -35,7 +35,7 @@ test('tokens of another instance, of another key and changed ones are invalid; t
   t.deepEqual(sessions.open('IQoJb3JpZ2luX2VjEXAMPLE', 'ASIAEXAMPLE000000001'), E.left('foreign'))
 })
 
-test('the account stands in the id of a key as AWS writes it there', (t) => {
+test('an access key id encodes its account as on AWS', (t) => {
   // The example of "A short note on AWS KEY ID": its account is known.
   t.is(accountOfKeyId('ASIAQNZGKIQY56JQ7WML'), '029608264753')
   t.is(accountOfKeyId('123456789012'), '123456789012')

@@ -6,7 +6,7 @@ import { seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { openSessions } from '@hsmlab/aws-front'
 import { iamAccess, readIamFile } from '@hsmlab/aws-front'
 
-/** Signatures as words: what a signature really is the adapter's tests say. */
+/** A fake signer that returns the secret key. The adapter's tests cover real signatures. */
 const sign: RequestSigner = async ({ secretAccessKey }) => secretAccessKey.padEnd(64, '0')
 
 const clock = virtualClock({ settle: async () => undefined })
@@ -84,7 +84,7 @@ for (const [what, asked, type, message] of [
   })
 }
 
-test('whoever is not allowed something is told so in the words of AWS', async (t) => {
+test("a denied call gets AWS's access-denied message", async (t) => {
   const caller = await authenticated({})
   if (E.isLeft(caller)) return t.fail(caller.left.message)
   t.deepEqual(caller.right.accountRegion, { account: '111122223333', region: 'us-east-1' })
@@ -95,7 +95,7 @@ test('whoever is not allowed something is told so in the words of AWS', async (t
   )
 })
 
-test('a role is called by its session', async (t) => {
+test('a role is identified by the ARN of its session', async (t) => {
   const caller = await authenticated({ key: 'ASIAEXAMPLE000000001', secret: 'b2', token: 'token' })
   if (E.isLeft(caller)) return t.fail(caller.left.message)
   const refusal = caller.right.refusalOf({ action: 'cloudhsm:DescribeClusters', resource: '*' })

@@ -8,7 +8,7 @@ const fileWith = (alice: object): string =>
   JSON.stringify({ accounts: { '111122223333': { users: { alice: { accessKeys: [key], policies: [], ...alice } } } } })
 const withStatement = (statement: object): string => fileWith({ policies: [{ Statement: { ...allow, ...statement } }] })
 
-test('keys lead to whoever has them', (t) => {
+test('each access key in the IAM file maps to its principal', (t) => {
   const iam = readIamFile(withStatement({}))
   const principal = E.isRight(iam) ? iam.right.get(key.accessKeyId)?.principal : undefined
   t.like(principal, { account: '111122223333', kind: 'user', name: 'alice' })
@@ -83,7 +83,7 @@ for (const [what, file, expected] of [
     `x.json:1: ${PLACE}.accessKeys.0.secretAccessKey: must be a secret access key`,
   ],
 ] as const) {
-  test(`a file with ${what} is refused by its place`, (t) => {
+  test(`an IAM file with ${what} is refused with the location of the error`, (t) => {
     const read = readIamFile(file, 'x.json')
     const why = E.isLeft(read) ? read.left : 'it was read'
     if (typeof expected === 'string') t.is(why, expected)
@@ -92,7 +92,7 @@ for (const [what, file, expected] of [
   })
 }
 
-test('the line is that of what is wrong', (t) => {
+test('an error in the IAM file has its line number', (t) => {
   const file = JSON.stringify(JSON.parse(withStatement({ Ressource: '*' })), undefined, 2)
   const line = file.split('\n').findIndex((text) => text.includes('Ressource')) + 1
   const read = readIamFile(file, 'x.json')

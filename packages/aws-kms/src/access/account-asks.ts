@@ -3,7 +3,7 @@ import type { Tag } from '@hsmlab/domain/cluster'
 import { partitionOf } from '@hsmlab/policy'
 import { bypassValues, callerValues, type KeyProperties, keyValues } from './key-values.ts'
 
-/** The permissions for a new key or replica. They count in the key's Region. */
+/** The permissions needed to create a key or replica. They are evaluated in the new key's Region. */
 export const asksToCreate = (
   call: Call,
   key: KeyProperties,

@@ -9,22 +9,22 @@ import { grantsFor, knownGrants } from './grants-for.ts'
 import { policyOf } from './key-policy.ts'
 import { callerValues, contextValues, type KeyProperties, keyValues } from './key-values.ts'
 
-/** What policies see of a key. */
+/** The properties of a key that policy evaluation uses. */
 export type JudgedKey = KeyProperties & Pick<KmsKey, 'arn' | 'account' | 'policy' | 'tags'>
 
 export type Circumstances = Readonly<{
   encryptionContext?: EncryptionContext | undefined
   requestTags?: ReadonlyArray<Tag>
   tagKeys?: ReadonlyArray<string>
-  /** Condition keys of one operation. */
+  /** Values of the condition keys that are specific to the operation. */
   conditions?: ConditionValues
-  /** The grants of a grantee that count. Left out: those whose constraints the encryption context meets. */
+  /** Returns the applicable grants of a grantee. Default: the grants whose constraints the encryption context satisfies. */
   grants?: (grantee: string) => ReadonlyArray<Grant>
-  /** Text by which the call is refused. */
+  /** Replaces the default message of the access-denied error. */
   refusal?: string | undefined
 }>
 
-/** The permission that an operation needs on a key. Its policy, grants and the caller's policies decide together. */
+/** The permission that an operation needs on a key. The key policy, the grants and the caller's policies are evaluated together. */
 export const askAboutKey = (
   kms: Kms,
   { key, alias }: Readonly<{ key: JudgedKey; alias?: string }>,
@@ -44,7 +44,7 @@ export const askAboutKey = (
     requestTags,
     tagKeys,
     clock: kms.env.clock,
-    // Made only where a policy has conditions.
+    // Computed lazily, because only policies with conditions need these values.
     context: () => ({
       ...callerValues(call),
       ...keyValues(key),
@@ -62,7 +62,7 @@ export const askAboutKey = (
   }
 }
 
-/** Refuses a key of another account, for operations without cross-account use. */
+/** Refuses a key of another account, for operations that do not support cross-account use. */
 export const refuseForeign = ({ caller }: Pick<Call, 'caller'>, action: string, key: KmsKey): AwsError | undefined =>
   key.account === caller.identity.account
     ? undefined

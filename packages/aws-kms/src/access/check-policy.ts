@@ -21,7 +21,7 @@ const overlyPermissiveKey = (policy: ResourcePolicy): string | undefined =>
     .flatMap(([operator, keys]) => (operator.startsWith('ForAllValues:') ? Object.keys(keys) : []))
     .find((key) => SINGLE_VALUED.test(key))
 
-/** Asks as for the caller's next PutKeyPolicy in the key's Region, also without an IAM file. */
+/** Whether the policy would deny the caller's next PutKeyPolicy in the key's Region. This is checked even without an IAM file. */
 const locksOut = (kms: Kms, key: JudgedKey, { caller }: Call): boolean => {
   const conditions = { ...bypassValues(undefined), 'aws:RequestedRegion': key.region }
   const ask = askAboutKey(kms, { key }, { caller }, 'kms:PutKeyPolicy', { conditions })
@@ -29,7 +29,7 @@ const locksOut = (kms: Kms, key: JudgedKey, { caller }: Call): boolean => {
 }
 
 /**
- * Checks the policy that a caller gives a key; `key` has it already. Unless `bypasses`, it has to let the caller change it again
+ * Validates a new key policy, which `key` already contains. Unless `bypasses` is set, the policy must allow the caller to change it again
  * ("PutKeyPolicy", AWS KMS API Reference).
  */
 export const checkPolicy = (kms: Kms, key: JudgedKey, call: Call, bypasses = false): Outcome<void> => {
@@ -44,17 +44,17 @@ export const checkPolicy = (kms: Kms, key: JudgedKey, call: Call, bypasses = fal
       `OverlyPermissiveCondition: ForAllValues also matches requests without ${loose}. Remove ForAllValues.`,
     )
   }
-  // Before the lockout check, which such a key may be the reason to fail.
+  // Warn first: a condition key without a value may be the reason why the lockout check fails.
   warnOfKeys(kms.env.logger, key.arn, read.right)
   return !bypasses && locksOut(kms, key, call)
     ? malformed('The new key policy will not allow you to update the key policy in the future.')
     : E.right(undefined)
 }
 
-/** The same warning for the policies that keys have at the start. */
+/** At startup, warns about stored key policies that use condition keys without a value. */
 export const warnOfStoredPolicies = ({ log, env }: Kms): void => {
   for (const key of log.state().keys.values()) {
-    // Most keys have the default policy, which need not be read.
+    // Most keys have the default policy, so skip parsing unless there is a condition or variable.
     if (/Condition|\$\{/.test(key.policy)) warnOfKeys(env.logger, key.arn, policyOf(key))
   }
 }

@@ -8,10 +8,10 @@ import type { Constraints } from '../state/constraints.ts'
 import { granteeName } from '../state/indexes.ts'
 import { grantsOf, type KmsGrant, type KmsKey } from '../state/state.ts'
 
-/** Constraints concern only operations that have an encryption context ("GrantConstraints", AWS KMS API Reference). */
+/** Constraints apply only to operations that have an encryption context ("GrantConstraints", AWS KMS API Reference). */
 const UNCONSTRAINED = ['DescribeKey', 'RetireGrant']
 
-/** In a constraint the case of values counts, and that of keys does not ("GrantConstraints"). */
+/** In a constraint, values are case-sensitive and keys are not ("GrantConstraints"). */
 const includes = (context: EncryptionContext, wanted: EncryptionContext): boolean =>
   Object.entries(wanted).every(
     ([key, value]) =>
@@ -28,7 +28,10 @@ const permit = (grantee: string, operations: ReadonlyArray<string>): Grant => ({
   actions: operations.map((name) => `kms:${name}`),
 })
 
-/** The grants of one grantee on a key that a call can use. A new one needs its token ("Using a grant token"); services pass theirs. */
+/**
+ * The grants of one grantee on a key that are in effect for a call. A new grant needs its token ("Using a grant token"). AWS services are
+ * assumed to pass the token.
+ */
 export const knownGrants = (
   { log, now, grantDelayMicros }: Pick<Kms, 'log' | 'now' | 'grantDelayMicros'>,
   keyArn: string,
@@ -43,7 +46,7 @@ export const knownGrants = (
   return grants.filter((grant) => grant.createdAt + grantDelayMicros <= now() || tokens.includes(tokenOf(grant)))
 }
 
-/** The grants that count for a call with this encryption context. */
+/** The grants that apply to a call with this encryption context. */
 export const grantsFor = (grants: ReadonlyArray<KmsGrant>, context?: EncryptionContext): ReadonlyArray<Grant> =>
   grants.map((grant) =>
     permit(
@@ -52,15 +55,15 @@ export const grantsFor = (grants: ReadonlyArray<KmsGrant>, context?: EncryptionC
     ),
   )
 
-/** Whether each context that meets the child's constraints meets the parent's too. */
+/** Whether every context that satisfies the child's constraints also satisfies the parent's. */
 const isAsStrict = (child: Constraints, parent: Constraints): boolean =>
   child.contextEquals === undefined
     ? parent.contextEquals === undefined && holdsFor(parent, child.contextSubset)
     : holdsFor(parent, child.contextEquals)
 
 /**
- * The grants that count for the creation of `child`: those with all of its operations, and with constraints that are no stricter
- * ("Granting CreateGrant permission").
+ * The grants that allow the creation of `child`. Each has all operations of `child`, and constraints that are no stricter ("Granting
+ * CreateGrant permission").
  */
 export const parentsOf = (
   grants: ReadonlyArray<KmsGrant>,
@@ -70,7 +73,7 @@ export const parentsOf = (
     .filter((parent) => child.operations.every((name) => parent.operations.includes(name)) && isAsStrict(child, parent))
     .map(({ grantee, operations }) => permit(grantee, operations))
 
-/** Who may retire a grant. Accounts hand the decision to their IAM policies ("Retiring and revoking grants"). */
+/** The principals that may retire a grant. An account delegates the decision to its IAM policies ("Retiring and revoking grants"). */
 export const retirersOf = (
   { account }: KmsKey,
   { retiring, grantee, operations, issuer }: KmsGrant,

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { KeyPolicyCodec, partitionOf, readDocument, type ResourcePolicy } from '@hsmlab/policy'
 import type { KmsKey } from '../state/state.ts'
 
-/** "Default key policy". It lets IAM policies of the account decide. */
+/** The "Default key policy", which delegates all decisions to the account's IAM policies. */
 export const defaultPolicy = (account: string, region: string): string =>
   JSON.stringify(
     {
@@ -22,7 +22,7 @@ export const defaultPolicy = (account: string, region: string): string =>
     2,
   )
 
-/** Keys are replaced when they change, so what was read of one holds as long as the object lives. */
+/** Cache of parsed policies. A changed key is a new object, so an entry never becomes stale. */
 const policies = new WeakMap<object, ResourcePolicy>()
 
 export const policyOf = (key: Pick<KmsKey, 'policy'>): ResourcePolicy => {

@@ -2,7 +2,7 @@ import type { Call } from '@hsmlab/aws-front'
 import { byDefault, type ConditionValues } from '@hsmlab/policy'
 import type { EncryptionContext } from '../crypto/encryption-context.ts'
 
-/** `s3.us-east-1.amazonaws.com` for `s3.amazonaws.com`. */
+/** Adds the Region to a service name: `s3.amazonaws.com` becomes `s3.us-east-1.amazonaws.com`. */
 const viaService = (service: string, region: string): string => service.replace('.', `.${region}.`)
 
 export const callerValues = ({ caller, via }: Pick<Call, 'caller' | 'via'>): ConditionValues => ({
@@ -18,7 +18,7 @@ export type KeyProperties = Readonly<{
   primaryRegion?: string | undefined
 }>
 
-/** Of a key that exists or is to be created. */
+/** The condition values of an existing key, or of a key that is being created. */
 export const keyValues = ({ origin, spec, usage, region, primaryRegion }: KeyProperties): ConditionValues => ({
   'kms:KeyOrigin': origin,
   'kms:KeySpec': spec,

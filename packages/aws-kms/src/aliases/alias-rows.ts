@@ -15,12 +15,12 @@ import type { Alias, KmsKey, KmsState } from '../state/state.ts'
 import { aliasPointed } from './alias-pointed.ts'
 import { AWS_ALIASES } from './aws-aliases.ts'
 
-/** "AWS KMS quotas": aliases of a key. */
+/** Aliases per key ("AWS KMS quotas"). */
 const ALIASES_MAX = 50
 const NAME = /^alias\/[a-zA-Z0-9/_-]+$/
 const PAGE = { usual: 50, most: 100 }
 
-/** Left: no customer's alias has such a name. */
+/** Refuses names that are not valid for a customer's alias. */
 const nameFault = (name: string): Outcome<void> => {
   if (!name.startsWith('alias/')) {
     return invalid(
@@ -39,7 +39,7 @@ const nameFault = (name: string): Outcome<void> => {
 type Named = Readonly<{ AliasName: string; TargetKeyId?: string }>
 type AliasAction = 'CreateAlias' | 'UpdateAlias' | 'DeleteAlias'
 
-/** Changes to aliases need the permission on the alias and on each key that it points or pointed to. */
+/** Changing an alias needs the permission on the alias, and on its old and new target keys. */
 const asksAboutAlias =
   (kms: Kms, operation: AliasAction) =>
   ({ AliasName: name, TargetKeyId: target }: Named, { caller, via }: Call): ReadonlyArray<Ask> | AwsError => {
@@ -135,7 +135,7 @@ const entryOf = ({ name, aliasArn: arn, keyArn, createdAt, updatedAt }: Alias): 
   LastUpdatedDate: updatedAt,
 })
 
-/** The aliases of a key, or of the caller's account. Aliases of AWS managed keys that were never used have no key yet. */
+/** Lists the aliases of a key, or of the caller's account. The alias of an AWS managed key has no target until its first use. */
 const aliasListing = (
   state: KmsState,
   { caller }: Call,

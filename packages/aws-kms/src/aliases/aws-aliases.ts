@@ -1,6 +1,6 @@
 /** Services whose AWS managed keys a new account lists ("AWS managed keys"). */
 const LISTED = ['ebs', 'rds', 'redshift', 's3']
-/** Others that AWS knows. */
+/** Other services that have an AWS managed key. */
 const FURTHER = ['acm', 'backup', 'dynamodb', 'elasticfilesystem', 'es', 'glue', 'kinesis', 'lambda', 'secretsmanager']
 const MORE = ['sns', 'sqs', 'ssm', 'workspaces', 'xray']
 

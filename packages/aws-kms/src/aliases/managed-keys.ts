@@ -8,10 +8,10 @@ import { change, decided, type Kms } from '../kms.ts'
 import { drawMaterial } from '../material/draw-material.ts'
 import { aliasPointed } from './alias-pointed.ts'
 
-/** EC2 uses the key of EBS. */
+/** The service that uses a key, where it differs from the name in the alias. */
 const USERS: Readonly<Record<string, string>> = { ebs: 'ec2' }
 
-/** The key is for its service alone; the account sees what it is ("Viewing key policies of AWS managed keys"). */
+/** Only the key's service may use the key. The account may read its metadata ("Viewing key policies of AWS managed keys"). */
 const policyOf = ({ account, region }: AccountRegion, service: string): string =>
   JSON.stringify({
     Version: '2012-10-17',
@@ -49,7 +49,7 @@ const policyOf = ({ account, region }: AccountRegion, service: string): string =
 
 const YEAR_MICROS = 365 * DAY_MICROS
 
-/** Makes the AWS managed key of a service when its alias is first used. It is rotated every year. */
+/** Creates the AWS managed key of a service when its alias is first used. The key is rotated every year. */
 export const makeManagedKey = async (kms: Kms, accountRegion: AccountRegion, name: string): Promise<Outcome<void>> => {
   const { account, region } = accountRegion
   const service = name.slice('alias/aws/'.length)
@@ -69,7 +69,7 @@ export const makeManagedKey = async (kms: Kms, accountRegion: AccountRegion, nam
   const { arn } = created
   const rotation = { type: 'KeyRotationEnabled', arn, days: 365, nextAt: kms.now() + YEAR_MICROS } as const
   return change(kms, ({ aliases }) =>
-    // Two first uses at once make one key.
+    // Concurrent first uses must create only one key.
     decided(
       aliases.has(aliasArn(accountRegion, name)) ? [] : [created, rotation, aliasPointed(accountRegion, name, arn)],
       undefined,

@@ -7,7 +7,7 @@ import { change, decided, type Kms } from '../kms.ts'
 import { type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
 import { aliasPointed } from './alias-pointed.ts'
 
-/** The alias that works after a start without any preparation. */
+/** The alias that works right after startup, without any setup. */
 export const READY_MADE_ALIAS = 'alias/hsmlab'
 
 const callerIn = ({ account, region }: AccountRegion): Caller => ({
@@ -17,11 +17,11 @@ const callerIn = ({ account, region }: AccountRegion): Caller => ({
   refusalOf: () => undefined,
 })
 
-/** Makes the key of `alias/hsmlab` in the HSMs of the ready-made cluster, when the alias is first used. */
+/** Creates the key of `alias/hsmlab` in the HSMs of the ready-made cluster, when the alias is first used. */
 export const makeReadyMadeKey = async (kms: Kms, env: ReadyMadeEnv, asked: AccountRegion): Promise<Outcome<void>> => {
   const cluster = await env.readyMade()
   const isThere = cluster?.accountRegion.account === asked.account && cluster.accountRegion.region === asked.region
-  // Elsewhere the alias is one like any other.
+  // Outside the account and Region of that cluster, this is an ordinary alias.
   if (cluster === undefined || !isThere) return E.right(undefined)
   const storeId = await readyMadeStore(kms, env, cluster)
   if (E.isLeft(storeId)) {

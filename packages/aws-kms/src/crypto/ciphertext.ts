@@ -1,24 +1,24 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 
-/** What a ciphertext says about itself, in the clear. */
+/** The unencrypted header of a ciphertext. */
 export type CiphertextHead = Readonly<{
   account: string
   keyId: string
-  /** 64 hexadecimal digits: which material of the key. Of a key in a key store, zeros. */
+  /** Identifies the key material, in 64 hexadecimal digits. All zeros for a key in a key store. */
   materialId: string
 }>
 
 export type Ciphertext = Readonly<{ head: CiphertextHead; headBytes: Uint8Array; sealed: Uint8Array }>
 
 /**
- * Version 1: the byte 1; the kind of the key's id (0: a UUID, 1: `mrk-`); 6 bytes of account; 16 of key id; 32 of material
- * id. Nonce, encrypted bytes and tag of AES-256-GCM follow. docs/formats.md has this layout.
+ * Layout of version 1: the byte 1, the type of the key id (0: a UUID, 1: `mrk-`), the account (6 bytes), the key id (16 bytes) and the
+ * material id (32 bytes). The nonce, ciphertext and tag of AES-256-GCM follow. See docs/formats.md.
  */
 const VERSION = 1
 const MULTI_REGION = 'mrk-'
 const AT = { kind: 1, account: 2, keyId: 8, materialId: 24, sealed: 56 }
 const ACCOUNT_DIGITS = 12
-/** Nonce and tag. */
+/** The size of the nonce and the tag. */
 const SEALED_BYTES_MIN = 28
 
 const accountBytes = (account: string): Uint8Array =>
@@ -27,7 +27,7 @@ const accountBytes = (account: string): Uint8Array =>
 const uuidOf = (hex: string): string =>
   [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-')
 
-/** The head's bytes are authenticated with the ciphertext. */
+/** Encodes the header, which is authenticated together with the ciphertext. */
 export const headBytesOf = ({ account, keyId, materialId }: CiphertextHead): Uint8Array => {
   const bytes = new Uint8Array(AT.sealed)
   const isMultiRegion = keyId.startsWith(MULTI_REGION)
@@ -39,7 +39,7 @@ export const headBytesOf = ({ account, keyId, materialId }: CiphertextHead): Uin
   return bytes
 }
 
-/** `undefined`: KMS did not make these bytes. */
+/** Returns `undefined` if the bytes are not a KMS ciphertext. */
 export const readCiphertext = (blob: Uint8Array): Ciphertext | undefined => {
   const [version, kind = 2] = blob
   if (version !== VERSION || kind > 1 || blob.length < AT.sealed + SEALED_BYTES_MIN) return undefined

@@ -10,8 +10,8 @@ const compareBytes = (one: Uint8Array, other: Uint8Array): number => {
 }
 
 /**
- * The one byte string of an encryption context: its pairs in the order of their keys' UTF-8 bytes. Before each key and each
- * value stands its length, so that two contexts never have the same bytes. No context and an empty one are the same.
+ * The canonical encoding of an encryption context. Pairs are sorted by the UTF-8 bytes of their keys. Each key and value has a length
+ * prefix, so different contexts never have the same encoding. A missing context equals an empty context.
  */
 export const contextBytes = (context?: EncryptionContext): Uint8Array => {
   if (context === undefined) return EMPTY

@@ -13,19 +13,19 @@ const hashesOf = (isSha1: boolean) => ({
   sourceData: new Uint8Array(0),
 })
 
-/** Hash and mask function are the same, and there is no label. */
+/** OAEP with an empty label. The mask generation function uses the same hash. */
 export const oaep = (isSha1: boolean): Mechanism => ({
   type: CKM.CKM_RSA_PKCS_OAEP,
   parameter: { _tag: 'oaep', ...hashesOf(isSha1) },
 })
 
-/** An AES key under OAEP, and under it the wrapped key (PKCS#11 v3.1 §6.1.21). */
+/** An OAEP-encrypted AES key, followed by the key that it wraps (PKCS#11 v3.1 §6.1.21). */
 export const rsaAesWrap = (isSha1: boolean): Mechanism => ({
   type: CKM.CKM_RSA_AES_KEY_WRAP,
   parameter: { _tag: 'rsa-aes-wrap', aesKeyBits: 256, ...hashesOf(isSha1) },
 })
 
-/** RFC 8017 §7.1.1. */
+/** The longest plaintext that OAEP can encrypt (RFC 8017 §7.1.1). */
 export const oaepBytesMax = (spec: KeySpec, algorithm: RsaEncryption): number => {
   const facts = factsOf(spec)
   const hashBytes = algorithm === 'RSAES_OAEP_SHA_1' ? 20 : 32

@@ -7,7 +7,7 @@ import { factsOf, type KeySpec } from '../state/specs.ts'
 
 export type MessageType = 'RAW' | 'DIGEST' | 'EXTERNAL_MU'
 
-/** How an algorithm of KMS is done by the crypto engine: by which mechanism, and over which bytes. */
+/** The mechanism and the input with which the crypto engine computes a KMS signing algorithm. */
 export type SigningPlan = Readonly<{ mechanism: Mechanism; input: Uint8Array }>
 
 const ED25519_DIGEST_BYTES = 64
@@ -36,7 +36,7 @@ const pss = (hash: HashName, type: number, input: Uint8Array): SigningPlan => {
   return { mechanism: { type, parameter }, input }
 }
 
-/** Ed25519ph, of a ready SHA-512 digest. */
+/** Ed25519ph over a precomputed SHA-512 digest. */
 const prehashed = (input: Uint8Array): SigningPlan => ({
   mechanism: { type: CKM.CKM_CLOUDHSM_EDDSA, parameter: { _tag: 'eddsa', prehash: true, context: new Uint8Array(0) } },
   input,
@@ -57,7 +57,7 @@ const planOfHash = (algorithm: string, isDigest: boolean, message: Uint8Array): 
     : plain(CKM[`CKM_SHA${suffix}_RSA_PKCS`], message)
 }
 
-/** Left: the message does not fit its type, and why ("Sign", AWS KMS API Reference). */
+/** Returns the reason as Left if the message is invalid for its message type ("Sign", AWS KMS API Reference). */
 export const planSignature = (
   algorithm: string,
   type: MessageType,
@@ -89,7 +89,7 @@ export const planSignature = (
     : E.right(planOfHash(algorithm, isDigest, message))
 }
 
-/** ECDSA signatures are DER (ANSI X9.62-2005), as KMS gives them. */
+/** ECDSA signatures are DER-encoded (ANSI X9.62-2005), as in KMS. */
 export const signWith = async (
   engine: CryptoEngine,
   spec: KeySpec,
@@ -113,7 +113,7 @@ export const isSignedWith = async (
   return E.isRight(await engine.verify(opened.publicKey(), mechanism, input, plainSignature))
 }
 
-/** HMAC with the hash that belongs to the key. */
+/** HMAC with the hash function of the key spec. */
 export const macWith = async (
   engine: CryptoEngine,
   spec: KeySpec,

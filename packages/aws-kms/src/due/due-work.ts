@@ -13,12 +13,12 @@ const nextIn = ({ keys, indexes }: KmsState): Due | undefined => {
   return key && nextWorkOn(key)
 }
 
-/** Answers a sentence about the work; `undefined`: the log did not take it. */
+/** Performs one scheduled task and returns a message about it, or `undefined` if the change could not be logged. */
 const perform = async (kms: Kms, due: Due): Promise<string | undefined> => {
   const { arn, backing } = due.key
   switch (due.do) {
     case 'delete': {
-      // KMS tries it once; the key may stay in the HSMs ("Deleting KMS keys from a CloudHSM key store").
+      // KMS tries only once, so the backing key may remain in the HSMs ("Deleting KMS keys from a CloudHSM key store").
       const isRemoved = backing === undefined || (await kms.stores.destroyBackingKey(due.key))
       let isDone = false
       await kms.recordEvent(deletionEvent(due.key, isRemoved), async (cause) => {
@@ -41,7 +41,7 @@ const perform = async (kms: Kms, due: Due): Promise<string | undefined> => {
   }
 }
 
-/** Deletes, rotates and expires keys at their dates. */
+/** The scheduled tasks of KMS: key deletion, automatic rotation and expiry of imported material. */
 export const kmsDueTasks = (kms: Kms): DueTasks => ({
   nextDue: () => nextIn(kms.log.state())?.at,
   run: async () => {

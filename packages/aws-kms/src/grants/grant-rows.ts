@@ -20,7 +20,6 @@ import { factsOf, type KeyUsage } from '../state/specs.ts'
 import { grantsOf, type KmsGrant, type KmsKey, type KmsState } from '../state/state.ts'
 import { readToken, tokenOf } from './grant-token.ts'
 
-/** "AWS KMS quotas": grants of a key. */
 const NOT_A_RETIRER =
   "A grant is retired by its retiring principal, by its grantee if it has RetireGrant, or by the key's account with kms:RetireGrant. The caller is none of these, or a policy denies it."
 
@@ -40,7 +39,7 @@ const BY_USAGE: Readonly<Record<KeyUsage, ReadonlyArray<string>>> = {
   ENCAPSULATE_DECAPSULATE: ['Encapsulate', 'Decapsulate'],
 }
 
-/** Operations that a key can do at all ("Grant operations"). */
+/** The grant operations that a key of this spec and usage supports ("Grant operations"). */
 const possibleFor = ({ spec, usage }: KmsKey): ReadonlyArray<string> => {
   const { kind } = factsOf(spec)
   const isAsymmetric = kind !== 'symmetric' && kind !== 'hmac'
@@ -76,7 +75,7 @@ const checkConstraints = ({ contextEquals, contextSubset }: Constraints, key: Km
 
 type Wanted = Omit<KmsEventOf<'GrantCreated'>, 'type' | 'grantId'>
 
-/** Conditions see the constraints of a grant as its encryption context. */
+/** Policy conditions treat the constraints of a grant as the encryption context. */
 const constraintValues = ({ contextEquals, contextSubset }: Constraints): ConditionValues => ({
   ...contextValues({ ...contextSubset, ...contextEquals }),
   'kms:GrantConstraintType': [
@@ -170,7 +169,7 @@ const grantIn = (input: Input<'RetireGrant'>): Outcome<Readonly<{ keyArn: string
     : E.right({ keyArn, grantId })
 }
 
-/** The grant says who may retire it. The key policy has no say ("Retiring and revoking grants"). */
+/** The grant determines who may retire it. The key policy is ignored ("Retiring and revoking grants"). */
 const retireGrant = (kms: Kms): Row<'RetireGrant'> => ({
   asks: () => [],
   run: (input, call) =>
@@ -219,7 +218,7 @@ const listed = (kms: Kms, grants: Listing<KmsGrant>, input: Input<'ListRetirable
   return settled(kms, E.right({ Grants: items.map(entryOf), ...more }))
 }
 
-/** In the caller's Region. Grants on keys of other accounts show only for a principal of the caller's account. */
+/** Lists only grants in the caller's Region. Grants on keys of other accounts are listed only for a principal of the caller's account. */
 const retirableGrants = (state: KmsState, { accountRegion }: Caller, principal: string): Listing<KmsGrant> => {
   const { account, region } = accountRegion
   const isOwn = (parseArn(principal)?.account ?? principal) === account

@@ -6,7 +6,7 @@ import { refuse } from '../refusals.ts'
 
 const TOKEN_KIND = 'grant'
 
-/** The token names the grant. It holds no secret: permissions are looked up. */
+/** A token only identifies its grant. It contains no secret, because permissions are always looked up. */
 export const tokenOf = ({ keyArn, grantId }: Readonly<{ keyArn: string; grantId: string }>): string =>
   encodeToken(`${TOKEN_KIND} ${keyArn} ${grantId}`)
 
@@ -17,6 +17,6 @@ export const readToken = (token: string): Outcome<Readonly<{ keyArn: string; gra
     : refuse('InvalidGrantTokenException', 'The grant token is not valid.')
 }
 
-/** Left: in strict mode, one is no grant token. That of a grant that has ended is ignored. */
+/** In strict mode, refuses malformed grant tokens. The token of a retired or revoked grant is ignored. */
 export const checkTokens = ({ strict }: Pick<Kms, 'strict'>, tokens: ReadonlyArray<string> = []): Outcome<unknown> =>
   (strict ? tokens.map(readToken).find(E.isLeft) : undefined) ?? E.right(undefined)

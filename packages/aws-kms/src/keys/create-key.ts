@@ -17,13 +17,13 @@ import { keyArn } from './find-key.ts'
 import { metadataOf } from './metadata.ts'
 import { checkTags, tagsOf } from './tags.ts'
 
-/** "AWS KMS quotas": keys of an account in a Region. */
+/** Keys per account and Region ("AWS KMS quotas"). */
 const KEYS_MAX = 100_000
 
 type Asked = Input<'CreateKey'>
 type Kind = Readonly<{ spec: KeySpec; usage: KeyUsage }>
 
-/** AWS KMS API Reference, "CreateKey": KeySpec, KeyUsage. */
+/** Validates KeySpec and KeyUsage ("CreateKey", AWS KMS API Reference). */
 const kindIn = (input: Asked): E.Either<AwsError, Kind> => {
   const { KeySpec: spec, CustomerMasterKeySpec: old, KeyUsage: wanted } = input
   if (spec !== undefined && old !== undefined && spec !== old) {
@@ -35,7 +35,7 @@ const kindIn = (input: Asked): E.Either<AwsError, Kind> => {
   if (name === undefined) return invalid(`You must specify a KeySpec for a key with the KeyUsage ${wanted}.`)
   if (!isKeySpec(name)) return notHere(`keys of the spec ${name}`)
   const usages = usagesOf(name)
-  // AWS wants a KeyUsage for every key that is not symmetric.
+  // AWS requires KeyUsage for every spec except SYMMETRIC_DEFAULT.
   if (wanted === undefined && name !== 'SYMMETRIC_DEFAULT') {
     return invalid('You must specify a KeyUsage value for all KMS keys except for symmetric encryption keys.')
   }
@@ -52,7 +52,6 @@ const keyIdFor = ({ random }: HasRandom, isMultiRegion: boolean): string => {
 
 type NewKey = Omit<KmsEventOf<'KeyCreated'>, 'type' | 'arn' | 'account' | 'region'>
 
-/** The event of a new key. */
 export const keyCreated = (accountRegion: AccountRegion, key: NewKey): KmsEventOf<'KeyCreated'> => ({
   type: 'KeyCreated',
   arn: keyArn(accountRegion, key.keyId),
@@ -68,7 +67,7 @@ const originFault = ({ Origin: origin, CustomKeyStoreId: storeId }: Asked): Outc
   return E.right(undefined)
 }
 
-/** What a key in a key store cannot be ("Create a KMS key in an AWS CloudHSM key store"). */
+/** Refuses settings that a key in a key store does not support ("Create a KMS key in an AWS CloudHSM key store"). */
 const storeFault = ({ spec }: Kind, { MultiRegion: isMultiRegion }: Asked): Outcome<void> => {
   if (spec !== 'SYMMETRIC_DEFAULT') return unsupported(`Custom key stores do not support the KeySpec ${spec}.`)
   return isMultiRegion === true

@@ -10,15 +10,14 @@ const RESOURCE = /^(key|alias)\/./
 
 export const keyArn = (accountRegion: AccountRegion, keyId: string): string =>
   arnOf('kms', accountRegion, `key/${keyId}`)
-/** `name`: with its `alias/`. */
+/** `name` includes the prefix `alias/`. */
 export const aliasArn = (accountRegion: AccountRegion, name: string): string => arnOf('kms', accountRegion, name)
 
-/** A key, and the alias by which the request names it. */
+/** A key, and the alias that the request used for it. */
 export type FoundKey = Readonly<{ key: KmsKey; alias?: string }>
 
 /**
- * Keys of other accounts: the caller does not learn whether there is one ("Allowing users in other accounts to use a KMS
- * key").
+ * The error for a key of another account. It does not reveal whether the key exists ("Allowing users in other accounts to use a KMS key").
  */
 export const foreignRefusal = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
   `User: ${identityArn(identity, partitionOf(accountRegion.region))} is not authorized to perform: ${action} on resource: ${arn} because the resource does not exist in this Region, no resource-based policies allow access, or a resource-based policy explicitly denies access`
@@ -48,8 +47,8 @@ const aliased = (state: KmsState, caller: Caller, action: string, arn: string): 
 }
 
 /**
- * The key that `keyId` names: by its id, its ARN, and where the operation takes them by an alias or the ARN of one.
- * `action`: `kms:Encrypt`.
+ * Finds a key by its id or ARN. If the operation accepts aliases, `keyId` may also be an alias name or alias ARN. `action` is an IAM action
+ * such as `kms:Encrypt`.
  */
 export const findKey = (
   state: KmsState,

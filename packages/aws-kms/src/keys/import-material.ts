@@ -74,7 +74,7 @@ const unwrap = async (
   )
 }
 
-/** `undefined`: the bytes are no key of this spec. */
+/** Returns `undefined` if the bytes are not a key of this spec. */
 export const materialIn = (
   kms: Pick<Kms, 'env'>,
   { spec }: Pick<KmsKey, 'spec'>,
@@ -108,7 +108,7 @@ export const materialIn = (
   }
 }
 
-/** ExpirationModel and ValidTo; `undefined`: it does not expire. */
+/** Reads ExpirationModel and ValidTo. `undefined` means that the material does not expire. */
 const expiryIn = (
   { ExpirationModel: model = 'KEY_MATERIAL_EXPIRES', ValidTo: validTo }: Input<'ImportKeyMaterial'>,
   nowMicros: number,

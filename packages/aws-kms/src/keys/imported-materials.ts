@@ -6,7 +6,7 @@ import type { KmsEvent, Material } from '../state/events.ts'
 import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState, relatedKeys } from '../state/state.ts'
 import { lacksMaterial } from './key-state.ts'
 
-/** Which imported material a key takes and gives up ("ImportKeyMaterial" and "DeleteImportedKeyMaterial", API Reference). */
+/** The rules for importing and deleting key material ("ImportKeyMaterial" and "DeleteImportedKeyMaterial", API Reference). */
 
 type Asked = Pick<Input<'ImportKeyMaterial'>, 'ImportType' | 'KeyMaterialId' | 'KeyMaterialDescription'>
 type Events = Outcome<ReadonlyArray<KmsEvent>>
@@ -16,14 +16,14 @@ const incorrect = (message: string): Outcome<never> => refuse('IncorrectKeyMater
 const isAmong = (materials: ReadonlyArray<KeptMaterial>, id: string): boolean =>
   materials.some(({ materialId }) => materialId === id)
 
-/** The key's material, also that which waits for a rotation. */
+/** Finds material of a key by its id, including material that is pending rotation. */
 export const materialOfId = ({ materials, pending }: KmsKey, id: string): KeptMaterial | undefined =>
   pending?.materialId === id ? pending : materials.find(({ materialId }) => materialId === id)
 
-/** The key itself, unless it is a replica. */
+/** The primary key of a replica. For any other key, the key itself. */
 export const primaryOf = (state: KmsState, key: KmsKey): KmsKey => relatedKeys(state, key).find(isPrimary) ?? key
 
-/** The replicas that have yet to get the material that waits in their primary key. */
+/** The replicas that have not yet imported the primary key's pending material. */
 export const replicasWithout = (state: KmsState, key: KmsKey, id: string): ReadonlyArray<KmsKey> =>
   relatedKeys(state, key).filter(({ pending }) => pending?.materialId !== id)
 
@@ -36,7 +36,7 @@ export const awaitedFrom = ({ materials }: KmsKey, arn: string): KmsEvent => ({
   })),
 })
 
-/** Left: the members contradict each other, or the key. */
+/** Refuses request members that conflict with each other or with the key. */
 export const checkImport = ({ spec }: KmsKey, asked: Asked): Outcome<void> => {
   const member = (['ImportType', 'KeyMaterialId', 'KeyMaterialDescription'] as const).find(
     (name) => asked[name] !== undefined,
@@ -64,7 +64,7 @@ const asNew = (key: KmsKey, material: Material): Events => {
   return E.right([{ type: 'KeyMaterialImported', arn, material, isPending: materials.length > 0 }])
 }
 
-/** A replica takes the material of its primary key, and its own again. */
+/** Imports known material: either the key had it before, or the key is a replica and its primary key has it. */
 const asExisting = (key: KmsKey, primary: KmsKey, given: Material): Events => {
   const { arn } = key
   const { materialId: id } = given
@@ -79,7 +79,7 @@ const asExisting = (key: KmsKey, primary: KmsKey, given: Material): Events => {
   const description = given.description ?? before?.description
   const material = { ...given, ...(description !== undefined && { description }) }
   const isPending = [primary, key].some(({ pending }) => pending?.materialId === id)
-  // Replicas of earlier releases do not know what they lack.
+  // A replica stored by an earlier release has no record of the material that it still needs.
   const awaited = isPending || isAmong(key.materials, id) ? [] : [awaitedFrom(primary, arn)]
   return E.right([...awaited, { type: 'KeyMaterialImported', arn, material, isPending }])
 }
@@ -103,14 +103,14 @@ const imported = (
     : asExisting(key, primaryOf(state, key), material)
 }
 
-/** The facts of an import. A key that waited for material is enabled. */
+/** The events of an import. A key that lacked material also becomes enabled. */
 export const materialImported = (state: KmsState, key: KmsKey, material: Material, asked: Asked): Events => {
   const events = imported(state, key, material, asked)
   if (E.isLeft(events) || key.isEnabled || !lacksMaterial(key)) return events
   return E.right([...events.right, { type: 'KeyEnabled', arn: key.arn }])
 }
 
-/** The facts of a deletion. Material that waits in a primary key goes in its replicas too. */
+/** The events of a deletion. Pending material of a primary key is also deleted from its replicas. */
 export const materialDeleted = (
   state: KmsState,
   key: KmsKey,

@@ -17,7 +17,7 @@ import { asCreating, metadataOf } from './metadata.ts'
 const POLICY_NAME = 'default'
 const PAGE = { usual: 100, most: 1000 }
 const WINDOW_DAYS = { usual: 30, least: 7, most: 30 }
-/** KeyState may change while a store is not connected; it shows after the next connection. */
+/** A key can be enabled or disabled while its store is disconnected. The new state is visible after the store reconnects. */
 const SWITCHABLE: ReadonlyArray<KeyState> = ['Enabled', 'Disabled', 'Unavailable']
 
 const policyNameFault = (name: string | undefined) =>
@@ -25,7 +25,7 @@ const policyNameFault = (name: string | undefined) =>
 
 const lastUseOf = ({ uses }: Kms, key: KmsKey) => uses.of(key.arn) ?? key.lastUse
 
-/** Whole days since the last cryptographic operation, or since the creation of a key that had none. */
+/** Whole days since the last cryptographic operation, or since its creation if the key was never used. */
 const idleDaysOf = (kms: Kms, key: KmsKey): number =>
   Math.max(0, Math.floor((kms.now() - (lastUseOf(kms, key)?.usedAt ?? key.createdAt)) / DAY_MICROS))
 

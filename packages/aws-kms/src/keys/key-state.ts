@@ -8,14 +8,17 @@ import { isPrimary, isReplica, type KeptMaterial, type KmsKey, type KmsState } f
 export type KeyState =
   'Enabled' | 'Disabled' | 'PendingDeletion' | 'PendingReplicaDeletion' | 'PendingImport' | 'Unavailable'
 
-/** The material that encrypts. */
+/** The material that new ciphertexts use. */
 export const currentMaterial = ({ materials }: KmsKey): KeptMaterial | undefined => materials.at(-1)
 
-/** A key with imported material needs all that it ever encrypted with ("ImportKeyMaterial", API Reference). */
+/** A key with imported material needs every material that was ever current ("ImportKeyMaterial", API Reference). */
 export const lacksMaterial = ({ origin, materials }: KmsKey): boolean =>
   origin === 'EXTERNAL' && (materials.length === 0 || materials.some(({ sealed }) => sealed === undefined))
 
-/** "Key states of AWS KMS keys". A key of a key store follows the store's connection, unless it waits for its deletion. */
+/**
+ * See "Key states of AWS KMS keys". The state of a key in a key store depends on the store's connection, unless the key is pending
+ * deletion.
+ */
 export const keyStateOf = ({ stores }: KmsState, key: KmsKey): KeyState => {
   const { deletion, backing, isEnabled, isLost = false } = key
   if (deletion !== undefined) {
@@ -33,7 +36,7 @@ const WORDS: Readonly<Record<Exclude<KeyState, 'Enabled' | 'Disabled'>, string>>
   Unavailable: 'unavailable',
 }
 
-/** Left: the key is in a state that `allowed` does not name. */
+/** Refuses a key whose state is not in `allowed`. */
 export const inState = (
   state: KmsState,
   key: KmsKey,
@@ -45,23 +48,23 @@ export const inState = (
   return invalidState(key.arn, current === 'Enabled' ? 'enabled' : WORDS[current])
 }
 
-/** Every state but that of keys that are to be deleted. */
+/** All states except the pending-deletion states. */
 export const LIVING: ReadonlyArray<KeyState> = ['Enabled', 'Disabled', 'PendingImport', 'Unavailable']
 
 type Timed = Pick<Kms, 'log' | 'now' | 'strict'>
 
-/** AWS says "a few seconds" ("ReplicateKey", API Reference). */
+/** How long a new replica is `Creating`. AWS documents "a few seconds" ("ReplicateKey", API Reference). */
 const CREATING_MICROS = 5_000_000
 
-/** `Creating` ends by the clock and leaves no fact, so `keyStateOf` does not know it. */
+/** `Creating` ends after a fixed time and has no event, so `keyStateOf` never returns it. */
 export const isCreating = ({ now, strict }: Timed, key: KmsKey): boolean =>
   strict && isReplica(key) && key.deletion === undefined && now() < key.createdAt + CREATING_MICROS
 
-/** Left: the key is not `Enabled`. */
+/** Refuses a key that is not `Enabled`. */
 export const whenEnabled = (kms: Timed, key: KmsKey): Outcome<KmsKey> =>
   isCreating(kms, key) ? invalidState(key.arn, 'creating') : inState(kms.log.state(), key)
 
-/** Left: the key cannot do cryptography now, or is for something else. */
+/** Refuses a key that is not usable in its current state, or has another key usage. */
 export const forUse = (kms: Timed, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
   const usable = whenEnabled(kms, key)
   if (E.isLeft(usable)) return usable

@@ -14,21 +14,21 @@ import { keyCreated } from './create-key.ts'
 import { aliasArn, keyArn } from './find-key.ts'
 import { materialIn } from './import-material.ts'
 
-/** A key with an id of the caller's choice, which AWS does not offer. Tests find it in every run. */
+/** A fixture key. Unlike on AWS, the user may choose its id, so that tests find the same key in every run. */
 export type GivenKey = Readonly<{
   account: string
   region: string
   keyId: string
-  /** Nobody chose the id, so any key that has one of the aliases is this key. */
+  /** The user chose no id, so an existing key with one of the aliases is treated as this key. */
   isKnownByAlias: boolean
   aliases: ReadonlyArray<string>
   spec: string
-  /** Left out: the first that the spec allows. */
+  /** Default: the first usage that the spec allows. */
   usage?: string
   description: string
   /** The key is in the key store of the ready-made cluster. */
   isInStore: boolean
-  /** The value of a secret key, or the PKCS#8 of a private one. Left out: random. */
+  /** The value of a secret key, or a private key in PKCS#8. Default: random. */
   material?: Base64
 }>
 
@@ -116,7 +116,7 @@ const createdOf = async (kms: Kms, env: ReadyMadeEnv, given: GivenKey): Promise<
   )
 }
 
-/** Makes the key and its aliases. A key that is there already stays as it is, and so does an alias. */
+/** Creates the key and its aliases. Existing keys and aliases are left unchanged. */
 export const makeGivenKey = async (kms: Kms, env: ReadyMadeEnv, given: GivenKey): Promise<Outcome<void>> => {
   const { account, region, keyId, aliases, isKnownByAlias } = given
   const accountRegion = { account, region }

@@ -17,7 +17,7 @@ const regionsOf = (state: KmsState, key: KmsKey): MultiRegionConfiguration => {
   }
 }
 
-/** The key ends with the first of its materials. */
+/** A key expires when the first of its materials expires. */
 const expiryOf = ({ materials }: KmsKey): Pick<KeyMetadata, 'ExpirationModel' | 'ValidTo'> => {
   const dates = materials.flatMap(({ expiresAt }) => expiresAt ?? [])
   return dates.length === 0
@@ -25,7 +25,7 @@ const expiryOf = ({ materials }: KmsKey): Pick<KeyMetadata, 'ExpirationModel' | 
     : { ExpirationModel: 'KEY_MATERIAL_EXPIRES', ValidTo: Math.min(...dates) }
 }
 
-/** A key as DescribeKey shows it. */
+/** The metadata that DescribeKey returns. */
 export const metadataOf = (state: KmsState, key: KmsKey): KeyMetadata => {
   const { backing, deletion, origin, primaryRegion, spec, usage } = key
   const current = currentMaterial(key)
@@ -54,7 +54,7 @@ export const metadataOf = (state: KmsState, key: KmsKey): KeyMetadata => {
   }
 }
 
-/** A replica in its first moments. */
+/** The metadata of a replica that is still `Creating`. */
 export const asCreating = ({ CurrentKeyMaterialId: _id, ...metadata }: KeyMetadata): KeyMetadata => ({
   ...metadata,
   KeyState: 'Creating',

@@ -22,7 +22,7 @@ const REGION = /^[a-z]{2}(-[a-z]+)+-\d$/
 const onlyPrimary = (key: KmsKey): Outcome<void> =>
   isPrimary(key) ? E.right(undefined) : unsupported(`${key.arn} is not a multi-region primary key.`)
 
-/** A replica has the bytes, and a policy, tags and a description of its own. Imported material has to be imported again. */
+/** A replica shares the key material, but has its own policy, tags and description. Imported material must be imported again. */
 const materialsFor = ({ origin, materials }: KmsKey): ReadonlyArray<Material> =>
   origin === 'EXTERNAL'
     ? []
@@ -90,7 +90,7 @@ export const multiRegionRows = (kms: Kms): Table<Operations> => ({
   }),
   UpdatePrimaryRegion: onKey(kms, 'UpdatePrimaryRegion', {
     circumstances: ({ PrimaryRegion }) => ({ conditions: { 'kms:PrimaryRegion': PrimaryRegion } }),
-    // The replica that becomes the primary key has to allow it too.
+    // The caller also needs the permission on the replica that becomes the primary key.
     alsoAsks: ({ PrimaryRegion: region }, key, call) =>
       relatedKeys(kms.log.state(), key)
         .filter((replica) => replica.region === region && replica.arn !== key.arn)

@@ -15,11 +15,11 @@ import { primaryOf, replicasWithout } from './imported-materials.ts'
 import { currentMaterial, inState } from './key-state.ts'
 
 const PERIOD_DAYS = { usual: 365, least: 90, most: 2560 }
-/** "RotateKeyOnDemand": of one key. */
+/** On-demand rotations per key ("RotateKeyOnDemand"). */
 const ON_DEMAND_MAX = 25
 const PAGE = { usual: 100, most: 1000 }
 
-/** Left: keys of this kind are never rotated ("Rotate AWS KMS keys"). */
+/** Refuses keys whose spec or origin does not support rotation ("Rotate AWS KMS keys"). */
 const canRotate = ({ arn, spec, origin }: KmsKey, origins: ReadonlyArray<string>): Outcome<void> => {
   if (!origins.includes(origin)) return wrongOrigin(arn, origin)
   return spec === 'SYMMETRIC_DEFAULT'
@@ -27,7 +27,7 @@ const canRotate = ({ arn, spec, origin }: KmsKey, origins: ReadonlyArray<string>
     : unsupported(`${arn} key spec is ${spec} which is not valid for this operation.`)
 }
 
-/** Left: the key's rotation cannot be changed now. The origin is looked at before the state, and the spec after it. */
+/** Refuses keys whose rotation cannot be changed now. The order of the checks is origin, state, spec. */
 const mayRotate = (state: KmsState, key: KmsKey, origins: ReadonlyArray<string>): Outcome<void> => {
   const { arn, origin, primaryRegion } = key
   if (!origins.includes(origin)) return wrongOrigin(arn, origin)
@@ -103,7 +103,7 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
   }),
 })
 
-/** Each Region has imported the material by itself, with a date and a description of its own. */
+/** The material is imported separately in each Region, with its own date and description. */
 const rotatedToImported = (state: KmsState, key: KmsKey): Outcome<ReadonlyArray<KmsEvent>> => {
   const notReady = (cause: string, cure: string): Outcome<never> =>
     refuseBecause(
@@ -172,7 +172,7 @@ const entryOf = (key: KmsKey, material: KeptMaterial, state: RotationsListEntry[
     : entry
 }
 
-/** A replica also shows what waits in its primary key, and that it lacks it. */
+/** A replica also lists the primary key's pending material, even before the replica has imported it. */
 const waitingEntries = (state: KmsState, key: KmsKey): ReadonlyArray<RotationsListEntry> => {
   const { materialId } = primaryOf(state, key).pending ?? key.pending ?? {}
   if (materialId === undefined) return []

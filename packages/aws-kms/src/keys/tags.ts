@@ -15,7 +15,7 @@ export const tagsOf = (tags: ReadonlyArray<AwsTag> = []): ReadonlyArray<Tag> =>
 export const awsTagsOf = (tags: ReadonlyArray<Tag>): ReadonlyArray<AwsTag> =>
   tags.map(({ key, value }) => ({ TagKey: key, TagValue: value }))
 
-/** Left: AWS takes no such tags ("Tags in AWS KMS"). */
+/** Refuses tags that AWS refuses ("Tags in AWS KMS"). */
 export const checkTags = (tags: ReadonlyArray<Tag>, before: ReadonlyArray<Tag> = []): Outcome<ReadonlyArray<Tag>> => {
   const { reserved, duplicate } = tagFaults(tags)
   if (reserved) return refuse('TagException', 'Tags beginning with aws: are reserved')

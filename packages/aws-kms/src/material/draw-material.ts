@@ -8,7 +8,7 @@ const SYMMETRIC_BYTES = 32
 
 const secret = (value: Uint8Array): KeyMaterial => ({ _tag: 'secret', keyType: 'CKK_GENERIC_SECRET', value })
 
-/** New secret bytes for a key of this spec. RSA keys take up to a second. */
+/** Generates key material for this spec. An RSA key takes up to a second. */
 export const drawMaterial = async (
   { engine, random }: HasCryptoEngine & HasRandom,
   spec: KeySpec,

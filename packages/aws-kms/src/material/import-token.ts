@@ -7,7 +7,7 @@ import type { Vault } from './vault.ts'
 
 const Content = t.strict({ arn: t.string, algorithm: t.string, validTo: t.number, pkcs8: Base64Codec })
 
-/** The wrapping key of an import. It travels sealed in the token, so that KMS keeps nothing until the import. */
+/** The token contains the encrypted wrapping key, so KMS stores nothing until the import. */
 export type ImportToken = t.TypeOf<typeof Content>
 
 const NAME = 'import token'

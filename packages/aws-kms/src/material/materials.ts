@@ -14,7 +14,7 @@ import { factsOf, type KeySpec } from '../state/specs.ts'
 import type { KeptMaterial, KmsKey } from '../state/state.ts'
 import type { Vault } from './vault.ts'
 
-/** Key material, ready for use. Each member is opened when it is first needed. */
+/** Decrypted key material. Each member is computed on first use. */
 export interface OpenedMaterial {
   readonly material: KeyMaterial
   readonly aes: () => AesGcm
@@ -29,7 +29,7 @@ type Owner = Pick<KmsKey, 'account' | 'keyId'>
 /** Related multi-Region keys have the same material, so its name has no Region. */
 const nameOf = ({ account, keyId }: Owner, materialId: string): string => `key ${account} ${keyId} ${materialId}`
 
-/** Secrets of this many keys stay open. */
+/** The number of keys whose decrypted material is cached. */
 const OPEN_MAX = 1000
 
 const once = <A>(make: () => A): (() => A) => {
@@ -39,7 +39,7 @@ const once = <A>(make: () => A): (() => A) => {
 
 export interface Materials {
   readonly seal: (owner: Owner, material: KeyMaterial) => Material
-  /** `undefined`: imported material that was deleted or has expired. */
+  /** Returns `undefined` for imported material that was deleted or has expired. */
   readonly open: (key: KmsKey, material: KeptMaterial | undefined) => OpenedMaterial | undefined
 }
 

@@ -3,14 +3,14 @@ import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sour
 import { sealedSecrets } from '@hsmlab/event-store'
 import type { HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 
-/** Seals secrets for KMS's log. `name` is bound into the seal, so that no secret can take another one's place. */
+/** Encrypts secrets for the KMS log. `name` is authenticated, so one secret cannot be substituted for another. */
 export interface Vault {
   readonly seal: (name: string, secret: Uint8Array) => Base64
-  /** Throws for bytes that were not sealed here under this name: the log's own chain has vouched for them. */
+  /** Throws if the bytes were not sealed by this vault under this name. That would be a bug, because the log is authenticated. */
   readonly open: (name: string, sealed: Base64) => Uint8Array
   /**
-   * 64 hexadecimal digits, the same in every product for one name and secret: so ciphertexts of fixtures can be shared. Only
-   * for secrets that nobody can guess.
+   * 64 hexadecimal digits that depend only on the name and the secret, so instances can share ciphertexts of fixture keys. Use it only for
+   * secrets that cannot be guessed.
    */
   readonly idOf: (name: string, secret: Uint8Array) => string
 }

@@ -2,7 +2,7 @@ import type { KmsGrant } from './state.ts'
 
 export type Constraints = Pick<KmsGrant, 'contextEquals' | 'contextSubset'>
 
-/** Terraform sends both kinds of constraint, and the one that it does not mean is empty. */
+/** Terraform always sends both kinds of constraint, and leaves the unused kind empty. */
 export const meantConstraints = ({
   contextEquals,
   contextSubset,

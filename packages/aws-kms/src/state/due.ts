@@ -1,6 +1,6 @@
 import type { KmsKey } from './state.ts'
 
-/** Work that falls due at a date, in microseconds of the Region's time. */
+/** A scheduled task. `at` is in microseconds of the Region's time. */
 export type Due = Readonly<
   { at: number; key: KmsKey; do: 'delete' | 'rotate' } | { at: number; key: KmsKey; do: 'expire'; materialId: string }
 >
@@ -19,5 +19,5 @@ const workOn = (key: KmsKey): ReadonlyArray<Due> => {
   ]
 }
 
-/** The next piece of work on a key. */
+/** The next scheduled task of a key. */
 export const nextWorkOn = (key: KmsKey): Due | undefined => workOn(key).toSorted((a, b) => a.at - b.at)[0]

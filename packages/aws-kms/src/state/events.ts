@@ -2,7 +2,7 @@ import * as t from 'io-ts'
 import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 import { KEY_SPECS, type KeySpec } from './specs.ts'
 
-/** Keys, aliases and grants are named by ARNs. Moments are microseconds of the Region's time. */
+/** Keys, aliases and grants are identified by ARNs. Timestamps are in microseconds of the Region's time. */
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 const Texts = t.readonlyArray(t.string)
@@ -17,7 +17,7 @@ const KeyUsageCodec = oneOf(
 )
 const KeySpecCodec = oneOf(...(Object.keys(KEY_SPECS) as ReadonlyArray<KeySpec>))
 
-/** One version of a key's secret bytes. `sealed`: under the root key of the Region. */
+/** One version of a key's material. `sealed` is encrypted under the Region's root key. */
 export const Material = struct(
   { materialId: t.string, sealed: Base64Codec },
   { expiresAt: t.number, description: t.string },
@@ -44,7 +44,7 @@ const KeyCreated = struct(
   {
     materials: t.readonlyArray(Material),
     backing: Backing,
-    /** Of a multi-Region key: where its primary key is. */
+    /** The Region of the primary key. Only multi-Region keys have it. */
     primaryRegion: t.string,
   },
 )
@@ -68,7 +68,7 @@ export const ConnectionErrorCode = oneOf(
 )
 export type ConnectionErrorCode = t.TypeOf<typeof ConnectionErrorCode>
 
-/** What KMS made in the cluster's VPC: one interface in each subnet of the cluster. */
+/** The resources that KMS created in the cluster's VPC, with one network interface in each subnet of the cluster. */
 export const Attachment = t.strict({
   groupId: t.string,
   interfaces: t.readonlyArray(t.strict({ eniId: t.string, subnetId: t.string, address: t.string })),
@@ -89,7 +89,7 @@ const EVENTS = {
   KeyRotationEnabled: t.strict({ arn: t.string, days: t.number, nextAt: t.number }),
   KeyRotationDisabled: t.strict({ arn: t.string }),
   KeyRotated: t.strict({ arn: t.string, material: Material, rotation: oneOf('AUTOMATIC', 'ON_DEMAND') }),
-  /** `isPending`: it becomes current with the next rotation. */
+  /** `isPending`: the material becomes current at the next rotation. */
   KeyMaterialImported: t.strict({ arn: t.string, material: Material, isPending: t.boolean }),
   /** The material of a replica's primary key, oldest first. The replica needs all of it. */
   KeyMaterialsAwaited: t.strict({
@@ -136,7 +136,7 @@ const EVENTS = {
   KeyStoreDisconnecting: t.strict({ storeId: t.string }),
   KeyStoreDisconnected: t.strict({ storeId: t.string }),
   KeyStoreDeleted: t.strict({ storeId: t.string }),
-  /** The Region's time is so far ahead of the machine's clock. */
+  /** The offset of the Region's time from the machine's clock. */
   TimeMoved: t.strict({ aheadMicros: t.number }),
 } as const
 
@@ -144,5 +144,5 @@ type Codecs = typeof EVENTS
 export type KmsEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type KmsEvent = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of KMS lie on its log. */
+/** The codecs of the events in the KMS log. */
 export const kmsFacts: TableFacts<KmsEvent> = tableFacts('a fact of KMS', EVENTS)

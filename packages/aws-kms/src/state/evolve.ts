@@ -31,7 +31,7 @@ const changeStore = ({ stores }: KmsState, storeId: string, change: (store: KeyS
 const withoutBytes = (materials: ReadonlyArray<KeptMaterial>, gone: string): ReadonlyArray<KeptMaterial> =>
   materials.map((material) => (material.materialId === gone ? { ...material, sealed: undefined } : material))
 
-/** The same bytes may be imported again after their deletion, and expire at another time or never. */
+/** Deleted material may be imported again, with another expiry date or without one. */
 const withMaterial = (materials: ReadonlyArray<KeptMaterial>, added: KeptMaterial): ReadonlyArray<KeptMaterial> => {
   const renewed = (before: KeptMaterial): KeptMaterial => {
     const { expiresAt: _expiresAt, ...kept } = before
@@ -42,7 +42,7 @@ const withMaterial = (materials: ReadonlyArray<KeptMaterial>, added: KeptMateria
     : [...materials, added]
 }
 
-/** Earlier releases let a replica have material of its own. It stays, and decrypts. */
+/** Earlier releases let a replica import its own material. That material is kept, and still decrypts. */
 const withAwaited = (
   own: ReadonlyArray<KeptMaterial>,
   { materials }: KmsEventOf<'KeyMaterialsAwaited'>,
@@ -68,7 +68,7 @@ const putGrant = (state: KmsState, keyArn: string, grantId: string, grant: KmsGr
   else state.grants.set(keyArn, grants)
 }
 
-/** Aliases and grants end with their key. A primary key's waiting period begins when its last replica is gone. */
+/** Also deletes the key's aliases and grants. A primary key's waiting period begins when its last replica is deleted. */
 const deleteKey = (state: KmsState, arn: string, at: number): void => {
   const deleted = state.keys.get(arn)
   putKey(state, arn, undefined)
@@ -82,7 +82,7 @@ const deleteKey = (state: KmsState, arn: string, at: number): void => {
   putKey(state, primary.arn, { ...primary, deletion: { days, at: at + days * DAY_MICROS } })
 }
 
-/** A key that has missed rotations is rotated once, and its schedule begins anew ("GetKeyRotationStatus", API Reference). */
+/** A key that has missed rotations is rotated once, and its schedule restarts ("GetKeyRotationStatus", API Reference). */
 const resumeRotation = (state: KmsState, arn: string, at: number): void => {
   const key = state.keys.get(arn)
   if (key?.rotation === undefined || key.rotation.nextAt >= at || isReplica(key)) return
@@ -236,7 +236,7 @@ const evolveStore = (state: KmsState, at: number, event: KmsEvent): void => {
     case 'KeyStoreAttached':
       return changeStore(state, event.storeId, () => ({ attachment: event.attachment }))
     case 'KeyStoreConnected':
-      // A backup may have brought lost keys back: their next use tells.
+      // A backup may have restored lost backing keys, so their next use checks again.
       for (const { arn, isLost } of itemsIn(state.indexes.keysByStore, event.storeId, state.keys)) {
         if (isLost === true) changeKey(state, arn, () => ({ isLost: undefined }))
       }
@@ -261,7 +261,7 @@ const evolveStore = (state: KmsState, at: number, event: KmsEvent): void => {
   }
 }
 
-/** Changes `state` by one fact, and answers it. */
+/** Applies one event to `state` in place, and returns `state`. */
 export const evolveKms = (state: KmsState, { at, event }: Fact<KmsEvent>): KmsState => {
   if (!evolveKey(state, at, event) && !evolveMaterial(state, at, event) && !evolveAccess(state, at, event)) {
     evolveStore(state, at, event)

@@ -2,7 +2,7 @@ import type { Fact } from '@hsmlab/event-sourcing'
 import type { KmsEvent } from './events.ts'
 import type { KmsState } from './state.ts'
 
-/** What a fact of KMS is about: the ARN of a key, or the id of a key store. */
+/** The key ARNs or key store ids that an event concerns. */
 const subjectsOf = (event: KmsEvent): ReadonlyArray<string> => {
   if ('arn' in event) return [event.arn]
   if ('keyArn' in event) return [event.keyArn]
@@ -10,7 +10,7 @@ const subjectsOf = (event: KmsEvent): ReadonlyArray<string> => {
   return 'storeId' in event ? [event.storeId] : []
 }
 
-/** Members that people may read. Sealed bytes and policies are not among them. */
+/** The event fields that a key's history displays. Encrypted material and policies are omitted. */
 const TOLD = [
   'spec',
   'usage',
@@ -24,7 +24,7 @@ const TOLD = [
   'materialId',
 ] as const
 
-/** What happened to a key, without sealed bytes. `undefined`: the fact is not about it. */
+/** An entry of a key's history, without encrypted material. Returns `undefined` if the event concerns another key. */
 export const kmsStepOf = (
   { event }: Fact<KmsEvent>,
   arn: string,
@@ -39,7 +39,7 @@ export const kmsStepOf = (
   return { what: event.type, detail: [...told, ...used].join(', ') }
 }
 
-/** The key that a text names: its ARN, its id, or an alias. Of a key that is deleted, only the ARN is known. */
+/** Resolves a key ARN, key id or alias to the key's ARN. A deleted key is found only by its ARN. */
 export const kmsKeyNamed = ({ keys, aliases }: KmsState, text: string): string | undefined => {
   if (text.startsWith('arn:')) return aliases.get(text)?.keyArn ?? text
   const alias = [...aliases.values()].find(({ name }) => name === text)

@@ -3,13 +3,13 @@ import { normalName } from '@hsmlab/policy'
 import { nextWorkOn } from './due.ts'
 import type { Alias, KmsGrant, KmsKey } from './state.ts'
 
-/** What lists and calls look up. All of it follows from the rest of the state. */
+/** Indexes for lists and lookups. They are derived from the rest of the state. */
 export type KmsIndexes = Readonly<{
   /** ARNs of keys by account and Region, in the order of their ids. */
   keysByScope: Index
   /** ARNs of keys by key store. */
   keysByStore: Index
-  /** ARNs of the keys with planned work, in one group, by the date of the next piece. */
+  /** ARNs of the keys with scheduled tasks, in a single group, ordered by the date of the next task. */
   keysByDueDate: Index
   /** ARNs of multi-Region keys by account and key id, the oldest first. */
   relatedKeys: Index
@@ -37,10 +37,10 @@ export const emptyIndexes = (): KmsIndexes => ({
   grantsByRetirer: new Map(),
 })
 
-/** EC2 calls its hosts by their instances: `111122223333:aws:ec2-infrastructure:i-0123456789abcdef0`. */
+/** EC2 identifies a host by its instance: `111122223333:aws:ec2-infrastructure:i-0123456789abcdef0`. */
 const HOST = /^(\d{12}):(aws:[\w-]+):(.+)$/
 
-/** A grantee as policies name it. */
+/** The name of a grantee in the form that policies use. */
 export const granteeName = (grantee: string): string =>
   normalName(grantee.replace(HOST, 'arn:aws:sts::$1:assumed-role/$2/$3'))
 

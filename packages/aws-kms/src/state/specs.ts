@@ -4,7 +4,7 @@ import type { MlKemParameterSet } from '@hsmlab/crypto/ml-kem'
 export type KeyUsage =
   'ENCRYPT_DECRYPT' | 'SIGN_VERIFY' | 'GENERATE_VERIFY_MAC' | 'KEY_AGREEMENT' | 'ENCAPSULATE_DECAPSULATE'
 
-/** The kind of a key, and what its algorithms need to know. `orderBytes`: of r and of s in a signature. */
+/** The type of a key, and the parameters of its algorithms. `orderBytes` is the length of r and of s in a signature. */
 export type SpecFacts =
   | Readonly<{ kind: 'symmetric' }>
   | Readonly<{ kind: 'rsa'; bits: number }>
@@ -14,7 +14,7 @@ export type SpecFacts =
   | Readonly<{ kind: 'ml-dsa'; parameterSet: MlDsaParameterSet }>
   | Readonly<{ kind: 'ml-kem'; parameterSet: MlKemParameterSet }>
 
-/** AWS KMS Developer Guide: "Key spec reference". SM2 exists in China Regions only, and is not here. */
+/** See "Key spec reference", AWS KMS Developer Guide. SM2 exists only in China Regions, and is not supported. */
 export const KEY_SPECS = {
   SYMMETRIC_DEFAULT: { kind: 'symmetric' },
   RSA_2048: { kind: 'rsa', bits: 2048 },
@@ -42,11 +42,11 @@ export type KeySpec = keyof typeof KEY_SPECS
 export const factsOf = (spec: KeySpec): SpecFacts => KEY_SPECS[spec]
 export const isKeySpec = (name: string): name is KeySpec => Object.hasOwn(KEY_SPECS, name)
 
-/** The older member CustomerMasterKeySpec knows only the specs of its time. */
+/** The deprecated member CustomerMasterKeySpec does not have the newer specs. */
 export const olderSpecOf = (spec: KeySpec): KeySpec | undefined =>
   ['ed25519', 'ml-dsa', 'ml-kem'].includes(factsOf(spec).kind) ? undefined : spec
 
-/** The first one is taken where a request names none. */
+/** The first usage is the default. */
 export const usagesOf = (spec: KeySpec): ReadonlyArray<KeyUsage> => {
   const facts = factsOf(spec)
   switch (facts.kind) {
@@ -95,7 +95,7 @@ export type Algorithms = Readonly<{
   EncapsulationAlgorithms?: ReadonlyArray<'ML_KEM'>
 }>
 
-/** What a key can do, under the names that DescribeKey has for it. */
+/** The algorithms that a key supports, under the member names of DescribeKey. */
 export const algorithmsOf = (spec: KeySpec, usage: KeyUsage): Algorithms => {
   const facts = factsOf(spec)
   switch (usage) {

@@ -6,10 +6,10 @@ import { emptyIndexes, type KmsIndexes } from './indexes.ts'
 
 type Created = KmsEventOf<'KeyCreated'>
 
-/** `rotatedAt`, `rotation`: how the material became the current one; the first has none. */
+/** `rotatedAt` and `rotation` describe the rotation that made the material current. A key's first material has neither. */
 export type KeptMaterial = Omit<Material, 'sealed'> &
   Readonly<{
-    /** Missing: imported material that was deleted or has expired, or that a replica has not got yet. */
+    /** Missing for imported material that was deleted, has expired, or was not yet imported into this replica. */
     sealed?: Base64 | undefined
     rotatedAt?: number | undefined
     rotation?: 'AUTOMATIC' | 'ON_DEMAND' | undefined
@@ -17,15 +17,15 @@ export type KeptMaterial = Omit<Material, 'sealed'> &
 
 export type LastUse = Readonly<{ operation: string; usedAt: number; requestId: string }>
 
-/** Moments are in microseconds since 1970. */
+/** Timestamps are in microseconds since 1970. */
 export type KmsKey = Omit<Created, 'type' | 'materials'> &
   Readonly<{
     createdAt: number
     isEnabled: boolean
     tags: ReadonlyArray<Tag>
-    /** Oldest first. The last one that is not pending encrypts. */
+    /** Oldest first. The last material is used for encryption. */
     materials: ReadonlyArray<KeptMaterial>
-    /** Imported for the next rotation. */
+    /** Imported material that becomes current at the next rotation. */
     pending?: KeptMaterial | undefined
     /** `at` is missing while a primary key waits for the deletion of its replicas. */
     deletion?: Readonly<{ days: number; at?: number }> | undefined
@@ -43,12 +43,12 @@ export type KeyStore = Omit<KmsEventOf<'KeyStoreCreated'>, 'type' | 'sealedPassw
     createdAt: number
     connection: ConnectionState
     errorCode?: ConnectionErrorCode | undefined
-    /** Of `kmsuser`. The newest first: a change that was cut short leaves the one before valid. */
+    /** The passwords of `kmsuser`, newest first. After an interrupted password change, the previous password may still be valid. */
     sealedPasswords: ReadonlyArray<Base64>
     attachment?: Attachment | undefined
   }>
 
-/** The whole of KMS, in all accounts and Regions. One process folds it; nobody else holds its maps. */
+/** The state of KMS in all accounts and Regions. It is mutable: only one process applies events and holds its maps. */
 export type KmsState = {
   readonly keys: Map<string, KmsKey>
   readonly aliases: Map<string, Alias>
@@ -56,7 +56,7 @@ export type KmsState = {
   readonly grants: Map<string, SortedMap<string, KmsGrant>>
   readonly stores: Map<string, KeyStore>
   readonly indexes: KmsIndexes
-  /** The Region's time is so many microseconds ahead of the machine's clock. */
+  /** The offset of the Region's time from the machine's clock. */
   aheadMicros: number
 }
 
@@ -72,11 +72,11 @@ export const emptyState = (): KmsState => ({
 export const grantsOf = (state: KmsState, keyArn: string): SortedMap<string, KmsGrant> =>
   state.grants.get(keyArn) ?? sortedMap()
 
-/** In the order of their names. */
+/** The aliases of a key, sorted by name. */
 export const aliasesOf = ({ indexes, aliases }: KmsState, keyArn: string): ReadonlyArray<Alias> =>
   itemsIn(indexes.aliasesByKey, keyArn, aliases)
 
-/** The same multi-Region key in all its Regions; of any other key, the key alone. */
+/** A multi-Region key in all its Regions. For a single-Region key, only the key itself. */
 export const relatedKeys = (state: KmsState, key: KmsKey): ReadonlyArray<KmsKey> =>
   key.primaryRegion === undefined
     ? [key]

@@ -15,7 +15,7 @@ const ID_BYTES = 16
 const KEY_BYTES = 32
 const TAG_BITS = 128
 
-/** "KMS keys in a CloudHSM key store": an AES key of `kmsuser`, which no one can take out. */
+/** A backing key is a non-extractable AES key that `kmsuser` owns ("KMS keys in a CloudHSM key store"). */
 const templateOf = (arn: string, id: Base64): KeyTemplate => ({
   CKA_CLASS: 'CKO_SECRET_KEY',
   CKA_KEY_TYPE: 'CKK_AES',
@@ -49,10 +49,10 @@ const notUsable = (cause: string, cure = 'To see the HSMs and the active faults:
 export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')
 export const lockedOut = refuse('KMSInvalidStateException', LOCKED_OUT)
 
-/** The HSM's code for a cluster that has more work than it can do. */
+/** The HSM's return code for an overloaded cluster. */
 const BUSY = 187
 
-/** An HSM's refusal as KMS reports it ("Troubleshooting a custom key store"). */
+/** Maps an HSM error to the error that KMS returns ("Troubleshooting a custom key store"). */
 const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal, never> => {
   if (hsmReturn === BUSY) return refuse('ThrottlingException', 'The rate at which you may call KMS is exceeded.')
   switch (_tag) {
@@ -72,7 +72,7 @@ const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal
 const answered = <A>(result: E.Either<Rejection, A>): E.Either<HsmRefusal, A> =>
   E.isLeft(result) ? refusalOf(result.left) : result
 
-/** `value`: of a key of fixtures. The HSM generates all others. */
+/** Only fixture keys pass `value`. The HSM generates all other keys. */
 export const makeBackingKey = async (
   application: Application,
   arn: string,
@@ -92,7 +92,7 @@ export const makeBackingKey = async (
 
 export const BACKING_ID_BYTES = ID_BYTES
 
-/** The HSM draws the IV, and puts it before the ciphertext. */
+/** The HSM generates the IV, and prepends it to the ciphertext. */
 const gcm = (aad: Uint8Array): Mechanism => ({
   type: CKM.CKM_CLOUDHSM_AES_GCM,
   parameter: { _tag: 'gcm', iv: new Uint8Array(0), aad, tagBits: TAG_BITS },
@@ -114,7 +114,7 @@ export const decryptInHsm = async (
 ): Promise<E.Either<HsmRefusal, Uint8Array>> =>
   answered(await application.decrypt(handle as KeyHandle, gcm(aad), sealed))
 
-/** True: the key is gone. */
+/** Returns true if the key no longer exists. */
 export const destroyInHsm = async (application: Application, { backingId }: Backing): Promise<boolean> => {
   const found = await application.findKeys({ attributes: { CKA_ID: toBase64(hexToBytes(backingId)) } })
   if (E.isLeft(found)) return false

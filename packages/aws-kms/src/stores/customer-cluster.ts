@@ -6,7 +6,7 @@ import { present, typedClient } from '@hsmlab/aws-kit'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import type { Attachment, ConnectionErrorCode } from '../state/events.ts'
 
-/** Calls another AWS service in the customer's account, by KMS's service-linked role. */
+/** Calls another AWS service in the customer's account, with the service-linked role of KMS. */
 export type CallAws = (
   accountRegion: AccountRegion,
   service: 'CloudHSM V2' | 'EC2',
@@ -22,7 +22,7 @@ const cloudHsmClient = (callAws: CallAws) =>
     callAws(scope, 'CloudHSM V2', operation, input),
   )
 
-/** Right(undefined): there is none with this id, or it is deleted. */
+/** Returns `undefined` if the cluster does not exist or is deleted. */
 export const describeCluster = async (
   callAws: CallAws,
   accountRegion: AccountRegion,
@@ -41,7 +41,7 @@ export const activeZones = ({ Hsms = [] }: Cluster): ReadonlySet<string> =>
 const FIRST_PORT = 2223
 const LAST_PORT = 2225
 
-/** TCP 2223 to 2225 from or to the group itself. */
+/** Whether a rule allows TCP ports 2223 to 2225 from or to the security group itself. */
 const isOpenInside =
   (groupId: string) =>
   ({ IpProtocol: protocol, FromPort: from = 0, ToPort: to = 65_535, UserIdGroupPairs: pairs = [] }: IpPermission) =>
@@ -50,7 +50,7 @@ const isOpenInside =
     to >= LAST_PORT &&
     pairs.some(({ GroupId: peer }) => peer === groupId)
 
-/** Why KMS cannot use the cluster ("CloudHsmClusterInvalidConfigurationException", AWS KMS API Reference). */
+/** Checks that KMS can use the cluster ("CloudHsmClusterInvalidConfigurationException", AWS KMS API Reference). */
 export const configurationFault = async (
   callAws: CallAws,
   accountRegion: AccountRegion,
@@ -81,7 +81,7 @@ const codeOf = ({ code }: AwsError): ConnectionErrorCode => {
 
 type Made = E.Either<ConnectionErrorCode, Attachment>
 
-/** Makes the security group of a key store, and one network interface in each subnet of the cluster. */
+/** Creates the security group of a key store, and one network interface in each subnet of the cluster. */
 export const attach = async (
   callAws: CallAws,
   accountRegion: AccountRegion,
@@ -126,7 +126,7 @@ export const attach = async (
   return E.right({ groupId, interfaces })
 }
 
-/** A resource that is gone already is no error. */
+/** Ignores resources that are already deleted. */
 export const detach = async (
   callAws: CallAws,
   accountRegion: AccountRegion,

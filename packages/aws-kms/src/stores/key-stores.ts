@@ -23,7 +23,7 @@ import {
 import { activeZones, attach, type CallAws, describeCluster, detach } from './customer-cluster.ts'
 import { drawPassword, logIn, openKmsApplication, rotatePassword, takeOver } from './kmsuser.ts'
 
-/** Connects to a cluster as a client that stands at these places; without any, it reaches all HSMs. */
+/** Connects to a cluster from these network locations. Without any location, the client can reach all HSMs. */
 export type OpenClient = (
   cluster: Readonly<{ clusterId: string; trustAnchor: string }>,
   places: ReadonlyArray<ClientPlace>,
@@ -31,7 +31,7 @@ export type OpenClient = (
 
 export type StoresEnv = Readonly<{ callAws: CallAws; openClient: OpenClient }>
 
-/** KMS's side of the customers' clusters. */
+/** The connections of KMS to the customers' clusters. */
 export interface KeyStores {
   readonly seal: (key: KmsKey, associatedData: Uint8Array, plaintext: Uint8Array) => Promise<Outcome<Uint8Array>>
   readonly open: (key: KmsKey, associatedData: Uint8Array, sealed: Uint8Array) => Promise<Outcome<Uint8Array>>
@@ -43,20 +43,20 @@ export interface KeyStores {
     arn: string,
     value?: Uint8Array,
   ) => Promise<Outcome<Backing>>
-  /** False: the key may still be in the HSMs. */
+  /** Returns false if the key may still be in the HSMs. */
   readonly destroyBackingKey: (key: KmsKey) => Promise<boolean>
   /** Connects a store that is CONNECTING; resolves when it is CONNECTED or FAILED. */
   readonly connect: (storeId: string) => Promise<void>
-  /** Ends the connection of a store that is DISCONNECTING. */
+  /** Closes the connection of a store that is DISCONNECTING. */
   readonly disconnect: (storeId: string) => Promise<void>
-  /** Takes up connections that a stop or a crash cut short. */
+  /** Resumes connection changes that a stop or a crash interrupted. */
   readonly resume: () => void
   readonly close: () => Promise<void>
 }
 
 type Session = Readonly<{ client: ClusterClient; application: Application }>
 
-/** The client asks for ten seconds. Callers of KMS would rather repeat their call, which HTTP clients give up as late. */
+/** The HSM client retries for ten seconds, which is too long for many HTTP clients. KMS fails earlier, so that callers can retry. */
 const ANSWER_MILLIS_MAX = 5000
 
 const passwordName = (storeId: string): string => `password of ${storeId}`
@@ -103,7 +103,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
     return entered
   }
 
-  /** After a restart KMS logs in again, once for all calls that wait. */
+  /** After a restart KMS logs in again. Concurrent calls share that login. */
   const sessionOf = (store: KeyStore): Session | Promise<E.Either<ConnectionErrorCode, Session>> => {
     const session = sessions.get(store.storeId)
     if (session?.application.loggedIn() !== undefined) return session
@@ -128,7 +128,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
   const answered = async <A>(work: Promise<E.Either<HsmRefusal, A>>): Promise<E.Either<HsmRefusal, A>> =>
     (await inTime(kmsOf().env.clock, ANSWER_MILLIS_MAX, work)) ?? cannotReach
 
-  /** Work with a backing key. One that no HSM has makes its KMS key unavailable. */
+  /** Runs an operation with a backing key. If no HSM has the backing key, its KMS key becomes unavailable. */
   const withBacking = async <A>(
     { arn, backing }: KmsKey,
     run: (application: Application, backing: Backing) => Promise<E.Either<HsmRefusal, A>>,
@@ -141,7 +141,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
     return invalidState(arn, 'unavailable')
   }
 
-  /** Of a length that every HSM takes, whatever the encryption context is. */
+  /** Hashes the associated data, so that its length fits the HSM's limit for any encryption context. */
   const shortened = (associatedData: Uint8Array): Uint8Array => kmsOf().env.engine.sha256(associatedData)
 
   const establish = async (store: KeyStore): Promise<E.Either<ConnectionErrorCode, void>> => {
@@ -159,7 +159,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
     }
     const attached = storeNow(storeId)
     if (attached === undefined) return E.left('INTERNAL_ERROR')
-    // Two passwords: an earlier connection was cut short while it changed the password, and may still be logged in.
+    // Two passwords mean that an earlier connection was interrupted during the password change. It may still be logged in.
     const session = await begin(attached, attached.sealedPasswords.length > 1 ? logIn : takeOver)
     if (E.isLeft(session)) return session
     const password = drawPassword(kmsOf().env.random)
@@ -218,7 +218,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
       const store = storeNow(storeId)
       if (store?.connection !== 'CONNECTING') return
       const done = await establish(store)
-      // Somebody may have disconnected it meanwhile.
+      // The store may have been disconnected in the meantime.
       if (storeNow(storeId)?.connection !== 'CONNECTING') return end(storeId)
       if (E.isLeft(done)) await end(storeId)
       await keep(

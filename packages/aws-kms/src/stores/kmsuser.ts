@@ -6,13 +6,13 @@ import type { Rejection } from '@hsmlab/pkcs11'
 import type { Random } from '@hsmlab/ports'
 import type { ConnectionErrorCode } from '../state/events.ts'
 
-/** The crypto user by which KMS works in a cluster. */
+/** The crypto user that KMS logs in as. */
 export const KMS_USER = 'kmsuser' as Username
 
 const PASSWORD_LENGTH = 32
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 
-/** 32 letters and digits. Bytes that would make some letters more likely are drawn again. */
+/** Generates 32 letters and digits. Rejection sampling avoids a bias. */
 export const drawPassword = (random: Random): string => {
   const fair = 256 - (256 % LETTERS.length)
   let password = ''
@@ -29,7 +29,7 @@ const codeOf = ({ _tag }: Rejection): ConnectionErrorCode => {
   return _tag === 'CKR_PIN_INCORRECT' ? 'INVALID_CREDENTIALS' : 'NETWORK_ERRORS'
 }
 
-/** Left: why KMS cannot log in. A user who is missing on some HSM counts as missing. */
+/** Returns the reason as Left if KMS cannot log in. A user that any HSM lacks is treated as missing. */
 const inspectUser = async (application: Application): Promise<E.Either<ConnectionErrorCode, void>> => {
   const users = await application.listUsers()
   if (E.isLeft(users)) return E.left('NETWORK_ERRORS')
@@ -40,7 +40,7 @@ const inspectUser = async (application: Application): Promise<E.Either<Connectio
   return user.isLoggedIn === true ? E.left('USER_LOGGED_IN') : E.right(undefined)
 }
 
-/** Logs in by the first password that is right. */
+/** Tries the passwords in order, until a login succeeds. */
 export const logIn = async (
   application: Application,
   passwords: ReadonlyArray<Uint8Array>,
@@ -55,7 +55,7 @@ export const logIn = async (
   return E.left(refused)
 }
 
-/** The first login of a connection: nobody else may be logged in as `kmsuser`. */
+/** The first login of a connection. It fails if another client is logged in as `kmsuser`. */
 export const takeOver = async (
   application: Application,
   passwords: ReadonlyArray<Uint8Array>,
@@ -64,7 +64,7 @@ export const takeOver = async (
   return E.isLeft(free) ? free : logIn(application, passwords)
 }
 
-/** From now on only KMS knows the password. */
+/** After this change only KMS knows the password. */
 export const rotatePassword = async (
   application: Application,
   password: string,
@@ -73,6 +73,6 @@ export const rotatePassword = async (
   return E.isLeft(changed) ? E.left(codeOf(changed.left)) : E.right(undefined)
 }
 
-/** A key store needs one HSM; two are for new keys. */
+/** Disables the key availability check: a key store works with one HSM, and only creating a key needs two. */
 export const openKmsApplication = (client: ClusterClient): Application =>
   client.openApplication('AWS KMS', { keyAvailabilityCheck: false })

@@ -10,7 +10,7 @@ import { connectStore, createStore, type StoreRowsEnv } from './store-rows.ts'
 
 const STORE_NAME = 'hsmlab'
 
-/** The cluster that `hsmlab up` makes, and its admin. */
+/** The cluster that `hsmlab up` creates, and its admin. */
 export type ReadyMadeCluster = Readonly<{
   accountRegion: AccountRegion
   clusterId: string
@@ -21,13 +21,13 @@ export type ReadyMadeCluster = Readonly<{
 export type ReadyMadeEnv = StoreRowsEnv &
   Readonly<{
     openClient: OpenClient
-    /** `undefined`: there is none. */
+    /** Returns `undefined` if there is no ready-made cluster. */
     readyMade: () => Promise<ReadyMadeCluster | undefined>
   }>
 
 const cannot = (why: string) => refuse('KMSInvalidStateException', why)
 
-/** Makes `kmsuser`, or gives it this password. */
+/** Creates `kmsuser`, or sets the password of the existing user. */
 const makeUser = async (
   { openClient }: ReadyMadeEnv,
   { clusterId, trustAnchor, admin }: ReadyMadeCluster,
@@ -52,7 +52,7 @@ const makeUser = async (
   }
 }
 
-/** The id of the connected key store `hsmlab` in the ready-made cluster. It is made, with `kmsuser`, when it is first needed. */
+/** Returns the id of the connected key store `hsmlab` in the ready-made cluster. The store and `kmsuser` are created on first use. */
 export const readyMadeStore = async (
   kms: Kms,
   env: ReadyMadeEnv,

@@ -15,7 +15,7 @@ import type { ConnectionState, KeyStore, KmsState } from '../state/state.ts'
 import { activeZones, type CallAws, configurationFault, describeCluster } from './customer-cluster.ts'
 import { sealPassword } from './key-stores.ts'
 
-/** "AWS KMS quotas": custom key stores of an account in a Region. */
+/** Custom key stores per account and Region ("AWS KMS quotas"). */
 const STORES_MAX = 10
 const STORE_ID_BYTES = 9
 const STORE_ID_DIGITS = 17
@@ -51,7 +51,9 @@ const wrongState = ({ storeId, connection }: KeyStore, wanted: string) =>
 
 const invalidConfiguration = (why: string) => refuse('CloudHsmClusterInvalidConfigurationException', why)
 
-/** Exists, is active, and has the networks that KMS needs. `hsmZones`: in so many zones it has active HSMs. */
+/**
+ * Checks that the cluster exists, is active, and has the networks that KMS needs. It must have active HSMs in at least `hsmZones` zones.
+ */
 const usableCluster = async (
   { callAws }: StoreRowsEnv,
   accountRegion: AccountRegion,
@@ -80,7 +82,7 @@ const usableCluster = async (
 
 const certificateOf = ({ Certificates }: Cluster): string => Certificates?.ClusterCertificate?.trim() ?? ''
 
-/** A cluster serves one key store. Clusters from one backup have the same certificate. */
+/** A cluster can back only one key store. Clusters restored from the same backup have the same certificate. */
 const isInUse = async (
   { callAws }: StoreRowsEnv,
   state: KmsState,
@@ -112,7 +114,7 @@ const wholeStore = (input: AskedStore): Outcome<WholeStore> => {
 const drawStoreId = ({ env }: Kms): string =>
   `cks-${bytesToHex(env.random.bytes(STORE_ID_BYTES)).slice(0, STORE_ID_DIGITS)}`
 
-/** Of a text that people copied: ends of lines, and the space around it, do not count. */
+/** Compares pasted texts, ignoring line endings and surrounding white space. */
 const sameText = (one: string, other: string): boolean =>
   one.replaceAll('\r\n', '\n').trim() === other.replaceAll('\r\n', '\n').trim()
 
@@ -169,7 +171,7 @@ export const createStore = async (
   })
 }
 
-/** Answers at once. DescribeCustomKeyStores tells how it goes on. */
+/** Returns immediately. DescribeCustomKeyStores reports the progress. */
 export const connectStore = async (
   kms: Kms,
   env: StoreRowsEnv,
@@ -184,7 +186,7 @@ export const connectStore = async (
   }
   if (connection !== 'DISCONNECTED') return E.right({ finished: Promise.resolve() })
   const cluster = await usableCluster(env, accountRegion, clusterId, 0)
-  // A cluster that is gone shows in ConnectionErrorCode.
+  // A deleted cluster is reported later, in ConnectionErrorCode.
   if (E.isLeft(cluster) && cluster.left.code !== 'CloudHsmClusterNotFoundException') return cluster
   const begun = await change(kms, (state): Decided<boolean> => {
     const isFree = state.stores.get(storeId)?.connection === 'DISCONNECTED'

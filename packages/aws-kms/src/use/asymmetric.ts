@@ -19,7 +19,7 @@ const opened = (kms: Kms, key: KmsKey): Outcome<OpenedMaterial> => {
   return material === undefined ? invalidState(key.arn, 'pending import') : E.right(material)
 }
 
-/** The material of a key that has this algorithm. */
+/** Checks that the key supports the algorithm, and returns its decrypted material. */
 const openedFor = (kms: Kms, key: KmsKey, list: keyof Algorithms, algorithm: string): Outcome<OpenedMaterial> => {
   const algorithms: ReadonlyArray<string> = algorithmsOf(key.spec, key.usage)[list] ?? []
   return algorithms.includes(algorithm) ? opened(kms, key) : wrongAlgorithm(algorithm, key)
@@ -100,7 +100,7 @@ const verifyMac = (kms: Kms): Row<'VerifyMac'> =>
     },
   })
 
-/** The x coordinate of the shared point, as wide as the field (SP 800-56A §5.7.1.2). */
+/** The secret is the x coordinate of the shared point, padded to the field size (SP 800-56A §5.7.1.2). */
 const deriveSharedSecret = (kms: Kms): Row<'DeriveSharedSecret'> =>
   withKey(kms, 'DeriveSharedSecret', {
     usage: 'KEY_AGREEMENT',

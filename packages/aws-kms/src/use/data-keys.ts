@@ -14,7 +14,7 @@ import { seal } from './symmetric.ts'
 
 const SPEC_BYTES = { AES_256: 32, AES_128: 16 }
 
-/** Either a specification or a number of bytes ("GenerateDataKey"). */
+/** A request must have either KeySpec or NumberOfBytes ("GenerateDataKey"). */
 const sizeIn = ({ KeySpec: spec, NumberOfBytes: bytes }: Input<'GenerateDataKey'>): E.Either<AwsError, number> => {
   if ((spec === undefined) === (bytes === undefined)) {
     return invalid('Please specify either number of bytes or key spec.')
@@ -94,7 +94,7 @@ const withoutPrivateKey = (answer: DataKeyPair): Omit<DataKeyPair, 'PrivateKeyPl
   return rest
 }
 
-/** From the HSMs of a key store, or of this process. */
+/** The bytes come from the HSMs if the request names a key store, and otherwise from this process. */
 const generateRandom = (kms: Kms): Row<'GenerateRandom'> => ({
   hides: ['Plaintext'],
   run: async (input) => {

@@ -17,14 +17,14 @@ import { isOf, type Opened } from './symmetric.ts'
 const UNKNOWN_KEY =
   'The ciphertext refers to a customer master key that does not exist, does not exist in this region, or you are not allowed to access.'
 
-/** The side of a request that is decrypted: of Decrypt, and of ReEncrypt. */
+/** The decryption parameters of a Decrypt or ReEncrypt request. */
 type Source = Readonly<{
   keyId: string | undefined
   blob: Uint8Array | undefined
   context: EncryptionContext | undefined
   algorithm: EncryptionAlgorithm
   grantTokens: ReadonlyArray<string> | undefined
-  /** A dry run that asks only about the key. */
+  /** The request is a dry run that checks only the key. */
   ignoresCiphertext: boolean
 }>
 
@@ -55,7 +55,7 @@ const keyOf = ({ log }: Kms, { keyId, blob, algorithm }: Source, call: Call): Ou
     ? invalid('KeyId is required to decrypt with an asymmetric key.')
     : keyIdFor(log.state(), call, keyId, blob)
 
-/** The key that the request or its ciphertext names. */
+/** Finds the key that the request or the ciphertext's header identifies. */
 const findSource = async (kms: Kms, call: Call, action: string, source: Source): Promise<Outcome<FoundKey>> => {
   const tokens = checkTokens(kms, source.grantTokens)
   if (E.isLeft(tokens)) return tokens
@@ -87,7 +87,7 @@ const decryptSource = async (
   const { key } = found.right
   const usable = forUse(kms, key, 'ENCRYPT_DECRYPT', operation)
   if (E.isLeft(usable) && usable.left.code !== 'InvalidKeyUsageException') return usable
-  // That the ciphertext is of another key is said before what this key is for.
+  // Like AWS, report a ciphertext of another key before a wrong key usage.
   const head =
     source.algorithm === SYMMETRIC && !source.ignoresCiphertext
       ? source.blob && readCiphertext(source.blob)?.head

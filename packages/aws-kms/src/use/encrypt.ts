@@ -18,7 +18,7 @@ export const SYMMETRIC = 'SYMMETRIC_DEFAULT'
 const fits = (key: KmsKey, algorithm: EncryptionAlgorithm): boolean =>
   algorithmsOf(key.spec, key.usage).EncryptionAlgorithms?.some((name) => name === algorithm) === true
 
-/** Encrypts with an algorithm of the key. RSA ciphertexts have no head, and bind no encryption context. */
+/** Encrypts with one of the key's algorithms. RSA ciphertexts have no header and no encryption context. */
 export const encryptWith = async (
   kms: Kms,
   key: KmsKey,
@@ -57,7 +57,9 @@ export const decryptWith = async (
   return E.isLeft(plaintext) ? invalidCiphertext : E.right({ plaintext: plaintext.right, materialId: undefined })
 }
 
-/** The key that a request names, or that made the ciphertext. The id alone also names the ciphertext's key of another account. */
+/**
+ * The key identifier of the request, or else that of the ciphertext. A bare key id that matches the ciphertext also works across accounts.
+ */
 export const keyIdFor = (
   { keys }: KmsState,
   { caller: { accountRegion } }: Call,

@@ -2,15 +2,15 @@ import type { HasClock } from '@hsmlab/ports'
 import type { KmsEventOf } from '../state/events.ts'
 import type { LastUse } from '../state/state.ts'
 
-/** Uses are written down together, so long after the first of them. A kill -9 loses those of this time. */
+/** Uses are logged in a batch, this long after the first use. A kill -9 loses the current batch. */
 const KEPT_AFTER_MILLIS = 5000
 
-/** When each key was used last ("GetKeyLastUsage"). No use waits for the disk. */
+/** Tracks the last use of each key ("GetKeyLastUsage"), without making calls wait for the disk. */
 export interface LastUses {
   readonly note: (arn: string, use: LastUse) => void
-  /** `undefined`: not since the last uses were written down. */
+  /** Returns `undefined` if the key was not used since the last flush. */
   readonly of: (arn: string) => LastUse | undefined
-  /** Writes down the uses that are not yet on the log. */
+  /** Appends the buffered uses to the log. */
   readonly flush: () => Promise<void>
 }
 

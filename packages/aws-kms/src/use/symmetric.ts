@@ -9,14 +9,14 @@ import { incorrectKey, invalidCiphertext, invalidState } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 const NONCE_BYTES = 12
-/** Keys in key stores have one material, which never changes. */
+/** A key in a key store has a single material that never changes, so it needs no id. */
 const NO_MATERIAL_ID = '0'.repeat(64)
 
 /** `materialId` is missing for keys in key stores. */
 export type Sealed = Readonly<{ blob: Uint8Array; materialId: string | undefined }>
 export type Opened = Readonly<{ plaintext: Uint8Array; materialId: string | undefined }>
 
-/** Head and encryption context, authenticated with the ciphertext. */
+/** The header and the encryption context are authenticated together with the ciphertext. */
 const associatedData = (headBytes: Uint8Array, context: EncryptionContext | undefined): Uint8Array =>
   concatBytes(headBytes, contextBytes(context))
 
@@ -43,11 +43,11 @@ export const seal = async (
   return E.right({ blob: concatBytes(headBytes, nonce, sealed), materialId })
 }
 
-/** Whether the key, or a related multi-Region key, made a ciphertext. */
+/** Whether this key, or a related multi-Region key, created the ciphertext. */
 export const isOf = ({ account, keyId }: KmsKey, head: CiphertextHead): boolean =>
   account === head.account && keyId === head.keyId
 
-/** Decrypts what `seal` made under this key, or under a related multi-Region key. */
+/** Decrypts a ciphertext that `seal` created under this key or a related multi-Region key. */
 export const open = async (
   kms: Kms,
   key: KmsKey,

@@ -11,7 +11,7 @@ const unused = (): never => {
   throw new Error('these tests use no key store')
 }
 
-/** KMS on a disk in memory. Its clock stands still, until `pass` moves it by microseconds. */
+/** KMS on an in-memory disk. Its clock is frozen, and `pass` advances it by microseconds. */
 export const memoryKms = async (strict = false) => {
   let micros = 1_800_000_000_000_000
   const random = seededRandom('costs')
@@ -29,7 +29,7 @@ export const memoryKms = async (strict = false) => {
   const opened = await openService(KMS, { ...env, ...stores }, { disk: memoryDisk(), create: true })
   if (E.isLeft(opened)) throw new Error(opened.left._tag)
   const { services, close } = opened.right
-  /** Takes the front's steps. `meanwhile` runs between the check of permissions and the operation. */
+  /** Authorizes and runs an operation as the front does. `meanwhile` runs between the two steps. */
   const ask = async (
     operation: string,
     input: Input,
