@@ -4,17 +4,17 @@ import type { ListenerIdentity } from '@hsmlab/protocol'
 
 const HOW = 'Name one with: configure-pkcs11 --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE'
 
-/** A program on the network. `certificates`: PEM, its own first; empty: it has shown none. */
-export type Guest = Readonly<{ certificates: string }>
+/** A program that connects over the network. `certificates` is its PEM chain, leaf first, or empty if it presented none. */
+export type RemoteProgram = Readonly<{ certificates: string }>
 
 /**
- * Why a program on the network may not use the cluster, which may want certificates of its clients ("cluster mtls
- * set-enforcement"); `undefined`: it may.
+ * Checks a remote program against the cluster's mTLS enforcement ("cluster mtls set-enforcement"). Returns the reason for refusing it, or
+ * `undefined` if it is admitted.
  */
 export const programRefusal = (
   { certificates: verifier, clock }: HasCertificateVerifier & HasClock,
   { mtls }: ListenerIdentity,
-  { certificates }: Guest,
+  { certificates }: RemoteProgram,
 ): string | undefined => {
   if (mtls.level !== 'cluster') return undefined
   if (certificates === '') return `The cluster wants a client certificate, and this program has none. ${HOW}`

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isAskedOnPurpose, type ClientLog } from '@hsmlab/client'
 import { reasonOf } from '@hsmlab/pkcs11'
-import type { Answer } from '@hsmlab/pkcs11-server'
+import type { CallResult } from '@hsmlab/pkcs11-server'
 import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
 
 type Line = Readonly<{ level: 'debug' | 'error'; text: string }>
 
-const lineOf = (call: string, answer: Answer<unknown>): Line => {
+const lineOf = (call: string, answer: CallResult<unknown>): Line => {
   if (E.isRight(answer)) return { level: 'debug', text: `${call}: CKR_OK` }
   const refusal = answer.left
   const { _tag, message, hsmReturn } = refusal
@@ -22,8 +22,8 @@ export const callLog =
     log(level, text)
   }
 
-/** The line of a failed call, for a program that writes its log by itself. */
-export const errorLine = (call: string, answer: Answer<unknown>): string | undefined => {
+/** Formats the log line of a failed call, for a program that writes its own log. */
+export const errorLine = (call: string, answer: CallResult<unknown>): string | undefined => {
   if (E.isRight(answer)) return undefined
   const { level, text } = lineOf(call, answer)
   return level === 'error' ? text : undefined

@@ -1,13 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
   type CallTracker,
-  type ClientSocket,
   type ClientLog,
   type ClusterClient,
-  type ClusterSettings,
-  connectCluster,
-  type ServedCluster,
-  type LibrarySettings,
   openClientLog,
   openCallTracker,
   type OperationTraffic,
@@ -17,11 +12,10 @@ import {
   type UseCounter,
 } from '@hsmlab/client'
 import { type Cryptoki, type CryptokiConnection, DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
-import { ClusterIdCodec, type HsmId } from '@hsmlab/domain'
+import type { HsmId } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type {
   CallWatch,
-  ClientTool,
   HasBus,
   HasCertificateVerifier,
   HasClientFiles,
@@ -39,11 +33,12 @@ import {
   type ProxyTraffic,
   type RecordedCall,
 } from '@hsmlab/protocol/local'
-import { type Guest, programRefusal } from './admit-program.ts'
-import { configuredClients, type ConfiguredClient } from './configured-clusters.ts'
-import { rememberClusters } from './known-clusters.ts'
-import { type OwnSettings, withOwnSettings } from './own-settings.ts'
-import { damagedSettings, noCluster, notActivated, notReached } from './why-no-cluster.ts'
+import type { RemoteProgram } from './admit-program.ts'
+import { cliClusters } from './cli-clusters.ts'
+import { type ClusterClients, openClusterClients } from './cluster-clients.ts'
+import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
+import type { OwnSettings } from './own-settings.ts'
+import { damagedSettings } from './why-no-cluster.ts'
 
 export type ClientProxyEnv = HasBus &
   HasClock &
@@ -54,49 +49,48 @@ export type ClientProxyEnv = HasBus &
   HasClientFiles &
   MayTrace
 
-export type ClientProxyPart = Readonly<{
-  /** Ed25519, raw: who signs memberships. */
+type ClientProxyOptions = Readonly<{
+  /** The controller's raw Ed25519 public key, which verifies memberships. */
   controllerKey: Uint8Array
   /** Programs get CloudHSM's behaviour where hsmlab is more lenient. */
   strict?: boolean | undefined
-  /** The faults and the recording of PKCS#11 calls. */
+  /** Injects faults into PKCS#11 calls and records them. */
   watch?: CallWatch
-  /** Left out: uses of keys are not counted. */
+  /** If omitted, key uses are not counted. */
   uses?: UseCounter
 }>
 
-/** What came of the requests of one kind to one HSM. */
+/** Request statistics of one operation on one HSM. */
 export type ProxyOperation = OperationTraffic & Readonly<{ hsmId: HsmId }>
 
-/** What CloudHSM's client library does, for all programs of this machine. */
+/** Does the work of CloudHSM's client library for all programs on this machine. */
 export interface ClientProxy {
   /**
-   * PKCS#11 as one program sees it that connects now: configuration and clusters as they are. `guest`: the program is on
-   * the network. `own`: the program's own settings file, which holds instead of the one here.
+   * Opens the PKCS#11 library for a program, with the current configuration and clusters. `remote` is set for a program on
+   * the network. `own` is the program's own settings file, which overrides the configuration of this machine.
    */
-  readonly cryptoki: (log?: ClientLog, guest?: Guest, own?: OwnSettings) => Promise<CryptokiConnection>
+  readonly cryptoki: (log?: ClientLog, remote?: RemoteProgram, own?: OwnSettings) => Promise<CryptokiConnection>
   /**
-   * How the TLS listener proves to programs that it is the cluster's: the one that is named, or the one that programs use
-   * without settings. Left: why it cannot now, and what helps.
+   * Returns the certificates with which the TLS listener proves that it belongs to the named cluster, or to the default
+   * cluster. Left: the reason why they are unavailable, with a hint.
    */
   readonly certifyListener: (clusterId?: string) => Promise<E.Either<string, ListenerIdentity>>
-  /** Where that program's calls are told of, as the configuration says now. */
+  /** Opens the log for a PKCS#11 program's calls, as currently configured. */
   readonly programLog: () => Promise<ClientLog>
-  /** Serves one `cloudhsm-cli`. `guest`: it is on the network. */
-  readonly serveCli: (connection: LocalConnection, guest?: Guest) => LocalPeer
+  /** Serves one `cloudhsm-cli`. `remote` is set if it connects over the network. */
+  readonly serveCli: (connection: LocalConnection, remote?: RemoteProgram) => LocalPeer
   /** Connects to the configured clusters, so that the first program need not wait. */
   readonly warmUp: () => Promise<ReadonlyArray<ClusterClient>>
-  /** What came of the requests to each HSM. */
+  /** Request statistics per HSM. */
   readonly traffic: () => ProxyTraffic
-  /** The same, kind by kind. */
+  /** Request statistics per HSM and operation. */
   readonly operations: () => ReadonlyArray<ProxyOperation>
   readonly watch: CallWatch | undefined
   readonly lose: Cryptoki['lose']
-  /** Takes notes on calls. */
   readonly callTracker: CallTracker
-  /** The last calls of each kind, step by step. */
+  /** The latest calls of each kind, with their steps. */
   readonly calls: () => ReadonlyArray<RecordedCall>
-  /** Refused calls since the start. */
+  /** Counts of refused calls since the start. */
   readonly refusals: () => ReadonlyArray<RefusedCalls>
   readonly close: () => Promise<void>
 }
@@ -116,147 +110,51 @@ const operationsOf = (clients: Iterable<ClusterClient>): ReadonlyArray<ProxyOper
   return [...all.values()]
 }
 
-type Connected = Readonly<{ client: ClusterClient; library: LibrarySettings }>
+const certifyListener = async (
+  selector: ClusterSelector,
+  clients: ClusterClients,
+  clusterId: string | undefined,
+): Promise<E.Either<string, ListenerIdentity>> => {
+  const chosen = clusterId === undefined ? undefined : { clusters: [{ cluster: { cluster_id: clusterId } }] }
+  const own = chosen && utf8Bytes(JSON.stringify(chosen))
+  const selected = await selector.select('pkcs11', { wanted: clusterId, own })
+  if (E.isLeft(selected)) return E.left(damagedSettings(selected.left))
+  let why: string | undefined
+  for (const { client } of selected.right) {
+    const identity = await clients.listenerIdentity(client)
+    if (E.isRight(identity)) return identity
+    why ??= identity.left
+  }
+  return E.left(why ?? (await selector.whyNoCluster()))
+}
 
-const keyOf = ({ servers, hsmCaCertificate, retryMode, clusterId, credentials }: ClusterSettings): string =>
-  JSON.stringify([servers, hsmCaCertificate, retryMode, clusterId, credentials?.certificates])
-
-/** How long a program that connects waits to learn whether a cluster is active. */
-const ACTIVE_WAIT_MILLIS = 2000
-
-export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): ClientProxy => {
-  const { strict = false } = part
-  const clients = new Map<string, ClusterClient>()
-  const active = new WeakSet<ClusterClient>()
+export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {
+  const { controllerKey, strict = false, watch, uses } = options
   const pkcs11 = openCryptoki(env)
-  const knownClusters = rememberClusters(env, part.controllerKey)
   const { callTracker, calls, refusals } = openCallTracker(env)
+  const clients = openClusterClients({ ...env, callTracker, uses })
+  const selector = clusterSelector(env, controllerKey, clients)
 
-  const connected = ({ settings, library }: ConfiguredClient): Connected => {
-    const key = keyOf(settings)
-    const client = clients.get(key) ?? connectCluster({ ...env, callTracker, uses: part.uses }, settings)
-    clients.set(key, client)
-    return { client, library }
-  }
-
-  /** Once: a program that connects reads the same file again. */
-  const warned = new Set<string>()
-  const warn = (text: string): void => {
-    if (!warned.has(text)) env.logger.log('warn', text)
-    warned.add(text)
-  }
-
-  /** A cluster is active once it has an admin; before, its only person is the one who activates it. */
-  const askActive = async (client: ClusterClient): Promise<string | undefined> => {
-    const application = client.openApplication('slot', { keyAvailabilityCheck: true })
-    const users = await application.listUsers()
-    await application.close()
-    if (E.isLeft(users)) return notReached(client.clusterId(), users.left.message)
-    return users.right.some(({ role }) => role === 'admin') ? undefined : notActivated(client.clusterId())
-  }
-
-  /** `undefined`: the cluster is active. */
-  const whyInactive = async (client: ClusterClient): Promise<string | undefined> => {
-    if (active.has(client)) return undefined
-    const why = await Promise.race([askActive(client), waited(client)])
-    if (why === undefined) active.add(client)
-    return why
-  }
-
-  const waited = (client: ClusterClient): Promise<string> =>
-    new Promise((resolve) => {
-      const why = `No HSM answered within ${ACTIVE_WAIT_MILLIS / 1000} s.`
-      env.clock.after(ACTIVE_WAIT_MILLIS, () => resolve(notReached(client.clusterId(), why)))
-    })
-
-  /** One that does not answer is not passed over: its programs would find themselves in another cluster. */
-  const choose = async (candidates: ReadonlyArray<ConfiguredClient>): Promise<ConfiguredClient | undefined> => {
-    for (const candidate of candidates) {
-      const { client } = connected(candidate)
-      if ((await whyInactive(client)) !== notActivated(client.clusterId())) return candidate
+  /** Returns the clusters that a program can use as PKCS#11 slots, or the reason why there is none. */
+  const findSlots = async (log?: ClientLog, remote?: RemoteProgram, own?: OwnSettings) => {
+    const selected = await selector.select('pkcs11', { note: (text) => log?.('warn', text), own })
+    if (E.isLeft(selected)) {
+      env.logger.log('error', selected.left)
+      log?.('error', selected.left)
+      return { slots: [], whyNone: damagedSettings(selected.left, own !== undefined) }
     }
-    return candidates[0]
-  }
-
-  /** `note` is told of several clusters, and how to choose one, where nothing is set; `wanted` is chosen for now. */
-  const clientsOf = async (
-    tool: ClientTool,
-    note: (text: string) => void = () => undefined,
-    wanted?: string,
-    own?: OwnSettings,
-  ): Promise<E.Either<string, ReadonlyArray<Connected>>> => {
-    const chooseAndTell = async (candidates: ReadonlyArray<ConfiguredClient>) => {
-      const named = candidates.find(({ settings }) => settings.clusterId === wanted)
-      if (named !== undefined) return named
-      const chosen = await choose(candidates)
-      const ids = candidates.map(({ settings }) => settings.clusterId ?? '').join(', ')
-      const how = `configure-${tool} --cluster-id ID`
-      note(
-        `There are several clusters (${ids}). Choose one with: ${how}. Until then ${chosen?.settings.clusterId} is used.`,
-      )
-      return chosen
-    }
-    const authority = { ...part, knownClusters, choose: chooseAndTell }
-    const present = await configuredClients(env, authority, tool, warn)
-    const configured =
-      E.isLeft(present) || own === undefined ? present : await withOwnSettings(authority, tool, present.right, own)
-    return E.isLeft(configured) ? configured : E.right(configured.right.map(connected))
-  }
-
-  const whyNoSlot = async (
-    configured: E.Either<string, ReadonlyArray<Connected>>,
-    inactive: ReadonlyArray<string | undefined>,
-    own?: OwnSettings,
-  ): Promise<string> => {
-    if (E.isLeft(configured)) return damagedSettings(configured.left, own !== undefined)
-    return inactive.length === 0 ? noCluster(await knownClusters.ids()) : inactive.flatMap((why) => why ?? []).join(' ')
-  }
-
-  /** While no HSM answers, programs on the network connect as those on this machine do. */
-  const listenerIdentities = new WeakMap<ClusterClient, ListenerIdentity>()
-  const identityOf = async (client: ClusterClient): Promise<E.Either<string, ListenerIdentity>> => {
-    const inactive = await whyInactive(client)
-    const answer = await client.certifyListener()
-    if (E.isRight(answer)) listenerIdentities.set(client, answer.right)
-    const identity = listenerIdentities.get(client)
-    if (identity !== undefined) return E.right(identity)
-    return E.left(inactive ?? notReached(client.clusterId(), E.isLeft(answer) ? answer.left.message : ''))
-  }
-
-  const certifyListener: ClientProxy['certifyListener'] = async (clusterId) => {
-    const chosen = clusterId === undefined ? undefined : { clusters: [{ cluster: { cluster_id: clusterId } }] }
-    const own = chosen && utf8Bytes(JSON.stringify(chosen))
-    const configured = await clientsOf('pkcs11', undefined, clusterId, own)
-    if (E.isLeft(configured)) return E.left(damagedSettings(configured.left))
-    let why: string | undefined
-    for (const { client } of configured.right) {
-      const identity = await identityOf(client)
-      if (E.isRight(identity)) return identity
-      why ??= identity.left
-    }
-    return E.left(why ?? noCluster(await knownClusters.ids()))
-  }
-
-  /** Each cluster has its own rules for clients, and a program's settings may choose any cluster. */
-  const whyRefused = async (client: ClusterClient, guest: Guest | undefined): Promise<string | undefined> => {
-    if (guest === undefined) return undefined
-    const identity = await identityOf(client)
-    return E.isLeft(identity) ? identity.left : programRefusal(env, identity.right, guest)
-  }
-
-  const cryptoki: ClientProxy['cryptoki'] = async (log, guest, own) => {
-    const note = (text: string): void => log?.('warn', text)
-    const configured = await clientsOf('pkcs11', note, undefined, own)
-    if (E.isLeft(configured)) {
-      env.logger.log('error', configured.left)
-      log?.('error', configured.left)
-    }
-    const found = E.isLeft(configured) ? [] : configured.right
-    const inactive = await Promise.all(
-      found.map(async ({ client }) => (await whyInactive(client)) ?? whyRefused(client, guest)),
+    if (selected.right.length === 0) return { slots: [], whyNone: await selector.whyNoCluster() }
+    const reasons = await Promise.all(
+      selected.right.map(
+        async ({ client }) => (await clients.whyInactive(client)) ?? clients.whyRefused(client, remote),
+      ),
     )
-    const slots = found.filter((_, i) => inactive[i] === undefined)
-    const whyNone = slots.length > 0 ? undefined : await whyNoSlot(configured, inactive, own)
+    const slots = selected.right.filter((_, i) => reasons[i] === undefined)
+    return { slots, whyNone: slots.length > 0 ? undefined : reasons.join(' ') }
+  }
+
+  const cryptoki: ClientProxy['cryptoki'] = async (log, remote, own) => {
+    const { slots, whyNone } = await findSlots(log, remote, own)
     if (whyNone !== undefined) {
       log?.('warn', `the program finds no slot. ${whyNone}`)
       callTracker.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: whyNone })
@@ -269,67 +167,29 @@ export const startClientProxy = (env: ClientProxyEnv, part: ClientProxyPart): Cl
     })
   }
 
-  const servedCluster = async ({
-    client,
-    library: { keyAvailabilityCheck },
-  }: Connected): Promise<E.Either<string, ServedCluster>> => {
-    let why = 'Its HSMs name no cluster.'
-    // A client that was given addresses only learns from them which cluster they belong to.
-    if (client.clusterId() === undefined) {
-      // The proxy's own application, as the console and metrics name it.
-      const application = client.openApplication('door', { keyAvailabilityCheck })
-      const told = await application.hsmInfo()
-      if (E.isLeft(told)) why = told.left.message
-      await application.close()
-    }
-    const clusterId = ClusterIdCodec.decode(client.clusterId())
-    return E.isLeft(clusterId)
-      ? E.left(notReached(undefined, why))
-      : E.right({ clusterId: clusterId.right, client, keyAvailabilityCheck })
-  }
-
-  const clustersFor =
-    (guest?: Guest): ClientSocket['clusters'] =>
-    async (note, wanted, own) => {
-      const settings = own === undefined ? undefined : utf8Bytes(own)
-      const configured = await clientsOf('cli', note, wanted, settings)
-      if (E.isLeft(configured))
-        return E.left({ code: 'ConfigurationMalformed', message: damagedSettings(configured.left, own !== undefined) })
-      const refusals = await Promise.all(configured.right.map(({ client }) => whyRefused(client, guest)))
-      const [refusal] = refusals.filter((why) => why !== undefined)
-      const admitted = configured.right.filter((_, i) => refusals[i] === undefined)
-      if (admitted.length === 0 && refusal !== undefined) return E.left({ code: 'ClientRefused', message: refusal })
-      const asked = await Promise.all(admitted.map(servedCluster))
-      const clusters = asked.flatMap((cluster) => (E.isRight(cluster) ? [cluster.right] : []))
-      if (clusters.length > 0) return E.right(clusters)
-      const [unreached] = asked
-      if (unreached !== undefined && E.isLeft(unreached)) return E.left({ code: 'NoCluster', message: unreached.left })
-      return E.left({ code: 'NoCluster', message: noCluster(await knownClusters.ids()) })
-    }
-
   return {
     cryptoki,
-    certifyListener,
+    certifyListener: (clusterId) => certifyListener(selector, clients, clusterId),
     programLog: () =>
       openClientLog(env, 'pkcs11', (level, text) =>
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),
       ),
-    serveCli: (connection, guest) =>
-      serveApplication({ clusters: clustersFor(guest), strict }, connection, { tracer: env.tracer, callTracker }),
-    warmUp: async () => {
-      const configured = await clientsOf('pkcs11')
-      return E.isLeft(configured) ? [] : configured.right.map(({ client }) => client)
+    serveCli: (connection, remote) => {
+      const socket = { clusters: cliClusters(selector, clients, remote), strict }
+      return serveApplication(socket, connection, { tracer: env.tracer, callTracker })
     },
-    traffic: () => trafficOfClients([...clients.values()]),
-    operations: () => operationsOf(clients.values()),
-    watch: part.watch,
+    warmUp: async () => {
+      const selected = await selector.select('pkcs11')
+      // A broken configuration must not stop the proxy. Each program that connects gets the error.
+      return E.isLeft(selected) ? [] : selected.right.map(({ client }) => client)
+    },
+    traffic: () => trafficOfClients(clients.all()),
+    operations: () => operationsOf(clients.all()),
+    watch,
     lose: pkcs11.lose,
     callTracker,
     calls,
     refusals,
-    close: async () => {
-      await Promise.all([...clients.values()].map((client) => client.close()))
-      clients.clear()
-    },
+    close: clients.close,
   }
 }

@@ -12,17 +12,17 @@ import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/port
 import { problemText } from '@hsmlab/user-files'
 import type { KnownClusters } from './known-clusters.ts'
 
-/** One cluster as a client tool is configured for it. */
+/** A client tool's settings for one cluster. */
 export type ConfiguredClient = Readonly<{ settings: ClusterSettings; library: LibrarySettings }>
 
-/** An error in a configuration, as its author reads it. */
+/** A configuration error, worded for the user. */
 export type ConfigurationProblem = string
 
-/** The controller's key, and the clusters it vouches for, in the order of their creation. */
+/** The controller's public key, and the clusters that it has signed, in order of creation. */
 export type Authority = Readonly<{
   controllerKey: Uint8Array
   knownClusters: KnownClusters
-  /** The cluster for programs without a configuration. */
+  /** Chooses the cluster for programs without a configuration. */
   choose: (clients: ReadonlyArray<ConfiguredClient>) => Promise<ConfiguredClient | undefined>
 }>
 
@@ -34,7 +34,7 @@ type Options = Readonly<{
 
 const DEFAULTS: Options = { library: librarySettings(), retryMode: 'standard' }
 
-/** Programs without a configuration get the first active cluster, and keep it when others are made. */
+/** Programs without a configuration get the first active cluster, and keep it when more clusters are created. */
 const unconfigured = async (
   authority: Authority,
   { library, ...options }: Options,
@@ -50,7 +50,7 @@ const unconfigured = async (
   return chosen === undefined ? [] : [chosen]
 }
 
-/** The clusters that `tool` speaks with, by its configuration file or, without one, by themselves. */
+/** Returns the clusters that `tool` uses: those in its configuration file, or the default cluster if there is no file. */
 export const configuredClients = async (
   env: HasClientFiles,
   authority: Authority,
@@ -74,7 +74,7 @@ export const configuredClients = async (
   return E.right(clients.length > 0 ? clients : await unconfigured(authority, DEFAULTS))
 }
 
-/** The certificate with which the client connects, if it has one (mTLS). */
+/** Loads the client certificate for mTLS, if one is configured. */
 const credentialsOf = async (
   env: HasClientFiles,
   { cluster }: ConfiguredCluster,
@@ -96,7 +96,7 @@ const oneClient = async (
   const library = librarySettings(configured.cluster.options)
   const credentials = await credentialsOf(env, configured)
   if (E.isLeft(credentials)) return credentials
-  // Options alone: they are for the cluster that configures itself.
+  // An entry with neither an id nor an address only sets options for the default cluster.
   if (clusterId === undefined && serversOf(configured).length === 0) {
     return E.right(await unconfigured(authority, { library, retryMode, ...credentials.right }))
   }

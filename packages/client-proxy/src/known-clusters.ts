@@ -3,22 +3,22 @@ import { type Base64, fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@
 import { type HasBus, type HasClock, type HasCryptoEngine, sleep, subject } from '@hsmlab/ports'
 import { ClusterMemberships, Membership, subjects, trustAnchorStatement, TrustAnchorsWanted } from '@hsmlab/protocol'
 
-/** What the controller vouches for. */
+/** The clusters and CAs that the controller has signed. */
 export type KnownClusters = Readonly<{
-  /** Ids of the initialized clusters, in the order of their creation; `undefined`: the controller has never answered. */
+  /** Returns the ids of the initialized clusters in order of creation, or `undefined` if the controller has never responded. */
   ids: () => Promise<ReadonlyArray<string> | undefined>
-  /** The customer's CA of a cluster, as PEM: what a client without settings trusts. */
+  /** Returns a cluster's customer CA as PEM. A client without settings trusts this CA. */
   customerCa: (clusterId: string) => Promise<string | undefined>
 }>
 
 const REQUEST_MILLIS = 1000
-/** A controller that was never heard may be starting. */
+/** How long to wait for the controller's first response, because it may still be starting. */
 const TIMEOUT_MILLIS = 10_000
 const PAUSE_MILLIS = 200
 
 /**
- * Asks the controller. While it is away, what it named last holds: programs use their keys without it. Where it never
- * named any, it is waited for.
+ * Queries the controller and caches its last response, so that programs can use their keys while the controller is down. Waits for the
+ * controller only if it has never responded.
  */
 export const rememberClusters = (
   { bus, clock, engine }: HasBus & HasCryptoEngine & HasClock,

@@ -11,7 +11,7 @@ import type { ClientTool } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
 
-/** The bytes of a settings file that a program has brought along. A library adds its tool and the path, each after a zero. */
+/** The bytes of a settings file sent by a program. A library appends its tool name and the file's path, each after a zero byte. */
 export type OwnSettings = Uint8Array
 
 type Origin = Readonly<{ bytes: Uint8Array; isOfJava: boolean; name: string }>
@@ -39,8 +39,8 @@ const clusterOf = async (
 }
 
 /**
- * Applies the file of a program to the clusters that are configured here. Its ids choose clusters, and its options hold.
- * Its addresses and paths are those of the program's machine, and have no meaning here.
+ * Applies a program's settings file to the clusters configured here. Its cluster ids and options take effect. Its addresses and paths refer
+ * to the program's machine, and are ignored.
  */
 export const withOwnSettings = async (
   authority: Authority,
@@ -55,7 +55,7 @@ export const withOwnSettings = async (
     return E.mapLeft((problem: FileProblem) => problemText(name, [problem]))(read)
   }
   const { clusters: all } = read.right.configuration
-  // The jar uses one cluster, and its key store copies session keys to keep them.
+  // The JCE provider uses one cluster, and its key store copies session keys to persist them.
   const clusters = isOfJava ? [all[0] ?? unnamedCluster('')] : all
   if (clusters.length === 0) return E.right(present)
   const clients: ConfiguredClient[] = []

@@ -1,15 +1,15 @@
 import { servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import type { ByteReceiver, ByteServer, Logger, Tracer } from '@hsmlab/ports'
 import { callLog, errorLine } from './call-log.ts'
-import type { Guest } from './admit-program.ts'
+import type { RemoteProgram } from './admit-program.ts'
 import type { ClientProxy } from './client-proxy.ts'
 
 /**
- * PKCS#11 programs through p11-kit's socket. A program that connects gets the clusters and settings of that moment;
- * what it says before they are known waits. `guest`: the program is on the network.
+ * Serves PKCS#11 programs on p11-kit's socket. A program gets the clusters and settings that apply when it connects, and its requests are
+ * buffered until these are loaded. `remote` is set for a program on the network.
  */
 export const pkcs11Server =
-  (proxy: ClientProxy, logger: Logger, tracer?: Tracer, guest?: Guest): ByteServer =>
+  (proxy: ClientProxy, logger: Logger, tracer?: Tracer, remote?: RemoteProgram): ByteServer =>
   (connection) => {
     const waiting: Uint8Array[] = []
     let receiver: ByteReceiver | undefined
@@ -17,9 +17,9 @@ export const pkcs11Server =
 
     const open = async (): Promise<void> => {
       const log = await proxy.programLog()
-      const cryptoki = await proxy.cryptoki(log, guest)
+      const cryptoki = await proxy.cryptoki(log, remote)
       if (closed) return
-      const own = { open: (settings: Uint8Array) => proxy.cryptoki(log, guest, settings), logLine: errorLine }
+      const own = { open: (settings: Uint8Array) => proxy.cryptoki(log, remote, settings), logLine: errorLine }
       receiver = servePkcs11(
         () => cryptoki,
         logger,

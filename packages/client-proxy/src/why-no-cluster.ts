@@ -1,20 +1,20 @@
-/** Why a program finds no cluster, and what helps: said where it asks, for its return values cannot tell. */
+/** Messages that explain why a program finds no cluster and how to fix it. PKCS#11 return values cannot express this. */
 
 const named = (clusterId: string | undefined): string =>
   clusterId === undefined ? 'the configured addresses' : `cluster ${clusterId}`
 
-/** `isOwn`: the program has brought the settings along. */
+/** `isOwn` means that the program sent its own settings file. */
 export const damagedSettings = (problem: string, isOwn = false): string =>
   `The settings of the client cannot be used: ${problem}.${isOwn ? '' : ' They lie in the folder etc of the data folder.'}`
 
-/** No HSM of a cluster that is configured answers. */
+/** The cluster is configured, but none of its HSMs responds. */
 export const notReached = (clusterId: string | undefined, why: string): string =>
   `No HSM of ${named(clusterId)} can be used: ${why} See: hsmlab status`
 
 export const notActivated = (clusterId: string | undefined): string =>
   `${clusterId === undefined ? 'The cluster' : `Cluster ${clusterId}`} is not active yet. Set its first password with: cloudhsm-cli cluster activate`
 
-/** Nothing is configured, and there is no cluster that could be taken. */
+/** Nothing is configured, and there is no default cluster. */
 export const noCluster = (clusters: ReadonlyArray<string> | undefined): string => {
   if (clusters === undefined) return 'The controller does not answer, so no cluster is known. To see why: hsmlab status'
   const [known] = clusters

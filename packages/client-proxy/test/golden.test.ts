@@ -8,7 +8,7 @@ const lines = readFileSync(new URL('../../test/golden/key-uses-v1.jsonl', import
   .trim()
   .split('\n')
 
-test('the golden log of key uses has every event, and is written the same today', (t) => {
+test('the golden log of key uses has every event, and the encoding is unchanged', (t) => {
   const records = lines.map((line) => utf8Bytes(line))
   const facts = records.map(useFacts.decode).flatMap((fact) => (E.isRight(fact) ? [fact.right] : []))
   t.deepEqual(facts.map(useFacts.encode), records)

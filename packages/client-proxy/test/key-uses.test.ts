@@ -21,7 +21,7 @@ const right = <A>(answer: E.Either<unknown, A>): A => {
   return answer.right
 }
 
-/** A machine whose disk outlives the openings of the log. */
+/** Creates a test machine whose disk persists when the log is reopened. */
 const machine = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => setImmediate(resolve)) })
   const faults = { isLow: false, headFileFailures: 0 }
@@ -89,7 +89,7 @@ test('without uses no timer runs, and nothing is written', async (t) => {
   t.deepEqual([clock.pending(), (await eventsOf(uses)).length], [0, 2])
 })
 
-test('a use belongs to its own minute', async (t) => {
+test('a use is counted in the minute in which it happened', async (t) => {
   const { clock, open } = machine()
   const start = clock.wallMicros()
   const uses = await open(true)
@@ -105,7 +105,7 @@ test('a use belongs to its own minute', async (t) => {
   )
 })
 
-test('a stop writes the open counts', async (t) => {
+test('stopping writes the pending counts', async (t) => {
   const { clock, open } = machine()
   const uses = await open(true)
   uses.counter.of(WHO)('sign', 7, undefined)
@@ -114,7 +114,7 @@ test('a stop writes the open counts', async (t) => {
   t.like(await countsOf(await open()), [{ handle: 7, count: 1 }])
 })
 
-test('refusals keep a few reasons of a limited length, and all are counted', async (t) => {
+test('all refusals are counted, but only a few reasons of limited length are kept', async (t) => {
   const uses = await machine().open(true)
   const count = uses.counter.of(WHO)
   for (let length = 0; length < 100; length += 1)
@@ -131,7 +131,7 @@ test('refusals keep a few reasons of a limited length, and all are counted', asy
   )
 })
 
-test('counts wait while the disk is full, and are written without a further use', async (t) => {
+test('counts are buffered while the disk is full, and written later without another use', async (t) => {
   const { clock, faults, open } = machine()
   const uses = await open(true)
   faults.isLow = true
@@ -158,7 +158,7 @@ test('a write that failed after its records were stored is not repeated', async 
   t.deepEqual([(await countsOf(uses)).map(({ count }) => count), clock.pending()], [[1], 0])
 })
 
-test('a stop right after the disk has healed loses nothing', async (t) => {
+test('stopping right after the disk recovers loses no counts', async (t) => {
   const { clock, faults, open } = machine()
   const uses = await open(true)
   faults.headFileFailures = Infinity
@@ -174,7 +174,7 @@ test('a stop right after the disk has healed loses nothing', async (t) => {
   )
 })
 
-test('uses that find no room in memory are recorded as a loss', async (t) => {
+test('uses dropped at the memory limit are recorded as a loss', async (t) => {
   const uses = await machine().open(true)
   const count = uses.counter.of(WHO)
   for (let handle = 1; handle <= OPEN_COUNTS_MAX + 3; handle += 1) count('sign', handle, undefined)
@@ -183,7 +183,7 @@ test('uses that find no room in memory are recorded as a loss', async (t) => {
   t.regex(uses.problems()[0]?.message ?? '', /may be missing\.\n.* 3 uses found no room in memory/)
 })
 
-test('after damage every sound count keeps its number, and no number is given again', async (t) => {
+test('after damage, every intact count keeps its number and no number is reused', async (t) => {
   const { open, removeRecords } = machine()
   const before = await open(true)
   for (const handle of [1, 2, 3, 4]) before.counter.of(WHO)('sign', handle, undefined)
@@ -200,7 +200,7 @@ test('after damage every sound count keeps its number, and no number is given ag
   t.regex((await open()).problems()[0]?.message ?? '', /\(3 records lost\)\.\n.*\n.*kept in \/kept/)
 })
 
-test('a log that is gone begins anew, and says that its references have changed', async (t) => {
+test('a deleted log is recreated, and reports that its references have changed', async (t) => {
   const uses = await machine().open()
   t.regex(uses.problems()[0]?.message ?? '', /references from key-uses\/0 on name other records now/)
 })

@@ -28,7 +28,7 @@ const house = () => {
   return { clock, answerWith, knownClusters: known.ids, customerCa: known.customerCa }
 }
 
-test("what the controller signed is known, and a stranger's word is not", async (t) => {
+test('only clusters signed by the controller are accepted', async (t) => {
   const { clock, answerWith, knownClusters } = house()
   answerWith([signed('cluster-aaaaaaaaaaa'), signed('cluster-bbbbbbbbbbb', stranger)])
   const asked = knownClusters()
@@ -36,7 +36,7 @@ test("what the controller signed is known, and a stranger's word is not", async 
   t.deepEqual(await asked, ['cluster-aaaaaaaaaaa'])
 })
 
-test('while the controller is away, what it named last holds', async (t) => {
+test('the last known clusters stay valid while the controller is down', async (t) => {
   const { clock, answerWith, knownClusters } = house()
   const end = answerWith([signed('cluster-aaaaaaaaaaa')])
   const before = knownClusters()
@@ -49,10 +49,10 @@ test('while the controller is away, what it named last holds', async (t) => {
   answerWith([])
   const after = knownClusters()
   await clock.advance(1000)
-  t.deepEqual(await after, [], 'its newest word counts')
+  t.deepEqual(await after, [], 'the latest response replaces the cached list')
 })
 
-test('a controller that was never heard is waited for, but not for ever', async (t) => {
+test("the wait for the controller's first response has a timeout", async (t) => {
   const { clock, answerWith, knownClusters } = house()
   const first = knownClusters()
   await clock.advance(11_000)
@@ -64,7 +64,7 @@ test('a controller that was never heard is waited for, but not for ever', async 
   t.deepEqual(await second, ['cluster-aaaaaaaaaaa'])
 })
 
-test('a CA counts only with the signature of the controller for that cluster, and holds while the controller is away', async (t) => {
+test("a CA needs the controller's signature for its cluster, and stays valid while the controller is down", async (t) => {
   const { clock, answerWith, customerCa } = house()
   const [a, b, c] = ['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb', 'cluster-ccccccccccc'] as const
   const anchor = (clusterId: string, signedFor: string, { privateKey } = controller) => {

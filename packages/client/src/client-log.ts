@@ -10,14 +10,14 @@ export type ClientLogLevel = (typeof LEVELS)[number]
 /** The log of a client ("Client SDK 5 logging"). Its lines have no secrets. */
 export type ClientLog = (level: ClientLogLevel, text: string) => void
 
-/** Gets lines without a log file, and lines that could not be written to it. */
+/** Receives the log lines if there is no log file, or if writing to the file fails. */
 type Terminal = (level: ClientLogLevel, text: string) => void
 
 /** The default log file, as in AWS's library: `run/cloudhsm-<tool>.log` below its folder. */
 const fileOf = (tool: ClientTool, { log_file }: ClientConfiguration['logging']): string =>
   log_file ?? `run/cloudhsm-${tool}.log`
 
-/** The configuration of a tool; `undefined`: it is missing or cannot be read. The tool itself reports such an error. */
+/** Reads a tool's configuration. Returns `undefined` if it is missing or unreadable; the tool itself reports that error. */
 export const configurationOf = async (
   clientFiles: ClientFiles,
   tool: ClientTool,
@@ -28,8 +28,8 @@ export const configurationOf = async (
 }
 
 /**
- * The log of `tool` by its current configuration; without a configuration there is none. Lines are written at once, so
- * the reason of a failed call is in the file when the call returns.
+ * Opens the log of `tool` as currently configured. Without a configuration, nothing is logged. Lines are not buffered, so the reason for a
+ * failed call is in the file when the call returns.
  */
 export const openClientLog = async (
   { clientFiles }: HasClientFiles,
@@ -41,14 +41,14 @@ export const openClientLog = async (
   const { logging } = configuration
   const least = LEVELS.indexOf(logging.log_level ?? 'info')
   const file = logging.log_type === 'term' ? undefined : fileOf(tool, logging)
-  let complained = false
+  let hasWarned = false
   return (level, line) => {
     if (LEVELS.indexOf(level) > least) return
     if (file === undefined) return terminal(level, line)
     const problem = clientFiles.appendLog(file, logging.log_interval ?? 'daily', `${level.toUpperCase()} ${line}`)
     if (problem === undefined) return
-    if (!complained) terminal('warn', problem)
-    complained = true
+    if (!hasWarned) terminal('warn', problem)
+    hasWarned = true
     terminal(level, line)
   }
 }

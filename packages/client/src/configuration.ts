@@ -1,29 +1,29 @@
 import * as t from 'io-ts'
 import { ClusterIdCodec } from '@hsmlab/domain'
-import type { ClientSettings, LibrarySettings } from './face.ts'
+import type { ClientSettings, LibrarySettings } from './api.ts'
 
 // These codecs keep unknown settings, because the file is written back with them.
 
-/** Accepts a value also as people write it by hand. `meant` turns it into what the codec expects. */
+/** Also accepts hand-written variants of a value. `meant` converts them to the type that the codec expects. */
 const written = <A>(codec: t.Type<A>, meant: (given: unknown) => unknown): t.Type<A> =>
   new t.Type(codec.name, codec.is, (given, context) => codec.validate(meant(given), context), codec.encode)
 
 const asText = (given: unknown): unknown => (typeof given === 'string' ? given.trim().toLowerCase() : given)
 
-/** `true` and `"true"`. */
+/** Accepts both `true` and `"true"`. */
 const flag = written(t.boolean, (given) => {
   const text = asText(given)
   return text === 'true' ? true : text === 'false' ? false : given
 })
 
-/** `2223` and `"2223"`. */
+/** Accepts both `2223` and `"2223"`. */
 const port = written(t.number, (given) =>
   typeof given === 'string' && /^\s*\d{1,5}\s*$/.test(given) ? Number(given) : given,
 )
 
-/** One of some words, in small or capital letters. */
-const word = <Words extends Record<string, unknown>>(words: Words, expected: string) =>
-  written(t.keyof(words, expected), asText)
+/** Accepts one of the given keywords, in any letter case. */
+const keyword = <Keywords extends Record<string, unknown>>(keywords: Keywords, expected: string) =>
+  written(t.keyof(keywords, expected), asText)
 
 const Server = t.type({ hostname: t.string, port, enable: flag }, 'an object')
 
@@ -31,17 +31,17 @@ const Server = t.type({ hostname: t.string, port, enable: flag }, 'an object')
 const Options = t.partial(
   {
     disable_key_availability_check: flag,
-    default_retry_mode: word({ standard: null, off: null }, 'standard or off'),
+    default_retry_mode: keyword({ standard: null, off: null }, 'standard or off'),
     disable_validate_key_at_init: flag,
     enable_ecdsa_with_weak_hash_function: flag,
-    /** The name that users have seen in AWS's library. */
+    /** The name that users have reported from AWS's library. */
     enable_ecdsa_with_weak_hash: flag,
     enable_certificate_storage: flag,
     enable_copy_object: flag,
     enable_clear_key_extraction_in_software: flag,
     disable_non_private_keys: flag,
     ecdh_without_kdf: flag,
-    aes_key_wrap_mapping: word(
+    aes_key_wrap_mapping: keyword(
       { 'no-pad': null, 'pkcs5-pad': null, 'zero-pad': null, off: null },
       'no-pad, pkcs5-pad, zero-pad or off',
     ),
@@ -63,24 +63,24 @@ const Named = t.partial(
 const ConfiguredCluster = t.type({ type: t.string, cluster: t.intersection([Trusted, Named]) }, 'an object')
 export type ConfiguredCluster = t.TypeOf<typeof ConfiguredCluster>
 
-/** `logging` of the file. */
+/** The `logging` section of the file. */
 export const ClientLogging = t.partial(
   {
-    log_type: word({ file: null, term: null }, 'file or term'),
+    log_type: keyword({ file: null, term: null }, 'file or term'),
     log_file: t.string,
-    log_level: word(
+    log_level: keyword(
       { error: null, warn: null, info: null, debug: null, trace: null },
       'error, warn, info, debug or trace',
     ),
-    log_interval: word({ never: null, hourly: null, daily: null }, 'never, hourly or daily'),
+    log_interval: keyword({ never: null, hourly: null, daily: null }, 'never, hourly or daily'),
   },
   'an object',
 )
 
 /**
- * `cloudhsm-pkcs11.cfg` and `cloudhsm-cli.cfg` as AWS's configure tools write them. The names `cluster_id` and
- * `default_retry_mode` are our own, because no public file shows AWS's names. `enable_copy_object`,
- * `disable_non_private_keys` and the words of `aes_key_wrap_mapping` exist only here.
+ * `cloudhsm-pkcs11.cfg` and `cloudhsm-cli.cfg` as AWS's configure tools write them. The names `cluster_id` and `default_retry_mode` are our
+ * own, because no public file shows AWS's names. `enable_copy_object`, `disable_non_private_keys` and the values of `aes_key_wrap_mapping`
+ * exist only in hsmlab.
  */
 export const ClientConfiguration = t.type(
   { clusters: t.readonlyArray(ConfiguredCluster, 'a list'), logging: ClientLogging },
@@ -108,7 +108,7 @@ export const HOSTNAME_PLACEHOLDER = '%%HSM_IP_ADDRESS%%'
 export const serversOf = ({ cluster }: ConfiguredCluster): ConfiguredCluster['cluster']['servers'] =>
   cluster.servers.filter(({ hostname }) => hostname !== HOSTNAME_PLACEHOLDER)
 
-/** Paths that a file need not name. */
+/** Defaults for the paths that a file may omit. */
 export type DefaultPaths = Readonly<{ hsmCaFile: string; logFile: string }>
 
 /** A cluster without settings: the only existing cluster, at any address. */
@@ -117,7 +117,7 @@ export const unnamedCluster = (hsmCaFile: string): ConfiguredCluster => ({
   cluster: { hsm_ca_file: hsmCaFile, servers: [], options: { disable_key_availability_check: false } },
 })
 
-/** The logging of AWS's tools. */
+/** The default logging settings of AWS's tools. */
 const initialLogging = (logFile: string): ClientConfiguration['logging'] => ({
   log_type: 'file',
   log_file: logFile,
@@ -125,7 +125,7 @@ const initialLogging = (logFile: string): ClientConfiguration['logging'] => ({
   log_interval: 'daily',
 })
 
-/** The configuration without a file: one cluster, and the logging of AWS's tools. */
+/** The configuration used if there is no file: one cluster, and the default logging of AWS's tools. */
 export const initialConfiguration = ({ hsmCaFile, logFile }: DefaultPaths): ClientConfiguration => ({
   clusters: [unnamedCluster(hsmCaFile)],
   logging: initialLogging(logFile),
@@ -143,7 +143,7 @@ export const librarySettings = (options: ClientOptions = {}): LibrarySettings =>
   acceptNotPrivate: options.disable_non_private_keys !== true,
 })
 
-/** The settings of one configured cluster; `hsmCaCertificate` is what its `hsm_ca_file` holds. */
+/** Builds the settings of one configured cluster. `hsmCaCertificate` is the content of its `hsm_ca_file`. */
 export const clientSettings = (configured: ConfiguredCluster, hsmCaCertificate: string): ClientSettings => ({
   servers: serversOf(configured)
     .filter(({ enable }) => enable)

@@ -1,15 +1,15 @@
 import { countedApplications } from './application/call-counts.ts'
 import { abandonCalls, callLost, callReplied, retryParked } from './application/calls.ts'
-import { linkJoined, linkLeft, linkOpened, restoreSlots } from './application/members-changed.ts'
+import { linkJoined, linkLeft, linkOpened, restoreSessions } from './application/members-changed.ts'
 import { openApplication } from './application/open-application.ts'
 import { bootstrap, needsBootstrap } from './cluster/bootstrap.ts'
 import { certifyListener } from './cluster/certify-listener.ts'
 import { lookForFullDisks } from './cluster/full-disks.ts'
-import { askMembership, type MemberEvents, startConnecting, takeMembership } from './cluster/members.ts'
+import { askMembership, type MemberEvents, startConnecting, applyMembership } from './cluster/members.ts'
 import { anyAlive } from './cluster/reach.ts'
-import { stir } from './cluster/stir.ts'
+import { notifyWaiters } from './cluster/waiters.ts'
 import { startTicker } from './cluster/ticker.ts'
-import type { ClusterClient, ClusterSettings, HsmConnection } from './face.ts'
+import type { ClusterClient, ClusterSettings, HsmConnection } from './api.ts'
 import { BEAT_MILLIS, KEEP_ALIVE_MILLIS, RECONNECT_BACKOFF, TICK_MILLIS } from './limits.ts'
 import { needsConnection } from './link/connect-link.ts'
 import { beat, closeLink, tickLink } from './link/link.ts'
@@ -46,7 +46,7 @@ const eventsOf = (cluster: Cluster, wake: () => void): MemberEvents => {
     lost: (request, loss) => (request._tag === 'call' ? callLost(request, loss) : request.resolve({ loss })),
     opened: (link) => {
       linkOpened(cluster, link)
-      stir(cluster)
+      notifyWaiters(cluster)
     },
     membershipChanged: (link) => {
       wake()
@@ -58,10 +58,7 @@ const eventsOf = (cluster: Cluster, wake: () => void): MemberEvents => {
   return events
 }
 
-/**
- * The longest time between two ticks that counts as silence of the HSMs. A longer gap means that this process was
- * asleep.
- */
+/** The longest gap between two ticks that counts as HSM silence. A longer gap means that this process was suspended. */
 const AWAKE_MILLIS_MAX = 2 * TICK_MILLIS
 
 /** True if a heartbeat to the HSM is due. `ticks`: the number of ticks so far. */
@@ -79,10 +76,10 @@ const tick = (cluster: Cluster, events: MemberEvents, ticks: number): void => {
   }
   if (!anyAlive(cluster)) cluster.awakeSince = now
   lookForFullDisks(cluster)
-  if (needsBootstrap(cluster)) void bootstrap(cluster, (membership) => takeMembership(cluster, membership, events))
-  restoreSlots(cluster)
+  if (needsBootstrap(cluster)) void bootstrap(cluster, (membership) => applyMembership(cluster, membership, events))
+  restoreSessions(cluster)
   retryParked(cluster)
-  stir(cluster)
+  notifyWaiters(cluster)
 }
 
 const connectionOf = (link: Link): HsmConnection => ({
@@ -106,7 +103,7 @@ const closeCluster = async (
   cluster.closed = true
   for (const application of cluster.applications) abandonCalls(application)
   for (const link of cluster.links) closeLink(link, events)
-  stir(cluster)
+  notifyWaiters(cluster)
 }
 
 /**

@@ -9,7 +9,7 @@ const NAMES: ReadonlyMap<number, CkrName> = new Map(
   Object.entries(CKR).map(([name, value]) => [value as number, name as CkrName]),
 )
 
-/** The refusal of an HSM. Codes outside PKCS#11 become CKR_DEVICE_ERROR. */
+/** Decodes an HSM's refusal. Codes outside PKCS#11 become CKR_DEVICE_ERROR. */
 export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): Rejection => {
   if (hsmReturn === THROTTLED) return THROTTLED_FAILURE
   return { _tag: NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', hsmReturn, ...bodyReason(body) }
@@ -22,14 +22,14 @@ const THROTTLED_FAILURE: Rejection = {
   cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
 }
 
-const SESSION_KEY_CURE = 'A session key is on one HSM only. Make it again, or use a token key.'
+const SESSION_KEY_HINT = 'A session key is on one HSM only. Make it again, or use a token key.'
 export const SEE_STATUS = 'To see the HSMs and the active faults: hsmlab status'
-const AVAILABILITY_CURE =
+const AVAILABILITY_HINT =
   'Add or restore an HSM, or waive the rule with --disable-key-availability-check of the configure tool.'
 
 export const closedFailure = rejection('CKR_SESSION_CLOSED', 'The application has been closed.')
 
-/** Adds the cause of the HSMs' silence, if it is known to be a full disk. */
+/** Adds the cause to a failure if the unresponsive HSMs are known to have a full disk. */
 export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection): Rejection => {
   const full = links.filter(({ alive, member }) => !alive && fullDisks.hsmIds.includes(member.hsmId))
   if (full.length === 0) return failure
@@ -58,20 +58,20 @@ export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', 'No HS
 export const sessionKeyLostFailure = rejection(
   'CKR_KEY_HANDLE_INVALID',
   'The session key ended with its HSM session.',
-  SESSION_KEY_CURE,
+  SESSION_KEY_HINT,
 )
 export const sessionKeyUnreachableFailure = rejection(
   'CKR_DEVICE_ERROR',
   'The HSM that holds the session key cannot be reached.',
-  SESSION_KEY_CURE,
+  SESSION_KEY_HINT,
 )
-/** The sentence is that of AWS's JCE provider. AWS publishes no PKCS#11 code for it. */
+/** The message is copied from AWS's JCE provider. AWS publishes no PKCS#11 code for it. */
 export const connectionLostFailure = rejection(
   'CKR_DEVICE_ERROR',
   'Communication with the device was lost during the execution of the function.',
   `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
 )
-/** `cause`: why the answer is missing. A lost connection keeps its code. */
+/** `cause` explains why the reply is missing. A lost connection keeps its error code. */
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
   const message = `${what}: the outcome is unknown; it may still take effect.`
   const failure =
@@ -87,7 +87,7 @@ export const availabilityMessage = (handle: number): string =>
   `The key must be available on at least ${AVAILABILITY_HOLDERS} HSMs before being used.`
 
 export const availabilityFailure = (handle: number): Rejection =>
-  rejection('CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_CURE)
+  rejection('CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT)
 
-/** A handle as CloudHSM CLI writes a key reference. */
+/** Formats a handle like a key reference of CloudHSM CLI. */
 export const hexHandle = (handle: KeyHandle | number): string => `0x${handle.toString(16).padStart(16, '0')}`

@@ -30,7 +30,7 @@ export type {
   GenerateOptions,
   OperationTraffic,
   LibrarySettings,
-} from './face.ts'
+} from './api.ts'
 export type { ClientEnv } from './state.ts'
 export { trafficOfClients } from './traffic-of-clients.ts'
 export {

@@ -1,7 +1,7 @@
 import type * as t from 'io-ts'
 import { canonicalJson, decodeJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 
-/** `undefined`: the bytes are not JSON of this form. An empty body stands for `{}`. */
+/** Decodes JSON bytes, or returns `undefined` if they do not match the codec. An empty body counts as `{}`. */
 export const readBytes = <A>(codec: t.Type<A, unknown>, bytes: Uint8Array): A | undefined => {
   const text = bytes.length === 0 ? '{}' : utf8Text(bytes)
   return text === undefined ? undefined : decodeJson(codec, text)

@@ -1,4 +1,4 @@
-/** How the views of several HSMs become one. Pure: without connections. */
+/** Pure functions that merge the views of several HSMs. They need no connection. */
 export { agreed, mergeUsers } from './application/merge-users.ts'
 
-export type { ClusterUser } from './face.ts'
+export type { ClusterUser } from './api.ts'

@@ -4,7 +4,7 @@ import type { FileProblem } from '@hsmlab/user-files'
 import { type JsonFile, misfitOf, readJson } from '@hsmlab/user-files/json'
 import { ClientConfiguration, HSM_PORT, SETTINGS } from './configuration.ts'
 
-/** The settings of a file, and warnings about unknown settings. These have no effect. */
+/** The settings of a file, and warnings about unknown settings, which have no effect. */
 export type ReadConfiguration = Readonly<{
   configuration: ClientConfiguration
   unknown: ReadonlyArray<FileProblem>
@@ -16,8 +16,8 @@ type Path = ReadonlyArray<string>
 const placeOf = (path: Path): string => path.map((step) => (/^\d+$/.test(step) ? '*' : step)).join('.')
 
 const hintFor = (name: string, known: ReadonlyArray<string>): string => {
-  const home = Object.entries(SETTINGS).find(([, names]) => names.includes(name))?.[0]
-  if (home !== undefined) return `it belongs in ${home === '' ? 'the outermost object' : home}`
+  const host = Object.entries(SETTINGS).find(([, names]) => names.includes(name))?.[0]
+  if (host !== undefined) return `it belongs in ${host === '' ? 'the outermost object' : host}`
   const near = closest(name, known)
   return near === undefined ? 'it has no effect' : `did you mean ${near}?`
 }
@@ -34,7 +34,7 @@ const unknownIn = (value: unknown, path: Path, lineAt: JsonFile['lineAt']): Read
   })
 }
 
-/** `change` is for objects only, and sees no members that are null. The codec refuses the rest. */
+/** Applies `change` to an object, without its null members. Other values are left for the codec to refuse. */
 const inObject = (value: unknown, change: (object: Readonly<Record<string, unknown>>) => object): unknown =>
   isObject(value) && !Array.isArray(value)
     ? change(Object.fromEntries(Object.entries(value).filter(([, own]) => own !== null)))
@@ -43,7 +43,7 @@ const inObject = (value: unknown, change: (object: Readonly<Record<string, unkno
 const inEach = (value: unknown, change: (one: unknown) => unknown): unknown =>
   Array.isArray(value) ? value.map(change) : value
 
-/** Adds the members that a file may leave out, with the values of AWS's tools. */
+/** Fills in omitted members with the defaults of AWS's tools. */
 const completed = (value: unknown, hsmCaFile: string): unknown => {
   const server = (one: unknown): unknown => inObject(one, (given) => ({ port: HSM_PORT, enable: true, ...given }))
   const cluster = (one: unknown): unknown =>
@@ -62,12 +62,12 @@ const completed = (value: unknown, hsmCaFile: string): unknown => {
   }))
 }
 
-/** The certificate beside the folder `etc` of a data folder. */
+/** The CA certificate's file, next to `etc` in a data folder. */
 const HSM_CA_FILE = 'customerCA.crt'
 
 /**
- * Reads `cloudhsm-pkcs11.cfg` or `cloudhsm-cli.cfg`. Any member may be missing but the hostname of a server. Left: the
- * first error in it. Unknown settings are kept, because AWS's tools may have unpublished ones.
+ * Reads `cloudhsm-pkcs11.cfg` or `cloudhsm-cli.cfg`, or returns its first error. Only a server's hostname is required. Unknown settings are
+ * kept, because AWS's tools may have unpublished ones.
  */
 export const readClientConfiguration = (
   text: string,

@@ -16,8 +16,8 @@ import type {
   TraceContext,
 } from '@hsmlab/ports'
 import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
-import type { CallTracker, CallNotes, HsmVisit } from './calls/call-notes.ts'
-import type { ClusterSettings } from './face.ts'
+import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
+import type { ClusterSettings } from './api.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 import type { UseCounter } from './use-counter.ts'
 
@@ -30,37 +30,35 @@ export type ClientEnv = HasClock &
   Readonly<{
     bus: Requests & Datagrams
     engine: Primitives
-    /** Left out: no notes are taken on calls. */
+    /** If omitted, calls are not traced. */
     callTracker?: CallTracker | undefined
-    /** Left out: uses of keys are not counted. */
+    /** If omitted, key uses are not counted. */
     uses?: UseCounter | undefined
   }>
 
 /** Seals and opens the frames of one Noise channel. */
 export interface FrameChannel {
   readonly seal: (plaintext: Uint8Array) => Uint8Array
-  /** `undefined`: forged, stale, or of another channel. */
+  /** Returns `undefined` if the frame is forged, stale, or from another channel. */
   readonly open: (frame: Uint8Array) => Uint8Array | undefined
 }
 
 /** The reason why a request has no answer. */
 export type Loss =
-  /** Its HSM has been silent for longer than it waits. */
+  /** The HSM has been unresponsive for longer than the request's timeout. */
   | 'silent'
-  /** Its channel has been replaced. */
+  /** The request's channel has been replaced. */
   | 'channel'
   | 'deadline'
   /** The client, or its link to the HSM, was closed. */
   | 'closed'
 
-/** The answer of an HSM. `ckr` 0: success. */
+/** An HSM's reply. `ckr` is 0 on success. */
 export type Reply = Readonly<{ ckr: number; hsmReturn: number; body: Uint8Array }>
 export type Outcome = Readonly<{ reply: Reply } | { loss: Loss }>
 
-/**
- * The common part of all requests. Times are monotonic milliseconds. `requestId` is 0 while the request is on no link.
- */
-type OnItsWay = {
+/** The fields common to all requests. Times are monotonic milliseconds. `requestId` is 0 while the request is not pending on a link. */
+type RequestBase = {
   readonly operation: number
   readonly body: Uint8Array
   session: number
@@ -70,30 +68,30 @@ type OnItsWay = {
   resendAt: number
   resendWait: number
   readonly deadline: number
-  /** The step of a traced call that sent it. */
+  /** The span of the traced call that sent the request. */
   readonly trace: TraceContext | undefined
 }
 
-/** A request to one HSM and no other. */
-export type Ask = OnItsWay & {
+/** A request to one specific HSM, without failover. */
+export type Ask = RequestBase & {
   readonly _tag: 'ask'
-  /** Silence of the HSM, in milliseconds, after which the client gives up. */
+  /** The client gives up when the HSM has been unresponsive for this many milliseconds. */
   readonly silenceTimeout: number
   /** The client wipes the body and the frame after use. */
   readonly secret: boolean
   readonly resolve: (outcome: Outcome) => void
 }
 
-/** An idempotent request for any HSM with the key, such as `sign`. Each call is one object and one promise. */
-export type Call = OnItsWay & {
+/** An idempotent request, such as `sign`, that any HSM with the key can serve. Each call allocates only one object and one promise. */
+export type Call = RequestBase & {
   readonly _tag: 'call'
   readonly application: ApplicationState
   notes: CallNotes | undefined
-  /** Notes on the request that is under way. */
-  visit: HsmVisit | undefined
-  /** 0: no key. */
+  /** The trace entry of the current attempt. */
+  attempt: HsmAttempt | undefined
+  /** 0 if the call uses no key. */
   readonly handle: number
-  slot: SessionSlot | undefined
+  hsmSession: HsmSession | undefined
   /** HSMs that have reported the key as missing. */
   tried: ReadonlyArray<Link>
   moves: number
@@ -111,7 +109,7 @@ export type Request = Ask | Call
 /** The connection to one HSM. */
 export type Link = {
   readonly member: Member
-  /** The time of its first appearance in a membership, in monotonic milliseconds. */
+  /** When the HSM first appeared in a membership, in monotonic milliseconds. */
   readonly joinedAt: number
   /** The subject on which the HSM receives frames. */
   readonly framesTo: Subject
@@ -125,16 +123,16 @@ export type Link = {
   /** The number of channels so far. */
   generation: number
   nextRequestId: number
-  /** Heard within SUSPECT_MILLIS. */
+  /** True if the HSM has sent a frame within SUSPECT_MILLIS. */
   alive: boolean
   heard: boolean
-  /** Milliseconds since the HSM was heard, as far as this process was awake. */
+  /** Milliseconds since the HSM's last frame, not counting time in which this process was suspended. */
   silence: number
   /** The HSM serves keys, according to its heartbeats. */
   serving: boolean
   asksMembership: boolean
   connecting: boolean
-  /** A first attempt to connect has ended, either way. */
+  /** The first connection attempt has succeeded or failed. */
   attempted: boolean
   connectAt: number
   connectWait: number
@@ -142,22 +140,22 @@ export type Link = {
   /** Dropped frames: forged, stale or garbled. */
   readonly drops: DropCounter
   readonly traffic: TrafficCounter
-  /** Requests whose times the HSM has not sent yet. */
-  readonly timed: Map<number, HsmVisit>
+  /** Requests whose timings the HSM has not sent yet. */
+  readonly timed: Map<number, HsmAttempt>
   unsubscribe: () => void
 }
 
-/** One application's session on one HSM. */
-export type SessionSlot = {
+/** One application's session on one HSM. The object is reused when the session is reopened. */
+export type HsmSession = {
   readonly link: Link
-  /** 0: none. */
+  /** The HSM's session id, or 0 if no session is open. */
   session: number
-  /** The channel that `session` belongs to. */
+  /** The generation of the channel on which `session` was opened. */
   generation: number
-  /** The number of sessions so far. A session key belongs to one of them. */
+  /** Counts how often the session was opened. A session key is valid in only one incarnation. */
   incarnation: number
   loggedIn: boolean
-  /** The number of the login that this HSM has refused. */
+  /** The `loginNumber` of the login that this HSM has refused. */
   refusedLogin: number
   opening: Promise<boolean> | undefined
   restoring: boolean
@@ -166,12 +164,12 @@ export type SessionSlot = {
   challenge: Base64 | undefined
 }
 
-/** The known holders of a token key. */
+/** The HSMs that are known to have a token key. */
 export type Placement = { holders: ReadonlyArray<Link> }
 
-export type SessionKey = Readonly<{ slot: SessionSlot; incarnation: number; tag: number }>
+export type SessionKey = Readonly<{ hsmSession: HsmSession; incarnation: number; tag: number }>
 
-/** `isSigned`: the login needed a signature too, so the client cannot repeat it on returning HSMs. */
+/** `isSigned` means that the login also needed a signature, so the client cannot repeat it when an HSM reconnects. */
 export type Identity = Readonly<{
   username: Username
   role: Role
@@ -188,27 +186,27 @@ export type ApplicationState = {
   readonly keyAvailabilityCheck: boolean
   /** No request is sent again after its connection was lost. */
   readonly strict: boolean
-  /** A call that one HSM leaves undone goes to another. */
+  /** A call that fails on one HSM moves to another HSM. */
   readonly failsOver: boolean
   /** Warns the user of a successful call that missed an HSM. */
   readonly warn: (text: string) => void
-  slots: ReadonlyArray<SessionSlot>
+  hsmSessions: ReadonlyArray<HsmSession>
   identity: Identity | undefined
   loggingIn: boolean
-  /** The number of logins and logouts so far. Work that started under another number is void. */
+  /** The number of logins and logouts so far. Work that started under an earlier number is discarded. */
   loginNumber: number
   readonly placements: Map<number, Placement>
   readonly sessionKeys: Map<number, SessionKey>
-  /** The HSM that makes all session keys, and the session that owns them. */
-  sessionHome: Readonly<{ slot: SessionSlot; incarnation: number }> | undefined
+  /** The HSM that hosts all of the application's session keys, and the session that owns them. */
+  sessionKeyHost: Readonly<{ hsmSession: HsmSession; incarnation: number }> | undefined
   /** The HSM with the quorum approval for a key. It runs the approved operation. */
-  approvedOn: SessionSlot | undefined
-  /** Calls that wait for the holders of a key. */
+  approvedOn: HsmSession | undefined
+  /** Calls that wait for a key look-up, by handle. */
   readonly lookUps: Map<number, Call[]>
   turn: number
-  /** The cluster's `now` at the last call that has chosen an HSM. */
+  /** The value of `cluster.now` when a call last chose an HSM. */
   turnedAt: number
-  /** Changes with the login. */
+  /** The counter of the current user. It is replaced at login and logout. */
   calls: CallCount
   closed: boolean
 }
@@ -230,7 +228,7 @@ export type Cluster = {
   highestStamp: Stamp | undefined
   /** The time of this client's last change of an account, in microseconds of Unix time. */
   lastChangedAt: number
-  /** The latest keys deleted through this client. An HSM that was away may still report them. */
+  /** The keys most recently deleted through this client. An HSM that was offline may still report them. */
   readonly deleted: Set<number>
   /** Monotonic milliseconds at the last tick. */
   now: number
@@ -242,7 +240,7 @@ export type Cluster = {
   bootstrapping: boolean
   bootstrapAt: number
   bootstrapWait: number
-  /** The HSMs whose disk was full when the controller was last asked, and the time of the next question. */
+  /** The HSMs with a full disk at the last query to the controller, and the time of the next query. */
   readonly fullDisks: { hsmIds: ReadonlyArray<string>; askAt: number }
   closed: boolean
 }

@@ -1,6 +1,6 @@
 import { joinedTraffic, type ProxyTraffic } from '@hsmlab/protocol/local'
-import type { ClusterClient } from './face.ts'
+import type { ClusterClient } from './api.ts'
 
-/** The traffic of several clients. Clusters of different settings may lead to the same HSM. */
+/** Sums the traffic of several clients. Clients with different settings may connect to the same HSM. */
 export const trafficOfClients = (clients: ReadonlyArray<ClusterClient>): ProxyTraffic =>
   joinedTraffic(clients.map((client) => ({ hsms: client.connections(), programs: client.applications() })))

@@ -7,7 +7,7 @@ import { makeKey, signWith } from './scripted/with-key.ts'
 
 const NETWORK = { loss: 0.05, duplication: 0.1, delayMillisMax: 15 }
 
-/** Random work on a bad network, with HSMs that vanish, restart and come back. */
+/** Runs random operations on a lossy network, while HSMs disconnect, restart and reconnect. */
 const history = async (seed: number) => {
   const cluster = scriptedCluster({ seed, network: NETWORK })
   const { clock, hsms, client } = cluster
@@ -20,7 +20,7 @@ const history = async (seed: number) => {
   const trace: string[] = []
   const unexpected: string[] = []
   const backSince = new Map<string, number>()
-  /** HSMs that can give a signature now: there, not just come back, and with the key. Nobody repairs keys here. */
+  /** Counts the HSMs that can sign now: connected for a while, and with the key. This test has no key repair. */
   const ableTo = (handle: KeyHandle): number =>
     hsms.filter(({ cut, keys, member }) => {
       const backFor = clock.monotonicMillis() - (backSince.get(member.hsmId) ?? -Infinity)
@@ -91,7 +91,7 @@ const history = async (seed: number) => {
 }
 
 for (const seed of [1, 2, 3]) {
-  test(`on a bad network, seed ${seed}: no key is made twice, none that was acknowledged is lost`, async (t) => {
+  test(`on a lossy network with seed ${seed}, no key is created twice and no acknowledged key is lost`, async (t) => {
     const { trace, made, created, unknown, unexpected, lost, undead } = await history(seed)
     t.true(made <= created + unknown, `${made} keys were made, ${created} acknowledged, ${unknown} unknown`)
     t.deepEqual(lost, [])

@@ -4,13 +4,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { KeyHandle } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { accept, refuse } from './scripted/scripted-face.ts'
+import { accept, refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 
 const dropped = (cluster: ReturnType<typeof scriptedCluster>): number =>
   cluster.client.connections().reduce((sum, { droppedFrames }) => sum + droppedFrames, 0)
 
-test('a frame that is sent again is dropped and counted, and nothing is closed', async (t) => {
+test('a replayed frame is dropped and counted, and the channel stays open', async (t) => {
   const cluster = scriptedCluster()
   await cluster.clock.advance(200)
   const before = dropped(cluster)
@@ -31,7 +31,7 @@ test('a frame with one bit changed is dropped and counted', async (t) => {
   await cluster.clock.advance(200)
   const [hsm] = cluster.hsms
   const frame = hsm!.sent.at(-1)!.slice()
-  // A higher counter, so that it is not dropped as a stale one.
+  // Raise the counter, so that the frame is not dropped as stale.
   frame[15] = (frame[15] ?? 0) + 1
   hsm!.sendRaw(frame)
   await cluster.clock.advance(10)
@@ -41,7 +41,7 @@ test('a frame with one bit changed is dropped and counted', async (t) => {
   await cluster.client.close()
 })
 
-test('random frames from anybody on the bus disturb nobody', async (t) => {
+test('random frames on the bus do not affect calls', async (t) => {
   const cluster = scriptedCluster()
   await cluster.clock.advance(200)
   const frames = fc.sample(fc.uint8Array({ maxLength: 200 }), 200)
@@ -53,7 +53,7 @@ test('random frames from anybody on the bus disturb nobody', async (t) => {
 })
 
 testProp(
-  'whatever an HSM answers, every call ends with a result or a failure',
+  'every call returns a result or a failure, whatever the HSM replies',
   [
     fc.array(
       fc.record({
@@ -97,7 +97,7 @@ testProp(
   { numRuns: 12 },
 )
 
-test('an answer that cannot be read is a device error of that call', async (t) => {
+test('a malformed reply fails its call with a device error', async (t) => {
   const { client, hsms, settled, loggedIn } = scriptedCluster()
   const application = await loggedIn()
   for (const hsm of hsms) hsm.script = (name) => (name === 'listUsers' ? accept(utf8Bytes('garbage')) : 'usual')
@@ -107,7 +107,7 @@ test('an answer that cannot be read is a device error of that call', async (t) =
   await settled(client.close())
 })
 
-test('a code that PKCS#11 does not know is a device error', async (t) => {
+test('a return code outside PKCS#11 becomes a device error', async (t) => {
   const { client, hsms, settled, loggedIn } = scriptedCluster()
   const application = await loggedIn()
   for (const hsm of hsms) {

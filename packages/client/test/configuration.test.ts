@@ -41,17 +41,17 @@ const problem = (json: unknown): string => {
 const withCluster = (cluster: object) => ({ clusters: [{ type: 'hsm1', cluster }] })
 const whole = { hsm_ca_file: 'x', servers: [] }
 
-test('a file of the published shape is read as it is', (t) => {
+test("a file in AWS's published format is read unchanged", (t) => {
   t.deepEqual(read(published), E.right({ configuration: published, unknown: [] }))
 })
 
-test('logging may be missing, what nobody knows is kept and named', (t) => {
+test('logging is optional, and unknown settings are kept and reported', (t) => {
   const own = { clusters: published.clusters, more: 1 }
   const unknown = [{ line: 25, message: 'there is no setting more: it has no effect' }]
   t.deepEqual(read(own), E.right({ configuration: { logging: {}, ...own }, unknown }))
 })
 
-test('members that a hand-written file leaves out have the values of the tools of AWS', (t) => {
+test("omitted members get the defaults of AWS's tools", (t) => {
   const own = { clusters: [{ cluster: { servers: [{ hostname: '10.0.1.12' }] } }] }
   const servers = [{ hostname: '10.0.1.12', port: 2223, enable: true }]
   const cluster = { hsm_ca_file: 'ca.crt', servers, options: {} }
@@ -61,7 +61,7 @@ test('members that a hand-written file leaves out have the values of the tools o
   t.is(problem(withCluster({ servers: [{}] })), '7: clusters.0.cluster.servers.0.hostname must be a text')
 })
 
-test('numbers and flags may be texts, words may be in capitals, and null is nothing said', (t) => {
+test('numbers and flags may be strings, keywords may be upper case, and null means unset', (t) => {
   const server = { hostname: '10.0.1.12', port: ' 2224', enable: 'False' }
   const options = { default_retry_mode: 'Off', disable_key_availability_check: 'true', enable_copy_object: null }
   const found = read({ clusters: [{ cluster: { servers: [server], options } }], logging: { log_level: 'DEBUG ' } })
@@ -88,7 +88,7 @@ test('a file that was never configured has no address', (t) => {
   t.deepEqual(first === undefined ? undefined : clientSettings(first, '').servers, [])
 })
 
-test('a setting that is misspelled or in the wrong place is named with what was meant', (t) => {
+test('a misspelled or misplaced setting is reported with a suggestion', (t) => {
   t.is(
     problem(withCluster({ ...whole, options: { disable_key_availabilty_check: true } })),
     '9: there is no setting disable_key_availabilty_check: did you mean disable_key_availability_check?',
@@ -99,7 +99,7 @@ test('a setting that is misspelled or in the wrong place is named with what was 
   )
 })
 
-test('what does not fit is named by its line and path', (t) => {
+test('an invalid value is reported with its line and path', (t) => {
   t.is(
     problem(withCluster({ ...whole, servers: [{ hostname: 1 }] })),
     '9: clusters.0.cluster.servers.0.hostname must be a text',
@@ -111,7 +111,7 @@ test('what does not fit is named by its line and path', (t) => {
   t.is(problem([]), '1: the file must be an object')
 })
 
-test('only enabled servers are spoken to, and a cluster checks availability and retries by default', (t) => {
+test('only enabled servers are used, and the availability check and retries are on by default', (t) => {
   t.deepEqual(clientSettings(cluster, 'PEM'), {
     servers: ['10.0.1.12'],
     hsmCaCertificate: 'PEM',
@@ -127,7 +127,7 @@ test('the options switch the availability check and the retries off', (t) => {
   t.is(clientSettings(withOptions({}), '').retryMode, 'standard')
 })
 
-test('the options switch on what CloudHSM’s library does not do by itself', (t) => {
+test('the options enable features that CloudHSM’s library has off by default', (t) => {
   t.deepEqual(librarySettings(), {
     keyAvailabilityCheck: true,
     ecdsaWithWeakHashFunction: false,
@@ -148,6 +148,6 @@ test('the options switch on what CloudHSM’s library does not do by itself', (t
   t.like(on, { ecdhWithoutKdf: true, aesKeyWrapMapping: 'zero-pad' })
 })
 
-testProp('any JSON is read or refused', [fc.jsonValue()], (t, json) => {
+testProp('arbitrary JSON is accepted or refused without an exception', [fc.jsonValue()], (t, json) => {
   t.true(['Left', 'Right'].includes(read(json)._tag))
 })

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CLUSTER_ID, scriptedCluster } from './scripted/scripted-cluster.ts'
 
-test('one address leads to all HSMs of the cluster', async (t) => {
+test('one address is enough to discover all HSMs of the cluster', async (t) => {
   const { client, clock } = scriptedCluster()
   await clock.advance(200)
   t.is(client.clusterId(), CLUSTER_ID)
@@ -14,7 +14,7 @@ test('one address leads to all HSMs of the cluster', async (t) => {
   await client.close()
 })
 
-test('without an address the controller is asked', async (t) => {
+test('without an address, the client gets the membership from the controller', async (t) => {
   const { client, clock, serveMemberships, signed, memberAt } = scriptedCluster({ settings: { servers: [] } })
   t.is(client.clusterId(), undefined)
   serveMemberships([signed(1, [memberAt(0), memberAt(1)])])
@@ -23,7 +23,7 @@ test('without an address the controller is asked', async (t) => {
   await client.close()
 })
 
-test('where an address leads nowhere, the controller is asked for the cluster that was named', async (t) => {
+test('if an address is unreachable, the client gets the named cluster from the controller', async (t) => {
   const settings = { servers: ['10.9.9.9'], clusterId: CLUSTER_ID as never }
   const { client, clock, serveMemberships, signed, memberAt } = scriptedCluster({ settings })
   serveMemberships([signed(1, [memberAt(0), memberAt(1)])])

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { CALLS_OF_LOOP, TICK_MILLIS } from '../src/limits.ts'
 import { clusterWithKey, makeKey, signerOf, signWith } from './scripted/with-key.ts'
 
@@ -14,7 +14,7 @@ test('signatures are spread over all HSMs', async (t) => {
   await settled(client.close())
 })
 
-test('calls of one tick go to the HSMs with the fewest outstanding', async (t) => {
+test('calls of one tick go to the HSMs with the fewest outstanding requests', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const before = hsms.map((hsm) => hsm.counts('sign'))
   await settled(Promise.all(Array.from({ length: 9 }, () => signWith(application, handle))))
@@ -50,7 +50,7 @@ test('over a network eight calls share a frame, and the next frame goes to anoth
   await settled(client.close())
 })
 
-test('over a network the first calls take turns, and a loop changes its HSM with each tick', async (t) => {
+test('over a network, the first calls go round robin and a busy loop switches HSMs once per tick', async (t) => {
   const { client, application, handle, clock, settled } = await clusterWithKey({ gathers: true })
   const signers = async (count: number, pauseMillis: number): Promise<number> => {
     const seen = new Set<string>()
@@ -67,7 +67,7 @@ test('over a network the first calls take turns, and a loop changes its HSM with
   await settled(client.close())
 })
 
-test('signatures outstanding at an HSM that falls silent come from another, after 150 to 200 ms', async (t) => {
+test('signatures pending on an unresponsive HSM fail over after 150 to 200 ms', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   hsms[0]!.cut = true
   const calls = await Promise.all(Array.from({ length: 9 }, () => soon(signWith(application, handle))))
@@ -78,7 +78,7 @@ test('signatures outstanding at an HSM that falls silent come from another, afte
   await settled(client.close())
 })
 
-test('no signature fails while an AZ goes and comes back', async (t) => {
+test('no signature fails while an AZ fails and recovers', async (t) => {
   const { client, clock, application, handle, hsms, soon, settled } = await clusterWithKey()
   for (let i = 0; i < 60; i += 1) {
     if (i === 20) hsms[1]!.cut = true
@@ -91,7 +91,7 @@ test('no signature fails while an AZ goes and comes back', async (t) => {
   await settled(client.close())
 })
 
-test('an AZ that comes back and is heard before it hears holds up no signature', async (t) => {
+test('a recovering AZ that can send but not yet receive delays no signature', async (t) => {
   const { client, clock, application, handle, hsms, soon, settled } = await clusterWithKey()
   const [back] = hsms
   for (let i = 0; i < 110; i += 1) {
@@ -109,7 +109,7 @@ test('an AZ that comes back and is heard before it hears holds up no signature',
   await settled(client.close())
 })
 
-test('signatures outstanding at an HSM that hears no more, and is heard, come from another within 2.5 s', async (t) => {
+test('signatures pending on an HSM that can send but not receive fail over within 2.5 s', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   hsms[0]!.deaf = true
   const calls = await Promise.all(Array.from({ length: 9 }, () => soon(signWith(application, handle))))
@@ -117,7 +117,7 @@ test('signatures outstanding at an HSM that hears no more, and is heard, come fr
   await settled(client.close())
 })
 
-test('an HSM that is heard again is used without a new login when its channel survived', async (t) => {
+test('a recovered HSM is used without a new login if its channel survived', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   hsms[2]!.cut = true
   await clock.advance(3000)
@@ -131,7 +131,7 @@ test('an HSM that is heard again is used without a new login when its channel su
   await settled(client.close())
 })
 
-test('a channel that shows itself during the reconnection is kept, with its session', async (t) => {
+test('a channel that recovers during the reconnection is kept, with its session', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   hsms[2]!.muted = true
   let hellos = 0
@@ -148,7 +148,7 @@ test('a channel that shows itself during the reconnection is kept, with its sess
   await settled(client.close())
 })
 
-test('an HSM that has restarted gets a new channel, a new session and the login again, in the background', async (t) => {
+test('a restarted HSM gets a new channel, session and login in the background', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   hsms[2]!.restart()
   await clock.advance(3000)
@@ -159,7 +159,7 @@ test('an HSM that has restarted gets a new channel, a new session and the login 
   await settled(client.close())
 })
 
-test('with no HSM at all a call ends after 10 s with a device error', async (t) => {
+test('a call fails with a device error after 10 s if no HSM is reachable', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.cut = true
   const { value, millis } = await soon(signWith(application, handle))
@@ -168,7 +168,7 @@ test('with no HSM at all a call ends after 10 s with a device error', async (t) 
   await settled(client.close())
 })
 
-test('a call that waits for the network goes on when that is back: no login, no failure', async (t) => {
+test('a waiting call succeeds without a new login when the network recovers', async (t) => {
   const { client, clock, application, handle, hsms, soon, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.cut = true
   await clock.advance(2000)
@@ -187,7 +187,7 @@ test('a call that waits for the network goes on when that is back: no login, no 
   await settled(client.close())
 })
 
-test('an HSM that does not serve yet is not asked for signatures', async (t) => {
+test('an HSM that is not serving yet gets no signature requests', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   hsms[0]!.serving = false
   await clock.advance(100)
@@ -197,7 +197,7 @@ test('an HSM that does not serve yet is not asked for signatures', async (t) => 
   await settled(client.close())
 })
 
-test('an HSM that lacks the key passes the call on', async (t) => {
+test('a call fails over if the HSM lacks the key', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   hsms[1]!.keys.delete(handle)
   for (let i = 0; i < 6; i += 1) t.true(E.isRight(await settled(signWith(application, handle))))
@@ -205,14 +205,14 @@ test('an HSM that lacks the key passes the call on', async (t) => {
   await settled(client.close())
 })
 
-test('a key that no HSM holds any more is an invalid handle', async (t) => {
+test('a key that no HSM has any more gives an invalid-handle error', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.keys.delete(handle)
   t.like(await settled(signWith(application, handle)), { left: { _tag: 'CKR_KEY_HANDLE_INVALID' } })
   await settled(client.close())
 })
 
-test('HSMs that show a key and then deny it end the call as an invalid handle, at once', async (t) => {
+test('a call fails immediately with an invalid handle if HSMs list the key but then report it missing', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.script = (name) => (name === 'sign' ? refuse('CKR_KEY_HANDLE_INVALID') : 'usual')
   const { value, millis } = await soon(signWith(application, handle))
@@ -222,7 +222,7 @@ test('HSMs that show a key and then deny it end the call as an invalid handle, a
   await settled(client.close())
 })
 
-test('an HSM that is unable passes the call on', async (t) => {
+test('a call fails over after a device error', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   hsms[0]!.script = (name) => (name === 'sign' ? refuse('CKR_DEVICE_ERROR') : 'usual')
   for (let i = 0; i < 4; i += 1) t.true(E.isRight(await settled(signWith(application, handle))))
@@ -231,7 +231,7 @@ test('an HSM that is unable passes the call on', async (t) => {
   await settled(client.close())
 })
 
-test('a lost frame is made up for by asking again under the same request id', async (t) => {
+test('a lost request is resent with the same request id', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   let lost = 0
   for (const hsm of hsms) {
@@ -247,7 +247,7 @@ test('a lost frame is made up for by asking again under the same request id', as
   await settled(client.close())
 })
 
-test('a session that the HSM has closed is opened anew, and the call goes on', async (t) => {
+test('a session that the HSM has closed is reopened, and the call succeeds', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.script = () => 'usual'
   ;(hsms[0]!.sessions as Map<number, unknown>).clear()
@@ -257,7 +257,7 @@ test('a session that the HSM has closed is opened anew, and the call goes on', a
   await settled(client.close())
 })
 
-test('calls of a closed application end at once', async (t) => {
+test('calls of a closed application fail immediately', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   for (const hsm of hsms) hsm.cut = true
   const call = soon(signWith(application, handle))
@@ -267,7 +267,7 @@ test('calls of a closed application end at once', async (t) => {
   await settled(client.close())
 })
 
-test('HSMs replaced one after the other, faster than look-ups grow old, fail no signature', async (t) => {
+test('no signature fails when all HSMs are replaced in quick succession', async (t) => {
   const { client, clock, application, handle, hsms, addHsm, memberAt, signed, settled } = await clusterWithKey()
   const record = hsms[0]!.keys.get(handle)!
   let members = hsms.map(({ member }) => member)

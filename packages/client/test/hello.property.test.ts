@@ -26,14 +26,14 @@ const hello = fc.record({
   membership: fc.record({ document: fc.oneof(fc.string(), fc.json()), signature: base64 }),
 })
 
-testProp('no bytes that were not signed are believed', [fc.uint8Array({ maxLength: 300 })], (t, bytes) => {
+testProp('arbitrary bytes are rejected as a hello', [fc.uint8Array({ maxLength: 300 })], (t, bytes) => {
   t.true(E.isLeft(verifyHello(trust, nobody, bytes, 0)))
 })
 
-testProp('no hello without signatures is believed', [hello], (t, told) => {
-  t.true(E.isLeft(verifyHello(trust, nobody, utf8Bytes(JSON.stringify(told)), 0)))
+testProp('a hello without valid signatures is rejected', [hello], (t, unsigned) => {
+  t.true(E.isLeft(verifyHello(trust, nobody, utf8Bytes(JSON.stringify(unsigned)), 0)))
 })
 
-testProp('no membership without signature is believed', [fc.json(), base64], (t, document, signature) => {
+testProp('a membership without a valid signature is rejected', [fc.json(), base64], (t, document, signature) => {
   t.true(E.isLeft(verifyMembership(engine, controllerKey, { document, signature })))
 })

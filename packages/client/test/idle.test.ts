@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { clusterWithKey, signWith } from './scripted/with-key.ts'
 
-/** A client whose only application has ended five seconds ago. */
+/** Creates a client whose only application was closed five seconds ago. */
 const idleClient = async () => {
   const cluster = await clusterWithKey()
   await cluster.settled(cluster.application.close())
@@ -23,7 +23,7 @@ test('a client without applications exchanges one heartbeat a second, and stays 
   await settled(client.close())
 })
 
-test('an application that makes no calls keeps the steady heartbeats', async (t) => {
+test('heartbeats keep their normal rate while an application is open, even without calls', async (t) => {
   const { client, clock, loggedIn, beatsIn, settled } = await idleClient()
   await loggedIn(true)
   await clock.advance(5000)
@@ -42,7 +42,7 @@ test('an idle client notices a lost HSM within 1.2 s, and its return', async (t)
   await settled(client.close())
 })
 
-test('after an idle time, failover takes at most 200 ms as before', async (t) => {
+test('failover still takes at most 200 ms after an idle period', async (t) => {
   const { client, loggedIn, handle, hsms, soon, settled } = await idleClient()
   const application = await loggedIn(true)
   await settled(signWith(application, handle))
@@ -52,7 +52,7 @@ test('after an idle time, failover takes at most 200 ms as before', async (t) =>
   await settled(client.close())
 })
 
-test('an HSM that was lost during the idle time is noticed within 200 ms of the first application', async (t) => {
+test('an HSM lost during an idle period is detected within 200 ms after an application opens', async (t) => {
   const { client, clock, loggedIn, handle, hsms, connected, settled } = await idleClient()
   hsms[0]!.cut = true
   const login = loggedIn(true)

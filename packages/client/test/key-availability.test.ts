@@ -6,7 +6,7 @@ const hexOf = (handle: number): string => `0x${handle.toString(16).padStart(16, 
 const lineFor = (handle: number): string =>
   `Key ${hexOf(handle)} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`
 
-test('a cluster of two that loses one refuses its keys, in AWS words, until it is back', async (t) => {
+test("a two-HSM cluster refuses its keys with AWS's message while one HSM is down", async (t) => {
   const { client, clock, application, handle, hsms, logger, settled } = await clusterWithKey({ hsms: 2 })
   hsms[0]!.cut = true
   await clock.advance(2500)
@@ -25,7 +25,7 @@ test('a cluster of two that loses one refuses its keys, in AWS words, until it i
   await settled(client.close())
 })
 
-test('a short silence takes no holder away', async (t) => {
+test('a briefly unresponsive HSM still counts for key availability', async (t) => {
   const { client, clock, application, handle, hsms, soon, settled } = await clusterWithKey({ hsms: 2 })
   hsms[0]!.cut = true
   await clock.advance(400)
@@ -35,7 +35,7 @@ test('a short silence takes no holder away', async (t) => {
   await settled(client.close())
 })
 
-test('keys that too few HSMs hold are found, and their use is refused with the reason', async (t) => {
+test('keys on too few HSMs are found, but their use is refused with the reason', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   const whole = await settled(application.findKeys({}))
   t.like(whole, { right: [{ coverage: 'full', holders: 3 }] })
@@ -53,7 +53,7 @@ test('keys that too few HSMs hold are found, and their use is refused with the r
   await settled(client.close())
 })
 
-test('a key made by another client is looked up, once for many calls', async (t) => {
+test('concurrent calls share one look-up of a key that another client created', async (t) => {
   const { client, handle, hsms, settled } = await clusterWithKey()
   const other = client.openApplication('other', { keyAvailabilityCheck: true })
   await settled(other.login('crypto-user', 'user1', Buffer.from('password1')))
@@ -67,7 +67,7 @@ test('a key made by another client is looked up, once for many calls', async (t)
   await settled(client.close())
 })
 
-test('a copy that the service made later counts, once the key seems to lack holders', async (t) => {
+test('a replica that the service added later is found when the key seems unavailable', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   const record = hsms[1]!.keys.get(handle)!
   hsms[2]!.keys.delete(handle)
@@ -80,7 +80,7 @@ test('a copy that the service made later counts, once the key seems to lack hold
   await settled(client.close())
 })
 
-test('a holder that comes back a moment after the look-up still counts for the call', async (t) => {
+test('an HSM that reconnects just after the look-up still counts for the call', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   const record = hsms[1]!.keys.get(handle)!
   hsms[2]!.keys.delete(handle)
@@ -93,7 +93,7 @@ test('a holder that comes back a moment after the look-up still counts for the c
   await settled(client.close())
 })
 
-test('many pages of keys are put together', async (t) => {
+test('a search combines many pages of keys', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const record = hsms[0]!.keys.get(handle)!
   for (const hsm of hsms) {
@@ -106,7 +106,7 @@ test('many pages of keys are put together', async (t) => {
   await settled(client.close())
 })
 
-test('reading one key asks one HSM', async (t) => {
+test('reading one key queries only one HSM', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const key = await settled(application.getKey(handle))
   t.like(key, { right: { handle } })
@@ -120,7 +120,7 @@ test('reading one key asks one HSM', async (t) => {
   await settled(client.close())
 })
 
-test('an HSM that comes late makes up for one that has left, as soon as it is there', async (t) => {
+test('a newly joined HSM immediately replaces a removed HSM for key availability', async (t) => {
   const { client, clock, application, handle, hsms, addHsm, memberAt, signed, settled } = await clusterWithKey()
   const record = hsms[0]!.keys.get(handle)!
   const members = [hsms[1]!.member, hsms[2]!.member, memberAt(3)]
@@ -132,7 +132,7 @@ test('an HSM that comes late makes up for one that has left, as soon as it is th
   hsms[0]!.cut = true
   hsms[1]!.cut = true
   await clock.advance(2500)
-  // Asked again and again: the cached answer never gets old.
+  // Use the key continuously, so that the cached look-up stays fresh.
   const ask = async () => E.isRight(await settled(signWith(application, handle)))
   for (let i = 0; i < 20; i += 1) t.false(await ask())
   late.cut = false

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKM } from '@hsmlab/pkcs11'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 import { makeKey, signWith } from './scripted/with-key.ts'
 
@@ -25,7 +25,7 @@ test('a token key is on all HSMs before it is acknowledged', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('both halves of a pair are copied', async (t) => {
+test('both keys of a pair are replicated', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   const options = { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 }
@@ -38,7 +38,7 @@ test('both halves of a pair are copied', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('HSMs of other AZs are asked first to take a copy', async (t) => {
+test('a key is replicated to HSMs in other AZs first', async (t) => {
   const cluster = scriptedCluster({ hsms: 1 })
   const { hsms, clock, signed, memberAt, addHsm, settled } = cluster
   const near = { ...memberAt(1), availabilityZone: memberAt(0).availabilityZone }
@@ -58,14 +58,14 @@ test('HSMs of other AZs are asked first to take a copy', async (t) => {
   }
   for (let i = 0; i < 3; i += 1) await settled(makeKey(application))
   t.is(inserted.length, 6)
-  // Of each pair of copies, the one for the other AZ goes first, where there is a choice.
+  // If the two targets differ in AZ, the replica for the other AZ is sent first.
   const near2 = near.availabilityZone
   const pairs = [0, 2, 4].map((i) => inserted.slice(i, i + 2))
   t.false(pairs.some(([first, last]) => first === near2 && last !== near2))
   await settled(cluster.client.close())
 })
 
-test('a lost answer is asked for under the same command id, and one key is made', async (t) => {
+test('a creation whose reply is lost is retried with the same command id, and creates one key', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   const ids: string[] = []
@@ -83,7 +83,7 @@ test('a lost answer is asked for under the same command id, and one key is made'
   await cluster.settled(cluster.client.close())
 })
 
-test('an HSM that restarts while it makes a key is asked again under the same command id', async (t) => {
+test('a creation is retried with the same command id if the HSM restarts during it', async (t) => {
   const cluster = scriptedCluster()
   const { hsms, settled } = cluster
   const application = await cluster.loggedIn()
@@ -104,7 +104,7 @@ test('an HSM that restarts while it makes a key is asked again under the same co
   await settled(cluster.client.close())
 })
 
-test('an HSM that is heard may take half a minute over a key', async (t) => {
+test('a responsive HSM may take 30 s to generate a key', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   const doneAt = cluster.clock.monotonicMillis() + 30_000
@@ -116,7 +116,7 @@ test('an HSM that is heard may take half a minute over a key', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('an HSM that dies while it makes a key leaves the outcome unknown, and no other makes one', async (t) => {
+test('if an HSM dies while creating a key, the outcome is unknown and no other HSM creates it', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms) {
@@ -134,7 +134,7 @@ test('an HSM that dies while it makes a key leaves the outcome unknown, and no o
   await cluster.settled(cluster.client.close())
 })
 
-test('with one AZ away a key is acknowledged by the two others', async (t) => {
+test('with one AZ down, the two other AZs acknowledge a new key', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   cluster.hsms[0]!.cut = true
@@ -145,7 +145,7 @@ test('with one AZ away a key is acknowledged by the two others', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('an AZ that goes while a key is copied delays the answer by a moment only', async (t) => {
+test('an AZ that fails during replication delays the response only briefly', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms.slice(2)) {
@@ -155,7 +155,7 @@ test('an AZ that goes while a key is copied delays the answer by a moment only',
       return undefined
     }
   }
-  // The third HSM makes every third key itself: take one that it does not make.
+  // The third HSM creates every third key itself, so pick a key that another HSM creates.
   const first = await cluster.soon(makeKey(application))
   const { value, millis } = cluster.hsms[2]!.cut ? first : await cluster.soon(makeKey(application))
   t.true(E.isRight(value))
@@ -163,7 +163,7 @@ test('an AZ that goes while a key is copied delays the answer by a moment only',
   await cluster.settled(cluster.client.close())
 })
 
-test('after the network was gone for all, a creation waits for those that come a moment later', async (t) => {
+test('after a total network failure, a creation waits for HSMs that reconnect slightly later', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms) hsm.cut = true
@@ -179,7 +179,7 @@ test('after the network was gone for all, a creation waits for those that come a
   await cluster.settled(cluster.client.close())
 })
 
-test('a key that no second HSM takes is deleted again, and the log says why in AWS words', async (t) => {
+test("a key that cannot be replicated is deleted again, and AWS's message is logged", async (t) => {
   const cluster = scriptedCluster({ hsms: 2 })
   const application = await cluster.loggedIn()
   cluster.hsms[1]!.script = (name) => (name === 'insertKey' ? refuse('CKR_FUNCTION_FAILED') : 'usual')
@@ -199,7 +199,7 @@ test('a key that no second HSM takes is deleted again, and the log says why in A
   await cluster.settled(cluster.client.close())
 })
 
-test('a key that can be neither copied nor deleted is named', async (t) => {
+test('the error names a key that can be neither replicated nor deleted', async (t) => {
   const cluster = scriptedCluster({ hsms: 2 })
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms) {
@@ -215,7 +215,7 @@ test('a key that can be neither copied nor deleted is named', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('no key is made while too few HSMs are there to hold it', async (t) => {
+test('no key is created while too few HSMs are reachable', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms.slice(1)) hsm.cut = true
@@ -237,7 +237,7 @@ test('one HSM suffices with the availability check off', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('what the HSM refuses is refused with its code', async (t) => {
+test("a refused creation returns the HSM's error code", async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   for (const hsm of cluster.hsms) {

@@ -5,7 +5,7 @@ import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'
 const requestOf = (body: Uint8Array) =>
   JSON.parse(Buffer.from(body).toString()) as { commandId: string; tombstone?: { stamp: string }; seen?: string }
 
-test('one HSM makes the tombstone, the others take it', async (t) => {
+test('one HSM creates the tombstone, and the others store it', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   t.deepEqual(await settled(application.destroyKey(handle)), E.right(undefined))
   const requests = hsms.flatMap((hsm) =>
@@ -19,7 +19,7 @@ test('one HSM makes the tombstone, the others take it', async (t) => {
   await settled(client.close())
 })
 
-test('a find does not show a key that HSMs which were away at its deletion still hold', async (t) => {
+test('a search omits a deleted key that remains on HSMs that missed the deletion', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const kept = hsms.map((hsm) => hsm.keys.get(handle)!)
   await settled(application.destroyKey(handle))
@@ -28,7 +28,7 @@ test('a find does not show a key that HSMs which were away at its deletion still
   await settled(client.close())
 })
 
-test('the next deletion is to be above the highest stamp that was seen', async (t) => {
+test('a deletion requests a stamp above the highest stamp seen so far', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const second = await settled(makeKey(application))
   await settled(application.destroyKey(handle))
@@ -42,7 +42,7 @@ test('the next deletion is to be above the highest stamp that was seen', async (
   await settled(client.close())
 })
 
-test('a lost answer to a deletion is asked for under the same command id', async (t) => {
+test('a deletion whose reply is lost is retried with the same command id', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const ids: string[] = []
   for (const hsm of hsms) {
@@ -75,7 +75,7 @@ test('a deletion that only one HSM has is not acknowledged', async (t) => {
   await settled(client.close())
 })
 
-test('a holder that lacks the key passes the deletion on', async (t) => {
+test('a deletion moves to the next HSM if the first lacks the key', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   let asked = 0
   for (const hsm of hsms) {

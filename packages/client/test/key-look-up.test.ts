@@ -1,11 +1,11 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { clusterWithKey, signWith } from './scripted/with-key.ts'
 
-/** A token key on the first `holders` of three HSMs, and an application that has not asked for it yet. */
-const clusterWithStranger = async (holders: number, keyAvailabilityCheck: boolean) => {
+/** Creates a token key on the first `holders` of three HSMs, and an application that has not looked it up yet. */
+const clusterWithUncachedKey = async (holders: number, keyAvailabilityCheck: boolean) => {
   const cluster = await clusterWithKey()
   for (const hsm of cluster.hsms.slice(holders)) hsm.keys.delete(cluster.handle)
   const stranger = cluster.client.openApplication('stranger', { keyAvailabilityCheck })
@@ -13,8 +13,8 @@ const clusterWithStranger = async (holders: number, keyAvailabilityCheck: boolea
   return { ...cluster, stranger, away: cluster.hsms.slice(0, holders) }
 }
 
-test('a look-up waits for an HSM that is silent for a moment, and finds the key there', async (t) => {
-  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithStranger(1, false)
+test('a look-up waits for a briefly unresponsive HSM, and finds the key there', async (t) => {
+  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(1, false)
   for (const hsm of away) hsm.cut = true
   const call = soon(signWith(stranger, handle))
   await clock.advance(2_500)
@@ -25,8 +25,8 @@ test('a look-up waits for an HSM that is silent for a moment, and finds the key 
   await settled(client.close())
 })
 
-test('a look-up whose answers are lost on the way back is made again, with the availability check on', async (t) => {
-  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithStranger(2, true)
+test('a look-up whose replies are lost is retried, with the availability check on', async (t) => {
+  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(2, true)
   for (const hsm of away) hsm.muted = true
   await clock.advance(300)
   const call = soon(signWith(stranger, handle))
@@ -36,9 +36,9 @@ test('a look-up whose answers are lost on the way back is made again, with the a
   await settled(client.close())
 })
 
-test('when the HSM that holds the key stays away, the key is not said to be missing', async (t) => {
+test('a key is not reported as missing while its only HSM is unreachable', async (t) => {
   for (const use of ['sign', 'getKey', 'destroyKey'] as const) {
-    const { client, stranger, handle, away, soon, settled } = await clusterWithStranger(1, false)
+    const { client, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(1, false)
     for (const hsm of away) hsm.cut = true
     const { value, millis } = await soon<E.Either<unknown, unknown>>(
       use === 'sign' ? signWith(stranger, handle) : stranger[use](handle),
@@ -49,9 +49,9 @@ test('when the HSM that holds the key stays away, the key is not said to be miss
   }
 })
 
-test('an HSM that has been away for long is not waited for, and a key that only it can hold is out of reach', async (t) => {
+test('a look-up does not wait for an HSM that has long been down, and reports the key as unreachable', async (t) => {
   for (const use of ['sign', 'getKey', 'destroyKey'] as const) {
-    const { client, clock, stranger, handle, away, soon, settled } = await clusterWithStranger(1, false)
+    const { client, clock, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(1, false)
     for (const hsm of away) hsm.cut = true
     await clock.advance(11_000)
     const { value, millis } = await soon<E.Either<unknown, unknown>>(
@@ -63,8 +63,8 @@ test('an HSM that has been away for long is not waited for, and a key that only 
   }
 })
 
-test('a key that every HSM says it lacks is missing, at once', async (t) => {
-  const { client, stranger, handle, soon, settled } = await clusterWithStranger(0, true)
+test('a key that every HSM lacks is reported as missing immediately', async (t) => {
+  const { client, stranger, handle, soon, settled } = await clusterWithUncachedKey(0, true)
   const { value, millis } = await soon(signWith(stranger, handle))
   t.like(value, { left: { _tag: 'CKR_KEY_HANDLE_INVALID' } })
   t.true(millis < 100, `${millis} ms`)
@@ -72,8 +72,8 @@ test('a key that every HSM says it lacks is missing, at once', async (t) => {
   await settled(client.close())
 })
 
-test('an HSM that answers, but cannot look now, is asked again', async (t) => {
-  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithStranger(1, false)
+test('a look-up is retried on an HSM that replies with a temporary error', async (t) => {
+  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(1, false)
   for (const hsm of away) hsm.script = (name) => (name === 'findKeys' ? refuse('CKR_DEVICE_ERROR') : 'usual')
   const call = soon(signWith(stranger, handle))
   await clock.advance(1_000)
@@ -82,8 +82,8 @@ test('an HSM that answers, but cannot look now, is asked again', async (t) => {
   await settled(client.close())
 })
 
-test('an HSM that has lost the session of who looks up is asked in a new one', async (t) => {
-  const { client, stranger, handle, hsms, soon, settled } = await clusterWithStranger(1, false)
+test('a look-up is retried in a new session if the HSM has lost the old session', async (t) => {
+  const { client, stranger, handle, hsms, soon, settled } = await clusterWithUncachedKey(1, false)
   ;(hsms[0]!.sessions as Map<number, unknown>).clear()
   const { value, millis } = await soon(signWith(stranger, handle))
   t.true(E.isRight(value))
@@ -91,8 +91,8 @@ test('an HSM that has lost the session of who looks up is asked in a new one', a
   await settled(client.close())
 })
 
-test('an HSM that does not serve yet may hold the key, and is waited for', async (t) => {
-  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithStranger(1, false)
+test('a look-up waits for an HSM that is not serving yet', async (t) => {
+  const { client, clock, stranger, handle, away, soon, settled } = await clusterWithUncachedKey(1, false)
   for (const hsm of away) hsm.serving = false
   await clock.advance(100)
   const call = soon(signWith(stranger, handle))
@@ -102,8 +102,8 @@ test('an HSM that does not serve yet may hold the key, and is waited for', async
   await settled(client.close())
 })
 
-test('an HSM that refused the login is not asked, nor waited for', async (t) => {
-  const { client, handle, hsms, soon, settled } = await clusterWithStranger(1, false)
+test('a look-up skips an HSM that refused the login', async (t) => {
+  const { client, handle, hsms, soon, settled } = await clusterWithUncachedKey(1, false)
   hsms[0]!.users.delete('user1')
   const late = client.openApplication('late', { keyAvailabilityCheck: false })
   t.true(E.isRight(await settled(late.login('crypto-user', 'user1', utf8Bytes('password1')))))
@@ -113,8 +113,8 @@ test('an HSM that refused the login is not asked, nor waited for', async (t) => 
   await settled(client.close())
 })
 
-test('a second holder that is silent for a moment is asked again before the key counts as too little available', async (t) => {
-  const { client, clock, stranger, handle, hsms, soon, settled } = await clusterWithStranger(2, true)
+test('a briefly unresponsive second HSM is queried again before the availability check fails', async (t) => {
+  const { client, clock, stranger, handle, hsms, soon, settled } = await clusterWithUncachedKey(2, true)
   hsms[1]!.cut = true
   await clock.advance(300)
   const call = soon(signWith(stranger, handle))
@@ -127,8 +127,8 @@ test('a second holder that is silent for a moment is asked again before the key 
   await settled(client.close())
 })
 
-test('a second holder that stays silent makes the key too little available, once it counts as gone', async (t) => {
-  const { client, clock, stranger, handle, hsms, soon, settled } = await clusterWithStranger(2, true)
+test('the availability check fails once the second HSM counts as unreachable', async (t) => {
+  const { client, clock, stranger, handle, hsms, soon, settled } = await clusterWithUncachedKey(2, true)
   hsms[1]!.cut = true
   await clock.advance(300)
   const { value, millis } = await soon(signWith(stranger, handle))

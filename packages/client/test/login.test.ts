@@ -4,14 +4,14 @@ import type { Username } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { subject } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 import { clusterWithKey, makeKey, signerOf, signWith } from './scripted/with-key.ts'
 
 const open = (cluster: ReturnType<typeof scriptedCluster>) =>
   cluster.client.openApplication('test', { keyAvailabilityCheck: true })
 
-test('a password that all HSMs refuse is incorrect, and was presented to each of them once', async (t) => {
+test('a wrong password is sent to each HSM once, and reported as incorrect', async (t) => {
   const cluster = scriptedCluster()
   const application = open(cluster)
   const password = utf8Bytes('wrong-password')
@@ -27,7 +27,7 @@ test('a password that all HSMs refuse is incorrect, and was presented to each of
   await cluster.settled(cluster.client.close())
 })
 
-test('an unknown user is an incorrect PIN with code 157', async (t) => {
+test('an unknown user gets an incorrect-PIN error with code 157', async (t) => {
   const cluster = scriptedCluster()
   const result = await cluster.settled(open(cluster).login('crypto-user', 'nobody', utf8Bytes('password1')))
   t.like(result, { left: { _tag: 'CKR_PIN_INCORRECT', hsmReturn: 157 } })
@@ -36,7 +36,7 @@ test('an unknown user is an incorrect PIN with code 157', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('a user that is locked on all HSMs is told so', async (t) => {
+test('a user who is locked on all HSMs gets a locked-PIN error', async (t) => {
   const cluster = scriptedCluster()
   for (const hsm of cluster.hsms) hsm.users.get('user1')!.failures = 6
   const result = await cluster.settled(open(cluster).login('crypto-user', 'user1', utf8Bytes('password1')))
@@ -44,7 +44,7 @@ test('a user that is locked on all HSMs is told so', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('an HSM that refuses the password is left out until the next login, and never asked again', async (t) => {
+test('an HSM that refuses the password gets no requests until the next login', async (t) => {
   const cluster = scriptedCluster()
   const { hsms, settled, clock } = cluster
   hsms[0]!.users.get('user1')!.password = 'another-password'
@@ -69,7 +69,7 @@ test('an HSM that refuses the password is left out until the next login, and nev
   await settled(cluster.client.close())
 })
 
-test('an HSM that comes back with another password for the user is left out after one refusal', async (t) => {
+test('a reconnecting HSM with a different password is excluded after one refusal', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
   hsms[1]!.users.get('user1')!.password = 'changed-meanwhile'
   hsms[1]!.restart()
@@ -79,7 +79,7 @@ test('an HSM that comes back with another password for the user is left out afte
   await settled(client.close())
 })
 
-test('an HSM that was away during the login joins in when it is back', async (t) => {
+test('an HSM that missed the login gets it after reconnecting', async (t) => {
   const cluster = scriptedCluster({ prepare: (hsms) => hsms.slice(2).forEach((hsm) => (hsm.cut = true)) })
   const application = open(cluster)
   const { value } = await cluster.soon(application.login('crypto-user', 'user1', utf8Bytes('password1')))
@@ -91,7 +91,7 @@ test('an HSM that was away during the login joins in when it is back', async (t)
   await cluster.settled(cluster.client.close())
 })
 
-test('without any HSM a login ends after 10 s with a device error', async (t) => {
+test('a login fails with a device error after 10 s if no HSM is reachable', async (t) => {
   const cluster = scriptedCluster({ prepare: (hsms) => hsms.forEach((hsm) => (hsm.cut = true)) })
   const { value, millis } = await cluster.soon(open(cluster).login('crypto-user', 'user1', utf8Bytes('password1')))
   t.like(value, { left: { _tag: 'CKR_DEVICE_ERROR' } })
@@ -99,7 +99,7 @@ test('without any HSM a login ends after 10 s with a device error', async (t) =>
   await cluster.settled(cluster.client.close())
 })
 
-test('one user at a time', async (t) => {
+test('an application allows only one logged-in user at a time', async (t) => {
   const cluster = scriptedCluster()
   const application = await cluster.loggedIn()
   t.like(await cluster.settled(application.login('crypto-user', 'user1', utf8Bytes('password1'))), {
@@ -112,7 +112,7 @@ test('one user at a time', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('logout wipes the password and reaches all HSMs, those that are away when they are back', async (t) => {
+test('logout wipes the password and reaches all HSMs, including those that reconnect later', async (t) => {
   const cluster = scriptedCluster()
   const { client, clock, hsms, settled } = cluster
   const application = open(cluster)
@@ -141,7 +141,7 @@ test('closing an application closes its sessions and wipes the password', async 
   await cluster.settled(cluster.client.close())
 })
 
-test('a throttled login is no refusal: it is tried again', async (t) => {
+test('a throttled login is retried and does not count as a refusal', async (t) => {
   const cluster = scriptedCluster()
   let throttled = 0
   cluster.hsms[0]!.script = (name) =>
@@ -154,7 +154,7 @@ test('a throttled login is no refusal: it is tried again', async (t) => {
   await cluster.settled(cluster.client.close())
 })
 
-test('the admin of a cluster that was never activated logs in as such', async (t) => {
+test('the admin of an unactivated cluster logs in with the role unactivated-admin', async (t) => {
   const cluster = scriptedCluster({ hsms: 1 })
   cluster.hsms[0]!.users.get('admin')!.role = 'unactivated-admin'
   const result = await cluster.settled(open(cluster).login('admin', 'admin', utf8Bytes('password1')))
@@ -162,7 +162,7 @@ test('the admin of a cluster that was never activated logs in as such', async (t
   await cluster.settled(cluster.client.close())
 })
 
-test('no password stands in a frame in the clear, nor in the log', async (t) => {
+test('no password appears in clear text in a frame or in the log', async (t) => {
   const cluster = scriptedCluster()
   const seen: string[] = []
   for (const { member } of cluster.hsms) {
@@ -175,7 +175,7 @@ test('no password stands in a frame in the clear, nor in the log', async (t) => 
   await cluster.settled(cluster.client.close())
 })
 
-test('no buffer that carried a password keeps it', async (t) => {
+test('every buffer that contained a password is wiped', async (t) => {
   const buffers: Uint8Array[] = []
   const cluster = scriptedCluster({ onSeal: (plaintext) => buffers.push(plaintext) })
   const carried = (): number => buffers.filter((buffer) => Buffer.from(buffer).includes('canary-password')).length

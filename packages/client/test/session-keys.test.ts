@@ -11,7 +11,7 @@ const withSessionKey = async () => {
   return { ...cluster, handle, home: home! }
 }
 
-test('a session key is used on the HSM that made it, and copied nowhere', async (t) => {
+test('a session key is used on the HSM that created it, and is not replicated', async (t) => {
   const { client, application, handle, home, hsms, settled } = await withSessionKey()
   for (let i = 0; i < 5; i += 1) {
     t.is(signerOf(await settled(signWith(application, handle))), home.member.hsmId)
@@ -24,14 +24,14 @@ test('a session key is used on the HSM that made it, and copied nowhere', async 
 const makersIn = (hsms: Awaited<ReturnType<typeof withSessionKey>>['hsms']) =>
   hsms.filter((hsm) => [...hsm.sessions.values()].some(({ keys }) => keys.size > 0))
 
-test('all session keys of an application are made by one HSM, whichever PKCS#11 session they are for', async (t) => {
+test('one HSM creates the session keys of all PKCS#11 sessions of an application', async (t) => {
   const { client, application, home, hsms, settled } = await withSessionKey()
   await settled(Promise.all([7, 8, 9, 10, 7, 11].map((tag) => makeKey(application, false, tag))))
   t.deepEqual(makersIn(hsms), [home])
   await settled(client.close())
 })
 
-test('sessions that make their first key at the same time agree on the HSM', async (t) => {
+test('sessions that create their first key concurrently use the same HSM', async (t) => {
   const { client, application, hsms, settled } = await clusterWithKey()
   await settled(Promise.all([1, 2, 3, 4, 5].map((tag) => makeKey(application, false, tag))))
   t.is(makersIn(hsms).length, 1)
@@ -49,7 +49,7 @@ test('the session keys of several applications are spread over the HSMs', async 
   await settled(client.close())
 })
 
-test('when the HSM of the session keys has restarted, another one or the same makes the next, and all of them', async (t) => {
+test('after the host of the session keys restarts, all new session keys are again on one HSM', async (t) => {
   const { client, clock, application, home, hsms, settled } = await withSessionKey()
   home.cut = true
   await clock.advance(3000)
@@ -64,7 +64,7 @@ test('when the HSM of the session keys has restarted, another one or the same ma
   await settled(client.close())
 })
 
-test('a session key waits for an HSM that pauses', async (t) => {
+test('a call with a session key waits for a briefly paused HSM', async (t) => {
   const { client, clock, application, handle, home, soon, settled } = await withSessionKey()
   home.cut = true
   const call = soon(signWith(application, handle))
@@ -75,7 +75,7 @@ test('a session key waits for an HSM that pauses', async (t) => {
   await settled(client.close())
 })
 
-test('a session key whose HSM is away is a device error, after 2 s', async (t) => {
+test('a session key on an unreachable HSM gives a device error after 2 s', async (t) => {
   const { client, application, handle, home, soon, settled } = await withSessionKey()
   home.cut = true
   const { value, millis } = await soon(signWith(application, handle))
@@ -84,7 +84,7 @@ test('a session key whose HSM is away is a device error, after 2 s', async (t) =
   await settled(client.close())
 })
 
-test('a session key whose HSM has restarted is an invalid handle', async (t) => {
+test('a session key on a restarted HSM gives an invalid-handle error', async (t) => {
   const { client, clock, application, handle, home, settled } = await withSessionKey()
   home.restart()
   await clock.advance(3000)
@@ -92,7 +92,7 @@ test('a session key whose HSM has restarted is an invalid handle', async (t) => 
   await settled(client.close())
 })
 
-test('a session key is deleted on its HSM, and a second time there is none', async (t) => {
+test('a session key is deleted on its HSM, and a second deletion fails', async (t) => {
   const { client, application, handle, hsms, home, settled } = await withSessionKey()
   t.deepEqual(await settled(application.destroyKey(handle)), E.right(undefined))
   t.true([...home.sessions.values()].every(({ keys }) => !keys.has(handle)))
@@ -101,7 +101,7 @@ test('a session key is deleted on its HSM, and a second time there is none', asy
   await settled(client.close())
 })
 
-test('the end of a PKCS#11 session ends its session keys', async (t) => {
+test('closing a PKCS#11 session destroys its session keys', async (t) => {
   const { client, application, handle, home, settled } = await withSessionKey()
   await settled(application.endTag(7))
   t.true([...home.sessions.values()].every(({ keys }) => !keys.has(handle)))
@@ -109,7 +109,7 @@ test('the end of a PKCS#11 session ends its session keys', async (t) => {
   await settled(client.close())
 })
 
-test('session keys go with the login', async (t) => {
+test('logout destroys the session keys', async (t) => {
   const { client, application, handle, settled } = await withSessionKey()
   await settled(application.logout())
   await settled(application.login('crypto-user', 'user1', Buffer.from('password1')))

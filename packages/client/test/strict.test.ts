@@ -2,12 +2,12 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs11'
-import { refuse, type ScriptedHsm } from './scripted/scripted-face.ts'
+import { refuse, type ScriptedHsm } from './scripted/scripted-api.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'
 
 const codeOf = (result: E.Either<Rejection, unknown>): string => (E.isLeft(result) ? result.left._tag : 'CKR_OK')
 
-/** The first HSM that gets such a request is lost before it answers. */
+/** Disconnects the first HSM that receives `operation`, before it replies. */
 const loseAt = (hsms: ReadonlyArray<ScriptedHsm>, operation: string): void => {
   for (const hsm of hsms) {
     hsm.script = (name) => {
@@ -21,10 +21,10 @@ const loseAt = (hsms: ReadonlyArray<ScriptedHsm>, operation: string): void => {
 const asked = (hsms: ReadonlyArray<ScriptedHsm>, operation: string): number =>
   hsms.flatMap((hsm) => hsm.asked).filter(({ name }) => name === operation).length
 
-const WAYS = { 'in strict mode': { strict: true }, 'with retries off': { settings: { retryMode: 'off' } } } as const
+const MODES = { 'in strict mode': { strict: true }, 'with retries off': { settings: { retryMode: 'off' } } } as const
 
-for (const [way, options] of Object.entries(WAYS)) {
-  test(`${way}, a signature on a lost HSM fails after half a second, and the next one succeeds`, async (t) => {
+for (const [mode, options] of Object.entries(MODES)) {
+  test(`${mode}, a signature on a lost HSM fails after half a second, and the next one succeeds`, async (t) => {
     const { client, application, handle, hsms, soon, settled } = await clusterWithKey(options)
     loseAt(hsms, 'sign')
     const { value, millis } = await soon(signWith(application, handle))
@@ -35,7 +35,7 @@ for (const [way, options] of Object.entries(WAYS)) {
     await settled(client.close())
   })
 
-  test(`${way}, no other HSM gets a call after a restart or a device error`, async (t) => {
+  test(`${mode}, no other HSM gets a call after a restart or a device error`, async (t) => {
     const { client, clock, application, handle, hsms, settled } = await clusterWithKey(options)
     for (const hsm of hsms) hsm.restart()
     t.is(codeOf(await settled(signWith(application, handle))), 'CKR_DEVICE_ERROR')
@@ -46,7 +46,7 @@ for (const [way, options] of Object.entries(WAYS)) {
     await settled(client.close())
   })
 
-  test(`${way}, wrapping on a lost HSM fails`, async (t) => {
+  test(`${mode}, wrapping on a lost HSM fails`, async (t) => {
     const { client, application, handle, hsms, settled } = await clusterWithKey(options)
     loseAt(hsms, 'wrapKey')
     const mechanism = { type: CKM.CKM_AES_KEY_WRAP, parameter: NO_PARAMETER }
@@ -75,7 +75,7 @@ test('in strict mode, a throttled call is retried', async (t) => {
   await settled(client.close())
 })
 
-test('in strict mode, making and deleting a key on a lost HSM fail, and are not repeated', async (t) => {
+test('in strict mode, creating or deleting a key on a lost HSM fails without a retry', async (t) => {
   const { client, clock, application, handle, hsms, soon, settled } = await clusterWithKey({ strict: true })
   const changes = { generateKey: () => makeKey(application), destroyKey: () => application.destroyKey(handle) }
   for (const [operation, change] of Object.entries(changes)) {
@@ -92,7 +92,7 @@ test('in strict mode, making and deleting a key on a lost HSM fail, and are not 
   await settled(client.close())
 })
 
-test('a login that ends with the connection outlasts the loss of one HSM, and not of all', async (t) => {
+test('a login tied to the connection survives the loss of one HSM, but not of all HSMs', async (t) => {
   const { client, clock, application, handle, hsms, settled } = await clusterWithKey({ strict: true })
   application.endLoginWithConnection()
   hsms[0]!.restart()

@@ -2,12 +2,12 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
-import { refuse, type ScriptedHsm } from './scripted/scripted-face.ts'
+import { refuse, type ScriptedHsm } from './scripted/scripted-api.ts'
 import { clusterWithKey, makeKey, signWith } from './scripted/with-key.ts'
 
 const THROTTLED = refuse('CKR_FUNCTION_FAILED', 187)
 
-/** The first `times` requests of this name, on whatever HSM, are throttled. */
+/** Throttles the first `times` requests called `name`, across all HSMs. */
 const throttle = (hsms: ReadonlyArray<ScriptedHsm>, name: string, times: number): (() => number) => {
   let asked = 0
   for (const hsm of hsms) {
@@ -20,7 +20,7 @@ const throttle = (hsms: ReadonlyArray<ScriptedHsm>, name: string, times: number)
   return () => asked
 }
 
-test('a throttled signature is tried up to three times more, each time later', async (t) => {
+test('a throttled signature is retried up to three times, with growing delays', async (t) => {
   const { client, application, handle, hsms, soon, settled } = await clusterWithKey()
   throttle(hsms, 'sign', 3)
   const { value, millis } = await soon(signWith(application, handle))
@@ -58,7 +58,7 @@ test('with retries off a throttled signature fails at once', async (t) => {
   await settled(client.close())
 })
 
-test('a throttled creation waits before it is tried again, and makes one key', async (t) => {
+test('a throttled creation is retried after a delay, and creates one key', async (t) => {
   const { client, application, hsms, soon, settled } = await clusterWithKey()
   throttle(hsms, 'generateKey', 2)
   const before = hsms[0]!.keys.size
@@ -79,7 +79,7 @@ test('a throttled login waits, and is tried again with the same password', async
   await settled(client.close())
 })
 
-test('a logout while a throttled login waits leaves no empty password behind', async (t) => {
+test('a logout during a throttled login does not cause a retry with the wiped password', async (t) => {
   const { client, clock, hsms, settled } = scriptedCluster()
   throttle(hsms, 'login', 3)
   const application = client.openApplication('test', { keyAvailabilityCheck: true })

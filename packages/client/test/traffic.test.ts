@@ -1,12 +1,12 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { binMillis, type HsmTraffic, latencyBin } from '@hsmlab/protocol/local'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { clusterWithKey, signWith } from './scripted/with-key.ts'
 
 const answered = ({ latencies }: HsmTraffic): number => latencies.reduce((sum, count) => sum + count, 0)
 
-test('what each HSM answered, and how long it took, is counted for each by itself', async (t) => {
+test('replies and their latency are counted per HSM', async (t) => {
   const { client, application, handle, hsms, clock, settled } = await clusterWithKey()
   const before = client.connections().map(({ traffic }) => traffic)
   const calls = Promise.all(Array.from({ length: 9 }, () => signWith(application, handle)))
@@ -25,7 +25,7 @@ test('what each HSM answered, and how long it took, is counted for each by itsel
   await settled(client.close())
 })
 
-test('an answer that an HSM is unable, or that stays away, is a failure of that HSM; a refusal is an answer', async (t) => {
+test('device errors and missing replies count as HSM failures, but refusals do not', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
   const failed = () => client.connections().map(({ traffic }) => traffic.failed)
   hsms[0]!.script = (name) => (name === 'sign' ? refuse('CKR_DEVICE_ERROR') : 'usual')
@@ -45,7 +45,7 @@ test('an answer that an HSM is unable, or that stays away, is a failure of that 
   await settled(client.close())
 })
 
-test('programs are told with their user and their calls, also when they have ended', async (t) => {
+test('programs are listed with their user and call counts, even after they exit', async (t) => {
   const { client, application, handle, settled } = await clusterWithKey()
   const [before] = client.applications()
   for (let i = 0; i < 3; i += 1) await settled(signWith(application, handle))

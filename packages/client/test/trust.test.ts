@@ -1,7 +1,7 @@
 import test from 'ava'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 
-test('an HSM whose certificate another CA issued is not connected', async (t) => {
+test('the client rejects an HSM whose certificate is from another CA', async (t) => {
   const { client, clock, logger } = scriptedCluster({ settings: { hsmCaCertificate: 'another-ca' } })
   await clock.advance(2000)
   t.is(client.clusterId(), undefined)
@@ -9,7 +9,7 @@ test('an HSM whose certificate another CA issued is not connected', async (t) =>
   await client.close()
 })
 
-test('an HSM whose static key the cluster key did not sign is not connected', async (t) => {
+test('the client rejects an HSM whose static key is not signed by the cluster key', async (t) => {
   const cluster = scriptedCluster()
   const { client, clock, engine, hsms, logger } = cluster
   const stranger = engine.ed25519.generate()
@@ -25,7 +25,7 @@ test('an HSM whose static key the cluster key did not sign is not connected', as
   await client.close()
 })
 
-test('a membership that the controller did not sign is not believed', async (t) => {
+test('a membership that the controller did not sign is rejected', async (t) => {
   const cluster = scriptedCluster()
   const { client, clock, engine, hsms, logger, memberAt, signed } = cluster
   const forger = engine.ed25519.generate()
@@ -36,7 +36,7 @@ test('a membership that the controller did not sign is not believed', async (t) 
   await client.close()
 })
 
-test('a membership altered after it was signed is not believed', async (t) => {
+test('a membership altered after signing is rejected', async (t) => {
   const { client, clock, hsms } = scriptedCluster()
   for (const hsm of hsms) {
     hsm.membership = { ...hsm.membership, document: hsm.membership.document.replace('"version":1', '"version":2') }
@@ -46,7 +46,7 @@ test('a membership altered after it was signed is not believed', async (t) => {
   await client.close()
 })
 
-test('an HSM that answers for another one is not connected', async (t) => {
+test('the client rejects an HSM that replies in place of another HSM', async (t) => {
   const { client, clock, hsms, addHsm, memberAt, signed } = scriptedCluster()
   const [, second] = hsms
   second!.stop()
@@ -62,7 +62,7 @@ test('an HSM that answers for another one is not connected', async (t) => {
   await client.close()
 })
 
-test('a newer membership is learned from a beat: HSMs join and leave', async (t) => {
+test('the client adds and removes HSMs when a heartbeat announces a newer membership', async (t) => {
   const { client, clock, hsms, addHsm, memberAt, signed } = scriptedCluster()
   await clock.advance(200)
   const next = signed(2, [memberAt(0), memberAt(1), memberAt(3)])
@@ -81,7 +81,7 @@ test('a newer membership is learned from a beat: HSMs join and leave', async (t)
   await client.close()
 })
 
-test('an older membership that is played again changes nothing', async (t) => {
+test('a replayed older membership is ignored', async (t) => {
   const { client, clock, hsms, memberAt, signed } = scriptedCluster()
   await clock.advance(200)
   hsms[0]!.membership = signed(0, [memberAt(0)])
@@ -91,7 +91,7 @@ test('an older membership that is played again changes nothing', async (t) => {
   await client.close()
 })
 
-test('a forged membership from a beat changes nothing', async (t) => {
+test('a forged membership announced by a heartbeat is ignored', async (t) => {
   const { client, clock, engine, hsms, memberAt, signed } = scriptedCluster()
   await clock.advance(200)
   hsms[0]!.membership = signed(2, [memberAt(0)], engine.ed25519.generate())
@@ -101,7 +101,7 @@ test('a forged membership from a beat changes nothing', async (t) => {
   await client.close()
 })
 
-test('of several clusters none is chosen that nobody named', async (t) => {
+test('the client chooses no cluster if there are several and none is named', async (t) => {
   const { client, clock, serveMemberships, signed, memberAt } = scriptedCluster({ settings: { servers: [] } })
   const mine = signed(1, [memberAt(0)])
   serveMemberships([mine, mine])

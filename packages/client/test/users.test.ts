@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Username } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { refuse } from './scripted/scripted-face.ts'
+import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 
 const name = 'user2' as Username
@@ -27,7 +27,7 @@ const withAdmin = async (hsms = 3) => {
   return { ...cluster, application, warnings }
 }
 
-test('users are listed without login, and what differs is inconsistent', async (t) => {
+test('users are listed without a login, and differences between HSMs show as inconsistent', async (t) => {
   const { client, hsms, settled } = scriptedCluster()
   hsms[1]!.users.get('user1')!.failures = 6
   hsms[2]!.users.get('admin')!.role = 'crypto-user'
@@ -44,7 +44,7 @@ test('users are listed without login, and what differs is inconsistent', async (
   await settled(client.close())
 })
 
-test('one HSM after the other tells who it is, in the order of the membership', async (t) => {
+test('HSM info is listed in membership order', async (t) => {
   const { client, hsms, settled } = scriptedCluster()
   const application = client.openApplication('test', { keyAvailabilityCheck: true })
   const info = await settled(application.hsmInfo())
@@ -74,7 +74,7 @@ test('a user that only some HSMs created stays inconsistent, and the failure say
   await settled(client.close())
 })
 
-test('what all HSMs refuse is refused with their code', async (t) => {
+test('a change that all HSMs refuse returns their error code', async (t) => {
   const { client, application, settled } = await withAdmin()
   t.like(await settled(application.deleteUser(name, 'crypto-user')), {
     left: { _tag: 'CKR_FUNCTION_FAILED', message: 'User does not exist.' },
@@ -90,7 +90,7 @@ test('the caller keeps the password of a new user', async (t) => {
   await settled(client.close())
 })
 
-test('after a changed own password an HSM that comes back gets the new one', async (t) => {
+test('after a user changes their own password, a reconnecting HSM gets the new password', async (t) => {
   const { client, application, clock, hsms, settled } = await withAdmin()
   const changed = await settled(application.changePassword('admin' as Username, 'admin', utf8Bytes('password3')))
   t.true(E.isRight(changed))
@@ -112,7 +112,7 @@ test('activation needs no login, and works once', async (t) => {
   await settled(client.close())
 })
 
-test('a user created while an HSM is away is inconsistent until that is repeated', async (t) => {
+test('a user created while an HSM is down is inconsistent until the creation is repeated', async (t) => {
   const { client, application, clock, hsms, settled, warnings } = await withAdmin()
   hsms[0]!.cut = true
   await clock.advance(1500)
@@ -134,7 +134,7 @@ test('a user created while an HSM is away is inconsistent until that is repeated
   await settled(client.close())
 })
 
-test('a user deleted while an HSM is away cannot log in there afterwards, and is gone when that is repeated', async (t) => {
+test('a user deleted while an HSM is down cannot log in there, and repeating the deletion removes the user', async (t) => {
   const { client, application, clock, hsms, settled, warnings } = await withAdmin()
   await settled(application.createUser(name, 'crypto-user', utf8Bytes('password2')))
   hsms[0]!.cut = true
@@ -155,7 +155,7 @@ test('a user deleted while an HSM is away cannot log in there afterwards, and is
   await settled(client.close())
 })
 
-test('a password changed while two of three HSMs are away is the only one that logs in afterwards', async (t) => {
+test('after a password change that two of three HSMs missed, only the new password logs in', async (t) => {
   const { client, application, clock, hsms, settled, warnings } = await withAdmin()
   await settled(application.createUser(name, 'crypto-user', utf8Bytes('password2')))
   for (const hsm of hsms.slice(0, 2)) hsm.cut = true

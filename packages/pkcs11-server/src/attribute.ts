@@ -1,8 +1,8 @@
 import type { CkrName, Rejection } from '@hsmlab/pkcs11'
 
 /**
- * The value of an attribute in its PKCS#11 form: CK_BBOOL, CK_ULONG, bytes, a nested template, or a list of mechanism
- * types. A wire that does not know the form gives raw bytes, with little-endian integers.
+ * The value of an attribute in its PKCS#11 form: CK_BBOOL, CK_ULONG, bytes, a nested template, or a list of mechanism types. A wire
+ * protocol that does not know the form passes raw bytes, with little-endian integers.
  */
 export type AttributeValue =
   | boolean
@@ -16,7 +16,10 @@ export type AttributeValue =
 /** One CK_ATTRIBUTE of a template. */
 export type Attribute = Readonly<{ type: number; value: AttributeValue }>
 
-/** One attribute in a C_GetAttributeValue request. Without `room` the program asks only for the length. */
+/**
+ * One attribute in a C_GetAttributeValue request. `room` is the size of the program's buffer; without it, the program requests only the
+ * length.
+ */
 export type AttributeRoom = Readonly<{
   type: number
   room: number | undefined
@@ -24,8 +27,8 @@ export type AttributeRoom = Readonly<{
 }>
 
 /**
- * One attribute in the answer of C_GetAttributeValue. No `length`: CK_UNAVAILABLE_INFORMATION. A length without a
- * value: the program gave no buffer or a short one.
+ * One attribute in the response of C_GetAttributeValue. A missing `length` means CK_UNAVAILABLE_INFORMATION. A length without a value means
+ * that the program's buffer was missing or too short.
  */
 export type AttributeReading = Readonly<{
   type: number
@@ -34,8 +37,8 @@ export type AttributeReading = Readonly<{
 }>
 
 /**
- * `code`: CKR_OK, or the return value for missing attributes (PKCS#11 v2.40 §5.7 C_GetAttributeValue). `refusal` is its
- * reason, and is not on the wire.
+ * `code` is CKR_OK, or the return value for missing attributes (PKCS#11 v2.40 §5.7 C_GetAttributeValue). `refusal` explains that code, and
+ * is not sent to the program.
  */
 export type AttributeReadings = Readonly<{
   attributes: ReadonlyArray<AttributeReading>
@@ -45,7 +48,7 @@ export type AttributeReadings = Readonly<{
 
 export const ULONG_SIZE = 8
 
-/** CK_UNAVAILABLE_INFORMATION and every other CK_ULONG of all ones; larger than any handle. */
+/** Represents a CK_ULONG with all bits set, such as CK_UNAVAILABLE_INFORMATION. It is larger than any handle. */
 export const UNAVAILABLE = 2 ** 64
 
 /** The length of the value in a program's memory, in bytes. */

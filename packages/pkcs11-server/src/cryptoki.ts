@@ -1,5 +1,5 @@
 import type { ProgramLoss } from '@hsmlab/ports'
-import type { CryptokiConnection } from './connection-face.ts'
+import type { CryptokiConnection } from './cryptoki-connection.ts'
 import { creationCalls } from './connection/creation-calls.ts'
 import { cryptoCalls } from './connection/crypto-calls.ts'
 import { libraryCalls } from './connection/library-calls.ts'
@@ -14,11 +14,11 @@ import { handleSource } from './session/handle-source.ts'
 import { EMPTY } from './output.ts'
 import type { CryptokiConfiguration, CryptokiDependencies } from './settings.ts'
 
-/** PKCS#11 for any number of programs, over any wire. A proxy has only one, so no session handle is given twice. */
+/** Serves PKCS#11 to any number of programs, over any wire protocol. A proxy has a single instance, so session handles are unique. */
 export interface Cryptoki {
-  /** The library of one program. After C_Finalize the program may call C_Initialize again. */
+  /** Opens the library for one program. After C_Finalize, the program may call C_Initialize again. */
   readonly openConnection: (configuration: CryptokiConfiguration) => CryptokiConnection
-  /** A fault for every program that has called C_Initialize. Resolves to their number. */
+  /** Injects the fault into every initialized program. Resolves to the number of those programs. */
   readonly lose: (what: ProgramLoss) => Promise<number>
 }
 

@@ -1,6 +1,6 @@
-export type { Answer } from './answer.ts'
+export type { CallResult } from './call-result.ts'
 export type { AttributeValue } from './attribute.ts'
-export type { CryptokiConnection } from './connection-face.ts'
+export type { CryptokiConnection } from './cryptoki-connection.ts'
 export { type Cryptoki, openCryptoki } from './cryptoki.ts'
 export { ATTRIBUTES_OF_NUMBERS } from './keys/attribute-values.ts'
 export { type CryptokiSettings, DEFAULT_SETTINGS } from './settings.ts'

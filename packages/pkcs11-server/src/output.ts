@@ -4,12 +4,12 @@
  */
 export type Output = Uint8Array | number
 
-/** The result of C_Encrypt and C_WrapKey with an IV from the HSM. `pIv` in the program's CK_GCM_PARAMS gets the IV. */
+/** The result of C_Encrypt or C_WrapKey when the HSM generated the IV. The IV is written to `pIv` in the program's CK_GCM_PARAMS. */
 export type SealedUnderNewIv = Readonly<{ bytes: Uint8Array; iv: Uint8Array }>
-/** The form with an IV needs a mechanism with `returnsParameter`. */
+/** The variant with an IV occurs only for a mechanism with `returnsParameter`. */
 export type Sealed = Output | SealedUnderNewIv
 
-/** `undefined`: the caller passed no buffer and asks for the length. */
+/** The size of the caller's output buffer, or `undefined` if the caller passed no buffer to query the length. */
 export type Room = number | undefined
 
 export const EMPTY: Uint8Array = new Uint8Array(0)

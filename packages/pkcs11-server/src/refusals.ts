@@ -1,5 +1,5 @@
 import { refuse } from '@hsmlab/pkcs11'
-import type { Answer } from './answer.ts'
+import type { CallResult } from './call-result.ts'
 
 /** Refusals that several calls share. */
 
@@ -35,8 +35,8 @@ export const BEGUN_IN_PARTS = refuse(
   'End it with the Final call.',
 )
 
-/** `what`: `object`, `key` or `wrapping key`. */
-export const unknownHandle = (code: Parameters<typeof refuse>[0], what: string): Answer<never> =>
+/** `what` is `object`, `key` or `wrapping key`. */
+export const unknownHandle = (code: Parameters<typeof refuse>[0], what: string): CallResult<never> =>
   refuse(
     code,
     `The program has no ${what} with this handle. Handles end with a logout, and those of session keys with their session.`,
@@ -44,10 +44,10 @@ export const unknownHandle = (code: Parameters<typeof refuse>[0], what: string):
   )
 export const NO_OBJECT = unknownHandle('CKR_OBJECT_HANDLE_INVALID', 'object')
 
-export const takesNoParameter = (mechanism: string): Answer<never> =>
+export const takesNoParameter = (mechanism: string): CallResult<never> =>
   refuse('CKR_MECHANISM_PARAM_INVALID', `${mechanism} takes no parameter.`)
 
-export const onlyInOnePart = (mechanism: string): Answer<never> =>
+export const onlyInOnePart = (mechanism: string): CallResult<never> =>
   refuse(
     'CKR_MECHANISM_INVALID',
     `CloudHSM does not take the input of ${mechanism} in parts.`,

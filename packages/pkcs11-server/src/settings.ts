@@ -8,9 +8,9 @@ import type { Logger, Random } from '@hsmlab/ports'
  */
 export type CryptokiSettings = LibrarySettings &
   Readonly<{
-    /** Refuses C_OpenSession without CKF_RW_SESSION with CKR_FUNCTION_FAILED, as CloudHSM's pages say. */
+    /** Refuses C_OpenSession without CKF_RW_SESSION with CKR_FUNCTION_FAILED, as CloudHSM's documentation specifies. */
     requireReadWriteSessions: boolean
-    /** `hsmlab up --strict`: CloudHSM's behaviour where this library is more lenient. C_GetInfo shows it. */
+    /** Set by `hsmlab up --strict`: follows CloudHSM where this library is otherwise more lenient. C_GetInfo reports this mode. */
     strict: boolean
   }>
 
@@ -20,12 +20,12 @@ export const DEFAULT_SETTINGS: CryptokiSettings = {
   strict: false,
 }
 
-/** The computations of the client library itself. */
+/** The cryptography that the client library performs locally. */
 export type HashEngine = Pick<CryptoEngine, 'digest' | 'startHash'>
 
-/** The parts that all programs share. */
+/** The dependencies that all programs share. */
 export type CryptokiDependencies = Readonly<{
-  /** Digests, and the hash part of signatures over long messages, are computed here. */
+  /** Computes digests, and hashes long messages before they are signed. */
   engine: HashEngine
   random: Random
   logger: Logger
@@ -35,9 +35,9 @@ export type CryptokiDependencies = Readonly<{
 export type CryptokiConfiguration = Readonly<{
   clients: ReadonlyArray<ClusterClient>
   settings: CryptokiSettings
-  /** Settings of single clusters, in the order of `clients`. */
+  /** Per-cluster settings, in the order of `clients`. */
   ofClusters?: ReadonlyArray<Partial<LibrarySettings>>
-  /** The reason for a missing client, for the user of the program. */
+  /** Explains to the user why `clients` is empty. */
   whyNone?: string | undefined
 }>
 

@@ -2,20 +2,20 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type CkrName, refuse } from '@hsmlab/pkcs11'
 import type { CallError, CallWatch, Strike, WatchedCall } from '@hsmlab/ports'
 import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
-import { type Answer, type Reply, whenAnswered } from './answer.ts'
-import type { CryptokiConnection } from './connection-face.ts'
+import { type CallResult, type Reply, whenDone } from './call-result.ts'
+import type { CryptokiConnection } from './cryptoki-connection.ts'
 
 type Values = ReadonlyArray<unknown>
 type Run = (...values: Values) => Reply<unknown>
 type InitName = Extract<Pkcs11Function, `${string}Init`>
 
 const OPERATION = /^(C_(?:Encrypt|Decrypt|Digest|Sign|Verify))(?:Init|Update|Final)?$/
-/** Their last value is the room for their output. */
+/** The calls whose last argument is the size of an output buffer. */
 const WITH_ROOM = /^C_(?:(?:En|De)crypt(?:Update|Final)?|(?:Digest|Sign)(?:Final)?|WrapKey)$/
 
 /**
- * Tells the calls that are neither counted nor struck. One program asks for the length of an output and another does not.
- * And an Init call without a mechanism is how our module ends an operation after a failure.
+ * Identifies calls that are neither counted nor hit by faults. Length queries are exempt, because only some programs make them. An Init
+ * call without a mechanism is exempt, because our module uses it to cancel an operation after a failure.
  */
 const uncounted = (name: Pkcs11Function): ((values: Values) => boolean) => {
   if (WITH_ROOM.test(name)) return (values) => values.at(-1) === undefined
@@ -23,7 +23,7 @@ const uncounted = (name: Pkcs11Function): ((values: Values) => boolean) => {
   return () => false
 }
 
-/** A failed call ends its operation (PKCS#11 v2.40 §5.8 to §5.12), and a failed Init call has begun none. */
+/** A failed call terminates its operation (PKCS#11 v2.40 §5.8 to §5.12), and a failed Init call starts none. */
 const endOperation = async (
   connection: CryptokiConnection,
   name: Pkcs11Function,
@@ -38,16 +38,16 @@ const endOperation = async (
   return connection[`${operation}Init` as Exclude<InitName, 'C_FindObjectsInit'>](session, undefined, 0)
 }
 
-const errorOf = (answer: Answer<unknown>): CallError | undefined =>
+const errorOf = (answer: CallResult<unknown>): CallError | undefined =>
   E.isLeft(answer) ? { code: answer.left._tag, message: answer.left.message } : undefined
 
-const struckCall = async (
+const faultedCall = async (
   connection: CryptokiConnection,
   name: Pkcs11Function,
   values: Values,
   { before, after }: WatchedCall,
-): Promise<Answer<unknown>> => {
-  const suffer = async (strike: Strike | undefined, hasSucceeded: boolean): Promise<Answer<never> | undefined> => {
+): Promise<CallResult<unknown>> => {
+  const suffer = async (strike: Strike | undefined, hasSucceeded: boolean): Promise<CallResult<never> | undefined> => {
     if (strike === undefined) return undefined
     await strike.wait()
     for (const loss of strike.losses) await connection.lose(loss)
@@ -67,7 +67,7 @@ const struckCall = async (
   }
 }
 
-/** The same library, with each call counted, recorded and struck as `watch` says. */
+/** Wraps a connection so that `watch` can count calls, record them and inject faults. */
 export const watchedConnection = (connection: CryptokiConnection, watch: CallWatch): CryptokiConnection => {
   const watched = (name: Pkcs11Function): Run => {
     const run = connection[name] as Run
@@ -76,7 +76,7 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
       if (isUncounted(values)) return run(...values)
       const call = watch.begin(name)
       const isStruck = call.before !== undefined || call.after !== undefined
-      return whenAnswered(isStruck ? struckCall(connection, name, values, call) : run(...values), (answer) => {
+      return whenDone(isStruck ? faultedCall(connection, name, values, call) : run(...values), (answer) => {
         call.end(errorOf(answer))
         return answer
       })

@@ -11,7 +11,7 @@ import {
   generateAes,
   generateEc,
   generateRsa,
-  newHouse,
+  newCluster,
   PIN,
   plain,
   program,
@@ -23,8 +23,8 @@ import {
 } from './support/program.ts'
 
 /**
- * Known attacks on PKCS#11 (Clulow 2003; Bortolozzo, Centenaro, Focardi, Steel 2010) against the rules of CloudHSM: what
- * it lets happen, and what stands against it ("Using trusted keys to control key unwraps").
+ * Runs known attacks on PKCS#11 (Clulow 2003; Bortolozzo, Centenaro, Focardi, Steel 2010) against CloudHSM's rules, to show which attacks
+ * succeed and which settings prevent them ("Using trusted keys to control key unwraps").
  */
 type Running = Awaited<ReturnType<typeof program>>
 
@@ -38,7 +38,7 @@ const wrapped = async (t: ExecutionContext, { p11, session }: Running, wrapping:
   return made instanceof Uint8Array ? made : t.fail('there was room enough, and an IV to use')
 }
 
-test('a key that both wraps and decrypts gives away what it wraps, and a key for trusted ones alone is safe', async (t) => {
+test('a key that can wrap and decrypt leaks wrapped keys, unless they require a trusted wrapping key', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const both = await generateAes(t, p11, session, 32, WRAPS)
@@ -53,7 +53,7 @@ test('a key that both wraps and decrypts gives away what it wraps, and a key for
   t.is(await code(proclaimed), 'CKR_ATTRIBUTE_VALUE_INVALID', 'only an admin trusts a key')
 })
 
-test('a key comes back with weaker attributes than it left with, unless the unwrapping key forbids it', async (t) => {
+test("a key can be unwrapped with weaker attributes, unless the unwrapping key's template forbids it", async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const clear = [...AES, attribute('CKA_SENSITIVE', false)]
@@ -69,7 +69,7 @@ test('a key comes back with weaker attributes than it left with, unless the unwr
   t.is(await code(p11.C_UnwrapKey(session, GCM, strict, again, clear)), 'CKR_TEMPLATE_INCONSISTENT')
 })
 
-test('no template makes a key older, or more secret, than it is', async (t) => {
+test('a template cannot claim that a key was always sensitive or never extractable', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const wrapping = await generateAes(t, p11, session, 32, WRAPS)
@@ -85,7 +85,7 @@ test('no template makes a key older, or more secret, than it is', async (t) => {
   t.deepEqual(await valuesOf(t, running, key, ['CKA_LOCAL', 'CKA_NEVER_EXTRACTABLE']), [false, false])
 })
 
-test('a copy loosens nothing', async (t) => {
+test("a copy cannot weaken a key's attributes", async (t) => {
   const { p11, session } = await program(t, { copyObject: true })
   const locked = [attribute('CKA_EXTRACTABLE', false), attribute('CKA_WRAP_WITH_TRUSTED', true)]
   const key = await generateAes(t, p11, session, 32, locked)
@@ -96,7 +96,7 @@ test('a copy loosens nothing', async (t) => {
   t.is(await copy(attribute('CKA_TRUSTED', true)), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('whatever is wrong under RSA padding has one code, for data and for keys', async (t) => {
+test('all RSA padding errors return the same code, for decryption and for unwrapping', async (t) => {
   const { p11, session } = await program(t, {}, { mode: 'NON_FIPS' })
   const { publicKey, privateKey } = await generateRsa(t, p11, session, WRAPS)
   const hash = HASHES['SHA-256']
@@ -105,7 +105,7 @@ test('whatever is wrong under RSA padding has one code, for data and for keys', 
     type: CKM.CKM_RSA_PKCS_OAEP,
     parameter: { _tag: 'oaep', hash: hash.mechanism, mgf: hash.mgf, source: CKZ.CKZ_DATA_SPECIFIED, sourceData },
   }
-  /** `encoded` is what stands under the modulus: no padding of any kind, or a broken one. */
+  /** `encoded` is the raw RSA plaintext, with missing or broken padding. */
   const underModulus = async (encoded: Uint8Array) => {
     await done(t, p11.C_EncryptInit(session, plain(CKM.CKM_RSA_X_509), publicKey))
     return (await done(t, p11.C_Encrypt(session, encoded, ROOM))) as Uint8Array
@@ -131,7 +131,7 @@ test('whatever is wrong under RSA padding has one code, for data and for keys', 
   t.is(await code(noKey), 'CKR_WRAPPED_KEY_INVALID', 'a good padding around no key tells nothing either')
 })
 
-test('a program that can be given IVs brings none of its own, and no two are the same', async (t) => {
+test('a program that can receive IVs cannot choose its own, and gets a new IV each time', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   const asking = (iv: Uint8Array) =>
@@ -146,8 +146,8 @@ test('a program that can be given IVs brings none of its own, and no two are the
   t.is(ivs.size, 50)
 })
 
-test('handles of another program, of another user, and from before a logout are none', async (t) => {
-  const { openConnection } = newHouse()
+test('handles from another program, from another user or from before a logout are invalid', async (t) => {
+  const { openConnection } = newCluster()
   const open = async (pin: Uint8Array) => {
     const p11 = openConnection()
     await done(t, p11.C_Initialize())

@@ -10,12 +10,12 @@ import { templateRules, type TemplateUse } from '../src/keys/template-rules.ts'
 import { attribute, code, done, generateAes, plain, program, ROOM } from './support/program.ts'
 
 /**
- * Whatever AWS's attribute tables allow in a template must be taken by all that a template passes through, the HSM included:
- * each attribute by itself, with every value of its kind.
+ * Every layer, including the HSM, must accept each attribute that AWS's tables allow in a template. The tests try each attribute
+ * separately, with every value of its type.
  */
 type Running = Awaited<ReturnType<typeof program>>
 type Template = ReadonlyArray<Attribute>
-/** Makes an object of a kind whose template says this too. */
+/** Creates an object of one kind, with `more` added to its template. */
 type Make = (more: Template) => Promise<string>
 
 const bytes = (base64url: string | undefined): Uint8Array => new Uint8Array(Buffer.from(base64url ?? '', 'base64url'))
@@ -24,7 +24,7 @@ const as = (keyClass: number, keyType: number, ...more: Template): Template => [
   attribute('CKA_KEY_TYPE', keyType),
   ...more,
 ]
-/** Later ones take the place of earlier ones. */
+/** Later templates override earlier ones. */
 const merged = (...templates: ReadonlyArray<Template>): Template => [
   ...new Map(templates.flat().map((each) => [each.type, each])).values(),
 ]
@@ -45,7 +45,7 @@ const valuesFor = (type: number): ReadonlyArray<AttributeValue> => {
   return TEMPLATES.includes(type) ? [INNER] : [true, false]
 }
 
-/** What the table allows for this kind, and was refused. */
+/** Lists the attributes that the table allows for this kind but that were refused. */
 const refusedOf = async (use: TemplateUse, kind: ObjectKind, make: Make): Promise<ReadonlyArray<string>> => {
   const refused: string[] = []
   const plainly = await make([])
@@ -91,7 +91,7 @@ const kindsOf = (made: Readonly<Partial<Record<ObjectKind, Template>>>) =>
 
 const start = (t: ExecutionContext): Promise<Running> => program(t, {}, { mode: 'NON_FIPS' })
 
-test('C_CreateObject takes what its table allows', async (t) => {
+test('C_CreateObject accepts every attribute that its table allows', async (t) => {
   const { p11, session } = await start(t)
   for (const [kind, template] of kindsOf(importedKeys())) {
     t.deepEqual(
@@ -116,12 +116,12 @@ const PAIRS: ReadonlyArray<readonly [name: string, mechanism: number, ofPublic: 
   ],
 ]
 
-test('C_GenerateKeyPair takes what its table allows', async (t) => {
+test('C_GenerateKeyPair accepts every attribute that its table allows', async (t) => {
   const { p11, session } = await start(t)
   for (const [name, mechanism, given] of PAIRS) {
     for (const half of ['public', 'private'] as const) {
       const make: Make = (more) => {
-        // Both halves live in one place.
+        // Both keys of a pair must have the same CKA_TOKEN.
         const place = more.filter(({ type }) => type === CKA.CKA_TOKEN)
         const ofPublic = merged(given, half === 'public' ? more : place)
         return code(p11.C_GenerateKeyPair(session, plain(mechanism), ofPublic, half === 'private' ? more : place))
@@ -131,7 +131,7 @@ test('C_GenerateKeyPair takes what its table allows', async (t) => {
   }
 })
 
-test('C_GenerateKey takes what its table allows', async (t) => {
+test('C_GenerateKey accepts every attribute that its table allows', async (t) => {
   const { p11, session } = await start(t)
   const length = attribute('CKA_VALUE_LEN', 32)
   for (const [kind, mechanism, given] of [
@@ -144,7 +144,7 @@ test('C_GenerateKey takes what its table allows', async (t) => {
   }
 })
 
-test('C_UnwrapKey takes what its table allows', async (t) => {
+test('C_UnwrapKey accepts every attribute that its table allows', async (t) => {
   const { p11, session } = await start(t)
   const usage = [attribute('CKA_WRAP', true), attribute('CKA_UNWRAP', true)]
   const wrapping = await generateAes(t, p11, session, 32, usage)
@@ -160,7 +160,7 @@ test('C_UnwrapKey takes what its table allows', async (t) => {
   }
 })
 
-test('C_DeriveKey takes what its table allows', async (t) => {
+test('C_DeriveKey accepts every attribute that its table allows', async (t) => {
   const { p11, session } = await start(t)
   const base = await generateAes(t, p11, session, 32, [attribute('CKA_DERIVE', true)])
   const fields = [{ _tag: 'counter', widthBits: 32, littleEndian: false }] as const
@@ -179,7 +179,7 @@ test('C_DeriveKey takes what its table allows', async (t) => {
   }
 })
 
-test('a private key that came in as not sensitive says so, and shows its value to nobody', async (t) => {
+test('a private key imported as non-sensitive keeps that attribute, but its value stays unreadable', async (t) => {
   const { p11, session } = await start(t)
   const template = importedKeys()['ec-private'] ?? []
   const key = await done(t, p11.C_CreateObject(session, [...template, attribute('CKA_SENSITIVE', false)]))

@@ -2,13 +2,13 @@ import { fc, testProp } from '@fast-check/ava'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKM, type CkrName } from '@hsmlab/pkcs11'
-import type { Reply } from '../src/answer.ts'
+import type { Reply } from '../src/call-result.ts'
 import type { CallMechanism } from '../src/call-mechanism.ts'
 import type { CryptokiConnection } from '../src/index.ts'
 import type { Room } from '../src/output.ts'
 import { done, generateAes, generateEc, plain, program, READ_WRITE, ROOM, SLOT } from './support/program.ts'
 
-/** Calls in any order, held against what PKCS#11 v2.40 §5.2 and §5.8 to §5.12 say of an operation's life. */
+/** Checks calls in random order against the operation life cycle of PKCS#11 v2.40 §5.2 and §5.8 to §5.12. */
 const FAMILIES = ['Digest', 'Sign', 'Verify', 'Encrypt', 'Decrypt', 'FindObjects'] as const
 type Family = (typeof FAMILIES)[number]
 const CALLS = ['begin in parts', 'begin whole', 'cancel', 'whole', 'update', 'final'] as const
@@ -21,21 +21,21 @@ type Step = Readonly<{
   room: keyof typeof ROOMS
 }>
 
-/** An active operation. `inParts`: whether its mechanism takes parts; `parts`: how many it took. */
+/** An active operation. `inParts` is true for a multi-part mechanism, and `parts` counts the parts so far. */
 type Active = Readonly<{ inParts: boolean; parts: number }>
 type Outcome = 'nothing' | 'bytes' | 'length' | CkrName
-/** What a call answers, and what becomes of the operation. */
+/** The expected result of a call, and the operation's state afterwards. */
 type Expected = readonly [Outcome, Active | undefined]
 
 const isCipher = (family: Family): boolean => family === 'Encrypt' || family === 'Decrypt'
-/** Verifications answer with a code alone; an output that lacks room changes nothing. */
+/** A verification returns only a code. A call whose output buffer is too small changes nothing. */
 const output = (family: Family, room: Step['room'], active: Active): Expected => {
   if (family === 'Verify') return ['nothing', undefined]
   return room === 'enough' ? ['bytes', undefined] : ['length', active]
 }
 
 const finalOf = ({ family, room }: Step, active: Active): Expected => {
-  // A padded ciphertext has at least one block; a signature is over one message, and parts were added up.
+  // A padded ciphertext has at least one block. The test's signature covers one message, so other combinations of parts fail.
   if (family === 'Decrypt' && active.parts === 0 && room !== 'none') return ['CKR_ENCRYPTED_DATA_LEN_RANGE', undefined]
   if (family === 'Verify' && active.parts !== 1) return ['CKR_SIGNATURE_INVALID', undefined]
   return output(family, room, active)
@@ -57,7 +57,7 @@ const expected = (step: Step, active: Active | undefined): Expected => {
   return room === 'enough' ? ['bytes', added] : ['length', active]
 }
 
-/** A search has no parts and no room: it is begun, asked and ended. */
+/** A search has no parts and no output buffer, only Init, Find and Final. */
 const expectedOfSearch = ({ call }: Step, active: Active | undefined): Expected => {
   if (call === 'begin in parts' || call === 'begin whole') {
     return active === undefined ? ['nothing', { inParts: false, parts: 0 }] : ['CKR_OPERATION_ACTIVE', active]
@@ -74,7 +74,7 @@ const GCM: CallMechanism = { type: CKM.CKM_AES_GCM, parameter: gcm }
 const ECDSA = plain(CKM.CKM_ECDSA)
 const ECDSA_SHA256 = plain(CKM.CKM_ECDSA_SHA256)
 
-/** Mechanisms that take parts, and their like that do not, with what fits each. */
+/** A multi-part and a single-part mechanism, each with suitable inputs. */
 type Fixture = Readonly<{
   mechanisms: Readonly<Record<Exclude<Family, 'FindObjects'>, readonly [inParts: CallMechanism, whole: CallMechanism]>>
   keys: Readonly<Record<Exclude<Family, 'FindObjects'>, number>>
@@ -112,7 +112,7 @@ const search = (p11: CryptokiConnection, session: number, { call }: Step): Reply
   return call === 'final' || call === 'cancel' ? p11.C_FindObjectsFinal(session) : p11.C_FindObjects(session, 1)
 }
 
-/** Makes the call; `inParts` says which of the fixture's inputs the active operation takes. */
+/** Makes the call. `inParts` selects which of the fixture's inputs the active operation needs. */
 const make = (
   p11: CryptokiConnection,
   session: number,
@@ -151,7 +151,7 @@ const step: fc.Arbitrary<Step> = fc.record({
   call: fc.constantFrom(...CALLS),
   room: fc.constantFrom('none', 'small', 'enough', 'enough'),
 })
-/** Long runs of one family reach what a mixture of all seldom does. */
+/** Long runs within one family reach states that a mix of all families rarely reaches. */
 const steps = fc.oneof(
   fc.array(step, { minLength: 1, maxLength: 120, size: 'max' }),
   fc.constantFrom(...FAMILIES).chain((family) =>
@@ -163,7 +163,7 @@ const steps = fc.oneof(
 )
 
 testProp(
-  'in whatever order calls come, each answers by what its operation has been through, and no other is touched',
+  "in any order of calls, each result follows from its operation's state, and other operations are unaffected",
   [steps],
   async (t, all) => {
     const { p11, session } = await program(t)

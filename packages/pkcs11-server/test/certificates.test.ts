@@ -8,7 +8,7 @@ import {
   done,
   generateAes,
   generateEc,
-  newHouse,
+  newCluster,
   PIN,
   program,
   READ_ONLY,
@@ -29,13 +29,13 @@ const CERTIFICATE: ReadonlyArray<Attribute> = [
 
 const storing = { certificateStorage: true }
 
-test('without certificate storage there are no certificates', async (t) => {
+test('certificates are unavailable without certificate storage', async (t) => {
   const { p11, session } = await program(t)
   t.is(await code(p11.C_CreateObject(session, CERTIFICATE)), 'CKR_TEMPLATE_INCONSISTENT')
   t.is(await code(p11.C_SetAttributeValue(session, 1, [])), 'CKR_FUNCTION_NOT_SUPPORTED')
 })
 
-test('a certificate is kept, found, read and changed, and its bytes stay what they are', async (t) => {
+test('a certificate can be stored, found, read and relabelled, but its value cannot change', async (t) => {
   const running = await program(t, storing)
   const { p11, session } = running
   const certificate = await done(t, p11.C_CreateObject(session, CERTIFICATE))
@@ -92,7 +92,7 @@ test('a certificate has CloudHSM’s attributes and no others', async (t) => {
   t.is(await code(p11.C_CreateObject(session, without)), 'CKR_TEMPLATE_INCOMPLETE')
 })
 
-test('certificates are seen without a login, and are no keys', async (t) => {
+test('certificates are visible without a login, and cannot be used as keys', async (t) => {
   const running = await program(t, storing)
   const { p11, session } = running
   const certificate = await done(t, p11.C_CreateObject(session, CERTIFICATE))
@@ -106,8 +106,8 @@ test('certificates are seen without a login, and are no keys', async (t) => {
   t.deepEqual(await valuesOf(t, running, certificate, ['CKA_SUBJECT']), [text('subject')])
 })
 
-test('a session key becomes a token key by a copy, where that is switched on', async (t) => {
-  const { openConnection } = newHouse({ copyObject: true })
+test('with copyObject, a session key can be copied to a token key', async (t) => {
+  const { openConnection } = newCluster({ copyObject: true })
   const p11 = openConnection()
   await done(t, p11.C_Initialize())
   const first = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
@@ -124,7 +124,7 @@ test('a session key becomes a token key by a copy, where that is switched on', a
   t.deepEqual(await valuesOf(t, { p11, session: second }, copy, names), [text('alias'), true, true, true])
 })
 
-test('CloudHSM copies nothing, and changes no keys', async (t) => {
+test('by default, objects cannot be copied and keys cannot be changed, as on CloudHSM', async (t) => {
   for (const settings of [{}, storing]) {
     const { p11, session } = await program(t, settings)
     const key = await generateAes(t, p11, session)
@@ -133,7 +133,7 @@ test('CloudHSM copies nothing, and changes no keys', async (t) => {
   }
 })
 
-test('with copies comes the change of keys: Java’s key store names them so', async (t) => {
+test('copyObject also allows changing keys, which Java’s key store needs for aliases', async (t) => {
   const running = await program(t, { copyObject: true })
   const { p11, session } = running
   const key = await generateAes(t, p11, session)

@@ -82,7 +82,7 @@ const streamed = [
 
 for (const { name, mechanism, aligned } of streamed) {
   testProp(
-    `${name} gives the same whole and in parts, and back`,
+    `${name} encrypts and decrypts identically in single-part and multi-part mode`,
     [fc.uint8Array({ maxLength: 200 }), fc.array(fc.nat(), { maxLength: 5 }), fc.array(fc.nat(), { maxLength: 5 })],
     async (t, data, cuts, otherCuts) => {
       const message = aligned ? data.slice(0, data.length - (data.length % 16)) : data
@@ -96,7 +96,7 @@ for (const { name, mechanism, aligned } of streamed) {
     { numRuns: 30 },
   )
 
-  test(`${name} takes a message that no single HSM operation takes, in parts`, async (t) => {
+  test(`${name} handles a multi-part message that exceeds the limit of one HSM operation`, async (t) => {
     const running = await program(t)
     const key = await generateAes(t, running.p11, running.session, 16)
     const message = Uint8Array.from({ length: 50_000 - (50_000 % 16) }, (_, i) => i % 251)
@@ -106,7 +106,7 @@ for (const { name, mechanism, aligned } of streamed) {
 }
 
 testProp(
-  'a counter counts in its last bits only',
+  'counter mode increments only the counter bits',
   [fc.uint8Array({ minLength: 16, maxLength: 16 }), fc.integer({ min: 1, max: 128 }), fc.nat()],
   (t, block, bits, count) => {
     const number = (of: Uint8Array): bigint => BigInt(`0x${Buffer.from(of).toString('hex')}`)
@@ -117,7 +117,7 @@ testProp(
   },
 )
 
-test('AES-GCM opens what was sealed elsewhere, under an IV of 1 to 256 bytes', async (t) => {
+test('AES-GCM decrypts external ciphertext with an IV of 1 to 256 bytes', async (t) => {
   const { p11, session } = await program(t)
   const value = new Uint8Array(32).fill(5)
   const key = await done(
@@ -143,7 +143,7 @@ test('AES-GCM opens what was sealed elsewhere, under an IV of 1 to 256 bytes', a
   t.is(await init(256), 'CKR_OK')
 })
 
-test('a counter that would come round is refused', async (t) => {
+test('a counter that would wrap around is refused', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const key = await generateAes(t, p11, session)
@@ -152,7 +152,7 @@ test('a counter that would come round is refused', async (t) => {
   t.is(await code(p11.C_EncryptUpdate(session, new Uint8Array(1), ROOM)), 'CKR_DATA_LEN_RANGE')
 })
 
-test('AES-GCM seals with the caller’s IV, and its tag tells what was changed', async (t) => {
+test('AES-GCM encrypts with the caller’s IV, and its tag detects tampering', async (t) => {
   const running = await program(t)
   const key = await generateAes(t, running.p11, running.session)
   for (const tagBits of [64, 128]) {
@@ -166,7 +166,7 @@ test('AES-GCM seals with the caller’s IV, and its tag tells what was changed',
   }
 })
 
-test('AES-GCM takes no parts, no IV of zeros, no other length of IV or tag', async (t) => {
+test('AES-GCM refuses multi-part input, an all-zero IV, and unsupported IV or tag lengths', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   await done(t, p11.C_EncryptInit(session, gcm(128), key))
@@ -178,14 +178,14 @@ test('AES-GCM takes no parts, no IV of zeros, no other length of IV or tag', asy
   t.is(await code(p11.C_DecryptInit(session, gcm(128, new Uint8Array(12)), key)), 'CKR_OK')
 })
 
-test('CKM_RSA_PKCS_OAEP decrypts what it encrypted, also for programs that leave the source out', async (t) => {
+test('CKM_RSA_PKCS_OAEP round-trips, even if the program omits the source', async (t) => {
   const running = await program(t)
   const { publicKey, privateKey } = await generateRsa(t, running.p11, running.session)
   const ciphertext = await whole(t, running, 'Encrypt', oaep(CKZ.CKZ_DATA_SPECIFIED), publicKey, text('secret'))
   t.deepEqual(await whole(t, running, 'Decrypt', oaep(0), privateKey, ciphertext), text('secret'))
 })
 
-test('a plaintext that did not fit is decrypted once', async (t) => {
+test('a retry with a larger buffer does not decrypt the message again', async (t) => {
   const running = await program(t)
   const { cluster, p11, session } = running
   const { publicKey, privateKey } = await generateRsa(t, p11, session)
@@ -199,7 +199,7 @@ test('a plaintext that did not fit is decrypted once', async (t) => {
   t.is(cluster.calls.get('decrypt'), 1)
 })
 
-test('the end of a padded message that did not fit is decrypted once', async (t) => {
+test('a retry with a larger buffer does not decrypt the final padded block again', async (t) => {
   const running = await program(t)
   const { cluster, p11, session } = running
   const key = await generateAes(t, p11, session)
@@ -212,7 +212,7 @@ test('the end of a padded message that did not fit is decrypted once', async (t)
   t.is(cluster.calls.get('decrypt'), 1)
 })
 
-test('messages that are no whole blocks, and too long ones, are refused', async (t) => {
+test('messages with an incomplete block or excessive length are refused', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   const encrypt = async (mechanism: CallMechanism, length: number) => {
@@ -233,7 +233,7 @@ test('messages that are no whole blocks, and too long ones, are refused', async 
   t.is(await encrypt(gcm(128), 16_225), 'CKR_DATA_LEN_RANGE')
 })
 
-test('unfinished blocks at the end are refused', async (t) => {
+test('an incomplete final block is refused', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   await done(t, p11.C_EncryptInit(session, cbc(CKM.CKM_AES_CBC), key))
@@ -242,7 +242,7 @@ test('unfinished blocks at the end are refused', async (t) => {
   t.is(await code(p11.C_EncryptFinal(session, ROOM)), 'CKR_OPERATION_NOT_INITIALIZED')
 })
 
-test('a failed decryption is over, and the session may begin another', async (t) => {
+test('a failed decryption terminates the operation, so the session can start another', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   await done(t, p11.C_DecryptInit(session, gcm(128), key))

@@ -27,7 +27,7 @@ const ecdh = (kdf: number, publicData: Uint8Array): CallMechanism => ({
   parameter: { _tag: 'ecdh', kdf, sharedData: new Uint8Array(0), publicData },
 })
 
-/** A pair that derives, and its point as its other side gets it. */
+/** Generates an ECDH key pair, and returns its public point as the peer receives it. */
 const partner = async (t: ExecutionContext, running: Running) => {
   const { publicKey, privateKey } = await generateEc(t, running.p11, running.session, 'secp256r1', [
     attribute('CKA_DERIVE', true),
@@ -51,7 +51,7 @@ test('two parties derive the same key from each other’s points', async (t) => 
   t.deepEqual(await valuesOf(t, running, derived[1], ['CKA_CHECK_VALUE']), [value])
 })
 
-test('the counter KDF gives one key for one input, and another for another', async (t) => {
+test('the counter KDF derives equal keys from equal inputs, and different keys from different inputs', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const base = await generateAes(t, p11, session, 32, [attribute('CKA_DERIVE', true)])
@@ -69,7 +69,7 @@ test('the counter KDF gives one key for one input, and another for another', asy
   t.notDeepEqual(await derive(1), await derive(2))
 })
 
-test('a derivation says what its template, its key or its parameter lacks', async (t) => {
+test('a derivation reports errors in its template, key and parameter', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const { publicKey, privateKey, point } = await partner(t, running)
@@ -94,7 +94,7 @@ test('a derivation says what its template, its key or its parameter lacks', asyn
   t.is(await derive(ecdh(CKD.CKD_NULL, point), privateKey), 'CKR_MECHANISM_PARAM_INVALID')
 })
 
-test('the secret itself becomes a key in a cluster that is not in FIPS mode, or is configured for it', async (t) => {
+test('CKD_NULL is allowed in non-FIPS mode, or when a setting enables it', async (t) => {
   for (const running of [await program(t, {}, { mode: 'NON_FIPS' }), await program(t, { ecdhWithoutKdf: true })]) {
     const { privateKey, point } = await partner(t, running)
     const mechanism = ecdh(CKD.CKD_NULL, point)
@@ -102,7 +102,7 @@ test('the secret itself becomes a key in a cluster that is not in FIPS mode, or 
   }
 })
 
-test('a session that may only read derives nothing', async (t) => {
+test('a read-only session cannot derive keys', async (t) => {
   const running = await program(t)
   const { privateKey, point } = await partner(t, running)
   const reading = await done(t, running.p11.C_OpenSession(SLOT, READ_ONLY))

@@ -48,7 +48,7 @@ const signedBy = async (t: ExecutionContext, { p11, session }: Running, type: nu
   return typeof signature === 'number' ? t.fail('there was room enough') : signature
 }
 
-test('an AES key that comes with its value encrypts, and is not local', async (t) => {
+test('an imported AES key encrypts, and has CKA_LOCAL false', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   // FIPS 197 appendix C.1.
@@ -68,7 +68,7 @@ test('an AES key that comes with its value encrypts, and is not local', async (t
   t.deepEqual(await valuesOf(t, running, key, names), [false, 16, true, false, false])
 })
 
-test('an EC pair that comes by its numbers signs and verifies', async (t) => {
+test('an imported EC pair signs and verifies', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   for (const [curve, name] of [
@@ -90,7 +90,7 @@ test('an EC pair that comes by its numbers signs and verifies', async (t) => {
   }
 })
 
-test('an RSA key comes with all its numbers, or with the modulus and both exponents alone', async (t) => {
+test('an RSA key can be imported with all components, or with only the modulus and both exponents', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const pair = generateKeyPairSync('rsa', { modulusLength: 2048 })
@@ -108,7 +108,7 @@ test('an RSA key comes with all its numbers, or with the modulus and both expone
   t.deepEqual(await valuesOf(t, running, publicKey, ['CKA_MODULUS_BITS', 'CKA_MODULUS']), [2048, bytes(n)])
 })
 
-test('a private key leaves the HSM as it came: PKCS#8, byte for byte', async (t) => {
+test('an imported private key is wrapped as the identical PKCS#8', async (t) => {
   const { p11, session } = await program(t)
   const value = new Uint8Array(32).fill(9)
   const wraps = [attribute('CKA_VALUE', value), attribute('CKA_WRAP', true)]
@@ -125,7 +125,7 @@ test('a private key leaves the HSM as it came: PKCS#8, byte for byte', async (t)
   t.deepEqual(jwk(again), jwk(createPublicKey(privateKey)))
 })
 
-test('what makes no key is refused', async (t) => {
+test('invalid key material is refused', async (t) => {
   const { p11, session } = await program(t)
   const create = (template: ReadonlyArray<Attribute>) => code(p11.C_CreateObject(session, template))
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
@@ -149,7 +149,7 @@ test('what makes no key is refused', async (t) => {
   t.is(await create(stray), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('an Ed25519 pair comes by its seed and its point, and is told from other EC keys by its curve', async (t) => {
+test('an Ed25519 pair is imported from its seed and point, and is recognized by its curve', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const { d, x } = jwk(generateKeyPairSync('ed25519').privateKey)

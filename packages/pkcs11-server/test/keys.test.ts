@@ -40,7 +40,7 @@ const found = async (t: Parameters<typeof done>[0], { p11, session }: Running, t
   return objects
 }
 
-test('a template says why it is refused', async (t) => {
+test('each kind of invalid template returns its own error code', async (t) => {
   const { p11, session } = await program(t)
   const generate = (...template: ReadonlyArray<Attribute>) => code(p11.C_GenerateKey(session, AES, template))
   t.is(await generate(LENGTH), 'CKR_OK')
@@ -60,7 +60,7 @@ test('a template says why it is refused', async (t) => {
   t.is(await generate(LENGTH, attribute('CKA_LABEL', new Uint8Array(128))), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('attributes that the wire does not know come as memory of the program', async (t) => {
+test('attributes that the wire protocol does not know are accepted as raw program memory', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const key = await done(
@@ -73,7 +73,7 @@ test('attributes that the wire does not know come as memory of the program', asy
   t.deepEqual((await readAll(t, running, key, ['CKA_VALUE_LEN', 'CKA_DESTROYABLE'])).values, [16, false])
 })
 
-test('keys are private: CKA_PRIVATE false is refused, or, where a setting says so, taken for nothing said', async (t) => {
+test('CKA_PRIVATE false is refused, or ignored if a setting allows it', async (t) => {
   const template = [LENGTH, attribute('CKA_PRIVATE', false)]
   const strict = await program(t, { acceptNotPrivate: false })
   t.is(await code(strict.p11.C_GenerateKey(strict.session, AES, template)), 'CKR_ATTRIBUTE_VALUE_INVALID')
@@ -82,7 +82,7 @@ test('keys are private: CKA_PRIVATE false is refused, or, where a setting says s
   t.deepEqual((await readAll(t, lenient, key, ['CKA_PRIVATE'])).values, [true])
 })
 
-test('what a template leaves out has CloudHSM’s default', async (t) => {
+test('omitted attributes get CloudHSM’s defaults', async (t) => {
   const running = await program(t)
   const key = await done(t, running.p11.C_GenerateKey(running.session, AES, [LENGTH]))
   const flags: ReadonlyArray<CkaName> = ['CKA_TOKEN', 'CKA_SIGN', 'CKA_VERIFY', 'CKA_ENCRYPT', 'CKA_EXTRACTABLE']
@@ -91,7 +91,7 @@ test('what a template leaves out has CloudHSM’s default', async (t) => {
   t.deepEqual((await readAll(t, running, privateKey, ['CKA_SENSITIVE', 'CKA_DERIVE'])).values, [true, false])
 })
 
-test('an RSA private template with the modulus bits is accepted, and the key is of no use', async (t) => {
+test('an RSA private template with CKA_MODULUS_BITS is accepted, but gives an unusable key', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const { privateKey } = await done(
@@ -107,7 +107,7 @@ test('an RSA private template with the modulus bits is accepted, and the key is 
   t.deepEqual((await readAll(t, running, privateKey, usages)).values, [false, false, false, false])
 })
 
-test('keys are made in the sizes, exponents and curves of CloudHSM', async (t) => {
+test('key generation supports only CloudHSM’s sizes, exponents and curves', async (t) => {
   const { p11, session } = await program(t)
   const rsa = (bits: number, exponent: ReadonlyArray<number>) =>
     code(
@@ -130,14 +130,14 @@ test('keys are made in the sizes, exponents and curves of CloudHSM', async (t) =
   t.is(await ec(ecParams('secp384r1')), 'CKR_OK')
 })
 
-test('a mechanism makes the keys it is for', async (t) => {
+test('a mechanism generates only its own key type', async (t) => {
   const { p11, session } = await program(t)
   t.is(await code(p11.C_GenerateKey(session, plain(CKM.CKM_EC_KEY_PAIR_GEN), [LENGTH])), 'CKR_MECHANISM_INVALID')
   t.is(await code(p11.C_GenerateKeyPair(session, AES, [], [])), 'CKR_MECHANISM_INVALID')
   t.is(await code(p11.C_GenerateKey(session, undefined, [])), 'CKR_ARGUMENTS_BAD')
 })
 
-test('a read-only session makes session keys and no token keys, and destroys none', async (t) => {
+test('a read-only session can create session keys, but cannot create or destroy token keys', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   const readOnly = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
@@ -147,13 +147,13 @@ test('a read-only session makes session keys and no token keys, and destroys non
   t.is(await code(p11.C_DestroyObject(readOnly, key)), 'CKR_SESSION_READ_ONLY')
 })
 
-test('without a login no key is made', async (t) => {
+test('key generation requires a login', async (t) => {
   const { p11, session } = await program(t)
   await done(t, p11.C_Logout(session))
   t.is(await code(p11.C_GenerateKey(session, AES, [LENGTH])), 'CKR_USER_NOT_LOGGED_IN')
 })
 
-test('a destroyed key has no handle any more', async (t) => {
+test('the handle of a destroyed key is invalid', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateAes(t, p11, session)
   t.is(await code(p11.C_DestroyObject(session, key)), 'CKR_OK')
@@ -161,7 +161,7 @@ test('a destroyed key has no handle any more', async (t) => {
   t.is(await code(p11.C_GetAttributeValue(session, key, [])), 'CKR_OBJECT_HANDLE_INVALID')
 })
 
-test('a key that another program destroyed is CKR_OBJECT_HANDLE_INVALID when it is read', async (t) => {
+test('reading a key that another program destroyed returns CKR_OBJECT_HANDLE_INVALID', async (t) => {
   const mine = await program(t)
   const key = await generateAes(t, mine.p11, mine.session)
   const other = mine.openConnection()
@@ -181,7 +181,7 @@ test('CKA_DESTROYABLE false protects a key', async (t) => {
   t.is(await code(p11.C_GetAttributeValue(session, key, [])), 'CKR_OK')
 })
 
-test('attributes are read as far as there is room, and the others do not suffer', async (t) => {
+test('a short buffer for one attribute does not affect the other attributes', async (t) => {
   const running = await program(t)
   const { publicKey } = await generateEc(t, running.p11, running.session)
   const rooms = [
@@ -198,7 +198,7 @@ test('attributes are read as far as there is room, and the others do not suffer'
   ])
 })
 
-test('what is secret is sensitive, what CloudHSM does not have is invalid, and the rest is told beside it', async (t) => {
+test('sensitive and unsupported attributes are reported, and the other attributes are still returned', async (t) => {
   const running = await program(t)
   const { privateKey } = await generateRsa(t, running.p11, running.session)
   const names: ReadonlyArray<CkaName> = ['CKA_KEY_TYPE', 'CKA_PRIVATE_EXPONENT', 'CKA_ALWAYS_AUTHENTICATE', 'CKA_SIGN']
@@ -211,7 +211,7 @@ test('what is secret is sensitive, what CloudHSM does not have is invalid, and t
   t.is((await readAll(t, running, privateKey, ['CKA_KEY_GEN_MECHANISM'])).result, 'CKR_ATTRIBUTE_TYPE_INVALID')
 })
 
-test('each C_GetAttributeValue asks an HSM once, however many attributes it reads', async (t) => {
+test('each C_GetAttributeValue queries an HSM once, however many attributes it reads', async (t) => {
   const running = await program(t)
   const key = await generateAes(t, running.p11, running.session)
   const before = running.cluster.calls.get('getKey') ?? 0
@@ -219,7 +219,7 @@ test('each C_GetAttributeValue asks an HSM once, however many attributes it read
   t.is(running.cluster.calls.get('getKey'), before + 1)
 })
 
-test('keys are found by what can be read on them', async (t) => {
+test('a search matches only readable attributes', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const named = await done(
@@ -236,7 +236,7 @@ test('keys are found by what can be read on them', async (t) => {
   t.deepEqual(await found(t, running, [attribute('CKA_VALUE_LEN', UNAVAILABLE)]), [])
 })
 
-test('found keys are handed out in portions, the same handle for the same key', async (t) => {
+test('search results are returned in batches, with a stable handle for each key', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const keys = [
@@ -264,7 +264,7 @@ test('without a login public keys can be found and read', async (t) => {
   t.deepEqual(values, [CKO.CKO_PUBLIC_KEY])
 })
 
-test('a program finds a key by its handle in the HSMs, and only with the attributes that it names', async (t) => {
+test('a search by key reference finds the key only if the other attributes match too', async (t) => {
   const running = await program(t)
   const { p11, session, cluster } = running
   const { privateKey } = await generateEc(t, p11, session)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import { CKF, CKM } from '@hsmlab/pkcs11'
-import { code, done, newHouse, plain, program, READ_WRITE, SLOT } from './support/program.ts'
+import { code, done, newCluster, plain, program, READ_WRITE, SLOT } from './support/program.ts'
 
-test('nothing works before C_Initialize', async (t) => {
-  const p11 = newHouse().openConnection()
+test('calls fail before C_Initialize', async (t) => {
+  const p11 = newCluster().openConnection()
   const calls = [
     p11.C_Finalize(),
     p11.C_GetInfo(),
@@ -15,15 +15,15 @@ test('nothing works before C_Initialize', async (t) => {
   for (const call of calls) t.is(await code(call), 'CKR_CRYPTOKI_NOT_INITIALIZED')
 })
 
-test('a library is initialized once, and again after C_Finalize', async (t) => {
-  const p11 = newHouse().openConnection()
+test('C_Initialize succeeds only once, and again after C_Finalize', async (t) => {
+  const p11 = newCluster().openConnection()
   t.is(await code(p11.C_Initialize()), 'CKR_OK')
   t.is(await code(p11.C_Initialize()), 'CKR_CRYPTOKI_ALREADY_INITIALIZED')
   t.is(await code(p11.C_Finalize()), 'CKR_OK')
   t.is(await code(p11.C_Initialize()), 'CKR_OK')
 })
 
-test('the library speaks PKCS#11 2.40', async (t) => {
+test('the library reports PKCS#11 version 2.40', async (t) => {
   const { p11 } = await program(t)
   const { cryptokiVersion } = await done(t, p11.C_GetInfo())
   t.deepEqual(cryptokiVersion, { major: 2, minor: 40 })
@@ -38,15 +38,15 @@ test('a cluster is one slot, and its token is always present', async (t) => {
 })
 
 test('there is no slot until there is a cluster', async (t) => {
-  const p11 = newHouse({}, { clusterId: undefined }).openConnection()
+  const p11 = newCluster({}, { clusterId: undefined }).openConnection()
   await done(t, p11.C_Initialize())
   t.deepEqual(await done(t, p11.C_GetSlotList(true)), [])
   t.is(await code(p11.C_GetSlotInfo(SLOT)), 'CKR_SLOT_ID_INVALID')
   t.is(await code(p11.C_OpenSession(SLOT, READ_WRITE)), 'CKR_SLOT_ID_INVALID')
 })
 
-test('the token is what an HSM says of itself, and is there when no HSM answers', async (t) => {
-  const { cluster, openConnection } = newHouse()
+test('token info comes from an HSM, and the token is present even if no HSM responds', async (t) => {
+  const { cluster, openConnection } = newCluster()
   const p11 = openConnection()
   await done(t, p11.C_Initialize())
   cluster.failWith('CKR_DEVICE_ERROR')
@@ -64,7 +64,7 @@ test('the token counts the sessions of its program', async (t) => {
   t.deepEqual({ sessionCount, rwSessionCount }, { sessionCount: 2, rwSessionCount: 1 })
 })
 
-test('mechanisms are said to do the same in FIPS mode as in the other', async (t) => {
+test('mechanism info is the same in FIPS and non-FIPS mode', async (t) => {
   const flagsIn = async (mode: 'FIPS' | 'NON_FIPS'): Promise<number> => {
     const { p11 } = await program(t, {}, { mode })
     const { flags } = await done(t, p11.C_GetMechanismInfo(SLOT, CKM.CKM_RSA_PKCS))
@@ -74,7 +74,7 @@ test('mechanisms are said to do the same in FIPS mode as in the other', async (t
   t.is(await flagsIn('NON_FIPS'), CKF.CKF_SIGN | CKF.CKF_ENCRYPT)
 })
 
-test('every mechanism that is listed has its info, and no other has', async (t) => {
+test('mechanism info exists for exactly the listed mechanisms', async (t) => {
   const { p11 } = await program(t)
   const types = await done(t, p11.C_GetMechanismList(SLOT))
   t.true(types.includes(CKM.CKM_ECDSA))
@@ -82,7 +82,7 @@ test('every mechanism that is listed has its info, and no other has', async (t) 
   t.is(await code(p11.C_GetMechanismInfo(SLOT, CKM.CKM_MD5)), 'CKR_MECHANISM_INVALID')
 })
 
-test('a program that vanishes ends its application, whether it finalized or not', async (t) => {
+test("a disconnect closes the program's application, with or without C_Finalize", async (t) => {
   const { cluster, p11, session } = await program(t)
   await p11.close()
   t.is(cluster.calls.get('close'), 1)

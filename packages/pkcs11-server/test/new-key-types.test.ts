@@ -6,7 +6,7 @@ import { attribute, code, done, generateAes, plain, program, ROOM, text, valuesO
 
 type Running = Awaited<ReturnType<typeof program>>
 
-/** Signs in one part or several, verifies in one, and gives the signature's length. */
+/** Signs in single-part or multi-part mode, verifies in single-part mode, and returns the signature's length. */
 const signAndVerify = async (
   t: ExecutionContext,
   { p11, session }: Running,
@@ -31,7 +31,7 @@ const signAndVerify = async (
   return length
 }
 
-test('Ed25519 signs messages whole, Ed25519ph also in parts and of any length', async (t) => {
+test('Ed25519 is single-part only, and Ed25519ph signs multi-part messages of any length', async (t) => {
   const running = await program(t, {}, { mode: 'NON_FIPS' })
   const { p11, session } = running
   const pair = await done(
@@ -70,8 +70,8 @@ for (const [name, length] of [
     const [ofPublic, ofPrivate] = [[parameterSet, attribute('CKA_VERIFY', true)], [attribute('CKA_SIGN', true)]]
     const pair = await done(t, p11.C_GenerateKeyPair(session, generation, ofPublic, ofPrivate))
     t.is(await signAndVerify(t, running, plain(CKM.CKM_CLOUDHSM_ML_DSA), pair, [text('a message')]), length)
-    const shown = await valuesOf(t, running, pair.privateKey, ['CKA_KEY_TYPE', 'CKA_CLOUDHSM_PARAMETER_SET'])
-    t.deepEqual(shown, [CKK.CKK_CLOUDHSM_ML_DSA, CKP[name]])
+    const values = await valuesOf(t, running, pair.privateKey, ['CKA_KEY_TYPE', 'CKA_CLOUDHSM_PARAMETER_SET'])
+    t.deepEqual(values, [CKK.CKK_CLOUDHSM_ML_DSA, CKP[name]])
     const withCurve = p11.C_GenerateKeyPair(
       session,
       generation,
@@ -83,7 +83,7 @@ for (const [name, length] of [
   })
 }
 
-test('3DES encrypts outside FIPS mode, whole and in parts', async (t) => {
+test('3DES encrypts in single-part and multi-part mode outside FIPS mode', async (t) => {
   const running = await program(t, {}, { mode: 'NON_FIPS' })
   const { p11, session } = running
   const template = [attribute('CKA_ENCRYPT', true), attribute('CKA_DECRYPT', true)]
@@ -104,12 +104,12 @@ test('3DES encrypts outside FIPS mode, whole and in parts', async (t) => {
   t.is(await code(p11.C_EncryptInit(session, long, key)), 'CKR_MECHANISM_PARAM_INVALID')
 })
 
-test('in FIPS mode there are no new keys of 3DES', async (t) => {
+test('3DES keys cannot be generated in FIPS mode', async (t) => {
   const { p11, session } = await program(t)
   t.is(await code(p11.C_GenerateKey(session, plain(CKM.CKM_DES3_KEY_GEN), [])), 'CKR_FUNCTION_FAILED')
 })
 
-test('an Ed25519 key is an EC key whose point is its whole SubjectPublicKeyInfo, and FIPS mode has none', async (t) => {
+test('an Ed25519 key is an EC key with its SubjectPublicKeyInfo as the point, and is refused in FIPS mode', async (t) => {
   const make = ({ p11, session }: Running) => {
     const params = attribute('CKA_EC_PARAMS', ed25519Params())
     return p11.C_GenerateKeyPair(session, plain(CKM.CKM_EC_KEY_PAIR_GEN), [params], [])
@@ -127,7 +127,7 @@ test('an Ed25519 key is an EC key whose point is its whole SubjectPublicKeyInfo,
   t.is(await code(make(await program(t))), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('AES keys make MACs in parts', async (t) => {
+test('AES keys compute multi-part MACs', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const key = await generateAes(t, p11, session)

@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { ecParams, ed25519Params, mechanismFacts } from '@hsmlab/crypto'
 import { CKA, CKD, CKG, CKK, CKM, CKO, CKZ, nameOf, reasonOf, type Rejection } from '@hsmlab/pkcs11'
-import type { Reply } from '../src/answer.ts'
+import type { Reply } from '../src/call-result.ts'
 import type { Attribute } from '../src/attribute.ts'
 import type { CallMechanism } from '../src/call-mechanism.ts'
 import { IDENTITY } from '../src/keys/object-kind.ts'
@@ -18,11 +18,11 @@ import {
   ROOM,
 } from './support/program.ts'
 
-/** Every mechanism, key, parameter and attribute is tried in every call, and each refusal must say why. */
+/** Tries every mechanism, key, parameter and attribute in every call. Each refusal must give a reason. */
 
 type Program = Awaited<ReturnType<typeof program>>
 
-/** Collects what is wrong with refusals. `names`: what the reason must mention, by the return value. */
+/** Collects the refusals whose reason is inadequate. `names` maps a return value to the text that its reason must contain. */
 const inspector = () => {
   const faults = new Set<string>()
   const codes = new Set<string>()
@@ -48,7 +48,7 @@ const OAEP = { ...SHA256, source: CKZ.CKZ_DATA_SPECIFIED, sourceData: bytes(0) }
 const GCM = { _tag: 'gcm', iv: bytes(12), aad: bytes(0), tagBits: 128 } as const
 const ECDH = { _tag: 'ecdh', kdf: CKD.CKD_NULL, sharedData: bytes(0), publicData: bytes(65) } as const
 
-/** A good parameter of each kind, and one with each fault. */
+/** A valid parameter of each kind, and one for each validation error. */
 const PARAMETERS: ReadonlyArray<CallMechanism['parameter']> = [
   { _tag: 'none' },
   { _tag: 'other', fields: [1] },
@@ -99,7 +99,7 @@ const keysOf = async (t: ExecutionContext, { p11, session }: Program) => {
 }
 
 for (const mode of ['FIPS', 'NON_FIPS'] as const) {
-  test(`in ${mode} mode, every refusal of a mechanism, a key, a parameter or an input says why`, async (t) => {
+  test(`in ${mode} mode, every refusal of a mechanism, key, parameter or input gives a reason`, async (t) => {
     const at = await program(t, {}, { mode })
     const { p11, session } = at
     const keys = await keysOf(t, at)
@@ -209,7 +209,7 @@ const refusalOf = async (reply: Reply<unknown>): Promise<Rejection | undefined> 
   return E.isLeft(answer) ? answer.left : undefined
 }
 
-test('what only FIPS mode refuses says so, and names the option for the other mode', async (t) => {
+test('a refusal specific to FIPS mode mentions the mode and the option for non-FIPS mode', async (t) => {
   const [fips, other] = [await program(t), await program(t, {}, { mode: 'NON_FIPS' })]
   const outcomes = async (at: Program) => {
     const { p11, session } = at

@@ -6,7 +6,7 @@ import {
   code,
   done,
   generateEc,
-  newHouse,
+  newCluster,
   PIN,
   plain,
   program,
@@ -18,7 +18,7 @@ import {
 } from './support/program.ts'
 
 const initialized = async (t: Parameters<typeof done>[0], settings = {}) => {
-  const { cluster, openConnection } = newHouse(settings)
+  const { cluster, openConnection } = newCluster(settings)
   const p11 = openConnection()
   await done(t, p11.C_Initialize())
   return { cluster, p11 }
@@ -29,7 +29,7 @@ test('a session must be serial', async (t) => {
   t.is(await code(p11.C_OpenSession(SLOT, 0)), 'CKR_SESSION_PARALLEL_NOT_SUPPORTED')
 })
 
-test('read-only sessions are opened, and refused where CloudHSM’s pages are taken at their word', async (t) => {
+test('read-only sessions are allowed, unless requireReadWriteSessions is set', async (t) => {
   const lenient = await initialized(t)
   t.is(await code(lenient.p11.C_OpenSession(SLOT, READ_ONLY)), 'CKR_OK')
   const strict = await initialized(t, { requireReadWriteSessions: true })
@@ -37,13 +37,13 @@ test('read-only sessions are opened, and refused where CloudHSM’s pages are ta
   t.is(await code(strict.p11.C_OpenSession(SLOT, READ_WRITE)), 'CKR_OK')
 })
 
-test('a program has 1,024 sessions and not one more', async (t) => {
+test('a program can open at most 1,024 sessions', async (t) => {
   const { p11 } = await initialized(t)
   for (let i = 0; i < SESSIONS_MAX; i++) await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
   t.is(await code(p11.C_OpenSession(SLOT, READ_ONLY)), 'CKR_SESSION_COUNT')
 })
 
-test('a session tells its state', async (t) => {
+test('C_GetSessionInfo reports the session state', async (t) => {
   const { p11 } = await initialized(t)
   const readOnly = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
   const readWrite = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
@@ -56,14 +56,14 @@ test('a session tells its state', async (t) => {
   t.deepEqual(await states(), [CKS.CKS_RO_USER_FUNCTIONS, CKS.CKS_RW_USER_FUNCTIONS])
 })
 
-test('a session that was closed is no session', async (t) => {
+test('the handle of a closed session is invalid', async (t) => {
   const { p11, session } = await program(t)
   await done(t, p11.C_CloseSession(session))
   t.is(await code(p11.C_CloseSession(session)), 'CKR_SESSION_HANDLE_INVALID')
   t.is(await code(p11.C_Sign(session, text('m'), ROOM)), 'CKR_SESSION_HANDLE_INVALID')
 })
 
-test('C_CloseAllSessions closes all of them', async (t) => {
+test('C_CloseAllSessions closes every session', async (t) => {
   const { p11, session } = await program(t)
   const other = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
   await done(t, p11.C_CloseAllSessions(SLOT))
@@ -80,14 +80,14 @@ test('closing all sessions at once logs out once', async (t) => {
   t.is(cluster.keys.size, 0)
 })
 
-test('a session that was asked for while the program ended is none', async (t) => {
+test('C_OpenSession fails if the program finalizes during the call', async (t) => {
   const { p11 } = await initialized(t)
   const opening = code(p11.C_OpenSession(SLOT, READ_WRITE))
   await p11.close()
   t.is(await opening, 'CKR_CRYPTOKI_NOT_INITIALIZED')
 })
 
-test('a PIN is a user, a colon and a password', async (t) => {
+test('a PIN must have the form user:password', async (t) => {
   const { p11 } = await initialized(t)
   const session = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
   for (const pin of ['', 'user1', ':password1', 'user1:']) {
@@ -96,7 +96,7 @@ test('a PIN is a user, a colon and a password', async (t) => {
   t.is(await code(p11.C_Login(session, CKU.CKU_USER, new Uint8Array([0xff, 0x3a, 0x61]))), 'CKR_PIN_INCORRECT')
 })
 
-test('a wrong password and an unknown user are CKR_PIN_INCORRECT', async (t) => {
+test('a wrong password and an unknown user both return CKR_PIN_INCORRECT', async (t) => {
   const { p11 } = await initialized(t)
   const session = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
   t.is(await code(p11.C_Login(session, CKU.CKU_USER, text('user1:wrong'))), 'CKR_PIN_INCORRECT')
@@ -110,7 +110,7 @@ test('only crypto users log in', async (t) => {
   t.is(await code(p11.C_Login(session, CKU.CKU_CONTEXT_SPECIFIC, PIN)), 'CKR_USER_TYPE_INVALID')
 })
 
-test('a program logs in once, on all its sessions', async (t) => {
+test('one login applies to all sessions of a program', async (t) => {
   const { p11 } = await program(t)
   const other = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
   t.is(await code(p11.C_Login(other, CKU.CKU_USER, PIN)), 'CKR_USER_ALREADY_LOGGED_IN')
@@ -118,7 +118,7 @@ test('a program logs in once, on all its sessions', async (t) => {
   t.is(await code(p11.C_Logout(other)), 'CKR_USER_NOT_LOGGED_IN')
 })
 
-test('of two logins at once one succeeds', async (t) => {
+test('exactly one of two concurrent logins succeeds', async (t) => {
   const { cluster, p11 } = await initialized(t)
   const sessions = [
     await done(t, p11.C_OpenSession(SLOT, READ_WRITE)),
@@ -129,7 +129,7 @@ test('of two logins at once one succeeds', async (t) => {
   t.is(cluster.calls.get('login'), 1)
 })
 
-test('the PIN that the caller passed may be wiped at once', async (t) => {
+test('the caller may wipe the PIN as soon as C_Login returns', async (t) => {
   const { p11 } = await initialized(t)
   const session = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
   const pin = PIN.slice()
@@ -138,7 +138,7 @@ test('the PIN that the caller passed may be wiped at once', async (t) => {
   t.is(await code(login), 'CKR_OK')
 })
 
-test('the login ends with the last session', async (t) => {
+test('closing the last session logs out', async (t) => {
   const { cluster, p11, session } = await program(t)
   const other = await done(t, p11.C_OpenSession(SLOT, READ_ONLY))
   await done(t, p11.C_CloseSession(session))
@@ -149,7 +149,7 @@ test('the login ends with the last session', async (t) => {
   t.is((await done(t, p11.C_GetSessionInfo(next))).state, CKS.CKS_RO_PUBLIC_SESSION)
 })
 
-test('session keys end with their session, token keys do not', async (t) => {
+test('closing a session destroys its session keys, but not its token keys', async (t) => {
   const { cluster, p11, session } = await program(t)
   const other = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
   const lasting = await generateEc(t, p11, session)
@@ -161,7 +161,7 @@ test('session keys end with their session, token keys do not', async (t) => {
   t.is(await code(p11.C_SignInit(other, plain(CKM.CKM_ECDSA), lasting.privateKey)), 'CKR_OK')
 })
 
-test('closing a session that made no session keys asks no HSM', async (t) => {
+test('closing a session without session keys sends no request to an HSM', async (t) => {
   const { cluster, p11, session } = await program(t)
   const other = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
   await generateEc(t, p11, other)
@@ -170,7 +170,7 @@ test('closing a session that made no session keys asks no HSM', async (t) => {
   t.is(await code(p11.C_GetSessionInfo(session)), 'CKR_OK')
 })
 
-test('after a logout private keys have no handle, and operations are over', async (t) => {
+test('a logout invalidates private key handles and cancels operations', async (t) => {
   const { p11, session } = await program(t)
   const { publicKey, privateKey } = await generateEc(t, p11, session)
   await done(t, p11.C_SignInit(session, plain(CKM.CKM_ECDSA), privateKey))
@@ -180,8 +180,8 @@ test('after a logout private keys have no handle, and operations are over', asyn
   t.is(await code(p11.C_VerifyInit(session, plain(CKM.CKM_ECDSA), publicKey)), 'CKR_USER_NOT_LOGGED_IN')
 })
 
-test('no handle is given twice, to no program', async (t) => {
-  const { openConnection } = newHouse()
+test('handles are never reused, even across programs', async (t) => {
+  const { openConnection } = newCluster()
   const handles: number[] = []
   for (let i = 0; i < 3; i++) {
     const p11 = openConnection()
@@ -195,7 +195,7 @@ test('no handle is given twice, to no program', async (t) => {
   t.is(new Set(handles).size, handles.length)
 })
 
-test('handles of one program are none in another', async (t) => {
+test('handles of one program are invalid in another program', async (t) => {
   const { p11, session, openConnection } = await program(t)
   const { privateKey } = await generateEc(t, p11, session)
   const other = openConnection()
@@ -206,7 +206,7 @@ test('handles of one program are none in another', async (t) => {
   t.is(await code(other.C_SignInit(otherSession, plain(CKM.CKM_ECDSA), privateKey)), 'CKR_KEY_HANDLE_INVALID')
 })
 
-test('calls of one session take place in the order they came', async (t) => {
+test('calls of one session run in order of arrival', async (t) => {
   const { p11, session } = await program(t)
   const { privateKey } = await generateEc(t, p11, session)
   const order: string[] = []
@@ -233,7 +233,7 @@ test('calls of one session take place in the order they came', async (t) => {
   t.deepEqual(order, ['0', '1', '2', '3', '4', '5'])
 })
 
-test('random bytes come as many as were asked for', async (t) => {
+test('C_GenerateRandom returns the requested number of bytes', async (t) => {
   const { p11, session } = await program(t)
   for (const count of [0, 1, 32, 100_000]) {
     t.is((await done(t, p11.C_GenerateRandom(session, count))).length, count)
@@ -241,7 +241,7 @@ test('random bytes come as many as were asked for', async (t) => {
   t.is(await code(p11.C_GenerateRandom(session, 2 ** 30)), 'CKR_ARGUMENTS_BAD')
 })
 
-test('what an HSM refuses reaches the program by its name', async (t) => {
+test("an HSM's error code reaches the program unchanged", async (t) => {
   const { cluster, p11, session } = await program(t)
   cluster.failWith('CKR_DEVICE_ERROR')
   t.is(await code(p11.C_GenerateRandom(session, 8)), 'CKR_DEVICE_ERROR')

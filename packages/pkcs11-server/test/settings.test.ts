@@ -26,7 +26,7 @@ const wrap = async (t: ExecutionContext, running: Awaited<ReturnType<typeof prog
   return [await given(CKM.CKM_AES_KEY_WRAP), await given(mechanism)]
 }
 
-test('CKM_AES_KEY_WRAP is the vendor’s mechanism that it was mapped to, and none without', async (t) => {
+test('CKM_AES_KEY_WRAP uses the mapped vendor mechanism, and is invalid without a mapping', async (t) => {
   for (const [aesKeyWrapMapping, mechanism] of [
     ['no-pad', CKM.CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD],
     ['pkcs5-pad', CKM.CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD],
@@ -41,7 +41,7 @@ test('CKM_AES_KEY_WRAP is the vendor’s mechanism that it was mapped to, and no
   t.is(await code(refused), 'CKR_MECHANISM_INVALID')
 })
 
-test('what is set for one cluster holds in its slot alone', async (t) => {
+test("a cluster's settings apply only to its own slot", async (t) => {
   const random = { bytes: (count: number) => new Uint8Array(randomBytes(count)) }
   const clients = [newCluster({ clusterId: 'cluster-aaaaaaaaaaa' }), newCluster({ clusterId: 'cluster-bbbbbbbbbbb' })]
   const p11 = openCryptoki({ engine, random, logger: memoryLogger() }).openConnection({

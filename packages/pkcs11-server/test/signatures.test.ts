@@ -35,11 +35,11 @@ const pss = (hash: HashName): MechanismParameter => ({
   saltLength: HASHES[hash].bytes,
 })
 
-/** Short enough for one call to the HSM, and too long for that. */
+/** Messages below and above the size limit of one HSM call. */
 const MESSAGES = [text(''), text('a message'), new Uint8Array(5_000).fill(7)]
 const CUTS = [0, 1, 5, 3_000, 4_999]
 
-/** The parts of a message; the last one is the rest. */
+/** Splits a message at `cuts`. The last part is the remainder. */
 const partsOf = (message: Uint8Array, cuts: ReadonlyArray<number>): ReadonlyArray<Uint8Array> => {
   const edges = [...cuts.filter((cut) => cut < message.length), message.length]
   return edges.map((edge, i) => message.slice(edges[i - 1] ?? 0, edge))
@@ -87,7 +87,7 @@ const verifies = async (
   t.is(await code(p11.C_VerifyFinal(session, signature)), 'CKR_OK')
 }
 
-/** Whole and in parts, short and long: every signature is verified both ways. */
+/** Signs short and long messages in single-part and multi-part mode, and verifies each signature in both modes. */
 const signsAndVerifies = async (
   t: ExecutionContext,
   running: Running,
@@ -103,26 +103,26 @@ const signsAndVerifies = async (
   }
 }
 
-/** An order of 521 bits is no whole number of bytes. */
+/** P-521 is included because its order is not a whole number of bytes. */
 const curveFor = (hash: HashName): CurveName => (hash === 'SHA-512' ? 'secp521r1' : 'secp256r1')
 
 for (const hash of HASH_NAMES) {
   const [ecdsa, pkcs1, hashedPss, hmac] = NAMES[hash]
 
-  test(`${ecdsa} signs messages of any length, whole and in parts`, async (t) => {
+  test(`${ecdsa} signs single-part and multi-part messages of any length`, async (t) => {
     const running = await program(t, { ecdsaWithWeakHashFunction: true })
     const keys = await generateEc(t, running.p11, running.session, curveFor(hash))
     await signsAndVerifies(t, running, plain(CKM[ecdsa]), keys)
   })
 
-  test(`${pkcs1} and ${hashedPss} sign messages of any length, whole and in parts`, async (t) => {
+  test(`${pkcs1} and ${hashedPss} sign single-part and multi-part messages of any length`, async (t) => {
     const running = await program(t)
     const keys = await generateRsa(t, running.p11, running.session)
     await signsAndVerifies(t, running, plain(CKM[pkcs1]), keys)
     await signsAndVerifies(t, running, { type: CKM[hashedPss], parameter: pss(hash) }, keys)
   })
 
-  test(`${hmac} is the same whole and in parts`, async (t) => {
+  test(`${hmac} gives the same result in single-part and multi-part mode`, async (t) => {
     const running = await program(t)
     const key = await generateSecret(t, running.p11, running.session)
     const mechanism = plain(CKM[hmac])
@@ -134,7 +134,7 @@ for (const hash of HASH_NAMES) {
   })
 }
 
-/** The public key as OpenSSL knows it, from what a program can read of it. */
+/** Builds an OpenSSL public key from the attributes that a program can read. */
 const opensslKey = async (t: ExecutionContext, { p11, session }: Running, publicKey: number): Promise<KeyObject> => {
   const read = async (name: CkaName): Promise<Uint8Array | undefined> => {
     const rooms = [{ type: CKA[name], room: ROOM }]
@@ -152,7 +152,7 @@ const opensslKey = async (t: ExecutionContext, { p11, session }: Running, public
   return createPublicKey({ key: { kty: 'RSA', n, e }, format: 'jwk' })
 }
 
-test('OpenSSL accepts signatures over messages that were hashed here, and over those that were not', async (t) => {
+test('OpenSSL verifies signatures over both locally hashed and HSM-hashed messages', async (t) => {
   const running = await program(t)
   const rsa = await generateRsa(t, running.p11, running.session)
   const ec = await generateEc(t, running.p11, running.session)
@@ -172,7 +172,7 @@ test('OpenSSL accepts signatures over messages that were hashed here, and over t
   }
 })
 
-test('a long message is hashed here: the HSM sees its digest only', async (t) => {
+test('a long message is hashed locally, and the HSM receives only its digest', async (t) => {
   const running = await program(t)
   const { cluster, p11, session } = running
   const { privateKey } = await generateRsa(t, p11, session)
@@ -183,7 +183,7 @@ test('a long message is hashed here: the HSM sees its digest only', async (t) =>
   t.is(cluster.calls.get('sign'), before + 1)
 })
 
-test('asking for a signature’s length costs no signature and ends nothing', async (t) => {
+test('a length query neither signs nor terminates the operation', async (t) => {
   const running = await program(t)
   const { cluster, p11, session } = running
   const { privateKey } = await generateEc(t, p11, session)
@@ -197,7 +197,7 @@ test('asking for a signature’s length costs no signature and ends nothing', as
   t.is(await code(p11.C_Sign(session, text('m'), 64)), 'CKR_OPERATION_NOT_INITIALIZED')
 })
 
-test('C_SignInit and C_VerifyInit ask no HSM', async (t) => {
+test('C_SignInit and C_VerifyInit send no request to an HSM', async (t) => {
   const { cluster, p11, session } = await program(t)
   const { publicKey, privateKey } = await generateEc(t, p11, session)
   const before = [...cluster.calls.values()].reduce((sum, count) => sum + count, 0)
@@ -209,7 +209,7 @@ test('C_SignInit and C_VerifyInit ask no HSM', async (t) => {
   )
 })
 
-test('an Init says what is wrong with the mechanism, the key or the parameter', async (t) => {
+test('an Init call reports errors in the mechanism, key and parameter', async (t) => {
   const { p11, session } = await program(t)
   const ec = await generateEc(t, p11, session)
   const rsa = await generateRsa(t, p11, session)
@@ -248,7 +248,7 @@ test('a key signs only when CKA_SIGN is true', async (t) => {
   t.is(await code(p11.C_SignInit(session, plain(CKM.CKM_ECDSA), key)), 'CKR_KEY_TYPE_INCONSISTENT')
 })
 
-test('one operation of a kind is active at a time, until it ends or is cancelled', async (t) => {
+test('only one operation of each kind is active, until it finishes or is cancelled', async (t) => {
   const { p11, session } = await program(t)
   const { privateKey } = await generateEc(t, p11, session)
   const init = (mechanism: CallMechanism | undefined) => code(p11.C_SignInit(session, mechanism, privateKey))
@@ -262,7 +262,7 @@ test('one operation of a kind is active at a time, until it ends or is cancelled
   t.is(await code(p11.C_Sign(session, text('m'), ROOM)), 'CKR_OPERATION_ACTIVE')
 })
 
-test('mechanisms for one part take no second one', async (t) => {
+test('single-part mechanisms refuse multi-part input', async (t) => {
   const { p11, session } = await program(t)
   const { privateKey } = await generateEc(t, p11, session)
   await done(t, p11.C_SignInit(session, plain(CKM.CKM_ECDSA), privateKey))
@@ -270,7 +270,7 @@ test('mechanisms for one part take no second one', async (t) => {
   t.is(await code(p11.C_SignFinal(session, ROOM)), 'CKR_OPERATION_NOT_INITIALIZED')
 })
 
-test('a failed operation is over', async (t) => {
+test('a failure terminates the operation', async (t) => {
   const { cluster, p11, session } = await program(t)
   const { privateKey } = await generateEc(t, p11, session)
   await done(t, p11.C_SignInit(session, plain(CKM.CKM_ECDSA), privateKey))
@@ -280,7 +280,7 @@ test('a failed operation is over', async (t) => {
   t.is(await code(p11.C_Sign(session, new Uint8Array(32), ROOM)), 'CKR_OPERATION_NOT_INITIALIZED')
 })
 
-test('a signature of another length or over another message is told apart', async (t) => {
+test('verification distinguishes a wrong signature length from a wrong message', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const { publicKey, privateKey } = await generateEc(t, p11, session)
@@ -295,7 +295,7 @@ test('a signature of another length or over another message is told apart', asyn
   t.is(await verdict(text('m'), signature.slice(1)), 'CKR_SIGNATURE_LEN_RANGE')
 })
 
-test('HMAC takes as much as CloudHSM’s does, whole or in parts', async (t) => {
+test('HMAC has CloudHSM’s size limit in single-part and multi-part mode', async (t) => {
   const { p11, session } = await program(t)
   const key = await generateSecret(t, p11, session)
   const mechanism = plain(CKM.CKM_SHA384_HMAC)
@@ -310,7 +310,7 @@ test('HMAC takes as much as CloudHSM’s does, whole or in parts', async (t) => 
   t.is(await code(p11.C_SignUpdate(session, new Uint8Array(1))), 'CKR_DATA_LEN_RANGE')
 })
 
-test('in FIPS mode ECDSA signs with no hash weaker than its curve, unless a setting says so', async (t) => {
+test('in FIPS mode, ECDSA refuses a hash weaker than its curve unless a setting allows it', async (t) => {
   const init = async (settings: object, mode: 'FIPS' | 'NON_FIPS', type: number) => {
     const { p11, session } = await program(t, settings, { mode })
     const { privateKey } = await generateEc(t, p11, session, 'secp384r1')
@@ -325,7 +325,7 @@ test('in FIPS mode ECDSA signs with no hash weaker than its curve, unless a sett
 const digestTypes = HASH_NAMES.map((name) => HASHES[name].mechanism)
 
 testProp(
-  'a digest is the same whole and in parts',
+  'a digest is the same in single-part and multi-part mode',
   [fc.constantFrom(...digestTypes), fc.uint8Array({ maxLength: 400 }), fc.array(fc.nat(400), { maxLength: 4 })],
   async (t, type, message, cuts) => {
     const { p11, session } = await program(t)

@@ -6,7 +6,7 @@ import { attribute, code, done, generateAes, generateSecret, plain, program, ROO
 const usesOf = ({ calls }: SoftCluster): Readonly<Record<string, number>> =>
   Object.fromEntries([...calls].filter(([name]) => name.includes(' ')))
 
-test('questions for a length are no uses, and an HMAC in parts is one', async (t) => {
+test('length queries do not count as uses, and a multi-part HMAC counts once', async (t) => {
   const { cluster, p11, session } = await program(t)
   await done(t, p11.C_SignInit(session, plain(CKM.CKM_SHA256_HMAC), await generateSecret(t, p11, session)))
   for (const part of ['one', 'two']) await done(t, p11.C_SignUpdate(session, text(part)))
@@ -16,7 +16,7 @@ test('questions for a length are no uses, and an HMAC in parts is one', async (t
   t.deepEqual(usesOf(cluster), { 'sign used': 1 })
 })
 
-test('a decryption in parts is one use from its first output on, also without its Final call', async (t) => {
+test('a multi-part decryption counts once at its first output, even without a Final call', async (t) => {
   const { cluster, p11, session } = await program(t)
   await done(t, p11.C_DecryptInit(session, plain(CKM.CKM_AES_ECB), await generateAes(t, p11, session)))
   await done(t, p11.C_DecryptUpdate(session, new Uint8Array(3), ROOM))
@@ -26,7 +26,7 @@ test('a decryption in parts is one use from its first output on, also without it
   t.deepEqual(usesOf(cluster), { 'decrypt used': 1 })
 })
 
-test('a wrapping is one use though its length was asked first, and a refusal needs no HSM to count', async (t) => {
+test('a wrap counts once despite a length query, and a local refusal counts too', async (t) => {
   const { cluster, p11, session } = await program(t)
   const wrapping = await generateAes(t, p11, session, 32, [attribute('CKA_WRAP', true), attribute('CKA_UNWRAP', true)])
   const key = await generateAes(t, p11, session)

@@ -64,7 +64,7 @@ for (const [name, mechanism] of [
   ['CKM_AES_GCM', gcm(CKM.CKM_AES_GCM, new Uint8Array(12).fill(7))],
   ['CKM_CLOUDHSM_AES_GCM', gcm(CKM.CKM_CLOUDHSM_AES_GCM, new Uint8Array(0))],
 ] as const) {
-  test(`an AES key goes out and comes back under ${name}`, async (t) => {
+  test(`an AES key can be wrapped and unwrapped with ${name}`, async (t) => {
     const running = await program(t)
     const { p11, session } = running
     const wrapping = await generateWrapping(t, running)
@@ -81,7 +81,7 @@ for (const [name, mechanism] of [
   })
 }
 
-test('an RSA pair carries an AES key', async (t) => {
+test('an RSA pair wraps and unwraps an AES key', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const { publicKey, privateKey } = await generateRsa(t, p11, session, WRAPS)
@@ -94,7 +94,7 @@ test('an RSA pair carries an AES key', async (t) => {
   )
 })
 
-test('a private key comes back and signs', async (t) => {
+test('an unwrapped private key signs', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const wrapping = await generateWrapping(t, running)
@@ -107,7 +107,7 @@ test('a private key comes back and signs', async (t) => {
   t.is(await code(p11.C_Verify(session, text('m'), signature)), 'CKR_OK')
 })
 
-test('the HSM makes the IV of CKM_AES_GCM where the wire can give it back', async (t) => {
+test('the HSM generates the IV of CKM_AES_GCM if the wire protocol can return it', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const wrapping = await generateWrapping(t, running)
@@ -124,7 +124,7 @@ test('the HSM makes the IV of CKM_AES_GCM where the wire can give it back', asyn
   t.is(await code(p11.C_WrapKey(session, own, wrapping, key, ROOM)), 'CKR_MECHANISM_PARAM_INVALID')
 })
 
-test('a wrapping says what is wrong with which key', async (t) => {
+test('C_WrapKey reports which key is unsuitable and why', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const wrapping = await generateWrapping(t, running)
@@ -146,7 +146,7 @@ test('a wrapping says what is wrong with which key', async (t) => {
   t.is(await code(byPrivate), 'CKR_UNWRAPPING_KEY_TYPE_INCONSISTENT')
 })
 
-test('an unwrapping takes a whole template and a whole key, or nothing', async (t) => {
+test('C_UnwrapKey refuses an incomplete template or a damaged wrapped key', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const wrapping = await generateWrapping(t, running)
@@ -173,7 +173,7 @@ test('an unwrapping takes a whole template and a whole key, or nothing', async (
 const template = (name: 'CKA_WRAP_TEMPLATE' | 'CKA_UNWRAP_TEMPLATE', ...attributes: ReadonlyArray<Attribute>) =>
   attribute(name, { _tag: 'template', attributes })
 
-test('a key’s templates say what it wraps, and what comes of what it unwraps', async (t) => {
+test('wrap and unwrap templates restrict which keys are wrapped, and set the attributes of unwrapped keys', async (t) => {
   const running = await program(t)
   const { p11, session } = running
   const blue = attribute('CKA_LABEL', text('blue'))
@@ -193,7 +193,7 @@ test('a key’s templates say what it wraps, and what comes of what it unwraps',
   t.is(await code(p11.C_GenerateKey(session, plain(CKM.CKM_AES_KEY_GEN), nested)), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })
 
-test('a secret key that is neither sensitive nor unextractable is read in the clear', async (t) => {
+test('the value of an extractable, non-sensitive secret key is readable', async (t) => {
   const running = await program(t)
   const { p11, session, cluster } = running
   const open = await generateAes(t, p11, session, 32, [attribute('CKA_SENSITIVE', false)])

@@ -1,8 +1,7 @@
 /**
- * AWS CloudHSM's own constants. Mechanisms have the numbers that AWS's PKCS#11 samples print, or that C_GetMechanismList
- * of client SDK 5.18 gives: the standard's number (ML-DSA's and CKM_EDDSA's of PKCS#11 v3.2) with the vendor's bit. The
- * names of the others are published, their numbers are not: those are hsmlab's, in one range (0x8048…), so that nobody
- * takes them for AWS's.
+ * AWS CloudHSM's vendor constants. Mechanism numbers are those that AWS's PKCS#11 samples print, or that C_GetMechanismList of client SDK
+ * 5.18 returns: the standard number (from PKCS#11 v3.2 for ML-DSA and CKM_EDDSA) with the vendor bit set. For the other constants AWS
+ * publishes only names. hsmlab numbers them in one range (0x8048…), so that they cannot be mistaken for AWS's numbers.
  */
 export const CLOUDHSM_CKM = {
   CKM_CLOUDHSM_SP800_108_COUNTER_KDF: 0x8000_0001,
@@ -20,10 +19,10 @@ export const CLOUDHSM_CKK = { CKK_CLOUDHSM_ML_DSA: 0x8048_5301 } as const
 
 export const CLOUDHSM_CKA = { CKA_CLOUDHSM_PARAMETER_SET: 0x8048_5301 } as const
 
-/** hsmlab's own, for searches and for reading: the handle in the HSMs, which CloudHSM CLI calls key reference. */
+/** An hsmlab extension for searching and reading: the key's handle in the HSMs, which CloudHSM CLI calls the key reference. */
 export const CKA_HSMLAB_KEY_REFERENCE = 0x8048_5302
 
-/** hsmlab's own, for reading: the SubjectPublicKeyInfo of a public key. No other attribute has an ML-DSA key. */
+/** A read-only hsmlab extension: the SubjectPublicKeyInfo of a public key. No other attribute exposes an ML-DSA key. */
 export const CKA_HSMLAB_PUBLIC_KEY_INFO = 0x8048_5303
 
 /** ANSI X9.63 KDFs; `CKD_SHA…_KDF` of the standard mean the same. */

@@ -1,6 +1,6 @@
 /**
- * One piece of what SP 800-108's counter KDF feeds its PRF, in order (`CK_PRF_DATA_PARAM`, PKCS#11 v3.0 §2.42.3).
- * `method` is a `CK_SP800_108_DKM_LENGTH_…` value.
+ * One field of the PRF input of SP 800-108's counter KDF (`CK_PRF_DATA_PARAM`, PKCS#11 v3.0 §2.42.3). `method` is a
+ * `CK_SP800_108_DKM_LENGTH_…` value.
  */
 export type CounterKdfField =
   | Readonly<{ _tag: 'counter'; widthBits: number; littleEndian: boolean }>
@@ -26,7 +26,7 @@ export type MechanismParameter =
       source: number
       sourceData: Uint8Array
     }>
-  /** `publicData`: the other side's point, bare or in its DER OCTET STRING. */
+  /** `publicData` is the peer's point, raw or in a DER OCTET STRING. */
   | Readonly<{ _tag: 'ecdh'; kdf: number; sharedData: Uint8Array; publicData: Uint8Array }>
   | Readonly<{ _tag: 'eddsa'; prehash: boolean; context: Uint8Array }>
   | Readonly<{ _tag: 'counter-kdf'; prf: number; fields: ReadonlyArray<CounterKdfField> }>

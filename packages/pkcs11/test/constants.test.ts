@@ -3,7 +3,7 @@ import { CKA, CKC, CKD, CKF, CKG, CKK, CKM, CKO, CKP, CKR, CKS, CKU, CKZ, nameOf
 
 const TABLES = { CKA, CKC, CKD, CKF, CKG, CKK, CKM, CKO, CKP, CKR, CKS, CKU, CKZ }
 
-/** Names that PKCS#11 itself gives to one value; flags have one meaning per structure and are left out. */
+/** Aliases that PKCS#11 itself defines. Flags are omitted, because their meaning depends on the structure. */
 const SAME: Readonly<Record<string, ReadonlyArray<string>>> = {
   CKA: ['CKA_EC_PARAMS'],
   CKK: ['CKK_EC'],
@@ -21,7 +21,7 @@ const SAME: Readonly<Record<string, ReadonlyArray<string>>> = {
 }
 
 for (const [prefix, table] of Object.entries(TABLES)) {
-  test(`${prefix}: every name begins with it, every value is a CK_ULONG of 32 bits`, (t) => {
+  test(`every ${prefix} constant has that prefix and fits in 32 bits`, (t) => {
     for (const [name, value] of Object.entries(table)) {
       t.true(name.startsWith(`${prefix}_`), name)
       t.true(Number.isInteger(value) && value >= 0 && value <= 0xffff_ffff, name)
@@ -29,7 +29,7 @@ for (const [prefix, table] of Object.entries(TABLES)) {
   })
 
   if (prefix !== 'CKF') {
-    test(`${prefix}: a value has one name, but for those that PKCS#11 named twice`, (t) => {
+    test(`every ${prefix} value has one name, except for aliases that PKCS#11 defines`, (t) => {
       const seen = new Set<number>()
       const again = Object.entries(table).flatMap(([name, value]) => {
         const known = seen.has(value)
@@ -41,7 +41,7 @@ for (const [prefix, table] of Object.entries(TABLES)) {
   }
 }
 
-test('the values that the product stands on are those of PKCS#11 v2.40, pkcs11t.h', (t) => {
+test('the constants that hsmlab depends on match pkcs11t.h of PKCS#11 v2.40', (t) => {
   t.is(CKM.CKM_ECDSA_SHA256, 0x1044)
   t.is(CKM.CKM_RSA_PKCS_PSS, 0x0d)
   t.is(CKM.CKM_AES_GCM, 0x1087)
@@ -54,7 +54,7 @@ test('the values that the product stands on are those of PKCS#11 v2.40, pkcs11t.
   t.is(CKK.CKK_AES, 0x1f)
 })
 
-test('a value is named, the first name first, and a number otherwise', (t) => {
+test('nameOf returns the first name of a value, or the number if it has no name', (t) => {
   t.is(nameOf(CKR, 0x30), 'CKR_DEVICE_ERROR')
   t.is(nameOf(CKK, 0x3), 'CKK_ECDSA')
   t.is(nameOf(CKM, 0x8000_1087), 'CKM_CLOUDHSM_AES_GCM')

@@ -18,8 +18,8 @@ const Count = struct(
 )
 
 /**
- * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
- * counts, which add up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. With `refusal` the uses have failed.
+ * How often a program used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several counts,
+ * which add up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. If `refusal` is set, these uses failed.
  */
 export type Count = Readonly<t.TypeOf<typeof Count>>
 
@@ -32,16 +32,16 @@ const Loss = t.strict({
 })
 
 /**
- * Uses between `fromMicros` and `toMicros` may be missing. `records`: so many records of the log are known to be lost. `keptIn`: the
- * folder with the damaged files; empty: there are none.
+ * Uses between `fromMicros` and `toMicros` may be missing. `records` is the number of log records known to be lost. `keptIn` is the folder
+ * with the damaged files, or empty if there are none.
  */
 export type Loss = Readonly<t.TypeOf<typeof Loss>>
 
 const EVENTS = {
-  /** The first record, and no other. */
+  /** Appears only as the first record. */
   CountingBegan: t.strict({ beyondAws: t.literal(true) }),
   KeyUsed: Count,
-  /** Stands in the place of a damaged record, so that the records after it keep their numbers. */
+  /** Replaces a damaged record, so that later records keep their numbers. */
   RecordLost: t.strict({}),
   UsesLost: Loss,
 }

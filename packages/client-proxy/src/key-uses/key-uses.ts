@@ -14,19 +14,19 @@ import { usesLossText } from './loss-text.ts'
 import { type Dropped, openCounts } from './open-counts.ts'
 import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
 
-/** The uses of keys, from their counting to the disk. No trouble of the log reaches a program: counts wait in memory meanwhile. */
+/** Counts key uses and writes them to disk. Log failures never affect a program: the counts wait in memory until the log works again. */
 export interface KeyUses {
   readonly counter: UseCounter
-  /** Writes the counts up to now, if the log takes them. */
+  /** Writes the pending counts, if the log is writable. */
   readonly flush: () => Promise<void>
-  /** Left: why the log is not open. */
+  /** Returns the log, or the reason why it is not open. */
   readonly log: () => E.Either<OpenFailure | RecordUnreadable, Pick<UseLog, 'store'>>
-  /** What the log has lost, and what is wrong with it now. */
+  /** Lists the log's past losses and current failures. */
   readonly problems: () => ReadonlyArray<LogProblem>
   readonly close: () => Promise<void>
 }
 
-/** Events for the positions from `from` on. */
+/** Events to append, starting at position `from`. */
 type Batch = Readonly<{ from: number; events: ReadonlyArray<UseEvent>; at?: number }>
 
 const RETRY_MILLIS = 2000
@@ -44,14 +44,14 @@ const lossOf = ({ uses, fromMicros }: Dropped, toMicros: number): UseEvent => {
   return { type: 'UsesLost', why, records: 0, fromMicros, toMicros, keptIn: '' }
 }
 
-/** Opens the log of uses, and counts into it. It never fails: a log that cannot be opened is tried again, and `problems` tells. */
+/** Opens the log of key uses and starts counting. This never fails: opening is retried, and `problems` reports the error. */
 export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<KeyUses> => {
   const { clock, logger } = env
   const startedAt = clock.wallMicros()
   const inTurn = mutex()
   const counts = openCounts(clock, () => void flush())
   let opened = await openUseLog(env, macKey)
-  /** The write that has failed. It may be on the disk nevertheless, and must not count twice. */
+  /** The last failed write. It may have reached the disk anyway, and must not be counted twice. */
   let unconfirmed: Batch | undefined
   let cancelRetry: (() => void) | undefined
   let isClosed = false
@@ -75,11 +75,11 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     return events.length === 0 || write(log, { from: log.store.durableHead().revision, events })
   }
 
-  /** After a failed write the log opens itself again, but only seconds later: a stop or a reader does not wait for that. */
+  /** After a failed write the log reopens itself, but only seconds later. A shutdown or a reader does not wait for that. */
   const needsOpening = async (): Promise<boolean> =>
     E.isLeft(opened) ? mayPass(opened.left) : !(await opened.right.settled())
 
-  /** False: counts may still wait. */
+  /** Returns false if counts may still be unwritten. */
   const attempt = async (): Promise<boolean> => {
     cancelRetry?.()
     if (await needsOpening()) {
@@ -108,6 +108,7 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     log: () => opened,
     problems: () => {
       const now = trouble()
+      // If the log is not open, its losses are unknown, and `now` reports why.
       const losses = E.isRight(opened) ? opened.right.state() : []
       return [
         ...(now === undefined ? [] : [troubleProblem(now)]),

@@ -5,20 +5,23 @@ import type { Count } from './events.ts'
 
 type OpenCount = { -readonly [Name in keyof Count]: Count[Name] }
 
-/** Uses that found no room in memory, from the minute `fromMicros` on. */
+/** Uses that were dropped at the memory limit, starting in the minute `fromMicros`. */
 export type Dropped = Readonly<{ uses: number; fromMicros: number }>
 
-/** The counts that are not on the log yet. */
+/** The counts that have not been written to the log yet. */
 export interface OpenCounts extends UseCounter {
-  /** Hands them over, and begins anew. */
+  /** Returns the counts and resets them. */
   readonly take: () => Readonly<{ counts: ReadonlyArray<Count>; dropped: Dropped | undefined }>
 }
 
-/** A count is due so long after its first use, or at the end of its minute. A kill -9 loses what was not due. */
+/** A count is written this long after its first use, or at the end of its minute. A kill -9 loses the unwritten counts. */
 export const DUE_MILLIS = 2000
-/** So many counts wait while the log takes nothing. */
+/** The maximum number of counts kept in memory while the log is not writable. */
 export const OPEN_COUNTS_MAX = 50_000
-/** For one key, user, program, operation and return code, until the counts are taken. Reasons may name lengths, so there are many. */
+/**
+ * The maximum number of distinct reasons per key, user, program, operation and return code between two writes. Reasons may include lengths,
+ * so they vary widely.
+ */
 export const REASONS_MAX = 4
 export const REASON_LENGTH_MAX = 400
 const OTHER_REASONS = 'Other reasons.'
@@ -41,12 +44,12 @@ const shortReason = (refusal: Rejection): string => {
   return `${reason.slice(0, REASON_LENGTH_MAX - 1).replace(/[\uD800-\uDBFF]$/, '')}…`
 }
 
-/** From a first use until it is due. All its uses have one minute, so only the first reads the clock. */
+/** The time from a first use until the write is due. All its uses fall in one minute, so only the first use reads the clock. */
 type Period = Readonly<{ minuteMicros: number; cancel: () => void }>
 
-/** Counts in memory. `onDue` is told when they should be written. Without uses no timer runs. */
+/** Counts in memory, and calls `onDue` when the counts should be written. No timer runs while there are no uses. */
 export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
-  /** By all that they share. They differ in the reasons of their refusals. */
+  /** Counts in one entry differ only in the reason of their refusal. */
   const open = new Map<string, OpenCount[]>()
   let size = 0
   let dropped: Dropped | undefined
@@ -63,7 +66,7 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
     return { minuteMicros, cancel }
   }
 
-  /** `undefined`: there is no room for another count. */
+  /** Returns `undefined` if the limit of counts is reached. */
   const countFor = (
     minuteMicros: number,
     who: KeyUser,

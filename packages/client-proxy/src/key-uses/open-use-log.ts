@@ -14,10 +14,10 @@ import type { HasClock, HasLogger } from '@hsmlab/ports'
 import { KEY_USES_LOG, type Loss, type UseEvent, useFacts } from './events.ts'
 import { salvageUses } from './salvage-uses.ts'
 
-/** A loss that was noticed `atMicros`. */
+/** A loss, with the time of its detection. */
 export type NoticedLoss = Loss & Readonly<{ atMicros: number }>
 
-/** Of all records only the losses stay in memory. */
+/** The in-memory state consists only of the losses. */
 export type UseLog = StateLog<ReadonlyArray<NoticedLoss>, UseEvent>
 
 export type UseLogEnv = HasSha256 & HasClock & HasLogger & LogStorage
@@ -34,8 +34,8 @@ const useFold: StateFold<ReadonlyArray<NoticedLoss>, UseEvent> = {
 }
 
 /**
- * Opens the log of uses. A damaged one is replaced by its sound records, with a record of the loss. `readsAll`: verifies from the first
- * record, not from the newest snapshot.
+ * Opens the log of key uses. A damaged log is rebuilt from its intact records, plus a record of the loss. `readsAll` verifies from the
+ * first record instead of the newest snapshot.
  */
 export const openUseLog = async (
   env: UseLogEnv,

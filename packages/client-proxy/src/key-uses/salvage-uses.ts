@@ -19,16 +19,17 @@ type Env = SalvageEnv & HasClock & Readonly<{ replacement: DiskReplacement }>
 
 const factOf = (record: Salvaged | undefined): Fact<UseEvent> | undefined => {
   const fact = record?.sound === true ? useFacts.decode(record.payload) : undefined
+  // Callers only need a timestamp, and have a fallback if there is none.
   return fact === undefined || E.isLeft(fact) ? undefined : fact.right
 }
 
-/** No use in a later record was earlier. */
+/** Returns a lower bound for the time of the uses in all later records. */
 const beginningOf = (fact: Fact<UseEvent> | undefined): number =>
   fact?.event.type === 'KeyUsed' ? fact.event.minuteMicros : (fact?.at ?? 0)
 
 /**
- * Replaces a damaged log. Each sound record keeps its position, because references name it. The record of the loss is in the new log
- * before that takes the place of the old one, so no crash can hide the loss. A repair that loses nothing leaves no such record.
+ * Rebuilds a damaged log. Each intact record keeps its position, because references point to it. The loss is recorded in the new log before
+ * it replaces the old log, so a crash cannot hide the loss. A repair that loses nothing adds no such record.
  */
 export const salvageUses = async (
   env: Env,

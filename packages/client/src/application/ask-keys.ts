@@ -3,21 +3,21 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyFilter, KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { garbageFailure } from '../failure.ts'
 import { ABSENT_MILLIS, FIND_PAGE, FOUND_KEYS_MAX } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { persist } from './persist.ts'
 
 export type Page = ReplyOf<'findKeys'>
 
-const GARBAGE: Answer<never> = E.left({ failure: garbageFailure, fate: 'refused' })
+const GARBAGE: AskResult<never> = E.left({ failure: garbageFailure, fate: 'refused' })
 
-/** One page of the matches on one HSM. */
+/** Requests one page of matching keys from one HSM. */
 export const askPage = (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   request: RequestOf<'findKeys'>,
-): Promise<Answer<Page>> =>
-  persist(application, slot, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
+): Promise<AskResult<Page>> =>
+  persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
     ask(application.cluster, link, 'findKeys', request, options),
   )
 
@@ -25,20 +25,20 @@ export type Found = Readonly<{ handles: ReadonlyArray<KeyHandle>; keys: Readonly
 export type FindOptions = Readonly<{ keysOnly: boolean; views: number }>
 
 /**
- * All matches on one HSM: their handles, and the attributes of the first `views` ones. Handles must rise from page to
- * page, or the search could go on for ever.
+ * Returns the handles of all matching keys on one HSM, and the attributes of the first `views` keys. Handles must increase from page to
+ * page, or the search might never finish.
  */
 export const findOn = async (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   filter: KeyFilter,
   { keysOnly, views }: FindOptions,
-): Promise<Answer<Found>> => {
+): Promise<AskResult<Found>> => {
   const handles: KeyHandle[] = []
   let keys: ReadonlyArray<KeyView> = []
   for (let after = 0, pages = 1; ; pages += 1) {
     const limit = handles.length === 0 ? views : 0
-    const page = await askPage(application, slot, { filter, after, limit, keysOnly })
+    const page = await askPage(application, hsmSession, { filter, after, limit, keysOnly })
     if (E.isLeft(page)) return page
     if (handles.length === 0) keys = page.right.keys
     const before = after
@@ -53,16 +53,16 @@ export const findOn = async (
   }
 }
 
-/** The attributes of at most `FIND_PAGE` keys on one HSM, without keys deleted in the meantime. */
+/** Reads the attributes of at most `FIND_PAGE` keys from one HSM. Keys deleted in the meantime are omitted. */
 export const viewsOn = async (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   among: ReadonlyArray<KeyHandle>,
-): Promise<Answer<ReadonlyArray<KeyView>>> => {
+): Promise<AskResult<ReadonlyArray<KeyView>>> => {
   const keys: KeyView[] = []
-  // An answer has as many keys as fit into a frame, and at least one.
+  // A response contains as many keys as fit into a frame, and at least one.
   for (let left = among; left.length > 0;) {
-    const page = await askPage(application, slot, { filter: {}, after: 0, limit: FIND_PAGE, among: left })
+    const page = await askPage(application, hsmSession, { filter: {}, after: 0, limit: FIND_PAGE, among: left })
     if (E.isLeft(page)) return page
     const last = page.right.keys.at(-1)?.handle
     if (last === undefined) break

@@ -1,10 +1,10 @@
-import type { ConnectedApplication } from '../face.ts'
+import type { ConnectedApplication } from '../api.ts'
 import type { CallCount, Cluster } from '../state.ts'
 
-/** Above this number, the counts of programs that have all ended are forgotten. */
+/** Above this number of counters, those without a connected program are dropped. */
 const COUNTS_MAX = 256
 
-/** The count that programs of one kind and user share. It outlives them: many make one call and end. */
+/** Returns the counter shared by programs of one kind and user. It outlives the programs, because many exit after one call. */
 export const callCountOf = ({ callCounts, applications }: Cluster, name: string, username?: string): CallCount => {
   const key = `${name} ${username ?? ''}`
   const known = callCounts.get(key)
@@ -18,7 +18,7 @@ export const callCountOf = ({ callCounts, applications }: Cluster, name: string,
   return count
 }
 
-/** Programs that are connected, or have made a call. */
+/** Lists the programs that are connected or have made a call. */
 export const countedApplications = ({ callCounts, applications }: Cluster): ReadonlyArray<ConnectedApplication> => {
   const connected = new Map<CallCount, number>()
   for (const { calls } of applications) connected.set(calls, (connected.get(calls) ?? 0) + 1)

@@ -26,23 +26,13 @@ import {
   THROTTLED,
 } from '../limits.ts'
 import { BODY_SIZE_MAX, post } from '../link/link.ts'
-import type {
-  ApplicationState,
-  Call,
-  Cluster,
-  Link,
-  Loss,
-  Placement,
-  Reply,
-  SessionSlot,
-  SessionKey,
-} from '../state.ts'
-import { chooseSlot, chooseSlotForCall } from './choose-slot.ts'
-import { findHolders, type Whereabouts } from './find-holders.ts'
+import type { ApplicationState, Call, Cluster, Link, Loss, Placement, Reply, HsmSession, SessionKey } from '../state.ts'
+import { chooseHsm, chooseHsmForCall } from './choose-hsm.ts'
+import { findHolders, type LookUpResult } from './find-holders.ts'
 import { noteFailure, notePosted, noteResult, notesOf } from './note-call.ts'
 import { isAvailable, removeHolder } from './placements.ts'
-import { restoreSlot } from './present-password.ts'
-import { dropSession, hasSession, isReady } from './slots.ts'
+import { restoreSession } from './present-password.ts'
+import { dropSession, hasSession, isReady } from './hsm-sessions.ts'
 import { throttleWait } from './throttled.ts'
 
 type CallResult = E.Either<Rejection, Uint8Array>
@@ -51,8 +41,8 @@ const NOT_TRIED: ReadonlyArray<Link> = []
 const LOOK_UPS_MAX = 2
 
 /**
- * One idempotent operation on any HSM that holds the key. Every signature is such a call. `handle` 0: no key. It fails
- * with CKR_DEVICE_ERROR when no HSM answers within 10 s.
+ * Runs an idempotent operation, such as a signature, on any HSM that has the key. `handle` is 0 if the operation needs no key. Fails with
+ * CKR_DEVICE_ERROR if no HSM responds within 10 s.
  */
 export const call = (
   application: ApplicationState,
@@ -78,10 +68,10 @@ export const call = (
       deadline: cluster.now + CALL_MILLIS,
       trace: cluster.env.tracer?.current(),
       notes: notesOf(application, operation),
-      visit: undefined,
+      attempt: undefined,
       application,
       handle,
-      slot: undefined,
+      hsmSession: undefined,
       tried: NOT_TRIED,
       moves: 0,
       lookUps: 0,
@@ -111,37 +101,37 @@ const dispatch = (request: Call): void => {
   const placement = application.placements.get(handle)
   if (placement === undefined) return lookUp(request)
   if (application.keyAvailabilityCheck && !isAvailable(placement) && !isReadable(request, placement)) {
-    return judgeShortage(request)
+    return handleTooFewHolders(request)
   }
   place(request, placement)
 }
 
-/** "Key availability" limits the use of a key. Its attributes can be read from a single HSM. */
+/** The "key availability" check restricts only the use of a key. Its attributes can be read from a single HSM. */
 const isReadable = ({ operation, lookUps }: Call, { holders }: Placement): boolean =>
   operation === OPERATION.getKey && lookUps > 0 && holders.some(isReachable)
 
 const place = (request: Call, placement: Placement | undefined): void => {
-  const slot = chooseSlotForCall(request.application, placement?.holders, request.tried)
-  if (slot !== undefined) return send(request, slot)
+  const hsmSession = chooseHsmForCall(request.application, placement?.holders, request.tried)
+  if (hsmSession !== undefined) return send(request, hsmSession)
   const isDeniedByAll = placement?.holders.every((holder) => request.tried.includes(holder)) === true
   if (isDeniedByAll) return settle(request, E.left(noSuchKey(request)))
   park(request)
 }
 
-const send = (request: Call, slot: SessionSlot): void => {
+const send = (request: Call, hsmSession: HsmSession): void => {
   if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure(request.application.cluster)))
   request.moves += 1
-  request.slot = slot
-  request.session = slot.session
-  post(request.application.cluster, slot.link, request)
-  notePosted(request, slot)
+  request.hsmSession = hsmSession
+  request.session = hsmSession.session
+  post(request.application.cluster, hsmSession.link, request)
+  notePosted(request, hsmSession)
 }
 
 /**
- * The client knows too few holders. It asks all HSMs for this call, and once more after a moment, before it refuses the
- * key: an HSM that is coming back may be silent for that moment.
+ * Handles a key that too few HSMs are known to have. The client queries all HSMs twice, with a short delay, before it refuses the key,
+ * because a reconnecting HSM may miss the first query.
  */
-const judgeShortage = (request: Call): void => {
+const handleTooFewHolders = (request: Call): void => {
   const { application, handle } = request
   const { cluster } = application
   if (!anyAlive(cluster) || !isReachSettled(cluster)) return park(request)
@@ -156,16 +146,16 @@ const judgeShortage = (request: Call): void => {
   settle(request, E.left(availabilityFailure(handle)))
 }
 
-/** A session key lives on one HSM, in one session there, and ends with it. */
-const placeSessionKey = (request: Call, { slot, incarnation }: SessionKey): void => {
+/** A session key exists only in one session on one HSM, and is lost with that session. */
+const placeSessionKey = (request: Call, { hsmSession, incarnation }: SessionKey): void => {
   const { application, handle } = request
-  const isGone = slot.link.closed || slot.incarnation !== incarnation || !hasSession(slot)
+  const isGone = hsmSession.link.closed || hsmSession.incarnation !== incarnation || !hasSession(hsmSession)
   if (isGone) {
     application.sessionKeys.delete(handle)
     return settle(request, E.left(sessionKeyLostFailure))
   }
-  if (isReady(application, slot)) return send(request, slot)
-  const isGivenUp = slot.link.silence >= SESSION_KEY_TIMEOUT_MILLIS && anyAlive(application.cluster)
+  if (isReady(application, hsmSession)) return send(request, hsmSession)
+  const isGivenUp = hsmSession.link.silence >= SESSION_KEY_TIMEOUT_MILLIS && anyAlive(application.cluster)
   if (isGivenUp) return settle(request, E.left(sessionKeyUnreachableFailure))
   park(request)
 }
@@ -173,7 +163,7 @@ const placeSessionKey = (request: Call, { slot, incarnation }: SessionKey): void
 const noSuchKey = ({ operation }: Call): Rejection =>
   operation === OPERATION.getKey ? noSuchObjectFailure : noSuchKeyFailure
 
-/** Calls for one handle wait for one look-up. */
+/** Finds the HSMs that have the key. Concurrent calls for the same handle share one look-up. */
 const lookUp = (request: Call): void => {
   const { application, handle } = request
   if (application.cluster.deleted.has(handle)) return settle(request, E.left(noSuchKey(request)))
@@ -198,7 +188,7 @@ const lookUpFor = async (
   for (const request of requests) afterLookUp(request, found)
 }
 
-const afterLookUp = (request: Call, found: Whereabouts): void => {
+const afterLookUp = (request: Call, found: LookUpResult): void => {
   if (found === 'undecided') {
     request.notBefore = request.application.cluster.now + LOOK_UP_WAIT_MILLIS
     return park(request)
@@ -209,13 +199,13 @@ const afterLookUp = (request: Call, found: Whereabouts): void => {
   dispatch(request)
 }
 
-/** Waits for the next tick, or for a later one. */
+/** Queues the call for a retry at the next tick or later. */
 const park = (request: Call): void => {
-  request.slot = undefined
+  request.hsmSession = undefined
   request.application.cluster.parked.push(request)
 }
 
-/** Tries waiting calls again. Calls past their deadline fail. */
+/** Retries the queued calls. Calls past their deadline fail. */
 export const retryParked = (cluster: Cluster): void => {
   if (cluster.parked.length === 0) return
   const { parked } = cluster
@@ -233,14 +223,14 @@ const isSessionProblem = (ckr: number): boolean =>
 const isKeyProblem = (ckr: number): boolean =>
   ckr === CKR.CKR_KEY_HANDLE_INVALID || ckr === CKR.CKR_OBJECT_HANDLE_INVALID
 
-/** An HSM has answered `request`. */
+/** Handles an HSM's reply to `request`. */
 export const callReplied = (request: Call, { ckr, hsmReturn, body }: Reply): void => {
   if (ckr === CKR.CKR_OK) return settle(request, E.right(body))
   noteFailure(request, refusal(ckr, hsmReturn, body)._tag)
   if (hsmReturn === THROTTLED) return callThrottled(request, refusal(ckr, hsmReturn, body))
   if (isSessionProblem(ckr)) return sessionLost(request)
   if (isKeyProblem(ckr) && request.handle !== 0) return keyUnknown(request)
-  if (ckr === CKR.CKR_DEVICE_ERROR) return hsmUnable(request, refusal(ckr, hsmReturn, body))
+  if (ckr === CKR.CKR_DEVICE_ERROR) return handleDeviceError(request, refusal(ckr, hsmReturn, body))
   settle(request, E.left(refusal(ckr, hsmReturn, body)))
 }
 
@@ -254,42 +244,42 @@ const callThrottled = (request: Call, why: Rejection): void => {
 }
 
 const sessionLost = (request: Call): void => {
-  const { application, slot } = request
-  if (slot !== undefined) {
-    if (slot.session === request.session) dropSession(slot)
-    void restoreSlot(application, slot)
+  const { application, hsmSession } = request
+  if (hsmSession !== undefined) {
+    if (hsmSession.session === request.session) dropSession(hsmSession)
+    void restoreSession(application, hsmSession)
   }
   if (application.failsOver) dispatch(request)
   else settle(request, E.left(connectionLostFailure))
 }
 
 const keyUnknown = (request: Call): void => {
-  const { application, handle, slot } = request
-  if (application.sessionKeys.delete(handle) || slot === undefined) {
+  const { application, handle, hsmSession } = request
+  if (application.sessionKeys.delete(handle) || hsmSession === undefined) {
     return settle(request, E.left(noSuchKey(request)))
   }
-  request.tried = [...request.tried, slot.link]
-  removeHolder(application, handle, slot.link)
+  request.tried = [...request.tried, hsmSession.link]
+  removeHolder(application, handle, hsmSession.link)
   dispatch(request)
 }
 
-/** The HSM does not serve, or its storage is broken. Another HSM gets the call, if calls fail over. */
-const hsmUnable = (request: Call, why: Rejection): void => {
-  const { application, handle, slot } = request
-  if (slot === undefined || !application.failsOver || application.sessionKeys.has(handle))
+/** Handles CKR_DEVICE_ERROR: the HSM is not serving, or its storage is broken. With failover, the call moves to another HSM. */
+const handleDeviceError = (request: Call, why: Rejection): void => {
+  const { application, handle, hsmSession } = request
+  if (hsmSession === undefined || !application.failsOver || application.sessionKeys.has(handle))
     return settle(request, E.left(why))
-  request.tried = [...request.tried, slot.link]
-  const other = chooseSlot(application, application.placements.get(handle)?.holders, request.tried)
+  request.tried = [...request.tried, hsmSession.link]
+  const other = chooseHsm(application, application.placements.get(handle)?.holders, request.tried)
   if (other === undefined) settle(request, E.left(why))
   else send(request, other)
 }
 
-/** The HSM gives no answer. Another HSM gets the call, if calls fail over. */
+/** Handles a missing reply. With failover, the call moves to another HSM. */
 export const callLost = (request: Call, why: Loss): void => {
   noteFailure(request, why)
   if (why === 'deadline') return settle(request, E.left(unreachableFailure(request.application.cluster)))
   if (!request.application.failsOver) return settle(request, E.left(connectionLostFailure))
-  request.slot = undefined
+  request.hsmSession = undefined
   dispatch(request)
 }
 
@@ -298,7 +288,7 @@ export const abandonCalls = (application: ApplicationState): void => {
   const { cluster } = application
   const mine = cluster.parked.filter((request) => request.application === application)
   cluster.parked = cluster.parked.filter((request) => request.application !== application)
-  for (const { link } of application.slots) {
+  for (const { link } of application.hsmSessions) {
     for (const request of link.pending.values()) {
       if (request._tag !== 'call' || request.application !== application) continue
       link.pending.delete(request.requestId)

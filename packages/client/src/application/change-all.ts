@@ -1,21 +1,21 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { OperationName, ReplyOf, RequestOf } from '@hsmlab/protocol'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { commandId } from './command-id.ts'
-import { isReady } from './slots.ts'
-import { judge } from './judge.ts'
+import { isReady } from './hsm-sessions.ts'
+import { combineResults } from './combine-results.ts'
 import { askAll } from './users.ts'
 
-export const askSlot = <Name extends OperationName>(
+export const askOnSession = <Name extends OperationName>(
   { cluster }: ApplicationState,
-  { link, session }: SessionSlot,
+  { link, session }: HsmSession,
   name: Name,
   request: RequestOf<Name>,
   within: number,
-): Promise<Answer<ReplyOf<Name>>> =>
+): Promise<AskResult<ReplyOf<Name>>> =>
   ask(cluster, link, name, request, { session, within, silenceTimeout: ABSENT_MILLIS })
 
 /** The operations that change an HSM's policies. */
@@ -27,17 +27,17 @@ type Change =
   | 'deregisterTrustAnchor'
   | 'setMtlsLevel'
 
-/** Makes one change on every HSM. Each HSM gets its own command id. */
+/** Applies one change on every HSM. Each HSM gets its own command id. */
 export const changeEach = <Name extends Change>(
   application: ApplicationState,
   name: Name,
   request: Omit<RequestOf<Name>, 'commandId'>,
-): ClientResult<ReadonlyArray<Answer<ReplyOf<Name>>>> => {
-  const ids = new Map<SessionSlot, ReturnType<typeof commandId>>()
-  return askAll(application, isReady, (slot, within) => {
-    const id = ids.get(slot) ?? commandId(application.cluster)
-    ids.set(slot, id)
-    return askSlot(application, slot, name, { ...request, commandId: id } as RequestOf<Name>, within)
+): ClientResult<ReadonlyArray<AskResult<ReplyOf<Name>>>> => {
+  const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
+  return askAll(application, isReady, (hsmSession, within) => {
+    const id = ids.get(hsmSession) ?? commandId(application.cluster)
+    ids.set(hsmSession, id)
+    return askOnSession(application, hsmSession, name, { ...request, commandId: id } as RequestOf<Name>, within)
   })
 }
 
@@ -48,5 +48,5 @@ export const changeAll = async <Name extends Change>(
   request: Omit<RequestOf<Name>, 'commandId'>,
 ): ClientResult<void> => {
   const answers = await changeEach(application, name, request)
-  return E.isLeft(answers) ? answers : judge(what, answers.right, { subject: 'the cluster', application })
+  return E.isLeft(answers) ? answers : combineResults(what, answers.right, { subject: 'the cluster', application })
 }

@@ -4,30 +4,30 @@ import type { KeyHandle } from '@hsmlab/domain'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
 import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot, SessionKey } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, HsmSession, SessionKey } from '../state.ts'
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
 import { addHolder } from './placements.ts'
 import { holdersNeeded, noteStampsOf, othersThan, replicate, spreadTo } from './replicate.ts'
-import { hasSession } from './slots.ts'
+import { hasSession } from './hsm-sessions.ts'
 import { tooFewForKeys } from './withdraw-keys.ts'
 
 const SESSION_KEY = rejection('CKR_ACTION_PROHIBITED', 'Session keys cannot be changed.')
 const TOKEN: KeyChange = { token: true }
 
-/** Changes a key on one HSM. `record`: the changed key from another HSM. */
+/** Changes a key on one HSM. `record` is the key as another HSM has already changed it. */
 const changeOn = (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   handle: KeyHandle,
   change: KeyChange,
   silenceTimeout: number,
   record?: KeyRecord,
-): Promise<Answer<ReplyOf<'changeKey'>>> => {
+): Promise<AskResult<ReplyOf<'changeKey'>>> => {
   const { cluster } = application
   const seen = cluster.highestStamp
   const request = {
@@ -37,24 +37,24 @@ const changeOn = (
     ...(record && { record }),
     ...(seen !== undefined && record === undefined && { seen }),
   }
-  return persist(application, slot, { silenceTimeout }, ({ link }, options) =>
+  return persist(application, hsmSession, { silenceTimeout }, ({ link }, options) =>
     ask(cluster, link, 'changeKey', request, options),
   )
 }
 
-/** Turns a session key into a token key on its HSM and copies it to the others like a new key. */
+/** Turns a session key into a token key on its HSM, and replicates it like a new key. */
 const keepKey = async (
   application: ApplicationState,
   handle: KeyHandle,
-  { slot, incarnation }: SessionKey,
+  { hsmSession, incarnation }: SessionKey,
 ): ClientResult<void> => {
-  if (slot.incarnation !== incarnation || !hasSession(slot)) {
+  if (hsmSession.incarnation !== incarnation || !hasSession(hsmSession)) {
     application.sessionKeys.delete(handle)
     return E.left(sessionKeyLostFailure)
   }
-  const tooFew = await tooFewForKeys(application, slot)
+  const tooFew = await tooFewForKeys(application, hsmSession)
   if (tooFew !== undefined) return E.left(tooFew)
-  const kept = await changeOn(application, slot, handle, TOKEN, SESSION_KEY_TIMEOUT_MILLIS)
+  const kept = await changeOn(application, hsmSession, handle, TOKEN, SESSION_KEY_TIMEOUT_MILLIS)
   if (E.isLeft(kept)) {
     const { failure: why, fate } = kept.left
     return E.left(
@@ -64,7 +64,7 @@ const keepKey = async (
     )
   }
   application.sessionKeys.delete(handle)
-  const holders = await replicate(application, slot, [handle])
+  const holders = await replicate(application, hsmSession, [handle])
   return holders.length >= holdersNeeded(application)
     ? E.right(undefined)
     : E.left(outcomeUnknownFailure(application.cluster, 'The key could not be replicated to another HSM'))
@@ -88,12 +88,12 @@ export const changeKey = async (
   if (sessionKey !== undefined) return isToBeKept ? keepKey(application, handle, sessionKey) : E.left(SESSION_KEY)
   if (E.isLeft(holders)) return holders
   if (isToBeKept) return E.right(undefined)
-  const ask = (slot: SessionSlot) => changeOn(application, slot, handle, change, OUTCOME_TIMEOUT_MILLIS)
+  const ask = (hsmSession: HsmSession) => changeOn(application, hsmSession, handle, change, OUTCOME_TIMEOUT_MILLIS)
   const first = await askFirstHolder(application, handle, holders.right, deadline, ask, 'The key may have been changed')
   if (E.isLeft(first)) return first
-  const { slot, answer } = first.right
+  const { hsmSession, answer } = first.right
   noteStampsOf(cluster, answer.record)
-  const changed = await spreadTo(application, othersThan(application, slot), [slot.link], async (other) => {
+  const changed = await spreadTo(application, othersThan(application, hsmSession), [hsmSession.link], async (other) => {
     const taken = await changeOn(application, other, handle, change, ABSENT_MILLIS, answer.record)
     if (E.isRight(taken)) addHolder(application, handle, other.link)
     return E.isRight(taken)

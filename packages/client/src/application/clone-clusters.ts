@@ -5,77 +5,77 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
 import { outcomeUnknownFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { changeTime } from './latest-change.ts'
 import { persist } from './persist.ts'
 import { addHolder } from './placements.ts'
-import { slotsThat } from './ready-slots.ts'
+import { sessionsWhere } from './ready-sessions.ts'
 import { extract, insert, noteStampsOf } from './replicate.ts'
-import { isReady } from './slots.ts'
+import { isReady } from './hsm-sessions.ts'
 
 const TIMEOUT = { silenceTimeout: OUTCOME_TIMEOUT_MILLIS }
 
-/** A masked key for a clone of the cluster. */
+/** Extracts a key in masked form, for a clone of the cluster. */
 export const maskedKey = async (application: ApplicationState, handle: KeyHandle): ClientResult<KeyRecord> => {
   const deadline = application.cluster.now + CALL_MILLIS
   const holders = await findTokenKey(application, handle, deadline)
   if (E.isLeft(holders)) return holders
-  const ask = (slot: SessionSlot) => extract(application, slot, handle)
+  const ask = (hsmSession: HsmSession) => extract(application, hsmSession, handle)
   const found = await askFirstHolder(application, handle, holders.right, deadline, ask, 'The key may have been read')
   return E.isLeft(found) ? found : E.right(found.right.answer.record)
 }
 
-/** The message for a partial replication, in CloudHSM's words ("Replicate a key with CloudHSM CLI"). */
-const judge = (
+/** Combines the HSMs' results. A partial replication fails with CloudHSM's message ("Replicate a key with CloudHSM CLI"). */
+const combineResults = (
   what: 'Key' | 'User',
-  { slots }: ApplicationState,
-  answers: ReadonlyArray<Answer<unknown>>,
+  { hsmSessions }: ApplicationState,
+  answers: ReadonlyArray<AskResult<unknown>>,
 ): E.Either<Rejection, void> => {
   const done = answers.filter(E.isRight).length
-  if (done === slots.length) return E.right(undefined)
+  if (done === hsmSessions.length) return E.right(undefined)
   const [first] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   if (done === 0 && first?.fate === 'refused') return E.left(first.failure)
-  const failed = `${what} replicate failed on ${slots.length - done} of ${slots.length} connections`
+  const failed = `${what} replicate failed on ${hsmSessions.length - done} of ${hsmSessions.length} connections`
   return E.left(rejection('CKR_FUNCTION_FAILED', failed))
 }
 
 /** One HSM adopts the key and returns its record in this cluster. The other HSMs get that record. */
 export const adoptKey = async (application: ApplicationState, record: KeyRecord): ClientResult<void> => {
   const { cluster } = application
-  const slots = await slotsThat(application, isReady)
-  if (E.isLeft(slots)) return slots
-  const [first, ...others] = slots.right
+  const hsmSessions = await sessionsWhere(application, isReady)
+  if (E.isLeft(hsmSessions)) return hsmSessions
+  const [first, ...others] = hsmSessions.right
   if (first === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The key was not replicated'))
   const request = { commandId: commandId(cluster), record }
   const adopted = await persist(application, first, TIMEOUT, ({ link }, options) =>
     ask(cluster, link, 'adoptKey', request, options),
   )
-  if (E.isLeft(adopted)) return judge('Key', application, [adopted])
+  if (E.isLeft(adopted)) return combineResults('Key', application, [adopted])
   const { record: here } = adopted.right
   noteStampsOf(cluster, here)
   cluster.deleted.delete(here.handle)
-  const copies = await Promise.all(others.map((slot) => insert(application, slot, here)))
+  const copies = await Promise.all(others.map((hsmSession) => insert(application, hsmSession, here)))
   const holders = [first, ...others.filter((_, place) => E.isRight(copies[place] ?? adopted))]
   for (const { link } of holders) addHolder(application, here.handle, link)
-  return judge('Key', application, [adopted, ...copies])
+  return combineResults('Key', application, [adopted, ...copies])
 }
 
-/** An account with its credentials, sealed for the HSMs of this cluster and its clones. */
+/** Extracts an account with its credentials, encrypted for the HSMs of this cluster and its clones. */
 export const maskedUser = async (
   application: ApplicationState,
   username: Username,
   role: Role,
 ): ClientResult<Base64> => {
-  const slots = await slotsThat(application, isReady)
-  if (E.isLeft(slots)) return slots
-  const [slot] = slots.right
-  if (slot === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The user was not read'))
-  const answer = await persist(application, slot, TIMEOUT, ({ link }, options) =>
+  const hsmSessions = await sessionsWhere(application, isReady)
+  if (E.isLeft(hsmSessions)) return hsmSessions
+  const [hsmSession] = hsmSessions.right
+  if (hsmSession === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The user was not read'))
+  const answer = await persist(application, hsmSession, TIMEOUT, ({ link }, options) =>
     ask(application.cluster, link, 'extractUser', { username, role }, options),
   )
   return E.isLeft(answer) ? E.left(answer.left.failure) : E.right(answer.right.user)
@@ -83,12 +83,14 @@ export const maskedUser = async (
 
 export const adoptUser = async (application: ApplicationState, user: Base64): ClientResult<void> => {
   const { cluster } = application
-  const slots = await slotsThat(application, isReady)
-  if (E.isLeft(slots)) return slots
+  const hsmSessions = await sessionsWhere(application, isReady)
+  if (E.isLeft(hsmSessions)) return hsmSessions
   const changedAt = changeTime(cluster)
-  const answers = slots.right.map((slot) => {
+  const answers = hsmSessions.right.map((hsmSession) => {
     const request = { commandId: commandId(cluster), user, changedAt }
-    return persist(application, slot, TIMEOUT, ({ link }, options) => ask(cluster, link, 'adoptUser', request, options))
+    return persist(application, hsmSession, TIMEOUT, ({ link }, options) =>
+      ask(cluster, link, 'adoptUser', request, options),
+    )
   })
-  return judge('User', application, await Promise.all(answers))
+  return combineResults('User', application, await Promise.all(answers))
 }

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Rejection } from '@hsmlab/pkcs11'
-import type { Application, ClientResult } from '../face.ts'
+import type { Application, ClientResult } from '../api.ts'
 import type { ApplicationState } from '../state.ts'
 import { type CountUse, type EndUse, type KeyFunction, SESSION_KEYS } from '../use-counter.ts'
 
 const UNCOUNTED: EndUse = () => undefined
 
-/** `Application.beginUse`. The user is the one at the beginning: a logout may come before the answer. */
+/** Implements `Application.beginUse`. The user is recorded at the start, because a logout may happen before the response. */
 export const useBeginner = (application: ApplicationState, program: string): Application['beginUse'] => {
   const { cluster, sessionKeys } = application
   const { uses } = cluster.env
@@ -23,7 +23,7 @@ export const useBeginner = (application: ApplicationState, program: string): App
   }
 }
 
-/** The same application, for a program whose every call with a key is one use. */
+/** Wraps the application so that every call with a key counts as one use. */
 export const countingCalls = (application: Application): Application => {
   const counted =
     <Handle extends number, Rest extends ReadonlyArray<unknown>, A>(

@@ -2,14 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import type { CreateKeyRequest, KeyView } from '@hsmlab/protocol'
-import type { ClientResult, ImportOptions } from '../face.ts'
+import type { ClientResult, ImportOptions } from '../api.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState } from '../state.ts'
 import { makeKeys } from './make-keys.ts'
 
 type Route = Pick<CreateKeyRequest, 'by' | 'handle' | 'mechanism' | 'value'>
 
-/** Unwraps, derives, imports or copies a key, and copies it to the other HSMs like a generated one. */
+/** Unwraps, derives, imports or copies a key, and replicates it like a generated key. */
 export const createKey = async (
   application: ApplicationState,
   route: Route,

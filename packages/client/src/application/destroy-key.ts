@@ -4,27 +4,27 @@ import type { Tombstone } from '@hsmlab/domain/hsm'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
 import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS, SESSION_KEY_TIMEOUT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, Link, SessionSlot, SessionKey } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, Link, HsmSession, SessionKey } from '../state.ts'
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
 import { forgetKey } from './placements.ts'
 import { holdersNeeded, noteStamp, othersThan, spreadTo } from './replicate.ts'
-import { hasSession } from './slots.ts'
+import { hasSession } from './hsm-sessions.ts'
 
 type Destroyed = ReplyOf<'destroyKey'>
 
-/** Deletes a key on one HSM, by its own tombstone or by one from another HSM. */
+/** Deletes a key on one HSM. The HSM creates a tombstone, or stores the tombstone from another HSM. */
 export const destroyOn = (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   handle: KeyHandle,
   silenceTimeout: number,
   tombstone?: Tombstone,
-): Promise<Answer<Destroyed>> => {
+): Promise<AskResult<Destroyed>> => {
   const { cluster } = application
   const seen = cluster.highestStamp
   const request = {
@@ -33,7 +33,7 @@ export const destroyOn = (
     ...(tombstone && { tombstone }),
     ...(seen !== undefined && tombstone === undefined && { seen }),
   }
-  return persist(application, slot, { silenceTimeout }, ({ link }, options) =>
+  return persist(application, hsmSession, { silenceTimeout }, ({ link }, options) =>
     ask(cluster, link, 'destroyKey', request, options),
   )
 }
@@ -41,13 +41,13 @@ export const destroyOn = (
 const destroySessionKey = async (
   application: ApplicationState,
   handle: KeyHandle,
-  { slot, incarnation }: SessionKey,
+  { hsmSession, incarnation }: SessionKey,
 ): Promise<E.Either<Rejection, void>> => {
-  if (slot.incarnation !== incarnation || !hasSession(slot)) {
+  if (hsmSession.incarnation !== incarnation || !hasSession(hsmSession)) {
     application.sessionKeys.delete(handle)
     return E.left(sessionKeyLostFailure)
   }
-  const answer = await destroyOn(application, slot, handle, SESSION_KEY_TIMEOUT_MILLIS)
+  const answer = await destroyOn(application, hsmSession, handle, SESSION_KEY_TIMEOUT_MILLIS)
   if (E.isRight(answer)) application.sessionKeys.delete(handle)
   if (E.isRight(answer)) return E.right(undefined)
   const { failure, fate } = answer.left
@@ -56,10 +56,10 @@ const destroySessionKey = async (
   )
 }
 
-/** Sends the tombstone that `first` has made to the other HSMs. Returns the HSMs that have it. */
+/** Replicates the tombstone that `first` created. Returns the HSMs that have stored it. */
 export const spreadTombstone = (
   application: ApplicationState,
-  first: SessionSlot,
+  first: HsmSession,
   tombstone: Tombstone,
 ): Promise<ReadonlyArray<Link>> => {
   const { handle, stamp } = tombstone
@@ -71,8 +71,8 @@ export const spreadTombstone = (
 }
 
 /**
- * Deletes a key on all HSMs. The first HSM makes the tombstone, the others store it. The deletion is acknowledged like
- * a creation. CKR_FUNCTION_FAILED means that it may still take effect.
+ * Deletes a key on all HSMs. The first HSM creates the tombstone, and the others store it. The deletion is acknowledged like a creation.
+ * After CKR_FUNCTION_FAILED, the deletion may still take effect.
  */
 export const destroyKey = async (application: ApplicationState, handle: KeyHandle): ClientResult<void> => {
   const { cluster } = application
@@ -84,14 +84,14 @@ export const destroyKey = async (application: ApplicationState, handle: KeyHandl
   if (found !== undefined) return destroySessionKey(application, handle, found)
   if (E.isLeft(holders)) return holders
 
-  const ask = (slot: SessionSlot) => destroyOn(application, slot, handle, OUTCOME_TIMEOUT_MILLIS)
+  const ask = (hsmSession: HsmSession) => destroyOn(application, hsmSession, handle, OUTCOME_TIMEOUT_MILLIS)
   const first = await askFirstHolder(application, handle, holders.right, deadline, ask, 'The key may have been deleted')
   if (E.isLeft(first)) return first
-  const { slot, answer } = first.right
+  const { hsmSession, answer } = first.right
   const { tombstone } = answer
   forgetKey(cluster, handle)
   if (tombstone === undefined) return E.right(undefined)
-  const holdersOfIt = await spreadTombstone(application, slot, tombstone)
+  const holdersOfIt = await spreadTombstone(application, hsmSession, tombstone)
   if (holdersOfIt.length >= holdersNeeded(application)) return E.right(undefined)
   return E.left(outcomeUnknownFailure(application.cluster, 'The key was deleted on too few HSMs'))
 }

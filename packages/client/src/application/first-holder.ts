@@ -3,7 +3,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
 import { anyAlive, isReachSettled } from '../cluster/reach.ts'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import {
   availabilityFailure,
   availabilityMessage,
@@ -13,13 +13,13 @@ import {
   unreachableFailure,
 } from '../failure.ts'
 import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
-import type { Answer } from '../link/ask.ts'
-import type { ApplicationState, Link, SessionSlot } from '../state.ts'
-import { chooseSlot } from './choose-slot.ts'
+import type { AskResult } from '../link/ask.ts'
+import type { ApplicationState, Link, HsmSession } from '../state.ts'
+import { chooseHsm } from './choose-hsm.ts'
 import { findHolders } from './find-holders.ts'
 import { isAvailable, removeHolder } from './placements.ts'
 
-/** Waits until holders are known, and judges whether they are enough. */
+/** Waits until the HSMs that have the key are known, and checks that there are enough of them. */
 export const findTokenKey = async (
   application: ApplicationState,
   handle: KeyHandle,
@@ -46,32 +46,32 @@ export const findTokenKey = async (
 }
 
 /**
- * Starts the change of a key on one HSM, which stamps it. If that HSM does not hold the key, the next holder gets the
- * request. `unknown`: the message when the outcome is unknown.
+ * Starts the change of a key on one HSM, which stamps the change. If that HSM lacks the key, the next holder gets the request. `unknown` is
+ * the message for an unknown outcome.
  */
 export const askFirstHolder = async <A>(
   application: ApplicationState,
   handle: KeyHandle,
   holders: ReadonlyArray<Link>,
   deadline: number,
-  ask: (slot: SessionSlot) => Promise<Answer<A>>,
+  ask: (hsmSession: HsmSession) => Promise<AskResult<A>>,
   unknown: string,
-): Promise<E.Either<Rejection, Readonly<{ slot: SessionSlot; answer: A }>>> => {
+): Promise<E.Either<Rejection, Readonly<{ hsmSession: HsmSession; answer: A }>>> => {
   const { cluster } = application
   const tried: Link[] = []
   while (tried.length < holders.length) {
-    let slot: SessionSlot | undefined
-    const isChosen = (): boolean => (slot = chooseSlot(application, holders, tried)) !== undefined
-    if (!(await waitUntil(cluster, isChosen, deadline)) || slot === undefined)
+    let hsmSession: HsmSession | undefined
+    const isChosen = (): boolean => (hsmSession = chooseHsm(application, holders, tried)) !== undefined
+    if (!(await waitUntil(cluster, isChosen, deadline)) || hsmSession === undefined)
       return E.left(unreachableFailure(application.cluster))
-    const answer = await ask(slot)
-    if (E.isRight(answer)) return E.right({ slot, answer: answer.right })
+    const answer = await ask(hsmSession)
+    if (E.isRight(answer)) return E.right({ hsmSession, answer: answer.right })
     const { failure, fate } = answer.left
     if (fate === 'unknown') return E.left(outcomeUnknownFailure(application.cluster, unknown, failure))
     const isNotThere = failure._tag === 'CKR_OBJECT_HANDLE_INVALID' || failure._tag === 'CKR_KEY_HANDLE_INVALID'
     if (fate === 'refused' && !isNotThere) return E.left(failure)
-    if (isNotThere) removeHolder(application, handle, slot.link)
-    tried.push(slot.link)
+    if (isNotThere) removeHolder(application, handle, hsmSession.link)
+    tried.push(hsmSession.link)
   }
   return E.left(noSuchObjectFailure)
 }

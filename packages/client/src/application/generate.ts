@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import type { KeyView } from '@hsmlab/protocol'
-import type { ClientResult, GenerateOptions } from '../face.ts'
+import type { ClientResult, GenerateOptions } from '../api.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState } from '../state.ts'
 import { makeKeys } from './make-keys.ts'
@@ -29,7 +29,7 @@ export const generateKey = async (
   return E.isLeft(made) ? made : E.right(made.right.key)
 }
 
-/** Generates a key pair ("generate-asymmetric-pair"): both keys or none. */
+/** Generates a key pair atomically ("generate-asymmetric-pair"). */
 export const generateKeyPair = (
   application: ApplicationState,
   publicTemplate: KeyTemplate,

@@ -7,7 +7,7 @@ import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
 import type { ApplicationState, Link } from '../state.ts'
 import { findTokenKey } from './first-holder.ts'
 import { isAvailable, removeHolder } from './placements.ts'
-import { hasSession } from './slots.ts'
+import { hasSession } from './hsm-sessions.ts'
 
 type Holders = E.Either<Rejection, ReadonlyArray<Link>>
 
@@ -17,24 +17,25 @@ const NOWHERE_TOGETHER = rejection(
   'A session key is on one HSM only. Use token keys, or wait until the HSMs are in sync.',
 )
 
-/** The HSM of a session key; `undefined`: the client knows no such session key. */
-const homeOfSessionKey = ({ sessionKeys }: ApplicationState, handle: KeyHandle): Holders | undefined => {
+/** Returns the HSM of a session key, or `undefined` if the client knows no such session key. */
+const hostOfSessionKey = ({ sessionKeys }: ApplicationState, handle: KeyHandle): Holders | undefined => {
   const key = sessionKeys.get(handle)
   if (key === undefined) return undefined
-  const { slot, incarnation } = key
-  if (!slot.link.closed && slot.incarnation === incarnation && hasSession(slot)) return E.right([slot.link])
+  const { hsmSession, incarnation } = key
+  if (!hsmSession.link.closed && hsmSession.incarnation === incarnation && hasSession(hsmSession))
+    return E.right([hsmSession.link])
   sessionKeys.delete(handle)
   return E.left(sessionKeyLostFailure)
 }
 
 const holdersOf = async (application: ApplicationState, handle: KeyHandle, deadline: number): Promise<Holders> => {
-  const home = homeOfSessionKey(application, handle)
-  if (home !== undefined) return home
+  const host = hostOfSessionKey(application, handle)
+  if (host !== undefined) return host
   const placement = application.placements.get(handle)
   if (placement !== undefined && isAvailable(placement)) return E.right(placement.holders)
   const found = await findTokenKey(application, handle, deadline)
-  const sessionHome = homeOfSessionKey(application, handle)
-  if (sessionHome !== undefined) return sessionHome
+  const sessionKeyHost = hostOfSessionKey(application, handle)
+  if (sessionKeyHost !== undefined) return sessionKeyHost
   return E.isLeft(found) && found.left._tag === 'CKR_OBJECT_HANDLE_INVALID' ? E.left(noSuchKeyFailure) : found
 }
 
@@ -53,9 +54,8 @@ const togetherNow = async (
 }
 
 /**
- * The HSMs that hold all of `handles`. An operation on several keys needs them on one HSM. Right(undefined): any HSM,
- * because there are no keys. A token key may still be on its way to the HSM of a session key; this function waits for
- * it.
+ * Finds the HSMs that have all of `handles`, because an operation on several keys needs them on one HSM. Without handles it returns
+ * Right(undefined), which means any HSM. Waits if a token key is still being replicated to the HSM of a session key.
  */
 export const holdersOfAll = async (
   application: ApplicationState,
@@ -73,7 +73,7 @@ export const holdersOfAll = async (
   }
 }
 
-/** An HSM has reported one of these keys as missing. It gets no more such requests until the next look-up. */
-export const doubtHolder = (application: ApplicationState, handles: ReadonlyArray<KeyHandle>, holder: Link): void => {
+/** Call this when an HSM reports one of these keys as missing. The HSM gets no requests for them until the next look-up. */
+export const forgetHolder = (application: ApplicationState, handles: ReadonlyArray<KeyHandle>, holder: Link): void => {
   for (const handle of handles) removeHolder(application, handle, holder)
 }

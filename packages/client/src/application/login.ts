@@ -4,19 +4,19 @@ import { HSM_RETURN } from '@hsmlab/domain/hsm'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
 import { isReachable } from '../cluster/reach.ts'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import { unreachableFailure } from '../failure.ts'
-import type { ClientResult, LoggedIn } from '../face.ts'
+import type { ClientResult, LoggedIn } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, PASSWORD_REFUSALS } from '../limits.ts'
 import { type AskFailure, ask } from '../link/ask.ts'
-import type { SignedChallenge } from '../quorum-face.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import type { SignedChallenge } from '../quorum-api.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { callCountOf } from './call-counts.ts'
 import { abandonSessionKeys } from './session-keys.ts'
 import { isOutdated } from './latest-change.ts'
-import { presentPassword, restoreSlot } from './present-password.ts'
-import { reachSettled } from './ready-slots.ts'
-import { closeSession, hasSession } from './slots.ts'
+import { presentPassword, restoreSession } from './present-password.ts'
+import { reachSettled } from './ready-sessions.ts'
+import { closeSession, hasSession } from './hsm-sessions.ts'
 
 const alreadyLoggedIn = ({ identity }: ApplicationState, role: Role, username: string): Rejection =>
   identity?.role === role && identity.username === username.toLowerCase()
@@ -33,7 +33,7 @@ const INVALID_NAME: Rejection = {
 const isWrong = ({ failure: why, fate }: AskFailure): boolean =>
   fate === 'refused' && why._tag !== 'CKR_PIN_LOCKED' && PASSWORD_REFUSALS.includes(why.hsmReturn)
 
-/** The failure of a login that no HSM has accepted. */
+/** Builds the error for a login that no HSM has accepted. */
 const loginFailure = (application: ApplicationState, failures: ReadonlyArray<AskFailure>): Rejection => {
   const refused = failures.filter(({ fate }) => fate === 'refused').map(({ failure: why }) => why)
   const locked = refused.find(({ _tag }) => _tag === 'CKR_PIN_LOCKED')
@@ -43,9 +43,13 @@ const loginFailure = (application: ApplicationState, failures: ReadonlyArray<Ask
   return refused[0] ?? unreachableFailure(application.cluster)
 }
 
-const reportLeftOut = ({ cluster }: ApplicationState, slot: SessionSlot, { failure: why, fate }: AskFailure): void =>
+const reportExcluded = (
+  { cluster }: ApplicationState,
+  hsmSession: HsmSession,
+  { failure: why, fate }: AskFailure,
+): void =>
   cluster.env.logger.log('warn', 'an HSM is left out of this login', {
-    hsmId: slot.link.member.hsmId,
+    hsmId: hsmSession.link.member.hsmId,
     fate,
     why: why._tag,
     hsmReturn: why.hsmReturn,
@@ -63,29 +67,31 @@ const loginEverywhere = async (
   if (E.isLeft(name)) return E.left(INVALID_NAME)
   const deadline = cluster.now + CALL_MILLIS
   await reachSettled(application)
-  const reachable = (): ReadonlyArray<SessionSlot> =>
-    application.slots.filter(({ link }) => isReachable(link) && link.channel !== undefined)
+  const reachable = (): ReadonlyArray<HsmSession> =>
+    application.hsmSessions.filter(({ link }) => isReachable(link) && link.channel !== undefined)
   await waitUntil(cluster, () => application.closed || reachable().length > 0, deadline)
 
   application.loginNumber += 1
   const { loginNumber } = application
-  const slots = reachable()
+  const hsmSessions = reachable()
   const credentials = { role, username: name.right, password, signed }
-  const answers = await Promise.all(slots.map((slot) => presentPassword(application, slot, credentials)))
+  const answers = await Promise.all(
+    hsmSessions.map((hsmSession) => presentPassword(application, hsmSession, credentials)),
+  )
   const accepted = answers.find(E.isRight)
   const failures = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   const isCurrent = (): boolean => !application.closed && loginNumber === application.loginNumber
   if (accepted === undefined || !isCurrent()) return E.left(loginFailure(application, failures))
-  const having = (wanted: (answer: (typeof answers)[number]) => boolean): ReadonlyArray<SessionSlot> =>
-    slots.filter((_, i) => answers[i] !== undefined && wanted(answers[i]))
+  const having = (wanted: (answer: (typeof answers)[number]) => boolean): ReadonlyArray<HsmSession> =>
+    hsmSessions.filter((_, i) => answers[i] !== undefined && wanted(answers[i]))
   const sides = { accepted: having(E.isRight), refused: having((answer) => E.isLeft(answer) && isWrong(answer.left)) }
   if ((await isOutdated(application, name.right, sides)) || !isCurrent()) {
-    for (const slot of sides.accepted) void closeSession(application, slot)
+    for (const hsmSession of sides.accepted) void closeSession(application, hsmSession)
     return E.left(loginFailure(application, failures))
   }
-  for (const [i, slot] of slots.entries()) {
+  for (const [i, hsmSession] of hsmSessions.entries()) {
     const answer = answers[i]
-    if (answer !== undefined && E.isLeft(answer)) reportLeftOut(application, slot, answer.left)
+    if (answer !== undefined && E.isLeft(answer)) reportExcluded(application, hsmSession, answer.left)
   }
   application.identity = {
     username: name.right,
@@ -95,14 +101,15 @@ const loginEverywhere = async (
     isSigned: signed !== undefined,
   }
   application.calls = callCountOf(application.cluster, application.name, name.right)
-  for (const slot of application.slots) if (!slot.loggedIn) void restoreSlot(application, slot)
+  for (const hsmSession of application.hsmSessions)
+    if (!hsmSession.loggedIn) void restoreSession(application, hsmSession)
   return E.right({ username: name.right, role: accepted.right })
 }
 
 /**
- * Logs in on all reachable HSMs at the same time. One acceptance is enough. An HSM that refuses the password is left
- * out until the next login. An absent HSM gets the login when it returns. The client keeps `password` and wipes it when
- * the login fails, at `logout` and at `close`.
+ * Logs in on all reachable HSMs in parallel, and succeeds if one accepts. An HSM that refuses the password is excluded until the next
+ * login. An unreachable HSM gets the login when it reconnects. The client takes ownership of `password`, and wipes it when the login fails,
+ * at `logout` and at `close`.
  */
 export const login = async (
   application: ApplicationState,
@@ -137,23 +144,29 @@ export const forgetIdentity = (application: ApplicationState): void => {
   abandonSessionKeys(application)
 }
 
-const logoutFrom = async (application: ApplicationState, slot: SessionSlot): Promise<void> => {
-  const { session, incarnation } = slot
-  const answer = await ask(application.cluster, slot.link, 'logout', {}, { session, silenceTimeout: ABSENT_MILLIS })
-  if (incarnation !== slot.incarnation) return
-  if (E.isLeft(answer)) void closeSession(application, slot)
+const logoutFrom = async (application: ApplicationState, hsmSession: HsmSession): Promise<void> => {
+  const { session, incarnation } = hsmSession
+  const answer = await ask(
+    application.cluster,
+    hsmSession.link,
+    'logout',
+    {},
+    { session, silenceTimeout: ABSENT_MILLIS },
+  )
+  if (incarnation !== hsmSession.incarnation) return
+  if (E.isLeft(answer)) void closeSession(application, hsmSession)
 }
 
-/** Logs out on all HSMs, which ends the session keys. An absent HSM ends its session when it returns. */
+/** Logs out on all HSMs, which destroys the session keys. The session on an unreachable HSM is closed when that HSM reconnects. */
 export const logout = async (application: ApplicationState): ClientResult<void> => {
   if (application.identity === undefined) {
     return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.'))
   }
   forgetIdentity(application)
-  const slots = application.slots.filter((slot) => slot.loggedIn && hasSession(slot))
-  for (const slot of slots) slot.loggedIn = false
-  const [near, far] = [slots.filter(({ link }) => link.alive), slots.filter(({ link }) => !link.alive)]
-  for (const slot of far) void closeSession(application, slot)
-  await Promise.all(near.map((slot) => logoutFrom(application, slot)))
+  const hsmSessions = application.hsmSessions.filter((hsmSession) => hsmSession.loggedIn && hasSession(hsmSession))
+  for (const hsmSession of hsmSessions) hsmSession.loggedIn = false
+  const [near, far] = [hsmSessions.filter(({ link }) => link.alive), hsmSessions.filter(({ link }) => !link.alive)]
+  for (const hsmSession of far) void closeSession(application, hsmSession)
+  await Promise.all(near.map((hsmSession) => logoutFrom(application, hsmSession)))
   return E.right(undefined)
 }

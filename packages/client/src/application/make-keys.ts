@@ -3,7 +3,7 @@ import type { CommandId, KeyHandle } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { isReachSettled } from '../cluster/reach.ts'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import {
   availabilityMessage,
   closedFailure,
@@ -13,45 +13,45 @@ import {
   unreachableFailure,
 } from '../failure.ts'
 import { CALL_MILLIS, KEY_MAKING_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import type { Answer, AskOptions } from '../link/ask.ts'
-import type { ApplicationState, Link, SessionSlot } from '../state.ts'
-import { chooseSlot } from './choose-slot.ts'
+import type { AskResult, AskOptions } from '../link/ask.ts'
+import type { ApplicationState, Link, HsmSession } from '../state.ts'
+import { chooseHsm } from './choose-hsm.ts'
 import { commandId } from './command-id.ts'
-import { doubtHolder, holdersOfAll } from './holders-of-all.ts'
+import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
 import { persist } from './persist.ts'
 import { holdersNeeded, replicate } from './replicate.ts'
-import { chooseHome } from './session-home.ts'
+import { chooseSessionKeyHost } from './session-key-host.ts'
 import { isTokenKey } from './session-keys.ts'
 import { tooFewForKeys, withdrawKeys } from './withdraw-keys.ts'
 
-/** A request to make keys. */
+/** A request to create keys. */
 export type Making<Reply> = Readonly<{
   /** The PKCS#11 session that session keys belong to; 0 for token keys. */
   tag: number
   /** Keys that the operation needs on the same HSM, such as the unwrapping key. */
   through: ReadonlyArray<KeyHandle>
-  ask: (link: Link, id: CommandId, options: AskOptions) => Promise<Answer<Reply>>
+  ask: (link: Link, id: CommandId, options: AskOptions) => Promise<AskResult<Reply>>
   keysOf: (reply: Reply) => ReadonlyArray<KeyView>
 }>
 
-type Made<Reply> = Readonly<{ reply: Reply; slot: SessionSlot; incarnation: number }>
+type Made<Reply> = Readonly<{ reply: Reply; hsmSession: HsmSession; incarnation: number }>
 
 /**
- * Waits for an HSM that can make a key. After a network failure it also waits for the other HSMs. Otherwise the first
- * HSM to return would make a key without a copy.
+ * Waits for an HSM that can create a key. After a network failure it also waits for the other HSMs. Otherwise the first HSM to reconnect
+ * would create a key that cannot be replicated.
  */
 const chooseMaker = async (
   application: ApplicationState,
   tag: number,
   holders: ReadonlyArray<Link> | undefined,
   deadline: number,
-): Promise<E.Either<Rejection, SessionSlot>> => {
-  let maker: SessionSlot | undefined
+): Promise<E.Either<Rejection, HsmSession>> => {
+  let maker: HsmSession | undefined
   await waitUntil(
     application.cluster,
     () => {
       if (!isReachSettled(application.cluster)) return application.closed
-      maker = tag === 0 ? chooseSlot(application, holders, []) : chooseHome(application, holders)
+      maker = tag === 0 ? chooseHsm(application, holders, []) : chooseSessionKeyHost(application, holders)
       return maker !== undefined || application.closed
     },
     deadline,
@@ -66,8 +66,8 @@ const PERSISTENCE = { silenceTimeout: OUTCOME_TIMEOUT_MILLIS, within: KEY_MAKING
 const MISSES_MAX = 3
 
 /**
- * Makes keys on one HSM. While the outcome is unknown, the client asks only this HSM, with the same command id. So the
- * keys are made once or not at all.
+ * Creates keys on one HSM. While the outcome is unknown, the client retries only on this HSM, with the same command id, so the keys are
+ * created at most once.
  */
 const make = async <Reply>(
   application: ApplicationState,
@@ -80,16 +80,16 @@ const make = async <Reply>(
     if (E.isLeft(holders)) return holders
     const maker = await chooseMaker(application, tag, holders.right, deadline)
     if (E.isLeft(maker)) return maker
-    const slot = maker.right
-    const tooFew = tag === 0 ? await tooFewForKeys(application, slot) : undefined
+    const hsmSession = maker.right
+    const tooFew = tag === 0 ? await tooFewForKeys(application, hsmSession) : undefined
     if (tooFew !== undefined) return E.left(tooFew)
     const id = commandId(cluster)
-    let incarnation = slot.incarnation
-    const answer = await persist(application, slot, PERSISTENCE, ({ link }, options) => {
-      incarnation = slot.incarnation
+    let incarnation = hsmSession.incarnation
+    const answer = await persist(application, hsmSession, PERSISTENCE, ({ link }, options) => {
+      incarnation = hsmSession.incarnation
       return ask(link, id, options)
     })
-    if (E.isRight(answer)) return E.right({ reply: answer.right, slot, incarnation })
+    if (E.isRight(answer)) return E.right({ reply: answer.right, hsmSession, incarnation })
     const { failure, fate } = answer.left
     if (fate === 'unknown')
       return E.left(outcomeUnknownFailure(application.cluster, 'The key may have been made', failure))
@@ -97,7 +97,7 @@ const make = async <Reply>(
     if (isNotThere) {
       misses += 1
       if (misses >= MISSES_MAX) return E.left(noSuchKeyFailure)
-      doubtHolder(application, through, slot.link)
+      forgetHolder(application, through, hsmSession.link)
       continue
     }
     const canChooseAgain = isUnreachable(failure) && cluster.now < deadline && !application.closed
@@ -105,33 +105,31 @@ const make = async <Reply>(
   }
 }
 
-/**
- * Copies token keys to the other HSMs and acknowledges them when enough HSMs hold them. Session keys stay on their HSM.
- */
+/** Replicates token keys, and acknowledges them when enough HSMs have them. Session keys are not replicated. */
 const keep = async (
   application: ApplicationState,
-  { slot, incarnation }: Readonly<{ slot: SessionSlot; incarnation: number }>,
+  { hsmSession, incarnation }: Readonly<{ hsmSession: HsmSession; incarnation: number }>,
   keys: ReadonlyArray<KeyView>,
   tag: number,
 ): Promise<E.Either<Rejection, void>> => {
   const tokenKeys = keys.filter(isTokenKey)
   for (const key of keys) {
-    if (!isTokenKey(key)) application.sessionKeys.set(key.handle, { slot, incarnation, tag })
+    if (!isTokenKey(key)) application.sessionKeys.set(key.handle, { hsmSession, incarnation, tag })
   }
   // The session on that HSM may have changed since the HSM was chosen.
-  if (tokenKeys.length < keys.length && application.sessionHome?.slot === slot) {
-    application.sessionHome = { slot, incarnation }
+  if (tokenKeys.length < keys.length && application.sessionKeyHost?.hsmSession === hsmSession) {
+    application.sessionKeyHost = { hsmSession, incarnation }
   }
   if (tokenKeys.length === 0) return E.right(undefined)
 
   const handles = tokenKeys.map(({ handle }) => handle)
-  const holders = await replicate(application, slot, handles)
+  const holders = await replicate(application, hsmSession, handles)
   if (holders.length >= holdersNeeded(application)) return E.right(undefined)
   for (const handle of handles) application.cluster.env.logger.log('error', availabilityMessage(handle))
-  return E.left(await withdrawKeys(application, slot, handles))
+  return E.left(await withdrawKeys(application, hsmSession, handles))
 }
 
-/** Makes keys and copies them to enough HSMs. */
+/** Creates keys and replicates them to enough HSMs. */
 export const makeKeys = async <Reply>(
   application: ApplicationState,
   making: Making<Reply>,

@@ -1,48 +1,49 @@
 import { RECONNECT_MILLIS } from '../limits.ts'
-import type { Cluster, Link, SessionSlot } from '../state.ts'
+import type { Cluster, Link, HsmSession } from '../state.ts'
 import { logout } from './login.ts'
 import { forgetLink } from './placements.ts'
-import { restoreSlot } from './present-password.ts'
-import { hasSession, isLeftOut, makeSlot } from './slots.ts'
+import { restoreSession } from './present-password.ts'
+import { hasSession, isExcluded, createHsmSession } from './hsm-sessions.ts'
 
 /** Every application gets a session on an HSM that has joined. */
 export const linkJoined = ({ applications }: Cluster, link: Link): void => {
   for (const application of applications) {
-    if (!application.closed) application.slots = [...application.slots, makeSlot(link)]
+    if (!application.closed) application.hsmSessions = [...application.hsmSessions, createHsmSession(link)]
   }
 }
 
-/** An HSM has left the cluster. Its sessions and key placements are removed. */
+/** Removes the sessions and key placements of an HSM that has left the cluster. */
 export const linkLeft = ({ applications }: Cluster, link: Link): void => {
   for (const application of applications) {
-    application.slots = application.slots.filter((slot) => slot.link !== link)
+    application.hsmSessions = application.hsmSessions.filter((hsmSession) => hsmSession.link !== link)
     forgetLink(application, link)
   }
 }
 
-/** A new channel: sessions are opened on it, and logins repeated. */
+/** Reopens the sessions and repeats the logins on a new channel. */
 export const linkOpened = ({ applications }: Cluster, link: Link): void => {
   for (const application of applications) {
-    for (const slot of application.slots) if (slot.link === link) void restoreSlot(application, slot)
+    for (const hsmSession of application.hsmSessions)
+      if (hsmSession.link === link) void restoreSession(application, hsmSession)
   }
 }
 
-const keepsLogin = (slot: SessionSlot): boolean =>
-  slot.loggedIn && hasSession(slot) && slot.link.silence < RECONNECT_MILLIS
+const keepsLogin = (hsmSession: HsmSession): boolean =>
+  hsmSession.loggedIn && hasSession(hsmSession) && hsmSession.link.silence < RECONNECT_MILLIS
 
-/** Retries sessions and logins that could not be restored at once, and ends logins that may not be repeated. */
-export const restoreSlots = ({ applications, now }: Cluster): void => {
+/** Retries sessions and logins that could not be restored immediately, and drops logins that must not be repeated. */
+export const restoreSessions = ({ applications, now }: Cluster): void => {
   for (const application of applications) {
     const { identity, loggingIn } = application
     if (application.closed || loggingIn) continue
-    if (identity?.endsWithConnection === true && !application.slots.some(keepsLogin)) {
+    if (identity?.endsWithConnection === true && !application.hsmSessions.some(keepsLogin)) {
       void logout(application)
       continue
     }
-    for (const slot of application.slots) {
-      if (!slot.link.alive || slot.restoring || now < slot.retryAt) continue
-      const lacksLogin = identity !== undefined && !slot.loggedIn && !isLeftOut(application, slot)
-      if (!hasSession(slot) || lacksLogin) void restoreSlot(application, slot)
+    for (const hsmSession of application.hsmSessions) {
+      if (!hsmSession.link.alive || hsmSession.restoring || now < hsmSession.retryAt) continue
+      const lacksLogin = identity !== undefined && !hsmSession.loggedIn && !isExcluded(application, hsmSession)
+      if (!hasSession(hsmSession) || lacksLogin) void restoreSession(application, hsmSession)
     }
   }
 }

@@ -1,6 +1,6 @@
 import { isKeyService } from '@hsmlab/domain/hsm'
 import type { TokenView } from '@hsmlab/protocol'
-import type { ClusterToken } from '../quorum-face.ts'
+import type { ClusterToken } from '../quorum-api.ts'
 
 const least = (values: ReadonlyArray<number>): number => Math.min(...values)
 

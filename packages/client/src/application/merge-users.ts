@@ -1,5 +1,5 @@
 import type { UserView } from '@hsmlab/protocol'
-import type { Agreed, ClusterUser } from '../face.ts'
+import type { Agreed, ClusterUser } from '../api.ts'
 
 export const agreed = <A>(values: ReadonlyArray<A>): Agreed<A> => {
   const [first] = values
@@ -14,8 +14,8 @@ const isSameChange = (views: ReadonlyArray<UserView>, awaySince: number): boolea
 }
 
 /**
- * Merges the users of all HSMs into one list, in order of appearance ("user list", CloudHSM CLI). A user is
- * inconsistent if HSMs differ, or if it changed after `awaySince`, while an HSM was away.
+ * Merges the users of all HSMs into one list, in order of appearance ("user list", CloudHSM CLI). A user is inconsistent if the HSMs
+ * disagree, or if the user changed after `awaySince`, while an HSM was unreachable.
  */
 export const mergeUsers = (
   lists: ReadonlyArray<ReadonlyArray<UserView>>,

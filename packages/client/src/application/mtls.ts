@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { MtlsPolicy, TrustAnchor } from '@hsmlab/domain/hsm'
-import type { ClientResult } from '../face.ts'
-import type { ClusterAnchor, Mtls } from '../mtls-face.ts'
+import type { ClientResult } from '../api.ts'
+import type { ClusterAnchor, Mtls } from '../mtls-api.ts'
 import type { ApplicationState } from '../state.ts'
-import { askSlot, changeAll, changeEach } from './change-all.ts'
+import { askOnSession, changeAll, changeEach } from './change-all.ts'
 import { agreed } from './merge-users.ts'
-import { isReady } from './slots.ts'
-import { judge } from './judge.ts'
+import { isReady } from './hsm-sessions.ts'
+import { combineResults } from './combine-results.ts'
 import { anyAnswers, askAll } from './users.ts'
 
 /** Two anchors are equal if reference and certificate are equal. */
@@ -21,13 +21,13 @@ const mergeAnchors = (policies: ReadonlyArray<MtlsPolicy>): ReadonlyArray<Cluste
 }
 
 const policies = async (application: ApplicationState): ClientResult<ReadonlyArray<MtlsPolicy>> => {
-  const answers = await askAll(application, isReady, (slot, within) =>
-    askSlot(application, slot, 'mtlsPolicy', {}, within),
+  const answers = await askAll(application, isReady, (hsmSession, within) =>
+    askOnSession(application, hsmSession, 'mtlsPolicy', {}, within),
   )
   return E.isLeft(answers) ? answers : anyAnswers(answers.right)
 }
 
-/** The reference for an anchor, the same on all HSMs: an existing one, or one that is free everywhere. */
+/** Chooses an anchor's reference, which must be the same on all HSMs: its existing reference, or one that no HSM uses. */
 const referenceFor = (certificate: string, known: ReadonlyArray<TrustAnchor>): number => {
   const standing = known.find((anchor) => anchor.certificate === certificate)
   let free = 1
@@ -44,11 +44,11 @@ const register = async (application: ApplicationState, certificate: string): Cli
   )
   const answers = await changeEach(application, 'registerTrustAnchor', { certificate, reference })
   if (E.isLeft(answers)) return answers
-  const judged = judge('The trust anchor was registered', answers.right, {
+  const combined = combineResults('The trust anchor was registered', answers.right, {
     subject: 'the cluster',
     application,
   })
-  if (E.isLeft(judged)) return judged
+  if (E.isLeft(combined)) return combined
   return E.map((given: ReadonlyArray<Readonly<{ reference: number }>>) => given[0]?.reference ?? 0)(
     anyAnswers(answers.right),
   )

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { decodeCryptoRequest, OPERATION, operationOf } from '@hsmlab/protocol'
-import type { CallNotes, CallSubject, HsmVisit } from '../calls/call-notes.ts'
-import type { ApplicationState, Call, SessionSlot } from '../state.ts'
+import type { CallNotes, CallSubject, HsmAttempt } from '../calls/call-notes.ts'
+import type { ApplicationState, Call, HsmSession } from '../state.ts'
 
-/** Look-ups of keys are parts of other calls. */
+/** Key look-ups are not recorded, because they are steps of other calls. */
 const isNoted = (operation: number): boolean => operation !== OPERATION.getKey
 
 const USES_KEY: ReadonlyArray<number> = [OPERATION.sign, OPERATION.verify, OPERATION.encrypt, OPERATION.decrypt]
@@ -17,7 +17,7 @@ const subjectOf = ({ application, operation, handle, body }: Call): CallSubject 
   keyHandle: handle,
 })
 
-/** The notes of the call that asks now. A few calls a second are sampled. */
+/** Returns the trace of the current call. A few calls per second are sampled. */
 export const notesOf = ({ cluster }: ApplicationState, operation: number): CallNotes | undefined => {
   const { callTracker } = cluster.env
   if (callTracker === undefined || !isNoted(operation)) return undefined
@@ -28,7 +28,7 @@ export const notesOf = ({ cluster }: ApplicationState, operation: number): CallN
   return notes
 }
 
-/** Notes what went wrong in a call that was not sampled. From then on every step is noted. */
+/** Starts a trace for an unsampled call that hit a failure. All later steps are recorded. */
 const noteLate = (request: Call): CallNotes | undefined => {
   if (request.application.cluster.env.callTracker === undefined || !isNoted(request.operation)) return undefined
   request.notes ??= { name: undefined, startedAt: request.postedAt, isSampled: true }
@@ -38,34 +38,34 @@ const noteLate = (request: Call): CallNotes | undefined => {
   return request.notes
 }
 
-const addVisit = (request: Call, notes: CallNotes, { link: { member } }: SessionSlot): HsmVisit => {
+const addAttempt = (request: Call, notes: CallNotes, { link: { member } }: HsmSession): HsmAttempt => {
   const { hsmId, availabilityZone } = member
-  const visit: HsmVisit = { hsmId, availabilityZone, postedAt: request.postedAt }
-  notes.visits = [...(notes.visits ?? []), visit]
-  return visit
+  const attempt: HsmAttempt = { hsmId, availabilityZone, postedAt: request.postedAt }
+  notes.attempts = [...(notes.attempts ?? []), attempt]
+  return attempt
 }
 
-/** The request of a sampled call was posted to an HSM. */
-export const notePosted = (request: Call, slot: SessionSlot): void => {
+/** Records that the request of a sampled call was posted to an HSM. */
+export const notePosted = (request: Call, hsmSession: HsmSession): void => {
   const { notes } = request
   if (notes?.isSampled !== true) return
   notes.subject ??= subjectOf(request)
   notes.trace ??= request.trace
-  request.visit = addVisit(request, notes, slot)
+  request.attempt = addAttempt(request, notes, hsmSession)
 }
 
-/** The HSM did not do it. `why`: a return value, or how the answer was lost. */
+/** Records a failed attempt. `why` is a PKCS#11 return value, or the reason why the reply was lost. */
 export const noteFailure = (request: Call, why: string): void => {
-  const { slot } = request
+  const { hsmSession } = request
   const notes = noteLate(request)
-  if (notes === undefined || slot === undefined) return
-  const visit = request.visit ?? addVisit(request, notes, slot)
-  visit.failure = why
-  visit.endedAt ??= request.application.cluster.env.clock.monotonicMillis()
-  request.visit = undefined
+  if (notes === undefined || hsmSession === undefined) return
+  const attempt = request.attempt ?? addAttempt(request, notes, hsmSession)
+  attempt.failure = why
+  attempt.endedAt ??= request.application.cluster.env.clock.monotonicMillis()
+  request.attempt = undefined
 }
 
-/** Ends the notes that began here. The socket that serves the program ends the other notes, and reports refusals. */
+/** Finishes a trace that the client started itself. The program's socket finishes the other traces, and reports refusals. */
 export const noteResult = ({ notes, application }: Call, result: E.Either<Rejection, unknown>): void => {
   if (notes === undefined || notes.name !== undefined || E.isLeft(result)) return
   application.cluster.env.callTracker?.end(notes, undefined)

@@ -11,7 +11,7 @@ import {
   OPERATIONS,
 } from '@hsmlab/protocol'
 import { garbageFailure } from '../failure.ts'
-import type { Application, ClientResult, ApplicationSettings } from '../face.ts'
+import type { Application, ClientResult, ApplicationSettings } from '../api.ts'
 import { APPLICATIONS_MAX } from '../limits.ts'
 import type { ApplicationState, Cluster } from '../state.ts'
 import { callCountOf } from './call-counts.ts'
@@ -24,12 +24,12 @@ import { destroyKey } from './destroy-key.ts'
 import { findKeys, findKeysIn } from './find-keys.ts'
 import { generateKey, generateKeyPair } from './generate.ts'
 import { forgetIdentity, login, logout } from './login.ts'
-import { restoreSlot } from './present-password.ts'
-import { closeSession, makeSlot } from './slots.ts'
+import { restoreSession } from './present-password.ts'
+import { closeSession, createHsmSession } from './hsm-sessions.ts'
 import { mtlsOf } from './mtls.ts'
 import { quorumOf } from './quorum.ts'
 import { endTag } from './session-keys.ts'
-import { isSilent, settleNear } from './settle-near.ts'
+import { isSilent, awaitTasks } from './await-tasks.ts'
 import { changeCertificate, createCertificate } from './store-certificate.ts'
 import { wrapKey } from './wrap-key.ts'
 import { activate, changePassword, createUser, deleteUser, hsmInfo, listUsers } from './users.ts'
@@ -38,13 +38,13 @@ const NOTHING: Uint8Array = new Uint8Array(0)
 const DONE: E.Either<Rejection, void> = E.right(undefined)
 
 const closeApplication = async (application: ApplicationState): Promise<void> => {
-  const { cluster, slots } = application
+  const { cluster, hsmSessions } = application
   if (application.closed) return
   application.closed = true
   forgetIdentity(application)
   abandonCalls(application)
-  const tasks = slots.map((slot) => ({ slot, ended: closeSession(application, slot) }))
-  await settleNear(cluster, tasks, isSilent)
+  const tasks = hsmSessions.map((hsmSession) => ({ hsmSession, ended: closeSession(application, hsmSession) }))
+  await awaitTasks(cluster, tasks, isSilent)
   cluster.applications.delete(application)
 }
 
@@ -82,7 +82,7 @@ const random = async (application: ApplicationState, count: number): ClientResul
   return E.isRight(answer) && answer.right.length !== count ? E.left(garbageFailure) : answer
 }
 
-/** True if there are too many applications. A new one is then closed from the start. */
+/** True if the limit of applications is reached. A new application then starts out closed. */
 const isFull = ({ applications, env }: Cluster): boolean => {
   if (applications.size < APPLICATIONS_MAX) return false
   env.logger.log('warn', 'too many applications', { limit: APPLICATIONS_MAX })
@@ -100,13 +100,13 @@ const newApplication = (
   strict,
   failsOver: !strict && cluster.settings.retryMode !== 'off',
   warn,
-  slots: cluster.links.map(makeSlot),
+  hsmSessions: cluster.links.map(createHsmSession),
   identity: undefined,
   loggingIn: false,
   loginNumber: 0,
   placements: new Map(),
   sessionKeys: new Map(),
-  sessionHome: undefined,
+  sessionKeyHost: undefined,
   approvedOn: undefined,
   lookUps: new Map(),
   turn: 0,
@@ -115,11 +115,11 @@ const newApplication = (
   closed: isFull(cluster),
 })
 
-/** A client application with a session on every HSM of the cluster, also on later ones. */
+/** Opens an application with a session on every HSM of the cluster, including HSMs that join later. */
 export const openApplication = (cluster: Cluster, name: string, settings: ApplicationSettings): Application => {
   const application = newApplication(cluster, name, settings)
   if (!application.closed) cluster.applications.add(application)
-  for (const slot of application.slots) void restoreSlot(application, slot)
+  for (const hsmSession of application.hsmSessions) void restoreSession(application, hsmSession)
   const opened: Application = {
     login: (role, username, password, signed) => login(application, role, username, password, signed),
     logout: () => logout(application),

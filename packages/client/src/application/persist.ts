@@ -1,52 +1,52 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CkrName } from '@hsmlab/pkcs11'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import { connectionLostFailure, unreachableFailure } from '../failure.ts'
 import { CALL_MILLIS, RECONNECT_MILLIS, SESSIONS_LOST_MAX, THROTTLED } from '../limits.ts'
-import { type Answer, type AskOptions, unsent } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
-import { restoreSlot } from './present-password.ts'
-import { dropSession, isLeftOut, isReady } from './slots.ts'
+import { type AskResult, type AskOptions, unsent } from '../link/ask.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
+import { restoreSession } from './present-password.ts'
+import { dropSession, isExcluded, isReady } from './hsm-sessions.ts'
 import { waitsThrottled } from './throttled.ts'
 
 const SESSION_ENDED: ReadonlyArray<CkrName> = ['CKR_SESSION_HANDLE_INVALID', 'CKR_SESSION_CLOSED']
 
 export type Persistence = Readonly<{
-  /** Silence of the HSM, in milliseconds, after which the client gives up. */
+  /** The client gives up when the HSM has been unresponsive for this many milliseconds. */
   silenceTimeout: number
   /** True when the request can be sent. Default: when the session has the login of the application. */
-  canSend?: (application: ApplicationState, slot: SessionSlot) => boolean
+  canSend?: (application: ApplicationState, hsmSession: HsmSession) => boolean
   /** Milliseconds for all attempts together; default 10 s. */
   within?: number
 }>
 
 /**
- * Repeats a request to one HSM until it answers: after a lost session or channel, after throttling, or after a missing
- * answer. A change keeps its command id, so it happens once. A strict application repeats it only after throttling.
+ * Retries a request on one HSM after a lost session, a lost channel, throttling or a missing reply. A change keeps its command id, so it is
+ * applied only once. A strict application retries only after throttling.
  */
 export const persist = async <A>(
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   { silenceTimeout, canSend = isReady, within = CALL_MILLIS }: Persistence,
-  attempt: (slot: SessionSlot, options: Required<AskOptions>) => Promise<Answer<A>>,
-): Promise<Answer<A>> => {
+  attempt: (hsmSession: HsmSession, options: Required<AskOptions>) => Promise<AskResult<A>>,
+): Promise<AskResult<A>> => {
   const { cluster, strict } = application
-  const { link } = slot
+  const { link } = hsmSession
   const deadline = cluster.now + within
-  let last: Answer<A> = unsent(unreachableFailure(application.cluster))
+  let last: AskResult<A> = unsent(unreachableFailure(application.cluster))
   let throttled = 0
   let sessionsLost = 0
   const isHopeless = (): boolean =>
     application.closed ||
     link.closed ||
     link.silence > silenceTimeout ||
-    (canSend === isReady && isLeftOut(application, slot))
+    (canSend === isReady && isExcluded(application, hsmSession))
 
   for (;;) {
-    await waitUntil(cluster, () => canSend(application, slot) || isHopeless(), deadline)
-    if (application.closed || !canSend(application, slot) || cluster.now >= deadline) return last
-    const { session } = slot
-    const answer = await attempt(slot, {
+    await waitUntil(cluster, () => canSend(application, hsmSession) || isHopeless(), deadline)
+    if (application.closed || !canSend(application, hsmSession) || cluster.now >= deadline) return last
+    const { session } = hsmSession
+    const answer = await attempt(hsmSession, {
       session,
       silenceTimeout: strict ? RECONNECT_MILLIS : silenceTimeout,
       within: deadline - cluster.now,
@@ -58,8 +58,8 @@ export const persist = async <A>(
       throttled += 1
     } else if (fate === 'refused' && SESSION_ENDED.includes(failure._tag) && sessionsLost < SESSIONS_LOST_MAX) {
       sessionsLost += 1
-      if (slot.session === session) dropSession(slot)
-      void restoreSlot(application, slot)
+      if (hsmSession.session === session) dropSession(hsmSession)
+      void restoreSession(application, hsmSession)
       if (strict) return E.left({ failure: connectionLostFailure, fate })
     } else if (fate === 'unknown') {
       if (strict) return E.left({ failure: connectionLostFailure, fate })

@@ -2,14 +2,14 @@ import { isReachable } from '../cluster/reach.ts'
 import { AVAILABILITY_HOLDERS, PLACEMENTS_MAX } from '../limits.ts'
 import type { ApplicationState, Cluster, Link, Placement } from '../state.ts'
 
-/** At least two HSMs that can be reached hold the key ("Key availability"). */
+/** True if at least two reachable HSMs have the key ("Key availability"). */
 export const isAvailable = ({ holders }: Placement): boolean => {
   let count = 0
   for (const holder of holders) if (isReachable(holder)) count += 1
   return count >= AVAILABILITY_HOLDERS
 }
 
-/** Stores the holders of a key. The oldest entry is removed when there are too many. */
+/** Caches which HSMs have a key. The oldest entry is evicted when the cache is full. */
 export const setHolders = (application: ApplicationState, handle: number, holders: ReadonlyArray<Link>): void => {
   const { placements, cluster } = application
   placements.delete(handle)
@@ -22,14 +22,12 @@ export const setHolders = (application: ApplicationState, handle: number, holder
   }
 }
 
-/** Adds an HSM to the holders of a key. */
 export const addHolder = (application: ApplicationState, handle: number, holder: Link): void => {
   const known = application.placements.get(handle)
   if (known === undefined) setHolders(application, handle, [holder])
   else if (!known.holders.includes(holder)) known.holders = [...known.holders, holder]
 }
 
-/** Removes an HSM from the holders of a key. */
 export const removeHolder = (application: ApplicationState, handle: number, holder: Link): void => {
   const known = application.placements.get(handle)
   if (known === undefined) return
@@ -37,7 +35,7 @@ export const removeHolder = (application: ApplicationState, handle: number, hold
   if (known.holders.length === 0) application.placements.delete(handle)
 }
 
-/** Forgets the holders of a deleted key in all applications. An HSM that was away may still have the key. */
+/** Removes a deleted key from the caches of all applications. An HSM that was offline may still have the key. */
 export const forgetKey = ({ applications, deleted }: Cluster, handle: number): void => {
   for (const { placements } of applications) placements.delete(handle)
   deleted.add(handle)
@@ -45,7 +43,7 @@ export const forgetKey = ({ applications, deleted }: Cluster, handle: number): v
   if (deleted.size > PLACEMENTS_MAX && oldest !== undefined) deleted.delete(oldest)
 }
 
-/** An HSM has left the cluster. */
+/** Removes an HSM that has left the cluster from all cached placements. */
 export const forgetLink = (application: ApplicationState, link: Link): void => {
   for (const [handle, { holders }] of application.placements) {
     if (holders.includes(link)) removeHolder(application, handle, link)

@@ -10,29 +10,29 @@ import {
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ApprovalSignature } from '@hsmlab/protocol'
-import type { Agreed, ClientResult } from '../face.ts'
+import type { Agreed, ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
-import type { Answer } from '../link/ask.ts'
-import type { Quorum } from '../quorum-face.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import type { AskResult } from '../link/ask.ts'
+import type { Quorum } from '../quorum-api.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { challenges } from './challenges.ts'
-import { askSlot, changeAll } from './change-all.ts'
+import { askOnSession, changeAll } from './change-all.ts'
 import { agreed } from './merge-users.ts'
 import { mergeTokens } from './merge-tokens.ts'
 import { persist } from './persist.ts'
-import { slotsThat } from './ready-slots.ts'
-import { isOpen, isReady } from './slots.ts'
-import { judge } from './judge.ts'
+import { sessionsWhere } from './ready-sessions.ts'
+import { isOpen, isReady } from './hsm-sessions.ts'
+import { combineResults } from './combine-results.ts'
 import { anyAnswers, askAll } from './users.ts'
 
 const policies = async (application: ApplicationState): ClientResult<ReadonlyArray<QuorumPolicy>> => {
-  const answers = await askAll(application, isOpen, (slot, within) =>
-    askSlot(application, slot, 'quorumPolicy', {}, within),
+  const answers = await askAll(application, isOpen, (hsmSession, within) =>
+    askOnSession(application, hsmSession, 'quorumPolicy', {}, within),
   )
   return E.isLeft(answers) ? answers : anyAnswers(answers.right)
 }
 
-/** The common value of each setting. */
+/** Returns the value of each setting on which the HSMs agree. */
 const agreedValues = <Name extends string>(
   names: ReadonlyArray<Name>,
   settings: ReadonlyArray<Readonly<Record<Name, number>>>,
@@ -43,11 +43,13 @@ const agreedValues = <Name extends string>(
 
 const withdraw = async (
   application: ApplicationState,
-  slots: ReadonlyArray<SessionSlot>,
+  hsmSessions: ReadonlyArray<HsmSession>,
   approvalData: Base64,
 ): Promise<void> => {
   const request = { approvalData }
-  await Promise.all(slots.map((slot) => askSlot(application, slot, 'deleteTokens', request, ABSENT_MILLIS)))
+  await Promise.all(
+    hsmSessions.map((hsmSession) => askOnSession(application, hsmSession, 'deleteTokens', request, ABSENT_MILLIS)),
+  )
 }
 
 /** HSMs without the key are skipped. Any other refusal withdraws the tokens already issued. */
@@ -56,21 +58,23 @@ const issue = async (
   service: QuorumService,
   key: KeyHandle | 0,
 ): ClientResult<Base64> => {
-  const issued: Array<Readonly<{ slot: SessionSlot; record: Uint8Array }>> = []
-  const answers = await askAll(application, isReady, async (slot, within) => {
-    const answer = await askSlot(application, slot, 'issueToken', { service, key }, within)
-    if (E.isRight(answer)) issued.push({ slot, record: fromBase64(answer.right.record) })
+  const issued: Array<Readonly<{ hsmSession: HsmSession; record: Uint8Array }>> = []
+  const answers = await askAll(application, isReady, async (hsmSession, within) => {
+    const answer = await askOnSession(application, hsmSession, 'issueToken', { service, key }, within)
+    if (E.isRight(answer)) issued.push({ hsmSession, record: fromBase64(answer.right.record) })
     return answer
   })
   if (E.isLeft(answers)) return answers
-  const inOrder = application.slots.flatMap((slot) => issued.filter((each) => each.slot === slot))
+  const inOrder = application.hsmSessions.flatMap((hsmSession) =>
+    issued.filter((each) => each.hsmSession === hsmSession),
+  )
   const approvalData = toBase64(Uint8Array.from(inOrder.flatMap(({ record }) => [...record])))
   const refused = answers.right.flatMap((answer) => (E.isLeft(answer) ? [answer.left.failure] : []))
   const why = refused.find(({ _tag }) => _tag !== 'CKR_OBJECT_HANDLE_INVALID') ?? (issued.length === 0 && refused[0])
   if (!why) return E.right(approvalData)
   await withdraw(
     application,
-    inOrder.map(({ slot }) => slot),
+    inOrder.map(({ hsmSession }) => hsmSession),
     approvalData,
   )
   return E.left(why)
@@ -78,9 +82,9 @@ const issue = async (
 
 type Approved = Readonly<{ approvalData: Base64; signatures: ReadonlyArray<ApprovalSignature> }>
 
-const approveOn = (application: ApplicationState, slot: SessionSlot, approved: Approved) =>
-  persist(application, slot, { silenceTimeout: ABSENT_MILLIS }, (to, { within }) =>
-    askSlot(application, to, 'approveToken', approved, within),
+const approveOn = (application: ApplicationState, hsmSession: HsmSession, approved: Approved) =>
+  persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, (to, { within }) =>
+    askOnSession(application, to, 'approveToken', approved, within),
   )
 
 /**
@@ -88,34 +92,37 @@ const approveOn = (application: ApplicationState, slot: SessionSlot, approved: A
  * the approval allows only one operation in the whole cluster.
  */
 const approveForKey = async (application: ApplicationState, approved: Approved): ClientResult<void> => {
-  const slots = await slotsThat(application, isReady)
-  if (E.isLeft(slots)) return slots
+  const hsmSessions = await sessionsWhere(application, isReady)
+  if (E.isLeft(hsmSessions)) return hsmSessions
   const { approvedOn } = application
-  const candidates = approvedOn !== undefined && slots.right.includes(approvedOn) ? [approvedOn] : slots.right
-  let last: Answer<unknown> | undefined
-  for (const slot of candidates) {
-    last = await approveOn(application, slot, approved)
+  const candidates =
+    approvedOn !== undefined && hsmSessions.right.includes(approvedOn) ? [approvedOn] : hsmSessions.right
+  let last: AskResult<unknown> | undefined
+  for (const hsmSession of candidates) {
+    last = await approveOn(application, hsmSession, approved)
     if (E.isRight(last)) {
-      application.approvedOn = slot
+      application.approvedOn = hsmSession
       await withdraw(
         application,
-        slots.right.filter((other) => other !== slot),
+        hsmSessions.right.filter((other) => other !== hsmSession),
         approved.approvalData,
       )
       return E.right(undefined)
     }
     if (last.left.failure._tag !== 'CKR_OBJECT_HANDLE_INVALID') break
   }
-  return judge('The token was approved', last === undefined ? [] : [last], { subject: 'the cluster' })
+  return combineResults('The token was approved', last === undefined ? [] : [last], { subject: 'the cluster' })
 }
 
 const approve = async (application: ApplicationState, approved: Approved): ClientResult<void> => {
   const [record] = approvalRecords(fromBase64(approved.approvalData))
   if (record !== undefined && keyOfRecord(record) !== 0) return approveForKey(application, approved)
-  const answers = await askAll(application, isReady, (slot, within) =>
-    askSlot(application, slot, 'approveToken', approved, within),
+  const answers = await askAll(application, isReady, (hsmSession, within) =>
+    askOnSession(application, hsmSession, 'approveToken', approved, within),
   )
-  return E.isLeft(answers) ? answers : judge('The token was approved', answers.right, { subject: 'the cluster' })
+  return E.isLeft(answers)
+    ? answers
+    : combineResults('The token was approved', answers.right, { subject: 'the cluster' })
 }
 
 export const quorumOf = (application: ApplicationState): Quorum => ({
@@ -138,18 +145,20 @@ export const quorumOf = (application: ApplicationState): Quorum => ({
   issue: (service, key) => issue(application, service, key),
   approve: (approvalData, signatures) => approve(application, { approvalData, signatures }),
   tokens: async () => {
-    const answers = await askAll(application, isReady, (slot, within) =>
-      askSlot(application, slot, 'listTokens', {}, within),
+    const answers = await askAll(application, isReady, (hsmSession, within) =>
+      askOnSession(application, hsmSession, 'listTokens', {}, within),
     )
     if (E.isLeft(answers)) return answers
     const given = anyAnswers(answers.right)
     return E.isLeft(given) ? given : E.right(mergeTokens(given.right.map(({ tokens }) => tokens)))
   },
   deleteTokens: async (scope) => {
-    const answers = await askAll(application, isReady, (slot, within) =>
-      askSlot(application, slot, 'deleteTokens', { scope }, within),
+    const answers = await askAll(application, isReady, (hsmSession, within) =>
+      askOnSession(application, hsmSession, 'deleteTokens', { scope }, within),
     )
-    return E.isLeft(answers) ? answers : judge('The tokens were deleted', answers.right, { subject: 'the cluster' })
+    return E.isLeft(answers)
+      ? answers
+      : combineResults('The tokens were deleted', answers.right, { subject: 'the cluster' })
   },
   register: (publicKey, approvalData, signature) =>
     changeAll(application, 'The key was registered', 'registerQuorumKey', { publicKey, approvalData, signature }),

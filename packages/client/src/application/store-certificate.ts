@@ -4,13 +4,13 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { anyAlive, isReachSettled } from '../cluster/reach.ts'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import { outcomeUnknownFailure, unreachableFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
-import { chooseSlot } from './choose-slot.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
+import { chooseHsm } from './choose-hsm.ts'
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
@@ -22,22 +22,22 @@ type Stored = ReplyOf<'storeCertificate'>
 
 const storeOn = (
   application: ApplicationState,
-  slot: SessionSlot,
+  hsmSession: HsmSession,
   wish: RequestOf<'storeCertificate'>['wish'],
   silenceTimeout: number,
-): Promise<Answer<Stored>> => {
+): Promise<AskResult<Stored>> => {
   const { cluster } = application
   const seen = cluster.highestStamp
   const request = { commandId: commandId(cluster), wish, ...(seen !== undefined && { seen }) }
-  return persist(application, slot, { silenceTimeout }, ({ link }, options) =>
+  return persist(application, hsmSession, { silenceTimeout }, ({ link }, options) =>
     ask(cluster, link, 'storeCertificate', request, options),
   )
 }
 
-/** Copies a stored certificate to the other HSMs. It is acknowledged like the creation of a key. */
+/** Replicates a stored certificate. It is acknowledged like the creation of a key. */
 const spread = async (
   application: ApplicationState,
-  first: SessionSlot,
+  first: HsmSession,
   { record, key }: Stored,
 ): Promise<E.Either<Rejection, KeyView>> => {
   const { handle } = record
@@ -58,21 +58,21 @@ export const createCertificate = async (
   certificate: CertificateTemplate,
 ): ClientResult<KeyView> => {
   const { cluster } = application
-  let slot: SessionSlot | undefined
+  let hsmSession: HsmSession | undefined
   const isChosen = (): boolean => {
     if (!anyAlive(cluster) || !isReachSettled(cluster)) return false
-    slot = chooseSlot(application, undefined, [])
-    return slot !== undefined
+    hsmSession = chooseHsm(application, undefined, [])
+    return hsmSession !== undefined
   }
-  if (!(await waitUntil(cluster, isChosen, cluster.now + CALL_MILLIS)) || slot === undefined) {
+  if (!(await waitUntil(cluster, isChosen, cluster.now + CALL_MILLIS)) || hsmSession === undefined) {
     return E.left(unreachableFailure(application.cluster))
   }
-  const tooFew = await tooFewForKeys(application, slot)
+  const tooFew = await tooFewForKeys(application, hsmSession)
   if (tooFew !== undefined) return E.left(tooFew)
-  const stored = await storeOn(application, slot, { certificate }, OUTCOME_TIMEOUT_MILLIS)
+  const stored = await storeOn(application, hsmSession, { certificate }, OUTCOME_TIMEOUT_MILLIS)
   if (E.isRight(stored)) {
-    const kept = await spread(application, slot, stored.right)
-    return E.isRight(kept) ? kept : E.left(await withdrawKeys(application, slot, [stored.right.record.handle]))
+    const kept = await spread(application, hsmSession, stored.right)
+    return E.isRight(kept) ? kept : E.left(await withdrawKeys(application, hsmSession, [stored.right.record.handle]))
   }
   const { failure, fate } = stored.left
   return E.left(
@@ -90,10 +90,10 @@ export const changeCertificate = async (
   const deadline = application.cluster.now + CALL_MILLIS
   const holders = await findTokenKey(application, handle, deadline)
   if (E.isLeft(holders)) return holders
-  const ask = (slot: SessionSlot) => storeOn(application, slot, { handle, changes }, OUTCOME_TIMEOUT_MILLIS)
+  const ask = (hsmSession: HsmSession) => storeOn(application, hsmSession, { handle, changes }, OUTCOME_TIMEOUT_MILLIS)
   const unknown = 'The certificate may have been changed'
   const first = await askFirstHolder(application, handle, holders.right, deadline, ask, unknown)
   if (E.isLeft(first)) return first
-  const spreadOut = await spread(application, first.right.slot, first.right.answer)
+  const spreadOut = await spread(application, first.right.hsmSession, first.right.answer)
   return E.isLeft(spreadOut) ? spreadOut : E.right(undefined)
 }

@@ -4,8 +4,8 @@ import { THROTTLE_BACKOFF_MILLIS, THROTTLE_RETRIES_MAX, THROTTLED } from '../lim
 import type { Cluster } from '../state.ts'
 
 /**
- * The time before the next attempt of a throttled request, in milliseconds, after `before` earlier throttlings.
- * `undefined`: there is no further attempt, or the request was not throttled ("Retry commands for Client SDK 5").
+ * Returns the backoff in milliseconds for a request that was already throttled `before` times ("Retry commands for Client SDK 5"). Returns
+ * `undefined` if the retries are used up or the request was not throttled.
  */
 export const throttleWait = (
   { env, settings }: Cluster,
@@ -18,7 +18,7 @@ export const throttleWait = (
   return THROTTLE_BACKOFF_MILLIS * 2 ** before
 }
 
-/** Waits before the next attempt. False: there is no further attempt. */
+/** Waits for the backoff. Resolves to false if the request must not be retried. */
 export const waitsThrottled = async (cluster: Cluster, failure: Rejection, before: number): Promise<boolean> => {
   const wait = throttleWait(cluster, failure, before)
   if (wait !== undefined) await sleep(cluster.env.clock, wait)

@@ -3,19 +3,19 @@ import { USER_EXISTS, USER_UNKNOWN } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { HsmInfo, Role, SecondFactor } from '@hsmlab/protocol'
-import type { ClientResult, ClusterUser } from '../face.ts'
+import type { ClientResult, ClusterUser } from '../api.ts'
 import { isReachable } from '../cluster/reach.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
-import { type Answer, ask } from '../link/ask.ts'
-import type { FactorChange } from '../quorum-face.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import { type AskResult, ask } from '../link/ask.ts'
+import type { FactorChange } from '../quorum-api.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { commandId } from './command-id.ts'
-import { judge, says } from './judge.ts'
+import { combineResults, isRefusedWith } from './combine-results.ts'
 import { changeTime } from './latest-change.ts'
 import { mergeUsers } from './merge-users.ts'
 import { persist } from './persist.ts'
-import { slotsThat } from './ready-slots.ts'
-import { isOpen, isReady } from './slots.ts'
+import { sessionsWhere } from './ready-sessions.ts'
+import { isOpen, isReady } from './hsm-sessions.ts'
 import { signatureFor } from './signature-for.ts'
 
 type Rights = typeof isReady
@@ -26,24 +26,24 @@ const TIMEOUT = { silenceTimeout: ABSENT_MILLIS }
 export const askAll = async <A>(
   application: ApplicationState,
   canSend: Rights,
-  attempt: (slot: SessionSlot, within: number) => Promise<Answer<A>>,
-): ClientResult<ReadonlyArray<Answer<A>>> => {
-  const slots = await slotsThat(application, canSend)
-  if (E.isLeft(slots)) return slots
-  const asked = slots.right.map((slot) =>
-    persist(application, slot, { ...TIMEOUT, canSend }, (to, { within }) => attempt(to, within)),
+  attempt: (hsmSession: HsmSession, within: number) => Promise<AskResult<A>>,
+): ClientResult<ReadonlyArray<AskResult<A>>> => {
+  const hsmSessions = await sessionsWhere(application, canSend)
+  if (E.isLeft(hsmSessions)) return hsmSessions
+  const asked = hsmSessions.right.map((hsmSession) =>
+    persist(application, hsmSession, { ...TIMEOUT, canSend }, (to, { within }) => attempt(to, within)),
   )
   return E.right(await Promise.all(asked))
 }
 
-/** The successful answers; a failure if there is none. */
-export const anyAnswers = <A>(answers: ReadonlyArray<Answer<A>>): E.Either<Rejection, ReadonlyArray<A>> => {
+/** Returns the successful responses, or a failure if no HSM succeeded. */
+export const anyAnswers = <A>(answers: ReadonlyArray<AskResult<A>>): E.Either<Rejection, ReadonlyArray<A>> => {
   const given = answers.flatMap((answer) => (E.isRight(answer) ? [answer.right] : []))
   const [why] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left.failure] : []))
   return given.length === 0 && why !== undefined ? E.left(why) : E.right(given)
 }
 
-/** One line per HSM, in the order of the membership ("cluster hsm-info"). */
+/** Returns one entry per HSM, in membership order ("cluster hsm-info"). */
 export const hsmInfo = async (application: ApplicationState): ClientResult<ReadonlyArray<HsmInfo>> => {
   const answers = await askAll(application, isOpen, ({ link, session }, within) =>
     ask(application.cluster, link, 'hsmInfo', {}, { session, within, ...TIMEOUT }),
@@ -51,16 +51,16 @@ export const hsmInfo = async (application: ApplicationState): ClientResult<Reado
   return E.isLeft(answers) ? answers : anyAnswers(answers.right)
 }
 
-/**
- * The start of the longest current absence of an HSM, in microseconds of Unix time. The HSM misses every later change.
- */
-const awaySince = ({ cluster, slots }: ApplicationState): number => {
+/** Returns when the longest current HSM outage began, in microseconds of Unix time. That HSM has missed every later change. */
+const awaySince = ({ cluster, hsmSessions }: ApplicationState): number => {
   const now = cluster.env.clock.wallMicros()
-  const silences = slots.map(({ link }) => link).filter((link) => !isReachable(link) && Number.isFinite(link.silence))
+  const silences = hsmSessions
+    .map(({ link }) => link)
+    .filter((link) => !isReachable(link) && Number.isFinite(link.silence))
   return Math.min(Infinity, ...silences.map(({ silence }) => now - silence * 1000))
 }
 
-/** The users of all HSMs ("user list"). Differences are marked as `inconsistent`. */
+/** Lists the users of all HSMs ("user list"). Differences are marked as `inconsistent`. */
 export const listUsers = async (application: ApplicationState): ClientResult<ReadonlyArray<ClusterUser>> => {
   const answers = await askAll(application, isOpen, ({ link, session }, within) =>
     ask(application.cluster, link, 'listUsers', {}, { session, within, ...TIMEOUT }),
@@ -74,33 +74,32 @@ export const listUsers = async (application: ApplicationState): ClientResult<Rea
 
 type Account = Readonly<{ username: Username; role: Role; password: Uint8Array; change?: FactorChange | undefined }>
 
-/** The part of a change of the signing key for this HSM. */
-const factorOf = (slot: SessionSlot, { signed, ...change }: FactorChange): SecondFactor => ({
+/** Builds one HSM's request to change the signing key, with the signature over that HSM's challenge. */
+const factorOf = (hsmSession: HsmSession, { signed, ...change }: FactorChange): SecondFactor => ({
   ...change,
-  ...signatureFor(slot, signed),
+  ...signatureFor(hsmSession, signed),
 })
 
 type Change = Readonly<{ operation: 'createUser' | 'changePassword'; changedAt: number }>
 
-/** Sends a change to one HSM. Repetitions keep the command id. */
+/** Sends a change to one HSM. Retries keep the command id. */
 const passwordSender = (
   { cluster }: ApplicationState,
   { operation, changedAt }: Change,
   { username, role, password, change }: Account,
-): ((slot: SessionSlot, within: number) => Promise<Answer<unknown>>) => {
-  const ids = new Map<SessionSlot, ReturnType<typeof commandId>>()
-  return (slot, within) => {
-    const id = ids.get(slot) ?? commandId(cluster)
-    ids.set(slot, id)
-    const factor = change && factorOf(slot, change)
+): ((hsmSession: HsmSession, within: number) => Promise<AskResult<unknown>>) => {
+  const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
+  return (hsmSession, within) => {
+    const id = ids.get(hsmSession) ?? commandId(cluster)
+    ids.set(hsmSession, id)
+    const factor = change && factorOf(hsmSession, change)
     const request = { commandId: id, role, username, password, changedAt, ...(factor && { factor }) }
-    return ask(cluster, slot.link, operation, request, { session: slot.session, within, ...TIMEOUT })
+    return ask(cluster, hsmSession.link, operation, request, { session: hsmSession.session, within, ...TIMEOUT })
   }
 }
 
 /**
- * "user create". The caller wipes `password`. If only some HSMs have the user, the others create it, and all get this
- * password.
+ * Implements "user create". The caller wipes `password`. If only some HSMs have the user, the others create it, and all get this password.
  */
 export const createUser = async (
   application: ApplicationState,
@@ -111,44 +110,48 @@ export const createUser = async (
   const account = { username, role, password }
   const changedAt = changeTime(application.cluster)
   const create = passwordSender(application, { operation: 'createUser', changedAt }, account)
-  const have: SessionSlot[] = []
-  const answers = await askAll(application, isReady, async (slot, within) => {
-    const answer = await create(slot, within)
-    if (E.isLeft(answer) && says(USER_EXISTS, answer.left)) have.push(slot)
+  const have: HsmSession[] = []
+  const answers = await askAll(application, isReady, async (hsmSession, within) => {
+    const answer = await create(hsmSession, within)
+    if (E.isLeft(answer) && isRefusedWith(USER_EXISTS, answer.left)) have.push(hsmSession)
     return answer
   })
   if (E.isLeft(answers)) return answers
   const change = passwordSender(application, { operation: 'changePassword', changedAt }, account)
   const isRepair = have.length > 0 && answers.right.some(E.isRight)
   const repaired = isRepair
-    ? await Promise.all(have.map((slot) => persist(application, slot, TIMEOUT, (to, { within }) => change(to, within))))
+    ? await Promise.all(
+        have.map((hsmSession) => persist(application, hsmSession, TIMEOUT, (to, { within }) => change(to, within))),
+      )
     : []
-  const others = answers.right.filter((answer) => !isRepair || E.isRight(answer) || !says(USER_EXISTS, answer.left))
-  // On that HSM a user of another role has the name.
+  const others = answers.right.filter(
+    (answer) => !isRepair || E.isRight(answer) || !isRefusedWith(USER_EXISTS, answer.left),
+  )
+  // On that HSM, the name belongs to a user with another role.
   const named = repaired.map((answer) =>
-    E.isLeft(answer) && says(USER_UNKNOWN, answer.left)
+    E.isLeft(answer) && isRefusedWith(USER_UNKNOWN, answer.left)
       ? E.left({ ...answer.left, failure: { ...answer.left.failure, message: USER_EXISTS } })
       : answer,
   )
-  return judge('The user was created', [...others, ...named], { application, alreadySo: USER_EXISTS })
+  return combineResults('The user was created', [...others, ...named], { application, alreadyApplied: USER_EXISTS })
 }
 
-/** "user delete". */
+/** Implements "user delete". */
 export const deleteUser = async (application: ApplicationState, username: Username, role: Role): ClientResult<void> => {
   const { cluster } = application
   const changedAt = changeTime(cluster)
-  const ids = new Map<SessionSlot, ReturnType<typeof commandId>>()
-  const answers = await askAll(application, isReady, (slot, within) => {
-    const id = ids.get(slot) ?? commandId(cluster)
-    ids.set(slot, id)
-    const options = { session: slot.session, within, ...TIMEOUT }
-    return ask(cluster, slot.link, 'deleteUser', { commandId: id, username, role, changedAt }, options)
+  const ids = new Map<HsmSession, ReturnType<typeof commandId>>()
+  const answers = await askAll(application, isReady, (hsmSession, within) => {
+    const id = ids.get(hsmSession) ?? commandId(cluster)
+    ids.set(hsmSession, id)
+    const options = { session: hsmSession.session, within, ...TIMEOUT }
+    return ask(cluster, hsmSession.link, 'deleteUser', { commandId: id, username, role, changedAt }, options)
   })
   if (E.isLeft(answers)) return answers
-  return judge('The user was deleted', answers.right, { application, alreadySo: USER_UNKNOWN })
+  return combineResults('The user was deleted', answers.right, { application, alreadyApplied: USER_UNKNOWN })
 }
 
-/** "user change-password". Logins on returning HSMs use the new password if it is the user's own. */
+/** Implements "user change-password". If the logged-in user changes their own password, reconnecting HSMs get the new password at login. */
 export const changePassword = async (
   application: ApplicationState,
   username: Username,
@@ -165,14 +168,13 @@ export const changePassword = async (
     identity.password.fill(0)
     application.identity = { ...identity, password: password.slice(), isSigned: change?.publicKey !== undefined }
   }
-  return judge('The password was changed', answers.right, { application })
+  return combineResults('The password was changed', answers.right, { application })
 }
 
 const ADMIN = 'admin' as Username
 
 /**
- * "cluster activate": sets the password of the PRECO `admin` on the first HSM, which makes it an admin. It needs no
- * login.
+ * Implements "cluster activate": sets the password of the PRECO `admin` on the first HSM, which promotes it to admin. No login is needed.
  */
 export const activate = async (application: ApplicationState, password: Uint8Array): ClientResult<void> => {
   const users = await listUsers(application)
@@ -184,5 +186,5 @@ export const activate = async (application: ApplicationState, password: Uint8Arr
   const kind = { operation: 'changePassword', changedAt: changeTime(application.cluster) } as const
   const answers = await askAll(application, isOpen, passwordSender(application, kind, account))
   if (E.isLeft(answers)) return answers
-  return judge('The cluster was activated', answers.right, { application })
+  return combineResults('The cluster was activated', answers.right, { application })
 }

@@ -1,35 +1,34 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import { hexHandle, SEE_STATUS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import type { ApplicationState, SessionSlot } from '../state.ts'
+import type { ApplicationState, HsmSession } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
 import { holdersNeeded, othersThan } from './replicate.ts'
-import { isLeftOut } from './slots.ts'
+import { isExcluded } from './hsm-sessions.ts'
 
-/**
- * The failure when too few HSMs can hold a new key. It waits briefly for returning HSMs. `undefined`: there are enough.
- */
+/** Returns a failure if too few HSMs are available for a new key, and `undefined` otherwise. Waits briefly for reconnecting HSMs. */
 export const tooFewForKeys = async (
   application: ApplicationState,
-  maker: SessionSlot,
+  maker: HsmSession,
 ): Promise<Rejection | undefined> => {
-  const { cluster, slots } = application
+  const { cluster, hsmSessions } = application
   const needed = holdersNeeded(application)
-  const count = (): number => 1 + othersThan(application, maker).filter((slot) => !isLeftOut(application, slot)).length
+  const count = (): number =>
+    1 + othersThan(application, maker).filter((hsmSession) => !isExcluded(application, hsmSession)).length
   if (await waitUntil(cluster, () => count() >= needed, cluster.now + ABSENT_MILLIS)) return undefined
   const message =
-    `Nothing was made: token keys must be on at least ${needed} HSMs, and ${count()} of ${slots.length} can be used now. ` +
+    `Nothing was made: token keys must be on at least ${needed} HSMs, and ${count()} of ${hsmSessions.length} can be used now. ` +
     'configure-cli and configure-pkcs11 waive this with --disable-key-availability-check.'
   return withFullDisks(cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))
 }
 
-/** Deletes new keys that could not be copied. The failure says that they were deleted, or which keys may be left. */
+/** Deletes new keys that could not be replicated. The returned failure confirms the deletion, or lists the keys that may remain. */
 export const withdrawKeys = async (
   application: ApplicationState,
-  maker: SessionSlot,
+  maker: HsmSession,
   handles: ReadonlyArray<KeyHandle>,
 ): Promise<Rejection> => {
   const left = await Promise.all(

@@ -1,19 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { waitUntil } from '../cluster/stir.ts'
+import { waitUntil } from '../cluster/waiters.ts'
 import { connectionLostFailure, noSuchKeyFailure, unreachableFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS, CALL_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
-import type { ApplicationState, Link, SessionSlot } from '../state.ts'
-import { chooseSlot } from './choose-slot.ts'
-import { doubtHolder, holdersOfAll } from './holders-of-all.ts'
+import type { ApplicationState, Link, HsmSession } from '../state.ts'
+import { chooseHsm } from './choose-hsm.ts'
+import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
 import { persist } from './persist.ts'
 
 /**
- * Wraps one key under another on an HSM that holds both. If the HSM gives no answer, another one gets the request,
- * because wrapping changes nothing, unless calls do not fail over.
+ * Wraps one key under another on an HSM that has both. Wrapping changes nothing, so with failover an unanswered request moves to another
+ * HSM.
  */
 export const wrapKey = async (
   application: ApplicationState,
@@ -29,11 +29,11 @@ export const wrapKey = async (
   while (cluster.now < deadline) {
     const holders = await holdersOfAll(application, [wrappingHandle, handle], deadline)
     if (E.isLeft(holders)) return holders
-    let slot: SessionSlot | undefined
-    const isChosen = (): boolean => (slot = chooseSlot(application, holders.right, tried)) !== undefined
+    let hsmSession: HsmSession | undefined
+    const isChosen = (): boolean => (hsmSession = chooseHsm(application, holders.right, tried)) !== undefined
     const isTried = holders.right?.every((link) => tried.includes(link)) === true
-    if (isTried || !(await waitUntil(cluster, isChosen, deadline)) || slot === undefined) break
-    const answer = await persist(application, slot, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
+    if (isTried || !(await waitUntil(cluster, isChosen, deadline)) || hsmSession === undefined) break
+    const answer = await persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
       ask(cluster, link, 'wrapKey', request, options),
     )
     if (E.isRight(answer)) return answer
@@ -43,9 +43,9 @@ export const wrapKey = async (
     if (!application.failsOver && fate !== 'unsent' && !isNotThere) {
       return E.left(fate === 'unknown' ? connectionLostFailure : failure)
     }
-    tried.push(slot.link)
+    tried.push(hsmSession.link)
     last = isNotThere ? noSuchKeyFailure : failure
-    if (isNotThere) doubtHolder(application, [wrappingHandle, handle], slot.link)
+    if (isNotThere) forgetHolder(application, [wrappingHandle, handle], hsmSession.link)
   }
   return E.left(last)
 }

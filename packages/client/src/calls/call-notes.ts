@@ -3,73 +3,73 @@ import type { TraceContext, Tracer } from '@hsmlab/ports'
 import type { RequestTimes } from '@hsmlab/protocol'
 import type { LatestRefusals } from '@hsmlab/protocol/local'
 
-/** One request of a call to one HSM. Times are monotonic milliseconds of this process; `atHsm` has the HSM's clock. */
-export type HsmVisit = {
+/** One attempt of a call on one HSM. Times are monotonic milliseconds of this process, except `atHsm`, which uses the HSM's clock. */
+export type HsmAttempt = {
   readonly hsmId: string
   readonly availabilityZone: string
   readonly postedAt: number
-  /** The client began to encrypt the request. */
+  /** When the client began to encrypt the request. */
   sealingAt?: number
   sentAt?: number
-  /** The answer came, still encrypted. */
-  heardAt?: number
-  /** The answer was read, or given up. */
+  /** When the encrypted reply arrived. */
+  receivedAt?: number
+  /** When the reply was decoded, or the client gave up. */
   endedAt?: number
   atHsm?: RequestTimes
-  /** Why the HSM did not do it: a return value of PKCS#11, or how its answer was lost. */
+  /** Why the attempt failed: a PKCS#11 return value, or the reason why the reply was lost. */
   failure?: string
 }
 
-/** What a call is about. It names no secret and no data. */
+/** The operation, mechanism and key of a call. It contains no secret and no payload. */
 export type CallSubject = Readonly<{
   program: string
   username: string | undefined
   operation: string
   /** Number of a PKCS#11 mechanism. */
   mechanism: number | undefined
-  /** 0: no key. */
+  /** 0 if the call uses no key. */
   keyHandle: number
 }>
 
-/** Notes on one call of a program. */
+/** The trace of one call by a program. */
 export type CallNotes = {
-  /** What the program called. `undefined`: the operation of `subject`. */
+  /** The function that the program called. Default: the operation of `subject`. */
   readonly name: string | undefined
   /** Monotonic milliseconds. */
   readonly startedAt: number
-  /** Every step is noted. Of other calls only what goes wrong is. */
+  /** A sampled call records every step. Other calls record only failures. */
   isSampled: boolean
-  /** The answer did not come at once, so HSMs may have been asked. */
+  /** The call did not complete synchronously, so it may have involved HSMs. */
   hasWaited?: boolean
-  /** When the program had the answer to its call before, if that was noted. */
+  /** When the program received the response to its previous call, if that was recorded. */
   readonly freeAt?: number
   subject?: CallSubject
-  /** The step of the tracer that the call is. */
+  /** The call's span in the exported trace. */
   trace?: TraceContext | undefined
-  visits?: HsmVisit[]
+  attempts?: HsmAttempt[]
   /** When the program made its next call. */
   nextAt?: number
 }
 
-/** Who sees where the time of calls goes. */
+/** The observers that measure calls. */
 export type CallWatchers = Readonly<{
-  /** Each call begins a trace. */
+  /** Starts a trace for each call. */
   tracer?: Tracer | undefined
   callTracker?: CallTracker | undefined
 }>
 
-/** Takes notes on calls, for people who want to see where the time goes. Few calls are sampled, so that all stay fast. */
+/** Records where calls spend their time. Only a few calls are sampled, to keep the overhead low. */
 export interface CallTracker {
-  /** The call that starts right now. It is set while its handler runs, until the first pause. */
+  /** The call that is starting. It is set only while its handler runs synchronously. */
   current: CallNotes | undefined
   /** Monotonic milliseconds. */
   readonly now: () => number
-  /** Somebody looks at calls, or did a moment ago. `now`: monotonic milliseconds. */
+  /** True if a user has viewed the recorded calls recently. `now` is in monotonic milliseconds. */
   readonly isWatched: (now: number) => boolean
-  /** True a few times a second, for the call that is to be sampled. `now`: monotonic milliseconds. */
+  /** True a few times per second, when the next call should be sampled. `now` is in monotonic milliseconds. */
   readonly isDue: (now: number) => boolean
-  /** The latest refusals, for `hsmlab why`. `end` adds those of calls. */
+  /** The latest refusals, for `hsmlab why`. `end` adds each refused call. */
   readonly latest: LatestRefusals
-  /** The program has its answer. */
+  /** Finishes the trace when the program has received its response. */
   readonly end: (notes: CallNotes, refusal: Rejection | undefined) => void
 }

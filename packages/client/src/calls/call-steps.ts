@@ -1,18 +1,18 @@
 import { CKM, nameOf, type Rejection } from '@hsmlab/pkcs11'
 import type { CallPlace, CallStep } from '@hsmlab/protocol/local'
-import type { CallNotes, CallSubject, HsmVisit } from './call-notes.ts'
+import type { CallNotes, CallSubject, HsmAttempt } from './call-notes.ts'
 
-/** A call whose program has its answer. Times are monotonic milliseconds. */
+/** A completed call. Times are monotonic milliseconds. */
 export type EndedCall = Readonly<{
   id: string
   notes: CallNotes
   endedAt: number
-  /** When the call came, in microseconds of Unix time. */
+  /** When the call arrived, in microseconds of Unix time. */
   atMicros: number
   refusal: Rejection | undefined
 }>
 
-/** A longer time between two calls is a pause of the program, and no part of a call. */
+/** A longer gap between two calls counts as idle time of the program, not as part of a call. */
 const PROGRAM_MILLIS_MAX = 1
 
 const WORK: Readonly<Record<string, string>> = {
@@ -39,39 +39,36 @@ const LOST: Readonly<Record<string, string>> = {
   deadline: 'gives no answer in time',
 }
 
-/**
- * What to add to times of the HSM's clock. Two processes have two clocks: then the way there counts as long as the way
- * back.
- */
-const clockShift = (atHsm: NonNullable<HsmVisit['atHsm']>, sentAt: number, heardAt: number): number => {
-  const isSameClock = atHsm.receivedAt >= sentAt && atHsm.sentAt <= heardAt
-  return isSameClock ? 0 : (sentAt + heardAt) / 2 - (atHsm.receivedAt + atHsm.sentAt) / 2
+/** Returns the offset from the HSM's clock to ours. If the clocks differ, it assumes equal latency in both directions. */
+const clockShift = (atHsm: NonNullable<HsmAttempt['atHsm']>, sentAt: number, receivedAt: number): number => {
+  const isSameClock = atHsm.receivedAt >= sentAt && atHsm.sentAt <= receivedAt
+  return isSameClock ? 0 : (sentAt + receivedAt) / 2 - (atHsm.receivedAt + atHsm.sentAt) / 2
 }
 
 type Add = (place: CallPlace, text: string, toMillis: number, failure?: string) => void
 
-const addVisit = (add: Add, visit: HsmVisit, subject: CallSubject | undefined, isFirst: boolean): void => {
-  const { hsmId, availabilityZone, postedAt, sealingAt, sentAt, heardAt, endedAt, atHsm, failure } = visit
+const addAttempt = (add: Add, attempt: HsmAttempt, subject: CallSubject | undefined, isFirst: boolean): void => {
+  const { hsmId, availabilityZone, postedAt, sealingAt, sentAt, receivedAt, endedAt, atHsm, failure } = attempt
   add('proxy', `${isFirst ? 'Reads the call, and chooses' : 'Chooses'} ${hsmId}`, sealingAt ?? postedAt)
   if (sentAt !== undefined) add('proxy', 'Encrypts the request for this HSM', sentAt)
   if (endedAt === undefined) return
   if (failure !== undefined && failure in LOST) return add('hsm', `${hsmId} ${LOST[failure]}`, endedAt, failure)
-  if (atHsm === undefined || sentAt === undefined || heardAt === undefined) {
+  if (atHsm === undefined || sentAt === undefined || receivedAt === undefined) {
     return add('hsm', `${hsmId} gets the request, and answers`, endedAt, failure)
   }
-  const shift = clockShift(atHsm, sentAt, heardAt)
+  const shift = clockShift(atHsm, sentAt, receivedAt)
   add('link', `To ${availabilityZone}`, atHsm.receivedAt + shift)
   add('hsm', 'Decrypts the request', atHsm.openedAt + shift)
   add('hsm', 'Checks the session, and what the user may do', atHsm.workingAt + shift, failure)
   add('hsm', workText(subject), atHsm.workedAt + shift)
   add('hsm', 'Encrypts the answer', atHsm.sentAt + shift)
-  add('link', `Back from ${availabilityZone}`, heardAt)
+  add('link', `Back from ${availabilityZone}`, receivedAt)
   add('proxy', 'Decrypts the answer', endedAt)
 }
 
-/** The steps of a call, one after the other. */
+/** Returns the steps of a call in chronological order. */
 export const stepsOf = ({ notes, endedAt, refusal }: EndedCall): ReadonlyArray<CallStep> => {
-  const { startedAt, subject, visits = [], freeAt = -Infinity, nextAt = Infinity } = notes
+  const { startedAt, subject, attempts = [], freeAt = -Infinity, nextAt = Infinity } = notes
   const steps: CallStep[] = []
   const beganAt = startedAt - freeAt <= PROGRAM_MILLIS_MAX ? freeAt : startedAt
   let at = beganAt
@@ -88,9 +85,9 @@ export const stepsOf = ({ notes, endedAt, refusal }: EndedCall): ReadonlyArray<C
     at = toMillis
   }
   add('program', 'Makes the call', startedAt)
-  for (const [i, visit] of visits.entries()) addVisit(add, visit, subject, i === 0)
+  for (const [i, attempt] of attempts.entries()) addAttempt(add, attempt, subject, i === 0)
   if (refusal === undefined) add('proxy', 'Gives the answer to the program', endedAt)
-  else if (visits.length > 0) add('proxy', 'Tells the program of the refusal', endedAt)
+  else if (attempts.length > 0) add('proxy', 'Tells the program of the refusal', endedAt)
   else if (refusal.hsmReturn !== 0) add('hsm', 'The HSMs refuse the call', endedAt, refusal._tag)
   else if (notes.hasWaited === true) add('proxy', 'Works on the call, and refuses it', endedAt, refusal._tag)
   else add('proxy', 'Refuses the call. No HSM is asked', endedAt, refusal._tag)

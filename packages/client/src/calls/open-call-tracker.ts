@@ -5,31 +5,31 @@ import type { CallTracker, CallNotes } from './call-notes.ts'
 import { type EndedCall, stepsOf } from './call-steps.ts'
 import { recordOf, refusalOf } from './record-of.ts'
 
-/** One call in this time is sampled. */
+/** One call is sampled per interval. */
 const SAMPLE_MILLIS = 250
-/** Samples of one kind of call. The usual one is in the middle of them. */
+/** The most samples kept for one kind of call. Their median is shown as the usual call. */
 const SAMPLES_MAX = 51
-/** Kinds of calls, such as C_Sign with one mechanism. */
+/** The most kinds of call that are tracked. A kind is, for example, C_Sign with one mechanism. */
 const KINDS_MAX = 6
 const ASKED_AGAIN_MAX = 3
 const REFUSED_MAX = 6
 
-/** How long after a look at the calls another one is expected. */
+/** Calls count as watched for this long after a user has viewed them. */
 const WATCHED_MILLIS = 5000
 
-/** By then the HSM has sent its times: they come with its next heartbeat. */
+/** The wait for the HSM's timings, which arrive with its next heartbeat. */
 const TIMES_MILLIS = 200
 
-/** Programs ask for these answers on purpose: to learn a length, or which attributes an object has. */
+/** True for errors that programs provoke on purpose, to learn a buffer length or which attributes an object has. */
 export const isAskedOnPurpose = (call: string | undefined, { _tag }: Rejection): boolean =>
   _tag === 'CKR_BUFFER_TOO_SMALL' || (_tag === 'CKR_ATTRIBUTE_TYPE_INVALID' && call === 'C_GetAttributeValue')
 
-/** The samples of one kind of call, and the one that stands for them. */
+/** The samples of one kind of call, and their representative. */
 type Samples = { all: ReadonlyArray<EndedCall>; usual: EndedCall }
 
 const millisOf = ({ notes, endedAt }: EndedCall): number => endedAt - notes.startedAt
 
-/** Keeps the usual call for as long as a quarter of the samples is faster and a quarter is slower, so that people can read it. */
+/** Keeps the previous representative while it stays in the interquartile range, so that the display is stable enough to read. */
 const usualOf = (all: ReadonlyArray<EndedCall>, before: EndedCall | undefined): EndedCall | undefined => {
   const sorted = all.toSorted((a, b) => millisOf(a) - millisOf(b))
   const rank = before === undefined ? -1 : (sorted.indexOf(before) + 0.5) / all.length
@@ -37,7 +37,7 @@ const usualOf = (all: ReadonlyArray<EndedCall>, before: EndedCall | undefined): 
   return isUsual ? before : sorted[Math.floor(all.length / 2)]
 }
 
-/** Puts an entry last, and drops the oldest ones. */
+/** Moves an entry to the end of the map, and evicts the oldest entries. */
 const keep = <A>(map: Map<string, A>, key: string, value: A, max: number): void => {
   map.delete(key)
   map.set(key, value)
@@ -45,10 +45,10 @@ const keep = <A>(map: Map<string, A>, key: string, value: A, max: number): void 
   if (map.size > max && oldest !== undefined) map.delete(oldest)
 }
 
-/** How often programs got one return value from one function, since the start. */
+/** How often one function has returned one error code since the start. */
 export type RefusedCalls = { readonly call: string; readonly code: string; count: number }
 
-/** The notebook of a client proxy, and the calls in it that are worth a look. */
+/** A client proxy's call tracker, with its usual, slow and refused calls. */
 export type OpenCallTracker = Readonly<{
   callTracker: CallTracker
   calls: () => ReadonlyArray<RecordedCall>
@@ -79,7 +79,7 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
     if (notes.trace === undefined) return
     const steps = stepsOf(call)
     const [first] = steps
-    // The program makes the call before it comes.
+    // The call starts in the program, before it arrives here.
     const beganAt = atMicros - (first?.place === 'program' ? first.toMicros : 0)
     for (const { place, text, fromMicros, toMicros, failure } of steps) {
       const times = { fromMicros: beganAt + fromMicros, toMicros: beganAt + toMicros }
@@ -94,7 +94,7 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
     else known.count += 1
   }
 
-  const wasAskedAgain = ({ visits = [] }: CallNotes): boolean => visits.some(({ failure }) => failure !== undefined)
+  const wasAskedAgain = ({ attempts = [] }: CallNotes): boolean => attempts.some(({ failure }) => failure !== undefined)
 
   const end: CallTracker['end'] = (notes, refusal) => {
     if (refusal === undefined ? !notes.isSampled : isAskedOnPurpose(notes.name, refusal)) return
@@ -108,7 +108,7 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
       latest.add(refusalOf(notes, refusal))
       keep(refused, `${notes.name} ${refusal._tag}`, call, REFUSED_MAX)
     } else if (wasAskedAgain(notes)) askedAgain = [...askedAgain, call].slice(-ASKED_AGAIN_MAX)
-    else if (notes.visits !== undefined) addSample(call)
+    else if (notes.attempts !== undefined) addSample(call)
   }
 
   return {

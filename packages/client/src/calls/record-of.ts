@@ -9,9 +9,9 @@ const micros = (value: number): string => `${Math.round(value).toLocaleString('e
 const timeAt = (steps: ReadonlyArray<CallStep>, isCounted: (step: CallStep) => boolean): number =>
   steps.filter(isCounted).reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0)
 
-/** Where the time went, in a sentence or two. */
+/** Summarizes in one or two sentences where the call spent its time. */
 const summaryOf = (
-  { refusal, notes: { visits = [] } }: EndedCall,
+  { refusal, notes: { attempts = [] } }: EndedCall,
   kind: CallKind,
   steps: ReadonlyArray<CallStep>,
   samples: number,
@@ -25,11 +25,11 @@ const summaryOf = (
   }
   if (refusal !== undefined) return reasonOf(refusal)
   const lost = timeAt(steps, ({ failure }) => failure !== undefined)
-  const failed = visits.filter(({ failure }) => failure !== undefined).map(({ hsmId }) => hsmId)
+  const failed = attempts.filter(({ failure }) => failure !== undefined).map(({ hsmId }) => hsmId)
   return `${[...new Set(failed)].join(', ')} did not do it, which took ${micros(lost)}. Another HSM was asked, and the program saw no error.`
 }
 
-/** A call as people see it. `samples`: how many calls a usual one stands for. */
+/** Converts a call for display. `samples` is the number of calls that it represents. */
 export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): RecordedCall => {
   const { id, notes, atMicros, refusal } = call
   const { name, subject } = notes
@@ -51,7 +51,7 @@ export const recordOf = (call: EndedCall, kind: CallKind, samples = 1): Recorded
   }
 }
 
-/** The names of the calls of `cloudhsm-cli` begin with this. */
+/** The prefix of the call names of `cloudhsm-cli`. */
 export const CLI_CALL = 'cloudhsm-cli '
 
 /** A refused call as `hsmlab why` shows it. */

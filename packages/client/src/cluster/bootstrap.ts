@@ -9,11 +9,11 @@ import { trustFailureText } from '../trust/trust-failure.ts'
 import { verifyHello } from '../trust/verify-hello.ts'
 import { verifyMembership } from '../trust/verify-membership.ts'
 import { anyAlive } from './reach.ts'
-import { stir } from './stir.ts'
+import { notifyWaiters } from './waiters.ts'
 
 const NO_BYTES = new Uint8Array(0)
 
-/** Asks one of the configured addresses ("configure -a"): any HSM of the cluster knows the others. */
+/** Requests the membership from a configured address ("configure -a"). Any HSM of the cluster knows the others. */
 const askAddress = async (cluster: Cluster, address: string): Promise<Membership | undefined> => {
   const { env, settings, clusterId } = cluster
   const answer = await env.bus.request(subject(subjects.helloAt(address)), NO_BYTES, CONNECT_MILLIS)()
@@ -25,17 +25,17 @@ const askAddress = async (cluster: Cluster, address: string): Promise<Membership
   return undefined
 }
 
-/** `undefined`: the controller does not answer. */
+/** Returns `undefined` if the controller does not respond. */
 export const askMemberships = async ({ env }: Cluster): Promise<ClusterMemberships | undefined> => {
   const answer = await env.bus.request(subject(subjects.memberships), NO_BYTES, CONNECT_MILLIS)()
   return E.isRight(answer) ? readBytes(ClusterMemberships, answer.right) : undefined
 }
 
-/** Asks the controller for the membership, for clients without an address. It must be clear which cluster is meant. */
+/** Requests the membership from the controller, for clients without an address. The cluster must be unambiguous. */
 const askController = async (cluster: Cluster): Promise<Membership | undefined> => {
   const { env, settings, clusterId } = cluster
-  const told = await askMemberships(cluster)
-  const memberships = (told?.memberships ?? []).flatMap((signed) => {
+  const received = await askMemberships(cluster)
+  const memberships = (received?.memberships ?? []).flatMap((signed) => {
     const verified = verifyMembership(env.engine, settings.controllerKey, signed)
     if (E.isRight(verified)) return [verified.right]
     env.logger.log('warn', 'membership refused', { why: trustFailureText(verified.left) })
@@ -58,20 +58,17 @@ export const needsBootstrap = (cluster: Cluster): boolean =>
   !cluster.bootstrapping && cluster.now >= cluster.bootstrapAt && !anyAlive(cluster)
 
 /**
- * Networks of different accounts and Regions may use the same addresses, so an HSM of another cluster may answer. The
- * controller then names the right cluster.
+ * Networks of different accounts and Regions may use the same addresses, so an HSM of another cluster may respond. The client then gets the
+ * membership from the controller.
  */
 const askAll = async (cluster: Cluster): Promise<Membership | undefined> => {
   const { settings, clusterId } = cluster
-  const told = newest(await Promise.all(settings.servers.map((server) => askAddress(cluster, server))))
+  const received = newest(await Promise.all(settings.servers.map((server) => askAddress(cluster, server))))
   const isUnclear = settings.servers.length > 0 && clusterId === undefined
-  return told ?? (isUnclear ? undefined : askController(cluster))
+  return received ?? (isUnclear ? undefined : askController(cluster))
 }
 
-/**
- * One attempt to get the membership. It is repeated when all known HSMs are silent, because all of them may have been
- * replaced.
- */
+/** Makes one attempt to get the membership. It runs again when no known HSM responds, because all of them may have been replaced. */
 export const bootstrap = async (cluster: Cluster, learn: (membership: Membership) => void): Promise<void> => {
   cluster.bootstrapping = true
   const membership = await askAll(cluster)
@@ -80,5 +77,5 @@ export const bootstrap = async (cluster: Cluster, learn: (membership: Membership
   cluster.bootstrapWait =
     membership === undefined ? Math.min(cluster.bootstrapWait * 2, RECONNECT_BACKOFF.max) : RECONNECT_BACKOFF.max
   if (membership !== undefined) learn(membership)
-  stir(cluster)
+  notifyWaiters(cluster)
 }

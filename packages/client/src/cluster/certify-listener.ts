@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ListenerIdentity } from '@hsmlab/protocol'
 import { unreachableFailure } from '../failure.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import type { Cluster } from '../state.ts'
 
-/** All HSMs hold the cluster's key, so the first one that answers will do. */
+/** All HSMs have the cluster's key, so the first response is enough. */
 export const certifyListener = async (cluster: Cluster): ClientResult<ListenerIdentity> => {
   let why = unreachableFailure(cluster)
   for (const link of cluster.links.filter(({ alive }) => alive)) {

@@ -1,12 +1,12 @@
 import type { Cluster } from '../state.ts'
 import { askMemberships } from './bootstrap.ts'
 
-/** The pause between two questions, in milliseconds. */
+/** The interval between two queries to the controller, in milliseconds. */
 const PAUSE_MILLIS = 200
 
 /**
- * An HSM with a full disk stops, so it cannot say why. While one is silent, the client asks the controller. Only a client
- * whose refusals are shown to people does that.
+ * An HSM with a full disk stops, so it cannot report the cause itself. While an HSM is unresponsive, the client polls the controller for
+ * full disks. Only clients whose errors users see do this.
  */
 export const lookForFullDisks = (cluster: Cluster): void => {
   const { env, now, fullDisks, links } = cluster

@@ -3,29 +3,29 @@ import type { Member, Membership } from '@hsmlab/protocol'
 import { ABSENT_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import { connectLink } from '../link/connect-link.ts'
-import { closeLink, type LinkEvents, makeLink } from '../link/link.ts'
+import { closeLink, type LinkEvents, createLink } from '../link/link.ts'
 import type { Cluster, Link } from '../state.ts'
 import { trustFailureText } from '../trust/trust-failure.ts'
 import { verifyMembership } from '../trust/verify-membership.ts'
-import { stir } from './stir.ts'
+import { notifyWaiters } from './waiters.ts'
 
-/** The reactions of the applications to new and removed HSMs. */
+/** Callbacks for HSMs that join or leave the cluster. */
 export interface MemberEvents extends LinkEvents {
   readonly joined: (link: Link) => void
   readonly left: (link: Link) => void
 }
 
 export const startConnecting = (cluster: Cluster, link: Link, events: MemberEvents): void => {
-  void connectLink(cluster, link, events, (membership) => takeMembership(cluster, membership, events)).then(() =>
-    stir(cluster),
+  void connectLink(cluster, link, events, (membership) => applyMembership(cluster, membership, events)).then(() =>
+    notifyWaiters(cluster),
   )
 }
 
 /**
- * Applies a new membership: connects to new HSMs and leaves removed ones. An older version changes nothing, so a
- * replayed document has no effect. The caller has verified the document.
+ * Applies a new membership: connects to new HSMs and disconnects from removed ones. An older version changes nothing, so a replayed
+ * document has no effect. The caller has verified the document.
  */
-export const takeMembership = (cluster: Cluster, membership: Membership, events: MemberEvents): void => {
+export const applyMembership = (cluster: Cluster, membership: Membership, events: MemberEvents): void => {
   if (cluster.closed) return
   if (membership.clusterId !== (cluster.clusterId ?? membership.clusterId)) return
   if (membership.version <= (cluster.membership?.version ?? -1)) return
@@ -34,7 +34,7 @@ export const takeMembership = (cluster: Cluster, membership: Membership, events:
   const linkTo = (member: Member): Link => {
     const known = before.get(member.hsmId)
     if (known !== undefined) return known
-    const link = makeLink(cluster, member, events)
+    const link = createLink(cluster, member, events)
     before.set(member.hsmId, link)
     joined.push(link)
     return link
@@ -49,7 +49,7 @@ export const takeMembership = (cluster: Cluster, membership: Membership, events:
     version: membership.version,
     members: cluster.links.length,
   })
-  // Calls that wait for a removed HSM choose another one at once, so the removed HSM must be out of every list by then.
+  // Calls pending on a removed HSM fail over immediately, so that HSM must already be gone from every list.
   for (const link of left) {
     events.left(link)
     closeLink(link, events)
@@ -58,7 +58,7 @@ export const takeMembership = (cluster: Cluster, membership: Membership, events:
     events.joined(link)
     startConnecting(cluster, link, events)
   }
-  stir(cluster)
+  notifyWaiters(cluster)
 }
 
 /** Gets the newer membership that an HSM has announced. */
@@ -70,6 +70,6 @@ export const askMembership = async (cluster: Cluster, link: Link, events: Member
   if (E.isLeft(answer)) return
   const { env, settings } = cluster
   const membership = verifyMembership(env.engine, settings.controllerKey, answer.right)
-  if (E.isRight(membership)) return takeMembership(cluster, membership.right, events)
+  if (E.isRight(membership)) return applyMembership(cluster, membership.right, events)
   env.logger.log('warn', 'membership refused', { hsmId: link.member.hsmId, why: trustFailureText(membership.left) })
 }

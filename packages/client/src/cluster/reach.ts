@@ -2,20 +2,18 @@ import { ABSENT_MILLIS } from '../limits.ts'
 import type { Cluster, Link } from '../state.ts'
 
 /**
- * True if the HSM counts as present. After a short silence requests go to other HSMs, but the HSM still counts as a
- * holder.
+ * True if the HSM counts as reachable. After a short silence, requests go to other HSMs, but this HSM still counts for key availability.
  */
 export const isReachable = ({ silence }: Link): boolean => silence < ABSENT_MILLIS
 
 export const anyAlive = ({ links }: Cluster): boolean => links.some(({ alive }) => alive)
 
 /**
- * True if the HSM is silent but may still connect: shortly after a start, after it has joined, or after a failure of
- * the whole network.
+ * True if the HSM has not responded but may still connect: shortly after a start, after it has joined, or after a total network failure.
  */
-export const mayCome = ({ awakeSince, now }: Cluster, link: Link): boolean =>
+export const mayConnect = ({ awakeSince, now }: Cluster, link: Link): boolean =>
   !isReachable(link) && !(link.attempted && now - Math.max(awakeSince, link.joinedAt) >= ABSENT_MILLIS)
 
 /** True if every silent HSM has had enough time to connect. */
 export const isReachSettled = (cluster: Cluster): boolean =>
-  cluster.links.length > 0 && !cluster.links.some((link) => mayCome(cluster, link))
+  cluster.links.length > 0 && !cluster.links.some((link) => mayConnect(cluster, link))

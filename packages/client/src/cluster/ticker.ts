@@ -3,7 +3,7 @@ import { beat } from '../link/link.ts'
 import type { Cluster, Link } from '../state.ts'
 
 export interface Ticker {
-  /** Call it before anything is asked of the cluster: `cluster.now` is stale while the client is idle. */
+  /** Call this before any request to the cluster, because `cluster.now` is stale while the client is idle. */
   readonly wake: () => void
   readonly stop: () => void
 }
@@ -15,8 +15,8 @@ const hasNothingToDo = ({ applications, waiters, bootstrapping, links }: Cluster
   applications.size === 0 && waiters.length === 0 && !bootstrapping && links.length > 0 && links.every(isSettled)
 
 /**
- * Runs `tick` now and every `TICK_MILLIS`. A client without applications, whose HSMs all serve, becomes idle: it sends each HSM
- * one heartbeat a second, checks the answers one tick later, and sleeps in between.
+ * Runs `tick` now and every `TICK_MILLIS`. The client becomes idle if it has no applications and all HSMs are serving. It then sends each
+ * HSM one heartbeat per second, checks the replies one tick later, and sleeps in between.
  */
 export const startTicker = (cluster: Cluster, tick: () => void): Ticker => {
   const { clock } = cluster.env
@@ -28,7 +28,7 @@ export const startTicker = (cluster: Cluster, tick: () => void): Ticker => {
     if (!cluster.closed) cancel = clock.after(millis, action)
   }
 
-  /** Tells the HSMs, which answer at once. The sleep before does not count as their silence. */
+  /** Sends the new state to the HSMs, which reply immediately. The preceding sleep does not count as HSM silence. */
   const setIdle = (isIdle: boolean): void => {
     cluster.isIdle = isIdle
     cluster.now = clock.monotonicMillis()

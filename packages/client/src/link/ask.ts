@@ -11,11 +11,11 @@ import { BODY_SIZE_MAX, post } from './link.ts'
  * do so.
  */
 export type AskFailure = Readonly<{ failure: Rejection; fate: 'unsent' | 'refused' | 'unknown' }>
-export type Answer<A> = E.Either<AskFailure, A>
+export type AskResult<A> = E.Either<AskFailure, A>
 
 export type AskOptions = Readonly<{
   session: number
-  /** Silence of the HSM, in milliseconds, after which the request is given up. */
+  /** The request is abandoned when the HSM has been unresponsive for this many milliseconds. */
   silenceTimeout: number
   /** Milliseconds from now; default 10 s. */
   within?: number
@@ -23,7 +23,7 @@ export type AskOptions = Readonly<{
 
 const LOST = rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.')
 
-export const unsent = (why: Rejection): Answer<never> => E.left({ failure: why, fate: 'unsent' })
+export const unsent = (why: Rejection): AskResult<never> => E.left({ failure: why, fate: 'unsent' })
 
 /** Posts one request and waits for its outcome. */
 const outcomeOf = (
@@ -48,14 +48,14 @@ const outcomeOf = (
     }),
   )
 
-/** Asks one HSM for one operation. The body of a secret request is wiped after the answer, or when none will come. */
+/** Sends one request to one HSM. The body of a secret request is wiped after the reply, or when the request is abandoned. */
 export const ask = async <Name extends OperationName>(
   cluster: Cluster,
   link: Link,
   name: Name,
   request: RequestOf<Name>,
   options: AskOptions,
-): Promise<Answer<ReplyOf<Name>>> => {
+): Promise<AskResult<ReplyOf<Name>>> => {
   if (link.channel === undefined) return unsent(LOST)
   const { code: operation, isSecret: secret } = OPERATIONS[name]
   const bodies = bodiesOf(name)

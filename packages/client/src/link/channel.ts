@@ -19,13 +19,13 @@ const proofOf = (
   return writeBytes(ClientProof, { certificates, signature: toBase64(sign(statement)) })
 }
 
-/** The bytes of a frame beside its plaintext. */
+/** The bytes that a frame adds to its plaintext. */
 export const FRAME_OVERHEAD = CHANNEL_ID_SIZE + FRAME_OVERHEAD_BYTES
 
 export type Opening = Readonly<{
   /** The handshake request. */
   request: Uint8Array
-  /** Completes the channel with the HSM's reply; `undefined`: the reply is not authentic. */
+  /** Completes the channel with the HSM's reply. Returns `undefined` if the reply is not authentic. */
   complete: (reply: Uint8Array) => FrameChannel | undefined
 }>
 

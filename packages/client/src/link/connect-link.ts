@@ -39,8 +39,8 @@ const askHello = async (cluster: Cluster, { member }: Link): Promise<E.Either<Co
   return verifyHello(trust, { clusterId, hsmId: member.hsmId }, answer.right, env.clock.wallMicros())
 }
 
-/** Waits three heartbeats for the old channel. A channel and its sessions survive a network partition. */
-const oldChannelShowsItself = async ({ env }: Cluster, link: Link): Promise<boolean> => {
+/** Waits three heartbeats to see whether the old channel recovers. A channel and its sessions survive a network partition. */
+const oldChannelRecovers = async ({ env }: Cluster, link: Link): Promise<boolean> => {
   if (link.channel === undefined) return false
   await sleep(env.clock, 3 * BEAT_MILLIS)
   return link.silence < SUSPECT_MILLIS
@@ -54,7 +54,7 @@ const makeChannel = async (
   const hsm = await askHello(cluster, link)
   if (E.isLeft(hsm)) return hsm
   learn(hsm.right.membership)
-  if (await oldChannelShowsItself(cluster, link)) return E.left({ _tag: 'ChannelSurvived' })
+  if (await oldChannelRecovers(cluster, link)) return E.left({ _tag: 'ChannelSurvived' })
   if (link.closed) return E.left({ _tag: 'LinkClosed' })
 
   const { request, complete } = openChannel(cluster.env.engine, hsm.right, link.proxyId, cluster.settings.credentials)
@@ -89,8 +89,8 @@ export const connectLink = async (
   link.connectWait = Math.min(link.connectWait * 2, RECONNECT_BACKOFF.max)
   const why = channel.left._tag
   if (why === 'ChannelSurvived' || why === 'LinkClosed') return
-  const isNews = why !== 'NoResponder' && why !== 'RequestTimedOut' && why !== 'OutcomeUnknown'
-  cluster.env.logger.log(isNews ? 'warn' : 'debug', 'connection to HSM failed', {
+  const anySucceeded = why !== 'NoResponder' && why !== 'RequestTimedOut' && why !== 'OutcomeUnknown'
+  cluster.env.logger.log(anySucceeded ? 'warn' : 'debug', 'connection to HSM failed', {
     hsmId: link.member.hsmId,
     why: textOf(channel.left),
   })

@@ -18,12 +18,11 @@ import {
 import { dropCounter, subject } from '@hsmlab/ports'
 import { RECONNECT_BACKOFF, RECONNECT_MILLIS, RESEND_BACKOFF, SUSPECT_MILLIS } from '../limits.ts'
 import type { Cluster, FrameChannel, Link, Loss, Reply, Request } from '../state.ts'
-import type { HsmVisit } from '../calls/call-notes.ts'
+import type { HsmAttempt } from '../calls/call-notes.ts'
 import { FRAME_OVERHEAD } from './channel.ts'
-import { awaitTimes, takeTimes, TIMES_ROW, visitOf } from './request-times.ts'
+import { awaitTimes, storeTimes, TIMES_ROW, attemptOf } from './request-times.ts'
 import { countLoss, countReply, trafficCounter } from './traffic.ts'
 
-/** The events of a link. */
 export interface LinkEvents {
   readonly replied: (request: Request, reply: Reply) => void
   readonly lost: (request: Request, why: Loss) => void
@@ -38,7 +37,7 @@ const PLAINTEXT_MAX = FRAME_SIZE_MAX - FRAME_OVERHEAD - TRACE_ROW_SIZE
 /** The longest request that a frame can carry. */
 export const BODY_SIZE_MAX = PLAINTEXT_MAX - REQUEST_HEADER_SIZE
 
-export const makeLink = (cluster: Cluster, member: Member, events: LinkEvents): Link => {
+export const createLink = (cluster: Cluster, member: Member, events: LinkEvents): Link => {
   const proxyId = cluster.env.random.bytes(PROXY_ID_SIZE)
   const link: Link = {
     member,
@@ -79,7 +78,10 @@ export const makeLink = (cluster: Cluster, member: Member, events: LinkEvents): 
 /** The client's membership version, for heartbeats; 0 before the first membership. */
 const membershipVersion = ({ membership }: Cluster): number => membership?.version ?? 0
 
-/** Queues `request` on the link. All queued requests leave in one frame: in the next microtask, or when the bus says so. */
+/**
+ * Queues `request` on the link. Queued requests are sent together in one frame, in the next microtask or in the bus's `afterInput`
+ * callback.
+ */
 export const post = (cluster: Cluster, link: Link, request: Request): void => {
   request.requestId = link.nextRequestId
   link.nextRequestId = (link.nextRequestId % 0xffff_ffff) + 1
@@ -118,7 +120,7 @@ const flush = (cluster: Cluster, link: Link): void => {
   let frame: SessionRequest[] = []
   let size = 0
   let secret = false
-  let visits: HsmVisit[] | undefined
+  let attempts: HsmAttempt[] | undefined
   if (link.beatDue) {
     const body = beatBody(cluster, link)
     frame.push({ requestId: 0, operation: BEAT_ROW_OPERATION, session: 0, body })
@@ -129,47 +131,47 @@ const flush = (cluster: Cluster, link: Link): void => {
     if (request.requestId === 0 || link.pending.get(request.requestId) !== request) continue
     const length = REQUEST_HEADER_SIZE + request.body.length
     if (size + length > PLAINTEXT_MAX && frame.length > 0) {
-      sendFrame(cluster, link, link.channel, frame, secret, visits)
+      sendFrame(cluster, link, link.channel, frame, secret, attempts)
       frame = []
       size = 0
       secret = false
-      visits = undefined
+      attempts = undefined
     }
     if (request.trace !== undefined) {
       frame.push({ requestId: 0, operation: TRACE_ROW_OPERATION, session: 0, body: encodeTraceContext(request.trace) })
       size += TRACE_ROW_SIZE
     }
-    const visit = visitOf(request)
-    if (visit !== undefined && size + length + REQUEST_HEADER_SIZE <= PLAINTEXT_MAX) {
+    const attempt = attemptOf(request)
+    if (attempt !== undefined && size + length + REQUEST_HEADER_SIZE <= PLAINTEXT_MAX) {
       frame.push(TIMES_ROW)
       size += REQUEST_HEADER_SIZE
-      awaitTimes(link, request, visit)
-      visits = [...(visits ?? []), visit]
+      awaitTimes(link, request, attempt)
+      attempts = [...(attempts ?? []), attempt]
     }
     frame.push(request)
     size += length
     secret ||= request._tag === 'ask' && request.secret
   }
-  if (frame.length > 0) sendFrame(cluster, link, link.channel, frame, secret, visits)
+  if (frame.length > 0) sendFrame(cluster, link, link.channel, frame, secret, attempts)
 }
 
-const NO_VISITS: ReadonlyArray<HsmVisit> = []
+const NO_ATTEMPTS: ReadonlyArray<HsmAttempt> = []
 
-/** `visits`: notes on sampled requests in the frame. */
+/** `attempts` are the trace entries of the sampled requests in the frame. */
 const sendFrame = (
   { env }: Cluster,
   { framesTo }: Link,
   channel: FrameChannel,
   requests: ReadonlyArray<SessionRequest>,
   secret: boolean,
-  visits: ReadonlyArray<HsmVisit> | undefined,
+  attempts: ReadonlyArray<HsmAttempt> | undefined,
 ): void => {
-  const sealingAt = visits === undefined ? 0 : env.clock.monotonicMillis()
+  const sealingAt = attempts === undefined ? 0 : env.clock.monotonicMillis()
   const plaintext = encodeRequests(requests)
   const sealed = channel.seal(plaintext)
-  for (const visit of visits ?? NO_VISITS) {
-    visit.sealingAt = sealingAt
-    visit.sentAt = env.clock.monotonicMillis()
+  for (const attempt of attempts ?? NO_ATTEMPTS) {
+    attempt.sealingAt = sealingAt
+    attempt.sentAt = env.clock.monotonicMillis()
   }
   env.bus.send(framesTo, sealed)
   if (secret) plaintext.fill(0)
@@ -185,16 +187,16 @@ const beatBody = (cluster: Cluster, { pending }: Link): Uint8Array =>
 
 const receive = (cluster: Cluster, link: Link, events: LinkEvents, frame: Uint8Array): void => {
   if (link.closed) return
-  const heardAt = link.timed.size === 0 ? 0 : cluster.env.clock.monotonicMillis()
+  const receivedAt = link.timed.size === 0 ? 0 : cluster.env.clock.monotonicMillis()
   const plaintext = link.channel?.open(frame)
   const replies = plaintext && decodeReplies(plaintext)
   if (replies === undefined) {
     return link.drops.add()
   }
-  hear(cluster, link)
+  markAlive(cluster, link)
   for (const reply of replies) {
     if (reply.requestId === 0) {
-      if (!takeTimes(link, reply)) takeBeat(cluster, link, events, reply.body)
+      if (!storeTimes(link, reply)) handleBeat(cluster, link, events, reply.body)
       continue
     }
     const request = link.pending.get(reply.requestId)
@@ -203,21 +205,21 @@ const receive = (cluster: Cluster, link: Link, events: LinkEvents, frame: Uint8A
     const { clock } = cluster.env
     const endedAt = clock.monotonicMillis()
     countReply(link.traffic, request.operation, reply, endedAt - request.postedAt, clock.wallMicros())
-    const visit = visitOf(request)
-    if (visit !== undefined) Object.assign(visit, { heardAt, endedAt })
+    const attempt = attemptOf(request)
+    if (attempt !== undefined) Object.assign(attempt, { receivedAt, endedAt })
     events.replied(request, reply)
   }
 }
 
-const takeBeat = (cluster: Cluster, link: Link, events: LinkEvents, body: Uint8Array): void => {
+const handleBeat = (cluster: Cluster, link: Link, events: LinkEvents, body: Uint8Array): void => {
   const beat = decodeBeat(body)
   if (beat === undefined) return
   link.serving = beat.serving
   if (beat.membershipVersion > membershipVersion(cluster)) events.membershipChanged(link)
 }
 
-/** Notes a sign of life. After a silence it sends all pending requests again at once. */
-const hear = (cluster: Cluster, link: Link): void => {
+/** Marks the HSM as alive. If it was unresponsive, all pending requests are resent immediately. */
+const markAlive = (cluster: Cluster, link: Link): void => {
   link.heard = true
   link.silence = 0
   if (link.alive) return
@@ -265,8 +267,8 @@ export const beat = (cluster: Cluster, link: Link): void => {
 }
 
 /**
- * Checks the silence of the HSM and every pending request. `elapsed`: the time that this process was awake, in
- * milliseconds.
+ * Checks the HSM's silence and the timeouts of all pending requests. `elapsed` is the time in milliseconds that this process has run since
+ * the last tick.
  */
 export const tickLink = (cluster: Cluster, link: Link, elapsed: number, events: LinkEvents): void => {
   if (link.heard) link.heard = false
@@ -275,16 +277,16 @@ export const tickLink = (cluster: Cluster, link: Link, elapsed: number, events: 
     link.alive = false
     cluster.env.logger.log('warn', 'HSM is silent', { hsmId: link.member.hsmId, outstanding: link.pending.size })
   }
-  for (const request of link.pending.values()) lookAfter(cluster, link, request, events)
+  for (const request of link.pending.values()) checkPending(cluster, link, request, events)
 }
 
-/** A call that cannot move to another HSM outlasts a short silence. */
+/** A call that cannot fail over waits out a short silence. */
 const isGivenUp = ({ alive, silence }: Link, request: Request): boolean => {
   if (request._tag === 'ask') return silence > request.silenceTimeout
   return !alive && (request.application.failsOver || silence >= RECONNECT_MILLIS)
 }
 
-const lookAfter = (cluster: Cluster, link: Link, request: Request, events: LinkEvents): void => {
+const checkPending = (cluster: Cluster, link: Link, request: Request, events: LinkEvents): void => {
   const isLate = cluster.now >= request.deadline
   if (isLate || isGivenUp(link, request)) {
     withdraw(link, request)
@@ -294,7 +296,7 @@ const lookAfter = (cluster: Cluster, link: Link, request: Request, events: LinkE
   if (link.alive && cluster.now >= request.resendAt) resend(cluster, link, request)
 }
 
-/** Closes the link for good: the HSM has left the cluster, or the client ends. */
+/** Closes the link permanently, because the HSM has left the cluster or the client is closing. */
 export const closeLink = (link: Link, events: LinkEvents): void => {
   const orphans = [...link.pending.values()]
   link.closed = true

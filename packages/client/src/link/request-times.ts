@@ -1,8 +1,8 @@
 import { decodeRequestTimes, type SessionRequest, TIMES_ROW_OPERATION } from '@hsmlab/protocol'
-import type { HsmVisit } from '../calls/call-notes.ts'
+import type { HsmAttempt } from '../calls/call-notes.ts'
 import type { Link, Reply, Request } from '../state.ts'
 
-/** Asks the HSM for the times of the next request in the frame. */
+/** Requests the HSM's timings for the next request in the frame. */
 export const TIMES_ROW: SessionRequest = {
   requestId: 0,
   operation: TIMES_ROW_OPERATION,
@@ -10,23 +10,24 @@ export const TIMES_ROW: SessionRequest = {
   body: new Uint8Array(0),
 }
 
-/** HSMs that are gone never send their times. */
+/** Limits the requests that wait for timings, because a failed HSM never sends them. */
 const TIMED_MAX = 64
 
-export const visitOf = (request: Request): HsmVisit | undefined => (request._tag === 'call' ? request.visit : undefined)
+export const attemptOf = (request: Request): HsmAttempt | undefined =>
+  request._tag === 'call' ? request.attempt : undefined
 
-export const awaitTimes = ({ timed }: Link, { requestId }: Request, visit: HsmVisit): void => {
+export const awaitTimes = ({ timed }: Link, { requestId }: Request, attempt: HsmAttempt): void => {
   if (timed.size >= TIMED_MAX) timed.clear()
-  timed.set(requestId, visit)
+  timed.set(requestId, attempt)
 }
 
-/** Takes in a reply with times. False: it is something else. */
-export const takeTimes = ({ timed }: Link, { ckr, body }: Reply): boolean => {
+/** Stores the timings in a reply. Returns false if the reply is of another kind. */
+export const storeTimes = ({ timed }: Link, { ckr, body }: Reply): boolean => {
   if (ckr !== TIMES_ROW_OPERATION) return false
-  const told = decodeRequestTimes(body)
-  const visit = told && timed.get(told.requestId)
-  if (told === undefined || visit === undefined) return true
-  visit.atHsm = told.times
-  timed.delete(told.requestId)
+  const received = decodeRequestTimes(body)
+  const attempt = received && timed.get(received.requestId)
+  if (received === undefined || attempt === undefined) return true
+  attempt.atHsm = received.times
+  timed.delete(received.requestId)
   return true
 }

@@ -1,11 +1,11 @@
 import { CKR } from '@hsmlab/pkcs11'
 import { OPERATION, OPERATION_NAMES } from '@hsmlab/protocol'
 import { addTraffic, countSignature, type HsmTraffic, latencyBin, type SigningTime } from '@hsmlab/protocol/local'
-import type { OperationTraffic } from '../face.ts'
+import type { OperationTraffic } from '../api.ts'
 import { THROTTLED } from '../limits.ts'
 import type { Reply } from '../state.ts'
 
-/** Counts the requests of one operation to one HSM. `millis`: the total time of the answered ones. */
+/** Counts the requests of one operation to one HSM. `millis` is the total time of the answered requests. */
 type OperationCounter = {
   failed: number
   millis: number
@@ -23,7 +23,7 @@ const counterOf = (counter: TrafficCounter, operation: number): OperationCounter
 
 const isUnable = ({ ckr, hsmReturn }: Reply): boolean => ckr === CKR.CKR_DEVICE_ERROR || hsmReturn === THROTTLED
 
-/** `atMicros`: when the reply came, in microseconds of Unix time. */
+/** `atMicros` is when the reply arrived, in microseconds of Unix time. */
 export const countReply = (
   counter: TrafficCounter,
   operation: number,

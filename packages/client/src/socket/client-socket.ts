@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import type { LocalError } from '@hsmlab/protocol/local'
-import type { Application, ClientResult, ClusterClient } from '../face.ts'
+import type { Application, ClientResult, ClusterClient } from '../api.ts'
 
 /** A cluster in `cloudhsm-cli.cfg`, with the file's settings for the application. */
 export type ServedCluster = Readonly<{
@@ -12,9 +12,9 @@ export type ServedCluster = Readonly<{
 }>
 
 /**
- * The clusters behind `client.sock`. They are read again for each application, so configuration changes take effect.
- * `note` gets hints for the user about the choice. Without a configuration, `wanted` may be any cluster. `own` is the
- * text of the tool's own settings file, if it has one.
+ * The clusters behind `client.sock`. They are read again for each application, so configuration changes take effect. `note` receives hints
+ * for the user about the choice of cluster. Without a configuration, `wanted` may be any cluster. `own` is the text of the tool's own
+ * settings file, if it has one.
  */
 export type ClientSocket = Readonly<{
   /** Calls on a lost HSM fail, as on CloudHSM. */
@@ -31,11 +31,11 @@ const toLocalError = ({ _tag, hsmReturn, ...reason }: Rejection): LocalError =>
 
 const refusal = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 
-/** The applications of one connection, one for each cluster, opened at the first use. */
+/** The applications of one connection. Each cluster has one, opened on first use. */
 export type Applications = Readonly<{
-  /** The text of the tool's settings file. It holds for clusters that are opened later. */
+  /** Sets the text of the tool's settings file. It applies to clusters that are opened later. */
   configure: (own: string) => void
-  /** Applications that are opened later are not strict. */
+  /** Turns strict mode off for applications that are opened later. */
   relax: () => void
   isStrict: () => boolean
   clusters: () => ReturnType<ClientSocket['clusters']>
@@ -60,7 +60,7 @@ const chosen = (
   return E.right(found)
 }
 
-/** `warn` gets hints for the user. Hints about the choice of a cluster come once. */
+/** `warn` receives hints for the user. Hints about the choice of a cluster are sent only once. */
 export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: string) => void): Applications => {
   const opened = new Map<ClusterId, Application>()
   const noted = new Set<string>()
@@ -114,5 +114,5 @@ export const asking =
     return E.isLeft(answer) ? E.left(toLocalError(answer.left)) : answer
   }
 
-/** The answer of calls without a result. */
+/** Maps the result of a call without a return value to an empty response. */
 export const nothing = E.map((): Record<string, never> => ({}))

@@ -3,7 +3,7 @@ import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { KeyView } from '@hsmlab/protocol'
 import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsmlab/protocol/local'
-import type { Application, ClientResult, ClusterKey } from '../face.ts'
+import type { Application, ClientResult, ClusterKey } from '../api.ts'
 import { type Applications, asking, nothing } from './client-socket.ts'
 
 type KeyMethod =
@@ -17,12 +17,12 @@ type KeyMethod =
   | 'importKey'
   | 'revealKey'
 
-/** The tag of all session keys of a connection. One HSM makes them all, so one can wrap another. */
+/** The tag of all session keys of a connection. They are all created on one HSM, so one can wrap another. */
 const SESSION_TAG = 1
 
 const tagOf = ({ CKA_TOKEN }: KeyTemplate): number => (CKA_TOKEN === true ? 0 : SESSION_TAG)
 
-/** A new key with the number of its holders. A token key counts as inconsistent while the holders cannot be asked. */
+/** Adds the number of HSMs that have a new key. A token key counts as inconsistent if the HSMs cannot be queried. */
 const withCoverage = async (application: Application, key: KeyView): Promise<ClusterKey> => {
   if (key.attributes.CKA_TOKEN === false) return { key, coverage: 'session', holders: 1 }
   const found = await application.findKeys({ handle: key.handle })

@@ -12,7 +12,7 @@ import {
 } from '@hsmlab/protocol/local'
 import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
-import type { ClientResult } from '../face.ts'
+import type { ClientResult } from '../api.ts'
 import { type Applications, applicationsOf, asking, type ClientSocket, nothing } from './client-socket.ts'
 import { cryptoHandlers } from './crypto-handlers.ts'
 import { keyHandlers } from './key-handlers.ts'
@@ -43,7 +43,7 @@ const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> =>
     },
     clusters: async () => {
       const clusters = await applications.clusters()
-      // A missing cluster is not an error: health checks and the first start wait for one with this call.
+      // A missing cluster is not an error, because health checks and the first start poll this call until a cluster exists.
       if (E.isLeft(clusters)) return clusters.left.code === 'NoCluster' ? E.right({ clusterIds: [] }) : clusters
       return E.right({ clusterIds: clusters.right.map(({ clusterId }) => clusterId) })
     },
@@ -81,13 +81,17 @@ const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> =>
   }
 }
 
-type AnyAnswer = E.Either<LocalError, unknown>
-type AnyHandler = (params: never, events: never) => Promise<AnyAnswer>
+type HandlerResult = E.Either<LocalError, unknown>
+type AnyHandler = (params: never, events: never) => Promise<HandlerResult>
 
 const isCkr = (code: string): code is CkrName => code in CKR
 
-/** Notes the request if it is refused. */
-const noted = async (callTracker: CallTracker, method: string, run: () => Promise<AnyAnswer>): Promise<AnyAnswer> => {
+/** Records the request if it is refused. */
+const noted = async (
+  callTracker: CallTracker,
+  method: string,
+  run: () => Promise<HandlerResult>,
+): Promise<HandlerResult> => {
   const notes = { name: CLI_CALL + method, startedAt: callTracker.now(), isSampled: false, hasWaited: true }
   const answer = await run()
   if (E.isRight(answer)) return answer
@@ -97,7 +101,7 @@ const noted = async (callTracker: CallTracker, method: string, run: () => Promis
   return answer
 }
 
-/** Shows each request of the tool to the watchers. */
+/** Reports each request to the tracer and the call tracker. */
 const watched = (
   handlers: LocalHandlers<ClientMethods>,
   { tracer, callTracker }: CallWatchers,
@@ -106,8 +110,8 @@ const watched = (
     method,
     (params, events) => {
       const name = CLI_CALL + method
-      const run = (): Promise<AnyAnswer> => handler(params, events)
-      const traced = (): Promise<AnyAnswer> =>
+      const run = (): Promise<HandlerResult> => handler(params, events)
+      const traced = (): Promise<HandlerResult> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
       return callTracker === undefined ? traced() : noted(callTracker, method, traced)
     },
@@ -116,9 +120,8 @@ const watched = (
 }
 
 /**
- * Serves one `cloudhsm-cli`. A connection to `client.sock` is an application, and its end is CN_APP_FINALIZE. Failures
- * have the `CKR_` name as their code. The codes `NoCluster`, `ClusterIdRequired` and `ClusterUnknown` mean that no
- * cluster could be chosen.
+ * Serves one `cloudhsm-cli`. Each connection to `client.sock` is an application, and disconnecting is CN_APP_FINALIZE. Failures have the
+ * `CKR_` name as their code. The codes `NoCluster`, `ClusterIdRequired` and `ClusterUnknown` mean that no cluster could be chosen.
  */
 export const serveApplication = (
   socket: ClientSocket,

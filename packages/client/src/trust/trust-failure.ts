@@ -1,7 +1,7 @@
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { CertificateRejection } from '@hsmlab/ports'
 
-/** The reason why a statement about the cluster is rejected. */
+/** The reason why an HSM's hello or a membership is rejected. */
 export type TrustFailure =
   | Tagged<'HelloMalformed'>
   /** The answer comes from another HSM or another cluster. */
@@ -13,6 +13,6 @@ export type TrustFailure =
   /** Not signed by the controller, or for another cluster. */
   | Tagged<'MembershipForged'>
 
-/** The failure for a log line: names only. */
+/** Formats the failure for the log, with error names only. */
 export const trustFailureText = (why: TrustFailure): string =>
   why._tag === 'CertificateRejected' ? `${why._tag}: ${why.rejection._tag}` : why._tag

@@ -14,7 +14,7 @@ export type Trust = Readonly<{
   certificates: CertificateVerifier
   /** PEM of the customer's CA. */
   hsmCaCertificate: string
-  /** Ed25519, raw. */
+  /** The controller's raw Ed25519 public key. */
   controllerKey: Uint8Array
 }>
 

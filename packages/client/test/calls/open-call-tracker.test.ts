@@ -1,7 +1,7 @@
 import test from 'ava'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { virtualClock } from '@hsmlab/ports/memory'
-import type { CallNotes, HsmVisit } from '../../src/calls/call-notes.ts'
+import type { CallNotes, HsmAttempt } from '../../src/calls/call-notes.ts'
 import { openCallTracker } from '../../src/calls/open-call-tracker.ts'
 
 const place = { hsmId: 'hsm-aaaaaaaaaaa', availabilityZone: 'us-east-1a' }
@@ -14,15 +14,15 @@ const subject = {
   keyHandle: 7,
 } as const
 
-/** A request that reached the HSM 0.1 ms after it was posted, and came back 0.1 ms before it was read. `ahead`: the HSM's clock. */
-const visitAt = (at: number, workMillis: number, ahead = 0): HsmVisit => {
+/** An attempt with 0.1 ms of latency in each direction. `ahead` is the offset of the HSM's clock. */
+const attemptAt = (at: number, workMillis: number, ahead = 0): HsmAttempt => {
   const received = at + 0.1 + ahead
   return {
     ...place,
     postedAt: at,
     sealingAt: at,
     sentAt: at + 0.05,
-    heardAt: at + 0.25 + workMillis,
+    receivedAt: at + 0.25 + workMillis,
     endedAt: at + 0.3 + workMillis,
     atHsm: {
       receivedAt: received,
@@ -38,18 +38,18 @@ const visitAt = (at: number, workMillis: number, ahead = 0): HsmVisit => {
 const house = () => {
   const clock = virtualClock()
   const { callTracker, calls } = openCallTracker({ clock })
-  /** A call that has just ended. */
+  /** Records a call that has just completed. */
   const ended = async (millis: number, notes: Partial<CallNotes>, refusal?: Rejection): Promise<void> => {
     const startedAt = clock.monotonicMillis()
     await clock.advance(millis)
     callTracker.end({ name: 'C_Sign', startedAt, isSampled: true, ...notes }, refusal)
   }
   const signed = (millis: number): Promise<void> =>
-    ended(millis, { subject, visits: [visitAt(clock.monotonicMillis(), millis - 0.4)] })
+    ended(millis, { subject, attempts: [attemptAt(clock.monotonicMillis(), millis - 0.4)] })
   return { clock, callTracker, calls, ended, signed }
 }
 
-test('the usual call is the one in the middle, and stays while it is usual', async (t) => {
+test('the usual call is the median sample, and is kept while it stays typical', async (t) => {
   const { calls, signed } = house()
   for (const millis of [3, 1, 2]) await signed(millis)
   const [usual] = calls()
@@ -67,11 +67,11 @@ test('the usual call is the one in the middle, and stays while it is usual', asy
   t.is(calls()[0]?.micros, 9000)
 })
 
-test('the steps of a call follow each other without a gap, whatever clock the HSM has', async (t) => {
+test("the steps of a call have no gaps, even if the HSM's clock differs", async (t) => {
   for (const ahead of [0, 5000]) {
     const { calls, clock, ended } = house()
     const at = clock.monotonicMillis()
-    await ended(2, { subject, visits: [visitAt(at, 1.6, ahead)], freeAt: at - 0.1, nextAt: at + 2.2 })
+    await ended(2, { subject, attempts: [attemptAt(at, 1.6, ahead)], freeAt: at - 0.1, nextAt: at + 2.2 })
     const [call] = calls()
     const steps = call?.steps ?? []
     t.deepEqual(
@@ -88,18 +88,18 @@ test('the steps of a call follow each other without a gap, whatever clock the HS
   }
 })
 
-test('a call whose HSM fell silent is told apart, and names the HSM', async (t) => {
+test('a call whose HSM stopped responding is listed separately and names the HSM', async (t) => {
   const { calls, clock, ended } = house()
   const at = clock.monotonicMillis()
-  const lost: HsmVisit = { ...other, postedAt: at, endedAt: at + 150, failure: 'silent' }
-  await ended(152, { subject, visits: [lost, visitAt(at + 151, 0.5)] })
+  const lost: HsmAttempt = { ...other, postedAt: at, endedAt: at + 150, failure: 'silent' }
+  await ended(152, { subject, attempts: [lost, attemptAt(at + 151, 0.5)] })
   const [call] = calls()
   t.is(call?.kind, 'asked-again')
   t.regex(call?.summary ?? '', /^hsm-bbbbbbbbbbb did not do it, which took 150,000 µs\./)
   t.like(call?.steps[0], { text: 'hsm-bbbbbbbbbbb is silent, and gives no answer', failure: 'silent' })
 })
 
-test('the last refusal of each kind is kept with its reason; answers that programs ask for on purpose are not', async (t) => {
+test('the last refusal of each kind is kept with its reason, except errors that programs provoke on purpose', async (t) => {
   const { calls, ended } = house()
   const unsampled = { isSampled: false }
   const mayNotSign = rejection('CKR_KEY_FUNCTION_NOT_PERMITTED', 'The key has CKA_SIGN false', 'Set it.')
@@ -117,7 +117,7 @@ test('the last refusal of each kind is kept with its reason; answers that progra
   )
 })
 
-test('few calls are sampled, however many there are', (t) => {
+test('only a few calls are sampled, even under heavy load', (t) => {
   const { callTracker } = house()
   const due = Array.from({ length: 10_000 }, (_, i) => i / 10).filter((now) => callTracker.isDue(now))
   t.true(due.length > 1 && due.length <= 5, `${due.length} in a second`)

@@ -1,9 +1,12 @@
 import type { Bus, Clock, Random } from '@hsmlab/ports'
 
-/** Chances between 0 and 1; delays in milliseconds, so that datagrams overtake each other. */
+/** Rates are probabilities between 0 and 1. Random delays, in milliseconds, reorder the datagrams. */
 export type LossRates = Readonly<{ loss: number; duplication: number; delayMillisMax: number }>
 
-/** A network as bad as the rates say, the same for the same seed. Requests are spared: they have time-outs of their own. */
+/**
+ * Wraps a bus so that it drops, duplicates and delays datagrams, reproducibly for a seed. Requests are unaffected, because they have their
+ * own timeouts.
+ */
 export const lossyBus = (bus: Bus, clock: Clock, random: Random, rates: LossRates): Bus => {
   const chance = (): number => (random.bytes(1)[0] ?? 0) / 256
   const sendLate: Bus['send'] = (to, message) => {

@@ -6,9 +6,9 @@ import { type Bus, subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type Member, Membership, type SignedMembership, subjects } from '@hsmlab/protocol'
 import { connectCluster } from '../../src/connect-cluster.ts'
-import type { Application, ClusterSettings } from '../../src/face.ts'
+import type { Application, ClusterSettings } from '../../src/api.ts'
 import { type LossRates, lossyBus } from './lossy-bus.ts'
-import type { ScriptedHsm, SharedByHsms } from './scripted-face.ts'
+import type { ScriptedHsm, SharedByHsms } from './scripted-api.ts'
 import { scriptedHsm } from './scripted-hsm.ts'
 import { toyCertificate, toyVerifier } from './toy-certificates.ts'
 
@@ -22,15 +22,15 @@ export type ScriptedClusterOptions = Readonly<{
   network?: LossRates
   /** The bus has `afterInput`, as NATS does. */
   gathers?: boolean
-  /** For the applications of `loggedIn`. */
+  /** Applies to the applications that `loggedIn` opens. */
   strict?: boolean
-  /** Sees the plaintext, in the buffer that is sealed. */
+  /** Receives the plaintext buffer of each frame that is encrypted. */
   onSeal?: (plaintext: Uint8Array) => void
-  /** Before the client connects. */
+  /** Runs before the client connects. */
   prepare?: (hsms: ReadonlyArray<ScriptedHsm>) => void
 }>
 
-/** `count` scripted HSMs in as many AZs, a client, and a clock that moves when told. */
+/** Creates `count` scripted HSMs, each in its own AZ, with a client and a manual clock. */
 export const scriptedCluster = ({
   hsms: count = 3,
   seed = 1,
@@ -107,7 +107,7 @@ export const scriptedCluster = ({
     ...settings,
   })
 
-  /** Lets time pass until `promise` is settled; gives what it became, and after how many milliseconds. */
+  /** Advances the clock until `promise` settles. Returns its value and the elapsed milliseconds. */
   const soon = async <A>(promise: Promise<A>, millisMax = 60_000): Promise<Readonly<{ value: A; millis: number }>> => {
     const started = clock.monotonicMillis()
     let ended = false
@@ -126,11 +126,11 @@ export const scriptedCluster = ({
   }
   const settled = async <A>(promise: Promise<A>): Promise<A> => (await soon(promise)).value
 
-  /** An application of which `user1` is logged in. */
+  /** Opens an application and logs in as `user1`. */
   const loggedIn = async (keyAvailabilityCheck = true): Promise<Application> => {
     const application = client.openApplication('test', { keyAvailabilityCheck, strict })
     await settled(application.login('crypto-user', 'user1', utf8Bytes('password1')))
-    // Beats tell that the HSMs serve.
+    // Wait for the heartbeats that report the HSMs as serving.
     await clock.advance(100)
     return application
   }

@@ -34,20 +34,20 @@ import {
 import {
   accept,
   refuse,
-  type ScriptedAnswer,
+  type ScriptedReply,
   type ScriptedHsm,
   type ScriptedSession,
   type SharedByHsms,
-} from './scripted-face.ts'
+} from './scripted-api.ts'
 import { scriptedRecord, scriptedTombstone } from './scripted-keys.ts'
 
 const NOTHING = new Uint8Array(0)
-/** Handles in one answer to `findKeys`. */
+/** The number of handles in one reply to `findKeys`. */
 const FIND_HANDLES = 300
-/** As HSMs do: a client that was silent for so long is told nothing. */
+/** Like a real HSM, this fake stops sending to a client that has been silent for this long. */
 const UNHEARD_MILLIS = 2200
 
-/** An HSM that speaks the real protocol and keeps keys and users in Maps. It knows no cryptography but the channel's. */
+/** A fake HSM that speaks the real protocol and keeps keys and users in Maps. Its only real cryptography is the channel's. */
 export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: SignedMembership): ScriptedHsm => {
   const { bus, clock, random, engine, clusterId } = shared
   const staticKey = engine.x25519.generate()
@@ -58,7 +58,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       replyTo: string
       header: Uint8Array
       seen: Map<number, unknown>
-      lastHeard: number
+      lastReceivedAt: number
       isIdle: boolean
     }
   >()
@@ -134,7 +134,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       replyTo,
       header,
       seen: new Map(),
-      lastHeard: clock.monotonicMillis(),
+      lastReceivedAt: clock.monotonicMillis(),
       isIdle: false,
     })
     return Uint8Array.of(...header, ...answer)
@@ -157,7 +157,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     const plaintext = from?.cipher.open(frame.subarray(CHANNEL_ID_SIZE), header)
     const requests = plaintext && decodeRequests(plaintext)
     if (from === undefined || requests === undefined) return
-    from.lastHeard = clock.monotonicMillis()
+    from.lastReceivedAt = clock.monotonicMillis()
     const replies: SessionReply[] = []
     for (const { requestId, operation, session, body } of requests) {
       if (operation === BEAT_ROW_OPERATION) {
@@ -172,7 +172,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       const known = from.seen.get(requestId)
       if (known === undefined) hsm.asked.push({ ...request, name })
       const scripted = hsm.script(name, request)
-      const answer = scripted === 'usual' ? ((known as ScriptedAnswer) ?? answerTo(channelId, name, request)) : scripted
+      const answer = scripted === 'usual' ? ((known as ScriptedReply) ?? answerTo(channelId, name, request)) : scripted
       if (answer === undefined) continue
       if (scripted === 'usual') from.seen.set(requestId, answer)
       replies.push({ requestId, ...answer })
@@ -188,8 +188,8 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
 
   const beat = (): void => {
     if (stopped) return
-    for (const [channelId, { lastHeard, isIdle }] of channels) {
-      if (!isIdle && clock.monotonicMillis() - lastHeard <= UNHEARD_MILLIS) send(channelId, [heartbeat()])
+    for (const [channelId, { lastReceivedAt, isIdle }] of channels) {
+      if (!isIdle && clock.monotonicMillis() - lastReceivedAt <= UNHEARD_MILLIS) send(channelId, [heartbeat()])
     }
     clock.after(50, beat)
   }
@@ -199,22 +199,22 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     if (decoded === undefined) throw new Error(`the client sent a malformed ${name}`)
     return decoded
   }
-  const say = <Name extends OperationName>(name: Name, reply: ReplyOf<Name>): ScriptedAnswer =>
+  const respond = <Name extends OperationName>(name: Name, reply: ReplyOf<Name>): ScriptedReply =>
     accept(bodiesOf(name).reply.encode(reply))
 
-  const answerTo = (channelId: string, name: string, { session: number, body }: SessionRequest): ScriptedAnswer => {
+  const answerTo = (channelId: string, name: string, { session: number, body }: SessionRequest): ScriptedReply => {
     if (name === 'openSession') {
       const session = nextSession++
       sessions.set(session, { channel: channelId, user: undefined, keys: new Map() })
-      return say('openSession', { session })
+      return respond('openSession', { session })
     }
-    if (name === 'membership') return say('membership', hsm.membership)
+    if (name === 'membership') return respond('membership', hsm.membership)
     const session = sessions.get(number)
     if (session === undefined || session.channel !== channelId) return refuse('CKR_SESSION_HANDLE_INVALID')
     return inSession(session, number, name, body)
   }
 
-  const inSession = (session: ScriptedSession, number: number, name: string, body: Uint8Array): ScriptedAnswer => {
+  const inSession = (session: ScriptedSession, number: number, name: string, body: Uint8Array): ScriptedReply => {
     switch (name) {
       case 'closeSession':
         sessions.delete(number)
@@ -231,7 +231,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
         return accept(utf8Bytes('{}'))
       }
       case 'listUsers':
-        return say('listUsers', {
+        return respond('listUsers', {
           users: [...hsm.users].map(([username, { role, failures, changedAt }]) => ({
             username,
             role,
@@ -244,10 +244,10 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       case 'userChange': {
         const { username } = json('userChange', body)
         const changedAt = hsm.users.get(username)?.changedAt ?? deletedUsers.get(username)
-        return say('userChange', changedAt === undefined ? {} : { changedAt })
+        return respond('userChange', changedAt === undefined ? {} : { changedAt })
       }
       case 'hsmInfo':
-        return say('hsmInfo', {
+        return respond('hsmInfo', {
           hsmId: member.hsmId,
           vendor: 'scripted',
           model: 'scripted',
@@ -274,7 +274,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     }
   }
 
-  const login = (session: ScriptedSession, body: Uint8Array): ScriptedAnswer => {
+  const login = (session: ScriptedSession, body: Uint8Array): ScriptedReply => {
     const request = decodePasswordRequest(body)
     if (request === undefined) return refuse('CKR_ARGUMENTS_BAD')
     const user = hsm.users.get(request.username)
@@ -317,7 +317,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     return record === undefined ? session.keys.get(handle)?.view : viewOf(record)
   }
 
-  const asUser = (session: ScriptedSession, name: string, body: Uint8Array): ScriptedAnswer => {
+  const asUser = (session: ScriptedSession, name: string, body: Uint8Array): ScriptedReply => {
     switch (name) {
       case 'sign':
       case 'verify':
@@ -354,7 +354,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
         const known = commands.get(request.commandId)
         const handle = known ?? (nextHandle++ as KeyHandle)
         const key = (known && find(session, known)) || makeKey(session, handle, request)
-        return say('generateKey', { key })
+        return respond('generateKey', { key })
       }
       case 'generateKeyPair': {
         const { commandId, tag, publicTemplate, privateTemplate } = json('generateKeyPair', body)
@@ -367,7 +367,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
           tag,
           template: { CKA_CLASS: 'CKO_PRIVATE_KEY', ...privateTemplate },
         })
-        return say('generateKeyPair', { publicKey, privateKey })
+        return respond('generateKeyPair', { publicKey, privateKey })
       }
       case 'findKeys': {
         const { filter, after, limit, among } = json('findKeys', body)
@@ -378,15 +378,15 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
           .sort((a, b) => a.handle - b.handle)
         const page = hits.slice(0, FIND_HANDLES)
         const handles = page.map(({ handle }) => handle)
-        return say('findKeys', { handles, keys: page.slice(0, limit), more: hits.length > page.length })
+        return respond('findKeys', { handles, keys: page.slice(0, limit), more: hits.length > page.length })
       }
       case 'getKey': {
         const key = find(session, json('getKey', body).handle)
-        return key === undefined ? refuse('CKR_OBJECT_HANDLE_INVALID') : say('getKey', { key })
+        return key === undefined ? refuse('CKR_OBJECT_HANDLE_INVALID') : respond('getKey', { key })
       }
       case 'extractKey': {
         const record = hsm.keys.get(json('extractKey', body).handle)
-        return record === undefined ? refuse('CKR_OBJECT_HANDLE_INVALID') : say('extractKey', { record })
+        return record === undefined ? refuse('CKR_OBJECT_HANDLE_INVALID') : respond('extractKey', { record })
       }
       case 'insertKey': {
         const { record } = json('insertKey', body)
@@ -395,12 +395,12 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       }
       case 'destroyKey': {
         const { handle, tombstone } = json('destroyKey', body)
-        if (session.keys.delete(handle)) return say('destroyKey', {})
+        if (session.keys.delete(handle)) return respond('destroyKey', {})
         if (tombstone === undefined && !hsm.keys.has(handle)) return refuse('CKR_OBJECT_HANDLE_INVALID')
         const made = tombstone ?? scriptedTombstone(handle, stamp())
         hsm.keys.delete(handle)
         hsm.tombstones.set(handle, made)
-        return say('destroyKey', { tombstone: made })
+        return respond('destroyKey', { tombstone: made })
       }
       default:
         return refuse('CKR_FUNCTION_NOT_SUPPORTED')

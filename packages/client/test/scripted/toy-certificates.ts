@@ -3,7 +3,7 @@ import type { Ed25519KeyPair, Primitives } from '@hsmlab/crypto'
 import { fromBase64, toBase64, Base64Codec } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier } from '@hsmlab/ports'
 
-/** Certificates of a toy kind: the name of the CA and an Ed25519 key. What X.509 is, adapters know. */
+/** A fake certificate consists of the CA's name and an Ed25519 key. Real X.509 is tested with the adapters. */
 export const toyCertificate = (ca: string, { publicKey }: Ed25519KeyPair): string => `${ca} ${toBase64(publicKey)}`
 
 export const toyVerifier = ({ ed25519 }: Primitives): CertificateVerifier => ({

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
-import type { Application } from '../../src/face.ts'
+import type { Application } from '../../src/api.ts'
 import { scriptedCluster, type ScriptedClusterOptions } from './scripted-cluster.ts'
 
 const mechanism = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }
@@ -10,7 +10,7 @@ const mechanism = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }
 export const signWith = (application: Application, handle: KeyHandle) =>
   application.sign(handle, mechanism, utf8Bytes('message'))
 
-/** Which HSM made this scripted signature. */
+/** Returns the HSM that produced a scripted signature. */
 export const signerOf = (result: E.Either<unknown, Uint8Array>): string =>
   E.isRight(result) ? (utf8Text(result.right) ?? '').replace('sign by ', '') : 'nobody'
 

@@ -4,10 +4,10 @@ import { allowed, type KeyTypeName, mechanismFacts, type RuleMode } from '@hsmla
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKA, CKM, nameOf, refuse } from '@hsmlab/pkcs11'
-import type { Answer, Reply } from '../answer.ts'
+import type { CallResult, Reply } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { importedValue } from '../keys/imported-value.ts'
 import { type KeyKind, onCurve } from '../keys/object-kind.ts'
 import { certificateTemplate, keyTemplate, statedKind } from '../keys/templates.ts'
@@ -19,7 +19,7 @@ import { type Connection, inSession } from './state.ts'
 type Template = ReadonlyArray<Attribute>
 type Generation = 'generate' | 'generate-pair'
 
-/** The kinds of keys that are generated, by type; a pair is public, then private. */
+/** The kinds of keys generated for each key type. A pair lists the public key first. */
 const KINDS: Readonly<Record<KeyTypeName, ReadonlyArray<KeyKind>>> = {
   CKK_AES: ['aes'],
   CKK_DES3: ['des3'],
@@ -45,13 +45,13 @@ const bytesIn = (template: Template, type: number): Uint8Array | undefined => {
   return value instanceof Uint8Array ? value : undefined
 }
 
-/** The key types that a mechanism generates. The public template of a pair has its curve. */
+/** Returns the kinds of keys that a mechanism generates. A pair's curve comes from the public key's template. */
 const kindsFor = (
   mechanism: CallMechanism | undefined,
   mode: RuleMode,
   wanted: Generation,
   [template = []]: ReadonlyArray<Template>,
-): Answer<ReadonlyArray<KeyKind>> => {
+): CallResult<ReadonlyArray<KeyKind>> => {
   if (mechanism === undefined) return NO_MECHANISM
   const keyType = mechanismFacts(mechanism.type)?.keyTypes[0]
   const refusal = allowed(mechanism.type, mode, keyType, wanted)
@@ -63,7 +63,7 @@ const kindsFor = (
 
 type CreationCalls = Pick<CryptokiConnection, 'C_CreateObject' | 'C_CopyObject' | 'C_GenerateKey' | 'C_GenerateKeyPair'>
 
-/** Calls that make objects without another key. */
+/** The calls that create objects without using another key. */
 export const creationCalls = (connection: Connection): CreationCalls => {
   const { facts } = connection.shared
 
@@ -102,13 +102,13 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     return handleOf(session, session.token.application.copyKey(original.handle, changes.right, place.right))
   }
 
-  /** The checked templates of a generation, and the session of its keys. */
+  /** Validates the templates of a key generation, and determines the session that owns the keys. */
   const prepare = (
     session: Session,
     mechanism: CallMechanism | undefined,
     wanted: Generation,
     given: ReadonlyArray<Template>,
-  ): Answer<Readonly<{ templates: ReadonlyArray<KeyTemplate>; options: GenerateOptions }>> => {
+  ): CallResult<Readonly<{ templates: ReadonlyArray<KeyTemplate>; options: GenerateOptions }>> => {
     const kinds = kindsFor(mechanism, facts.mode(session.token.client), wanted, given)
     if (E.isLeft(kinds)) return kinds
     const type = mechanism?.type ?? 0

@@ -2,9 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { allowed, mechanismFacts } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKM, nameOf } from '@hsmlab/pkcs11'
-import { type Answer, DONE, type Reply, whenAnswered } from '../answer.ts'
+import { type CallResult, DONE, type Reply, whenDone } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { beginKeyOperation } from '../operations/begin.ts'
 import { decryptOperation, encryptOperation } from '../operations/cipher.ts'
 import { digestOperation } from '../operations/digest.ts'
@@ -19,9 +19,9 @@ import { type Connection, inSession } from './state.ts'
 type Kind = Exclude<keyof Operations, 'find'>
 type OperationOf<K extends Kind> = Exclude<Operations[K], undefined>
 
-/** Ends the operation, unless the answer is the buffer size that the program needs. */
+/** Finishes the operation, unless the result is only the required buffer size. */
 const ending = <A>(operations: Operations, kind: Kind, reply: Reply<A>, use: KeyUse | undefined): Reply<A> =>
-  whenAnswered(reply, (answer) => {
+  whenDone(reply, (answer) => {
     use?.(answer)
     if (E.isLeft(answer) || typeof answer.right !== 'number') operations[kind] = undefined
     return answer
@@ -29,7 +29,7 @@ const ending = <A>(operations: Operations, kind: Kind, reply: Reply<A>, use: Key
 
 /** Keeps the operation active, unless it failed. */
 const continuing = <A>(operations: Operations, kind: Kind, reply: Reply<A>, use: KeyUse | undefined): Reply<A> =>
-  whenAnswered(reply, (answer) => {
+  whenDone(reply, (answer) => {
     use?.(answer, true)
     if (E.isLeft(answer)) operations[kind] = undefined
     return answer
@@ -67,7 +67,7 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     handle: number,
     kind: K,
     mechanism: CallMechanism | undefined,
-    make: (session: Session, mechanism: CallMechanism) => Answer<OperationOf<K>>,
+    make: (session: Session, mechanism: CallMechanism) => CallResult<OperationOf<K>>,
   ): Reply<void> =>
     inSession(connection, handle, (session) => {
       const { operations } = session
@@ -99,7 +99,7 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
       return begun
     })
 
-  /** Runs on the active operation, which `then` ends or keeps. */
+  /** Runs a call on the active operation. `then` finishes the operation or keeps it active. */
   const on = <K extends Kind, A>(
     handle: number,
     kind: K,

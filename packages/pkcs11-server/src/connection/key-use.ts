@@ -1,19 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyFunction } from '@hsmlab/client'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { KeyUse, Session } from '../session/session.ts'
 
 const UNCOUNTED: KeyUse = () => undefined
 
-/** A length is no result, and neither is a part without output. The number that unwrapping and derivation give is a new key. */
+/**
+ * True if the output counts as a use. A length does not, nor does an Update call without output. For unwrapping and derivation, a number is
+ * the handle of a new key.
+ */
 const isResult = (operation: KeyFunction, output: unknown, isPart: boolean): boolean => {
   if (isPart) return output instanceof Uint8Array && output.length > 0
   return typeof output !== 'number' || operation === 'unwrap' || operation === 'derive'
 }
 
 /**
- * Begins an operation with the key `object`. It is one use, at its first result, so that a program cannot hide a decryption by
- * leaving out the Final call. A handle that the program does not have names no key, and is not counted.
+ * Starts counting an operation with the key `object`. The use counts at the first result, so that a program cannot hide a decryption by
+ * omitting the Final call. An unknown handle identifies no key, and is not counted.
  */
 export const beginUse = (session: Session, operation: KeyFunction, object: number): KeyUse => {
   const { objects, application } = session.token
@@ -22,7 +25,7 @@ export const beginUse = (session: Session, operation: KeyFunction, object: numbe
   const key = objects.key(object)
   if (key === undefined) return UNCOUNTED
   const end = application.beginUse(operation, key.handle)
-  return (answer: Answer<unknown>, isPart = false) => {
+  return (answer: CallResult<unknown>, isPart = false) => {
     if (E.isLeft(answer)) return end(answer.left)
     if (isCounted || !isResult(operation, answer.right, isPart)) return
     isCounted = true

@@ -3,16 +3,16 @@ import type { ClusterClient } from '@hsmlab/client'
 import { mechanismInfo, mechanismTypes, unknownMechanism } from '@hsmlab/crypto'
 import { CKF, refuse } from '@hsmlab/pkcs11'
 import type { HsmInfo } from '@hsmlab/protocol'
-import { DONE } from '../answer.ts'
+import { DONE } from '../call-result.ts'
 import { UNAVAILABLE } from '../attribute.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import type { LibraryInfo, SlotInfo, TokenInfo, Version } from '../infos.ts'
 import { NOT_INITIALIZED } from '../refusals.ts'
 import { SESSIONS_MAX } from '../settings.ts'
 import { type Connection, onSlot, openToken, slotClient } from './state.ts'
 
 const MANUFACTURER = 'hsmlab'
-/** Seen with Client SDK 5.18, also where `cluster hsm-info` names another vendor. */
+/** Observed with Client SDK 5.18, even when `cluster hsm-info` reports another vendor. */
 const TOKEN_MANUFACTURER = 'CloudHSM'
 const SEED_BYTES = 16
 /** `<user>:<password>`: 1 to 31 and 8 to 32 characters. */
@@ -27,12 +27,12 @@ const LIBRARY_INFO: LibraryInfo = {
   libraryVersion: { major: 0, minor: 1 },
 }
 
-/** The JCE provider reads the last word. */
+/** The JCE provider detects strict mode from the last word of the description. */
 const STRICT_INFO: LibraryInfo = { ...LIBRARY_INFO, libraryDescription: 'CloudHSM on your machine, strict' }
 
 const NO_VERSION: Version = { major: 0, minor: 0 }
 
-/** Version parts are bytes in PKCS#11 and decimal texts in hsm-info; a build number may be longer. */
+/** Version numbers are bytes in PKCS#11, but decimal strings in hsm-info, where a build number may exceed a byte. */
 const versionOf = (major: string | undefined, minor: string | undefined): Version => ({
   major: Math.min(Number.parseInt(major ?? '0', 10) || 0, 255),
   minor: Math.min(Number.parseInt(minor ?? '0', 10) || 0, 255),
@@ -51,7 +51,7 @@ const slotInfo = (client: ClusterClient): SlotInfo => ({
   firmwareVersion: NO_VERSION,
 })
 
-/** The token's label in a new SDK 5 installation, as public configurations show it. */
+/** The token label is that of a new SDK 5 installation, as seen in published configurations. */
 const tokenInfo = (connection: Connection, slotId: number, info: HsmInfo | undefined): TokenInfo => {
   const sessions = [...(connection.tokens.get(slotId)?.sessions.values() ?? [])]
   return {
@@ -76,7 +76,7 @@ const tokenInfo = (connection: Connection, slotId: number, info: HsmInfo | undef
   }
 }
 
-/** Ends all sessions and objects of the program (PKCS#11 v2.40 §5.4 C_Finalize). */
+/** Closes all sessions of the program and drops its objects (PKCS#11 v2.40 §5.4 C_Finalize). */
 const finalize = async (connection: Connection): Promise<void> => {
   const tokens = [...connection.tokens.values()]
   connection.initialized = false

@@ -11,13 +11,14 @@ const notLoggedIn = () =>
   refuse('CKR_USER_NOT_LOGGED_IN', 'A fault has ended the login of the program.', 'Log in again.')
 const WITHOUT_LOGIN = { whole: notLoggedIn, update: notLoggedIn, final: notLoggedIn }
 
-/** Unlike C_Logout it keeps operations and handles, so that their next use says what is missing. */
+/** Unlike C_Logout, this keeps operations and handles, so that their next use reports the missing login. */
 const loseLogin = async ({ application, sessions }: Token): Promise<void> => {
   if (application.loggedIn() === undefined) return
   for (const { operations } of sessions.values()) {
     for (const kind of ['sign', 'verify', 'encrypt', 'decrypt'] as const) operations[kind] &&= WITHOUT_LOGIN
   }
-  await application.logout()
+  // The fault is silent by design, and the client forgets the login even if no HSM responds.
+  void (await application.logout())
 }
 
 const LOSSES: Readonly<Record<ProgramLoss, (connection: Connection, token: Token) => Promise<unknown>>> = {
@@ -28,7 +29,7 @@ const LOSSES: Readonly<Record<ProgramLoss, (connection: Connection, token: Token
     objects.renumber(firstObject(engine, random.bytes(SEED_BYTES), client.clusterId() ?? '')),
 }
 
-/** Takes something from a program in all its slots, without telling it. */
+/** Silently drops a program's sessions, login or handles in all its slots. */
 export const lose = async (connection: Connection, what: ProgramLoss): Promise<void> => {
   await Promise.all([...connection.tokens.values()].map((token) => LOSSES[what](connection, token)))
 }

@@ -2,18 +2,18 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
 import { type KeyTemplate, NO_CRYPTO_USER } from '@hsmlab/domain/hsm'
 import type { KeyView } from '@hsmlab/protocol'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import { READ_ONLY_SESSION } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 
 /**
- * Checks that a session may make these keys. All keys need a login, and token keys need a read-write session. The tag
- * binds session keys to their session; it is 0 for token keys.
+ * Checks that a session may create these keys. All keys need a login, and token keys need a read-write session. The returned tag binds
+ * session keys to their session; it is 0 for token keys.
  */
 export const placeFor = (
   session: Session,
   templates: ReadonlyArray<KeyTemplate>,
-): Answer<Readonly<{ tag: number }>> => {
+): CallResult<Readonly<{ tag: number }>> => {
   if (session.token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   const isTokenKey = ({ CKA_TOKEN }: KeyTemplate): boolean => CKA_TOKEN === true
   if (templates.some(isTokenKey) && !session.readWrite) return READ_ONLY_SESSION
@@ -22,11 +22,11 @@ export const placeFor = (
   return E.right({ tag: session.handle })
 }
 
-/** The program's handle for a new object. */
+/** Registers a new object and returns the program's handle for it. */
 export const newHandle = ({ handle, token }: Session, made: KeyView): number =>
   token.objects.remember(made, made.attributes.CKA_TOKEN === true ? 0 : handle).object
 
-export const handleOf = async (session: Session, made: ClientResult<KeyView>): Promise<Answer<number>> => {
+export const handleOf = async (session: Session, made: ClientResult<KeyView>): Promise<CallResult<number>> => {
   const answer = await made
   return E.isLeft(answer) ? answer : E.right(newHandle(session, answer.right))
 }

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
 import { type CkrName, refuse, type Rejection } from '@hsmlab/pkcs11'
-import { type Answer, DONE, type Reply } from '../answer.ts'
+import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { asksForClearValue, readAttributes } from '../keys/read-attributes.ts'
 import { searchFor } from '../keys/search.ts'
 import { certificateChanges, keyChanges } from '../keys/templates.ts'
@@ -14,7 +14,7 @@ import { type Connection, inSession } from './state.ts'
 
 type Template = ReadonlyArray<Attribute>
 
-/** HSMs return codes for keys. Calls on objects need the codes for objects. */
+/** Maps the HSMs' key error codes to the object error codes that these calls must return. */
 const OBJECT_CODES: Partial<Record<CkrName, CkrName>> = { CKR_KEY_HANDLE_INVALID: 'CKR_OBJECT_HANDLE_INVALID' }
 const GONE: ReadonlyArray<CkrName> = ['CKR_KEY_HANDLE_INVALID', 'CKR_OBJECT_HANDLE_INVALID']
 
@@ -24,7 +24,7 @@ const NO_CHANGES = refuse(
   'Use cloudhsm-cli key set-attribute. Or let hsmlab allow it: configure-pkcs11 --enable-copy-object',
 )
 
-const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Rejection): Answer<never> => {
+const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Rejection): CallResult<never> => {
   const { _tag } = failure
   if (GONE.includes(_tag)) token.objects.forget(object)
   return E.left({ ...failure, _tag: OBJECT_CODES[_tag] ?? _tag })
@@ -42,11 +42,11 @@ const destroyObject = (session: Session, object: number): Reply<void> => {
   })
 }
 
-/** The clear value of a key, if its attributes allow reading it; `undefined`: the user may not read it. */
+/** Reads the plaintext value of a key, if its attributes allow that. Returns `undefined` if the user may not read it. */
 const clearValue = async (
   application: Application,
   { handle }: KnownObject,
-): Promise<Answer<Uint8Array | undefined>> => {
+): Promise<CallResult<Uint8Array | undefined>> => {
   const answer = await application.revealKey(handle)
   return E.isLeft(answer) && answer.left._tag === 'CKR_ATTRIBUTE_SENSITIVE' ? E.right(undefined) : answer
 }
@@ -59,7 +59,7 @@ const getAttributeValue = async (
   session: Session,
   object: number,
   rooms: ReadonlyArray<AttributeRoom>,
-): Promise<Answer<AttributeReadings>> => {
+): Promise<CallResult<AttributeReadings>> => {
   const { application, objects } = session.token
   const known = objects.get(object)
   if (known === undefined) return NO_OBJECT
@@ -80,16 +80,16 @@ const findObjectsInit = (session: Session, template: Template): Reply<void> => {
     operations.find = { keys: [], finds: () => false, next: 0 }
     return DONE
   }
-  const isShown = ({ kind }: KnownObject): boolean => kind !== 'certificate' || settings.certificateStorage
+  const isVisible = ({ kind }: KnownObject): boolean => kind !== 'certificate' || settings.certificateStorage
   return token.application.findKeys(search.filter).then((answer) => {
     if (E.isLeft(answer)) return answer
     const keys = answer.right.map(({ key }) => key)
-    operations.find = { keys, finds: (known) => isShown(known) && search.finds(known), next: 0 }
+    operations.find = { keys, finds: (known) => isVisible(known) && search.finds(known), next: 0 }
     return DONE
   })
 }
 
-const findObjects = ({ operations, token }: Session, countMax: number): Answer<ReadonlyArray<number>> => {
+const findObjects = ({ operations, token }: Session, countMax: number): CallResult<ReadonlyArray<number>> => {
   const { find } = operations
   if (find === undefined) return NO_OPERATION
   const found: number[] = []
@@ -101,9 +101,7 @@ const findObjects = ({ operations, token }: Session, countMax: number): Answer<R
   return E.right(found)
 }
 
-/**
- * CloudHSM changes only certificates. With C_CopyObject keys can be changed too, because Java's key store needs both.
- */
+/** CloudHSM changes only certificates. The `copyObject` setting also allows changing keys, because Java's key store needs both calls. */
 const setAttributeValue = (session: Session, object: number, template: Template): Reply<void> => {
   const { application, objects, settings } = session.token
   const known = objects.get(object)
@@ -111,16 +109,16 @@ const setAttributeValue = (session: Session, object: number, template: Template)
   if (known === undefined) return NO_OBJECT
   if (known.shape !== undefined && !settings.copyObject) return NO_CHANGES
   if (known.attributes.CKA_TOKEN === true && !session.readWrite) return READ_ONLY_SESSION
-  const told = (answer: E.Either<Rejection, void>): Answer<void> =>
+  const toObjectResult = (answer: E.Either<Rejection, void>): CallResult<void> =>
     E.isLeft(answer) ? objectRefusal(session, known, answer.left) : answer
   if (known.shape === undefined) {
     const changes = certificateChanges(template, settings)
-    return E.isLeft(changes) ? changes : application.changeCertificate(known.handle, changes.right).then(told)
+    return E.isLeft(changes) ? changes : application.changeCertificate(known.handle, changes.right).then(toObjectResult)
   }
   const attributes = keyChanges(template, known.shape.kind, settings)
   return E.isLeft(attributes)
     ? attributes
-    : application.changeKey(known.handle, { attributes: attributes.right }).then(told)
+    : application.changeKey(known.handle, { attributes: attributes.right }).then(toObjectResult)
 }
 
 type ObjectCalls = Pick<

@@ -1,17 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
 import { refuse } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CallResult } from '../call-result.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { EMPTY } from '../output.ts'
 import { type Connection, inSession } from './state.ts'
 
-/** The most bytes of one C_GenerateRandom call, limited by the answers of p11-kit's wire. */
+/** The maximum size of one C_GenerateRandom call, limited by the response size of p11-kit's protocol. */
 const RANDOM_BYTES_MAX = 15 * 1024 * 1024
-/** The most random bytes of one HSM operation. */
+/** The maximum number of random bytes per HSM operation. */
 const PIECE_BYTES_MAX = 32 * 1024
 
-const inPieces = async (application: Application, count: number): Promise<Answer<Uint8Array>> => {
+const inPieces = async (application: Application, count: number): Promise<CallResult<Uint8Array>> => {
   const bytes = new Uint8Array(count)
   for (let from = 0; from < count; from += PIECE_BYTES_MAX) {
     const piece = await application.random(Math.min(PIECE_BYTES_MAX, count - from))

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Text } from '@hsmlab/event-sourcing'
 import { CKF, CKS, CKU, refuse } from '@hsmlab/pkcs11'
-import { type Answer, DONE } from '../answer.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import { type CallResult, DONE } from '../call-result.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { NOT_INITIALIZED } from '../refusals.ts'
 import { noOperations, type Session, type Token } from '../session/session.ts'
 import { SESSIONS_MAX } from '../settings.ts'
@@ -30,10 +30,7 @@ const TOO_MANY_SESSIONS = refuse(
   'Close sessions, or use them again.',
 )
 
-/**
- * The user and password of a PIN. `password` is a copy. `undefined`: the PIN does not have the form
- * `<user>:<password>`.
- */
+/** Splits a PIN into the user and a copy of the password. Returns `undefined` if the PIN is not `<user>:<password>`. */
 const splitPin = (pin: Uint8Array): Readonly<{ username: string; password: Uint8Array }> | undefined => {
   const colon = pin.indexOf(COLON)
   const username = colon > 0 ? utf8Text(pin.subarray(0, colon)) : undefined
@@ -58,29 +55,31 @@ const openFault = (flags: number, requireReadWrite: boolean) => {
     : refuse('CKR_SESSION_PARALLEL_NOT_SUPPORTED', 'The flags of a session must have CKF_SERIAL_SESSION.')
 }
 
-/** Cleans up after a logout: ends operations, and removes session keys and handles of private objects. */
+/** Cleans up after a logout: cancels operations, and removes session keys and the handles of private objects. */
 const forgetLogin = ({ sessions, objects }: Token): void => {
   for (const session of sessions.values()) session.operations = noOperations()
   objects.forgetPrivate()
 }
 
-const logout = async (token: Token): Promise<Answer<void>> => {
+const logout = async (token: Token): Promise<CallResult<void>> => {
   if (token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.')
   forgetLogin(token)
   return token.application.logout()
 }
 
-/** Runs logins and logouts of a token one after the other. */
+/** Serializes the logins and logouts of a token. A failure reaches its own caller, and does not block the queue. */
 export const inTurn = <A>(token: Token, run: () => Promise<A>): Promise<A> => {
   const mine = token.loginTurn.then(run)
   token.loginTurn = mine.catch(() => undefined)
   return mine
 }
 
-/** The user type of an explicit login of the JCE provider under `--strict`. It ends with the connection to the cluster. */
+/**
+ * The user type for an explicit login of the JCE provider under `--strict`. That login is lost when the connection to the cluster is lost.
+ */
 export const CKU_EXPLICIT_USER = 0x8048_5301
 
-const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promise<Answer<void>> => {
+const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promise<CallResult<void>> => {
   if (token.application.loggedIn() !== undefined) return LOGGED_IN_ALREADY
   const credentials = splitPin(pin)
   if (credentials === undefined) return MALFORMED_PIN
@@ -93,14 +92,15 @@ const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promis
   return DONE
 }
 
-/** Closes a session and its session keys. The last session of a token also ends the login (PKCS#11 v2.40 §5.6). */
-export const closeSession = async (connection: Connection, session: Session): Promise<Answer<void>> => {
+/** Closes a session and destroys its session keys. Closing the last session of a token also logs out (PKCS#11 v2.40 §5.6). */
+export const closeSession = async (connection: Connection, session: Session): Promise<CallResult<void>> => {
   const { handle, token, madeSessionKeys } = session
   connection.sessions.delete(handle)
   token.sessions.delete(handle)
   token.objects.forgetSession(handle)
   if (madeSessionKeys) await token.application.endTag(handle)
-  if (token.sessions.size === 0) await inTurn(token, () => logout(token))
+  // The logout is refused if nobody is logged in, which is no error for C_CloseSession.
+  if (token.sessions.size === 0) void (await inTurn(token, () => logout(token)))
   return DONE
 }
 
@@ -112,8 +112,8 @@ type SessionCalls = Pick<
 export const sessionCalls = (connection: Connection): SessionCalls => {
   const { shared, settings } = connection
 
-  const addSession = (token: Token, flags: number): Answer<number> => {
-    // The program may have ended during the question to the cluster.
+  const addSession = (token: Token, flags: number): CallResult<number> => {
+    // The program may have finalized the library while the cluster was queried.
     if (connection.tokens.get(token.slotId) !== token) return NOT_INITIALIZED
     if (connection.sessions.size >= SESSIONS_MAX) return TOO_MANY_SESSIONS
     const session: Session = {

@@ -1,6 +1,6 @@
 import type { ClusterClient } from '@hsmlab/client'
 import { refuse } from '@hsmlab/pkcs11'
-import type { Answer, Reply } from '../answer.ts'
+import type { CallResult, Reply } from '../call-result.ts'
 import { NO_SESSION, NOT_INITIALIZED } from '../refusals.ts'
 import type { ClusterFacts } from '../session/cluster-facts.ts'
 import { firstObject } from '../session/first-object.ts'
@@ -9,11 +9,11 @@ import { createObjectTable } from '../session/object-table.ts'
 import type { Session, Token } from '../session/session.ts'
 import type { CryptokiDependencies, CryptokiSettings } from '../settings.ts'
 
-/** The parts that all connections share. `programs`: those that are initialized. */
+/** The state that all connections share. `programs` contains the initialized connections. */
 export type Shared = CryptokiDependencies &
   Readonly<{ facts: ClusterFacts; nextHandle: HandleSource; programs: Set<Connection> }>
 
-/** One program's library. */
+/** The library state of one program. */
 export type Connection = {
   readonly shared: Shared
   readonly clients: ReadonlyArray<ClusterClient>
@@ -22,10 +22,10 @@ export type Connection = {
   /** The settings of the whole library. Each slot also has its own. */
   readonly settings: CryptokiSettings
   readonly ofClusters: ReadonlyArray<Partial<CryptokiSettings>>
-  /** The name that the program has given. */
+  /** The name that the program has reported. */
   program: string | undefined
   initialized: boolean
-  /** The program has ended. A delayed call of it may still come. */
+  /** The program has disconnected, but a delayed call may still run. */
   isClosed: boolean
   /** The seed of the program's object handles. */
   objectSeed: Uint8Array
@@ -39,7 +39,7 @@ export const slotClient = ({ clients }: Connection, slotId: number): ClusterClie
   return client?.clusterId() === undefined ? undefined : client
 }
 
-/** The program's application on a cluster, opened when it is first needed. */
+/** Opens the program's application on a cluster, on first use. */
 export const openToken = (connection: Connection, slotId: number, client: ClusterClient): Token => {
   const known = connection.tokens.get(slotId)
   if (known !== undefined) return known
@@ -73,7 +73,7 @@ export const onSlot = <A>(
     : refuse('CKR_SLOT_ID_INVALID', connection.whyNone)
 }
 
-/** Starts the session's next waiting calls, up to the first one that does not answer at once. */
+/** Runs the session's queued calls, until one of them is asynchronous. */
 const release = (session: Session): void => {
   session.running = false
   while (!session.running) {
@@ -83,13 +83,10 @@ const release = (session: Session): void => {
   }
 }
 
-type Settle<A> = Readonly<{ resolve: (answer: Answer<A>) => void; reject: (cause: unknown) => void }>
+type Settle<A> = Readonly<{ resolve: (answer: CallResult<A>) => void; reject: (cause: unknown) => void }>
 
-/**
- * Blocks the session until `reply` settles. The caller gets the answer before the next call starts, so answers leave in
- * order.
- */
-const follow = <A>(session: Session, reply: Promise<Answer<A>>, { resolve, reject }: Settle<A>): void => {
+/** Blocks the session until `reply` settles. The caller gets the result before the next call starts, so responses are sent in order. */
+const follow = <A>(session: Session, reply: Promise<CallResult<A>>, { resolve, reject }: Settle<A>): void => {
   session.running = true
   reply.then(
     (answer) => {

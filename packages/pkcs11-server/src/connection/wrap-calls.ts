@@ -3,10 +3,10 @@ import type { ClientResult, KeyFunction } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
-import { type Answer, type Reply, whenAnswered } from '../answer.ts'
+import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { keyTemplate, statedKind } from '../keys/templates.ts'
 import { beginKeyOperation } from '../operations/begin.ts'
 import { splitNewIv, underNewIv } from '../operations/new-iv.ts'
@@ -29,7 +29,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     wanted: KeyFunction,
     mechanism: CallMechanism | undefined,
     key: number,
-  ): Answer<KeyOperation> =>
+  ): CallResult<KeyOperation> =>
     mechanism === undefined
       ? NO_MECHANISM
       : beginKeyOperation(beginContext(connection, session), session, wanted, mechanism, key)
@@ -52,7 +52,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
       .then(E.map((wrapped): Sealed => (makesIv ? splitNewIv(wrapped, room) : fit(wrapped, room))))
   }
 
-  /** The checked template of an unwrapped or derived key, and its session. */
+  /** Validates the template of an unwrapped or derived key, and determines the session that owns the key. */
   const prepare = (session: Session, use: 'unwrap' | 'derive', given: Template) => {
     const kind = statedKind(given)
     if (E.isLeft(kind)) return kind
@@ -79,7 +79,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     return handleOf(session, ask(begun.right, prepared.right.template, prepared.right.options))
   }
 
-  /** Runs a call that is one use of `key`. */
+  /** Runs a call and counts it as one use of `key`. */
   const using = <A>(
     handle: number,
     operation: KeyFunction,
@@ -88,7 +88,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
   ): Reply<A> =>
     inSession(connection, handle, (session) => {
       const use = beginUse(session, operation, key)
-      return whenAnswered(run(session), (answer) => {
+      return whenDone(run(session), (answer) => {
         use(answer)
         return answer
       })

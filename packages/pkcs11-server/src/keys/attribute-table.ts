@@ -3,9 +3,7 @@ import { CKA, type CkaName } from '@hsmlab/pkcs11'
 /** The rule for an attribute, by kind of object and `CKA_` value. */
 export type AttributeTable<Kind, Meaning> = ReadonlyMap<Kind, ReadonlyMap<number, Meaning>>
 
-/**
- * Reads rows in AWS's form: one letter for each column, with spaces between. `-` and missing rows mean: not supported.
- */
+/** Parses rows in the format of AWS's tables: one letter per column, separated by spaces. `-` or a missing row means unsupported. */
 export const attributeTable = <Kind extends string, Meaning>(
   columns: ReadonlyArray<Kind>,
   letters: Readonly<Record<string, Meaning>>,

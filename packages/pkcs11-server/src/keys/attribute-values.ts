@@ -12,7 +12,7 @@ import { CKA, type CkaName, CKK, type CkkName, CKO, type CkoName, type Rejection
 import { type AttributeValue, ULONG_SIZE } from '../attribute.ts'
 
 type ObjectAttributeName = keyof ObjectAttributes
-/** The form of an attribute in the domain: bytes as Base64, class and type by name, templates as text. */
+/** An attribute value as the domain represents it: bytes as Base64, class and type by name, templates as text. */
 export type KeyValue = string | number | boolean
 
 type Form = 'flag' | 'number' | 'bytes' | 'class' | 'key type' | 'template'
@@ -69,7 +69,7 @@ const FORMS = {
   CKA_COEFFICIENT: 'bytes',
 } as const satisfies Readonly<Partial<Record<CkaName, Form>> & Record<ObjectAttributeName, Form>>
 
-/** All attributes of the objects here, and the attributes that make them. */
+/** All supported attributes, including those that appear only in creation templates. */
 export type AttributeName = keyof typeof FORMS
 
 /** Attributes by name, of an existing or a new object. */
@@ -79,12 +79,12 @@ const NAMES: ReadonlyMap<number, AttributeName> = new Map(
   (Object.keys(FORMS) as ReadonlyArray<AttributeName>).map((name) => [CKA[name], name]),
 )
 
-/** Those whose value is a CK_ULONG. A module must know them, to convert between its program's size and the wire's. */
+/** The attributes whose value is a CK_ULONG. The module needs this list to convert between the program's CK_ULONG size and the wire's. */
 export const ATTRIBUTES_OF_NUMBERS: ReadonlyArray<AttributeName> = [...NAMES.values()].filter((name) =>
   ['number', 'class', 'key type'].includes(FORMS[name]),
 )
 
-/** The name of a `CKA_` value; `undefined`: no object here has this attribute. */
+/** Returns the name of a `CKA_` value, or `undefined` for an unsupported attribute. */
 export const attributeName = (type: number): AttributeName | undefined => NAMES.get(type)
 
 const CLASSES: Readonly<Record<ObjectClass, number>> = {
@@ -106,21 +106,21 @@ const KEY_TYPES: Readonly<Record<KeyType, number>> = {
 const nameIn = (table: Readonly<Record<string, number>>, value: number | undefined): string | undefined =>
   value === undefined ? undefined : Object.keys(table).find((name) => table[name] === value)
 
-/** A wire passes unknown attributes as raw program memory. */
+/** Reads a CK_BBOOL. The wire protocol passes attributes that it does not know as raw program memory. */
 const flag = (value: AttributeValue): boolean | undefined => {
   if (typeof value === 'boolean') return value
   if (!(value instanceof Uint8Array) || value.length !== 1) return undefined
   return value[0] === 0 ? false : value[0] === 1 ? true : undefined
 }
 
-/** A CK_ULONG. */
+/** Reads a CK_ULONG. */
 export const ulongOf = (value: AttributeValue): number | undefined => {
   if (typeof value === 'number') return value
   if (!(value instanceof Uint8Array) || value.length !== ULONG_SIZE) return undefined
   return value.reduceRight((sum, byte) => sum * 256 + byte, 0)
 }
 
-/** Converts a program's value into the domain's form; `undefined`: the value is not valid for this attribute. */
+/** Converts a program's value into the domain's form. Returns `undefined` if the value is invalid for this attribute. */
 export const toKeyValue = (name: AttributeName, value: AttributeValue): KeyValue | undefined => {
   switch (FORMS[name]) {
     case 'flag':
@@ -147,26 +147,26 @@ const FORM_NAMES: Readonly<Record<Form, string>> = {
   template: 'a template of valid attributes, each at most once',
 }
 
-/** The refusal of a value that `toKeyValue` does not take. */
+/** The error for a value that `toKeyValue` rejects. */
 export const invalidValue = (name: AttributeName): Rejection =>
   rejection('CKR_ATTRIBUTE_VALUE_INVALID', `The value of ${name} must be ${FORM_NAMES[FORMS[name]]}.`)
 
-/** Converts an inner template into the domain's form; `undefined`: it has an impossible or a repeated attribute. */
+/** Converts a nested template into the domain's form. Returns `undefined` if an attribute is invalid or repeated. */
 function templateText(value: AttributeValue): TemplateText | undefined {
   if (typeof value !== 'object' || !('_tag' in value) || value._tag !== 'template') return undefined
-  const said = new Map<AttributeName, KeyValue>()
+  const stated = new Map<AttributeName, KeyValue>()
   for (const inner of value.attributes) {
     const name = attributeName(inner.type)
     const meant = name === undefined || FORMS[name] === 'template' ? undefined : toKeyValue(name, inner.value)
-    if (name === undefined || meant === undefined || said.has(name)) return undefined
-    said.set(name, meant)
+    if (name === undefined || meant === undefined || stated.has(name)) return undefined
+    stated.set(name, meant)
   }
-  const template = Object.fromEntries(said) as InnerTemplate
+  const template = Object.fromEntries(stated) as InnerTemplate
   const text = toTemplateText(template)
-  return Object.keys(fromTemplateText(text)).length === said.size ? text : undefined
+  return Object.keys(fromTemplateText(text)).length === stated.size ? text : undefined
 }
 
-/** Converts a value into the program's form. CloudHSM does not show templates. */
+/** Converts a value into the program's form. CloudHSM does not expose templates. */
 const fromKeyValue = (name: AttributeName, value: KeyValue): AttributeValue | undefined => {
   switch (FORMS[name]) {
     case 'bytes':
@@ -202,8 +202,8 @@ const absent = (name: AttributeName): AttributeValue | undefined => {
   return EMPTY_BY_DEFAULT.includes(name) ? new Uint8Array(0) : undefined
 }
 
-/** The value of an object's attribute for a program; `undefined`: the object does not have it. */
-export const shownAttribute = (name: AttributeName, attributes: Attributes): AttributeValue | undefined => {
+/** Returns an object's attribute as a program sees it, or `undefined` if the object lacks it. */
+export const programAttribute = (name: AttributeName, attributes: Attributes): AttributeValue | undefined => {
   const value = attributes[name]
   return value === undefined ? absent(name) : fromKeyValue(name, value)
 }

@@ -1,6 +1,6 @@
 import { ruleTable } from './template-rule.ts'
 
-/** The attributes that a copy may set, by PKCS#11 v2.40 §5.7. CloudHSM has no copies. */
+/** The attributes that C_CopyObject may set (PKCS#11 v2.40 §5.7). CloudHSM cannot copy objects. */
 export const COPIED = ruleTable(['key'], {
   CKA_CLASS: 'Y',
   CKA_KEY_TYPE: 'Y',

@@ -1,7 +1,7 @@
 import { CERTIFICATE_CONSTANTS as HSM_CERTIFICATE_CONSTANTS } from '@hsmlab/domain/hsm'
 import type { Attributes } from './attribute-values.ts'
 
-/** The only allowed values where the tables say "default only". */
+/** The values of the attributes that the tables mark as "default only". */
 export const KEY_CONSTANTS: Attributes = {
   CKA_PRIVATE: true,
   CKA_SENSITIVE: true,

@@ -4,8 +4,8 @@ import { ruleTable } from './template-rule.ts'
 const table = (columns: ReadonlyArray<ObjectKind>, rows: Parameters<typeof ruleTable>[1]) => ruleTable(columns, rows)
 
 /**
- * CloudHSM should refuse CKA_MODULUS_BITS and CKA_PUBLIC_EXPONENT for an RSA private key, but accepts them and makes an
- * unusable key ("Known issues for the PKCS #11 library").
+ * CloudHSM should refuse CKA_MODULUS_BITS and CKA_PUBLIC_EXPONENT for an RSA private key, but accepts them and generates an unusable key
+ * ("Known issues for the PKCS #11 library").
  */
 export const PAIRS = table(
   [
@@ -132,8 +132,8 @@ export const CREATED = table(
 )
 
 /**
- * AWS has no column for ML-DSA. It has the rules of EC here, because a wrapped ML-DSA key could not be unwrapped
- * otherwise. CKA_VALUE_LEN is as measured on hsm2m.medium with Client SDK 5.18.
+ * AWS's table has no column for ML-DSA. We apply the EC rules, because a wrapped ML-DSA key could not be unwrapped otherwise. CKA_VALUE_LEN
+ * is as measured on hsm2m.medium with Client SDK 5.18.
  */
 export const UNWRAPPED = table(['rsa-private', 'ec-private', 'ml-dsa-private', 'aes', 'des3', 'generic'], {
   CKA_CLASS: 'M M M M M M',
@@ -186,7 +186,7 @@ export const DERIVED = table(['aes', 'des3', 'generic'], {
   CKA_CHECK_VALUE: 'R R R',
 })
 
-/** "Certificate storage attributes". */
+/** Follows "Certificate storage attributes" in the AWS CloudHSM User Guide. */
 export const CERTIFICATES = table(['certificate'], {
   CKA_CLASS: 'M',
   CKA_CERTIFICATE_TYPE: 'M',

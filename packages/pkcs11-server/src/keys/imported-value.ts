@@ -11,7 +11,7 @@ import {
   wrappedForm,
 } from '@hsmlab/crypto'
 import { CKA, type CkaName, refuse } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import { type KeyKind, KIND_NAMES } from './object-kind.ts'
 import { rsaPkcs8Of } from './rsa-import.ts'
@@ -101,7 +101,7 @@ const READERS: Readonly<Partial<Record<KeyKind, Reader>>> = {
  * Converts the template of C_CreateObject into the value for the HSM: the bytes of a secret key, the PKCS#8 of a
  * private key, or the SubjectPublicKeyInfo of a public key.
  */
-export const importedValue = (template: ReadonlyArray<Attribute>, kind: KeyKind): Answer<Uint8Array> => {
+export const importedValue = (template: ReadonlyArray<Attribute>, kind: KeyKind): CallResult<Uint8Array> => {
   const parts: Parts = (name) => {
     const value = template.find(({ type }) => type === CKA[name])?.value
     return value instanceof Uint8Array ? value : undefined

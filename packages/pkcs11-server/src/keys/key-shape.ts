@@ -8,9 +8,9 @@ import { type KeyKind, kindOf } from './object-kind.ts'
 export type KeyShape = Readonly<{
   kind: KeyKind
   keyType: KeyTypeName
-  /** Bits of the modulus, of the curve's order, of the secret, of an ML-DSA public key. */
+  /** The size in bits of the modulus, the curve's order, the secret or the ML-DSA public key. */
   bits: number
-  /** Bytes of the modulus, of a coordinate, of the secret, of an ML-DSA public key. */
+  /** The size in bytes of the modulus, a coordinate, the secret or the ML-DSA public key. */
   bytes: number
   curve: CurveName | undefined
 }>
@@ -57,7 +57,7 @@ const sizeOf = (keyType: KeyTypeName, kind: KeyKind, attributes: ObjectAttribute
   }
 }
 
-/** `undefined`: the object is a certificate or an unknown kind of key. */
+/** Returns `undefined` for a certificate or an unknown kind of key. */
 export const keyShape = (attributes: ObjectAttributes): KeyShape | undefined => {
   const kind = kindOf(attributes)
   const keyType = attributes.CKA_KEY_TYPE

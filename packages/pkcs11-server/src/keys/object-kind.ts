@@ -20,7 +20,7 @@ export type ObjectKind = KeyKind | 'certificate'
 
 type Identity = Readonly<{ CKA_CLASS: KeyClass; CKA_KEY_TYPE: KeyType }>
 
-/** Class and type of each kind of key. Ed25519 keys have those of EC keys; only their curve differs. */
+/** The class and type of each kind of key. Ed25519 keys share them with EC keys, and differ only in the curve. */
 export const IDENTITY: Readonly<Record<KeyKind, Identity>> = {
   'rsa-public': { CKA_CLASS: 'CKO_PUBLIC_KEY', CKA_KEY_TYPE: 'CKK_RSA' },
   'rsa-private': { CKA_CLASS: 'CKO_PRIVATE_KEY', CKA_KEY_TYPE: 'CKK_RSA' },
@@ -47,18 +47,18 @@ const EDWARDS: Readonly<Partial<Record<KeyKind, KeyKind>>> = {
   'ec-private': 'ed25519-private',
 }
 
-/** The kind of an EC key by its curve, from the CKA_EC_PARAMS of the template or the key. */
+/** Distinguishes Ed25519 from other EC keys, using the CKA_EC_PARAMS of the template or the key. */
 export const onCurve = (kind: KeyKind, ecParams: Uint8Array | undefined): KeyKind =>
   ecParams !== undefined && isEd25519Params(ecParams) ? (EDWARDS[kind] ?? kind) : kind
 
-/** The kind of key with this class, type and curve; `undefined`: no such kind exists. */
+/** Returns the kind of object with this class, type and curve, or `undefined` if there is no such kind. */
 export const kindOf = ({ CKA_CLASS, CKA_KEY_TYPE, CKA_EC_PARAMS }: ObjectAttributes): ObjectKind | undefined => {
   if (CKA_CLASS === 'CKO_CERTIFICATE') return 'certificate'
   const kind = BY_IDENTITY.get(`${CKA_CLASS} ${CKA_KEY_TYPE}`)
   return kind && onCurve(kind, CKA_EC_PARAMS && fromBase64(CKA_EC_PARAMS))
 }
 
-/** The kinds in messages. */
+/** The names of the kinds in error messages. */
 export const KIND_NAMES: Readonly<Record<ObjectKind, string>> = {
   'rsa-public': 'an RSA public key',
   'rsa-private': 'an RSA private key',

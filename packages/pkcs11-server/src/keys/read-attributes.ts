@@ -19,7 +19,7 @@ import {
   lengthOf,
   ULONG_SIZE,
 } from '../attribute.ts'
-import { type AttributeName, attributeName, shownAttribute } from './attribute-values.ts'
+import { type AttributeName, attributeName, programAttribute } from './attribute-values.ts'
 import { type KeyShape, modulusBits } from './key-shape.ts'
 import { KIND_NAMES, type ObjectKind } from './object-kind.ts'
 import { readability } from './readable.ts'
@@ -30,22 +30,22 @@ export type ReadableObject = Readonly<{
   kind: ObjectKind | undefined
   attributes: ObjectAttributes
   shape: KeyShape | undefined
-  /** Its number in the HSMs. */
+  /** The object's handle in the HSMs. */
   handle?: KeyHandle
 }>
 
-const shownOfCertificate = (attributes: ObjectAttributes, name: AttributeName): AttributeValue | undefined => {
+const certificateAttribute = (attributes: ObjectAttributes, name: AttributeName): AttributeValue | undefined => {
   const { CKA_VALUE } = attributes
   if (name === 'CKA_CHECK_VALUE' && CKA_VALUE !== undefined) return certificateCheckValue(fromBase64(CKA_VALUE))
-  return shownAttribute(name, { ...CERTIFICATE_CONSTANTS, ...attributes })
+  return programAttribute(name, { ...CERTIFICATE_CONSTANTS, ...attributes })
 }
 
-const shownValue = ({ attributes, kind }: ReadableObject, type: number): AttributeValue | undefined => {
+const readableValue = ({ attributes, kind }: ReadableObject, type: number): AttributeValue | undefined => {
   if (type === CKA.CKA_SIGN_RECOVER || type === CKA.CKA_VERIFY_RECOVER) return false
   if (type === CKA.CKA_MODULUS_BITS) return modulusBits(attributes)
   const name = attributeName(type)
   if (name === undefined) return undefined
-  return kind === 'certificate' ? shownOfCertificate(attributes, name) : shownAttribute(name, attributes)
+  return kind === 'certificate' ? certificateAttribute(attributes, name) : programAttribute(name, attributes)
 }
 
 /** True if CKA_VALUE of a secret key can be read: the key is extractable and not sensitive. */
@@ -64,7 +64,7 @@ const asksForSecret = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoo
   isClear(object) &&
   rooms.some((asked) => asked.type === CKA.CKA_VALUE && hasRoom(asked, secretBytes(object)))
 
-/** True if the program asks for a public key's value, or gives a buffer for a secret that the key lets it read. */
+/** True if the program requests a public key's value, or passes a buffer for the value of a readable secret key. */
 export const asksForClearValue = (object: ReadableObject, rooms: ReadonlyArray<AttributeRoom>): boolean =>
   asksForSecret(object, rooms) || rooms.some((asked) => isPublicKeyInfo(object, asked))
 
@@ -96,14 +96,14 @@ const read = (object: ReadableObject, asked: AttributeRoom, clearValue: Uint8Arr
   const readable = readability(type, object.kind)
   if (readable === 'revealed') return readSecret(object, asked, clearValue)
   if (readable === 'sensitive') return unavailable(type, 'CKR_ATTRIBUTE_SENSITIVE')
-  const value = readable === 'shown' ? shownValue(object, type) : undefined
+  const value = readable === 'readable' ? readableValue(object, type) : undefined
   return value === undefined ? unavailable(type, 'CKR_ATTRIBUTE_TYPE_INVALID') : fitted(asked, lengthOf(value), value)
 }
 
-/** The order of the return values. If several apply, the call returns the first (PKCS#11 v2.40 §5.7). */
+/** Return values by precedence. If several apply, the call returns the first (PKCS#11 v2.40 §5.7). */
 const CODES = ['CKR_ATTRIBUTE_SENSITIVE', 'CKR_ATTRIBUTE_TYPE_INVALID', 'CKR_BUFFER_TOO_SMALL'] as const
 
-/** The most attributes that a message names. */
+/** The maximum number of attributes listed in an error message. */
 const NAMED_MAX = 8
 
 const refusalOf = (
@@ -122,8 +122,8 @@ const refusalOf = (
 }
 
 /**
- * The answer of C_GetAttributeValue. Readable attributes are returned even beside unreadable ones. `clearValue`: the
- * HSM's answer if `asksForClearValue`; `undefined`: the user may not read it.
+ * Builds the response of C_GetAttributeValue. Readable attributes are returned even if others are unreadable. `clearValue` is the key's
+ * value from the HSM if `asksForClearValue`, or `undefined` if the user may not read it.
  */
 export const readAttributes = (
   object: ReadableObject,

@@ -1,10 +1,10 @@
 import { attributeTable } from './attribute-table.ts'
 import type { ObjectKind } from './object-kind.ts'
 
-/** `revealed`: the clear value of a secret key. The HSM returns it only if the key is extractable and not sensitive. */
-export type Readability = 'shown' | 'sensitive' | 'revealed'
+/** `revealed` marks the plaintext value of a secret key. The HSM returns it only if the key is extractable and not sensitive. */
+export type Readability = 'readable' | 'sensitive' | 'revealed'
 
-const LETTERS: Readonly<Record<string, Readability>> = { Y: 'shown', S: 'sensitive', V: 'revealed' }
+const LETTERS: Readonly<Record<string, Readability>> = { Y: 'readable', S: 'sensitive', V: 'revealed' }
 
 /**
  * The attributes that C_GetAttributeValue returns for each kind of key (AWS CloudHSM User Guide, "PKCS #11 library
@@ -78,6 +78,6 @@ const TABLE = attributeTable<ObjectKind, Readability>(
   },
 )
 
-/** `undefined`: not supported, CKR_ATTRIBUTE_TYPE_INVALID. */
+/** Returns `undefined` for an unsupported attribute, which gives CKR_ATTRIBUTE_TYPE_INVALID. */
 export const readability = (type: number, kind: ObjectKind | undefined): Readability | undefined =>
   kind === undefined ? undefined : TABLE.get(kind)?.get(type)

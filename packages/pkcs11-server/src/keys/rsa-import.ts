@@ -21,13 +21,12 @@ type Primes = readonly [bigint, bigint]
 const greatestCommonDivisor = (one: bigint, other: bigint): bigint =>
   other === 0n ? one : greatestCommonDivisor(other, one % other)
 
-/** The most bases to try. Each finds the factors with a probability of at least one half. */
+/** The bases to try. Each finds the factors with a probability of at least one half. */
 const BASES: ReadonlyArray<bigint> = Array.from({ length: 100 }, (_, i) => BigInt(i + 2))
 
 /**
- * The primes behind a modulus and its two exponents (SP 800-56B rev. 2 appendix C.1): `ed − 1` is a multiple of the
- * order of every base, so a root of one that is not ±1 shares a factor with the modulus. `undefined`: these three do not
- * belong together.
+ * Recovers the primes from a modulus and its two exponents (SP 800-56B rev. 2 appendix C.1). `ed − 1` is a multiple of the order of every
+ * base, so a square root of 1 other than ±1 reveals a factor of the modulus. Returns `undefined` if the three numbers are inconsistent.
  */
 const factor = (modulus: bigint, publicExponent: bigint, privateExponent: bigint): Primes | undefined => {
   let odd = publicExponent * privateExponent - 1n
@@ -65,8 +64,8 @@ const agrees = (given: Uint8Array | undefined, computed: Uint8Array): boolean =>
   given === undefined || bytesToNumber(given) === bytesToNumber(computed)
 
 /**
- * The PKCS#8 of an RSA key from its attributes (PKCS#11 v2.40 §2.1.3). The modulus and both exponents are enough. The
- * private exponent is not changed. `undefined`: the attributes do not fit together.
+ * Builds the PKCS#8 of an RSA key from its attributes (PKCS#11 v2.40 §2.1.3). The modulus and both exponents are enough, and the private
+ * exponent is kept unchanged. Returns `undefined` if the attributes are inconsistent.
  */
 export const rsaPkcs8Of = (given: RsaAttributes): Uint8Array | undefined => {
   const modulus = withoutZeros(given.modulus)

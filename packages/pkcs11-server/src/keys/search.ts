@@ -15,16 +15,16 @@ import type { ReadableObject } from './read-attributes.ts'
 import { readability } from './readable.ts'
 import { CERTIFICATE_CONSTANTS } from './constants.ts'
 
-/** A search of C_FindObjectsInit: the filter for the HSM, and the check of its answers. */
+/** A search of C_FindObjectsInit: the filter for the HSM, and a local filter for the HSM's results. */
 export type Search = Readonly<{
   filter: Readonly<{ handle?: KeyHandle; attributes: ObjectAttributes }>
   finds: (object: ReadableObject) => boolean
 }>
 
-/** Attributes that every certificate has and no key. HSMs do not store them. */
+/** Attributes that all certificates have and keys lack. HSMs do not store them. */
 const UNKNOWN_TO_HSMS: ReadonlyArray<AttributeName> = ['CKA_COPYABLE', 'CKA_CERTIFICATE_CATEGORY']
 
-/** The values in a template; `undefined`: no object can have them all. */
+/** Returns the values in a search template, or `undefined` if no object can match them all. */
 const wantedValues = (template: ReadonlyArray<Attribute>): Attributes | undefined => {
   const wanted: Partial<Record<AttributeName, KeyValue>> = {}
   for (const { type, value } of template) {
@@ -38,15 +38,17 @@ const wantedValues = (template: ReadonlyArray<Attribute>): Attributes | undefine
 
 const isReference = ({ type }: Attribute): boolean => type === CKA_HSMLAB_KEY_REFERENCE
 
-/** The key that the OpenSSL engine and provider look for. `undefined`: there is no such handle. */
+/**
+ * Decodes the key reference that the OpenSSL engine and provider search for. An invalid reference gives `undefined`, and matches nothing.
+ */
 const wantedHandle = ({ value }: Attribute): KeyHandle | undefined => {
   const handle = KeyHandleCodec.decode(ulongOf(value))
   return E.isLeft(handle) ? undefined : handle.right
 }
 
 /**
- * `undefined`: no object can match. An unreadable attribute matches nothing, so a search reveals only what a program
- * could read.
+ * Returns `undefined` if no object can match. An unreadable attribute matches nothing, so a search reveals only data that the program could
+ * read.
  */
 export const searchFor = (template: ReadonlyArray<Attribute>): Search | undefined => {
   const references = template.filter(isReference)
@@ -59,10 +61,11 @@ export const searchFor = (template: ReadonlyArray<Attribute>): Search | undefine
     if (wanted[name] !== undefined && wanted[name] !== CERTIFICATE_CONSTANTS[name]) return undefined
     delete attributes[name]
   }
-  // Says whether the handle is still that key's. ML-DSA keys have a check value too, which CloudHSM's library does not show.
+  // A check value next to a key reference confirms that the handle still belongs to the same key. ML-DSA keys also have a check value,
+  // although CloudHSM's library does not expose it.
   const confirms = ({ type }: Attribute): boolean => handle !== undefined && type === CKA.CKA_CHECK_VALUE
   return {
     filter: { attributes: attributes as ObjectAttributes, ...(handle === undefined ? {} : { handle }) },
-    finds: ({ kind }) => others.every((each) => confirms(each) || readability(each.type, kind) === 'shown'),
+    finds: ({ kind }) => others.every((each) => confirms(each) || readability(each.type, kind) === 'readable'),
   }
 }

@@ -2,8 +2,8 @@ import type { CkaName } from '@hsmlab/pkcs11'
 import { type AttributeTable, attributeTable } from './attribute-table.ts'
 
 /**
- * `value` and `part of the value`: a mandatory and an optional part of the key's value. `unknown`: refused like an
- * attribute that PKCS#11 does not have.
+ * `value` marks a mandatory component of the key material, and `part of the value` an optional component. `unknown` is refused like an
+ * attribute that PKCS#11 does not define.
  */
 export type TemplateRule =
   'mandatory' | 'allowed' | 'default only' | 'read only' | 'value' | 'part of the value' | 'unknown'

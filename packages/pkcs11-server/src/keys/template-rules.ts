@@ -4,7 +4,7 @@ import { CERTIFICATES, CREATED, DERIVED, PAIRS, SECRETS, UNWRAPPED } from './cre
 import type { ObjectKind } from './object-kind.ts'
 import type { TemplateRule } from './template-rule.ts'
 
-/** The purpose of a template: one of five ways to make an object, or a change of one. */
+/** The purpose of a template: one of five methods to create an object, or a change to an object. */
 export type TemplateUse = 'generate' | 'create' | 'unwrap' | 'derive' | 'copy' | 'change'
 
 const TABLES: Readonly<Record<Exclude<TemplateUse, 'copy'>, AttributeTable<ObjectKind, TemplateRule>>> = {
@@ -15,10 +15,7 @@ const TABLES: Readonly<Record<Exclude<TemplateUse, 'copy'>, AttributeTable<Objec
   change: CHANGED_CERTIFICATE,
 }
 
-/**
- * The rules for a template of this kind and purpose, by `CKA_` value; `undefined`: this purpose does not exist for the
- * kind.
- */
+/** Returns the rules for a template of this kind and purpose, by `CKA_` value, or `undefined` if the combination is unsupported. */
 export const templateRules = (use: TemplateUse, kind: ObjectKind): ReadonlyMap<number, TemplateRule> | undefined => {
   const isKey = kind !== 'certificate'
   if (use === 'copy') return isKey ? COPIED.get('key') : undefined

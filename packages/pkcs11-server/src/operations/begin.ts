@@ -12,7 +12,7 @@ import {
 import { keyName, type KeyTemplate, NO_CRYPTO_USER, usageRefusal } from '@hsmlab/domain/hsm'
 import type { Logger } from '@hsmlab/ports'
 import { CKM, type CkrName, refuse } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { KeyShape } from '../keys/key-shape.ts'
 import { isPrivate, isPublic, KIND_NAMES, type ObjectKind } from '../keys/object-kind.ts'
@@ -36,7 +36,7 @@ const OF_UNWRAPPING_KEY: Codes = {
   CKR_KEY_SIZE_RANGE: 'CKR_UNWRAPPING_KEY_SIZE_RANGE',
 }
 
-/** For each operation: the attribute that permits it, the unsuitable key of a pair, and its special return values. */
+/** For each operation: the attribute that permits it, the half of a key pair that cannot perform it, and its specific return values. */
 const FUNCTIONS: Readonly<
   Record<KeyFunction, Readonly<{ usage: keyof KeyTemplate; isWrongHalf: (kind: ObjectKind) => boolean; codes?: Codes }>>
 > = {
@@ -70,7 +70,7 @@ const weakHash = (
   { logger, settings, mode }: BeginContext,
   type: number,
   { curve }: KeyShape,
-): Answer<never> | undefined => {
+): CallResult<never> | undefined => {
   if (mode === 'NON_FIPS' || settings.ecdsaWithWeakHashFunction || curve === undefined) return undefined
   const weak = weakHashUnderCurve(type, curve)
   if (weak === undefined) return undefined
@@ -88,7 +88,7 @@ const wrongKind = (
   { shape, attributes }: KeyObject,
   wanted: KeyFunction,
   cure: string,
-): Answer<never> =>
+): CallResult<never> =>
   refuse(code, `The ${keyName(attributes)} is ${KIND_NAMES[shape.kind]}, which cannot ${wanted} with ${name}.`, cure)
 
 const WRAPS = {
@@ -117,8 +117,8 @@ const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
 }
 
 /**
- * The checks of C_SignInit and similar calls, without an HSM: mechanism, key, permitted use and parameter. They use the
- * last known attributes of the key. The HSM checks again at the operation.
+ * Runs the checks of C_SignInit and similar calls locally: mechanism, key, permitted use and parameter. The checks use the key's last known
+ * attributes. The HSM checks again when it runs the operation.
  */
 export const beginKeyOperation = (
   context: BeginContext,
@@ -126,7 +126,7 @@ export const beginKeyOperation = (
   wanted: KeyFunction,
   given: CallMechanism,
   object: number,
-): Answer<KeyOperation> => {
+): CallResult<KeyOperation> => {
   const mechanism = mapped(given, context.settings)
   const { type } = mechanism
   const { usage, isWrongHalf, codes } = FUNCTIONS[wanted]

@@ -1,7 +1,7 @@
 import type { Algorithm } from '@hsmlab/crypto'
 import { CKM } from '@hsmlab/pkcs11'
 
-/** A block cipher for messages in parts. `unpadded`: the mechanism for every piece except the last. */
+/** A block cipher mode for multi-part messages. `unpadded` is the mechanism for every chunk except the last. */
 export type BlockMode = Readonly<{ blockBytes: number; isPadded: boolean; isCounter: boolean; unpadded: number }>
 
 const mode = (blockBytes: number, unpadded: number): BlockMode => ({
@@ -21,5 +21,5 @@ const MODES: Readonly<Partial<Record<Algorithm, BlockMode>>> = {
   'des3-cbc-pad': { ...mode(8, CKM.CKM_DES3_CBC), isPadded: true },
 }
 
-/** `undefined`: the mechanism needs the whole message at once. */
+/** Returns `undefined` if the mechanism needs the whole message at once. */
 export const blockMode = (algorithm: Algorithm): BlockMode | undefined => MODES[algorithm]

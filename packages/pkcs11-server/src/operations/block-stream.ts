@@ -1,29 +1,29 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { lengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import type { Answer, Reply } from '../answer.ts'
+import type { CallResult, Reply } from '../call-result.ts'
 import { EMPTY } from '../output.ts'
 import type { BlockMode } from './block-modes.ts'
 import type { CipherCall, Direction } from './cipher.ts'
 
 /**
- * The most bytes in one HSM operation, less one block for padding or a counter (CKM_AES_CBC, "Supported mechanisms for
- * the PKCS #11 library").
+ * The maximum input of one HSM operation, minus one block for padding or a counter (CKM_AES_CBC, "Supported mechanisms for the PKCS #11
+ * library").
  */
 const PIECE_BYTES_MAX = 16_256
 
 /**
- * A block cipher over a message in parts. Each piece is one HSM operation. The last ciphertext block or the counter is
- * kept here for the next piece.
+ * Runs a block cipher over a multi-part message, with one HSM operation per chunk. The stream keeps the last ciphertext block or the
+ * counter for the next chunk.
  */
 export interface BlockStream {
   /** The number of bytes that `update` returns for an input of this length. */
   readonly lengthAfter: (partLength: number) => number
   readonly update: (part: Uint8Array) => Reply<Uint8Array>
-  /** The number of bytes that `final` returns: the exact or the highest one. */
+  /** The number of bytes that `final` returns, either exact or as an upper bound. */
   readonly finalLength: () => Readonly<{ exact: boolean; bytes: number }>
   readonly final: () => Reply<Uint8Array>
-  /** Update and final in one. */
+  /** Combines `update` and `final`. */
   readonly all: (message: Uint8Array) => Reply<Uint8Array>
 }
 
@@ -35,7 +35,7 @@ const join = (one: Uint8Array, other: Uint8Array): Uint8Array => {
   return both
 }
 
-/** Adds `count` to the number in the last `bits` bits of `block`. These bits wrap; the others stay. */
+/** Adds `count` to the counter in the last `bits` bits of `block`. The counter wraps around, and the other bits do not change. */
 export const counterAfter = (block: Uint8Array, bits: number, count: number): Uint8Array => {
   const next = block.slice()
   let carry = count
@@ -63,14 +63,14 @@ export const createBlockStream = (
   /** The bytes of the message so far. */
   let messageBytes = 0
 
-  /** The number of bytes kept back of `total`: an incomplete block, or the last block of a padded message. */
+  /** How many of `total` bytes must stay buffered: an incomplete block, or the last block of a padded message. */
   const heldOf = (total: number): number => {
     if (isCounter) return 0
     const rest = total % blockBytes
     return isPadded && direction === 'decrypt' && rest === 0 && total > 0 ? blockBytes : rest
   }
 
-  /** The mechanism for the next piece, from this piece's input and output. */
+  /** Updates the mechanism's IV or counter for the next chunk. */
   const advance = (input: Uint8Array, output: Uint8Array): void => {
     const { parameter } = chained
     if (parameter._tag === 'iv' && input.length >= blockBytes) {
@@ -86,8 +86,8 @@ export const createBlockStream = (
     }
   }
 
-  /** One operation of the HSM. A padded mechanism pads only its last piece; a counter starts in the middle of a block. */
-  const piece = async (input: Uint8Array, isLast: boolean): Promise<Answer<Uint8Array>> => {
+  /** Runs one HSM operation. A padded mechanism pads only the last chunk. In counter mode, a chunk may start in the middle of a block. */
+  const piece = async (input: Uint8Array, isLast: boolean): Promise<CallResult<Uint8Array>> => {
     const type = isLast ? chained.type : unpadded
     const skipped = offset
     const padded = skipped === 0 ? input : join(new Uint8Array(skipped), input)
@@ -101,7 +101,7 @@ export const createBlockStream = (
     return E.right(output)
   }
 
-  const pieces = async (input: Uint8Array, isLast: boolean): Promise<Answer<Uint8Array>> => {
+  const pieces = async (input: Uint8Array, isLast: boolean): Promise<CallResult<Uint8Array>> => {
     if (input.length <= PIECE_BYTES_MAX) return piece(input, isLast)
     const output = new Uint8Array(input.length + blockBytes)
     let filled = 0

@@ -7,7 +7,7 @@ const PKCS1_OVERHEAD = 11
 /** CKM_CLOUDHSM_AES_GCM puts the IV before the ciphertext. */
 const IV_BYTES = 12
 
-/** The length of the output of a one-part operation: the exact or the highest one. */
+/** The output length of a single-part operation, either exact or as an upper bound. */
 export type OutputLength = Readonly<{ exact: boolean; bytes: number }>
 
 const exactly = (bytes: number): OutputLength => ({ exact: true, bytes: Math.max(0, bytes) })

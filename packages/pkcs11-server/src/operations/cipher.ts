@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult } from '@hsmlab/client'
 import { lengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { type Answer, type Reply, whenAnswered } from '../answer.ts'
+import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import { EMPTY, fit, type Output, type Room } from '../output.ts'
 import { BEGUN_IN_PARTS, onlyInOnePart } from '../refusals.ts'
 import { blockMode } from './block-modes.ts'
@@ -18,10 +18,10 @@ export type Direction = 'encrypt' | 'decrypt'
 export type CipherCall = (mechanism: Mechanism, input: Uint8Array) => ClientResult<Uint8Array>
 
 /**
- * Keeps a result that did not fit into the program's buffer. A second call with the same input and a larger buffer gets
- * it, so the HSM works only once.
+ * Caches a result that did not fit into the program's buffer. A second call with the same input and a larger buffer gets the cached result,
+ * so the HSM computes it only once.
  */
-const createKeeper = () => {
+const createResultCache = () => {
   let kept: Uint8Array | undefined
   let of: Uint8Array | undefined
   const isSame = (input: Uint8Array): boolean =>
@@ -30,7 +30,7 @@ const createKeeper = () => {
   return {
     hand: (input: Uint8Array, room: Room, make: () => Reply<Uint8Array>): Reply<Output> => {
       if (kept !== undefined && isSame(input)) return E.right(fit(kept, room))
-      return whenAnswered(make(), (made): Answer<Output> => {
+      return whenDone(make(), (made): CallResult<Output> => {
         if (E.isLeft(made)) return made
         const output = fit(made.right, room)
         if (typeof output === 'number') {
@@ -55,7 +55,7 @@ const cipherOperation = (operation: KeyOperation, direction: Direction): CipherO
   const { application, key, mechanism, facts } = operation
   const { limitBytes } = facts
   const call: CipherCall = (of, input) => application[direction](key.handle, of, input)
-  const keeper = createKeeper()
+  const keeper = createResultCache()
 
   const whole =
     (compute: (input: Uint8Array) => Reply<Uint8Array>): CipherOperation['whole'] =>
@@ -102,7 +102,7 @@ const cipherOperation = (operation: KeyOperation, direction: Direction): CipherO
 
 export const decryptOperation = (operation: KeyOperation): CipherOperation => cipherOperation(operation, 'decrypt')
 
-/** If the HSM makes the IV of a CKM_AES_GCM encryption, it returns the IV with the ciphertext. */
+/** If the HSM generates the IV of a CKM_AES_GCM encryption, the IV is returned with the ciphertext. */
 export const encryptOperation = (operation: KeyOperation): EncryptOperation => {
   const { application, key, mechanism, makesIv } = operation
   if (!makesIv) return cipherOperation(operation, 'encrypt')

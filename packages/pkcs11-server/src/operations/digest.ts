@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HASHES, type HashName, type RunningHash } from '@hsmlab/crypto'
 import { NO_PARAMETER } from '@hsmlab/pkcs11'
-import { DONE } from '../answer.ts'
+import { DONE } from '../call-result.ts'
 import { BEGUN_IN_PARTS } from '../refusals.ts'
 import type { HashEngine } from '../settings.ts'
 import type { DigestOperation } from './operation.ts'

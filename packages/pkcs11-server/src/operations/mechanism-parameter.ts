@@ -11,7 +11,7 @@ import {
   takesParameter,
 } from '@hsmlab/crypto'
 import { CKD, CKG, CKM, CKZ, type Mechanism, type MechanismParameter, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { blockBytes, type KeyShape } from '../keys/key-shape.ts'
 import type { CryptokiSettings } from '../settings.ts'
@@ -27,8 +27,8 @@ const AAD_BYTES_MAX = 16_224
 
 const isCount = (value: number, max: number): boolean => Number.isSafeInteger(value) && value <= max
 
-/** Why a parameter is refused; `undefined`: it is not. */
-type Fault = Answer<never> | undefined
+/** The refusal of a parameter, or `undefined` if the parameter is valid. */
+type Fault = CallResult<never> | undefined
 
 const hashNames = (hash: number, mgf: number): string => `${nameOf(CKM, hash)} and ${nameOf(CKG, mgf)}`
 
@@ -71,9 +71,9 @@ const IV_WOULD_BE_LOST = badParameter(
 )
 
 /**
- * CloudHSM accepts no IV from a program. The IV in the parameter must be 12 zero bytes, and the HSM's IV replaces it
- * ("Supported mechanisms for the PKCS #11 library"). Some wires cannot return the HSM's IV, and the ciphertext would be
- * lost. On these wires the program's IV is used, and zeros are refused.
+ * CloudHSM accepts no IV from a program. The IV in the parameter must be 12 zero bytes, and the HSM's IV replaces it ("Supported mechanisms
+ * for the PKCS #11 library"). Some wire protocols cannot return the HSM's IV, which would make the ciphertext useless. With those protocols
+ * the program's IV is used, and zeros are refused.
  */
 const sealingIvFault = (iv: Uint8Array, returnsParameter: boolean): Fault => {
   if (iv.length === GCM_IV_BYTES && iv.every((byte) => byte === 0) === returnsParameter) return undefined
@@ -114,7 +114,7 @@ const ECDH_WITHOUT_KDF = badParameter(
   `Use a KDF such as CKD_CLOUDHSM_X963_SHA256_KDF, or --enable-ecdh-without-kdf of configure-pkcs11 or configure-jce. ${NON_FIPS_HINT}`,
 )
 
-/** The HSM alone checks the parameters of derivations and key wraps, because these are single calls. */
+/** Only the HSM checks the parameters of derivations and key wraps, because these have no separate Init call. */
 const faultOf = (parameter: MechanismParameter, { mechanism, facts, shape, wanted, mode, settings }: Given): Fault => {
   switch (parameter._tag) {
     case 'none':
@@ -160,8 +160,8 @@ const PARAMETER_NAMES: Readonly<Record<MechanismParameter['_tag'], string>> = {
 }
 
 /**
- * Copies the parameter, because the operation outlives the frame. Nested fields are not copied: their operations end
- * with the call.
+ * Copies the parameter, because the operation outlives the frame. Nested fields need no copy, because their operations complete within the
+ * call.
  */
 const copied = (parameter: MechanismParameter): MechanismParameter => {
   if (parameter._tag === 'none') return NO_PARAMETER
@@ -172,17 +172,17 @@ const copied = (parameter: MechanismParameter): MechanismParameter => {
   return Object.fromEntries(fields) as MechanismParameter
 }
 
-/** A source of 0 counts as the only defined source. */
+/** Treats an OAEP source of 0 as CKZ_DATA_SPECIFIED, the only defined source. */
 const withSource = (parameter: MechanismParameter): MechanismParameter =>
   parameter._tag === 'oaep' || parameter._tag === 'rsa-aes-wrap'
     ? { ...parameter, source: CKZ.CKZ_DATA_SPECIFIED }
     : parameter
 
-/** The mechanism for the HSM. `makesIv`: the HSM makes the IV and returns it in the program's parameter. */
+/** The mechanism to send to the HSM. `makesIv` means that the HSM generates the IV and returns it in the program's parameter. */
 export type CheckedMechanism = Readonly<{ mechanism: Mechanism; makesIv: boolean }>
 
 /** Returns CKR_MECHANISM_PARAM_INVALID for an invalid parameter. */
-export const checkedMechanism = (given: Given): Answer<CheckedMechanism> => {
+export const checkedMechanism = (given: Given): CallResult<CheckedMechanism> => {
   const { mechanism, facts, wanted } = given
   const { type, parameter } = mechanism
   if (parameter._tag === 'other' || !takesParameter(facts, parameter)) {

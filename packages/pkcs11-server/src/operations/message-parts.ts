@@ -3,8 +3,8 @@ import { EMPTY } from '../output.ts'
 import type { HashEngine } from '../settings.ts'
 
 /**
- * A message in parts. A short one is kept whole, a longer one only as its digest. Without `hash` it is always kept
- * whole, and the caller must limit its length.
+ * Collects a multi-part message. A short message is buffered, and a longer one is hashed. Without `hash` the message is always buffered,
+ * and the caller must limit its length.
  */
 export interface MessageParts {
   readonly add: (part: Uint8Array) => void

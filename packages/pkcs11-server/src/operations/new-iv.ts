@@ -4,7 +4,7 @@ import { EMPTY, type Output, type Room, type Sealed } from '../output.ts'
 const IV_BYTES = 12
 
 /**
- * CKM_AES_GCM on CloudHSM: the HSM makes the IV and returns it in the program's parameter. The HSM operation is
+ * Implements CloudHSM's CKM_AES_GCM, where the HSM generates the IV and returns it in the program's parameter. The HSM runs
  * CKM_CLOUDHSM_AES_GCM, which puts the IV before the ciphertext.
  */
 export const underNewIv = ({ type, parameter }: Mechanism): Mechanism =>
@@ -12,7 +12,7 @@ export const underNewIv = ({ type, parameter }: Mechanism): Mechanism =>
     ? { type: CKM.CKM_CLOUDHSM_AES_GCM, parameter: { ...parameter, iv: EMPTY } }
     : { type, parameter }
 
-/** The IV and the ciphertext if it fits into the caller's buffer; otherwise the length of the ciphertext. */
+/** Returns the IV and the ciphertext, or only the ciphertext's length if it does not fit into the caller's buffer. */
 export const splitNewIv = (sealed: Uint8Array, room: Room): Sealed => {
   const length: Output = sealed.length - IV_BYTES
   if (room === undefined || room < length) return length

@@ -1,9 +1,9 @@
-import type { Reply } from '../answer.ts'
+import type { Reply } from '../call-result.ts'
 import type { Output, Room, Sealed } from '../output.ts'
 
 /**
- * An active operation of a session. If the output does not fit, a call returns the needed length and changes nothing.
- * Every other call except an update ends the operation.
+ * An active operation of a session. If the output does not fit, a call returns the required length and changes nothing. Every other call
+ * except an update finishes the operation.
  */
 export interface SignOperation {
   readonly whole: (message: Uint8Array, room: Room) => Reply<Output>

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
 import { lengthRange, type MechanismFacts, signatureLengthRange } from '@hsmlab/crypto'
 import type { Mechanism } from '@hsmlab/pkcs11'
-import { type Answer, DONE, type Reply } from '../answer.ts'
+import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Output, Room } from '../output.ts'
 import { BEGUN_IN_PARTS, onlyInOnePart } from '../refusals.ts'
 import type { KeyObject } from '../session/object-table.ts'
@@ -24,20 +24,20 @@ export type KeyOperation = Readonly<{
   engine: HashEngine
   key: KeyObject
   mechanism: Mechanism
-  /** The HSM makes the IV of an encryption and returns it in the program's parameter. */
+  /** The HSM generates the IV of an encryption and returns it in the program's parameter. */
   makesIv: boolean
   facts: MechanismFacts
 }>
 
 type Parts = Readonly<{
-  /** The message in parts, if there were any. */
+  /** True once a part has been added. */
   begun: () => boolean
-  add: (part: Uint8Array) => Answer<void>
-  /** The single HSM call for the whole message. */
-  call: () => Answer<SignatureCall>
+  add: (part: Uint8Array) => CallResult<void>
+  /** Builds the single HSM call for the whole message. */
+  call: () => CallResult<SignatureCall>
 }>
 
-/** The parts of a message. */
+/** Collects the parts of a message to sign or verify. */
 const partsOf = ({ engine, mechanism, facts }: KeyOperation, rule: MessageRule): Parts => {
   let parts: MessageParts | undefined
   const all = (): MessageParts => {
@@ -65,17 +65,17 @@ const partsOf = ({ engine, mechanism, facts }: KeyOperation, rule: MessageRule):
 const isTooLong = ({ limitBytes }: MessageRule, length: number): boolean =>
   limitBytes !== undefined && length > limitBytes
 
-const tooLong = ({ limitBytes }: MessageRule, length: number): Answer<never> =>
+const tooLong = ({ limitBytes }: MessageRule, length: number): CallResult<never> =>
   lengthRange('sign', length, `at most ${limitBytes} bytes`)
 
-/** The length of a signature is known beforehand. So the HSM signs only once, when the buffer is large enough. */
+/** A signature's length is known in advance, so the HSM signs only once, when the buffer is large enough. */
 export const signOperation = (operation: KeyOperation): SignOperation => {
   const { application, engine, key, mechanism, facts } = operation
   const length = signatureLength(facts, key.shape)
   const rule = messageRule(facts, mechanism)
   const parts = partsOf(operation, rule)
 
-  const sign = (call: Answer<SignatureCall>): Reply<Output> =>
+  const sign = (call: CallResult<SignatureCall>): Reply<Output> =>
     E.isLeft(call) ? call : application.sign(key.handle, call.right.mechanism, call.right.input)
   const lacksRoom = (room: Room): boolean => room === undefined || room < length
 
@@ -96,7 +96,7 @@ export const verifyOperation = (operation: KeyOperation): VerifyOperation => {
   const rule = messageRule(facts, mechanism)
   const parts = partsOf(operation, rule)
 
-  const verify = (call: Answer<SignatureCall>, signature: Uint8Array): Reply<void> => {
+  const verify = (call: CallResult<SignatureCall>, signature: Uint8Array): Reply<void> => {
     if (E.isLeft(call)) return call
     if (signature.length !== length) return signatureLengthRange(signature.length, length)
     return application.verify(key.handle, call.right.mechanism, call.right.input, signature)

@@ -1,20 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { digestInfo, HASHES, type HashName, type MechanismFacts, prehashed } from '@hsmlab/crypto'
 import { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { KeyShape } from '../keys/key-shape.ts'
 import type { HashEngine } from '../settings.ts'
 
-/** The longest message that goes to the HSM whole, in bytes. Longer ones are hashed here. */
+/** The longest message, in bytes, that is sent to the HSM unhashed. Longer messages are hashed locally. */
 const ONE_CALL_BYTES_MAX = 4 * 1024
-/** The longest message for CKM_AES_CMAC. AWS names no limit for it; this is AWS's highest limit for a MAC. */
+/** The longest message for CKM_AES_CMAC. AWS documents no limit for it, so we use AWS's highest limit for any MAC. */
 const MAC_BYTES_MAX = 16_288
 const CMAC_BYTES = 16
 
-/** The length of a signature by the length of the public key, in bytes (FIPS 204 table 2). */
+/** Maps the length of a public key to the length of its signatures, in bytes (FIPS 204 table 2). */
 const ML_DSA_SIGNATURE_BYTES: Readonly<Record<number, number>> = { 1312: 2420, 1952: 3309, 2592: 4627 }
 
-/** Bytes of a signature: r and s, the modulus, the hash. */
+/** Returns a signature's length in bytes: that of r and s, of the modulus, or of the hash. */
 export const signatureLength = ({ algorithm, hash }: MechanismFacts, { bytes }: KeyShape): number => {
   switch (algorithm) {
     case 'ecdsa':
@@ -33,8 +33,8 @@ export const signatureLength = ({ algorithm, hash }: MechanismFacts, { bytes }: 
 }
 
 /**
- * The treatment of a mechanism's message. Up to `wholeMax` bytes it goes to the HSM whole. With `hash` longer messages
- * are hashed here, without a limit.
+ * How a mechanism handles its message. Up to `wholeMax` bytes are sent to the HSM unhashed. If `hash` is set, longer messages are hashed
+ * locally and have no size limit.
  */
 export type MessageRule = Readonly<{
   inParts: boolean
@@ -45,8 +45,8 @@ export type MessageRule = Readonly<{
 
 export const messageRule = (facts: MechanismFacts, { parameter }: Mechanism): MessageRule => {
   const { algorithm, hash, parts, limitBytes } = facts
-  // Ed25519 works in one part, Ed25519ph also in several, because its HSM operation takes a digest ("Supported
-  // mechanisms for the PKCS #11 library").
+  // Ed25519 is single-part only. Ed25519ph also supports multi-part, because its HSM operation takes a digest ("Supported mechanisms for
+  // the PKCS #11 library").
   if (algorithm === 'eddsa') {
     return parameter._tag === 'eddsa'
       ? { inParts: true, hash: 'SHA-512', wholeMax: -1, limitBytes: undefined }
@@ -64,10 +64,7 @@ export const messageRule = (facts: MechanismFacts, { parameter }: Mechanism): Me
 /** The input of one sign or verify operation on an HSM. */
 export type SignatureCall = Readonly<{ mechanism: Mechanism; input: Uint8Array }>
 
-/**
- * The HSM call for a message that was hashed here. CKM_RSA_PKCS signs a DigestInfo; the other mechanisms sign the
- * digest itself.
- */
+/** Builds the HSM call for a locally hashed message. CKM_RSA_PKCS signs a DigestInfo; the other mechanisms sign the digest itself. */
 export const digestCall = (mechanism: Mechanism, digest: Uint8Array): SignatureCall => {
   const raw = prehashed(mechanism.type)
   if (raw === undefined) return { mechanism, input: digest }
@@ -76,14 +73,14 @@ export const digestCall = (mechanism: Mechanism, digest: Uint8Array): SignatureC
 }
 
 /**
- * The HSM call for a whole message. A long message is hashed here if the mechanism hashes, as in CloudHSM's library.
+ * Builds the HSM call for a complete message. As in CloudHSM's library, a long message is hashed locally if the mechanism includes a hash.
  */
 export const wholeCall = (
   engine: HashEngine,
   mechanism: Mechanism,
   { hash, wholeMax }: MessageRule,
   message: Uint8Array,
-): Answer<SignatureCall> => {
+): CallResult<SignatureCall> => {
   if (hash === undefined || message.length <= wholeMax) return E.right({ mechanism, input: message })
   const digest = engine.digest({ type: HASHES[hash].mechanism, parameter: NO_PARAMETER }, message)
   return E.isLeft(digest) ? digest : E.right(digestCall(mechanism, digest.right))

@@ -9,7 +9,7 @@ import {
 } from '../attribute.ts'
 import { EMPTY } from '../output.ts'
 import { type AttributeForm, formOf } from './attribute-forms.ts'
-import type { Letter } from './letter.ts'
+import type { FieldCodec } from './field-codec.ts'
 import { ckrName, ckrValue } from './return-value.ts'
 import type { WireReader } from './wire-reader.ts'
 import type { WireWriter } from './wire-writer.ts'
@@ -26,7 +26,7 @@ const readCount = (reader: WireReader): number => {
   return reader.failed() ? 0 : count
 }
 
-/** A flag or number of the wrong length is kept as bytes. No attribute of that form accepts bytes. */
+/** A flag or number of the wrong length is decoded as bytes, which such attributes always reject. */
 const misfit = (length: number): Uint8Array => new Uint8Array(Math.min(length, 2))
 
 const readMechanisms = (reader: WireReader): AttributeValue => {
@@ -120,7 +120,7 @@ function writeTemplate(writer: WireWriter, attributes: ReadonlyArray<Attribute>)
 }
 
 /** The template in a program's call. */
-export const attributes: Letter<ReadonlyArray<Attribute>> = {
+export const attributes: FieldCodec<ReadonlyArray<Attribute>> = {
   text: 'aA',
   read: (reader) => readTemplate(reader, 1),
   write: writeTemplate,
@@ -149,8 +149,8 @@ function writeRooms(writer: WireWriter, rooms: ReadonlyArray<AttributeRoom>): vo
   }
 }
 
-/** The attributes that C_GetAttributeValue asks for. */
-export const attributeRooms: Letter<ReadonlyArray<AttributeRoom>> = {
+/** The attributes that C_GetAttributeValue requests, with their buffer sizes. */
+export const attributeRooms: FieldCodec<ReadonlyArray<AttributeRoom>> = {
   text: 'fA',
   read: (reader) => readRooms(reader, 1),
   write: writeRooms,
@@ -163,7 +163,7 @@ const readReading = (reader: WireReader): AttributeReading => {
   return { type, length, value: readValue(reader, formOf(type, reader.dialect()), length, 1) }
 }
 
-/** A length without a value has the null form of the attribute in its place. */
+/** If there is a length but no value, the attribute's null encoding is written in place of the value. */
 const writeReading = (writer: WireWriter, { type, length, value }: AttributeReading): void => {
   writer.u32(type)
   writer.u8(length === undefined ? 0 : 1)
@@ -175,8 +175,8 @@ const writeReading = (writer: WireWriter, { type, length, value }: AttributeRead
   writeValue(writer, form, EMPTY)
 }
 
-/** The answer of C_GetAttributeValue: always the whole list, then the return value. */
-export const attributeReadings: Letter<AttributeReadings> = {
+/** The response of C_GetAttributeValue: the complete attribute list, followed by the return value. */
+export const attributeReadings: FieldCodec<AttributeReadings> = {
   text: 'aAu',
   read: (reader) => {
     const list: AttributeReading[] = []

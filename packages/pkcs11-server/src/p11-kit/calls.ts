@@ -4,14 +4,14 @@ import {
   byte,
   byteArray,
   byteRoom,
-  type Letter,
+  type FieldCodec,
   output,
   padded,
   ulong,
   ulongList,
   ulongRoom,
   zeroString,
-} from './letter.ts'
+} from './field-codec.ts'
 import { noParameterUpdate } from './mechanism-codec.ts'
 import { mechanism } from './module-mechanism.ts'
 import { sealed } from './sealed.ts'
@@ -19,10 +19,10 @@ import { keyPair, libraryInfo, mechanismInfo, nothing, sessionInfo, slotInfo, to
 import type { WireReader } from './wire-reader.ts'
 import type { WireWriter } from './wire-writer.ts'
 
-type Letters = ReadonlyArray<Letter<unknown>>
-type ValuesOf<L extends Letters> = { -readonly [I in keyof L]: L[I] extends Letter<infer A> ? A : never }
+type FieldCodecs = ReadonlyArray<FieldCodec<unknown>>
+type ValuesOf<L extends FieldCodecs> = { -readonly [I in keyof L]: L[I] extends FieldCodec<infer A> ? A : never }
 
-/** One call: its number, its signature texts, which both sides compare, and the codecs of request and response. */
+/** One RPC call: its number, its signature strings, which both sides compare, and the codecs of its request and response. */
 export type Call<Request extends ReadonlyArray<unknown> = ReadonlyArray<unknown>, Response = unknown> = Readonly<{
   number: number
   requestText: Uint8Array
@@ -33,7 +33,11 @@ export type Call<Request extends ReadonlyArray<unknown> = ReadonlyArray<unknown>
   writeResponse(writer: WireWriter, value: Response): void
 }>
 
-const call = <const L extends Letters, R>(number: number, request: L, response: Letter<R>): Call<ValuesOf<L>, R> => ({
+const call = <const L extends FieldCodecs, R>(
+  number: number,
+  request: L,
+  response: FieldCodec<R>,
+): Call<ValuesOf<L>, R> => ({
   number,
   requestText: utf8Bytes(request.map(({ text }) => text).join('')),
   responseText: utf8Bytes(response.text),
@@ -43,7 +47,7 @@ const call = <const L extends Letters, R>(number: number, request: L, response: 
   writeResponse: (writer, value) => response.write(writer, value),
 })
 
-const derived: Letter<Readonly<{ code: number; key: number }>> = {
+const derived: FieldCodec<Readonly<{ code: number; key: number }>> = {
   text: 'uPu',
   read: (reader) => {
     const code = reader.u64()
@@ -63,7 +67,7 @@ const final = [ulong, byteRoom] as const
 const part = [ulong, byteArray] as const
 const session = [ulong] as const
 
-/** Every call of p11-kit's RPC protocol, 1 to 89, with the texts of its request and response. */
+/** Every call of p11-kit's RPC protocol, 1 to 89, with the signature strings of its request and response. */
 export const CALLS = {
   C_Initialize: call(1, [byteArray, byte, byteArray], nothing),
   C_Finalize: call(2, [], nothing),
@@ -160,7 +164,7 @@ export type CallName = keyof typeof CALLS
 export type RequestOf<N extends CallName> = ReturnType<(typeof CALLS)[N]['readRequest']>
 export type ResponseOf<N extends CallName> = ReturnType<(typeof CALLS)[N]['readResponse']>
 
-/** The number in an error response. */
+/** The call number of an error response. */
 export const ERROR_CALL = 0
 export const ERROR_TEXT = utf8Bytes('u')
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import { EMPTY } from '../output.ts'
 import { type Call, CALLS, type CallName, ERROR_CALL, HANDSHAKE, type RequestOf, type ResponseOf } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
@@ -15,13 +15,13 @@ const MODULE_NAME = utf8Bytes('client')
 const FIRST_CODE = 16
 
 /**
- * A client that behaves like p11-kit's client library of one generation. If the connection ends during a call, the call
- * returns CKR_DEVICE_ERROR, as in that library.
+ * A client that behaves like one generation of p11-kit's client library. As in that library, a call returns CKR_DEVICE_ERROR if the
+ * connection closes during the call.
  */
 export interface P11KitClient {
-  readonly call: <N extends CallName>(name: N, values: RequestOf<N>) => Promise<Answer<ResponseOf<N>>>
+  readonly call: <N extends CallName>(name: N, values: RequestOf<N>) => Promise<CallResult<ResponseOf<N>>>
   /** Sends C_Initialize like the library, without a reserved string. */
-  readonly initialize: () => Promise<Answer<void>>
+  readonly initialize: () => Promise<CallResult<void>>
   readonly receive: (chunk: Uint8Array) => void
   readonly closed: () => void
   /** The server's version byte; `undefined` until it arrives. */
@@ -31,7 +31,7 @@ export interface P11KitClient {
 const CLOSED = refuse('CKR_DEVICE_ERROR', 'The connection has ended.')
 const MALFORMED = refuse('CKR_DEVICE_ERROR', 'The answer does not fit the call.')
 
-type Pending = Readonly<{ call: Call; settle: (answer: Answer<unknown>) => void }>
+type Pending = Readonly<{ call: Call; settle: (answer: CallResult<unknown>) => void }>
 
 export const createP11KitClient = (
   send: (bytes: Uint8Array) => void,
@@ -46,7 +46,7 @@ export const createP11KitClient = (
   let nextCode = FIRST_CODE
   let open = true
 
-  const read = ({ call }: Pending, source: Uint8Array, from: number, to: number): Answer<unknown> => {
+  const read = ({ call }: Pending, source: Uint8Array, from: number, to: number): CallResult<unknown> => {
     reader.reset(source, from, to, dialect)
     const number = reader.u32()
     const isError = number === ERROR_CALL
@@ -71,7 +71,7 @@ export const createP11KitClient = (
     pending.clear()
   }
 
-  const call = <N extends CallName>(name: N, values: RequestOf<N>): Promise<Answer<ResponseOf<N>>> => {
+  const call = <N extends CallName>(name: N, values: RequestOf<N>): Promise<CallResult<ResponseOf<N>>> => {
     if (!open) return Promise.resolve(CLOSED)
     const known = CALLS[name] as Call
     const code = nextCode++
@@ -84,8 +84,8 @@ export const createP11KitClient = (
     if (!dialect.ofModule) writer.string(known.requestText)
     known.writeRequest(writer, values)
     writer.patchU32(8, writer.length() - FRAME_HEADER_SIZE - MODULE_NAME.length)
-    const answer = new Promise<Answer<ResponseOf<N>>>((resolve) => {
-      pending.set(code, { call: known, settle: (settled) => resolve(settled as Answer<ResponseOf<N>>) })
+    const answer = new Promise<CallResult<ResponseOf<N>>>((resolve) => {
+      pending.set(code, { call: known, settle: (settled) => resolve(settled as CallResult<ResponseOf<N>>) })
     })
     send(writer.finish())
     return answer

@@ -1,26 +1,26 @@
 /** The first byte from hsmlab's own module (packages/pkcs11-module): `H`. p11-kit's version numbers are far lower. */
 export const MODULE_GENERATION = 0x48
 
-/** The first byte from a client library: 0 up to 0.24, 1 up to 0.25.5, 2 since 0.25.6; or the byte of our module. */
+/** The version byte that a client sends first: 0 up to p11-kit 0.24, 1 up to 0.25.5, 2 since 0.25.6, or the byte of our module. */
 export type Generation = 0 | 1 | 2 | typeof MODULE_GENERATION
 
-/** The highest supported protocol version. It is also the answer to an unknown version. */
+/** The highest supported protocol version. It is also the response to an unknown version. */
 const GENERATION_MAX: Generation = 2
 
 export const generationOf = (byte: number): Generation =>
   byte === 0 || byte === 1 || byte === MODULE_GENERATION ? byte : GENERATION_MAX
 
-/** The differences between client libraries inside a body. */
+/** The differences in how client libraries encode a message body. */
 export type Dialect = Readonly<{
-  /** A byte before each mechanism parameter says if there is one (0.25.6). */
+  /** A presence flag precedes each mechanism parameter (since 0.25.6). */
   flaggedParameters: boolean
-  /** After a template attribute with a buffer come the buffers of its members (0.25.4). */
+  /** A template attribute with a buffer is followed by the buffers of its members (since 0.25.4). */
   nestedRooms: boolean
-  /** CKA_DERIVE_TEMPLATE is encoded as a template (0.25.0), and before that as raw memory. */
+  /** CKA_DERIVE_TEMPLATE is encoded as a template (since 0.25.0) instead of raw memory. */
   nestedDeriveTemplates: boolean
   /**
-   * hsmlab's own module: bodies have no signature text, attributes are the program's memory, parameters say their form
-   * and can be handed back, and calls may be joined. The README of packages/pkcs11-module describes it.
+   * The dialect of hsmlab's own module. Bodies have no signature string, attributes are raw program memory, parameters carry a type tag and
+   * can be returned, and calls may be joined. See the README of packages/pkcs11-module.
    */
   ofModule: boolean
 }>
@@ -37,8 +37,8 @@ const SINCE_0_25_6: Dialect = { ...UP_TO_0_25_5, flaggedParameters: true }
 const OF_MODULE: Dialect = { ...UP_TO_0_25_3, ofModule: true }
 
 /**
- * The possible dialects behind this byte, the likeliest first. The encoding depends on the library and not on the byte,
- * because distributions may lower the byte. A body fits exactly one dialect.
+ * The possible dialects for each version byte, most likely first. The byte does not determine the encoding, because distributions may build
+ * a library with a lower version byte. A body matches exactly one dialect.
  */
 export const DIALECTS: Readonly<Record<Generation, readonly [Dialect, ...ReadonlyArray<Dialect>]>> = {
   0: [UP_TO_0_24, SINCE_0_25_6, UP_TO_0_25_5, UP_TO_0_25_3],

@@ -1,13 +1,13 @@
 import { utf8Text } from '@hsmlab/event-sourcing'
 
-/** What our own module or jar says in the options of a frame. Older releases pass over them. */
+/** The frame options that our module and the JCE provider send. Older releases ignore them. */
 export type FrameOptions = Readonly<{ program?: string; isLaterPart?: true }>
 
 const PROGRAM = 'program '
 const LATER_PART = 'later part'
 const NAME_LENGTH_MAX = 64
 
-/** The name is shown to people, so it keeps no control characters. */
+/** Control characters are removed from the program name, because it is displayed to users. */
 export const readFrameOptions = (bytes: Uint8Array): FrameOptions => {
   const text = utf8Text(bytes) ?? ''
   if (text === LATER_PART) return { isLaterPart: true }

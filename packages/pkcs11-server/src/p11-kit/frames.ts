@@ -1,31 +1,28 @@
 import { EMPTY } from '../output.ts'
 
-/** Call code, length of the options, length of the body: 4 bytes each, big-endian. */
+/** The header has the call code, the options length and the body length, each 4 bytes, big-endian. */
 export const FRAME_HEADER_SIZE = 12
-/** The longest options of a valid client. They contain only a name. */
+/** The maximum size of a frame's options. A valid client sends only a name there. */
 export const OPTIONS_SIZE_MAX = 4 * 1024
 export const BODY_SIZE_MAX = 16 * 1024 * 1024
-/** The longest body of a real message. A longer one means that the stream is out of step. */
-const PASSED_OVER_MAX = 1024 * 1024 * 1024
-/** The bytes read of a skipped body: its call and the first value. */
+/** The longest body that is skipped. A larger length means that the stream has lost its framing. */
+const SKIPPED_SIZE_MAX = 1024 * 1024 * 1024
+/** How many bytes of a skipped body are read: enough for the call number and the first argument. */
 const BEGINNING_SIZE = 64
 
-/** Gets one frame: its code, the position of its body in `source`, and the length of the options, which end where the body begins. */
+/** Receives one frame: its code, the position of its body in `source`, and the length of the options that directly precede the body. */
 export type FrameSink = (code: number, source: Uint8Array, from: number, to: number, options: number) => void
 
 export type FrameFault = 'code is 0' | 'options too long' | 'body too long'
 
 /**
- * Cuts a stream into frames, independent of its chunks. A frame inside one chunk is passed on without a copy. After a
- * fault the stream is no longer read.
+ * Splits a stream into frames, regardless of chunk boundaries. A frame within one chunk is passed on without a copy. After a framing error,
+ * the rest of the stream is ignored.
  */
 export interface FrameReader {
-  /**
-   * `tooLong` gets the beginning of a body that is too long. The rest is skipped. Without `tooLong` such a body is a
-   * fault.
-   */
+  /** `tooLong` receives the beginning of an oversized body, and the rest is skipped. Without `tooLong`, such a body is a framing error. */
   readonly push: (chunk: Uint8Array, sink: FrameSink, tooLong?: FrameSink) => FrameFault | undefined
-  /** The number of bytes of an incomplete frame. */
+  /** Returns the number of buffered bytes of an incomplete frame. */
   readonly waiting: () => number
 }
 
@@ -41,13 +38,13 @@ export const createFrameReader = (): FrameReader => {
   /** The remaining bytes of a skipped body. */
   let left = 0
 
-  /** The size of the frame at `from`, header included; 0 while its header is incomplete. */
+  /** Returns the size of the frame at `from` including its header, or 0 while the header is incomplete. */
   const sizeAt = (view: DataView, from: number, end: number): number => {
     if (end - from < FRAME_HEADER_SIZE) return 0
     return FRAME_HEADER_SIZE + view.getUint32(from + 4) + view.getUint32(from + 8)
   }
 
-  /** Passes on all complete frames of `source` up to `end`. Returns the start of the first incomplete one. */
+  /** Delivers all complete frames of `source` up to `end`. Returns the offset of the first incomplete frame. */
   const cut = (source: Uint8Array, end: number, sink: FrameSink, tooLong?: FrameSink): number | FrameFault => {
     const view = new DataView(source.buffer, source.byteOffset, source.byteLength)
     let from = 0
@@ -57,7 +54,7 @@ export const createFrameReader = (): FrameReader => {
       const code = view.getUint32(from)
       const options = view.getUint32(from + 4)
       const fault = faultOf(code, options, view.getUint32(from + 8))
-      const isPassedOver = fault === 'body too long' && tooLong !== undefined && size <= PASSED_OVER_MAX
+      const isPassedOver = fault === 'body too long' && tooLong !== undefined && size <= SKIPPED_SIZE_MAX
       if (fault !== undefined && !isPassedOver) return fault
       if (isPassedOver) {
         const body = from + FRAME_HEADER_SIZE + options
@@ -102,7 +99,7 @@ export const createFrameReader = (): FrameReader => {
       const rest = cut(source, filled, sink, tooLong)
       if (typeof rest !== 'number') return rest
       if (rest === 0) return undefined
-      // The rest is copied, because passed frames are views into `source`.
+      // Copy the remainder, because the delivered frames are views into `source`.
       const kept = source.slice(rest, filled)
       pending = EMPTY
       filled = 0

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { CKR, refuse } from '@hsmlab/pkcs11'
-import { type Answer, type Reply, whenAnswered } from '../answer.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import { type CallResult, type Reply, whenDone } from '../call-result.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { type CallName, HANDSHAKE, type RequestOf, type ResponseOf } from './calls.ts'
-import { fitList, type UlongList } from './letter.ts'
+import { fitList, type UlongList } from './field-codec.ts'
 
 type Handlers = {
   readonly [N in CallName]?: (connection: CryptokiConnection, ...values: RequestOf<N>) => Reply<ResponseOf<N>>
@@ -13,11 +13,11 @@ const isHandshake = (bytes: Uint8Array): boolean =>
   bytes.length === HANDSHAKE.length && HANDSHAKE.every((value, i) => bytes[i] === value)
 
 const fitted = (list: Reply<ReadonlyArray<number>>, room: number | undefined): Reply<UlongList> =>
-  whenAnswered(list, (answer: Answer<ReadonlyArray<number>>) =>
+  whenDone(list, (answer: CallResult<ReadonlyArray<number>>) =>
     E.isLeft(answer) ? answer : E.right(fitList(answer.right, room)),
   )
 
-/** The handler of each call. CloudHSM's library does not support the missing ones. */
+/** The handler of each call. Calls without a handler are unsupported in CloudHSM's library too. */
 export const HANDLERS: Handlers = {
   // The third argument is reserved and empty in p11-kit. Our own module sends its seed there.
   C_Initialize: (connection, handshake, _flags, seed) =>
@@ -80,10 +80,10 @@ export const HANDLERS: Handlers = {
   C_DeriveKey: (connection, session, mechanism, baseKey, template) =>
     connection.C_DeriveKey(session, mechanism, baseKey, template),
   C_DeriveKey2: (connection, session, mechanism, baseKey, template) =>
-    whenAnswered(
+    whenDone(
       connection.C_DeriveKey(session, mechanism, baseKey, template),
       E.map((key) => ({ code: CKR.CKR_OK, key })),
     ),
-  // The buffer size is the number of bytes. The program cannot ask for a length.
+  // The buffer size is the number of random bytes requested. This call has no length query.
   C_GenerateRandom: (connection, session, room) => connection.C_GenerateRandom(session, room ?? 0),
 }

@@ -3,7 +3,7 @@ export { createP11KitClient, type P11KitClient } from './client.ts'
 export type { Generation } from './dialect.ts'
 export { type CallListener, servePkcs11 } from './serve.ts'
 
-// The jar has these numbers too. A test compares them.
+// The JCE provider duplicates these constants, and a test compares them.
 export { CKU_EXPLICIT_USER } from '../connection/session-calls.ts'
 export { CALLS, HANDSHAKE } from './calls.ts'
 export { MODULE_GENERATION } from './dialect.ts'

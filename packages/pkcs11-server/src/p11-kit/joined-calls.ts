@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { whenAnswered } from '../answer.ts'
+import { whenDone } from '../call-result.ts'
 import type { CallName } from './calls.ts'
 import type { Handler, ServedCall } from './served-calls.ts'
 
-/** Above the numbers of p11-kit. */
+/** Joined calls are numbered above all of p11-kit's calls. */
 export const FIRST_JOINED = 1_000
 
 const KINDS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 
-/** The calls that may be joined to the start of an operation. */
+/** The calls that may be joined to an Init call. */
 const STEPS: ReadonlyArray<readonly [begin: CallName, step: CallName]> = KINDS.flatMap((kind) =>
   (['', 'Update', 'Final'] as const).map((step) => [`C_${kind}Init`, `C_${kind}${step}`] as const),
 )
@@ -20,7 +20,7 @@ const inTurn = (begin: Handler | undefined, step: Handler | undefined): Handler 
   begin === undefined || step === undefined
     ? undefined
     : (connection, first, second) =>
-        whenAnswered(begin(connection, ...(first as Values)), (begun) =>
+        whenDone(begin(connection, ...(first as Values)), (begun) =>
           E.isLeft(begun) ? begun : step(connection, ...(second as Values)),
         )
 
@@ -39,8 +39,8 @@ const join = (begin: ServedCall, step: ServedCall): ServedCall => ({
 })
 
 /**
- * Joined calls of our own module, such as C_SignInit with C_Sign. They save a round trip. The request has the values of
- * both calls in order, and the answer is the second call's.
+ * Builds the joined calls of our own module, such as C_SignInit with C_Sign, which save a round trip. The request contains the arguments of
+ * both calls in order. The response is that of the second call.
  */
 export const joinedCalls = (served: ReadonlyArray<ServedCall>): ReadonlyArray<ServedCall> => {
   const named = (name: CallName) => served.filter((each) => each.name === name)

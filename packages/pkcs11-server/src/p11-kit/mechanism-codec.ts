@@ -1,7 +1,7 @@
 import { CKM, type CkmName, type MechanismParameter, nameOf, NO_PARAMETER, rejection } from '@hsmlab/pkcs11'
 import type { CallMechanism } from '../call-mechanism.ts'
 import { EMPTY } from '../output.ts'
-import type { Letter } from './letter.ts'
+import type { FieldCodec } from './field-codec.ts'
 import type { WireReader } from './wire-reader.ts'
 import type { WireWriter } from './wire-writer.ts'
 
@@ -96,7 +96,7 @@ export const ecdh = form(
   },
 )
 
-/** A parameter that no mechanism of the HSM accepts. It is read and kept unchanged. `u` is a number, `s` a string. */
+/** A parameter that no mechanism of the HSM accepts. It is read and kept unchanged. In `fields`, `u` is a number and `s` a string. */
 const other = (fields: string): ParameterForm => ({
   read: (reader) => ({
     _tag: 'other',
@@ -114,7 +114,7 @@ const other = (fields: string): ParameterForm => ({
 const forms = (parameterForm: ParameterForm, names: ReadonlyArray<CkmName>) =>
   names.map((name) => [CKM[name], parameterForm] as const)
 
-/** The mechanisms with a parameter in p11-kit's client library. The library filters out all others. */
+/** The mechanisms whose parameter p11-kit's client library can encode. It filters out other mechanisms that take a parameter. */
 const FORMS: ReadonlyMap<number, ParameterForm> = new Map([
   ...forms(pss, [
     'CKM_RSA_PKCS_PSS',
@@ -173,7 +173,7 @@ const readFlagged = (reader: WireReader, parameterForm: ParameterForm | undefine
 }
 
 /** `undefined` is the NULL mechanism that cancels an operation (PKCS#11 v3.0 §5.8). */
-export const mechanism: Letter<CallMechanism | undefined> = {
+export const mechanism: FieldCodec<CallMechanism | undefined> = {
   text: 'M',
   read: (reader) => {
     const type = reader.u32()
@@ -201,8 +201,8 @@ export const mechanism: Letter<CallMechanism | undefined> = {
   },
 }
 
-/** C_DeriveKey2 returns changed parameters of IBM mechanisms. There are none here. */
-export const noParameterUpdate: Letter<void> = {
+/** C_DeriveKey2 returns updated parameters for IBM mechanisms, which hsmlab does not have. */
+export const noParameterUpdate: FieldCodec<void> = {
   text: 'P',
   read: (reader) => {
     reader.u8()

@@ -1,6 +1,6 @@
 import { type CounterKdfField, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CallMechanism } from '../call-mechanism.ts'
-import type { Letter } from './letter.ts'
+import type { FieldCodec } from './field-codec.ts'
 import {
   ctr,
   ecdh,
@@ -80,7 +80,7 @@ const counterKdf = form(
   },
 )
 
-/** The kinds of parameters from our own module, by their index in this list. The first is a null pointer. */
+/** The parameter types of our own module. The wire tag is the index in this list, and index 0 is a null pointer. */
 export const FORMS: ReadonlyArray<readonly [Parameter['_tag'], ParameterForm]> = [
   ['none', { read: () => NO_PARAMETER, write: () => undefined }],
   ['iv', iv],
@@ -111,7 +111,7 @@ const write = (writer: WireWriter, value: CallMechanism | undefined): void => {
 }
 
 /** The mechanism of a call, in the encoding of our own module or of p11-kit. */
-export const mechanism: Letter<CallMechanism | undefined> = {
+export const mechanism: FieldCodec<CallMechanism | undefined> = {
   text: p11KitMechanism.text,
   read: (reader) => (reader.dialect().ofModule ? read(reader) : p11KitMechanism.read(reader)),
   write: (writer, value) => (writer.dialect().ofModule ? write(writer, value) : p11KitMechanism.write(writer, value)),

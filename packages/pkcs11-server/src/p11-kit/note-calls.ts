@@ -1,16 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallTracker, CallNotes } from '@hsmlab/client'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 
-/** Takes notes on the calls of one program. */
+/** Traces the calls of one program. */
 export interface ProgramNotes {
-  /** Bytes of the program came. */
+  /** Records that bytes have arrived from the program. */
   readonly arrived: () => void
-  /** Runs the handler of a call, so that the requests to HSMs find their notes. */
+  /** Runs a call's handler with its trace as the current trace, so that requests to HSMs are added to it. */
   readonly run: <A>(notes: CallNotes, handler: () => A) => A
   readonly begin: (name: string) => CallNotes
-  /** The answer has left. */
-  readonly end: (notes: CallNotes, answer: Answer<unknown>) => void
+  /** Records that the response has been sent. */
+  readonly end: (notes: CallNotes, answer: CallResult<unknown>) => void
 }
 
 export const programNotes = (callTracker: CallTracker): ProgramNotes => {
@@ -35,7 +35,7 @@ export const programNotes = (callTracker: CallTracker): ProgramNotes => {
       }
     },
     end: (notes, answer) => {
-      // A look at the clock costs more than all the rest here.
+      // Reading the clock costs more than everything else here, so it is skipped while nobody views the calls.
       answeredAt = callTracker.isWatched(arrivedAt) ? callTracker.now() : -Infinity
       if (notes.isSampled) last = notes
       callTracker.end(notes, E.isLeft(answer) ? answer.left : undefined)

@@ -6,13 +6,13 @@ import { ckrName } from './return-value.ts'
 import type { RefusedRequest } from './served-calls.ts'
 import type { WireReader } from './wire-reader.ts'
 
-/** The number under which our own module or jar reports a call that it has refused by itself. */
+/** The call number with which our module or the JCE provider reports a call that it refused locally. */
 export const REPORT = 2_000
 
 const REASON_BYTES_MAX = 1_024
-/** The functions of PKCS#11 that p11-kit's protocol has no call for. */
+/** The PKCS#11 functions that have no call in p11-kit's protocol. */
 const UNNUMBERED: ReadonlyArray<string> = ['C_GetFunctionList', 'C_GetFunctionStatus', 'C_CancelFunction']
-/** The jar names the class of Java that the program has called. */
+/** The JCE provider reports the Java class that the program called, instead of a PKCS#11 function. */
 export const JAVA_SERVICES: ReadonlyArray<string> = [
   'Cipher',
   'Mac',
@@ -26,10 +26,7 @@ export const JAVA_SERVICES: ReadonlyArray<string> = [
   'Provider',
 ]
 
-/**
- * Reads the name of a function, its return value and the reason. Logs and the list of refusals then have it like any
- * other refusal.
- */
+/** Decodes a report: the function name, its return value and the reason. The report is then logged and listed like any other refusal. */
 export const readReport = (reader: WireReader): RefusedRequest | 'malformed' => {
   const name = utf8Text(reader.string() ?? EMPTY) ?? ''
   const _tag = ckrName(reader.u64())

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type CkrName, reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import { formOf } from './attribute-forms.ts'
 import { ERROR_CALL, ERROR_TEXT, type ResponseOf } from './calls.ts'
 import type { Dialect } from './dialect.ts'
@@ -11,13 +11,10 @@ import type { ServedCall } from './served-calls.ts'
 import type { WireWriter } from './wire-writer.ts'
 
 const BODY_LENGTH_AT = 8
-/** Added to the number of an answer, it keeps our module from answering Init calls itself. */
+/** A flag in a response's call number. It stops our module from answering Init calls from its cache. */
 const WATCHED = 2 ** 31
 
-/**
- * Starts a frame: code, no options, and a body with the call number. Except for our own module, the signature text
- * follows.
- */
+/** Starts a frame with its code, empty options and the call number. The signature string follows, except for our own module. */
 const begin = (writer: WireWriter, code: number, dialect: Dialect, number: number, text: Uint8Array): void => {
   writer.begin(dialect)
   writer.u32(code)
@@ -33,10 +30,10 @@ const finish = (writer: WireWriter): Uint8Array => {
 }
 
 /**
- * Return values with many possible reasons. Our module writes the reason to the program's standard error. Other return
- * values need no explanation, or the program expects them.
+ * Return values with many possible causes. Our module prints their reason to the program's stderr. Other return values need no explanation,
+ * or are expected by the program.
  */
-const UNTOLD: ReadonlySet<CkrName> = new Set<CkrName>([
+const AMBIGUOUS_CODES: ReadonlySet<CkrName> = new Set<CkrName>([
   'CKR_ATTRIBUTE_VALUE_INVALID',
   'CKR_DEVICE_ERROR',
   'CKR_DEVICE_MEMORY',
@@ -48,7 +45,10 @@ const UNTOLD: ReadonlySet<CkrName> = new Set<CkrName>([
   'CKR_WRAPPED_KEY_INVALID',
 ])
 
-/** Our module also gets a text for standard error, a line for the program's log, and the reason. The first two may be empty. */
+/**
+ * Encodes an error response. Our module also receives a text for stderr, a line for the program's log, and the reason. The first two may be
+ * empty.
+ */
 export const errorFrame = (
   writer: WireWriter,
   code: number,
@@ -60,8 +60,8 @@ export const errorFrame = (
   writer.u64(ckrValue(refusal._tag))
   if (dialect.ofModule) {
     const reason = reasonOf(refusal)
-    writer.string(utf8Bytes(UNTOLD.has(refusal._tag) ? reason : ''))
-    // Modules of earlier releases would log an empty line, and ignore the third text.
+    writer.string(utf8Bytes(AMBIGUOUS_CODES.has(refusal._tag) ? reason : ''))
+    // Modules of earlier releases would log an empty string as a line. They ignore the third text.
     writer.string(logLine === undefined ? undefined : utf8Bytes(logLine))
     writer.string(utf8Bytes(reason))
   }
@@ -69,10 +69,10 @@ export const errorFrame = (
 }
 
 /**
- * Libraries up to 0.25.3 fail with CKR_DEVICE_ERROR if the answer of C_GetAttributeValue has a template attribute, even
- * a missing one. They get only the return value.
+ * Libraries up to 0.25.3 fail with CKR_DEVICE_ERROR if a C_GetAttributeValue response contains a template attribute, even a missing one.
+ * These libraries get only the return value.
  */
-const readable = (dialect: Dialect, { name }: ServedCall, result: Answer<unknown>): Answer<unknown> => {
+const readable = (dialect: Dialect, { name }: ServedCall, result: CallResult<unknown>): CallResult<unknown> => {
   if (name !== 'C_GetAttributeValue' || dialect.nestedRooms || dialect.ofModule || E.isLeft(result)) return result
   const { attributes, refusal } = result.right as ResponseOf<typeof name>
   const isUnreadable = attributes.some(({ type }) => formOf(type, dialect) === 'template')
@@ -80,15 +80,15 @@ const readable = (dialect: Dialect, { name }: ServedCall, result: Answer<unknown
 }
 
 /**
- * The frame of an answer: the values of the call, or an error response with its return value. `logLine`: for the program's log.
- * `isWatched`: only for a module that knows this mark.
+ * Encodes a response frame with the call's results or its error code. `logLine` is for the program's log. Set `isWatched` only for a module
+ * that supports that flag.
  */
 export const responseFrame = (
   writer: WireWriter,
   code: number,
   dialect: Dialect,
   served: ServedCall,
-  answer: Answer<unknown>,
+  answer: CallResult<unknown>,
   logLine?: string,
   isWatched = false,
 ): Uint8Array => {

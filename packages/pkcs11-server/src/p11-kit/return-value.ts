@@ -6,5 +6,5 @@ const NAMES: ReadonlyMap<number, CkrName> = new Map(
 
 export const ckrValue = (name: CkrName): number => CKR[name]
 
-/** Values without a name read as CKR_GENERAL_ERROR. */
+/** Unknown values map to CKR_GENERAL_ERROR. */
 export const ckrName = (value: number): CkrName => NAMES.get(value) ?? 'CKR_GENERAL_ERROR'

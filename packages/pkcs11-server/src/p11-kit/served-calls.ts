@@ -1,6 +1,6 @@
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
-import type { Reply } from '../answer.ts'
-import type { CryptokiConnection } from '../connection-face.ts'
+import type { Reply } from '../call-result.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { type Call, CALLS, type CallName } from './calls.ts'
 import { type Dialect, DIALECTS, type Generation } from './dialect.ts'
 import { HANDLERS } from './handlers.ts'
@@ -10,7 +10,7 @@ import type { WireReader } from './wire-reader.ts'
 
 export type Handler = (connection: CryptokiConnection, ...values: ReadonlyArray<unknown>) => Reply<unknown>
 
-/** A call and its handler. Without `handler` CloudHSM's library does not support the call. */
+/** A call and its handler. `handler` is missing if CloudHSM's library does not support the call. */
 export type ServedCall = Readonly<{ name: CallName; call: Call; handler: Handler | undefined }>
 
 const NAMES = Object.keys(CALLS) as ReadonlyArray<CallName>
@@ -21,7 +21,7 @@ const SERVED = NAMES.map((name): ServedCall => ({
   handler: HANDLERS[name] as Handler | undefined,
 }))
 
-/** The calls by number. A missing number belongs to a newer library. */
+/** The calls by number. An unlisted number belongs to a newer library. */
 const BY_NUMBER: ReadonlyMap<number, ServedCall> = new Map(
   [...SERVED, ...joinedCalls(SERVED)].map((served) => [served.call.number, served]),
 )
@@ -36,12 +36,12 @@ export const notSupported = (name: string): Rejection =>
   rejection('CKR_FUNCTION_NOT_SUPPORTED', `CloudHSM's library does not have ${name}.`, INSTEAD[name])
 
 export type Request = Readonly<{ served: ServedCall; values: ReadonlyArray<unknown> }>
-/** A call that is refused while it is read. */
+/** A call that is refused during decoding. */
 export type RefusedRequest = Readonly<{ name: string; refusal: Rejection }>
-/** The call in a body. `malformed`: the body does not fit this dialect. */
+/** A decoded request. `malformed` means that the body does not match this dialect. */
 export type DecodedRequest = Request | 'malformed' | RefusedRequest
 
-/** Reads the body of a request: call number, signature text, values. */
+/** Decodes a request body: call number, signature string and arguments. */
 const decodeRequest = (
   reader: WireReader,
   source: Uint8Array,
@@ -64,10 +64,10 @@ const decodeRequest = (
   return reader.finished() ? { served, values } : 'malformed'
 }
 
-/** The third argument of C_Initialize from hsmlab's module: a seed, and then the program's settings file if it has one. */
+/** hsmlab's module sends a seed of this size in the third argument of C_Initialize, followed by the program's settings file, if any. */
 const SEED_BYTES = 16
 
-/** The settings file that comes with C_Initialize, and the call without it. */
+/** Splits the program's settings file off a C_Initialize request. */
 export const withoutSettings = (
   request: Request,
   { ofModule }: Dialect,
@@ -79,7 +79,7 @@ export const withoutSettings = (
   return { request: { ...request, values }, settings: given.slice(SEED_BYTES) }
 }
 
-/** Tries the possible dialects, `spoken` first, and returns the one that fits. */
+/** Tries the possible dialects, starting with `spoken`, and returns the one that decodes the body. */
 export const decodeInSomeDialect = (
   reader: WireReader,
   source: Uint8Array,
@@ -105,7 +105,7 @@ const BEGINNINGS = {
   Verify: 'C_VerifyInit',
 } as const
 
-/** The operation of a call, by the first bytes of its body; `undefined`: the call belongs to none. */
+/** Identifies a call's operation from the first bytes of its body. Returns `undefined` if the call is not part of an operation. */
 export const beginningOf = (
   reader: WireReader,
   source: Uint8Array,

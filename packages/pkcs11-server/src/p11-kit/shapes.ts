@@ -1,14 +1,14 @@
 import type { MechanismInfo } from '@hsmlab/crypto'
 import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from '../infos.ts'
-import { type Letter, padded, ulong, version } from './letter.ts'
+import { type FieldCodec, padded, ulong, version } from './field-codec.ts'
 
-/** Responses of several letters: PKCS#11's structures, field after field. */
+/** Codecs for responses with several fields: the PKCS#11 structures, field by field. */
 
-export const nothing: Letter<void> = { text: '', read: () => undefined, write: () => undefined }
+export const nothing: FieldCodec<void> = { text: '', read: () => undefined, write: () => undefined }
 
 /** The fields are sent in the order in which they are given. */
-const structure = <A extends object>(letters: { readonly [Name in keyof A]: Letter<A[Name]> }): Letter<A> => {
-  const fields = Object.entries<Letter<unknown>>(letters)
+const structure = <A extends object>(letters: { readonly [Name in keyof A]: FieldCodec<A[Name]> }): FieldCodec<A> => {
+  const fields = Object.entries<FieldCodec<unknown>>(letters)
   return {
     text: fields.map(([, { text }]) => text).join(''),
     read: (reader) => Object.fromEntries(fields.map(([name, letter]) => [name, letter.read(reader)])) as A,

@@ -6,27 +6,27 @@ import { type Dialect, UP_TO_0_24 } from './dialect.ts'
 const NULL_LENGTH = 0xffff_ffff
 
 /**
- * Reads the values of one body after another; made once per connection. Reading past the end gives zeros and empty
- * bytes and marks the body as malformed, so that a decoder asks once, at its end.
+ * Reads the values of message bodies. Each connection reuses one reader. Reading past the end returns zeros and empty bytes, and marks the
+ * body as malformed, so a decoder needs only one check at the end.
  */
 export interface WireReader {
   readonly reset: (source: Uint8Array, from: number, to: number, dialect: Dialect) => void
   readonly dialect: () => Dialect
   readonly u8: () => number
   readonly u32: () => number
-  /** All ones read as `UNAVAILABLE`. Values above 2^53 lose low bits, but no valid handle or length is that large. */
+  /** A value with all bits set reads as `UNAVAILABLE`. Values above 2^53 lose low bits, but no valid handle or length is that large. */
   readonly u64: () => number
-  /** Views into the source. */
+  /** Returns a view into the source, without copying. */
   readonly raw: (count: number) => Uint8Array
-  /** Behind a length; `undefined` for a null pointer. */
+  /** Reads a length-prefixed byte string, or `undefined` for a null pointer. */
   readonly string: () => Uint8Array | undefined
   readonly skip: (expected: Uint8Array) => boolean
   readonly malformed: () => void
-  /** Marks a readable body that asks for something unknown. The rest is not read. */
+  /** Marks a well-formed body that requests something unknown. The rest is not read. */
   readonly refuse: (why: Rejection) => void
   readonly refusal: () => Rejection | undefined
   readonly failed: () => boolean
-  /** Nothing missing, nothing left over. */
+  /** True if the body was consumed exactly. */
   readonly finished: () => boolean
 }
 

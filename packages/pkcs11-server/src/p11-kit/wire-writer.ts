@@ -15,12 +15,12 @@ export interface WireWriter {
   readonly u32: (value: number) => void
   readonly u64: (value: number) => void
   readonly raw: (bytes: Uint8Array) => void
-  /** Behind its length; `undefined` is a null pointer. */
+  /** Writes a length-prefixed byte string. `undefined` is a null pointer. */
   readonly string: (bytes: Uint8Array | undefined) => void
   readonly fill: (count: number, value: number) => void
-  /** Bytes since `begin`. */
+  /** Returns the number of bytes written since `begin`. */
   readonly length: () => number
-  /** Overwrites 4 bytes, `offset` after `begin`. */
+  /** Overwrites 4 bytes at `offset`, counted from `begin`. */
   readonly patchU32: (offset: number, value: number) => void
   readonly finish: () => Uint8Array
 }

@@ -4,18 +4,18 @@ import type { RuleMode } from '@hsmlab/crypto'
 import type { HsmInfo } from '@hsmlab/protocol'
 
 /**
- * Facts about the cluster's HSMs, kept after the first answer. They are the same for all HSMs and never change. Until
- * then the cluster counts as one in FIPS mode, which is stricter.
+ * Caches the properties of a cluster's HSMs, which are the same for all HSMs and never change. Until an HSM has responded, the cluster is
+ * assumed to be in FIPS mode, which is stricter.
  */
 export interface ClusterFacts {
   readonly known: (client: ClusterClient) => HsmInfo | undefined
   /** HSMs in FIPS mode refuse ML-DSA themselves if they do not support it. */
   readonly mode: (client: ClusterClient) => Exclude<RuleMode, 'FIPS'>
-  /** Asks an HSM if none was heard yet. */
+  /** Queries an HSM unless the properties are cached. Resolves to `undefined` if no HSM responds; the next call tries again. */
   readonly learn: (client: ClusterClient, application: Application) => Promise<HsmInfo | undefined>
 }
 
-/** `fips-state` begins with 2 in FIPS mode and with 0 else (CloudHSM CLI, "cluster hsm-info"). */
+/** `fips-state` begins with 2 in FIPS mode and with 0 otherwise (CloudHSM CLI, "cluster hsm-info"). */
 const isFips = ({ fipsState }: HsmInfo): boolean => !fipsState.startsWith('0')
 
 export const createClusterFacts = (): ClusterFacts => {

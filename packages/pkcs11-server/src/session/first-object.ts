@@ -4,9 +4,8 @@ import type { HashEngine } from '../settings.ts'
 const NUMBER_BYTES = 6
 
 /**
- * The offset between a key's handle and the program's handle for the object. It depends only on the seed and the
- * cluster. So a program with the same seed keeps its handles, even after a restart of the product. Handles of other
- * programs or clusters are not valid.
+ * Returns the offset between a key's handle and the program's object handle. It depends only on the seed and the cluster, so a program with
+ * the same seed keeps its handles even after hsmlab restarts. Handles of other programs or clusters are invalid.
  */
 export const firstObject = (engine: HashEngine, seed: Uint8Array, clusterId: string): number => {
   const hash = engine.startHash('SHA-256')

@@ -7,8 +7,8 @@ const FIRST_MIN = 0x1000_0000
 const FIRST_SPAN = 0x4000_0000
 
 /**
- * Handles start at a random number and rise, so handles of an earlier run are not valid. All connections share one
- * source, so a handle is valid in only one program.
+ * Handles increase from a random start, so handles of an earlier run are invalid. All connections share one source, so a handle is valid in
+ * only one program.
  */
 export const handleSource = (random: Random): HandleSource => {
   const drawn = random.bytes(4).reduce((sum, byte) => sum * 256 + byte, 0)

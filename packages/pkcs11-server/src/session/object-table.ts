@@ -4,14 +4,14 @@ import { keyShape, type KeyShape } from '../keys/key-shape.ts'
 import { kindOf } from '../keys/object-kind.ts'
 import type { ReadableObject } from '../keys/read-attributes.ts'
 
-/** An object with a handle. `session`: the session of a session object, which ends with it; 0 for a token object. */
+/** An object with a handle. `session` is the session that owns a session object, or 0 for a token object. */
 export type KnownObject = ReadableObject & Readonly<{ object: number; handle: KeyHandle; session: number }>
 export type KeyObject = KnownObject & Readonly<{ shape: KeyShape }>
 
 /** The objects that one program knows on one token. */
 export interface ObjectTable {
   readonly get: (object: number) => KnownObject | undefined
-  /** `undefined`: the object is not a key. */
+  /** Returns `undefined` if the object is not a key. */
   readonly key: (object: number) => KeyObject | undefined
   /** Adds an object and returns its handle. The handle stays the same when the object changes. */
   readonly remember: (key: KeyView, session: number) => KnownObject
@@ -19,7 +19,7 @@ export interface ObjectTable {
   readonly forgetSession: (session: number) => void
   /** Forgets all objects that need a login: everything except public token keys and certificates. */
   readonly forgetPrivate: () => void
-  /** Forgets all objects, and gives them other handles from now on. */
+  /** Forgets all objects, and assigns different handles from now on. */
   readonly renumber: (firstObject: number) => void
 }
 

@@ -1,5 +1,5 @@
 import type { ClusterClient, Application } from '@hsmlab/client'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type {
   CipherOperation,
   DigestOperation,
@@ -40,20 +40,20 @@ export const noOperations = (): Operations => ({
   decrypt: undefined,
 })
 
-/** Gets each answer of an operation with a key, to count its use. `isPart`: the answer to an Update call. */
-export type KeyUse = (answer: Answer<unknown>, isPart?: boolean) => void
+/** Receives each result of an operation with a key, to count the use. `isPart` is true for an Update call. */
+export type KeyUse = (answer: CallResult<unknown>, isPart?: boolean) => void
 
 export type Session = {
   readonly handle: number
   readonly token: Token
   readonly readWrite: boolean
   operations: Operations
-  /** Of the operations that were begun last. */
+  /** The use counter of the most recently started operation of each kind. */
   readonly uses: Partial<Record<keyof Operations, KeyUse>>
   /** The next operation continues a message whose use is counted already. */
   isLaterPart: boolean
   madeSessionKeys: boolean
-  /** One call of a session runs at a time; the others wait in their order. */
+  /** True while a call runs. The session's other calls wait in FIFO order. */
   running: boolean
   readonly waiting: Array<() => void>
 }
@@ -62,11 +62,11 @@ export type Session = {
 export type Token = {
   readonly slotId: number
   readonly client: ClusterClient
-  /** As this cluster is configured. */
+  /** The settings for this cluster. */
   readonly settings: CryptokiSettings
   readonly application: Application
   readonly objects: ObjectTable
   readonly sessions: Map<number, Session>
-  /** Logins and logouts of all its sessions, one after the other. */
+  /** The queue that serializes the logins and logouts of all the token's sessions. */
   loginTurn: Promise<unknown>
 }

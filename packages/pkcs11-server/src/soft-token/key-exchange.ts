@@ -18,7 +18,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type SoftKey, softKey } from './soft-key.ts'
-import { addKey, type SoftAnswer, type SoftAccess, takeHandle } from './soft-state.ts'
+import { addKey, type SoftResult, type SoftAccess, takeHandle } from './soft-state.ts'
 
 const userOf = ({ view }: SoftKey) => ({ username: view.owner, role: 'crypto-user' })
 
@@ -26,7 +26,7 @@ const userOf = ({ view }: SoftKey) => ({ username: view.owner, role: 'crypto-use
 const guarded = ({ made, view }: SoftKey): AttributedKey => ({ ...made, owner: view.owner, shares: {} })
 
 /** The wrapped form of a key, or the reason for a refusal. */
-const payloadOf = (key: SoftKey, wrappingKey: SoftKey): SoftAnswer<Uint8Array> => {
+const payloadOf = (key: SoftKey, wrappingKey: SoftKey): SoftResult<Uint8Array> => {
   const refusal = wrapRefusal(guarded(key), guarded(wrappingKey), userOf(key))
   const payload = wrappedForm(key.material)
   if (refusal !== undefined) return E.left(refusal)
@@ -41,8 +41,8 @@ type ExchangeCalls = Pick<
 
 /** Imports, wraps, unwraps and derives keys by the HSM's rules. */
 export const exchangeCalls = ({ state, asUser, withKey }: SoftAccess): ExchangeCalls => {
-  /** A new key with these attributes and the value in `bytes`. */
-  const keep = (made: NewKey, bytes: Uint8Array, owner: Username, tag: number): SoftAnswer<KeyView> => {
+  /** Stores a new key with these attributes and the value in `bytes`. */
+  const keep = (made: NewKey, bytes: Uint8Array, owner: Username, tag: number): SoftResult<KeyView> => {
     const { CKA_CLASS, CKA_KEY_TYPE } = made.fixed
     const material = materialOf({ keyClass: CKA_CLASS, keyType: CKA_KEY_TYPE }, bytes)
     if (material === undefined) return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'The value is no key of this kind.')

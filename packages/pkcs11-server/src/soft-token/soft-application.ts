@@ -29,16 +29,79 @@ const isSessionKey = ({ tag }: SoftKey): boolean => tag !== 0
 
 const notOffered = async () => refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The soft token does not have this operation.')
 
-/** The users of a soft token, and the data of its HSMs. */
-export type SoftHouse = Readonly<{ state: SoftState; users: Readonly<Record<string, string>>; hsmInfo: HsmInfo }>
+const NOT_OFFERED = {
+  activate: notOffered,
+  listUsers: notOffered,
+  createUser: notOffered,
+  deleteUser: notOffered,
+  changePassword: notOffered,
+  maskedKey: notOffered,
+  adoptKey: notOffered,
+  maskedUser: notOffered,
+  adoptUser: notOffered,
+  quorum: {
+    values: notOffered,
+    setValue: notOffered,
+    timeouts: notOffered,
+    setTimeouts: notOffered,
+    issue: notOffered,
+    approve: notOffered,
+    tokens: notOffered,
+    deleteTokens: notOffered,
+    register: notOffered,
+    challenges: notOffered,
+  },
+  mtls: { policy: notOffered, register: notOffered, deregister: notOffered, setLevel: notOffered },
+}
 
-export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Application => {
+/** The state, the users and the HSM info of a soft token. */
+export type SoftToken = Readonly<{ state: SoftState; users: Readonly<Record<string, string>>; hsmInfo: HsmInfo }>
+
+const creationCalls = (
+  state: SoftState,
+  asUser: SoftAccess['asUser'],
+): Pick<Application, 'generateKey' | 'generateKeyPair' | 'createCertificate'> => ({
+  generateKey: (template, { mechanism, tag }) =>
+    asUser('generateKey', (owner) => {
+      const made = newSecretKey(template, mechanism, state.mode)
+      if (E.isLeft(made)) return made
+      const { fixed, lengthBytes } = made.right
+      const material = materialOf(
+        { keyClass: fixed.CKA_CLASS, keyType: fixed.CKA_KEY_TYPE },
+        state.randomBytes(lengthBytes),
+      )
+      invariant(material !== undefined, 'random bytes are a secret key')
+      return addKey(state, { made: made.right, material, handle: takeHandle(state), owner, tag })
+    }),
+  generateKeyPair: (publicTemplate, privateTemplate, { mechanism, tag }) =>
+    asUser('generateKeyPair', async (owner) => {
+      const made = newKeyPair(publicTemplate, privateTemplate, mechanism, state.mode)
+      if (E.isLeft(made)) return made
+      const { publicMaterial, privateMaterial } = await pairMaterial(state.engine, made.right.parameters)
+      const handle = takeHandle(state)
+      const publicKey = addKey(state, { made: made.right.public, material: publicMaterial, handle, owner, tag })
+      const half = { material: privateMaterial, handle: (handle + 1) as KeyHandle, owner, tag }
+      const privateKey = addKey(state, { made: made.right.private, ...half })
+      if (E.isLeft(publicKey)) return publicKey
+      return E.isLeft(privateKey) ? privateKey : E.right({ publicKey: publicKey.right, privateKey: privateKey.right })
+    }),
+  createCertificate: (certificate) =>
+    asUser('createCertificate', (owner) => {
+      const handle = takeHandle(state)
+      const attributes = { ...certificate, ...CERTIFICATE_CONSTANTS }
+      const view: KeyView = { handle, generation: 0, owner, sharedWith: [], attributes }
+      state.certificates.set(handle, view)
+      return E.right(view)
+    }),
+})
+
+export const openSoftApplication = ({ state, users, hsmInfo }: SoftToken): Application => {
   const { engine, keys, certificates } = state
   let user: Username | undefined
 
   const count = (name: string): void => void state.calls.set(name, (state.calls.get(name) ?? 0) + 1)
 
-  /** Counts the call, and fails it when asked to. */
+  /** Counts the call, and fails it if `failWith` is set. */
   const counted = async <A>(name: string, run: () => E.Either<Rejection, A>): Promise<E.Either<Rejection, A>> => {
     count(name)
     return state.failing ?? run()
@@ -61,6 +124,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
       .map((key) => ({ key, coverage: 'full', holders: 3 }))
 
   return {
+    ...creationCalls(state, asUser),
     ...exchangeCalls({ state, asUser, withKey }),
     login: (_role, username, password) =>
       counted('login', () => {
@@ -83,38 +147,6 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
       user = undefined
       dropKeys(state, isSessionKey)
     },
-    generateKey: (template, { mechanism, tag }) =>
-      asUser('generateKey', (owner) => {
-        const made = newSecretKey(template, mechanism, state.mode)
-        if (E.isLeft(made)) return made
-        const { fixed, lengthBytes } = made.right
-        const material = materialOf(
-          { keyClass: fixed.CKA_CLASS, keyType: fixed.CKA_KEY_TYPE },
-          state.randomBytes(lengthBytes),
-        )
-        invariant(material !== undefined, 'random bytes are a secret key')
-        return addKey(state, { made: made.right, material, handle: takeHandle(state), owner, tag })
-      }),
-    generateKeyPair: (publicTemplate, privateTemplate, { mechanism, tag }) =>
-      asUser('generateKeyPair', async (owner) => {
-        const made = newKeyPair(publicTemplate, privateTemplate, mechanism, state.mode)
-        if (E.isLeft(made)) return made
-        const { publicMaterial, privateMaterial } = await pairMaterial(engine, made.right.parameters)
-        const handle = takeHandle(state)
-        const publicKey = addKey(state, { made: made.right.public, material: publicMaterial, handle, owner, tag })
-        const half = { material: privateMaterial, handle: (handle + 1) as KeyHandle, owner, tag }
-        const privateKey = addKey(state, { made: made.right.private, ...half })
-        if (E.isLeft(publicKey)) return publicKey
-        return E.isLeft(privateKey) ? privateKey : E.right({ publicKey: publicKey.right, privateKey: privateKey.right })
-      }),
-    createCertificate: (certificate) =>
-      asUser('createCertificate', (owner) => {
-        const handle = takeHandle(state)
-        const attributes = { ...certificate, ...CERTIFICATE_CONSTANTS }
-        const view: KeyView = { handle, generation: 0, owner, sharedWith: [], attributes }
-        certificates.set(handle, view)
-        return E.right(view)
-      }),
     changeCertificate: (handle, changes) =>
       asUser('changeCertificate', () => {
         const view = certificates.get(handle)
@@ -158,27 +190,6 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftHouse): Appli
       withKey('decrypt', handle, ({ open }) => engine.decrypt(open, mechanism, ciphertext)),
     random: (wanted) => asUser('random', () => E.right(state.randomBytes(wanted))),
     hsmInfo: async () => state.failing ?? E.right([hsmInfo]),
-    activate: notOffered,
-    listUsers: notOffered,
-    createUser: notOffered,
-    deleteUser: notOffered,
-    changePassword: notOffered,
-    maskedKey: notOffered,
-    adoptKey: notOffered,
-    maskedUser: notOffered,
-    adoptUser: notOffered,
-    quorum: {
-      values: notOffered,
-      setValue: notOffered,
-      timeouts: notOffered,
-      setTimeouts: notOffered,
-      issue: notOffered,
-      approve: notOffered,
-      tokens: notOffered,
-      deleteTokens: notOffered,
-      register: notOffered,
-      challenges: notOffered,
-    },
-    mtls: { policy: notOffered, register: notOffered, deregister: notOffered, setLevel: notOffered },
+    ...NOT_OFFERED,
   }
 }

@@ -22,7 +22,7 @@ export type SoftCluster = ClusterClient &
     keys: ReadonlyMap<KeyHandle, SoftKey>
     /** The number of calls, by name. */
     calls: ReadonlyMap<string, number>
-    /** While set, every call of an application fails with it. */
+    /** Makes every application call fail with `code`, until it is reset to `undefined`. */
     failWith: (code: CkrName | undefined) => void
   }>
 
@@ -43,10 +43,7 @@ const hsmInfo = (mode: ClusterMode): HsmInfo =>
     fipsState: `${mode === 'FIPS' ? '2 [FIPS' : '0 [non-FIPS'} mode with single factor authentication]`,
   }) as HsmInfo
 
-/**
- * A cluster in one object, with users, keys and sessions, but without HSMs, bus or log. It serves tests and
- * measurements of the PKCS#11 server.
- */
+/** An in-memory cluster with users, keys and sessions, but without HSMs, bus or log. Tests and benchmarks of the PKCS#11 server use it. */
 export const softCluster = ({ engine, randomBytes, users, mode, clusterId }: SoftClusterOptions): SoftCluster => {
   const state: SoftState = {
     engine,

@@ -14,19 +14,19 @@ export type SoftState = {
   readonly certificates: Map<KeyHandle, KeyView>
   readonly calls: Map<string, number>
   nextHandle: number
-  failing: SoftAnswer<never> | undefined
+  failing: SoftResult<never> | undefined
 }
 
-export type SoftAnswer<A> = E.Either<Rejection, A>
+export type SoftResult<A> = E.Either<Rejection, A>
 
-/** Two handles at once: a pair is public H, private H + 1. */
+/** Reserves two handles, because a pair uses H for the public key and H + 1 for the private key. */
 export const takeHandle = (state: SoftState): KeyHandle => {
   state.nextHandle += 2
   return (state.nextHandle - 2) as KeyHandle
 }
 
-/** CKR_ATTRIBUTE_VALUE_INVALID: the material does not fit the attributes. */
-export const addKey = (state: SoftState, key: NewSoftKey): SoftAnswer<KeyView> => {
+/** Fails with CKR_ATTRIBUTE_VALUE_INVALID if the key material does not match the attributes. */
+export const addKey = (state: SoftState, key: NewSoftKey): SoftResult<KeyView> => {
   const opened = state.engine.open(key.material)
   if (E.isLeft(opened)) return opened
   const added = softKey(state.engine, opened.right, key)
@@ -45,15 +45,15 @@ export const dropKeys = ({ keys }: SoftState, goes: (key: SoftKey) => boolean): 
 /** The user of one application, and the access checks. */
 export interface SoftAccess {
   readonly state: SoftState
-  /** Counts the call, fails it when asked to, and lets only a user through. */
+  /** Counts the call, applies `failWith`, and requires a login. */
   readonly asUser: <A>(
     name: string,
-    run: (owner: Username) => SoftAnswer<A> | Promise<SoftAnswer<A>>,
+    run: (owner: Username) => SoftResult<A> | Promise<SoftResult<A>>,
   ) => Promise<E.Either<Rejection, A>>
-  /** With a key of this user's. */
+  /** Like `asUser`, but also looks up one of the user's keys. */
   readonly withKey: <A>(
     name: string,
     handle: KeyHandle,
-    run: (key: SoftKey) => SoftAnswer<A> | Promise<SoftAnswer<A>>,
+    run: (key: SoftKey) => SoftResult<A> | Promise<SoftResult<A>>,
   ) => Promise<E.Either<Rejection, A>>
 }

@@ -5,11 +5,11 @@ import { CKM, CKU, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { type Call, CALLS, type CallName, type RequestOf } from '../../src/p11-kit/calls.ts'
 import { type Dialect, DIALECTS, type Generation, MODULE_GENERATION } from '../../src/p11-kit/dialect.ts'
 import type { P11KitClient } from '../../src/p11-kit/index.ts'
-import { attribute, code, newHouse, PIN, plain, READ_WRITE, SLOT } from '../support/program.ts'
+import { attribute, code, newCluster, PIN, plain, READ_WRITE, SLOT } from '../support/program.ts'
 import { values } from '../support/wire-arbitraries.ts'
 import { connect } from '../support/wire.ts'
 
-/** Calls that end the scene are rare among programs, and would be frequent here. */
+/** Omit calls that tear down the state. They are rare in real programs, but would be frequent here. */
 const NAMES = (Object.keys(CALLS) as ReadonlyArray<CallName>).filter((name) => name !== 'C_Finalize')
 
 const KINDS = ['Sign', 'Verify', 'Encrypt', 'Decrypt', 'Digest'] as const
@@ -29,7 +29,7 @@ const cipher: ReadonlyArray<Mechanism> = [
 ]
 const signature = [CKM.CKM_ECDSA, CKM.CKM_ECDSA_SHA256, CKM.CKM_ECDSA_SHA512].map(none)
 
-/** What an operation of each kind begins with when it begins well. */
+/** Valid Init arguments for each kind of operation. */
 const GOOD: Readonly<Record<Kind, Readonly<{ key: keyof Keys; mechanisms: ReadonlyArray<Mechanism> }>>> = {
   Sign: { key: 'privateKey', mechanisms: signature },
   Verify: { key: 'publicKey', mechanisms: signature },
@@ -43,7 +43,7 @@ const anyMechanism = fc
   .filter((type) => type < 0x8000_0000)
   .map(none)
 
-/** `luck` 0 and 1: the values are what they are; else handles and mechanisms are put where they belong. */
+/** If `luck` is 0 or 1, the random values are used unchanged. Otherwise valid handles and mechanisms are substituted. */
 type Step = Readonly<{ name: CallName; values: ReadonlyArray<unknown>; like: Mechanism; luck: number }>
 
 const step = (spoken: Dialect, kind: Kind): fc.Arbitrary<Step> =>
@@ -108,10 +108,10 @@ const scene = fc
   )
 
 testProp(
-  'no calls that a program can make hit a defect, and each is answered',
+  'every sequence of calls gets responses without an internal error',
   [scene],
   async (t, { generation, kind, steps }) => {
-    const { openConnection } = newHouse({ certificateStorage: true, copyObject: true })
+    const { openConnection } = newCluster({ certificateStorage: true, copyObject: true })
     const { client, wire } = connect(openConnection, generation)
     const { session, keys } = await setUp(client)
     for (const each of steps) {

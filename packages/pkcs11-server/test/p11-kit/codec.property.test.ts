@@ -28,14 +28,14 @@ const request = fc
     fc.record({ call: fc.constant(of), spoken: fc.constant(spoken), values: values(of.requestText, spoken) }),
   )
 
-testProp('every request reads back as it was written, to the last byte', [request], (t, { call, spoken, values }) => {
+testProp('every request round-trips through the codec exactly', [request], (t, { call, spoken, values }) => {
   const bytes = written(spoken, (writer) => call.writeRequest(writer, values))
   const reader = reading(bytes, spoken)
   t.deepEqual(call.readRequest(reader), values)
   t.true(reader.finished())
 })
 
-testProp('a request that was cut short is malformed', [request, fc.nat()], (t, { call, spoken, values }, cut) => {
+testProp('a truncated request is malformed', [request, fc.nat()], (t, { call, spoken, values }, cut) => {
   const bytes = written(spoken, (writer) => call.writeRequest(writer, values))
   if (bytes.length === 0) return t.pass()
   const reader = reading(bytes.subarray(0, cut % bytes.length), spoken)
@@ -44,7 +44,7 @@ testProp('a request that was cut short is malformed', [request, fc.nat()], (t, {
 })
 
 testProp(
-  'random bytes are read without a throw as any call of any library',
+  'decoding random bytes never throws, for any call and dialect',
   [call, dialect, fc.uint8Array({ maxLength: 200 })],
   (t, of, spoken, bytes) => {
     t.notThrows(() => of.readRequest(reading(bytes, spoken)))
@@ -53,7 +53,7 @@ testProp(
 )
 
 testProp(
-  'a request with one byte changed is read without a throw',
+  'decoding a request with one changed byte never throws',
   [request, fc.nat(), fc.integer({ min: 0, max: 255 })],
   (t, { call, spoken, values }, at, byte) => {
     const bytes = written(spoken, (writer) => call.writeRequest(writer, values)).slice()
@@ -64,7 +64,7 @@ testProp(
 
 const answered = dialect.chain((spoken) => fc.record({ spoken: fc.constant(spoken), attributes: readings(spoken) }))
 
-testProp('attributes that were read read back as they were written', [answered], (t, { spoken, attributes }) => {
+testProp('attribute responses round-trip through the codec', [answered], (t, { spoken, attributes }) => {
   const value = { attributes, code: 'CKR_ATTRIBUTE_TYPE_INVALID' } as const
   const reader = reading(
     written(spoken, (writer) => attributeReadings.write(writer, value)),

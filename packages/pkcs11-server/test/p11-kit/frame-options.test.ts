@@ -2,7 +2,7 @@ import test from 'ava'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { readFrameOptions } from '../../src/p11-kit/frame-options.ts'
 
-test('the name of a program is short and printable, and unknown options are passed over', (t) => {
+test('a program name is kept short and printable, and unknown options are ignored', (t) => {
   const read = (text: string) => readFrameOptions(utf8Bytes(text))
   t.deepEqual(read('program a\u001B[2J\nb'), { program: 'a?[2J?b' })
   t.is(read(`program ${'x'.repeat(300)}`).program?.length, 64)

@@ -22,7 +22,7 @@ const header = (code: number, options: number, body: number): Uint8Array => {
 const encode = ({ code, options, body }: Frame): Uint8Array =>
   new Uint8Array(Buffer.concat([header(code, options.length, body.length), options, body]))
 
-/** The frames that come out of `stream`, cut at `cuts`, each taken at once as its receiver takes it. */
+/** Splits `stream` into chunks at `cuts`, and returns a copy of each frame, taken on delivery. */
 const receive = (stream: Uint8Array, cuts: ReadonlyArray<number>) => {
   const reader = createFrameReader()
   const frames: Array<Readonly<{ code: number; body: Uint8Array }>> = []
@@ -37,7 +37,7 @@ const receive = (stream: Uint8Array, cuts: ReadonlyArray<number>) => {
 }
 
 testProp(
-  'frames come out whole and in order, wherever the stream is cut',
+  'frames are delivered complete and in order, wherever the stream is split',
   [fc.array(frame, { maxLength: 8 }), fc.array(fc.nat(), { maxLength: 20 })],
   (t, frames, cuts) => {
     const stream = new Uint8Array(Buffer.concat(frames.map(encode)))
@@ -51,14 +51,14 @@ testProp(
 )
 
 testProp(
-  'random bytes never throw',
+  'the frame reader never throws on random bytes',
   [fc.uint8Array({ maxLength: 200 }), fc.array(fc.nat(), { maxLength: 5 })],
   (t, stream, cuts) => {
     t.notThrows(() => receive(stream, cuts))
   },
 )
 
-test('a frame that waits is read no further than its header before its size is refused', (t) => {
+test('an oversized frame is refused as soon as its header arrives', (t) => {
   const faultOf = (bytes: Uint8Array) => receive(bytes, []).fault
   t.is(faultOf(header(0, 0, 0)), 'code is 0')
   t.is(faultOf(header(16, OPTIONS_SIZE_MAX + 1, 0)), 'options too long')
@@ -66,7 +66,7 @@ test('a frame that waits is read no further than its header before its size is r
   t.is(faultOf(header(16, OPTIONS_SIZE_MAX, BODY_SIZE_MAX)), undefined)
 })
 
-test('what was joined from pieces leaves nothing behind in the pieces', (t) => {
+test('the chunks of an assembled frame are wiped', (t) => {
   const reader = createFrameReader()
   const secret = encode({ code: 16, options: new Uint8Array(0), body: new Uint8Array(20).fill(7) })
   const pieces = [secret.slice(0, 20), secret.slice(20)]
@@ -74,7 +74,7 @@ test('what was joined from pieces leaves nothing behind in the pieces', (t) => {
   t.true(pieces.every((piece) => piece.every((byte) => byte === 0)))
 })
 
-test('a body that is too long is passed over, wherever its bytes are cut', (t) => {
+test('an oversized body is skipped, wherever the stream is split', (t) => {
   const long = encode({ code: 17, options: new Uint8Array(3), body: new Uint8Array(BODY_SIZE_MAX + 1) })
   const next = encode({ code: 18, options: new Uint8Array(0), body: Uint8Array.of(1, 2) })
   const stream = new Uint8Array(Buffer.concat([next, long, next]))

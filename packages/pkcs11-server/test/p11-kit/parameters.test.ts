@@ -3,12 +3,12 @@ import { ecParams } from '@hsmlab/crypto'
 import { CKA, CKD, CKK, CKM, CKO, CKU } from '@hsmlab/pkcs11'
 import type { CallMechanism } from '../../src/call-mechanism.ts'
 import { type Generation, MODULE_GENERATION } from '../../src/p11-kit/dialect.ts'
-import { attribute, done, newHouse, PIN, plain, READ_WRITE, SLOT, text } from '../support/program.ts'
+import { attribute, done, newCluster, PIN, plain, READ_WRITE, SLOT, text } from '../support/program.ts'
 import { connect } from '../support/wire.ts'
 
-/** A library that sends this byte, with a session that is logged in. */
+/** Connects a client with this version byte, and logs in on a session. */
 const loggedIn = async (t: ExecutionContext, generation: Generation) => {
-  const { client } = connect(newHouse().openConnection, generation)
+  const { client } = connect(newCluster().openConnection, generation)
   await done(t, client.initialize())
   const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
   await done(t, client.call('C_Login', [session, CKU.CKU_USER, PIN.slice()]))
@@ -16,7 +16,7 @@ const loggedIn = async (t: ExecutionContext, generation: Generation) => {
 }
 
 for (const generation of [0, 1, 2, MODULE_GENERATION] as const) {
-  test(`a client library that sends ${generation} derives a key`, async (t) => {
+  test(`a client library with version byte ${generation} derives a key`, async (t) => {
     const { client, session } = await loggedIn(t, generation)
     const ofPublic = [attribute('CKA_EC_PARAMS', ecParams('secp256r1'))]
     const ofPrivate = [attribute('CKA_DERIVE', true)]
@@ -45,7 +45,7 @@ for (const generation of [0, 1, 2, MODULE_GENERATION] as const) {
   })
 }
 
-test('our own module gets the IV that the HSM made, behind what was sealed under it', async (t) => {
+test("our own module receives the HSM's IV after the ciphertext", async (t) => {
   const { client, session } = await loggedIn(t, MODULE_GENERATION)
   const usages = [attribute('CKA_ENCRYPT', true), attribute('CKA_DECRYPT', true)]
   const template = [attribute('CKA_VALUE_LEN', 32), ...usages]

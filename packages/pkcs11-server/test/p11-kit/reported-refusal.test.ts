@@ -6,7 +6,7 @@ import { readReport } from '../../src/p11-kit/reported-refusal.ts'
 import { createWireReader } from '../../src/p11-kit/wire-reader.ts'
 import { createWireWriter } from '../../src/p11-kit/wire-writer.ts'
 
-/** The line that a report becomes. */
+/** Decodes a report and returns its log line. */
 const lineOf = (name: string, code: number, reason: string): string => {
   const [dialect] = DIALECTS[MODULE_GENERATION]
   const [writer, reader] = [createWireWriter(), createWireReader()]
@@ -20,11 +20,11 @@ const lineOf = (name: string, code: number, reason: string): string => {
   return report === 'malformed' ? report : `${report.name}: ${report.refusal._tag}: ${report.refusal.message}`
 }
 
-test('a report of the module is a refusal of that function, on one line', (t) => {
+test('a report from the module becomes a one-line refusal of the named function', (t) => {
   t.is(lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, 'one\ntwo'), 'C_Sign: CKR_ARGUMENTS_BAD: one two')
 })
 
-test('a report needs a function of PKCS#11, an error, and a reason of at most 1,024 bytes', (t) => {
+test('a report needs a PKCS#11 function, an error code, and a reason of at most 1,024 bytes', (t) => {
   t.is(lineOf('toString', CKR.CKR_ARGUMENTS_BAD, 'why'), 'malformed')
   t.is(lineOf('C_Sign', CKR.CKR_OK, 'why'), 'malformed')
   t.is(lineOf('C_Sign', CKR.CKR_ARGUMENTS_BAD, ''), 'malformed')

@@ -3,12 +3,12 @@ import test from 'ava'
 import { CKA, CKM, CKU } from '@hsmlab/pkcs11'
 import { type Generation, DIALECTS, MODULE_GENERATION } from '../../src/p11-kit/dialect.ts'
 import { ckrValue } from '../../src/p11-kit/return-value.ts'
-import { attribute, code, done, newHouse, PIN, plain, READ_WRITE, SLOT, text } from '../support/program.ts'
+import { attribute, code, done, newCluster, PIN, plain, READ_WRITE, SLOT, text } from '../support/program.ts'
 import { connect, serve } from '../support/wire.ts'
 
 const GENERATIONS: ReadonlyArray<Generation> = [0, 1, 2, MODULE_GENERATION]
 
-/** A frame of a client library: code, no options, body. */
+/** Builds a client frame with a code, empty options and a body. */
 const frame = (of: number, body: ReadonlyArray<number> | Uint8Array): Uint8Array => {
   const bytes = new Uint8Array(12 + body.length)
   const view = new DataView(bytes.buffer)
@@ -18,7 +18,7 @@ const frame = (of: number, body: ReadonlyArray<number> | Uint8Array): Uint8Array
   return bytes
 }
 
-/** The body of a call: number, signature text, values. */
+/** Builds a request body from a call number, a signature string and arguments. */
 const body = (number: number, signature: string, values: ReadonlyArray<number> = []): ReadonlyArray<number> => [
   0,
   0,
@@ -36,8 +36,8 @@ const errorFrame = (of: number, name: Parameters<typeof ckrValue>[0]): Uint8Arra
   frame(of, body(0, 'u', [0, 0, 0, 0, 0, 0, 0, ckrValue(name)]))
 
 for (const generation of GENERATIONS) {
-  test(`a client library that sends ${generation} signs and verifies`, async (t) => {
-    const { openConnection } = newHouse()
+  test(`a client library with version byte ${generation} signs and verifies`, async (t) => {
+    const { openConnection } = newCluster()
     const { client } = connect(openConnection, generation)
     await done(t, client.initialize())
     t.is(client.negotiated(), generation)
@@ -72,15 +72,15 @@ for (const generation of GENERATIONS) {
   })
 }
 
-test('a library newer than we know gets the highest byte that we know', (t) => {
-  const { receiver, sent } = serve(newHouse().openConnection)
+test('a client with an unknown newer version gets the highest supported version', (t) => {
+  const { receiver, sent } = serve(newCluster().openConnection)
   receiver.receive(Uint8Array.of(9))
   t.deepEqual(sent, [Uint8Array.of(2)])
 })
 
-test('a library whose byte was lowered is understood by its encoding', async (t) => {
+test('a client with a lowered version byte is recognized by its encoding', async (t) => {
   for (const generation of [0, 1] as const) {
-    const { openConnection } = newHouse()
+    const { openConnection } = newCluster()
     const { client } = connect(openConnection, generation, DIALECTS[2][0])
     await done(t, client.initialize())
     const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
@@ -92,13 +92,13 @@ test('a library whose byte was lowered is understood by its encoding', async (t)
   }
 })
 
-test('the first call must carry the protocol’s own word', async (t) => {
-  const { client } = connect(newHouse().openConnection, 0)
+test('C_Initialize must carry the protocol’s handshake string', async (t) => {
+  const { client } = connect(newCluster().openConnection, 0)
   t.is(await code(client.call('C_Initialize', [text('something else'), 0, text('')])), 'CKR_GENERAL_ERROR')
 })
 
-test('lists that do not fit are their count', async (t) => {
-  const { client } = connect(newHouse().openConnection, 0)
+test('a list that does not fit the buffer is returned as its length', async (t) => {
+  const { client } = connect(newCluster().openConnection, 0)
   await done(t, client.initialize())
   t.is(await done(t, client.call('C_GetSlotList', [1, undefined])), 1)
   t.deepEqual(await done(t, client.call('C_GetSlotList', [1, 4])), [SLOT])
@@ -106,8 +106,8 @@ test('lists that do not fit are their count', async (t) => {
   t.true(typeof count === 'number' && count > 2)
 })
 
-test('calls that CloudHSM’s library does not have are CKR_FUNCTION_NOT_SUPPORTED', async (t) => {
-  const { client } = connect(newHouse().openConnection, 2)
+test('calls that CloudHSM’s library lacks return CKR_FUNCTION_NOT_SUPPORTED', async (t) => {
+  const { client } = connect(newCluster().openConnection, 2)
   await done(t, client.initialize())
   const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
   const calls = [
@@ -122,21 +122,21 @@ test('calls that CloudHSM’s library does not have are CKR_FUNCTION_NOT_SUPPORT
   for (const call of calls) t.is(await code(call), 'CKR_FUNCTION_NOT_SUPPORTED')
 })
 
-test('a call number of no library is CKR_FUNCTION_NOT_SUPPORTED', (t) => {
-  const { receiver, sent } = serve(newHouse().openConnection)
+test('an unknown call number returns CKR_FUNCTION_NOT_SUPPORTED', (t) => {
+  const { receiver, sent } = serve(newCluster().openConnection)
   receiver.receive(Uint8Array.of(0, ...frame(16, body(90, 'u'))))
   t.deepEqual(sent[1], errorFrame(16, 'CKR_FUNCTION_NOT_SUPPORTED'))
 })
 
-test('a vendor’s mechanism is CKR_MECHANISM_INVALID, whatever follows it', (t) => {
-  const { receiver, sent } = serve(newHouse().openConnection)
+test('an unknown vendor mechanism returns CKR_MECHANISM_INVALID, regardless of its parameter', (t) => {
+  const { receiver, sent } = serve(newCluster().openConnection)
   const session = [0, 0, 0, 0, 0, 0, 0, 1]
   receiver.receive(Uint8Array.of(2, ...frame(16, body(42, 'uMu', [...session, 0x80, 0, 0x10, 0x87, 1, 2, 3]))))
   t.deepEqual(sent[1], errorFrame(16, 'CKR_MECHANISM_INVALID'))
 })
 
-test('a body that cannot be decoded is CKR_DEVICE_ERROR, and the connection goes on', async (t) => {
-  const { client, wire } = connect(newHouse().openConnection, 0)
+test('an undecodable body returns CKR_DEVICE_ERROR, and the connection stays open', async (t) => {
+  const { client, wire } = connect(newCluster().openConnection, 0)
   const { receiver, sent, logger } = wire
   receiver.receive(frame(90, []))
   receiver.receive(frame(91, body(13, 'uu', [1])))
@@ -157,8 +157,8 @@ test('a body that cannot be decoded is CKR_DEVICE_ERROR, and the connection goes
   )
 })
 
-test('a stream that is no stream of frames is dropped, and what was open is ended', async (t) => {
-  const { cluster, openConnection } = newHouse()
+test('a framing error closes the connection and its application', async (t) => {
+  const { cluster, openConnection } = newCluster()
   const { client, wire } = connect(openConnection, 0)
   await done(t, client.initialize())
   await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
@@ -171,8 +171,8 @@ test('a stream that is no stream of frames is dropped, and what was open is ende
   t.is(wire.sent.length, before)
 })
 
-test('one program’s garbage harms no other program', async (t) => {
-  const { openConnection } = newHouse()
+test('invalid data from one program does not affect other programs', async (t) => {
+  const { openConnection } = newCluster()
   const good = connect(openConnection, 0)
   await done(t, good.client.initialize())
   const bad = serve(openConnection)
@@ -180,19 +180,23 @@ test('one program’s garbage harms no other program', async (t) => {
   t.is(await code(good.client.call('C_GetInfo', [])), 'CKR_OK')
 })
 
-testProp('random bytes never throw', [fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 6 })], (t, chunks) => {
-  const { receiver } = serve(newHouse().openConnection)
-  t.notThrows(() => {
-    for (const chunk of chunks) receiver.receive(chunk)
-    receiver.closed()
-  })
-})
+testProp(
+  'the server never throws on random bytes',
+  [fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 6 })],
+  (t, chunks) => {
+    const { receiver } = serve(newCluster().openConnection)
+    t.notThrows(() => {
+      for (const chunk of chunks) receiver.receive(chunk)
+      receiver.closed()
+    })
+  },
+)
 
 testProp(
-  'framed random bytes are always answered, and the library behind lives on',
+  'frames with random bodies always get a response, and the library stays usable',
   [fc.array(fc.tuple(fc.integer({ min: 1, max: 89 }), fc.uint8Array({ maxLength: 60 })), { maxLength: 8 })],
   async (t, bodies) => {
-    const { client, wire } = connect(newHouse().openConnection, 1)
+    const { client, wire } = connect(newCluster().openConnection, 1)
     await done(t, client.initialize())
     const before = wire.sent.length
     for (const [number, rest] of bodies) wire.receiver.receive(frame(1_000, [0, 0, 0, number, ...rest]))
@@ -201,8 +205,8 @@ testProp(
   },
 )
 
-test('slow calls of one session do not hold up those of another', async (t) => {
-  const { cluster, openConnection } = newHouse()
+test('a slow call in one session does not block other sessions', async (t) => {
+  const { cluster, openConnection } = newCluster()
   const { client } = connect(openConnection, 0)
   await done(t, client.initialize())
   const sessions = [
@@ -217,8 +221,8 @@ test('slow calls of one session do not hold up those of another', async (t) => {
   t.is(cluster.calls.get('login'), 1)
 })
 
-test('a PIN is wiped from the frame it came in', (t) => {
-  const { receiver } = serve(newHouse().openConnection)
+test('a PIN is wiped from the frame that carried it', (t) => {
+  const { receiver } = serve(newCluster().openConnection)
   const session = [0, 0, 0, 0, 0, 0, 0, 1]
   const login = frame(16, body(18, 'uuay', [...session, ...session, 1, 0, 0, 0, PIN.length, ...PIN]))
   receiver.receive(Uint8Array.of(0))
@@ -226,8 +230,8 @@ test('a PIN is wiped from the frame it came in', (t) => {
   t.deepEqual(login.slice(-PIN.length), new Uint8Array(PIN.length))
 })
 
-test('a program that asks more than it listens is read no further until it is answered', async (t) => {
-  const { client, wire } = connect(newHouse().openConnection, 0)
+test('reading pauses while a program has too many pending requests', async (t) => {
+  const { client, wire } = connect(newCluster().openConnection, 0)
   await done(t, client.initialize())
   const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
   const answers = Array.from({ length: 1_100 }, () => client.call('C_GenerateRandom', [session, 8]))
@@ -236,8 +240,8 @@ test('a program that asks more than it listens is read no further until it is an
   t.false(wire.state.paused)
 })
 
-test('a program that is gone is no longer answered', async (t) => {
-  const { client, wire } = connect(newHouse().openConnection, 0)
+test('no responses are sent after a program disconnects', async (t) => {
+  const { client, wire } = connect(newCluster().openConnection, 0)
   await done(t, client.initialize())
   const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
   void client.call('C_GenerateRandom', [session, 8])
@@ -247,9 +251,9 @@ test('a program that is gone is no longer answered', async (t) => {
   t.is(wire.sent.length, before)
 })
 
-test('to 0.24 a question for a template is CKR_ATTRIBUTE_TYPE_INVALID: its answer could not be read', async (t) => {
+test('p11-kit 0.24 gets CKR_ATTRIBUTE_TYPE_INVALID for a template attribute, which it could not decode', async (t) => {
   const ask = async (generation: Generation) => {
-    const { client } = connect(newHouse().openConnection, generation)
+    const { client } = connect(newCluster().openConnection, generation)
     await done(t, client.initialize())
     const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
     await done(t, client.call('C_Login', [session, CKU.CKU_USER, PIN.slice()]))
@@ -264,9 +268,9 @@ test('to 0.24 a question for a template is CKR_ATTRIBUTE_TYPE_INVALID: its answe
   t.is(result, 'CKR_ATTRIBUTE_TYPE_INVALID')
 })
 
-test('a message that is too long for a call is refused, ends its operation, and nothing else', async (t) => {
+test('an oversized message is refused and cancels only its own operation', async (t) => {
   for (const generation of GENERATIONS) {
-    const { client } = connect(newHouse().openConnection, generation)
+    const { client } = connect(newCluster().openConnection, generation)
     await done(t, client.initialize())
     const session = await done(t, client.call('C_OpenSession', [SLOT, READ_WRITE]))
     const sha256 = plain(CKM.CKM_SHA256)

@@ -4,7 +4,7 @@ import { createWireWriter } from '../../src/p11-kit/wire-writer.ts'
 
 const [dialect] = DIALECTS[0]
 
-test('what was handed out is not written again, however much is written', (t) => {
+test('returned bytes are never overwritten by later writes', (t) => {
   const writer = createWireWriter()
   const pieces = Array.from({ length: 500 }, (_, i) => {
     writer.begin(dialect)
@@ -18,7 +18,7 @@ test('what was handed out is not written again, however much is written', (t) =>
   })
 })
 
-test('a piece may be longer than a slab, and its head is still written last', (t) => {
+test('a frame may be larger than a slab, and its header can still be patched', (t) => {
   const writer = createWireWriter()
   writer.begin(dialect)
   writer.u32(0)

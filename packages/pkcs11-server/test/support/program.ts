@@ -7,7 +7,7 @@ import { quickEngine } from '@hsmlab/crypto/testing'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKA, CKF, CKM, type CkaName, type CkrName, CKU, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { memoryLogger } from '@hsmlab/ports/memory'
-import type { Reply } from '../../src/answer.ts'
+import type { Reply } from '../../src/call-result.ts'
 import type { Attribute } from '../../src/attribute.ts'
 import type { CallMechanism } from '../../src/call-mechanism.ts'
 import {
@@ -38,7 +38,7 @@ export const newCluster = (options: ClusterOptions = {}): SoftCluster =>
     clusterId: 'clusterId' in options ? options.clusterId : 'cluster-softtoken22',
   })
 
-/** Programs that meet on the same cluster. */
+/** Creates a soft cluster that several programs can connect to. */
 export const newHouse = (settings: Partial<CryptokiSettings> = {}, options: ClusterOptions = {}) => {
   const cluster = newCluster(options)
   const logger = memoryLogger()
@@ -47,14 +47,14 @@ export const newHouse = (settings: Partial<CryptokiSettings> = {}, options: Clus
   return { cluster, logger, openConnection: () => cryptoki.openConnection(configuration) }
 }
 
-/** The value of an answer that must be one. */
+/** Asserts that the call succeeded, and returns its value. */
 export const done = async <A>(t: ExecutionContext, reply: Reply<A>): Promise<A> => {
   const answer = await reply
   if (E.isLeft(answer)) return t.fail(`unexpected ${answer.left._tag}`)
   return answer.right
 }
 
-/** The return value of a call. */
+/** Returns the name of a call's return value. */
 export const code = async (reply: Reply<unknown>): Promise<CkrName> => {
   const answer = await reply
   return E.isLeft(answer) ? answer.left._tag : 'CKR_OK'
@@ -97,7 +97,7 @@ export const generateEc = (
     ),
   )
 
-/** `more` on both halves, as far as each takes it. */
+/** `more` is added to the template of each key, as far as that key accepts it. */
 export const generateRsa = (
   t: ExecutionContext,
   p11: CryptokiConnection,
@@ -157,7 +157,7 @@ export const generateSecret = (t: ExecutionContext, p11: CryptokiConnection, ses
 
 export const ROOM = 16_384
 
-/** The values of some attributes of an object, where there is room enough. */
+/** Reads attributes of an object, with sufficiently large buffers. */
 export const valuesOf = async (
   t: ExecutionContext,
   { p11, session }: Readonly<{ p11: CryptokiConnection; session: number }>,

@@ -40,7 +40,7 @@ const attribute = (spoken: Dialect, depth: number): fc.Arbitrary<Attribute> =>
     }
   })
 
-/** Templates inside templates, as deep as the wire goes. */
+/** Generates nested templates, up to the depth that the protocol supports. */
 export const template = (spoken: Dialect, depth = 1): fc.Arbitrary<ReadonlyArray<Attribute>> =>
   depth >= 8 ? fc.constant([]) : fc.array(attribute(spoken, depth), { maxLength: depth === 1 ? 6 : 2 })
 
@@ -57,7 +57,7 @@ const rooms = (spoken: Dialect, depth = 1): fc.Arbitrary<ReadonlyArray<Attribute
     { maxLength: 3 },
   )
 
-/** Readings with a value, or without a length; a length alone reads back as whatever stands for null. */
+/** Generates readings with a value or without a length. A length alone would not round-trip, because it decodes as the null value. */
 export const readings = (spoken: Dialect): fc.Arbitrary<ReadonlyArray<AttributeReading>> =>
   fc.array(
     fc.oneof(
@@ -151,7 +151,7 @@ const byLetter = (spoken: Dialect): ReadonlyMap<string, fc.Arbitrary<unknown>> =
 
 const LETTERS = new Map(ALL.map((spoken) => [spoken, byLetter(spoken)]))
 
-/** The values of a signature text: `uMayfy` is a number, a mechanism, bytes and a room. */
+/** Generates arguments for a signature string. For example, `uMayfy` is a number, a mechanism, bytes and a buffer size. */
 export const values = (text: Uint8Array, spoken: Dialect): fc.Arbitrary<ReadonlyArray<unknown>> => {
   const letters = (utf8Text(text) ?? '').match(/f[yuA]|a[yuA]|[yuvszMP]/g) ?? []
   return fc.tuple(...letters.map((letter) => LETTERS.get(spoken)?.get(letter) ?? fc.constant(undefined)))

@@ -4,7 +4,7 @@ import type { CryptokiConnection } from '../../src/index.ts'
 import type { Dialect, Generation } from '../../src/p11-kit/dialect.ts'
 import { createP11KitClient, type P11KitClient, servePkcs11 } from '../../src/p11-kit/index.ts'
 
-/** A server with one peer, and what it said. */
+/** A server with one peer, and the server's output. */
 export type Wire = Readonly<{
   receiver: ByteReceiver
   sent: ReadonlyArray<Uint8Array>
@@ -12,7 +12,7 @@ export type Wire = Readonly<{
   logger: MemoryLogger
 }>
 
-/** Serves a peer that is not there: sent bytes are kept, and handed to `onSend`. */
+/** Serves a fake peer. Sent bytes are recorded and passed to `onSend`. */
 export const serve = (open: () => CryptokiConnection, onSend: (bytes: Uint8Array) => void = () => undefined): Wire => {
   const sent: Uint8Array[] = []
   const state = { closed: false, paused: false }
@@ -35,7 +35,7 @@ export const serve = (open: () => CryptokiConnection, onSend: (bytes: Uint8Array
   return { receiver: servePkcs11(open, logger)(connection), sent, state, logger }
 }
 
-/** A client library of this generation, connected: each side's bytes reach the other as they are sent. */
+/** Connects a client library of this generation to a server, with synchronous delivery in both directions. */
 export const connect = (
   open: () => CryptokiConnection,
   generation: Generation,

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { LEAVE_OUT, TRUST_IS_FOR_ADMINS } from '@hsmlab/domain/hsm'
 import { CKA, type CkrName, nameOf, refuse } from '@hsmlab/pkcs11'
-import type { Answer } from '../answer.ts'
+import type { CallResult } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
 import {
   type AttributeName,
@@ -22,17 +22,17 @@ const KNOWN: ReadonlySet<number> = new Set(Object.values(CKA).filter((type) => t
 export type TemplateSettings = Readonly<{
   /** Ignores CKA_PRIVATE false, which programs without CloudHSM support often send. */
   acceptNotPrivate: boolean
-  /** Switches all of them off. */
+  /** Turns all of these settings off. */
   strict: boolean
 }>
 
-/** The rules for judging a template. */
-export type Measure = Readonly<{
+/** The context in which a template is validated. */
+export type TemplateContext = Readonly<{
   kind: ObjectKind
   use: TemplateUse
   /** The fixed attributes of the object's kind. A template may repeat them. */
   identity: Attributes
-  /** The only values that some attributes can have. */
+  /** Attributes that allow only one value, with that value. */
   constants: Attributes
   settings: TemplateSettings
 }>
@@ -53,41 +53,45 @@ const VERBS: Readonly<Record<TemplateUse, string>> = {
   change: 'change',
 }
 
-/** `to import an AES key`. */
-const purposeOf = ({ use, kind }: Measure): string => `to ${VERBS[use]} ${KIND_NAMES[kind]}`
+/** Describes the template's purpose for messages, such as `to import an AES key`. */
+const purposeOf = ({ use, kind }: TemplateContext): string => `to ${VERBS[use]} ${KIND_NAMES[kind]}`
 
-const unfit = (code: CkrName, type: number, measure: Measure): Answer<never> =>
-  refuse(code, `CloudHSM takes no ${nameOf(CKA, type)} in a template ${purposeOf(measure)}.`, LEAVE_OUT)
+const unfit = (code: CkrName, type: number, context: TemplateContext): CallResult<never> =>
+  refuse(code, `CloudHSM takes no ${nameOf(CKA, type)} in a template ${purposeOf(context)}.`, LEAVE_OUT)
 
-/** `value` is a constant of our tables, never the program's. */
-const onlyValue = (code: CkrName, name: AttributeName, value: KeyValue | undefined, measure: Measure): Answer<never> =>
-  refuse(code, `${name} must be ${value} in a template ${purposeOf(measure)}.`)
+/** `value` is safe to print: it is a constant from our tables, never the program's input. */
+const onlyValue = (
+  code: CkrName,
+  name: AttributeName,
+  value: KeyValue | undefined,
+  context: TemplateContext,
+): CallResult<never> => refuse(code, `${name} must be ${value} in a template ${purposeOf(context)}.`)
 
 type Meaning = Readonly<{ name: AttributeName; value: KeyValue }>
 
-/** The value of one attribute, `undefined` for an ignored one, or the reason for a refusal. */
-const judge = (
+/** Validates one attribute. Returns its value, `undefined` if it is ignored, or a refusal. */
+const validateAttribute = (
   { type, value }: Attribute,
   rule: TemplateRule | undefined,
-  measure: Measure,
-): Answer<Meaning | undefined> => {
-  const { identity, constants, settings } = measure
-  if (!KNOWN.has(type) || rule === 'unknown') return unfit('CKR_ATTRIBUTE_TYPE_INVALID', type, measure)
+  context: TemplateContext,
+): CallResult<Meaning | undefined> => {
+  const { identity, constants, settings } = context
+  if (!KNOWN.has(type) || rule === 'unknown') return unfit('CKR_ATTRIBUTE_TYPE_INVALID', type, context)
   const name = attributeName(type)
-  if (rule === undefined || name === undefined) return unfit('CKR_TEMPLATE_INCONSISTENT', type, measure)
+  if (rule === undefined || name === undefined) return unfit('CKR_TEMPLATE_INCONSISTENT', type, context)
   if (rule === 'read only') {
-    return refuse('CKR_ATTRIBUTE_READ_ONLY', `${name} is read-only in a template ${purposeOf(measure)}.`, LEAVE_OUT)
+    return refuse('CKR_ATTRIBUTE_READ_ONLY', `${name} is read-only in a template ${purposeOf(context)}.`, LEAVE_OUT)
   }
   const meant = toKeyValue(name, value)
   if (meant === undefined) return E.left(invalidValue(name))
   if (rule === 'default only' && meant !== constants[name]) {
     if (name === 'CKA_PRIVATE') return settings.acceptNotPrivate && !settings.strict ? IGNORED : NOT_PRIVATE
     if (name === 'CKA_TRUSTED') return E.left({ ...TRUST_IS_FOR_ADMINS, _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' })
-    return onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], measure)
+    return onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], context)
   }
   return meant === (identity[name] ?? meant)
     ? E.right({ name, value: meant })
-    : onlyValue('CKR_TEMPLATE_INCONSISTENT', name, identity[name], measure)
+    : onlyValue('CKR_TEMPLATE_INCONSISTENT', name, identity[name], context)
 }
 
 const isMandatory = (rule: TemplateRule): boolean => rule === 'mandatory' || rule === 'value'
@@ -98,26 +102,29 @@ const isMandatory = (rule: TemplateRule): boolean => rule === 'mandatory' || rul
  * CKR_ATTRIBUTE_READ_ONLY, and CKR_TEMPLATE_INCOMPLETE for missing ones. Otherwise they follow PKCS#11 (v2.40 §4.1).
  * Attributes that make up the key's value are checked but not returned. The HSM checks the values itself.
  */
-export const judgeTemplate = (template: ReadonlyArray<Attribute>, measure: Measure): Answer<Attributes> => {
-  const { use, kind } = measure
+export const validateTemplate = (
+  template: ReadonlyArray<Attribute>,
+  context: TemplateContext,
+): CallResult<Attributes> => {
+  const { use, kind } = context
   const rules = templateRules(use, kind)
-  if (rules === undefined) return refuse('CKR_TEMPLATE_INCONSISTENT', `CloudHSM has no way ${purposeOf(measure)}.`)
-  const said = new Map<AttributeName, KeyValue>()
+  if (rules === undefined) return refuse('CKR_TEMPLATE_INCONSISTENT', `CloudHSM has no way ${purposeOf(context)}.`)
+  const stated = new Map<AttributeName, KeyValue>()
   for (const attribute of template) {
-    const judged = judge(attribute, rules.get(attribute.type), measure)
-    if (E.isLeft(judged)) return judged
-    if (judged.right === undefined) continue
-    const { name, value } = judged.right
-    if (value !== (said.get(name) ?? value))
+    const validated = validateAttribute(attribute, rules.get(attribute.type), context)
+    if (E.isLeft(validated)) return validated
+    if (validated.right === undefined) continue
+    const { name, value } = validated.right
+    if (value !== (stated.get(name) ?? value))
       return refuse('CKR_TEMPLATE_INCONSISTENT', `The template has two different values of ${name}.`)
-    said.set(name, value)
+    stated.set(name, value)
   }
   const types = new Set(template.map(({ type }) => type))
   const missing = [...rules].filter(([type, rule]) => isMandatory(rule) && !types.has(type))
   if (missing.length > 0) {
     const names = missing.map(([type]) => nameOf(CKA, type)).join(', ')
-    return refuse('CKR_TEMPLATE_INCOMPLETE', `A template ${purposeOf(measure)} needs ${names}.`)
+    return refuse('CKR_TEMPLATE_INCOMPLETE', `A template ${purposeOf(context)} needs ${names}.`)
   }
   const isPart = (name: AttributeName): boolean => ['value', 'part of the value'].includes(rules.get(CKA[name]) ?? '')
-  return E.right(Object.fromEntries([...said].filter(([name]) => !isPart(name))))
+  return E.right(Object.fromEntries([...stated].filter(([name]) => !isPart(name))))
 }

@@ -1,5 +1,5 @@
 import type { MtlsLevel, TrustAnchor } from '@hsmlab/domain/hsm'
-import type { Agreed, ClientResult } from './face.ts'
+import type { Agreed, ClientResult } from './api.ts'
 
 /** A trust anchor, and whether all HSMs have it. */
 export type ClusterAnchor = TrustAnchor & Readonly<{ coverage: 'full' | 'inconsistent' }>
@@ -10,6 +10,6 @@ export interface Mtls {
   /** `certificate` is PEM. Returns the anchor's reference. */
   readonly register: (certificate: string) => ClientResult<number>
   readonly deregister: (reference: number) => ClientResult<void>
-  /** `cluster` ends all connections of clients without a certificate. */
+  /** The level `cluster` disconnects all clients without a certificate. */
   readonly setLevel: (level: MtlsLevel) => ClientResult<void>
 }

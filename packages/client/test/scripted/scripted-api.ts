@@ -12,15 +12,15 @@ import {
   type SignedMembership,
 } from '@hsmlab/protocol'
 
-/** `undefined`: no answer. */
-export type ScriptedAnswer = Omit<SessionReply, 'requestId'> | undefined
+/** `undefined` means that the HSM does not reply. */
+export type ScriptedReply = Omit<SessionReply, 'requestId'> | undefined
 
-export const refuse = (tag: CkrName, hsmReturn = 0, message = ''): ScriptedAnswer => ({
+export const refuse = (tag: CkrName, hsmReturn = 0, message = ''): ScriptedReply => ({
   ckr: CKR[tag],
   hsmReturn,
   body: reasonBody({ message }),
 })
-export const accept = (body: Uint8Array = new Uint8Array(0)): ScriptedAnswer => ({ ckr: 0, hsmReturn: 0, body })
+export const accept = (body: Uint8Array = new Uint8Array(0)): ScriptedReply => ({ ckr: 0, hsmReturn: 0, body })
 
 export type ScriptedUser = {
   role: 'admin' | 'crypto-user' | 'unactivated-admin'
@@ -34,7 +34,7 @@ export type ScriptedSession = {
   keys: Map<number, { view: KeyView; tag: number }>
 }
 
-/** What the HSMs of one scripted cluster share. */
+/** The state shared by the HSMs of one scripted cluster. */
 export type SharedByHsms = Readonly<{
   bus: Bus
   clock: Clock
@@ -42,7 +42,7 @@ export type SharedByHsms = Readonly<{
   engine: Primitives
   clusterId: string
   clusterCertificate: string
-  /** By the key of the cluster certificate. */
+  /** Signs with the key of the cluster certificate. */
   signByCluster: (statement: Uint8Array) => Uint8Array
 }>
 
@@ -51,29 +51,29 @@ export interface ScriptedHsm {
   readonly users: Map<string, ScriptedUser>
   readonly keys: Map<number, KeyRecord>
   readonly tombstones: Map<number, Tombstone>
-  /** Everything that was asked, in order; a repeated request id stands here once. */
+  /** All received requests, in order. A resent request appears only once. */
   readonly asked: Array<SessionRequest & Readonly<{ name: string }>>
   readonly counts: (name: OperationName) => number
-  /** Answers instead of the HSM when it gives something else than 'usual'. */
-  script: (name: string, request: SessionRequest) => ScriptedAnswer | 'usual'
+  /** Overrides the HSM's reply, unless it returns 'usual'. */
+  script: (name: string, request: SessionRequest) => ScriptedReply | 'usual'
   membership: SignedMembership
   membershipVersion: number
   serving: boolean
   staticKeySigner: (statement: Uint8Array) => Uint8Array
-  /** Off the network, both ways; it goes on living. */
+  /** The HSM keeps running, but is disconnected in both directions. */
   cut: boolean
-  /** Messages to it are lost. Its own messages arrive. */
+  /** Messages to the HSM are lost, but its own messages arrive. */
   deaf: boolean
-  /** Its frames are lost both ways. Requests to it are answered. */
+  /** Channel frames are lost in both directions, but bus requests are answered. */
   muted: boolean
-  /** Called when somebody asks for a hello. */
+  /** Called for each hello request. */
   onHello: () => void
   /** Loses channels and sessions, keeps keys and users. */
   readonly restart: () => void
   readonly stop: () => void
-  /** Sends bytes to every proxy there is, as anybody on the bus can. */
+  /** Sends raw bytes to every proxy, as any bus participant could. */
   readonly sendRaw: (frame: Uint8Array) => void
-  /** The last frames it sent. */
+  /** The last frames that the HSM sent. */
   readonly sent: ReadonlyArray<Uint8Array>
   readonly sessions: ReadonlyMap<number, ScriptedSession>
 }

@@ -22,13 +22,13 @@ import type {
   Role,
   UserRole,
 } from '@hsmlab/protocol'
-import type { Mtls } from './mtls-face.ts'
-import type { FactorChange, Quorum, SignedChallenge } from './quorum-face.ts'
+import type { Mtls } from './mtls-api.ts'
+import type { FactorChange, Quorum, SignedChallenge } from './quorum-api.ts'
 import type { EndUse, KeyFunction } from './use-counter.ts'
 
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
-/** A value, and if all reachable HSMs agree on it. */
+/** The value if all reachable HSMs agree on it, otherwise `inconsistent`. */
 export type Agreed<A> = A | 'inconsistent'
 
 /** A user on all HSMs ("user list", CloudHSM CLI). HSMs do not synchronise users, so they may differ. */
@@ -38,10 +38,10 @@ export type ClusterUser = Readonly<{
   locked: Agreed<'true' | 'false'>
   /** Each login needs a signature too. */
   mfa: Agreed<boolean>
-  /** The user has a key to approve requests of others. */
+  /** The user has registered a key to approve other users' requests. */
   quorum: Agreed<boolean>
   coverage: 'full' | 'inconsistent'
-  /** Given: some program is logged in as this user. */
+  /** Set if any program is logged in as this user. */
   isLoggedIn?: true
 }>
 
@@ -53,7 +53,7 @@ export type KeyWindow = Readonly<{ skip?: number; limit?: number; /** No certifi
 /** `total` counts all matches, also those outside the window. */
 export type FoundKeys = Readonly<{ keys: ReadonlyArray<ClusterKey>; total: number }>
 
-/** The user of a login. The role is `unactivated-admin` before "cluster activate". */
+/** The logged-in user. The role is `unactivated-admin` before "cluster activate". */
 export type LoggedIn = Readonly<{ username: Username; role: LoggedInRole }>
 
 export type GenerateOptions = Readonly<{
@@ -61,23 +61,22 @@ export type GenerateOptions = Readonly<{
   /** The PKCS#11 session that a session key belongs to; 0 for token keys. */
   tag: number
   sharedWith?: ReadonlyArray<Username>
-  /** The number of users who must approve work with the key. Without it no approval is needed. */
+  /** The number of users who must approve operations with the key. By default, no approval is needed. */
   quorum?: KeyQuorum | undefined
 }>
 
-/** `tag` as for a generated key. */
+/** `tag` has the same meaning as in `GenerateOptions`. */
 export type ImportOptions = Omit<GenerateOptions, 'mechanism'>
 
 /**
- * One client application: the connection of a PKCS#11 program or of one `cloudhsm-cli`. It has one login at a time, on
- * all HSMs of the cluster. `close` is CN_APP_FINALIZE and ends the session keys.
+ * One client application: the connection of a PKCS#11 program or of one `cloudhsm-cli`. It has one login at a time, on all HSMs of the
+ * cluster. `close` corresponds to CN_APP_FINALIZE and destroys the session keys.
  */
 export interface Application {
   /**
-   * Logs in on every reachable HSM and succeeds when one accepts; an HSM that refuses the PIN is left out until the next
-   * login. CKR_PIN_INCORRECT (157, 163), CKR_PIN_LOCKED, CKR_USER_ALREADY_LOGGED_IN, CKR_USER_ANOTHER_ALREADY_LOGGED_IN,
-   * CKR_DEVICE_ERROR. `password` is taken over: wiped when the login fails, by `logout` and by `close`. A user with
-   * MFA logs in with `signed` too.
+   * Logs in on every reachable HSM, and succeeds if one accepts. An HSM that refuses the PIN is excluded until the next login. A user with
+   * MFA also passes `signed`. The client takes ownership of `password`, and wipes it when the login fails, at `logout` and at `close`.
+   * Errors: CKR_PIN_INCORRECT (157, 163), CKR_PIN_LOCKED, CKR_USER_ALREADY_LOGGED_IN, CKR_USER_ANOTHER_ALREADY_LOGGED_IN, CKR_DEVICE_ERROR.
    */
   readonly login: (
     role: Role,
@@ -86,7 +85,7 @@ export interface Application {
     signed?: ReadonlyArray<SignedChallenge>,
   ) => ClientResult<LoggedIn>
   readonly logout: () => ClientResult<void>
-  /** The present login ends when the connections to all HSMs are lost. Other logins are repeated then. */
+  /** Drops the current login once the connections to all HSMs are lost. By default, the client logs in again after reconnecting. */
   readonly endLoginWithConnection: () => void
   readonly loggedIn: () => LoggedIn | undefined
   readonly close: () => Promise<void>
@@ -116,21 +115,18 @@ export interface Application {
   ) => ClientResult<KeyView>
   /** `value`: a secret key's bytes, PKCS#8 of a private key, SubjectPublicKeyInfo of a public one. */
   readonly createKey: (template: KeyTemplate, value: Uint8Array, options: ImportOptions) => ClientResult<KeyView>
-  /** A new key with the same value. CloudHSM has no such operation; only C_CopyObject uses it. */
+  /** Creates a new key with the same value. CloudHSM has no such operation; only C_CopyObject uses it. */
   readonly copyKey: (handle: KeyHandle, template: KeyTemplate, options: ImportOptions) => ClientResult<KeyView>
-  /** The value of a secret key that is extractable and not sensitive; else CKR_ATTRIBUTE_SENSITIVE. */
+  /** Returns the value of a secret key that is extractable and not sensitive. Fails with CKR_ATTRIBUTE_SENSITIVE otherwise. */
   readonly revealKey: (handle: KeyHandle) => ClientResult<Uint8Array>
   /** Certificates have the CKA_CLASS CKO_CERTIFICATE. `findKeys`, `getKey` and `destroyKey` work on them too. */
   readonly createCertificate: (certificate: CertificateTemplate) => ClientResult<KeyView>
   readonly changeCertificate: (handle: KeyHandle, changes: CertificateChanges) => ClientResult<void>
-  /**
-   * Asks every HSM. Without a login it finds only public keys. Keys that fail the availability check are found, but
-   * cannot be used.
-   */
+  /** Queries every HSM. Without a login it finds only public keys. Keys that fail the availability check are found, but cannot be used. */
   readonly findKeys: (filter: KeyFilter) => ClientResult<ReadonlyArray<ClusterKey>>
-  /** Returns a part of the matches. The cost depends on the size of the window. */
+  /** Returns one window of the matching keys. The cost depends on the size of the window. */
   readonly findKeysIn: (filter: KeyFilter, window: KeyWindow) => ClientResult<FoundKeys>
-  /** Asks one HSM each time, without a cache, as C_GetAttributeValue does on CloudHSM. */
+  /** Queries one HSM each time, without a cache, as C_GetAttributeValue does on CloudHSM. */
   readonly getKey: (handle: KeyHandle) => ClientResult<KeyView>
   readonly destroyKey: (handle: KeyHandle) => ClientResult<void>
   /**
@@ -138,11 +134,11 @@ export interface Application {
    * fail with CKR_ACTION_PROHIBITED.
    */
   readonly changeKey: (handle: KeyHandle, change: KeyChange) => ClientResult<void>
-  /** Ends a PKCS#11 session and destroys its session keys. */
+  /** Closes a PKCS#11 session and destroys its session keys. */
   readonly endTag: (tag: number) => Promise<void>
   /** The masked form of a token key, for `adoptKey` on a clone of this cluster. */
   readonly maskedKey: (handle: KeyHandle) => ClientResult<KeyRecord>
-  /** The key keeps its handle. If it was deleted on this cluster, it exists again. */
+  /** Imports a masked key under its original handle. This restores a key that was deleted on this cluster. */
   readonly adoptKey: (record: KeyRecord) => ClientResult<void>
 
   readonly sign: (handle: KeyHandle, mechanism: Mechanism, message: Uint8Array) => ClientResult<Uint8Array>
@@ -155,7 +151,7 @@ export interface Application {
   readonly encrypt: (handle: KeyHandle, mechanism: Mechanism, plaintext: Uint8Array) => ClientResult<Uint8Array>
   readonly decrypt: (handle: KeyHandle, mechanism: Mechanism, ciphertext: Uint8Array) => ClientResult<Uint8Array>
   readonly random: (count: number) => ClientResult<Uint8Array>
-  /** For an application with `countsItself`: begins a use of a key. It is counted when the result is called. */
+  /** Begins a use of a key, for applications with `countsItself`. The use is counted when the returned function is called. */
   readonly beginUse: (operation: KeyFunction, handle: number) => EndUse
 
   /** Changes the default password on the only HSM of an INITIALIZED cluster. The cluster becomes ACTIVE. */
@@ -170,30 +166,30 @@ export interface Application {
     password: Uint8Array,
     change?: FactorChange,
   ) => ClientResult<void>
-  /** An account with its credentials, sealed, for `adoptUser` on a clone of this cluster. */
+  /** Extracts an account with its credentials, encrypted, for `adoptUser` on a clone of this cluster. */
   readonly maskedUser: (username: Username, role: Role) => ClientResult<Base64>
   readonly adoptUser: (user: Base64) => ClientResult<void>
   readonly quorum: Quorum
   readonly mtls: Mtls
 }
 
-/** Settings for the programs of this client. All but the first concern only PKCS #11. */
+/** Settings for this client's programs. Only `keyAvailabilityCheck` also applies outside PKCS #11. */
 export type LibrarySettings = Readonly<{
   /** "Key availability": a token key can be used only when two HSMs hold it. */
   keyAvailabilityCheck: boolean
-  /** `--enable-ecdsa-with-weak-hash-function`: in FIPS mode too, ECDSA with a hash weaker than its curve. */
+  /** `--enable-ecdsa-with-weak-hash-function`: allows ECDSA with a hash weaker than its curve, even in FIPS mode. */
   ecdsaWithWeakHashFunction: boolean
-  /** `--enable-certificate-storage`: certificates are objects too. */
+  /** `--enable-certificate-storage`: allows certificate objects. */
   certificateStorage: boolean
-  /** `--enable-copy-object`, which CloudHSM does not have: C_CopyObject, and C_SetAttributeValue for keys, as Java needs it. */
+  /** `--enable-copy-object` (not in CloudHSM): allows C_CopyObject, and C_SetAttributeValue on keys. Java needs both. */
   copyObject: boolean
-  /** `--enable-ecdh-without-kdf`: in FIPS mode too, keys that are the shared secret itself (CKD_NULL). */
+  /** `--enable-ecdh-without-kdf`: allows the raw shared secret as a key (CKD_NULL), even in FIPS mode. */
   ecdhWithoutKdf: boolean
   /** `--aes-key-wrap-mapping`: the padding that CKM_AES_KEY_WRAP stands for. */
   aesKeyWrapMapping: 'off' | 'no-pad' | 'pkcs5-pad' | 'zero-pad'
   /**
-   * Ignores CKA_PRIVATE false in a template, as pkcs11-tool and GnuTLS send it. CloudHSM refuses it, and so does the
-   * library after `--disable-non-private-keys`.
+   * Ignores CKA_PRIVATE=false in a template, which pkcs11-tool and GnuTLS send. CloudHSM refuses that value, and so does this library after
+   * `--disable-non-private-keys`.
    */
   acceptNotPrivate: boolean
 }>
@@ -207,25 +203,25 @@ export type ClientSettings = Readonly<{
   retryMode: 'standard' | 'off'
 }>
 
-/** The data by which a client verifies a cluster. */
+/** The settings that a client needs to find and verify a cluster. */
 export type ClusterSettings = Readonly<{
-  /** If it is empty, the client asks the controller. */
+  /** If the list is empty, the client gets the addresses from the controller. */
   servers: ReadonlyArray<string>
   /** PEM of the customer's CA. */
   hsmCaCertificate: string
   retryMode: 'standard' | 'off'
-  /** The controller's Ed25519 key, raw: signs the membership. */
+  /** The controller's raw Ed25519 public key, which verifies the membership. */
   controllerKey: Uint8Array
-  /** For HSMs that ask for a certificate. */
+  /** The client certificate and key, for HSMs that require mTLS. */
   credentials?: ClientCredentials
-  /** The id of the cluster. It is not needed if the addresses decide, or if there is only one cluster. */
+  /** Optional if the addresses identify the cluster, or if there is only one cluster. */
   clusterId?: string
 }>
 
-/** Requests of one operation to one HSM. `millis`: the total time of the answered ones. */
+/** Request statistics of one operation on one HSM. `millis` is the total time of the answered requests. */
 export type OperationTraffic = HsmTraffic & Readonly<{ operation: OperationName; millis: number }>
 
-/** One HSM of the cluster as this client sees it. `silence` in milliseconds, Infinity before the first channel. */
+/** One HSM of the cluster as this client sees it. `silence` is in milliseconds, and Infinity until the first channel opens. */
 export type HsmConnection = Readonly<{
   hsmId: HsmId
   availabilityZone: string
@@ -235,26 +231,29 @@ export type HsmConnection = Readonly<{
   outstanding: number
   /** Dropped frames: forged, stale or garbled. */
   droppedFrames: number
-  /** Requests since this client knows the HSM. */
+  /** Request statistics since the client learned of this HSM. */
   traffic: HsmTraffic
   /** The requests by operation. */
   operations: () => ReadonlyArray<OperationTraffic>
 }>
 
 export type ApplicationSettings = Readonly<{
-  /** Differs between the two tools, so it belongs to the application. */
+  /** This setting is per application, because the PKCS#11 library and the CLI configure it separately. */
   keyAvailabilityCheck: boolean
   /** As on CloudHSM, only throttled requests are sent again. A call on a lost HSM fails with CKR_DEVICE_ERROR. */
   strict?: boolean | undefined
-  /** Gets warnings about successful calls that missed an HSM. Default: the log. */
+  /** Receives warnings about successful calls that missed an HSM. By default they go to the log. */
   warn?: (text: string) => void
-  /** The name under which its uses of keys are counted. Default: the application's. */
+  /** The program name under which key uses are counted. Default: the application's name. */
   program?: string | undefined
-  /** One use may take several calls, or none, so the caller counts with `beginUse`. Otherwise each call is a use. */
+  /** Set this if one use may take several calls or none. The caller then counts with `beginUse`. By default each call is one use. */
   countsItself?: boolean
 }>
 
-/** The programs of one kind and user. `count`: how many are connected. `done`, `failed`: their calls, including calls of ended programs. */
+/**
+ * The programs of one kind and user. `count` is the number of connected programs. `done` and `failed` count their calls, including those of
+ * programs that have exited.
+ */
 export type ConnectedApplication = Readonly<{
   name: string
   username?: string
@@ -272,7 +271,7 @@ export interface ClusterClient {
   /** The programs that use the cluster or have used it, with the number of their calls. */
   readonly applications: () => ReadonlyArray<ConnectedApplication>
   readonly openApplication: (name: string, settings: ApplicationSettings) => Application
-  /** Asks the first HSM that answers for the certificates of the instance's TLS listener. */
+  /** Gets the certificates of the instance's TLS listener from the first HSM that responds. */
   readonly certifyListener: () => ClientResult<ListenerIdentity>
   readonly close: () => Promise<void>
 }

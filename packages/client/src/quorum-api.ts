@@ -3,7 +3,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { ApprovalSignature } from '@hsmlab/protocol'
 import type { LocalToken } from '@hsmlab/protocol/local'
-import type { Agreed, ClientResult } from './face.ts'
+import type { Agreed, ClientResult } from './api.ts'
 
 /** An HSM's challenge and the user's signature over it. */
 export type SignedChallenge = Readonly<{ unsigned: Base64; signed: Base64 }>
@@ -27,7 +27,7 @@ export interface Quorum {
   readonly setTimeouts: (timeouts: Partial<TokenTimeouts>) => ClientResult<void>
   /** Returns the `approval_data` of a new token, with a record of each HSM. `key` is 0 for the services of admins. */
   readonly issue: (service: QuorumService, key: KeyHandle | 0) => ClientResult<Base64>
-  /** Approves the next operation of the token's service, for this login. */
+  /** Approves this login's next operation of the token's service. */
   readonly approve: (approvalData: Base64, signatures: ReadonlyArray<ApprovalSignature>) => ClientResult<void>
   readonly tokens: () => ClientResult<ReadonlyArray<ClusterToken>>
   readonly deleteTokens: (scope: 'user' | 'all') => ClientResult<void>

@@ -4,10 +4,10 @@ import { EMPTY, type Output, type Room } from '../output.ts'
 import type { WireReader } from './wire-reader.ts'
 import type { WireWriter } from './wire-writer.ts'
 
-/** One value of a call: its letters in the signature text, and its two directions. */
-export interface Letter<A> {
+/** Encodes and decodes one value of a call. `text` is the value's letters in p11-kit's signature string. */
+export interface FieldCodec<A> {
   readonly text: string
-  // Methods, so that a `Letter<number>` is a `Letter<unknown>`: the table of calls holds letters of all kinds.
+  // Method syntax makes a `FieldCodec<number>` assignable to `FieldCodec<unknown>`, which the table of calls needs.
   read(reader: WireReader): A
   write(writer: WireWriter, value: A): void
 }
@@ -16,19 +16,19 @@ export interface Letter<A> {
 const COUNT_MAX = 65_536
 const NON_NULL_EMPTY = 0xffff_ffff
 
-export const byte: Letter<number> = {
+export const byte: FieldCodec<number> = {
   text: 'y',
   read: (reader) => reader.u8(),
   write: (writer, value) => writer.u8(value),
 }
 
-export const ulong: Letter<number> = {
+export const ulong: FieldCodec<number> = {
   text: 'u',
   read: (reader) => reader.u64(),
   write: (writer, value) => writer.u64(value),
 }
 
-export const version: Letter<Version> = {
+export const version: FieldCodec<Version> = {
   text: 'v',
   read: (reader) => ({ major: reader.u8(), minor: reader.u8() }),
   write: (writer, { major, minor }) => {
@@ -37,7 +37,7 @@ export const version: Letter<Version> = {
   },
 }
 
-/** The longest start of `text` that fits `width` bytes of UTF-8. */
+/** Returns the longest prefix of `text` that fits into `width` bytes of UTF-8. */
 const cut = (text: string, width: number): Uint8Array => {
   const bytes = utf8Bytes(text)
   if (bytes.length <= width) return bytes
@@ -47,7 +47,7 @@ const cut = (text: string, width: number): Uint8Array => {
 }
 
 /** A field of fixed width, padded with spaces. */
-export const padded = (width: number): Letter<string> => ({
+export const padded = (width: number): FieldCodec<string> => ({
   text: 's',
   read: (reader) => {
     const bytes = reader.string()
@@ -62,17 +62,17 @@ export const padded = (width: number): Letter<string> => ({
   },
 })
 
-export const zeroString: Letter<Uint8Array> = {
+export const zeroString: FieldCodec<Uint8Array> = {
   text: 'z',
   read: (reader) => reader.string() ?? EMPTY,
   write: (writer, bytes) => writer.string(bytes),
 }
 
 /**
- * Input bytes of a program, as a view into the frame. Empty and absent bytes are the same: 0.24 sends both as absent,
- * 0.25 both as a null string.
+ * A program's input bytes, as a view into the frame. Empty and absent input are indistinguishable: p11-kit 0.24 sends both as absent, and
+ * 0.25 sends both as a null string.
  */
-export const byteArray: Letter<Uint8Array> = {
+export const byteArray: FieldCodec<Uint8Array> = {
   text: 'ay',
   read: (reader) => {
     if (reader.u8() !== 0) return reader.string() ?? EMPTY
@@ -94,7 +94,7 @@ export const byteArray: Letter<Uint8Array> = {
 }
 
 /** Output bytes for a program, or their length. */
-export const output: Letter<Output> = {
+export const output: FieldCodec<Output> = {
   text: 'ay',
   read: (reader) => (reader.u8() === 0 ? reader.u32() : (reader.string() ?? EMPTY)),
   write: (writer, value) => {
@@ -108,7 +108,7 @@ export const output: Letter<Output> = {
   },
 }
 
-export const byteRoom: Letter<Room> = {
+export const byteRoom: FieldCodec<Room> = {
   text: 'fy',
   read: (reader) => {
     const room = reader.u32()
@@ -121,8 +121,8 @@ export const byteRoom: Letter<Room> = {
   },
 }
 
-/** The number of elements that fit into the caller's buffer; `undefined`: the caller asks for the count. */
-export const ulongRoom: Letter<Room> = {
+/** The number of elements that fit into the caller's buffer, or `undefined` if the caller requests only the count. */
+export const ulongRoom: FieldCodec<Room> = {
   text: 'fu',
   read: (reader) => {
     const room = reader.u32()
@@ -134,7 +134,7 @@ export const ulongRoom: Letter<Room> = {
 /** A list, or the number of its elements. */
 export type UlongList = ReadonlyArray<number> | number
 
-export const ulongList: Letter<UlongList> = {
+export const ulongList: FieldCodec<UlongList> = {
   text: 'au',
   read: (reader) => {
     const present = reader.u8() !== 0

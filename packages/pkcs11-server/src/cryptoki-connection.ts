@@ -1,6 +1,6 @@
 import type { MechanismInfo } from '@hsmlab/crypto'
 import type { ProgramLoss } from '@hsmlab/ports'
-import type { Reply } from './answer.ts'
+import type { Reply } from './call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
 import type { CallMechanism } from './call-mechanism.ts'
 import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from './infos.ts'
@@ -11,20 +11,20 @@ type Template = ReadonlyArray<Attribute>
 type MaybeMechanism = CallMechanism | undefined
 
 /**
- * The PKCS#11 v2.40 library of one program. It has the calls that CloudHSM's library supports ("Supported API
- * operations for the PKCS #11 library"), without pointers and buffer sizes. Connections do not share sessions, logins,
- * objects or operations. Calls of one session run one after the other, calls of different sessions at the same time.
- * The library does not read a byte argument after the answer. No call throws or rejects.
+ * The PKCS#11 v2.40 library of one program. It has the calls that CloudHSM's library supports ("Supported API operations for the PKCS #11
+ * library"), without pointers and buffer sizes. Connections do not share sessions, logins, objects or operations. Calls run sequentially
+ * within a session, and concurrently across sessions. The library does not read a byte argument after the call has completed. No call
+ * throws or rejects.
  */
 export interface CryptokiConnection {
-  /** Before C_Initialize: the name under which the program's uses of keys are counted. */
+  /** Sets the name under which the program's key uses are counted. Call it before C_Initialize. */
   readonly nameProgram: (name: string) => void
-  /** The session's next operation continues a message, so it is no new use of its key. The jar sends parts as whole operations. */
-  readonly markLaterPart: (session: number) => void
   /**
-   * With the `objectSeed` of an earlier connection a program keeps the handles of its objects. Without it the handles
-   * are new.
+   * Marks the session's next operation as the continuation of a message, so that it does not count as a new key use. The JCE provider sends
+   * each part as a complete operation.
    */
+  readonly markLaterPart: (session: number) => void
+  /** A program that passes the `objectSeed` of its earlier connection keeps its object handles. Without a seed, it gets new handles. */
   readonly C_Initialize: (objectSeed?: Uint8Array) => Reply<void>
   readonly C_Finalize: () => Reply<void>
   readonly C_GetInfo: () => Reply<LibraryInfo>
@@ -46,7 +46,7 @@ export interface CryptokiConnection {
   readonly C_CreateObject: (session: number, template: Template) => Reply<number>
   /** CKR_FUNCTION_NOT_SUPPORTED without `copyObject`, because CloudHSM does not have this function. */
   readonly C_CopyObject: (session: number, object: number, template: Template) => Reply<number>
-  /** Changes certificates with `certificateStorage`, and keys with `copyObject`. CloudHSM changes no keys. */
+  /** Changes certificates if `certificateStorage` is set, and keys if `copyObject` is set. CloudHSM never changes keys with this call. */
   readonly C_SetAttributeValue: (session: number, object: number, template: Template) => Reply<void>
   readonly C_DestroyObject: (session: number, object: number) => Reply<void>
   readonly C_GetAttributeValue: (
@@ -86,7 +86,7 @@ export interface CryptokiConnection {
     publicTemplate: Template,
     privateTemplate: Template,
   ) => Reply<Readonly<{ publicKey: number; privateKey: number }>>
-  /** Each call wraps the key, even if it asks only for the length. */
+  /** Each call wraps the key, even if the program requests only the length. */
   readonly C_WrapKey: (
     session: number,
     mechanism: MaybeMechanism,
@@ -109,8 +109,8 @@ export interface CryptokiConnection {
   ) => Reply<number>
   readonly C_GenerateRandom: (session: number, count: number) => Reply<Uint8Array>
 
-  /** A fault: the program loses its sessions, its login or its object handles, and is not told. */
+  /** Injects a fault: the program silently loses its sessions, its login or its object handles. */
   readonly lose: (what: ProgramLoss) => Promise<void>
-  /** Ends the connection like C_Finalize, for programs that have exited without it. */
+  /** Closes the connection like C_Finalize, for programs that exit without calling it. */
   readonly close: () => Promise<void>
 }

@@ -1,0 +1,87 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ClusterClient, LibrarySettings } from '@hsmlab/client'
+import type { ClientTool, HasBus, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
+import type { ClusterClients } from './cluster-clients.ts'
+import { type ConfigurationProblem, type ConfiguredClient, configuredClients } from './configured-clusters.ts'
+import { rememberClusters } from './known-clusters.ts'
+import { type OwnSettings, withOwnSettings } from './own-settings.ts'
+import { noCluster, notActivated } from './why-no-cluster.ts'
+
+/** A cluster's client, with the library settings of the tool that uses it. */
+export type SelectedCluster = Readonly<{ client: ClusterClient; library: LibrarySettings }>
+
+type Preferences = Readonly<{
+  /** Receives a hint for the user if there are several clusters and none is configured. */
+  note?: (text: string) => void
+  /** The id of the cluster to use if none is configured. */
+  wanted?: string | undefined
+  /** The program's own settings file, which overrides the configuration of this machine. */
+  own?: OwnSettings | undefined
+}>
+
+/** Decides which clusters a client tool uses. */
+export interface ClusterSelector {
+  /** Reads the tool's current configuration, and connects to its clusters. */
+  readonly select: (
+    tool: ClientTool,
+    preferences?: Preferences,
+  ) => Promise<E.Either<ConfigurationProblem, ReadonlyArray<SelectedCluster>>>
+  /** The message for the user when `select` has found no cluster. */
+  readonly whyNoCluster: () => Promise<string>
+}
+
+/** Returns the first activated cluster. An unreachable cluster is not skipped, because its programs would silently switch clusters. */
+const defaultCluster = async (
+  clients: ClusterClients,
+  candidates: ReadonlyArray<ConfiguredClient>,
+): Promise<ConfiguredClient | undefined> => {
+  for (const candidate of candidates) {
+    const client = clients.clientFor(candidate.settings)
+    if ((await clients.whyInactive(client)) !== notActivated(client.clusterId())) return candidate
+  }
+  return candidates[0]
+}
+
+const chooser =
+  (clients: ClusterClients, tool: ClientTool, { note, wanted }: Preferences) =>
+  async (candidates: ReadonlyArray<ConfiguredClient>): Promise<ConfiguredClient | undefined> => {
+    const named = candidates.find(({ settings }) => settings.clusterId === wanted)
+    if (named !== undefined) return named
+    const chosen = await defaultCluster(clients, candidates)
+    const ids = candidates.map(({ settings }) => settings.clusterId ?? '').join(', ')
+    const how = `configure-${tool} --cluster-id ID`
+    note?.(
+      `There are several clusters (${ids}). Choose one with: ${how}. Until then ${chosen?.settings.clusterId} is used.`,
+    )
+    return chosen
+  }
+
+export const clusterSelector = (
+  env: HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger,
+  controllerKey: Uint8Array,
+  clients: ClusterClients,
+): ClusterSelector => {
+  const knownClusters = rememberClusters(env, controllerKey)
+
+  /** Each warning is logged only once, because the file is read again for every program. */
+  const warned = new Set<string>()
+  const warn = (text: string): void => {
+    if (!warned.has(text)) env.logger.log('warn', text)
+    warned.add(text)
+  }
+
+  return {
+    select: async (tool, preferences = {}) => {
+      const { own } = preferences
+      const authority = { controllerKey, knownClusters, choose: chooser(clients, tool, preferences) }
+      const present = await configuredClients(env, authority, tool, warn)
+      const configured =
+        E.isLeft(present) || own === undefined ? present : await withOwnSettings(authority, tool, present.right, own)
+      if (E.isLeft(configured)) return configured
+      return E.right(
+        configured.right.map(({ settings, library }) => ({ client: clients.clientFor(settings), library })),
+      )
+    },
+    whyNoCluster: async () => noCluster(await knownClusters.ids()),
+  }
+}

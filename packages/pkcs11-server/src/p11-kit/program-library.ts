@@ -1,0 +1,83 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/pkcs11'
+import type { CallWatch, Logger, Tracer } from '@hsmlab/ports'
+import type { CallResult, Reply } from '../call-result.ts'
+import type { CryptokiConnection } from '../cryptoki-connection.ts'
+import { watchedConnection } from '../watched-connection.ts'
+import type { CallName } from './calls.ts'
+import { notSupported, type Request } from './served-calls.ts'
+
+/** The library of one connected program. It is replaced if the program sends its own settings file. */
+export interface ProgramLibrary {
+  readonly current: () => CryptokiConnection
+  readonly hasOwnSettings: () => boolean
+  /** Passes the program's name to the library. Without `name`, the earlier name applies. */
+  readonly nameProgram: (name: string | undefined) => void
+  /** Runs the handler of a call. It never throws. */
+  readonly start: (request: Request) => Reply<unknown>
+  /** Switches to the library that `open` resolves to, and runs the call there. */
+  readonly reopen: (request: Request, open: Promise<CryptokiConnection>) => Promise<CallResult<unknown>>
+  /** Logs a bug in hsmlab, and returns the error for the current call. The process keeps serving the other programs. */
+  readonly defect: (name: CallName, cause: unknown) => CallResult<never>
+  readonly close: () => void
+}
+
+const failureOf = (answer: CallResult<unknown>): string | undefined => (E.isLeft(answer) ? answer.left._tag : undefined)
+
+export const programLibrary = (
+  opened: CryptokiConnection,
+  logger: Logger,
+  tracer: Tracer | undefined,
+  watch: CallWatch | undefined,
+): ProgramLibrary => {
+  let cryptoki = opened
+  let watched: CryptokiConnection | undefined
+  let hasOwnSettings = false
+  let programName: string | undefined
+  let isOpen = true
+
+  const defect: ProgramLibrary['defect'] = (name, cause) => {
+    logger.log('error', 'a PKCS#11 call failed because of a defect in hsmlab', { call: name, cause: String(cause) })
+    return refuse('CKR_GENERAL_ERROR', 'The call failed because of a defect in hsmlab.', 'See: hsmlab logs')
+  }
+
+  const startNow = ({ served, values }: Request): Reply<unknown> => {
+    if (served.handler === undefined) return E.left(notSupported(served.name))
+    try {
+      const library = watch?.isOn() === true ? (watched ??= watchedConnection(cryptoki, watch)) : cryptoki
+      return served.handler(library, ...values)
+    } catch (cause) {
+      return defect(served.name, cause)
+    }
+  }
+
+  return {
+    current: () => cryptoki,
+    hasOwnSettings: () => hasOwnSettings,
+    nameProgram: (name) => {
+      programName = name ?? programName
+      if (programName !== undefined) cryptoki.nameProgram(programName)
+    },
+    start:
+      tracer === undefined
+        ? startNow
+        : (request) => tracer.run({ name: request.served.name }, () => startNow(request), failureOf),
+    reopen: async (request, open) => {
+      const next = await open
+      const before = cryptoki
+      cryptoki = next
+      if (programName !== undefined) next.nameProgram(programName)
+      watched = undefined
+      hasOwnSettings = true
+      await before.close()
+      // The program has disconnected in the meantime.
+      if (!isOpen) await next.close()
+      return startNow(request)
+    },
+    defect,
+    close: () => {
+      isOpen = false
+      cryptoki.close().catch((cause: unknown) => defect('C_Finalize', cause))
+    },
+  }
+}
