@@ -10,7 +10,7 @@ import {
   paginateDescribeBackups,
 } from '@aws-sdk/client-cloudhsm-v2'
 import { until } from '../support/until.ts'
-import { actsIn, storyOf } from '../support/audit/key-story.ts'
+import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import type { Product } from '../support/product.ts'
 import { type ProductWithAwsCli, DEFAULT_ACCOUNT, subnetsIn } from './with-aws-cli.ts'
@@ -111,7 +111,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   t.regex(await programs.openssl(...verify), /Verified OK/)
 
   // The key has a single history across both clusters.
-  const history = await storyOf(product, 'traveller')
+  const history = await historyOf(product, 'traveller')
   t.deepEqual([...new Set(actsIn(history))].sort(), [' restored', 'user1 deleted', 'user1 generated', 'user1 sign'])
   const holders = history.keys.flatMap((key) =>
     key.kind === 'hsm' && key.algorithm.endsWith('private key') ? [[key.clusterId, key.hsms.length]] : [],

@@ -10,7 +10,7 @@ import {
 } from '@aws-sdk/client-s3'
 import test from 'ava'
 import { until } from '../support/until.ts'
-import { storyOf } from '../support/audit/key-story.ts'
+import { historyOf } from '../support/audit/key-history.ts'
 import { type Home, makeHome, type Running, up } from '../support/product.ts'
 import { type Ran, run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -183,7 +183,7 @@ test.serial('a trail under a KMS key needs the key’s permission, and waits whi
   await json('kms', 'PutKeyPolicy', { KeyId, Policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
   await makeTrail('sealed', { KmsKeyId: KeyId })
   t.deepEqual(
-    (await storyOf(home, KeyId)).dependants.filter(({ kind }) => kind === 'trail'),
+    (await historyOf(home, KeyId)).dependants.filter(({ kind }) => kind === 'trail'),
     [{ kind: 'trail', name: arnOf('sealed') }],
   )
   await createKey('while it works')

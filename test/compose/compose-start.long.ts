@@ -1,5 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
-import { storyOf } from '../support/audit/key-story.ts'
+import { historyOf } from '../support/audit/key-history.ts'
 import { agreement } from '../support/cluster.ts'
 import { type Composition, startComposition } from '../support/compose/composition.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
@@ -52,7 +52,7 @@ test('docker compose starts a cluster that serves the AWS CLI and the console, a
   await signsAndVerifies(t, product, programs)
   await product.killZone('us-east-1a')
   await signsAndVerifies(t, product, programs)
-  t.like((await storyOf(product, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])
+  t.like((await historyOf(product, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])
   await product.compose('down', '--timeout', '10')
   const replayed = await product.hsmlab('replay', '--verify')
   t.is(replayed.status, 0, replayed.text)

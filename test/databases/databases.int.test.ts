@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { storyOf } from '../support/audit/key-story.ts'
+import { historyOf } from '../support/audit/key-history.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
@@ -33,7 +33,7 @@ test.serial('psql can use an RDS instance, except while its KMS key is disabled'
   t.is(await aws('rds', 'wait', 'db-instance-available', ...named), '')
   const [address, ...more] = (await described('[Endpoint.Address, Endpoint.Port, KmsKeyId]')).split('\t')
   t.deepEqual(more, [String(port), key])
-  const { dependants, totals } = await storyOf(product, key)
+  const { dependants, totals } = await historyOf(product, key)
   t.deepEqual(dependants, [{ kind: 'database', name: await described('DBInstanceArn') }])
   t.regex(totals[0]?.through ?? '', /^rds\./)
 

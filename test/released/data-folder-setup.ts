@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
 import type { ExecutionContext } from 'ava'
-import { actsIn, storyOf } from '../support/audit/key-story.ts'
+import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
@@ -76,13 +76,13 @@ const backupCount = async ({ ready }: Product): Promise<number> => {
 
 /** Before this release has run on the folder. */
 const keysHaveStories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
-  const gone = await storyOf(home, 'gone')
+  const gone = await historyOf(home, 'gone')
   t.deepEqual(actsIn(gone), ['user1 generated', 'user1 deleted', 'user1 deleted', 'user1 deleted'])
   t.is(gone.usesCountedSinceMicros === null, release < '0.3.0')
   await succeeds(t, home, 'audit', 'key', release === '0.1.0' ? 'released-aes' : 'alias/hsmlab', '--bundle', 'story')
   await succeeds(t, home, 'audit', 'check', 'story')
   if (release === '0.1.0') return
-  const { lines, dependants } = await storyOf(home, 'alias/rotated')
+  const { lines, dependants } = await historyOf(home, 'alias/rotated')
   t.deepEqual(
     lines.filter(({ kind }) => kind === 'change').map(({ reference, what }) => `${reference} ${what}`),
     ['cloudtrail/13 created', 'cloudtrail/14 alias added', 'cloudtrail/16 rotated', 'cloudtrail/18 granted'],

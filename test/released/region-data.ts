@@ -10,7 +10,7 @@ import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { sdkFor } from '../ebs/sdk.ts'
 import { checkedClient } from '../kms/clients.ts'
-import { storyOf } from '../support/audit/key-story.ts'
+import { historyOf } from '../support/audit/key-history.ts'
 import type { Home, Running } from '../support/product.ts'
 import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -99,7 +99,7 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
 const laterLogsAreIntact = async (t: ExecutionContext, product: Instance, stored: Stored): Promise<void> => {
   const { identity, alarm, logGroup, keyPair, uses } = stored
   if (!identity || !alarm || !logGroup || !keyPair || !uses) return
-  const { totals } = await storyOf(product, uses.key, '--to', '2026-12-27T11:00:00Z')
+  const { totals } = await historyOf(product, uses.key, '--to', '2026-12-27T11:00:00Z')
   t.true(totals.some(({ through }) => through === uses.program))
   const sdk = sdkFor(t, product.ready.endpoint)
   if (sdk === undefined) return

@@ -1,4 +1,4 @@
-import type { MissedCounts } from '../evaluate/statistics.ts'
+import type { MissedCounts } from './statistics.ts'
 
 /** A duration as text: `12 ms`, `1.50 s`. */
 export const seconds = (millis: number): string =>

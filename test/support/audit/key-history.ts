@@ -2,7 +2,7 @@ import type { KeyHistory } from '@hsmlab/inspect'
 import type { Home, Arguments } from '../product.ts'
 
 /** `hsmlab audit key NAME --json`. */
-export const storyOf = (home: Home, ...args: Arguments): Promise<KeyHistory> =>
+export const historyOf = (home: Home, ...args: Arguments): Promise<KeyHistory> =>
   home.asked<KeyHistory>('audit', 'key', ...args)
 
 /** Who did what, a text for each line. Descriptions and copies between HSMs are left out. */
