@@ -7,6 +7,8 @@ import { replicateHandlers } from '../src/socket/replicate-handlers.ts'
 import { accept, refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
 
+const noEvents = { emit: async () => true, onGone: () => undefined }
+
 test('in strict mode, a user is not replicated if the HSM type cannot be read', async (t) => {
   const { client, hsms, settled } = scriptedCluster()
   for (const hsm of hsms) {
@@ -28,7 +30,7 @@ test('in strict mode, a user is not replicated if the HSM type cannot be read', 
   )
 
   const request = { clusterId, destinationClusterId, username: 'user1' as Username, role: 'crypto-user' } as const
-  const result = await settled(replicateHandlers(applications).replicateUser(request))
+  const result = await settled(replicateHandlers(applications).replicateUser(request, noEvents))
 
   t.like(result, { left: { code: 'CKR_DEVICE_ERROR' } })
   const names = hsms.flatMap(({ asked }) => asked.map(({ name }) => name))

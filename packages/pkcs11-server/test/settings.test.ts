@@ -9,7 +9,7 @@ import {
   done,
   engine,
   generateAes,
-  newCluster,
+  newSoftCluster,
   PIN,
   plain,
   program,
@@ -43,7 +43,10 @@ test('CKM_AES_KEY_WRAP uses the mapped vendor mechanism, and is invalid without 
 
 test("a cluster's settings apply only to its own slot", async (t) => {
   const random = { bytes: (count: number) => new Uint8Array(randomBytes(count)) }
-  const clients = [newCluster({ clusterId: 'cluster-aaaaaaaaaaa' }), newCluster({ clusterId: 'cluster-bbbbbbbbbbb' })]
+  const clients = [
+    newSoftCluster({ clusterId: 'cluster-aaaaaaaaaaa' }),
+    newSoftCluster({ clusterId: 'cluster-bbbbbbbbbbb' }),
+  ]
   const p11 = openCryptoki({ engine, random, logger: memoryLogger() }).openConnection({
     clients,
     settings: DEFAULT_SETTINGS,

@@ -49,13 +49,13 @@ test("a sampled call gets its HSM's timestamps, and a failed-over call names bot
   await clock.advance(100)
   const [sampled] = state.ended
   t.like(sampled?.subject, { operation: 'sign', mechanism: CKM.CKM_ECDSA_SHA256, username: 'user1' })
-  const times = sampled?.visits?.[0]?.atHsm
+  const times = sampled?.attempts?.[0]?.atHsm
   t.true(times !== undefined && times.workingAt >= times.openedAt && times.sentAt >= times.workedAt)
 
   cut.add(1)
   for (let i = 0; i < 3; i += 1) t.true(E.isRight(await sign()))
-  const lost = state.ended.find(({ visits }) => visits?.some(({ failure }) => failure === 'silent'))
-  t.is(lost?.visits?.[0]?.hsmId, hsmIds[1])
-  t.is(lost?.visits?.length, 2)
+  const lost = state.ended.find(({ attempts }) => attempts?.some(({ failure }) => failure === 'silent'))
+  t.is(lost?.attempts?.[0]?.hsmId, hsmIds[1])
+  t.is(lost?.attempts?.length, 2)
   await cluster.close()
 })

@@ -29,7 +29,7 @@ export const SLOT = 1
 
 export type ClusterOptions = Readonly<{ mode?: ClusterMode; clusterId?: string | undefined }>
 
-export const newCluster = (options: ClusterOptions = {}): SoftCluster =>
+export const newSoftCluster = (options: ClusterOptions = {}): SoftCluster =>
   softCluster({
     engine,
     randomBytes: random.bytes,
@@ -39,8 +39,8 @@ export const newCluster = (options: ClusterOptions = {}): SoftCluster =>
   })
 
 /** Creates a soft cluster that several programs can connect to. */
-export const newHouse = (settings: Partial<CryptokiSettings> = {}, options: ClusterOptions = {}) => {
-  const cluster = newCluster(options)
+export const newCluster = (settings: Partial<CryptokiSettings> = {}, options: ClusterOptions = {}) => {
+  const cluster = newSoftCluster(options)
   const logger = memoryLogger()
   const cryptoki = openCryptoki({ engine, random, logger })
   const configuration = { clients: [cluster], settings: { ...DEFAULT_SETTINGS, ...settings } }
@@ -70,7 +70,7 @@ export const program = async (
   settings: Partial<CryptokiSettings> = {},
   options: ClusterOptions = {},
 ) => {
-  const { cluster, openConnection } = newHouse(settings, options)
+  const { cluster, openConnection } = newCluster(settings, options)
   const p11 = openConnection()
   await done(t, p11.C_Initialize())
   const session = await done(t, p11.C_OpenSession(SLOT, READ_WRITE))
