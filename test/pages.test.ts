@@ -3,7 +3,7 @@ import { basename, dirname, join, normalize } from 'node:path'
 import test from 'ava'
 import { filesUnder, packages, read, root } from './support/repository.ts'
 
-/** Pages name files, headings, tests and packages, which move without them. */
+/** Checks the files, headings, tests and packages that the docs refer to, because these references go stale after a move. */
 
 const pages = [
   'README.md',
@@ -17,7 +17,7 @@ const PROGRAMS = Object.keys((JSON.parse(read('package.json')) as Readonly<{ bin
 
 const proseOf = (page: string): string => read(page).replaceAll(/^```.*?^```$/gms, '')
 
-/** As GitHub names the anchor of a heading. */
+/** The anchor that GitHub generates for a heading. */
 const anchorOf = (heading: string): string =>
   heading
     .toLowerCase()
@@ -35,7 +35,7 @@ const leadsNowhere = (page: string, link: string): boolean => {
   return anchor !== undefined && target.endsWith('.md') && !anchorsOf(target).includes(anchor)
 }
 
-test('every link of a page leads to a file and a heading', (t) => {
+test('every link in the docs points to an existing file and heading', (t) => {
   const broken = pages.flatMap((page) =>
     [...proseOf(page).matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, link = '']) => link)
@@ -45,7 +45,7 @@ test('every link of a page leads to a file and a heading', (t) => {
   t.deepEqual(broken, [])
 })
 
-/** These names on the npm registry are not ours. Where a program is not installed, a package runner would download its name. */
+/** We do not own these names on the npm registry. A package runner would download them if the program is not installed. */
 test('no page, message or script makes npm fetch the name of one of our programs', (t) => {
   const runner = /\b(npx|pnpx|bunx|(npm|pnpm|yarn|bun) (exec|x|dlx|install|i|add))/.source
   const names = [...PROGRAMS, '@hsmlab/[\\w-]+', 'configure-[$]'].join('|')
@@ -100,7 +100,7 @@ test('the index of decisions links to every decision', (t) => {
   )
 })
 
-test('every difference from AWS says what --strict does, and names the test if it does something', (t) => {
+test('every difference from AWS states the effect of --strict, and cites a test if there is an effect', (t) => {
   const rows = read('docs/fidelity.md')
     .split('\n')
     .map((line) => line.split(/(?<!\\)\|/).map((cell) => cell.trim()))

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.KeyGenerator;
 
-/** What CloudHSM's provider does on clusters that are not in FIPS mode alone. */
+/** Exercises the features of CloudHSM's provider that exist only on clusters outside FIPS mode. */
 public class CloudHsmOutsideFips {
   private static final String HSM = CloudHsmProvider.PROVIDER_NAME;
   private static final byte[] LETTER = "Meet me at noon!".getBytes();

@@ -9,12 +9,12 @@ import { type Product, USER1 } from '../support/product.ts'
 
 export const THREADS = 24
 export const MILLIS = 2000
-/** "AWS CloudHSM performance information". */
+/** From "AWS CloudHSM performance information". */
 const P256_PER_SECOND = 1500
 
 const KEY = ['key', 'generate-asymmetric-pair', 'ec', '--curve', 'prime256v1', '--public-label', 'p11-bench']
 
-/** Three HSMs of which two zones are gone: the one that is left has the load of all. */
+/** Kills two of the three zones, so that the remaining HSM takes the whole load. */
 export const undersized = async <A extends Product>(t: ExecutionContext, product: A) => {
   const unchecked = await product.configure('configure-pkcs11', '--disable-key-availability-check')
   t.is(unchecked.status, 0, unchecked.text)
@@ -31,15 +31,15 @@ export const undersized = async <A extends Product>(t: ExecutionContext, product
   return { product, load: await loadGenerator(t, product) }
 }
 
-/** The log of the product, or of its client proxy where that is a process of its own. */
+/** Searches the instance's log file, or the client proxy's if that is a separate process. */
 export const wasThrottled = async ({ data }: Product, log = 'hsmlab.log'): Promise<boolean> =>
   (await readFile(join(data, log), 'utf8')).includes('Received error response code from Server. Response Code: 187')
 
-/** Signs until the one HSM that is left throttles. */
+/** Signs until the remaining HSM throttles. */
 export const throttles = async (t: ExecutionContext, product: Product, log?: string): Promise<void> => {
   const { load } = await undersized(t, product)
   if (load === undefined) return
-  // On a machine with other work the threads may be slower than the HSM, for a while.
+  // On a busy machine, the threads may be slower than the HSM for a while.
   const { perSecond, failed, firstFailure } = await until(
     async () => ({ ...(await load(THREADS, MILLIS)), throttled: await wasThrottled(product, log) }),
     ({ throttled }) => throttled,

@@ -4,7 +4,7 @@ import { startOverNats } from '../support/nats.ts'
 import { startProduct } from '../support/product.ts'
 import { MILLIS, THREADS, throttles, undersized, wasThrottled } from './capacity-setup.ts'
 
-test.serial('processes over NATS have the capacity and the quota that they were started with', async (t) => {
+test.serial('service processes over NATS apply the configured capacity and quota', async (t) => {
   const product = await startOverNats(t, '--capacity', 'hsm2m.medium', '--hsm-quota', '3')
   if (product === undefined) return
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
@@ -17,7 +17,7 @@ test.serial('processes over NATS have the capacity and the quota that they were 
   await throttles(t, product, 'log/client-proxy.log')
 })
 
-test.serial('without --capacity, one HSM under load throttles nothing', async (t) => {
+test.serial('without --capacity, a single HSM does not throttle under load', async (t) => {
   const { product, load } = await undersized(t, await startProduct(t))
   if (load === undefined) return
   const { perSecond, failed } = await load(THREADS, MILLIS)

@@ -5,7 +5,7 @@ type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string }>>
 
 export const onBoth = (as: As): As => ({ ...as, there: as })
 
-/** A clone of a cluster, of type hsm2m.medium and with two HSMs; both clusters are configured. */
+/** Clones a cluster as hsm2m.medium with two HSMs, and configures the client for both clusters. */
 export const makeClone = async (
   product: Product & Pick<ProductWithAwsCli, 'aws'>,
   source = product.ready.clusters[0]?.clusterId ?? '',

@@ -10,7 +10,7 @@ type Key = Readonly<{ 'key-reference': string; 'key-info': Readonly<Record<strin
 const ALICE: As = { role: 'crypto-user', pin: 'alice:password2' }
 
 test.serial(
-  'keys and users are replicated from a cluster to its clone, and again after a deletion there',
+  'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone',
   async (t) => {
     const product = await startWithAwsCli(t)
     if (product === undefined) return
@@ -60,7 +60,7 @@ test.serial(
     await cli(onBoth(ADMIN), hers)
     t.like(await cli(ALICE, `key list --filter attr.label=hers ${there}`), { total_key_count: 1 })
 
-    // At the prompt somebody is logged in on both.
+    // In interactive mode, the user logs in to both clusters.
     const login = 'login --username user1 --role crypto-user --password password1'
     const ran = await run(NODE, [bin('cloudhsm-cli'), 'interactive', '--cluster-id', source], {
       env: { ...process.env, HSMLAB_DATA: product.data },

@@ -8,10 +8,10 @@ import { until } from '../support/until.ts'
 import { PIN, type Product, startProduct, up } from '../support/product.ts'
 
 const HSMS = 28
-/** A new account may have six. */
+/** The default quota of an account is six HSMs. */
 const QUOTA = ['--hsm-quota', String(HSMS)]
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
-/** "AWS CloudHSM quotas": keys of a cluster of hsm2m.medium. */
+/** The key limit of an hsm2m.medium cluster ("AWS CloudHSM quotas"). */
 const KEYS = Number(process.env['HSMLAB_KEYS'] ?? 16_666)
 const CONNECTIONS = 4
 
@@ -31,7 +31,7 @@ const addHsm = async (product: Product, aws: CloudHSMV2Client, count: number): P
   )
 }
 
-test('a cluster of 28 HSMs serves, agrees, and comes back', async (t) => {
+test('a cluster of 28 HSMs serves requests, converges and recovers', async (t) => {
   const product = await startProduct(t, ...QUOTA)
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const aws = new CloudHSMV2Client({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
@@ -66,7 +66,7 @@ const makeKeys = async (t: ExecutionContext, { ready }: Product, count: number):
   for (let i = 0; i < count; i += 1) await program.generateAes(session, { CKA_TOKEN: true })
 }
 
-test('a cluster as full as the quota allows agrees, comes back, and replays', async (t) => {
+test('a cluster with the maximum number of keys converges, recovers and replays its logs', async (t) => {
   const product = await startProduct(t)
   let begun = performance.now()
   const share = (lane: number): number => Math.floor(KEYS / CONNECTIONS) + (lane < KEYS % CONNECTIONS ? 1 : 0)

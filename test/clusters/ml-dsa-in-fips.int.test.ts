@@ -4,7 +4,7 @@ import { startProduct, USER1 } from '../support/product.ts'
 const MAKE = ['key', 'generate-asymmetric-pair', 'ml-dsa', '--mldsa-algorithm', 'ML-DSA-65']
 const LABELS = ['--public-label', 'new', '--private-label', 'new']
 
-test.serial('HSMs in FIPS mode make ML-DSA keys where they were started so, and nowhere else', async (t) => {
+test.serial('HSMs in FIPS mode generate ML-DSA keys only with --ml-dsa-in-fips', async (t) => {
   const usual = await startProduct(t)
   const refused = await usual.cloudhsmCli(USER1, ...MAKE, ...LABELS)
   t.is(refused.status, 1, refused.text)

@@ -9,7 +9,7 @@ import { inTrixie, requireTool, toolOf } from '../support/tools.ts'
 
 type Signed = Readonly<{ signature: string }>
 
-/** OpenSSL 3.5, the first with ML-DSA, verifies with what lies in a folder of the test. */
+/** Verifies the signature in the test's folder with OpenSSL 3.5, the first release with ML-DSA. */
 const verifyMlDsa = async (t: ExecutionContext, { folder, file }: ProductWithAwsCli): Promise<string | undefined> => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return undefined
@@ -20,55 +20,58 @@ const verifyMlDsa = async (t: ExecutionContext, { folder, file }: ProductWithAws
   return (await run(command, args)).text
 }
 
-test.serial('outside FIPS mode openssl verifies Ed25519 and ML-DSA, and opens a key wrapped by RSA-PKCS', async (t) => {
-  const path = requireTool(t, 'openssl')
-  const product = path === undefined ? undefined : await startWithAwsCli(t, '--empty')
-  if (path === undefined || product === undefined) return
-  const { file } = product
-  const { openssl, cli } = await makeNonFipsCluster(t, product)
-  await writeFile(file('message'), 'a message')
+test.serial(
+  'outside FIPS mode, openssl verifies Ed25519 and ML-DSA signatures and unwraps an RSA-PKCS key',
+  async (t) => {
+    const path = requireTool(t, 'openssl')
+    const product = path === undefined ? undefined : await startWithAwsCli(t, '--empty')
+    if (path === undefined || product === undefined) return
+    const { file } = product
+    const { openssl, cli } = await makeNonFipsCluster(t, product)
+    await writeFile(file('message'), 'a message')
 
-  const usage = '--public-attributes verify=true --private-attributes sign=true'
-  const pair = (name: string, kind: string) =>
-    cli(`key generate-asymmetric-pair ${kind} --public-label ${name}-pub --private-label ${name} ${usage}`)
-  const signed = async (name: string, method: string): Promise<void> => {
-    await cli(`key generate-file --encoding pem --path ${file('pub.pem')} --filter attr.label=${name}-pub`)
-    const line = `crypto sign ${method} --key-filter attr.label=${name} --data-path ${file('message')}`
-    const { signature } = await cli<Signed>(line)
-    await writeFile(file('signature'), Buffer.from(signature, 'base64'))
-  }
-  await pair('edwards', 'ec --curve ed25519')
-  await signed('edwards', 'ed25519')
-  const verify = 'pkeyutl -verify -pubin -inkey pub.pem -rawin -in message -sigfile signature'
-  t.regex((await openssl(verify)).toString(), /Signature Verified Successfully/)
+    const usage = '--public-attributes verify=true --private-attributes sign=true'
+    const pair = (name: string, kind: string) =>
+      cli(`key generate-asymmetric-pair ${kind} --public-label ${name}-pub --private-label ${name} ${usage}`)
+    const signed = async (name: string, method: string): Promise<void> => {
+      await cli(`key generate-file --encoding pem --path ${file('pub.pem')} --filter attr.label=${name}-pub`)
+      const line = `crypto sign ${method} --key-filter attr.label=${name} --data-path ${file('message')}`
+      const { signature } = await cli<Signed>(line)
+      await writeFile(file('signature'), Buffer.from(signature, 'base64'))
+    }
+    await pair('edwards', 'ec --curve ed25519')
+    await signed('edwards', 'ed25519')
+    const verify = 'pkeyutl -verify -pubin -inkey pub.pem -rawin -in message -sigfile signature'
+    t.regex((await openssl(verify)).toString(), /Signature Verified Successfully/)
 
-  await pair('lattice', 'ml-dsa --mldsa-algorithm ML-DSA-65')
-  await signed('lattice', 'ml-dsa --data-type raw --hash-function shake256')
-  const output = await verifyMlDsa(t, product)
-  if (output !== undefined) t.regex(output, /Signature Verified Successfully/)
+    await pair('lattice', 'ml-dsa --mldsa-algorithm ML-DSA-65')
+    await signed('lattice', 'ml-dsa --data-type raw --hash-function shake256')
+    const output = await verifyMlDsa(t, product)
+    if (output !== undefined) t.regex(output, /Signature Verified Successfully/)
 
-  await openssl('genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out there.pem')
-  await openssl('pkey -in there.pem -pubout -out there-pub.pem')
-  const imported = `--path ${file('there-pub.pem')} --label there --key-type-class rsa-public`
-  await cli(`key import pem ${imported} --attributes wrap=true`)
-  await cli('key generate-symmetric aes --label payload --key-length-bytes 32')
-  const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=there'
-  await cli(`key wrap rsa-pkcs ${filters} --path ${file('wrapped')}`)
-  t.is((await openssl('pkeyutl -decrypt -inkey there.pem -in wrapped')).length, 32)
+    await openssl('genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out there.pem')
+    await openssl('pkey -in there.pem -pubout -out there-pub.pem')
+    const imported = `--path ${file('there-pub.pem')} --label there --key-type-class rsa-public`
+    await cli(`key import pem ${imported} --attributes wrap=true`)
+    await cli('key generate-symmetric aes --label payload --key-length-bytes 32')
+    const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=there'
+    await cli(`key wrap rsa-pkcs ${filters} --path ${file('wrapped')}`)
+    t.is((await openssl('pkeyutl -decrypt -inkey there.pem -in wrapped')).length, 32)
 
-  const jar = requireTool(t, 'cloudhsm-jce.jar')
-  if (jar === undefined) return
-  const settings = join(product.data, 'etc')
-  await copyFile(join(settings, 'cloudhsm-cli.cfg'), join(settings, 'cloudhsm-jce.cfg'))
-  const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
-  const { text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/clusters/CloudHsmOutsideFips.java')], {
-    env,
-  })
-  t.deepEqual(text.trim().split('\n'), [
-    'DESede: true',
-    'RSA: true',
-    'Ed25519: true',
-    'imported by attributes: true',
-    'ML-DSA: X.509 1334',
-  ])
-})
+    const jar = requireTool(t, 'cloudhsm-jce.jar')
+    if (jar === undefined) return
+    const settings = join(product.data, 'etc')
+    await copyFile(join(settings, 'cloudhsm-cli.cfg'), join(settings, 'cloudhsm-jce.cfg'))
+    const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+    const { text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/clusters/CloudHsmOutsideFips.java')], {
+      env,
+    })
+    t.deepEqual(text.trim().split('\n'), [
+      'DESede: true',
+      'RSA: true',
+      'Ed25519: true',
+      'imported by attributes: true',
+      'ML-DSA: X.509 1334',
+    ])
+  },
+)

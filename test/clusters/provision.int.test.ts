@@ -18,7 +18,7 @@ import { until } from '../support/until.ts'
 import { ADMIN, dataOf, startProduct } from '../support/product.ts'
 
 test.serial(
-  'the AWS CLI and openssl take a cluster from nothing to three HSMs and back, its identity verified on the way',
+  'a cluster can be created, verified, grown to three HSMs and deleted with the AWS CLI and openssl',
   onBench(async (t, bench) => {
     const { aws, answered, openssl, describe, file, data, cloudhsmCli } = bench
     const clusterId = await createCluster(bench)
@@ -42,7 +42,7 @@ test.serial(
       second.stderr,
     )
 
-    // "Verify the identity and authenticity of your cluster's HSM": both chains, and the key of the CSR.
+    // Checks both chains and the CSR's key, as in "Verify the identity and authenticity of your cluster's HSM".
     await writeCertificates(bench, uninitialized)
     const hardware = join(data, 'hardware')
     for (const [root, name] of [
@@ -103,7 +103,7 @@ test.serial(
       () => describe(clusterId),
       (cluster) => activeHsms(cluster) === 3 && cluster.State === 'ACTIVE',
     )
-    // What the first HSM held came to the others in a backup.
+    // The other HSMs received the first HSM's content through a backup.
     const { users } = dataOf<Users>(await cloudhsmCli(undefined, 'user', 'list'))
     t.deepEqual(users.map(roleOf), ['admin: admin', 'alice: crypto-user', 'app_user: internal(APPLIANCE_USER)'])
     t.true(users.every((user) => user['cluster-coverage'] === 'full'))
@@ -138,7 +138,7 @@ type Users = Readonly<{
 const roleOf = ({ username, role }: Users['users'][number]): string => `${username}: ${role}`
 
 test.serial(
-  'certificates that do not fit are refused and leave the cluster as it was; one of an EC chain is taken',
+  'invalid cluster certificates are rejected without changing the cluster, and an EC chain is accepted',
   onBench(async (t, bench) => {
     const { aws, answered, openssl, describe, file } = bench
     const clusterId = await createCluster(bench)
@@ -198,7 +198,7 @@ test.serial(
     }
     t.is((await describe(clusterId)).State, 'UNINITIALIZED')
 
-    // The chain is the trust anchor, issuer by issuer.
+    // The trust anchor is the whole chain of issuers.
     const chain = await Promise.all(['issuing.crt', 'root.crt'].map((name) => readFile(file(name), 'utf8')))
     await writeFile(file('chain.crt'), chain.join(''))
     await answered(...initializeArguments(clusterId, 'cluster.crt', 'chain.crt'))
@@ -210,7 +210,7 @@ test.serial(
 )
 
 test.serial(
-  "AWS's SDK pages through clusters, filters them, and names the errors of the model",
+  'the AWS SDK paginates and filters clusters, and recognizes the modelled errors',
   onBench(async (t, bench) => {
     const created = [await createCluster(bench), await createCluster(bench), await createCluster(bench)]
     const client = new CloudHSMV2Client({
@@ -240,7 +240,7 @@ test.serial(
 const SCOPE = '000000000000/20260101/us-east-1/cloudhsm/aws4_request'
 const AUTHORIZATION = `AWS4-HMAC-SHA256 Credential=${SCOPE}, SignedHeaders=host, Signature=${'0'.repeat(64)}`
 
-test.serial('bad input at the AWS endpoint gets the error that it deserves, and harms nobody', async (t) => {
+test.serial('invalid input at the AWS endpoint gets the matching error, and the endpoint keeps serving', async (t) => {
   const { ready, process: running } = await startProduct(t, '--empty')
   const good = {
     'content-type': 'application/x-amz-json-1.1',

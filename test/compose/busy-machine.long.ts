@@ -7,7 +7,7 @@ import { openTerminal } from '../support/compose/terminal.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
-/** Runs commands in a clone whose image is built. Undefined: the test was left out. */
+/** Returns a function that runs commands in a clone whose image is built, or `undefined` if the test was skipped. */
 const builtClone = async (t: ExecutionContext): Promise<((lines: string) => Promise<string>) | undefined> => {
   const terminal = await openTerminal(t, { NODE_IMAGE })
   if (terminal === undefined) return undefined
@@ -33,7 +33,7 @@ test.serial('docker compose up --wait succeeds while every core is busy', async 
   t.regex(await type('docker compose exec -T operator hsmlab status'), /All HSMs hold the same keys/)
 })
 
-test.serial('services that start while NATS is silent wait for it, and do not exit', async (t) => {
+test.serial('services that start while NATS is unresponsive wait for it instead of exiting', async (t) => {
   const type = await builtClone(t)
   if (type === undefined) return
   const nats = 'nats-us-east-1a nats-us-east-1b nats-us-east-1c'

@@ -16,7 +16,7 @@ const refused = async (t: ExecutionContext, { hsmlab }: Composition, args: Argum
   t.regex(ran.text, why)
 }
 
-/** All at once against one zone: it is of no use, and the two others are enough. */
+/** Simultaneous faults that make one zone unusable. The other two zones are enough to serve. */
 const againstAZone = (hsmId: string): ReadonlyArray<Arguments> => [
   ['latency', 'us-east-1c', '--millis', '40', '--jitter', '10'],
   ['cut', 'us-east-1c', '--from', 'us-east-1a', '--one-way'],
@@ -36,7 +36,7 @@ const whatCannotBeDone = async (t: ExecutionContext, product: Composition): Prom
 type Stream = Readonly<{ created: string; state: Readonly<{ messages: number; num_subjects?: number }> }>
 type Jetstream = Readonly<{ account_details: ReadonlyArray<Readonly<{ stream_detail?: ReadonlyArray<Stream> }>> }>
 
-/** The feed as a NATS server's monitoring page shows it. */
+/** Reads the feed's stream from the monitoring page of a NATS server. */
 const feedOf = async ({ docker }: Composition): Promise<Stream | undefined> => {
   const page = 'http://127.0.0.1:8222/jsz?accounts=1&streams=1'
   const ran = await docker('exec', container('nats-us-east-1a'), 'wget', '-q', '-O', '-', page)
@@ -44,7 +44,7 @@ const feedOf = async ({ docker }: Composition): Promise<Stream | undefined> => {
   return account_details.flatMap(({ stream_detail = [] }) => stream_detail)[0]
 }
 
-/** NATS loses all there is, and the logs of all HSMs are published again. */
+/** Deletes all data of NATS, and checks that the logs of all HSMs are published again. */
 const losesTheFeed = async (t: ExecutionContext, product: Composition): Promise<void> => {
   const before = await feedOf(product)
   await succeeds(t, product, 'chaos', 'lose-feed')
@@ -56,7 +56,7 @@ const losesTheFeed = async (t: ExecutionContext, product: Composition): Promise<
   t.not(after?.created, before?.created)
 }
 
-/** Faults by `hsmlab chaos`, which reaches every service at its socket; nobody who signs notices. */
+/** Injects faults with `hsmlab chaos`, which reaches each service through its socket. No signer may fail. */
 export const chaosByHand = async (
   t: ExecutionContext,
   product: Composition,
@@ -90,7 +90,7 @@ export const chaosByHand = async (
   noneFailed(t, signers, 'chaos by hand')
 }
 
-/** Scenarios that are shipped, on the composition that runs; an opened HSM is replaced at the same address. */
+/** Runs built-in scenarios against the running containers. A tampered HSM is replaced at the same address. */
 export const scenarios = async (t: ExecutionContext, product: Composition): Promise<void> => {
   const before = await hsmsOf(product)
   const ran = await product.hsmlab('chaos', 'run', 'az-outage', 'tamper', '--report', product.file('reports'))

@@ -31,7 +31,7 @@ assertions: [{ successRate: { atLeast: 100% } }, { audit: complete }, { replay: 
 
 const FORMAT = '{{.State.Status}} {{range $name, $_ := .NetworkSettings.Networks}}{{$name}} {{end}}'
 
-/** What docker says of the containers that the scenario strikes. */
+/** The state that Docker reports for the containers that the scenario targets. */
 const harmsOf = async ({ dockerd }: Containers): Promise<ReadonlyArray<string>> => {
   const names = ['a', 'b', 'c'].flatMap((zone) => [`nats-us-east-1${zone}`, `hsm-node-us-east-1${zone}`]).map(container)
   const lines = (await dockerd.docker('inspect', '--format', FORMAT, ...names)).text.trim().split('\n')
@@ -43,7 +43,7 @@ const HEALED = STRUCK.map(() => 'running')
 const commandLine = ({ dockerd }: Containers, args: ReadonlyArray<string>) =>
   dockerd.enter(NODE, [bin('hsmlab'), 'chaos', 'run', '--docker', ...args])
 
-/** Sends a signal to a run whose faults are all there. Resolves to its exit code. */
+/** Sends a signal to a run once all its faults are active. Resolves to its exit code. */
 const interrupt = async (
   t: ExecutionContext,
   containers: Containers,
@@ -63,7 +63,7 @@ const interrupt = async (
   return (await ended)[0]
 }
 
-test('on volumes, docker does the faults of scenarios, and none outlives Ctrl-C or the run after kill -9', async (t) => {
+test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or by the next run after kill -9', async (t) => {
   const containers = await startContainers(t, {})
   if (containers === undefined) return
   const cwd = await temporaryFolder(t)

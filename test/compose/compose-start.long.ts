@@ -7,7 +7,7 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { signsAndVerifies } from './signs-and-verifies.ts'
 
-/** The short story of docker compose, which `.ci/run` runs. */
+/** The short Docker Compose test, which `.ci/run` runs. */
 
 const awsSeesTheCluster = async (t: ExecutionContext, { env, folder, ready }: Composition): Promise<void> => {
   const aws = requireTool(t, 'aws')
@@ -22,7 +22,7 @@ const awsSeesTheCluster = async (t: ExecutionContext, { env, folder, ready }: Co
   t.is(Clusters[0]?.Hsms.length, 3)
 }
 
-/** The operator's container serves the console, and prints the address that this machine's browser needs. */
+/** The operator's container serves the console, and prints an address that works in the host's browser. */
 const consoleAnswers = async (t: ExecutionContext, { compose, hsmlab }: Composition): Promise<void> => {
   const { stdout } = await compose('exec', '-T', 'operator', 'hsmlab', 'open', '--print')
   const url = stdout.toString().trim()
@@ -30,7 +30,7 @@ const consoleAnswers = async (t: ExecutionContext, { compose, hsmlab }: Composit
   t.regex(await (await fetch(url)).text(), /<title>hsmlab/)
 }
 
-/** Containers run as an ordinary user, and can write only where they must. */
+/** Containers run as an unprivileged user, and can write only to the folders that they need. */
 const containersAreConfined = async (t: ExecutionContext, { docker }: Composition): Promise<void> => {
   const format = '{{.Name}} {{.Config.User}} {{.HostConfig.ReadonlyRootfs}} {{.HostConfig.CapDrop}}'
   const names = (await docker('ps', '--quiet')).stdout.toString().trim().split('\n')
@@ -39,7 +39,7 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
   for (const line of shown) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
 }
 
-test('docker compose starts a cluster that serves the AWS CLI and the console, and signs without one zone', async (t) => {
+test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {
   const product = await startComposition(t)
   if (product === undefined) return
   const programs = systemPrograms(t, product)

@@ -17,7 +17,7 @@ import { signsAndVerifies } from './signs-and-verifies.ts'
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 type Verified = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
 
-/** The controller reads what the audit sink keeps, in another container. */
+/** The controller reads the records of the audit sink, which runs in another container. */
 const awsReadsTheAuditLog = async (t: ExecutionContext, { env, folder, ready }: Composition): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
@@ -26,27 +26,27 @@ const awsReadsTheAuditLog = async (t: ExecutionContext, { env, folder, ready }: 
   t.is(ran.text.trim(), `/aws/cloudhsm/${ready.clusters[0]?.clusterId}`)
 }
 
-/** The application of docker-compose.yml, with the programs of Debian 13. It knows only an address and a certificate. */
+/** Runs the application of docker-compose.yml with Debian 13's tools. It has only an address and a certificate. */
 const signsInAnotherContainer = async (t: ExecutionContext, { compose, dockerd }: Composition): Promise<void> => {
   const debian = requireTool(t, 'trixie')
   if (debian === undefined) return
   await importFolder(dockerd, debian, DEBIAN_IMAGE)
   await compose('build', '--build-arg', `BASE_IMAGE=${DEBIAN_IMAGE}`, 'application')
   const { text } = await compose('run', '--rm', 'application')
-  // An ECDSA signature in DER begins so.
+  // The first bytes of a DER-encoded ECDSA signature.
   t.regex(text, /Key pair generated[^]*\n 30 4[0-6] 02 /)
 }
 
 const keysOf = (product: Composition) => product.cloudhsmCli(USER1, 'key', 'list', '--max-items', '100', '--verbose')
 
-/** Resolves when all three HSMs serve all keys: they are available on two of them when another one goes. */
+/** Resolves when all three HSMs serve all keys, so that each key stays available on two HSMs if one fails. */
 const allServe = (product: Composition) =>
   until(
     () => keysOf(product),
     (ran) => ran.status === 0 && !ran.text.includes('inconsistent'),
   )
 
-/** Each signs so many times more, and none has failed. */
+/** Waits for more signatures from each signer, and asserts that none has failed. */
 const goOnSigning = async (t: ExecutionContext, signers: ReadonlyArray<Signer>, when: string): Promise<void> => {
   await moreSignatures(signers, 3)
   noneFailed(t, signers, when)
@@ -55,11 +55,11 @@ const goOnSigning = async (t: ExecutionContext, signers: ReadonlyArray<Signer>, 
 const longest = (signers: ReadonlyArray<Signer>): number =>
   Math.round(Math.max(...signers.map((signer) => signer.longestMillis())))
 
-/** Keys that scenarios made bear their names. */
+/** Scenarios put their name into the labels of their keys. */
 const OF_SCENARIOS = /^(az-outage|tamper)-/
 
 test.serial(
-  'in docker compose a zone is killed, one cut off, others broken by command, and all NATS servers restart: programs sign, and all promises hold',
+  'under docker compose, signing survives killed, partitioned and faulty zones and a restart of all NATS servers',
   async (t) => {
     t.timeout(1_200_000)
     const product = await startComposition(t)
@@ -112,7 +112,7 @@ test.serial(
     await product.docker('kill', ...servers)
     await product.docker('start', ...servers)
     await moreSignatures(wire, 3)
-    // With no NATS at all calls wait for ten seconds; while but one HSM is reached again, a key is not available.
+    // Calls time out after ten seconds without NATS. A key is unavailable while only one HSM has reconnected.
     const expected = new Set(['CKR_DEVICE_ERROR', 'CKR_FUNCTION_FAILED'])
     for (const signer of wire)
       t.deepEqual(
@@ -159,7 +159,7 @@ test.serial('bench --docker measures the loss and the return of each zone, and n
   const product = await startComposition(t)
   if (product === undefined) return
   const args = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', product.data]
-  // It may take longer than `run` allows.
+  // The benchmark may exceed the timeout of `run`.
   const { stdout } = await execute(NODE, args, { env: product.dockerd.env, timeout: 600_000 })
   const { zoneLoss, zoneCut } = JSON.parse(stdout) as Readonly<{ zoneLoss: Loss; zoneCut: Loss }>
   for (const [how, { pausesMillis, returnsMillis, failed }] of Object.entries({

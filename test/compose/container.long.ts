@@ -8,14 +8,14 @@ import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 
-/** The commands of the page's last chapter, but for the image, which is made here. */
+/** The commands of the page's last section, except that the image is built locally. */
 const recipe = (): string => {
   const [, chapter = ''] = read('docs/testing.md').split('## Suites in other languages')
   const commands = [...chapter.matchAll(/^```console\n(.*?)^```$/gms)].map(([, block = '']) => block).join('')
   return commands.replaceAll(/^\$ /gm, '').replace(/^docker build .*$/m, '')
 }
 
-/** What the page does not say, but who runs it relies on. */
+/** Checks for behaviour that users rely on but the page does not show. */
 const CHECKS = `
 docker exec hsmlab hsmlab status | grep 'All HSMs hold the same keys'
 docker exec hsmlab cloudhsm-cli user list | grep user1
@@ -30,7 +30,7 @@ docker exec bare hsmlab status
 docker stop bare
 `
 
-test('one container is a cluster for other containers and for the host, as docs/testing.md runs it', async (t) => {
+test('a single container serves other containers and the host, as described in docs/testing.md', async (t) => {
   const busybox = requireTool(t, 'busybox')
   const trixie = requireTool(t, 'trixie')
   const tool = requireTool(t, 'pkcs11-tool')

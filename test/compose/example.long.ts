@@ -10,7 +10,7 @@ import { hasTools, toolOf } from '../support/tools.ts'
 
 const EXAMPLE = 'examples/compose'
 
-test('the application of examples/compose signs while docker takes zones away, as its README says', async (t) => {
+test('the application in examples/compose keeps signing while Docker takes zones down', async (t) => {
   if (!hasTools(t, 'curl', 'pytest with PyKCS11')) return
   const terminal = await openTerminal(t, { NODE_IMAGE, BASE_IMAGE: DEBIAN_IMAGE })
   if (terminal === undefined) return

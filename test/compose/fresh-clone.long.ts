@@ -12,7 +12,7 @@ import { hasTools, toolOf } from '../support/tools.ts'
 const PAGE = 'docs/compose.md'
 const POSTGRES_BASE = 'hsmlab-test/postgres'
 
-/** The files that git knows, as they are now. */
+/** Copies the files that git tracks, including uncommitted changes. */
 const makeClone = async (t: ExecutionContext): Promise<string> => {
   const clone = join(await temporaryFolder(t), 'clone')
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
@@ -21,7 +21,7 @@ const makeClone = async (t: ExecutionContext): Promise<string> => {
   return withStrictModes(clone)
 }
 
-/** Node, npm and a C compiler. The tests' docker has no network, so npm's cache has the packages, which npm fetches here. */
+/** Builds an image with Node, npm and a C compiler. The tests' Docker has no network, so npm's cache is filled on the host. */
 const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promise<void> => {
   const [overlay, scratch, npm] = [await temporaryFolder(t), await makeClone(t), toolOf(t, 'npm')]
   const fetched = await run(npm, ['ci', '--ignore-scripts', '--no-audit', '--cache', join(overlay, 'npm')], {
@@ -41,7 +41,7 @@ const makeBuildImage = async (t: ExecutionContext, { dockerd }: Terminal): Promi
   await makeDebianImage(t, dockerd, { image: NODE_IMAGE, packages: ['gcc', 'libc6-dev'], overlay, variables })
 }
 
-test('a fresh clone and Compose v2 are all that the commands of docs/compose.md need', async (t) => {
+test('the commands of docs/compose.md need only a fresh clone and Compose v2', async (t) => {
   if (!hasTools(t, 'git', 'npm', 'aws', 'psql', 'pkcs11-tool')) return
   const credentials = {
     AWS_ACCESS_KEY_ID: '000000000000',
@@ -60,7 +60,7 @@ test('a fresh clone and Compose v2 are all that the commands of docs/compose.md 
   t.regex(first, /added \d+ packages/)
   t.notRegex(first, /Pulling/)
   t.regex(first, /All HSMs hold the same keys/)
-  // An ECDSA signature in DER begins so.
+  // The first bytes of a DER-encoded ECDSA signature.
   t.regex(first, /Key pair generated[^]*\n 30 4[0-6] 02 /)
 
   t.regex(await type(commandsUnder(PAGE, 'From the host')), /label: +application/, 'the key has outlived down')

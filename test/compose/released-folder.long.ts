@@ -26,7 +26,7 @@ pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin user1:password1 --id 
 openssl dgst -sha256 -keyform DER -verify public.der -signature signature message
 "$aws" --endpoint-url http://127.0.0.1:4580 kms decrypt --ciphertext-blob fileb://blob --query Plaintext --output text | base64 -d`
 
-test('a folder that the released composition made goes on working after docker compose up --build', async (t) => {
+test('a Compose data folder of an earlier release still works after docker compose up --build', async (t) => {
   if (!hasTools(t, 'aws', 'pkcs11-tool', 'openssl')) return
   const terminal = await openTerminal(t, { NODE_IMAGE, aws: toolOf(t, 'aws') })
   if (terminal === undefined) return

@@ -2,7 +2,7 @@ import { writeSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { openLog, right, textAt } from './fixture.ts'
 
-/** Appends for ever, three commands at a time, and writes each revision to stdout once it is acknowledged. */
+/** Appends in an endless loop, three commands at a time, and prints each revision once it is acknowledged. */
 const log = right(await openLog(process.argv[2] ?? ''))
 
 const keepAppending = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 import { clientsOf } from '../policies/lab.ts'
 import type { Running } from '../support/product.ts'
 
-/** AWS's SDK without retries, and the endpoint's own page. */
+/** AWS SDK clients without retries, and a reader for the endpoint's own HTTP pages. */
 export const clientsAt = ({ ready: { endpoint } }: Running) => {
   const clients = clientsOf(endpoint, { accessKeyId: '000000000000', secretAccessKey: 'any' })
   return {

@@ -6,7 +6,7 @@ import { until } from '../support/until.ts'
 import { servesOrExplains, withoutRecord } from './controller-gaps.ts'
 import { payloadText, valuesOf } from './damage-oracle.ts'
 
-test('whichever record the controller loses, programs use the cluster or status names the gap', async (t) => {
+test('after the loss of any controller record, the cluster is usable or status reports the gap', async (t) => {
   t.timeout(3_600_000)
   const template = await makeHome(t)
   const running = await up(t, template)
@@ -25,7 +25,7 @@ test('whichever record the controller loses, programs use the cluster or status 
   await cloudhsm('CreateHsm', { ClusterId, AvailabilityZone })
   await settled(3)
   await running.stop()
-  // The second start moves the records into a table, where none is split.
+  // The second start moves the records into a table file, where no record is split.
   await (await up(t, template)).stop()
 
   const failures: string[] = []

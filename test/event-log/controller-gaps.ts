@@ -5,7 +5,7 @@ import { type Home, makeHome, up, USER1 } from '../support/product.ts'
 import { until } from '../support/until.ts'
 import { edit } from './fixture.ts'
 
-/** A copy of a stopped hsmlab in which a record of the controller is altered in every file that has it, and then repaired. */
+/** Copies a stopped instance, corrupts one controller record in every file that contains it, and runs the repair. */
 export const withoutRecord = async (t: ExecutionContext, template: Home, record: Buffer): Promise<Home> => {
   const home = await makeHome(t)
   await cp(template.data, home.data, { recursive: true })
@@ -21,8 +21,8 @@ export const withoutRecord = async (t: ExecutionContext, template: Home, record:
 }
 
 /**
- * Starts hsmlab. Either programs reach every HSM that `status` calls ACTIVE, or `status` names the gap and the way back. Returns
- * that message.
+ * Starts hsmlab. Either clients reach every HSM that `status` lists as ACTIVE, or `status` reports the gap and how to recover. Returns that
+ * report.
  */
 export const servesOrExplains = async (t: ExecutionContext, home: Home): Promise<string | undefined> => {
   const running = await up(t, home)

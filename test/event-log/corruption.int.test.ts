@@ -18,7 +18,7 @@ import {
 
 const RECORDS = 300
 
-/** Two logs of 300 records, made once: one lies in LevelDB's write-ahead log, one in a table. */
+/** Two logs of 300 records, created once: one in LevelDB's write-ahead log, and one in a table file. */
 const templates = mkdtemp(join(tmpdir(), 'hsmlab-event-log-templates-')).then(async (directory) => {
   await makeLog(join(directory, 'wal'), RECORDS / 5)
   await copyDirectory(join(directory, 'wal'), join(directory, 'table'))
@@ -34,12 +34,12 @@ const logIn = async (t: Teardown, place: 'wal' | 'table'): Promise<string> => {
   return directory
 }
 
-test('a log that nothing happened to is whole', async (t) => {
+test('an undamaged log returns all its records', async (t) => {
   const directory = await logIn(t, 'table')
   t.deepEqual(await outcome(directory), { _tag: 'Whole', records: RECORDS })
 })
 
-test('a bit flipped in a value of a table is noticed, and the record is named', async (t) => {
+test('a flipped bit in a table value is reported with the position of the record', async (t) => {
   const directory = await logIn(t, 'table')
   await edit(await largest(directory, '.ldb'), (bytes) => {
     const at = bytes.indexOf('"handle":150')
@@ -48,44 +48,44 @@ test('a bit flipped in a value of a table is noticed, and the record is named', 
   t.deepEqual(await outcome(directory), { _tag: 'LogDamaged', position: 150, what: 'mac' })
 })
 
-test('a bit flipped in the middle of the write-ahead log leaves a hole, and its begin is named', async (t) => {
+test('a flipped bit in the write-ahead log is reported as a gap with its start position', async (t) => {
   const directory = await logIn(t, 'wal')
   await flipBit(await largest(directory, '.log'), (size) => size / 2)
   t.like(await outcome(directory), { _tag: 'LogDamaged', what: 'gap' })
 })
 
-test('a page of zeros in the write-ahead log leaves a hole, and its begin is named', async (t) => {
+test('a zeroed page in the write-ahead log is reported as a gap with its start position', async (t) => {
   const directory = await logIn(t, 'wal')
   await edit(await largest(directory, '.log'), (bytes) => void bytes.fill(0, 40_960, 45_056))
   t.like(await outcome(directory), { _tag: 'LogDamaged', what: 'gap' })
 })
 
-test('a write-ahead log without its last 50 bytes has lost a batch, and is told so', async (t) => {
+test('a write-ahead log truncated by 50 bytes is reported as having lost a batch', async (t) => {
   const directory = await logIn(t, 'wal')
   await edit(await largest(directory, '.log'), (bytes) => bytes.subarray(0, -50))
   t.deepEqual(await outcome(directory), { _tag: 'LogRolledBack', remembered: RECORDS, found: RECORDS - 5 })
 })
 
-test('half a write-ahead log is a rollback', async (t) => {
+test('a write-ahead log truncated by half is reported as a rollback', async (t) => {
   const directory = await logIn(t, 'wal')
   await edit(await largest(directory, '.log'), (bytes) => bytes.subarray(0, bytes.length / 2))
   t.like(await outcome(directory), { _tag: 'LogRolledBack', remembered: RECORDS })
 })
 
-test('a write-ahead log that is gone takes a young log with it', async (t) => {
+test('a new log whose write-ahead log was deleted is reported as missing', async (t) => {
   const directory = await logIn(t, 'wal')
   await rm(await largest(directory, '.log'))
   t.deepEqual(await outcome(directory, { create: true }), { _tag: 'LogMissing', remembered: RECORDS })
 })
 
-test('a write-ahead log that is gone takes an older log back to its last opening', async (t) => {
+test('an older log whose write-ahead log was deleted is reported as a rollback', async (t) => {
   const directory = await logIn(t, 'table')
   await growLog(directory, 1)
   await rm(await largest(directory, '.log'))
   t.deepEqual(await outcome(directory), { _tag: 'LogRolledBack', remembered: RECORDS + 5, found: RECORDS })
 })
 
-test('a table that is cut or gone damages the store', async (t) => {
+test('a truncated or deleted table file is reported as a damaged store', async (t) => {
   const directory = await logIn(t, 'table')
   const spare = `${directory}/spare`
   await copyDirectory(join(directory, 'log'), spare)
@@ -97,7 +97,7 @@ test('a table that is cut or gone damages the store', async (t) => {
   t.deepEqual(await outcome(directory), { _tag: 'StoreDamaged' })
 })
 
-test('a bit flipped in the manifest is noticed', async (t) => {
+test('a flipped bit in the manifest is detected', async (t) => {
   const directory = await logIn(t, 'table')
   const manifest = (await readdir(join(directory, 'log'))).find((name) => name.startsWith('MANIFEST')) ?? ''
   await flipBit(join(directory, 'log', manifest), (size) => size / 2)
@@ -105,7 +105,7 @@ test('a bit flipped in the manifest is noticed', async (t) => {
   t.true(['StoreDamaged', 'LogRolledBack', 'LogMissing', 'LogDamaged'].includes(found._tag), found._tag)
 })
 
-test('no bit, wherever it flips in whatever file, gives back anything but what was appended', async (t) => {
+test('a flipped bit in any file never makes the log return a wrong record', async (t) => {
   const directory = await temporaryDirectory(t)
   const original = join(directory, 'original')
   await makeLog(original, 8)
@@ -128,14 +128,14 @@ test('no bit, wherever it flips in whatever file, gives back anything but what w
   t.true(noticed.has('LogDamaged') && noticed.has('StoreDamaged'), [...noticed].join())
 })
 
-test('a folder that is gone is missed, and never made anew', async (t) => {
+test('a deleted log folder is reported as missing, and is not recreated', async (t) => {
   const directory = await logIn(t, 'table')
   await rm(join(directory, 'log'), { recursive: true })
   t.deepEqual(await outcome(directory), { _tag: 'LogMissing', remembered: RECORDS })
   t.deepEqual(await outcome(directory, { create: true }), { _tag: 'LogMissing', remembered: RECORDS })
 })
 
-test('an older copy of the folder is a rollback', async (t) => {
+test('an older copy of the folder is reported as a rollback', async (t) => {
   const directory = await logIn(t, 'table')
   await copyDirectory(join(directory, 'log'), join(directory, 'older'))
   await growLog(directory, 1)
@@ -144,7 +144,7 @@ test('an older copy of the folder is a rollback', async (t) => {
   t.deepEqual(await outcome(directory), { _tag: 'LogRolledBack', remembered: RECORDS + 5, found: RECORDS })
 })
 
-test("another HSM's folder in the place of this one's is named", async (t) => {
+test('a log folder that belongs to another HSM is detected', async (t) => {
   const directory = await temporaryDirectory(t)
   const one = join(directory, 'one')
   const two = join(directory, 'two')
@@ -161,7 +161,7 @@ test("another HSM's folder in the place of this one's is named", async (t) => {
   })
 })
 
-test("another HSM's folder with its head file is named as well", async (t) => {
+test('a log folder of another HSM is detected even with its matching head file', async (t) => {
   const directory = await temporaryDirectory(t)
   await makeLog(directory, 3, 'hsm-two')
   t.deepEqual(await outcome(directory), { _tag: 'HeadFileDamaged', what: 'foreign' })

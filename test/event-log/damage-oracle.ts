@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { seededRandom } from '@hsmlab/ports/memory'
 
-/** Damages the files of a log, and tells which records that has destroyed. It uses no code of the repair. */
+/** Damages the files of a log, and determines which records were destroyed. It shares no code with the repair. */
 
 export const FILES = [
   'oldest table',

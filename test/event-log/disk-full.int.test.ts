@@ -8,7 +8,7 @@ import { appendBatches, openLog, outcome, right, temporaryDirectory, textAt } fr
 
 const oneMebibyte = async (t: ExecutionContext) => smallDisk(t, join(await temporaryDirectory(t), 'small'), 1)
 
-/** Appends until a write fails; answers how that append was answered. */
+/** Appends until a write fails, and returns that failure. */
 const appendUntilStopped = async (log: EventStore): Promise<StoreStopped> => {
   for (;;) {
     const { revision } = log.speculativeHead()
@@ -17,7 +17,7 @@ const appendUntilStopped = async (log: EventStore): Promise<StoreStopped> => {
   }
 }
 
-test.serial('LevelDB by itself forgets what it acknowledged after a full disk', async (t) => {
+test.serial('plain LevelDB loses acknowledged writes after a full disk', async (t) => {
   const disk = await oneMebibyte(t)
   if (disk === undefined) return
   const store = right(await levelDisk(join(disk.path, 'hsm')).open(true)())
@@ -35,7 +35,7 @@ test.serial('LevelDB by itself forgets what it acknowledged after a full disk', 
   right(await again.close()())
 })
 
-test.serial('a log on a full disk stops, and opened again with space it has all that it acknowledged', async (t) => {
+test.serial('a log stops on a full disk, and has every acknowledged record when it is reopened', async (t) => {
   const disk = await oneMebibyte(t)
   if (disk === undefined) return
   const directory = join(disk.path, 'hsm')
@@ -60,7 +60,7 @@ test.serial('a log on a full disk stops, and opened again with space it has all 
   t.deepEqual(await outcome(directory), { _tag: 'Whole', records })
 })
 
-test.serial('a disk that is still full cannot open the log, and says so', async (t) => {
+test.serial('opening a log on a full disk fails with an error that names the cause', async (t) => {
   const disk = await oneMebibyte(t)
   if (disk === undefined) return
   const directory = join(disk.path, 'hsm')

@@ -8,7 +8,7 @@ import { type EventStore, type OpenFailure, openEventStore, payloadOf } from '@h
 
 export type Teardown = Readonly<{ teardown: (run: () => Promise<void>) => void }>
 
-/** A folder of the test's own, removed when the test ends. */
+/** Creates a temporary folder that is removed after the test. */
 export const temporaryDirectory = async (t: Teardown): Promise<string> => {
   const directory = await mkdtemp(join(tmpdir(), 'hsmlab-event-log-'))
   t.teardown(() => rm(directory, { recursive: true, force: true }))
@@ -31,7 +31,7 @@ export const right = <Result>(result: E.Either<{ readonly _tag: string }, Result
   return result.right
 }
 
-/** What the record at `position` says: about as long as an event. */
+/** The text of the record at `position`, about as long as an event. */
 export const textAt = (position: number): string =>
   JSON.stringify({ type: 'KeyGenerated', version: 1, data: { handle: position, label: 'x'.repeat(250) } })
 
@@ -46,14 +46,14 @@ export const appendBatches = async (log: EventStore, batches: number): Promise<v
   }
 }
 
-/** Makes a log in `directory`, and closes it: all its records lie in LevelDB's write-ahead log. */
+/** Creates a log in `directory` and closes it. All its records are in LevelDB's write-ahead log. */
 export const makeLog = async (directory: string, batches: number, identity = 'hsm-one'): Promise<void> => {
   const log = right(await openLog(directory, { create: true, identity }))
   await appendBatches(log, batches)
   right(await log.close()())
 }
 
-/** Adds batches to the closed log in `directory`. LevelDB makes a table of its write-ahead log when it opens. */
+/** Adds batches to the closed log in `directory`. On opening, LevelDB converts its write-ahead log to a table file. */
 export const growLog = async (directory: string, batches: number): Promise<void> => {
   const log = right(await openLog(directory))
   await appendBatches(log, batches)
@@ -74,7 +74,7 @@ export const largest = async (directory: string, suffix: string): Promise<string
   return first.path
 }
 
-/** Changes the bytes of a file as `change` says. */
+/** Applies `change` to the bytes of a file. */
 export const edit = async (path: string, change: (bytes: Buffer) => Buffer | void): Promise<void> => {
   const bytes = await readFile(path)
   await writeFile(path, change(bytes) ?? bytes)
@@ -88,10 +88,7 @@ export const flipBit = (path: string, at: (size: number) => number): Promise<voi
 
 export const copyDirectory = (from: string, to: string): Promise<void> => cp(from, to, { recursive: true })
 
-/**
- * What a start finds: the failure it names, or how many records it serves. A record that is not the one that was
- * appended there is never served.
- */
+/** Opens the log, and returns the failure or the number of records. Every record read must equal the one that was appended. */
 export const outcome = async (directory: string, options: { create?: boolean; identity?: string } = {}) => {
   const opened = await openLog(directory, options)
   if (E.isLeft(opened)) {

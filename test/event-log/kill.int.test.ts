@@ -7,7 +7,10 @@ import { openLog, outcome, right, temporaryDirectory } from './fixture.ts'
 
 const CHILD = fileURLToPath(new URL('appending-child.js', import.meta.url))
 
-/** Lets another process append to the log in `directory`, kills it after some acknowledgements; answers the last one. */
+/**
+ * Starts a process that appends to the log in `directory`, and kills it after some acknowledgements. Returns the last acknowledged
+ * revision.
+ */
 const killAfter = async (directory: string, acknowledgements: number): Promise<number> => {
   const child = spawn(NODE, [CHILD, directory])
   child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk))
@@ -24,7 +27,7 @@ const killAfter = async (directory: string, acknowledgements: number): Promise<n
   return last
 }
 
-test('everything that was acknowledged survives kill -9, time after time', async (t) => {
+test('every acknowledged record survives repeated kill -9', async (t) => {
   const directory = await temporaryDirectory(t)
   right(await right(await openLog(directory, { create: true })).close()())
   for (const acknowledgements of [1, 50, 200]) {

@@ -6,7 +6,7 @@ import { makeHome, up } from '../support/product.ts'
 import { smallDisk } from '../support/small-disk.ts'
 import { clientsAt } from './clients.ts'
 
-test('on a full disk reads go on, status and /health tell, and deleting makes room', async (t) => {
+test('on a full disk, reads still work, status and /health report the problem, and deleting frees space', async (t) => {
   const home = await makeHome(t)
   const disk = await smallDisk(t, home.data, 24)
   if (disk === undefined) return

@@ -15,14 +15,15 @@ import { damage, type Damage, drawFrom, intactIn, payloadText, valuesOf } from '
 import { right } from './fixture.ts'
 
 /**
- * One case damages the same kind of file in every kind of log, each at a place of its own. `losesHead`: the head files are
- * removed too. `hasSnapshots`: the services start from snapshots, and do not read the older records at once.
+ * A case damages the same kind of file in every kind of log, each at a different offset.
+ * - `losesHead`: the head files are removed too.
+ * - `hasSnapshots`: the services start from snapshots, and do not read the older records at once.
  */
 export type Case = Damage & Readonly<{ seed: string; losesHead?: boolean; hasSnapshots?: boolean }>
 
 const RUNS = ['first', 'second', 'third']
 const ZONE = 'us-east-1b'
-/** Generous for a busy machine. A command that loops for ever exceeds any bound. */
+/** Generous enough for a busy machine. The limit only has to catch endless loops. */
 const COMMAND_MILLIS_MAX = 120_000
 
 const cli = async (t: ExecutionContext, home: Home, line: string) => {
@@ -207,7 +208,7 @@ const runCase = async (t: ExecutionContext, template: Template, each: Case): Pro
   const losesNothing = each.file === 'CURRENT' || each.file === 'MANIFEST' || each.file === 'snapshot'
   const keepsHsm = status.clusters[0]!.hsms.some(({ hsmId }) => template.hsm.endsWith(hsmId))
   if (losesNothing && !losesHead) t.true(keepsHsm, 'the HSM is kept')
-  // A replaced HSM cannot send its audit records again.
+  // A replaced HSM cannot resend its audit records.
   const isOwed = (line: string): boolean => keepsHsm || !line.includes(template.hsm.slice(-15))
   t.deepEqual(
     template.audit.split('\n').filter((line) => isOwed(line) && !audit.has(line)),
@@ -225,12 +226,12 @@ const runCase = async (t: ExecutionContext, template: Template, each: Case): Pro
     if (each.file !== 'head' || losesHead) t.is(reported.isUnknown, losesHead, `${log}: the loss is unknown`)
     if (reported.isUnknown) t.true(reported.lost <= lost, `${log}: reports ${reported.lost} of ${lost} lost records`)
     else t.is(reported.lost, lost, `${log}: the reported loss`)
-    // The audit log stores its records in other groups after a gap. They were compared above.
+    // The audit log groups its records differently after a gap. They were compared above.
     if (log === 'audit') continue
     const now = new Set((await valuesOf(join(home.data, log))).map(payloadText))
     const dropped = kept.filter((payload) => !now.has(payload))
     t.is(reported.dropped, dropped.length, `${log}: the intact records that were dropped`)
-    // Each resource of a run has the run's name, or an id, that a lost record must have had too.
+    // A record may be dropped only if it shares a run name or a resource id with a lost record.
     const lostTexts = records.filter((_, i) => !intact.get(log)![i]).map(payloadText)
     const namesOf = (text: string) => text.match(/first|second|third|(vol|snap)-\w+/g) ?? []
     const isDependent = (text: string) => namesOf(text).some((name) => lostTexts.some((gone) => gone.includes(name)))

@@ -14,7 +14,7 @@ test.after.always(async () => {
   for (const end of ends.toReversed()) await end()
 })
 
-/** A stopped product. S3's records: 0 and 1 make the buckets `orders` and `drafts`, 2 to 4 their objects. */
+/** A stopped instance. In S3's log, records 0 and 1 create the buckets `orders` and `drafts`, and 2 to 4 their objects. */
 let sound: Home
 let KeyId: string
 test.before(async () => {
@@ -37,7 +37,7 @@ const copyOfIntact = async (t: ExecutionContext): Promise<Home> => {
 }
 
 const flipBit = async ({ data }: Home, log: string, position: number): Promise<void> => {
-  // Opening moves the records into a table, where LevelDB returns them although they are altered.
+  // Opening moves the records into a table file, from which LevelDB returns them even if they are corrupted.
   right(await right(await levelDisk(join(data, log)).open(false)()).close()())
   await alterRecord(join(data, log), position)
 }
@@ -47,7 +47,7 @@ const filesBelow = async (folder: string): Promise<number> =>
 
 const listsKeys = async (home: Home): Promise<boolean> => (await home.cloudhsmCli(USER1, 'key', 'list')).status === 0
 
-test.serial('a flipped bit stops S3 alone, and repair keeps its sound records', async (t) => {
+test.serial('a flipped bit stops only S3, and repair keeps its intact records', async (t) => {
   const home = await copyOfIntact(t)
   await flipBit(home, 's3', 1)
   const damaged = await up(t, home)
@@ -77,7 +77,7 @@ test.serial('a flipped bit stops S3 alone, and repair keeps its sound records', 
 })
 
 test.serial(
-  'the controller gets a damaged record back from its copy, and status names one that is lost in both',
+  'the controller restores a damaged record from its copy, and status reports a record that both copies lost',
   async (t) => {
     const records = await valuesOf(join(sound.data, 'controller'))
     const position = records.findIndex((record) => record.includes('ClusterInitializationStarted'))
@@ -108,7 +108,7 @@ test.serial('repair --reset empties one service, and the others keep their data'
   ])
 })
 
-test.serial('while EBS and KMS are stopped, networks are tagged and other objects are read', async (t) => {
+test.serial('tagging networks and reading other objects still work while EBS and KMS are stopped', async (t) => {
   const home = await copyOfIntact(t)
   for (const log of ['ebs', 'kms']) await flipBit(home, log, 0)
   await writeFile(home.file('fixtures.yaml'), 'kms:\n  - id: 1234abcd-12ab-34cd-56ef-1234567890ab\n')
@@ -121,7 +121,7 @@ test.serial('while EBS and KMS are stopped, networks are tagged and other object
   t.regex((await home.hsmlab('clock', 'forward', '1d')).text, /KMS is stopped/)
 })
 
-test.serial('the product starts when every log has lost its head file, and one repair brings all back', async (t) => {
+test.serial('hsmlab starts when every log has lost its head file, and one repair restores all services', async (t) => {
   const home = await copyOfIntact(t)
   const logs = ['controller', ...REGION_LOGS]
   for (const log of logs) await rm(join(home.data, log, 'head'))
@@ -142,7 +142,7 @@ test.serial('the product starts when every log has lost its head file, and one r
 })
 
 test.serial(
-  'a store of backups that cannot be opened stops the controller alone, and is repaired with it',
+  "an unreadable backup store stops only the controller, and is repaired with the controller's log",
   async (t) => {
     const home = await copyOfIntact(t)
     await writeFile(join(home.data, 'controller/backups/log/CURRENT'), 'damaged')
@@ -154,7 +154,7 @@ test.serial(
   },
 )
 
-test.serial('status names the backups that the store of backups has lost', async (t) => {
+test.serial('status lists the backups that are missing from the backup store', async (t) => {
   const home = await copyOfIntact(t)
   await rm(join(home.data, 'controller/backups'), { recursive: true })
   await up(t, home)

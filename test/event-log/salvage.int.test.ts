@@ -20,7 +20,7 @@ import {
   temporaryDirectory,
 } from './fixture.ts'
 
-/** How often each kind of damage is drawn. */
+/** Number of random trials for each kind of damage. */
 const ROUNDS = 3
 const OWNER = { identity: 'hsm-one', macKey }
 
@@ -79,7 +79,7 @@ for (const each of DAMAGES) {
   })
 }
 
-test('a record is kept when any one of the bytes that frame it is damaged', async (t) => {
+test('a record is salvaged when any single byte of its framing is damaged', async (t) => {
   for (const [suffix, position] of [
     ['.ldb', 40],
     ['.log', 60],
@@ -99,7 +99,7 @@ test('a record is kept when any one of the bytes that frame it is damaged', asyn
   }
 })
 
-test('a MANIFEST that is cut at any length costs no record', async (t) => {
+test('no record is lost when the MANIFEST is truncated at any length', async (t) => {
   const name = (await readdir(join(template, 'log'))).find((each) => each.startsWith('MANIFEST'))!
   const { length } = await readFile(join(template, 'log', name))
   for (let cut = 0; cut < length; cut += 11) {
@@ -110,7 +110,7 @@ test('a MANIFEST that is cut at any length costs no record', async (t) => {
   }
 })
 
-test('a damaged newest slot of the head file makes the loss unknown', async (t) => {
+test('the number of lost records is unknown when the newest slot of the head file is damaged', async (t) => {
   for (const slot of [0, 4096]) {
     const folder = await copyOfTemplate(t)
     await edit(join(folder, 'head'), (bytes) => void (bytes[slot + 50]! ^= 1))
@@ -119,7 +119,7 @@ test('a damaged newest slot of the head file makes the loss unknown', async (t) 
   }
 })
 
-test('a write that a crash tore leaves no file behind once the log has been opened', async (t) => {
+test('a torn write leaves no extra file behind after the log is reopened', async (t) => {
   const folder = await copyOfTemplate(t)
   await edit(await largest(folder, '.log'), (bytes) => Buffer.concat([bytes, bytes.subarray(0, 20)]))
   t.deepEqual(await outcome(folder), { _tag: 'Whole', records: records.length })
@@ -129,7 +129,7 @@ test('a write that a crash tore leaves no file behind once the log has been open
   )
 })
 
-test('a log without CURRENT is restored with the same records and count of openings, and one with a loss is not', async (t) => {
+test('a log without CURRENT is restored with its records and open count, unless it has lost records', async (t) => {
   const [whole, cut] = [await copyOfTemplate(t), await copyOfTemplate(t)]
   const restore = (folder: string) => restoreLog({ ...levelLogStorage(folder), primitives }, OWNER)
   await rm(join(whole, 'log', 'CURRENT'))

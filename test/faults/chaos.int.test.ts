@@ -32,7 +32,7 @@ test.serial('no signature fails while a zone is lost, and the zone catches up wh
   t.log(`all three HSMs hold the same keys ${Math.round(healedMillis)} ms after heal returned`)
   t.true((await hsmsOf(product)).every(({ chaos, keys }) => chaos === 'none' && keys === signers.length * 2 + 2))
 
-  // The one that came back is needed now.
+  // From here on, signing depends on the HSM that recovered.
   await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1b')
   await moreSignatures(signers, 3)
   noneFailed(t, signers, 'without us-east-1b')

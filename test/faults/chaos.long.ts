@@ -9,7 +9,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '@hsmlab/scenario/program'
 import { wireSigners } from '../support/signers.ts'
 
-test.serial('one HSM after the other is killed and healed under load, and no signature fails', async (t) => {
+test.serial('no signature fails while the HSMs are killed and healed one after another', async (t) => {
   const product = await startProduct(t)
   const signers = await wireSigners(t, product, 4)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
@@ -28,7 +28,7 @@ const UNAVAILABLE =
   /Key 0x[0-9a-f]{16} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used\./
 
 test.serial(
-  'a cluster of two that loses one HSM refuses its keys until the availability check is disabled',
+  'a two-HSM cluster that loses one HSM refuses to use its keys until the availability check is disabled',
   async (t) => {
     const product = await startProduct(t)
     const programs = systemPrograms(t, product)
@@ -62,7 +62,7 @@ test.serial(
       )
     t.is((await sign()).status, 0)
 
-    // A program that has the key's handle, as servers do.
+    // This client caches the key's handle, as servers do.
     const program = await connectProgram(ready.pkcs11Socket)
     t.teardown(program.close)
     const session = await program.openSession()
@@ -72,7 +72,7 @@ test.serial(
     t.true(E.isRight(await signHere()))
 
     await succeeds(t, product, 'chaos', 'kill-hsm', hsms[1]?.hsmId ?? '')
-    // For a moment the silent HSM still counts as a holder.
+    // The unresponsive HSM briefly still counts as having the key.
     t.deepEqual(await until(signHere, E.isLeft), E.left('CKR_FUNCTION_FAILED'))
     const refused = await sign()
     t.not(refused.status, 0)
@@ -93,7 +93,7 @@ test.serial(
     await succeeds(t, product, 'chaos', 'heal')
     await agreement(product, 2)
     t.is((await product.configure('configure-pkcs11', '--enable-key-availability-check')).status, 0)
-    // The client looks for the HSM again after a pause that has grown meanwhile.
+    // The client reconnects to the HSM after a backoff that has grown in the meantime.
     t.is((await until(sign, ({ status }) => status === 0)).status, 0)
   },
 )

@@ -29,7 +29,7 @@ test.after.always(async () => {
 })
 let prepared: Promise<Home> | undefined
 
-/** Makes a key in each of two runs: the first records of the logs lie in a table then, the last ones in a log of LevelDB. */
+/** Creates one key in each of two runs, so that the older records are in a table file and the newer ones in the write-ahead log. */
 const prepare = async (t: ExecutionContext): Promise<Home> => {
   const owner = { teardown: (end: () => unknown) => void ends.push(end) }
   const home = await makeHome(owner)
@@ -41,7 +41,7 @@ const prepare = async (t: ExecutionContext): Promise<Home> => {
   return home
 }
 
-/** A stopped product of the test's own, with two keys. All tests begin with copies of the same data. */
+/** A stopped instance with two keys. Each test gets its own copy of the same data. */
 const stoppedProduct = async (t: ExecutionContext): Promise<Stopped> => {
   const labels = LABELS
   const original = await (prepared ??= prepare(t))
@@ -52,7 +52,7 @@ const stoppedProduct = async (t: ExecutionContext): Promise<Stopped> => {
   return { ...home, hsmId, hsm, log: join(hsm, 'log'), labels }
 }
 
-/** Flips one bit in the middle of the largest file whose name ends so. */
+/** Flips one bit in the middle of the largest file whose name has this ending. */
 const flipBit = (folder: string, ending: string): void => {
   const [largest = ''] = readdirSync(folder)
     .filter((name) => /^\d/.test(name) && name.endsWith(ending))
@@ -68,7 +68,7 @@ const logOf = ({ data }: Home): string => readFileSync(join(data, 'hsmlab.log'),
 
 const hsmsOf = async (home: Home): Promise<ReadonlyArray<HsmStatus>> => (await home.status()).clusters[0]?.hsms ?? []
 
-/** Waits until the product's log names the HSM's damage. The others have every key and make more. */
+/** Waits until the log file reports the HSM's damage. The other HSMs must have every key and create new ones. */
 const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
   await until(
     async () => logOf(stopped),
@@ -82,7 +82,7 @@ const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegEx
   await makeKey(t, stopped, 'third')
 }
 
-/** The product starts, names the HSM's damage, goes on with the others, and puts another in its place. */
+/** Asserts that hsmlab starts, reports the damage, serves from the other HSMs, and replaces the damaged HSM. */
 const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
   await up(t, stopped)
   await namesAndServes(t, stopped, said)
@@ -96,7 +96,7 @@ const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, said: Re
   t.deepEqual(hsms.map(({ availabilityZone }) => availabilityZone as string).toSorted(), ZONES)
 }
 
-/** The product starts, shows that the HSM is degraded and why, and goes on with the others. */
+/** Asserts that hsmlab starts, shows the HSM as degraded with the cause, and serves from the other HSMs. */
 const servesWithout = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
   await up(t, stopped)
   const hsms = await until(
@@ -111,17 +111,14 @@ const servesWithout = async (t: ExecutionContext, stopped: Stopped, said: RegExp
   await namesAndServes(t, stopped, said)
 }
 
-test.serial(
-  'a flipped bit in a table of an HSM is noticed and named, the other HSMs serve, and another takes its place',
-  async (t) => {
-    const stopped = await stoppedProduct(t)
-    await alterRecord(stopped.hsm, 1)
-    await servesAndReplaces(t, stopped, /is damaged: record \d+/)
-  },
-)
+test.serial('an HSM with a flipped bit in a table file is reported and replaced while the others serve', async (t) => {
+  const stopped = await stoppedProduct(t)
+  await alterRecord(stopped.hsm, 1)
+  await servesAndReplaces(t, stopped, /is damaged: record \d+/)
+})
 
 test.serial(
-  'a flipped bit in the newest log file of an HSM is noticed and named, the other HSMs serve, and another takes its place',
+  'an HSM with a flipped bit in its write-ahead log is reported and replaced while the others serve',
   async (t) => {
     const stopped = await stoppedProduct(t)
     flipBit(stopped.log, '.log')
@@ -129,43 +126,40 @@ test.serial(
   },
 )
 
-test.serial('an HSM whose log is gone is named, the other HSMs serve, and another takes its place', async (t) => {
+test.serial('an HSM whose log was deleted is reported and replaced while the others serve', async (t) => {
   const stopped = await stoppedProduct(t)
   rmSync(stopped.log, { recursive: true })
   await servesAndReplaces(t, stopped, /is missing|went back in time|is gone/)
 })
 
-test.serial('an HSM whose folder is gone is named, and the other HSMs serve', async (t) => {
+test.serial('an HSM whose folder was deleted is reported while the others serve', async (t) => {
   const stopped = await stoppedProduct(t)
   rmSync(stopped.hsm, { recursive: true })
   await servesWithout(t, stopped, /This zone has no hsm-/)
 })
 
-test.serial(
-  'an HSM whose log is an older copy is named, the other HSMs serve, and another takes its place',
-  async (t) => {
-    const home = await makeHome(t)
-    const first = await up(t, home)
-    const labels = [await makeKey(t, home, 'first')]
-    await first.stop()
-    const [hsmId = ''] = readdirSync(join(home.data, 'hsm', ZONE))
-    const hsm = join(home.data, 'hsm', ZONE, hsmId)
-    cpSync(join(hsm, 'log'), home.file('older'), { recursive: true })
-    const second = await up(t, home)
-    labels.push(await makeKey(t, home, 'second'))
-    await second.stop()
-    rmSync(join(hsm, 'log'), { recursive: true })
-    cpSync(home.file('older'), join(hsm, 'log'), { recursive: true })
-    await servesAndReplaces(
-      t,
-      { ...home, hsmId, hsm, log: join(hsm, 'log'), labels },
-      /went back in time: it holds \d+ records/,
-    )
-  },
-)
+test.serial('an HSM whose log was rolled back is reported and replaced while the others serve', async (t) => {
+  const home = await makeHome(t)
+  const first = await up(t, home)
+  const labels = [await makeKey(t, home, 'first')]
+  await first.stop()
+  const [hsmId = ''] = readdirSync(join(home.data, 'hsm', ZONE))
+  const hsm = join(home.data, 'hsm', ZONE, hsmId)
+  cpSync(join(hsm, 'log'), home.file('older'), { recursive: true })
+  const second = await up(t, home)
+  labels.push(await makeKey(t, home, 'second'))
+  await second.stop()
+  rmSync(join(hsm, 'log'), { recursive: true })
+  cpSync(home.file('older'), join(hsm, 'log'), { recursive: true })
+  await servesAndReplaces(
+    t,
+    { ...home, hsmId, hsm, log: join(hsm, 'log'), labels },
+    /went back in time: it holds \d+ records/,
+  )
+})
 
 test.serial(
-  'an HSM that is an older copy as a whole gets its keys back from the others, and its peers notice',
+  'an HSM whose whole folder was rolled back is detected by its peers and recovers its keys from them',
   async (t) => {
     const home = await makeHome(t)
     const first = await up(t, home)
@@ -196,14 +190,14 @@ test.serial(
   },
 )
 
-test.serial('a damaged log of the controller stops it alone, and is named', async (t) => {
+test.serial('hsmlab starts with a damaged controller log, and status reports the damage', async (t) => {
   const stopped = await stoppedProduct(t)
   await alterRecord(join(stopped.data, 'controller'), 1)
   await up(t, stopped)
   t.like((await stopped.status()).logProblems, [{ log: 'controller', kind: 'damaged' }])
 })
 
-test.serial('over NATS damaged logs stop their services alone, and repair brings them back', async (t) => {
+test.serial('over NATS, a damaged log stops only its own service, and repair restores the service', async (t) => {
   const home = await startOverNats(t)
   if (home === undefined) return
   const label = await makeKey(t, home, 'first')
@@ -228,36 +222,33 @@ const DAMAGES: ReadonlyArray<readonly [string, (audit: string) => void]> = [
   ['all of it lost', (audit) => rmSync(audit, { recursive: true })],
 ]
 
-test.serial(
-  'whatever is damaged of the audit log, the product starts, names it and has every record again',
-  async (t) => {
-    const stopped = await stoppedProduct(t)
-    const intact = stopped.file('sound')
-    cpSync(stopped.data, intact, { recursive: true })
-    const before = (await stopped.hsmlab('audit', 'show', '--json')).text.trim().split('\n')
-    for (const [what, damage] of DAMAGES) {
-      rmSync(stopped.data, { recursive: true })
-      cpSync(intact, stopped.data, { recursive: true })
-      damage(join(stopped.data, 'audit'))
-      const running = await up(t, stopped)
-      const { status, text } = await stopped.hsmlab('audit', 'verify')
-      t.is(status, 0, `${what}: ${text}`)
-      t.is(text.match(/^hsm-.*complete and unaltered$/gm)?.length, 3, what)
-      t.regex(text, /^The audit log was damaged and rebuilt at /m, what)
-      const after = new Set((await stopped.hsmlab('audit', 'show', '--json')).text.split('\n'))
-      t.deepEqual(
-        before.filter((record) => !after.has(record)),
-        [],
-        what,
-      )
-      t.true(readdirSync(join(stopped.data, 'audit')).some((name) => name.startsWith('damaged-')))
-      await running.stop()
-      t.is((await stopped.hsmlab('audit', 'verify')).status, 0, 'also when it does not run')
-    }
-  },
-)
+test.serial('after any damage to the audit log, hsmlab starts, reports it and recovers every record', async (t) => {
+  const stopped = await stoppedProduct(t)
+  const intact = stopped.file('sound')
+  cpSync(stopped.data, intact, { recursive: true })
+  const before = (await stopped.hsmlab('audit', 'show', '--json')).text.trim().split('\n')
+  for (const [what, damage] of DAMAGES) {
+    rmSync(stopped.data, { recursive: true })
+    cpSync(intact, stopped.data, { recursive: true })
+    damage(join(stopped.data, 'audit'))
+    const running = await up(t, stopped)
+    const { status, text } = await stopped.hsmlab('audit', 'verify')
+    t.is(status, 0, `${what}: ${text}`)
+    t.is(text.match(/^hsm-.*complete and unaltered$/gm)?.length, 3, what)
+    t.regex(text, /^The audit log was damaged and rebuilt at /m, what)
+    const after = new Set((await stopped.hsmlab('audit', 'show', '--json')).text.split('\n'))
+    t.deepEqual(
+      before.filter((record) => !after.has(record)),
+      [],
+      what,
+    )
+    t.true(readdirSync(join(stopped.data, 'audit')).some((name) => name.startsWith('damaged-')))
+    await running.stop()
+    t.is((await stopped.hsmlab('audit', 'verify')).status, 0, 'also when it does not run')
+  }
+})
 
-test.serial('over NATS the commands wait for a service that died, and a damaged audit log is made anew', async (t) => {
+test.serial('over NATS, commands wait for a crashed service, and a damaged audit log is rebuilt', async (t) => {
   const home = await startOverNats(t)
   if (home === undefined) return
   await makeKey(t, home, 'first')

@@ -7,7 +7,7 @@ import { smallDisk } from '../support/small-disk.ts'
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
 test.serial(
-  'a product on a full disk lives, says which HSMs cannot write, and goes on when there is room',
+  'hsmlab survives a full disk, reports the HSMs that cannot write, and recovers when space is freed',
   async (t) => {
     const home = await makeHome(t)
     const disk = await smallDisk(t, home.data, 4)
@@ -25,7 +25,7 @@ test.serial(
       (shown) => shown.some(({ state }) => state === 'DEGRADED'),
     )
     t.regex((await home.hsmlab('status')).text, /hsm-\w+: .*The disk that holds hsm-\w+'s log is full/)
-    // What it holds is not known of an HSM that cannot run.
+    // The keys of an HSM that cannot run are unknown.
     for (const { state, digest, keys } of hsms) t.true(state === 'ACTIVE' || (digest ?? keys) === undefined)
 
     await disk.clear()
@@ -36,7 +36,7 @@ test.serial(
     const labels = new Set(listed.matched_keys.map(({ attributes }) => attributes.label))
     t.true(labels.has('before') && labels.has('after'))
     await succeeds(t, home, 'replay', '--verify')
-    // The audit sink has caught up with what it could not write.
+    // The audit sink catches up with the records that it could not write.
     await until(
       () => home.hsmlab('audit', 'verify'),
       ({ status, text }) => status === 0 && (text.match(/^hsm-.*complete and unaltered$/gm)?.length ?? 0) === 3,

@@ -11,7 +11,7 @@ import { pkcs11ToolSigner, type Signer, wireSigners } from '../support/signers.t
 const wrongNow = async ({ asked }: Home): Promise<ReadonlyArray<ActiveFault>> =>
   (await asked<Readonly<{ active: ReadonlyArray<ActiveFault> }>>('chaos', 'list')).active
 
-/** `pkcs11-tool` in one process after the other, and programs that keep their session. */
+/** Starts two kinds of signers: a new `pkcs11-tool` process for each signature, and clients with long-lived sessions. */
 const startSigners = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Signer>> => {
   const programs = systemPrograms(t, product)
   const tool = programs === undefined ? [] : [await pkcs11ToolSigner(product, programs)]
@@ -21,7 +21,7 @@ const startSigners = async (t: ExecutionContext, product: Product): Promise<Read
   return signers
 }
 
-/** Does `args`, lets programs sign and a key be made, heals, and waits until all HSMs agree; nobody sees a failure. */
+/** Injects the fault in `args`, signs and creates a key, heals, and waits until the HSMs converge. No client may see a failure. */
 const suffers = async (
   t: ExecutionContext,
   product: Product,
@@ -43,7 +43,7 @@ const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Pr
 }
 
 test.serial(
-  'no program fails while zones, HSMs, disks and clocks suffer, and all agree when they are healed',
+  'no client fails during zone, HSM, disk and clock faults, and the HSMs converge after healing',
   async (t) => {
     const product = await startProduct(t)
     const signers = await startSigners(t, product)
@@ -75,7 +75,7 @@ test.serial(
   },
 )
 
-test.serial('an HSM whose random numbers repeat gives nothing until they do not', async (t) => {
+test.serial('an HSM stops responding while its random generator repeats values', async (t) => {
   const product = await startProduct(t)
   const signers = await startSigners(t, product)
   const hsmId = (await hsmsOf(product))[1]?.hsmId ?? ''
@@ -91,7 +91,7 @@ test.serial('an HSM whose random numbers repeat gives nothing until they do not'
   noneFailed(t, signers, 'repeating-random')
 })
 
-/** Waits until another HSM stands in this one's place, with its address and the same keys as the others. */
+/** Waits until a new HSM has replaced `lost`, with the same address, and has the same keys as the others. */
 const replaced = async (t: ExecutionContext, product: Home, lost: HsmStatus | undefined): Promise<void> => {
   const hsms = await until(
     () => hsmsOf(product),
@@ -102,42 +102,39 @@ const replaced = async (t: ExecutionContext, product: Home, lost: HsmStatus | un
   await agreement(product, 3)
 }
 
-test.serial(
-  'an HSM that was tampered with, or whose log is damaged, is replaced, and never serves what is wrong',
-  async (t) => {
-    const product = await startProduct(t)
-    const signers = await startSigners(t, product)
-    await makeKey(t, product, 'before')
-    const damaged: string[] = []
-    for (const [zone, fault] of ['tamper', 'flip-bit', 'torn-write', 'roll-back', 'lose-storage'].entries()) {
-      const lost = (await hsmsOf(product))[zone % 3]
-      await succeeds(t, product, 'chaos', fault, lost?.hsmId ?? '')
-      await replaced(t, product, lost)
-      noneFailed(t, signers, fault)
-      if (fault !== 'tamper') damaged.push(lost?.hsmId ?? '')
-    }
-    await moreSignatures(signers, 1)
-    await makeKey(t, product, 'after')
-    await agreement(product, 3)
-    t.deepEqual(await wrongNow(product), [], 'what cannot be healed is not listed')
-    // History names each log that was damaged, and no other; the cluster of today is well.
-    const { status, text } = await product.hsmlab('replay', '--verify')
-    t.is(status, 0, text)
-    t.deepEqual(
-      [...text.matchAll(/^(\S+) +replaced by hsm-\w+ at \S+Z, its log cannot be replayed: The log of \1 /gm)]
-        .map(([, log]) => String(log))
-        .toSorted(),
-      damaged.toSorted(),
-      text,
-    )
-    t.is(text.match(/^hsm-.*byte for byte the live state$/gm)?.length, 3)
-    const told = await product.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
-    t.deepEqual(told.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
-  },
-)
+test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong result', async (t) => {
+  const product = await startProduct(t)
+  const signers = await startSigners(t, product)
+  await makeKey(t, product, 'before')
+  const damaged: string[] = []
+  for (const [zone, fault] of ['tamper', 'flip-bit', 'torn-write', 'roll-back', 'lose-storage'].entries()) {
+    const lost = (await hsmsOf(product))[zone % 3]
+    await succeeds(t, product, 'chaos', fault, lost?.hsmId ?? '')
+    await replaced(t, product, lost)
+    noneFailed(t, signers, fault)
+    if (fault !== 'tamper') damaged.push(lost?.hsmId ?? '')
+  }
+  await moreSignatures(signers, 1)
+  await makeKey(t, product, 'after')
+  await agreement(product, 3)
+  t.deepEqual(await wrongNow(product), [], 'what cannot be healed is not listed')
+  // The replay reports exactly the damaged logs. The current cluster is healthy.
+  const { status, text } = await product.hsmlab('replay', '--verify')
+  t.is(status, 0, text)
+  t.deepEqual(
+    [...text.matchAll(/^(\S+) +replaced by hsm-\w+ at \S+Z, its log cannot be replayed: The log of \1 /gm)]
+      .map(([, log]) => String(log))
+      .toSorted(),
+    damaged.toSorted(),
+    text,
+  )
+  t.is(text.match(/^hsm-.*byte for byte the live state$/gm)?.length, 3)
+  const told = await product.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
+  t.deepEqual(told.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
+})
 
 test.serial(
-  'faults are listed and end by themselves, by their id, by a place or all at once; nonsense is refused',
+  'faults are listed, expire, and can be healed by id, by target or all at once; invalid faults are rejected',
   async (t) => {
     const product = await startProduct(t)
     const [hsm] = await hsmsOf(product)
@@ -174,7 +171,7 @@ test.serial(
 )
 
 test.serial(
-  'over NATS links are cut and slow, processes stand still and die, and nothing acknowledged is lost',
+  'over NATS, nothing acknowledged is lost when links are cut or slow and processes pause or crash',
   async (t) => {
     const product = await startOverNats(t)
     if (product === undefined) return
@@ -190,7 +187,7 @@ test.serial(
     noneFailed(t, signers, 'the feed was lost')
     await Promise.all(signers.map((signer) => signer.stop()))
 
-    // A cut outlives the process that it was told to.
+    // A network cut stays in effect when the affected process restarts.
     await succeeds(t, product, 'chaos', 'cut', 'us-east-1a')
     const before = (await servicesOf(product.ready.pid)).get('hsm-node us-east-1a')
     await succeeds(t, product, 'chaos', 'restart-az', 'us-east-1a')

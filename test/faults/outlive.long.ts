@@ -9,7 +9,7 @@ import { tlsServerSigner } from '../support/signers.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 
-test.serial('one PKCS#11 session outlives every HSM that it ever spoke with', async (t) => {
+test.serial('a PKCS#11 session survives the loss of every HSM that it has used', async (t) => {
   const product = await startProduct(t)
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
@@ -42,7 +42,7 @@ test.serial('one PKCS#11 session outlives every HSM that it ever spoke with', as
 })
 
 test.serial(
-  'with all HSMs gone a session waits ten seconds, fails by name, and signs again when they are back',
+  'with all HSMs down, signing fails with CKR_DEVICE_ERROR after ten seconds, and works again when they return',
   async (t) => {
     const product = await startProduct(t)
     const program = await connectProgram(product.ready.pkcs11Socket)
@@ -58,7 +58,7 @@ test.serial(
     const waiting = sign()
     await succeeds(t, product, 'chaos', 'heal')
     await agreement(product, 3)
-    // The one that waited may have been given up shortly before.
+    // The pending call may have timed out just before the HSMs returned.
     const waited = await waiting
     t.true(E.isRight(waited) || waited.left === 'CKR_DEVICE_ERROR')
     t.true(E.isRight(await until(sign, E.isRight)))

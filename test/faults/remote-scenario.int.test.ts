@@ -21,7 +21,7 @@ timeline:
 assertions: [{ successRate: { atLeast: 100% } }, { hsms: { active: 4 } }, { audit: complete }, { replay: verifies }]
 `
 
-test('a scenario and its commands need only the URL of a product, its token and its CA', async (t) => {
+test('a scenario and its commands need only the URL, token and CA of a remote instance', async (t) => {
   const tool = requireTool(t, 'pkcs11-tool')
   if (tool === undefined) return
   const product = await startProduct(t)
@@ -40,7 +40,7 @@ test('a scenario and its commands need only the URL of a product, its token and 
   )
 })
 
-test("the console's port connects to the product's sockets with the token only, and to nothing else", async (t) => {
+test("the console's port forwards only to the instance's own sockets, and only with the token", async (t) => {
   const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN = '' } = (await startProduct(t)).env
   const statusOf = (path: string, token: string): Promise<number | undefined> =>
     new Promise((resolve, reject) => {

@@ -23,7 +23,7 @@ assertions:
   - audit: complete
 `
 
-test.serial('a scenario passes on a fresh product, and its report covers the whole run', async (t) => {
+test.serial('a scenario passes on a fresh instance, and its report covers the whole run', async (t) => {
   const home = await makeHome(t)
   const { status, report, page } = await runScenario(t, home, AZ_OUTAGE, '--fresh', '--seed', '3')
   t.is(status, 0)
@@ -85,7 +85,7 @@ test.serial('an invalid scenario, or one that needs --fresh, is not run', async 
   t.is((await product.hsmlab('chaos', 'run', 'az-outage', 'latency', '--html', product.file('x.html'))).status, 2)
 })
 
-test.serial('every shipped scenario is valid, and is listed with a description', async (t) => {
+test.serial('every built-in scenario is valid, and is listed with a description', async (t) => {
   const home = await makeHome(t)
   const { scenarios } = await home.asked<{ scenarios: ReadonlyArray<{ name: string; description: string }> }>(
     'chaos',

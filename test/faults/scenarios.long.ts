@@ -19,7 +19,7 @@ timeline:
   - { at: 1s, fault: kill-az, zone: zone-1 }
 `
 
-test.serial('Ctrl-C heals the faults of a scenario in a running product, and keeps its keys', async (t) => {
+test.serial('Ctrl-C heals the faults of a scenario in a running instance, and keeps its keys', async (t) => {
   const product = await startProduct(t)
   const programs = systemPrograms(t, product)
   if (programs === undefined) return

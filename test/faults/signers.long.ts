@@ -14,7 +14,7 @@ const argumentsFor = (name: string): ReadonlyArray<string> =>
 
 const REPETITIONS = 10
 
-/** The first cause of each is the bug that its comment names. */
+/** The expected findings of each example signer. The first is the bug that the signer's own comment describes. */
 const SIGNERS = {
   'no_retry.py': ['pkcs11-retry: fails', 'login: fails', 'handles: fails'],
   'no_new_login.py': ['login: fails'],
@@ -33,7 +33,7 @@ for (const [name, causes] of Object.entries(SIGNERS)) {
     t.deepEqual(causesOf(found), causes)
     t.is(found.status, causes.length === 0 ? 0 : 1)
     for (const { scenario } of found.findings.slice(0, 1)) {
-      // Two at a time, since ten hangs in a row come close to the time limit of a command.
+      // Runs only two at a time, since ten hangs in a row come close to the timeout of a command.
       for (let repetition = 0; repetition < REPETITIONS / 2; repetition += 1) {
         const { stdout } = await home.hsmlab('chaos', 'run', '--json', scenario, scenario)
         const { runs } = JSON.parse(stdout.toString()) as { runs: ReadonlyArray<{ report?: { verdict: string } }> }

@@ -9,7 +9,7 @@ import { killGroup, launch } from '../support/run.ts'
 import type { Signer } from '../support/signers.ts'
 import { toolOf } from '../support/tools.ts'
 
-/** Loses a zone under the signers. Returns their failures; after these they sign again. */
+/** Takes a zone down while the signers run. Returns their failures, after which they must sign again. */
 export const failuresInLostZone = async (t: ExecutionContext, product: Product, signers: ReadonlyArray<Signer>) => {
   const failures = (): ReadonlyArray<string> => signers.flatMap((signer) => signer.failures())
   const stop = async (): Promise<void> => void (await Promise.all(signers.map((signer) => signer.stop())))
@@ -28,7 +28,7 @@ export const failuresInLostZone = async (t: ExecutionContext, product: Product, 
   return new Set(failures())
 }
 
-/** Starts a Java program. The result sends it commands, and returns its answers. */
+/** Starts a Java program. Returns a function that sends it commands and resolves to its responses. */
 export const javaProgram = (t: ExecutionContext, jar: string, data: string, variables: NodeJS.ProcessEnv = {}) => {
   const source = join(root, 'test/jce/CloudHsmLogins.java')
   const env = { ...process.env, HSMLAB_DATA: data, ...variables }

@@ -11,7 +11,7 @@ import { failuresInLostZone, javaProgram } from './strict-setup.ts'
 
 const strictProduct = shareProduct(test, '--strict')
 
-test.serial('in strict mode, the signatures under way in a lost zone fail, and later ones succeed', async (t) => {
+test.serial('in strict mode, in-flight signatures in a lost zone fail, and later ones succeed', async (t) => {
   const product = await strictProduct()
   t.true((await product.status()).strict)
   t.regex((await product.hsmlab('status')).text, /^hsmlab .* strict /)
@@ -19,7 +19,7 @@ test.serial('in strict mode, the signatures under way in a lost zone fail, and l
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 
-test.serial('with --default-retry-mode off, the signatures under way in a lost zone fail', async (t) => {
+test.serial('with --default-retry-mode off, in-flight signatures in a lost zone fail', async (t) => {
   const product = await startProduct(t)
   t.is((await product.status()).strict, undefined)
   t.is((await product.configure('configure-pkcs11', '--default-retry-mode', 'off')).status, 0)
@@ -27,7 +27,7 @@ test.serial('with --default-retry-mode off, the signatures under way in a lost z
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 
-test.serial('in strict mode, pkcs11-tool is refused where CloudHSM refuses it', async (t) => {
+test.serial('in strict mode, pkcs11-tool requests that CloudHSM rejects are rejected', async (t) => {
   const product = await strictProduct()
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
@@ -42,7 +42,7 @@ test.serial('in strict mode, pkcs11-tool is refused where CloudHSM refuses it', 
   t.notRegex(text, /C_DecryptInit/)
 })
 
-test.serial('in strict mode, an explicit JCE login ends with the connection to the cluster', async (t) => {
+test.serial('in strict mode, an explicit JCE login is lost when the connection to the cluster drops', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
   const product = await strictProduct()

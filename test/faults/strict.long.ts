@@ -6,7 +6,7 @@ import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 import { failuresInLostZone, javaProgram } from './strict-setup.ts'
 
-test.serial('in strict mode over NATS, the signatures under way in a lost zone fail', async (t) => {
+test.serial('in strict mode over NATS, in-flight signatures in a lost zone fail', async (t) => {
   const product = await startOverNats(t, '--strict')
   if (product === undefined) return
   t.true((await product.status()).strict)
@@ -14,7 +14,7 @@ test.serial('in strict mode over NATS, the signatures under way in a lost zone f
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 
-test.serial('after a restart of a strict hsmlab, only an implicit JCE login is repeated', async (t) => {
+test.serial('in strict mode, only an implicit JCE login is restored after a restart of hsmlab', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
   const home = await makeHome(t)

@@ -12,8 +12,8 @@ import { launch, run } from '../support/run.ts'
 import { hasTools, inTrixie, optionalTool, toolOf } from '../support/tools.ts'
 
 /**
- * The commands of the README on a Debian that has git and Node, and nothing else: no C compiler, no p11-kit, none of the
- * programs that tests use. Traffic goes to loopback and to the registries that this machine uses.
+ * Runs the README's commands on a Debian with only git and Node: no C compiler, no p11-kit and no test tools. Traffic goes only to loopback
+ * and to the host's package registries.
  */
 
 const CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt'
@@ -32,7 +32,7 @@ const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.Proces
   return { said: () => text, ended }
 }
 
-/** However long it takes. */
+/** Waits for the command without a timeout, and asserts that it succeeded. */
 const succeeds = async (t: ExecutionContext, { ended }: Started): Promise<string> => {
   const { status, text } = await ended
   t.is(status, 0, text.slice(-8000))
@@ -42,7 +42,7 @@ const succeeds = async (t: ExecutionContext, { ended }: Started): Promise<string
 const npmSays = async (...args: ReadonlyArray<string>): Promise<string> =>
   (await run(NPM, args)).stdout.toString().trim()
 
-/** Copies Node and npm, and what it takes to reach a registry. */
+/** Copies Node, npm and the configuration needed to reach a registry. */
 const installNode = async (debian: string): Promise<void> => {
   mkdirSync(join(debian, 'usr/lib/node_modules'), { recursive: true })
   cpSync(process.execPath, join(debian, 'usr/bin/node'), { dereference: true })
@@ -54,7 +54,7 @@ const installNode = async (debian: string): Promise<void> => {
   symlinkSync('../lib/node_modules/npm/bin/npx-cli.js', join(debian, 'usr/bin/npx'))
 }
 
-test('npm ci, npm start and npm test do on a bare Debian what the README says', async (t) => {
+test('npm ci, npm start and npm test work on a bare Debian as the README describes', async (t) => {
   t.timeout(7_200_000)
   if (optionalTool(t, 'root') === undefined || !hasTools(t, 'debootstrap', 'git', 'unshare')) return
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-debian-'))

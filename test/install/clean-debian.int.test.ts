@@ -10,7 +10,7 @@ import { killGroup, launch, run } from '../support/run.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 
-/** A settings file as people have written it for CloudHSM, with an address of hsmlab. */
+/** A typical CloudHSM settings file that points to hsmlab's address. */
 const settingsFor = (tool: 'cli' | 'pkcs11', address: string): string =>
   JSON.stringify({
     clusters: [
@@ -31,14 +31,14 @@ const settingsFor = (tool: 'cli' | 'pkcs11', address: string): string =>
     },
   })
 
-/** `/opt` exists for one command only, with the client in it. */
+/** Mounts the installed client at `/opt` for a single command. */
 const IN_OPT =
   'mount -t tmpfs none /opt && mkdir /opt/cloudhsm && mount --bind /mnt/cloudhsm /opt/cloudhsm && exec "$@"'
 
 const KEY = `pkcs11:token=hsm1;object=server;type=private?pin-value=${PIN}`
 const PROVIDERS = ['-provider', 'default', '-provider', 'pkcs11']
 
-/** Connects again and again to a server on port 4433, and prints a line for each handshake: the server has signed in it. */
+/** Connects repeatedly to a server on port 4433, and prints a line for each handshake. Each handshake needs a signature by the server. */
 const SHAKE_HANDS = `
   const { connect } = require('node:tls')
   const shake = () => {
@@ -49,7 +49,7 @@ const SHAKE_HANDS = `
   }
   shake()`
 
-test('in a Debian with the folder, Node and settings for CloudHSM alone, a server signs on when a zone is lost', async (t) => {
+test('a TLS server on a clean Debian with only the installed client and Node keeps signing when a zone is lost', async (t) => {
   const debian = requireTool(t, 'trixie')
   const busybox = requireTool(t, 'busybox')
   if (debian === undefined || busybox === undefined) return

@@ -11,7 +11,7 @@ type Client = Readonly<{
   prefix: string
   cli: (...args: Arguments) => Promise<Ran>
   configure: (tool: 'cli' | 'pkcs11', ...args: Arguments) => Promise<Ran>
-  /** `pkcs11-tool` with the library of the folder, logged in. */
+  /** Runs `pkcs11-tool` with the installed library, logged in. */
   asUser: (...args: Arguments) => Promise<Ran>
 }>
 

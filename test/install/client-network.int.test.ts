@@ -8,50 +8,53 @@ import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 import { installed, PAIR } from './client-network-setup.ts'
 
-/** The installed client as on another host: it knows an address, and the CA of the customer. */
+/** Uses the installed client as if on another host, with only an address and the customer's CA. */
 
 const SIGN = ['--sign', '--id', '05', '--mechanism', 'ECDSA-SHA256', '--input-file', 'message', '--output-file', 'out']
 
-test.serial('cloudhsm-cli and pkcs11-tool use a cluster by its address, and go on without a zone', async (t) => {
-  if (requireTool(t, 'pkcs11-tool') === undefined) return
-  const address = ownAddress()
-  const product = await startProduct(t, '--listen', address, '--host', address)
-  const { prefix, cli, configure, asUser } = await installed(t, product)
-  const placeholder = 'Config key hostname has invalid value %%HSM_IP_ADDRESS%%'
-  t.true(dataOf<string>(await cli('cluster', 'hsm-info')).startsWith(placeholder))
-  t.true((await asUser('--list-objects')).text.includes(placeholder))
+test.serial(
+  'cloudhsm-cli and pkcs11-tool reach a cluster by its address, and survive the loss of a zone',
+  async (t) => {
+    if (requireTool(t, 'pkcs11-tool') === undefined) return
+    const address = ownAddress()
+    const product = await startProduct(t, '--listen', address, '--host', address)
+    const { prefix, cli, configure, asUser } = await installed(t, product)
+    const placeholder = 'Config key hostname has invalid value %%HSM_IP_ADDRESS%%'
+    t.true(dataOf<string>(await cli('cluster', 'hsm-info')).startsWith(placeholder))
+    t.true((await asUser('--list-objects')).text.includes(placeholder))
 
-  t.is((await configure('cli', '-a', address)).status, 0)
-  // By the id of the cluster, as AWS recommends. The address is that of the endpoint.
-  const [cluster] = product.ready.clusters
-  const named = await configure(
-    'pkcs11',
-    '--cluster-id',
-    cluster?.clusterId ?? '',
-    '--endpoint',
-    product.ready.endpoint,
-  )
-  t.is(named.status, 0, named.text)
-  await writeFile(join(prefix, 'message'), 'a message')
-  t.is((await asUser(...PAIR)).status, 0)
-  await product.hsmlab('chaos', 'kill-az', 'us-east-1a')
-  const signed = await asUser(...SIGN)
-  t.is(signed.status, 0, signed.text)
-  t.like(dataOf(await cli('key', 'list')), { total_key_count: 2 })
-  await product.hsmlab('chaos', 'heal')
+    t.is((await configure('cli', '-a', address)).status, 0)
+    // Configures by cluster id, as AWS recommends. The resulting address is the endpoint's.
+    const [cluster] = product.ready.clusters
+    const named = await configure(
+      'pkcs11',
+      '--cluster-id',
+      cluster?.clusterId ?? '',
+      '--endpoint',
+      product.ready.endpoint,
+    )
+    t.is(named.status, 0, named.text)
+    await writeFile(join(prefix, 'message'), 'a message')
+    t.is((await asUser(...PAIR)).status, 0)
+    await product.hsmlab('chaos', 'kill-az', 'us-east-1a')
+    const signed = await asUser(...SIGN)
+    t.is(signed.status, 0, signed.text)
+    t.like(dataOf(await cli('key', 'list')), { total_key_count: 2 })
+    await product.hsmlab('chaos', 'heal')
 
-  await configure('pkcs11', '--disable-non-private-keys')
-  t.regex((await asUser(...PAIR)).text, /CKR_ATTRIBUTE_VALUE_INVALID/, "the program's own settings hold")
-  t.regex((await cli('key', 'list', '--cluster-id', 'cluster-aaaaaaaaaaa')).text, /cluster-aaaaaaaaaaa/)
+    await configure('pkcs11', '--disable-non-private-keys')
+    t.regex((await asUser(...PAIR)).text, /CKR_ATTRIBUTE_VALUE_INVALID/, "the program's own settings hold")
+    t.regex((await cli('key', 'list', '--cluster-id', 'cluster-aaaaaaaaaaa')).text, /cluster-aaaaaaaaaaa/)
 
-  const other = await startProduct(t)
-  await copyFile(join(other.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
-  t.regex(dataOf<string>(await cli('cluster', 'hsm-info')), /port 2223: its certificate is refused/)
-  await product.stop()
-  t.regex((await asUser('--list-objects')).text, /C_Initialize failed: rv = CKR_GENERAL_ERROR/)
-})
+    const other = await startProduct(t)
+    await copyFile(join(other.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
+    t.regex(dataOf<string>(await cli('cluster', 'hsm-info')), /port 2223: its certificate is refused/)
+    await product.stop()
+    t.regex((await asUser('--list-objects')).text, /C_Initialize failed: rv = CKR_GENERAL_ERROR/)
+  },
+)
 
-test.serial('a program logs why its calls fail to the configured file', async (t) => {
+test.serial('the client writes the cause of failed calls to the configured log file', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
   const product = await startProduct(t, '--listen', address)
@@ -73,7 +76,7 @@ test.serial('a program logs why its calls fail to the configured file', async (t
   t.regex(await readFile(log, 'utf8'), /ERROR \S+ port 2223: Connection refused/)
 })
 
-test.serial('~ in the settings of clients is the home folder', async (t) => {
+test.serial('~ in client settings expands to the home folder', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
   const product = await startProduct(t, '--listen', address)

@@ -24,7 +24,7 @@ test.serial('all programs read the file that CLOUDHSM_CONFIG_FILENAME names', as
   t.like(dataOf(await cli('key', 'list')), { total_key_count: 0 })
   t.is((await asUser(...PAIR)).status, 0)
 
-  // The configure tools change the files of their folder only.
+  // The configure tools change only the files of their own installation.
   await configure('cli', '--log-level', 'error')
   t.is(await readFile(file, 'utf8'), `\u{feff}${text}`)
   await writeFile(file, text.replace(']', ''))

@@ -1,32 +1,32 @@
-/** The rule of docs/client.md, case by case. Every client runs each, over the socket and over the network. */
+/** Test cases for the settings rules in docs/client.md. Every client runs each case over the socket and over the network. */
 
 export type Way = 'socket' | 'network'
 
 /** The folder of a settings file: the installed client, the data folder, or that of `CLOUDHSM_CONFIG_FILENAME`. */
 export type Where = 'installed' | 'data' | 'named'
 
-/** The cluster has one HSM, so a client signs only if the file that it reads has `signs`. */
+/** The cluster has one HSM, so a client can sign only if the file that it reads sets `signs`. */
 export type Settings = Readonly<{
   signs?: true
   hasNoServer?: true
   logging?: Readonly<Record<string, string>>
-  /** What a person does to the text. */
+  /** Transforms the text before it is saved, as an editor or a user might. */
   saved?: (text: string) => string | Buffer
 }>
 
 export type Case = Readonly<{
   title: string
-  /** The installed file is otherwise as it was installed. `missing`: the variable names it, and it is not there. */
+  /** An installed file that is not listed keeps its default content. `missing`: the variable names a file that does not exist. */
   files: Readonly<Partial<Record<Where, Settings | 'missing'>>>
-  /** Over the socket, `.hsmlab` in the working folder leads to the product, and not `HSMLAB_DATA`. */
+  /** Over the socket, the client finds the instance through `.hsmlab` in the working folder instead of `HSMLAB_DATA`. */
   isDataNearby?: true
-  /** The installed client has a log of 31 January 2026. */
+  /** The installed client has a log file from 31 January 2026. */
   hasOldLog?: true
-  /** `signs`, or what the failing client says. */
+  /** `signs`, or the expected error message. */
   outcome: Readonly<Record<Way, 'signs' | RegExp>>
-  /** On standard error, whatever the outcome. */
+  /** Expected on standard error, whatever the outcome. */
   says?: RegExp
-  /** By their paths from `Where` on. `TOOL` is the client's name in its files. */
+  /** Expected log files, by a path that starts with a `Where`. `TOOL` stands for the client's name in file names. */
   logs?: Readonly<Record<string, RegExp | 'absent'>>
 }>
 

@@ -19,7 +19,7 @@ import { type Case, CASES, type Settings, type Way, type Where } from './client-
 const address = ownAddress()
 const product = shareProduct(test, '--listen', address)
 
-/** `signs`: a command that signs with the only key, in the product's home. */
+/** `signs`: a command that signs with the only key, run in the instance's home folder. */
 type Client = Readonly<{
   tool: ClientTool
   needs: ReadonlyArray<ToolName>
@@ -66,7 +66,7 @@ const CLIENTS: ReadonlyArray<Client> = [
   },
 ]
 
-/** An installed client, and a key in a cluster that has one HSM left. */
+/** Installs the client, and creates a key in a cluster that has one HSM left. */
 const prepare = async (t: ExecutionContext): Promise<Product> => {
   const home = await product()
   t.is((await home.hsmlab('install-client', '--prefix', home.file('installed'))).status, 0)
@@ -86,7 +86,7 @@ const prepare = async (t: ExecutionContext): Promise<Product> => {
 }
 let prepared: Promise<Product> | undefined
 
-/** Over the socket the address is of no use. `logging` comes first, so that its lines are known. */
+/** The address is ignored over the socket. `logging` comes first, so that its line numbers are fixed. */
 const textOf = ({ data }: Product, way: Way, tool: ClientTool, settings: Settings): string | Buffer => {
   const { signs = false, hasNoServer, logging, saved = String } = settings
   const servers = hasNoServer ? [] : [{ hostname: way === 'network' ? address : HOSTNAME_PLACEHOLDER }]
@@ -95,11 +95,11 @@ const textOf = ({ data }: Product, way: Way, tool: ClientTool, settings: Setting
   return saved(JSON.stringify({ logging, clusters: [{ cluster }] }, undefined, 2).replace('TOOL', tool))
 }
 
-/** On another host, a data folder has settings and no product. */
+/** The network cases use a data folder that has settings but no running instance, as on another host. */
 const pathOf = (home: Product, way: Way, tool: ClientTool, path: string): string =>
   home.file((way === 'network' ? path.replace(/^data/, 'remote') : path).replace('TOOL', tool))
 
-/** Lays out the files of a case, without those of the one before. Resolves to the variables of the client. */
+/** Writes the files of a case, and removes those of the previous case. Resolves to the client's environment. */
 const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Promise<NodeJS.ProcessEnv> => {
   const at = (path: string): string => pathOf(home, way, tool, path)
   const fileIn = (where: string): string => at(`${where}/etc/cloudhsm-TOOL.cfg`)
@@ -152,7 +152,7 @@ const check = async (t: ExecutionContext, home: Product, way: Way, { tool, signs
 for (const client of CLIENTS) {
   for (const way of ['socket', 'network'] as const) {
     test.serial(
-      `the client of configure-${client.tool} follows the rule for settings and logs over the ${way}`,
+      `the client of configure-${client.tool} finds its settings and writes its logs as documented, over the ${way}`,
       async (t) => {
         if (!hasTools(t, 'libhsmlab_pkcs11.so', ...client.needs)) return
         const home = await (prepared ??= prepare(t))

@@ -11,7 +11,7 @@ import { smallDisk } from '../support/small-disk.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 
-/** The folder that `hsmlab install-client` makes, used by programs that know nothing else of hsmlab. */
+/** Tests the folder that `hsmlab install-client` creates, with programs that have no other access to hsmlab. */
 
 const productOfAll = shareProduct(test)
 
@@ -42,17 +42,17 @@ const install = async (
   return json(ran)
 }
 
-/** Nothing is installed without the PKCS#11 module, which a C compiler builds. */
+/** The installation needs the PKCS#11 module, which needs a C compiler. */
 const lacksModule = (t: ExecutionContext): boolean => requireTool(t, 'libhsmlab_pkcs11.so') === undefined
 
-/** A PATH on which only Node is. */
+/** Returns a PATH that contains only Node. */
 const onlyNode = async (t: ExecutionContext): Promise<string> => {
   const folder = await makeFolder(t)
   await symlink(process.execPath, join(folder, 'node'))
   return folder
 }
 
-test.serial('the commands of the folder need only Node, and work from a copy of it', async (t) => {
+test.serial('the installed commands need only Node, and work from a copy of the folder', async (t) => {
   if (lacksModule(t)) return
   const product = await productOfAll()
   const prefix = join(await makeFolder(t), 'image/opt/cloudhsm')
@@ -84,7 +84,7 @@ test.serial('the commands of the folder need only Node, and work from a copy of 
   })
 })
 
-test.serial('pkcs11-tool signs with the library of the folder', async (t) => {
+test.serial('pkcs11-tool signs with the installed library', async (t) => {
   if (lacksModule(t)) return
   const tool = requireTool(t, 'pkcs11-tool')
   if (tool === undefined) return
@@ -102,12 +102,12 @@ test.serial('pkcs11-tool signs with the library of the folder', async (t) => {
   await sign('--verify', '--mechanism', 'ECDSA-SHA256', '--input-file', 'message', '--signature-file', 'signature')
 })
 
-test.serial('a program in C compiles with the header of the folder', async (t) => {
+test.serial('a C program compiles against the installed header', async (t) => {
   const compiler = requireTool(t, 'cc')
   if (compiler === undefined) return
   const folder = await makeFolder(t)
   await install(t, await productOfAll(), folder)
-  // Stands for the PKCS#11 header that programs bring along.
+  // A stand-in for the PKCS#11 header that applications supply themselves.
   const types = `typedef unsigned long CK_ULONG, CK_MECHANISM_TYPE; typedef void *CK_VOID_PTR;`
   await writeFile(join(folder, 'pkcs11.h'), `#define CKM_VENDOR_DEFINED 0x80000000UL\n${types}\n`)
   const program = `#include <cloudhsm_pkcs11_vendor_defs.h>
@@ -123,42 +123,45 @@ _Static_assert(CKM_CLOUDHSM_AES_GCM == (CKM_VENDOR_DEFINED | 0x1087UL), "AES GCM
   t.is(ran.status, 0, ran.text)
 })
 
-test.serial('what the user changes and adds stays, and the rest can be removed', async (t) => {
-  if (lacksModule(t)) return
-  const product = await productOfAll()
-  const above = await makeFolder(t)
-  const prefix = join(above, 'opt/cloudhsm')
-  t.true((await install(t, product, prefix)).written.includes('bin/cloudhsm-cli'))
-  const installed = filesIn(prefix)
-  const settings = '{ "clusters": [] }'
-  await writeFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), settings)
-  await writeFile(join(prefix, 'etc/customerCA.crt'), 'PEM')
-  await rm(join(prefix, 'bin/configure-cli'))
+test.serial(
+  'files that the user changed or added are kept, and the other installed files can be removed',
+  async (t) => {
+    if (lacksModule(t)) return
+    const product = await productOfAll()
+    const above = await makeFolder(t)
+    const prefix = join(above, 'opt/cloudhsm')
+    t.true((await install(t, product, prefix)).written.includes('bin/cloudhsm-cli'))
+    const installed = filesIn(prefix)
+    const settings = '{ "clusters": [] }'
+    await writeFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), settings)
+    await writeFile(join(prefix, 'etc/customerCA.crt'), 'PEM')
+    await rm(join(prefix, 'bin/configure-cli'))
 
-  const again = await install(t, product, prefix)
-  t.deepEqual(again, { ...again, written: ['bin/configure-cli'], kept: ['etc/cloudhsm-pkcs11.cfg'] })
-  t.is(await readFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), 'utf8'), settings)
-  t.deepEqual(filesIn(prefix), [...installed, 'etc/customerCA.crt'].toSorted())
+    const again = await install(t, product, prefix)
+    t.deepEqual(again, { ...again, written: ['bin/configure-cli'], kept: ['etc/cloudhsm-pkcs11.cfg'] })
+    t.is(await readFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), 'utf8'), settings)
+    t.deepEqual(filesIn(prefix), [...installed, 'etc/customerCA.crt'].toSorted())
 
-  const removed = await install(t, product, prefix, '--remove')
-  t.deepEqual(removed.kept, ['etc/cloudhsm-pkcs11.cfg', 'etc/customerCA.crt'])
-  t.deepEqual(filesIn(prefix), removed.kept)
-  t.deepEqual(readdirSync(prefix), ['etc'])
-  const twice = await product.hsmlab('install-client', '--prefix', prefix, '--remove')
-  t.is(twice.status, 1)
-  t.regex(twice.stderr, /has installed no client in/)
+    const removed = await install(t, product, prefix, '--remove')
+    t.deepEqual(removed.kept, ['etc/cloudhsm-pkcs11.cfg', 'etc/customerCA.crt'])
+    t.deepEqual(filesIn(prefix), removed.kept)
+    t.deepEqual(readdirSync(prefix), ['etc'])
+    const twice = await product.hsmlab('install-client', '--prefix', prefix, '--remove')
+    t.is(twice.status, 1)
+    t.regex(twice.stderr, /has installed no client in/)
 
-  // Settings that were there first are the user's too.
-  t.deepEqual((await install(t, product, prefix)).kept, ['etc/cloudhsm-pkcs11.cfg'])
-  t.deepEqual((await install(t, product, prefix, '--remove')).kept, removed.kept)
-  await rm(join(above, 'opt'), { recursive: true })
-  await install(t, product, prefix)
-  await install(t, product, prefix, '--remove')
-  t.deepEqual(readdirSync(above), [])
-})
+    // Settings files that existed before the installation are kept too.
+    t.deepEqual((await install(t, product, prefix)).kept, ['etc/cloudhsm-pkcs11.cfg'])
+    t.deepEqual((await install(t, product, prefix, '--remove')).kept, removed.kept)
+    await rm(join(above, 'opt'), { recursive: true })
+    await install(t, product, prefix)
+    await install(t, product, prefix, '--remove')
+    t.deepEqual(readdirSync(above), [])
+  },
+)
 
 test.serial(
-  'OpenSSL in an image gets links to the engine and the provider, beside what others have put there',
+  "an installation into an image links OpenSSL's engine and provider, and keeps the other files there",
   async (t) => {
     if (lacksModule(t)) return
     const image = await makeFolder(t)
@@ -180,7 +183,7 @@ test.serial(
   },
 )
 
-test.serial('an update removes the files of the version before', async (t) => {
+test.serial('an update removes the files of the previous version', async (t) => {
   if (lacksModule(t)) return
   const product = await productOfAll()
   const prefix = await makeFolder(t)
@@ -208,7 +211,7 @@ test.serial("AWS's own client is not overwritten", async (t) => {
   t.deepEqual(filesIn(prefix), ['bin/cloudhsm-cli'])
 })
 
-test.serial('a file in the way and a full disk are named, and nothing is left behind', async (t) => {
+test.serial('a conflicting file or a full disk is reported, and leaves no partial installation', async (t) => {
   if (lacksModule(t)) return
   const product = await productOfAll()
   const folder = await makeFolder(t)
@@ -235,7 +238,7 @@ test('the library needs only the C library', async (t) => {
   const { stdout } = await run(toolOf(t, 'objdump'), ['-p', join(prefix, 'lib/libcloudhsm_pkcs11.so')])
   const needed = [...stdout.toString().matchAll(/NEEDED +(\S+)/g)].map(([, name = '']) => name)
   t.deepEqual(
-    // glibc consists of these, and its loader.
+    // These libraries and the loader belong to glibc.
     needed.filter((name) => !/^(libc|libdl|libpthread|ld-linux[\w-]*)\.so/.test(name)),
     [],
   )

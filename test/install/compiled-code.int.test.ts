@@ -5,7 +5,7 @@ import { bin, makeHome } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** A command under a Node that has a compile cache, with a cache folder of the test's own. */
+/** Runs commands under a Node with a compile cache, using a separate cache folder for the test. */
 const openCache = async (t: ExecutionContext, more: NodeJS.ProcessEnv = {}) => {
   const node = requireTool(t, 'node 24')
   if (node === undefined) return undefined
@@ -37,13 +37,13 @@ const cacheTest = (
     if (cache !== undefined) await body(t, cache)
   })
 
-cacheTest('a command keeps its compiled code in a private folder', async (t, { folder, helps, files }) => {
+cacheTest('a command caches its compiled code in a private folder', async (t, { folder, helps, files }) => {
   await helps()
   t.notDeepEqual(await files(), [])
   t.is((await stat(folder)).mode & 0o777, 0o700)
 })
 
-cacheTest('damaged compiled code is made again', async (t, { helps, files }) => {
+cacheTest('a damaged compile cache is rebuilt', async (t, { helps, files }) => {
   await helps()
   const [file = ''] = await files()
   const damaged = (await readFile(file)).fill(0, 100)
@@ -52,14 +52,14 @@ cacheTest('damaged compiled code is made again', async (t, { helps, files }) => 
   t.false((await readFile(file)).equals(damaged))
 })
 
-cacheTest('a folder that others may write to is not used', async (t, { folder, helps, files }) => {
+cacheTest('a cache folder that other users can write to is not used', async (t, { folder, helps, files }) => {
   await mkdir(folder, { recursive: true })
   await chmod(folder, 0o777)
   await helps()
   t.deepEqual(await files(), [])
 })
 
-cacheTest('a link in the place of the folder is not followed', async (t, { home, folder, helps, files }) => {
+cacheTest('a symbolic link in place of the cache folder is not followed', async (t, { home, folder, helps, files }) => {
   await mkdir(home.file('elsewhere'), { mode: 0o700 })
   await mkdir(home.file('hsmlab'))
   await symlink(home.file('elsewhere'), folder)
@@ -67,19 +67,19 @@ cacheTest('a link in the place of the folder is not followed', async (t, { home,
   t.deepEqual(await files(), [])
 })
 
-cacheTest("nothing is made in another user's folder, even by root", async (t, { home, helps }) => {
+cacheTest("no cache is created in another user's folder, even by root", async (t, { home, helps }) => {
   if (process.geteuid?.() === 0) await chown(home.folder, 1000, 1000)
   else await chmod(home.folder, 0o500)
   await helps()
   t.deepEqual(await readdir(home.folder), [])
 })
 
-cacheTest('commands run where the folder cannot be made', (_, { helps }) => helps(), {
+cacheTest('commands run even if the cache folder cannot be created', (_, { helps }) => helps(), {
   XDG_CACHE_HOME: '/dev/null/nowhere',
 })
 
 cacheTest(
-  'nothing is kept with NODE_DISABLE_COMPILE_CACHE',
+  'NODE_DISABLE_COMPILE_CACHE turns the cache off',
   async (t, { home, helps }) => {
     await helps()
     t.deepEqual(await readdir(home.folder), [])
@@ -87,7 +87,7 @@ cacheTest(
   { NODE_DISABLE_COMPILE_CACHE: '1' },
 )
 
-cacheTest('a folder with more than 1,000 files is emptied', async (t, { folder, helps, files }) => {
+cacheTest('a cache folder with more than 1,000 files is emptied', async (t, { folder, helps, files }) => {
   await mkdir(folder, { recursive: true, mode: 0o700 })
   for (let i = 0; i <= 1000; i += 1) await writeFile(join(folder, `earlier-${i}`), '')
   await helps()

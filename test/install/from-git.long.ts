@@ -10,11 +10,11 @@ import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { makeFolder, NODE_EXTRA_CA_CERTS } from './installed.ts'
 
-test('an installation of the last commit from git shows its steps at the terminal, and the manual explains its warnings', async (t) => {
+test('installing from git shows progress on the terminal, and the manual explains every warning', async (t) => {
   if (!hasTools(t, 'script', 'git', 'cc')) return
   const cwd = await makeFolder(t)
   await writeFile(join(cwd, 'package.json'), '{}')
-  // `npm run --silent` hands its level down.
+  // Child processes inherit the log level of `npm run --silent`.
   const env = {
     ...process.env,
     NODE_EXTRA_CA_CERTS,
@@ -28,7 +28,7 @@ test('an installation of the last commit from git shows its steps at the termina
   t.is(status, 0, screen)
   t.regex(screen, /hsmlab: building from git.*hsmlab: compiling TypeScript.*hsmlab: bundling.*hsmlab: built\./s)
   t.regex(screen, /hsmlab: compiling libhsmlab_pkcs11\.so/)
-  // The registry may warn of its own.
+  // Ignores the registry's deprecation warnings.
   const topics = [...screen.matchAll(/npm warn (?!deprecated)(\S+)/g)].map(([, topic = '']) => topic)
   for (const topic of new Set(topics)) t.true(read('docs/install.md').includes(`npm warn ${topic}`), screen)
   finding(t, `from git: ${/added \d+ packages in \w+/.exec(screen)?.[0]}`)

@@ -14,7 +14,7 @@ const clusterIn = async (path: string): Promise<Cluster | undefined> =>
   (JSON.parse(await readFile(path, 'utf8')) as Readonly<{ clusters: ReadonlyArray<Readonly<{ cluster: Cluster }>> }>)
     .clusters[0]?.cluster
 
-/** An installed client, and the address of an HSM. Its programs know only the variables that they are given. */
+/** Installs the client, and returns it with an HSM's address. Its programs get only the variables that the test passes. */
 const installed = async (t: ExecutionContext, product: Product) => {
   t.is((await product.hsmlab('install-client', '--prefix', product.file('client'))).status, 0)
   const [cluster] = (await product.status()).clusters
@@ -28,7 +28,7 @@ const installed = async (t: ExecutionContext, product: Product) => {
 }
 
 test.serial(
-  "an HSM's address leads every installed tool to the listener, with the cluster's certificate",
+  "configuring an HSM's address points every installed tool to the listener, with the cluster's certificate",
   async (t) => {
     if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const [port] = await freePorts(1)
@@ -40,14 +40,14 @@ test.serial(
       t.regex(configured.text, /so the file names 127\.0\.0\.1/)
       t.like(await written(tool), expected)
     }
-    // The client runs only if its file no longer names the simulated address.
+    // Runs the client only if its file no longer contains the simulated address.
     if (!t.deepEqual((await written('cli'))?.servers, expected.servers)) return
     t.regex((await program('cloudhsm-cli', {}, 'user', 'list')).text, /"username": "user1"/)
   },
 )
 
 test.serial(
-  "without a listener an HSM's address leads to the data folder, or the tool says what to name",
+  "without a listener, configuring an HSM's address falls back to the data folder or prints a hint",
   async (t) => {
     if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const product = await startProduct(t)

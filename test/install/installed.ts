@@ -10,10 +10,10 @@ import { requireTool, toolOf } from '../support/tools.ts'
 
 type Packed = Readonly<{ filename: string; size: number; files: ReadonlyArray<Readonly<{ path: string }>> }>
 
-/** The package as people get it. */
+/** The packed npm package. */
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
 
-/** npm may need certificates for its registry, which ava.bundles.config.mjs keeps from other programs. */
+/** npm may need CA certificates for its registry, which ava.bundles.config.mjs hides from other programs. */
 export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
 const npm = async (args: Arguments, cwd: string): Promise<Ran> => {
@@ -28,7 +28,7 @@ export const makeFolder = async (t: Owner): Promise<string> => {
   return folder
 }
 
-/** `npm pack` of the repository. */
+/** Runs `npm pack` on the repository. */
 export const pack = async (t: Owner): Promise<Tarball> => {
   const folder = await makeFolder(t)
   const { stdout } = await npm(['pack', '--json', '--silent', '--pack-destination', folder], root)
@@ -37,16 +37,16 @@ export const pack = async (t: Owner): Promise<Tarball> => {
   return { path: join(folder, packed.filename), size: packed.size, files: packed.files.map(({ path }) => path) }
 }
 
-/** A place where hsmlab is installed, and commands that are typed there. */
+/** A folder with hsmlab installed, and functions that run commands in it. */
 export type Place = Readonly<{
   folder: string
-  /** Node, npm, or a command that was installed there; may fail. */
+  /** Runs Node, npm or an installed command. The command may fail. */
   type: (command: string, ...args: Arguments) => Promise<Ran>
-  /** The same, and it must succeed. */
+  /** Like `type`, but the command must succeed. */
   done: (command: string, ...args: Arguments) => Promise<Ran>
 }>
 
-/** The folder's commands come first, and nothing of the repository is known there. */
+/** The installed commands come first on the PATH, and the environment does not refer to the repository. */
 const placeIn = (t: ExecutionContext, folder: string, commands: string): Place => {
   const env = { ...process.env, PATH: [commands, process.env['PATH']].join(delimiter) }
   const programOf = (command: string): Program =>
@@ -60,7 +60,7 @@ const placeIn = (t: ExecutionContext, folder: string, commands: string): Place =
   return { folder, type, done }
 }
 
-/** `npm install WORDS` in an empty folder. */
+/** Runs `npm install ARGS` in an empty folder. */
 export const installInProject = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }')
@@ -68,7 +68,7 @@ export const installInProject = async (t: ExecutionContext, ...args: Arguments):
   return placeIn(t, folder, join(folder, 'node_modules/.bin'))
 }
 
-/** `npm install --global WORDS`, below a folder of the test's own. */
+/** Runs `npm install --global ARGS` with a temporary prefix. */
 export const installGlobally = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
   const folder = await makeFolder(t)
   const prefix = join(folder, 'global')
@@ -77,7 +77,7 @@ export const installGlobally = async (t: ExecutionContext, ...args: Arguments): 
   return placeIn(t, folder, join(prefix, 'bin'))
 }
 
-/** Starts the product there. It ends with the test. */
+/** Starts the installed hsmlab, and stops it after the test. */
 export const start = async (
   t: ExecutionContext,
   { done, type }: Place,
@@ -88,7 +88,7 @@ export const start = async (
   return exportsOf((await done('hsmlab', 'env')).stdout.toString())
 }
 
-/** Has pkcs11-tool make a key and sign with it, by the module that `hsmlab env` names. */
+/** Generates a key and signs with pkcs11-tool, using the module that `hsmlab env` exports. */
 export const signs = async (t: ExecutionContext, place: Place, env: NodeJS.ProcessEnv): Promise<void> => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const { HSMLAB_PKCS11_MODULE: module } = env

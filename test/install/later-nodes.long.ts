@@ -4,7 +4,7 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
 for (const release of ['node 24', 'node 26'] as const) {
-  test(`${release} runs the product, also on what an earlier one has written`, async (t) => {
+  test(`${release} runs hsmlab, also on data written under an earlier Node`, async (t) => {
     const node = requireTool(t, release)
     if (node === undefined) return
     const home = await makeHome(t)
@@ -32,7 +32,7 @@ for (const release of ['node 24', 'node 26'] as const) {
     t.is((await home.cloudhsmCli(ADMIN, 'user', 'list')).status, 0)
     t.regex(await by('hsmlab', 'replay', '--verify', '--json'), /"same": ?true/)
     await by('hsmlab', 'down')
-    // Every fortieth history computes with what the product computes with.
+    // Every fortieth seed uses real cryptography.
     await by('hsmlab', 'simulate', '--seed', '40', '--runs', '1')
     await by('hsmlab', 'up', '--detach', '--port', '0', '--data', home.file('new'))
     await by('hsmlab', 'down', '--data', home.file('new'))

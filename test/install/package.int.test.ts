@@ -6,7 +6,7 @@ import { sharedOwner } from '../support/shared-product.ts'
 import { findTool, hasTools } from '../support/tools.ts'
 import { installInProject, pack, signs, start, type Tarball } from './installed.ts'
 
-/** hsmlab as people get it: packed, installed in a folder that knows nothing of the repository, and used. */
+/** Packs hsmlab, installs it in a folder outside the repository, and uses it there. */
 
 const BYTES_MAX = 2_750_000
 
@@ -33,7 +33,7 @@ test('the package contains only the files that are needed at run time', (t) => {
   t.true(files.includes(encryption), encryption)
 })
 
-test.serial('installed in an empty folder, all four commands work, and pkcs11-tool signs', async (t) => {
+test.serial('after an installation in an empty folder, all four commands work and pkcs11-tool signs', async (t) => {
   const place = await installInProject(t, tarball.path)
   const env = await start(t, place)
   await signs(t, place, env)

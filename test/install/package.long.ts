@@ -12,15 +12,15 @@ test.before(async () => {
   tarball = await pack(owner)
 })
 
-test.serial('a shipped scenario passes in the installed package', async (t) => {
+test.serial('a built-in scenario passes in the installed package', async (t) => {
   const place = await installInProject(t, tarball.path)
   await place.done('hsmlab', 'chaos', 'run', 'az-outage', '--fresh')
 })
 
-test.serial('without install scripts the module that was shipped signs', async (t) => {
+test.serial('the prebuilt module signs when install scripts are disabled', async (t) => {
   const place = await installInProject(t, '--ignore-scripts', tarball.path)
   const env = await start(t, place)
-  // Who packs without a C compiler ships none.
+  // A package that was packed without a C compiler has no prebuilt module.
   if (findTool('cc') !== undefined) t.regex(env['HSMLAB_PKCS11_MODULE'] ?? '', /ready-made/)
   await signs(t, place, env)
   await place.done('hsmlab', 'install-client', '--prefix', 'client')
@@ -28,7 +28,7 @@ test.serial('without install scripts the module that was shipped signs', async (
   await place.done(join(place.folder, 'client/bin/configure-cli'), '--version')
 })
 
-test.serial('if the PKCS#11 module does not load, hsmlab env exports the next one', async (t) => {
+test.serial('hsmlab env falls back to the next PKCS#11 module if the first does not load', async (t) => {
   const place = await installInProject(t, tarball.path)
   const modules = join(place.folder, 'node_modules/hsmlab/packages/pkcs11-module/dist')
   await writeFile(join(modules, 'libhsmlab_pkcs11.so'), 'of another machine')

@@ -6,7 +6,7 @@ import { startProduct } from '../support/product.ts'
 import { read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
 
-test.serial('docs/clusters.md creates a cluster that makes keys', async (t) => {
+test.serial('the commands of docs/clusters.md create a cluster that generates keys', async (t) => {
   const product = await startProduct(t, '--empty')
   const isFollowed = await followSection(t, product, 'docs/clusters.md', 'Create a cluster with the AWS CLI', {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
@@ -20,7 +20,7 @@ test.serial('docs/clusters.md creates a cluster that makes keys', async (t) => {
   )
 })
 
-test.serial('the README signs, and names every warning that pkcs11-tool prints', async (t) => {
+test.serial("the README's commands sign, and the README mentions every warning of pkcs11-tool", async (t) => {
   const product = await startProduct(t)
   await followSection(t, product, 'README.md', 'Sign', { tools: ['openssl', 'pkcs11-tool'] })
   const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')

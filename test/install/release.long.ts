@@ -13,7 +13,7 @@ import { findTool, hasTools, optionalTool, requireTool, type ToolName, toolOf } 
 import { onWindows } from '../support/windows.ts'
 import { installGlobally, installInProject, makeFolder } from './installed.ts'
 
-/** What `npm run release` makes, installed on each system that can be had here. */
+/** Installs the output of `npm run release` on each system that can run or be emulated on this machine. */
 
 const BYTES_MAX = 5_000_000
 const TOUR = join(root, 'scripts/tour.mjs')
@@ -43,7 +43,7 @@ const requireRelease = async (t: ExecutionContext): Promise<Release | undefined>
 /** The folder of npm's own JavaScript. */
 const npmFolder = (): string => dirname(dirname(realpathSync(findTool('npm') ?? '')))
 
-/** A PATH with Node, npm, a shell and these tools: no compiler is on it. */
+/** Returns a PATH with Node, npm, a shell and these tools, but no compiler. */
 const pathWith = async (t: ExecutionContext, ...tools: ReadonlyArray<ToolName>): Promise<string> => {
   const folder = await makeFolder(t)
   for (const path of [process.execPath, '/bin/sh', ...['npm' as const, ...tools].map((name) => findTool(name) ?? '')]) {
@@ -89,7 +89,7 @@ test('a release has its checksum, the libraries for all systems, and a manual wh
   t.is((await done(NODE, '--input-type=module', '--eval', suite)).stdout.toString(), 'ACTIVE\n')
 })
 
-test('a release can be installed for every folder', async (t) => {
+test('a release can be installed globally', async (t) => {
   const release = await requireRelease(t)
   if (release === undefined) return
   const { done } = await installGlobally(t, release.tarball)
@@ -97,7 +97,7 @@ test('a release can be installed for every folder', async (t) => {
 })
 
 const tourOnLinux = async (t: ExecutionContext, PATH: string, ...args: ReadonlyArray<string>): Promise<string> => {
-  // That home folder has no cache of npm.
+  // The new home folder has no npm cache.
   const env = { PATH, HOME: await makeFolder(t) }
   const { status, text } = await run(NODE, [TOUR, ...args], { env, millisMax: 900_000 })
   t.is(status, 0, text)
@@ -105,7 +105,7 @@ const tourOnLinux = async (t: ExecutionContext, PATH: string, ...args: ReadonlyA
   return text
 }
 
-test("without a compiler or the registry a release installs without a warning, and the README's tour works", async (t) => {
+test("a release installs without a compiler, the registry or warnings, and the README's tour works", async (t) => {
   const release = await requireRelease(t)
   if (release === undefined || !hasTools(t, 'pkcs11-tool', 'openssl')) return
   const text = await tourOnLinux(t, await pathWith(t, 'pkcs11-tool', 'openssl'), release.tarball)
@@ -127,12 +127,12 @@ test("npm for Windows installs a release, and the tour works in cmd with npm's b
   const windows = await onWindows(t)
   if (release === undefined || jdk === undefined || windows === undefined) return
   const { wine } = windows
-  // As Node's installer lays them out.
+  // Uses the layout of Node's Windows installer.
   const node = join(wine.driveC, 'Program Files/nodejs')
   await cp(npmFolder(), join(node, 'node_modules/npm'), { recursive: true })
   await copyFile(join(npmFolder(), 'bin/npm.cmd'), join(node, 'npm.cmd'))
   await copyFile(toolOf(t, 'Node for Windows'), join(node, 'node.exe'))
-  // npm's batch files jump to a label that does not exist, so that Ctrl-C asks no question. Wine 8's cmd ends there.
+  // npm's batch files jump to a missing label to suppress the Ctrl-C prompt. Wine 8's cmd exits at that jump.
   const shims = join(node, 'node_modules/npm/node_modules/cmd-shim/lib/index.js')
   await writeFile(shims, readFileSync(shims, 'utf8').replace(/endLocal & goto .* %COMSPEC% & /, ''))
   const env = { WINEPATH: [node, jdk].map(wine.path).join(';') }
@@ -143,7 +143,7 @@ test("npm for Windows installs a release, and the tour works in cmd with npm's b
   finding(t, `under Wine a release is ${/installed in .*/.exec(text)?.[0]}`)
 })
 
-test('without one of the compilers there is no release, and the compiler is named', async (t) => {
+test("building a release fails with the compiler's name if a compiler is missing", async (t) => {
   if (requireTool(t, 'cloudhsm-jce.jar') === undefined) return
   const copy = await makeFolder(t)
   const take = (path: string): Promise<void> =>

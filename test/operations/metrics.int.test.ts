@@ -5,7 +5,7 @@ import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { scrape } from './metrics-setup.ts'
 
-/** The sum of a metric's samples whose labels hold all of `parts`. */
+/** The sum of a metric's samples whose labels contain all the given strings. */
 const sumOf = (text: string, name: string, ...parts: ReadonlyArray<string>): number =>
   text
     .split('\n')

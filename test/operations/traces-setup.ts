@@ -5,7 +5,7 @@ import { PIN, type Product } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** `pkcs11-tool` makes a pair and signs; false where it is not installed. */
+/** Generates a key pair and signs with `pkcs11-tool`. Returns false if the tool is not installed. */
 export const signs = async (t: ExecutionContext, { env }: Product): Promise<boolean> => {
   const tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, 'p11-kit-client.so')
@@ -21,7 +21,7 @@ export const signs = async (t: ExecutionContext, { env }: Product): Promise<bool
 
 type Steps = Readonly<{ call: CollectedSpan; work: CollectedSpan }>
 
-/** The signature as the client proxy saw it, and the HSM. */
+/** The spans of the signature in the client proxy and in the HSM. */
 export const signatureIn = async ({ spans }: Collector): Promise<Steps> => {
   const find = (): Steps | undefined => {
     const work = spans.find(({ name }) => name === 'HSM sign')

@@ -9,7 +9,7 @@ import { killGroup } from '../support/run.ts'
 import { causesOf, explored } from './explored.ts'
 import { type PrivateHome, privateHome } from './private-home.ts'
 
-/** Makes a KMS key with AWS's SDK, which repeats a request that failed or took six seconds. */
+/** Writes a program that creates a KMS key with the AWS SDK, which retries after a failure or a six-second timeout. */
 const writeMaker = (home: PrivateHome): Promise<void> =>
   writeFile(
     home.file('make-key.cjs'),
@@ -17,7 +17,7 @@ const writeMaker = (home: PrivateHome): Promise<void> =>
     new KMS({ requestHandler: { requestTimeout: 6000, throwOnRequestTimeout: true } }).createKey({})`,
   )
 
-test("the retry of AWS's SDK makes a second KMS key, and the scenario repeats that from the same state", async (t) => {
+test('explore finds that an SDK retry creates a second KMS key, and its scenario reproduces the finding', async (t) => {
   const home = await privateHome(t)
   await writeMaker(home)
   const setup = ['--empty', '--setup', `'${NODE}' make-key.cjs`, '--timeout', '50s']
@@ -38,7 +38,7 @@ test("the retry of AWS's SDK makes a second KMS key, and the scenario repeats th
   t.regex(repeated.text, /the run leaves at most 2 KMS keys/)
 })
 
-test('a search that cannot run ends with code 2, and says why', async (t) => {
+test('a search that cannot run exits with code 2 and prints the cause', async (t) => {
   const home = await privateHome(t)
   const cases = [
     [['--setup', 'echo no key; exit 4', '--', 'true'], /--setup failed \(exit 4\)\.\n {2}no key/],

@@ -2,7 +2,7 @@ import type { PrivateHome } from './private-home.ts'
 
 export type Finding = Readonly<{ cause: string; symptom: string; sentence: string; scenario: string; repeats: boolean }>
 
-/** The parts of `hsmlab chaos explore --json` that tests read. */
+/** The fields of `hsmlab chaos explore --json` that tests read. */
 export type Explored = Readonly<{
   status: number | null
   findings: ReadonlyArray<Finding>

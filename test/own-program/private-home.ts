@@ -7,11 +7,11 @@ export type PrivateHome = Home &
   Readonly<{
     /** Starts `hsmlab`, and does not wait for it. */
     launch: (...args: Arguments) => ReturnType<typeof launch>
-    /** What is in the folder for temporary files. */
+    /** Lists the contents of the temporary folder. */
     leftBehind: () => Promise<ReadonlyArray<string>>
   }>
 
-/** A home whose `hsmlab` has a folder of its own for temporary files. */
+/** A home in which `hsmlab` uses a separate temporary folder. */
 export const privateHome = async (t: Owner, more: NodeJS.ProcessEnv = {}): Promise<PrivateHome> => {
   const home = await makeHome(t)
   await mkdir(home.file('tmp'))

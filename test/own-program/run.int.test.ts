@@ -9,7 +9,7 @@ import { killGroup } from '../support/run.ts'
 import { hasTools } from '../support/tools.ts'
 import { privateHome } from './private-home.ts'
 
-/** Prints the process ids of itself, of a child and of the product, and waits. SIGTERM ends it with code 7. */
+/** Prints the process ids of itself, a child and the instance, then waits. Exits with code 7 on SIGTERM. */
 const WAITER = `trap 'exit 7' TERM; sleep 600 & echo $$ $! $(head -n 1 "$HSMLAB_DATA/pid"); wait`
 
 const startWaiter = async (t: ExecutionContext) => {
@@ -23,7 +23,7 @@ const startWaiter = async (t: ExecutionContext) => {
   return { child, untilNothingIsLeft: () => until(left, ({ length }) => length === 0) }
 }
 
-test('pkcs11-tool makes a key in the private product, whatever product the environment named', async (t) => {
+test('the command uses the private instance even if the environment points to another instance', async (t) => {
   if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
   const home = await privateHome(t, { HSMLAB_PKCS11_SOCKET: '/nowhere/pkcs11.sock' })
   const script = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" -l -p ${PIN} --keypairgen --key-type EC:prime256v1 -a first`
@@ -33,7 +33,7 @@ test('pkcs11-tool makes a key in the private product, whatever product the envir
   t.deepEqual(await home.leftBehind(), [])
 })
 
-test('two run at once beside a settings file, each with its own output and exit code', async (t) => {
+test('two concurrent runs that share a settings file have their own output and exit code', async (t) => {
   const home = await privateHome(t)
   await writeFile(home.file('hsmlab.yaml'), 'port: 4590\ndata: kept\ndetach: true\nempty: true\n')
   const script = `fetch(process.env.AWS_ENDPOINT_URL).then((answer) => {
@@ -53,7 +53,7 @@ for (const [name, code] of [
   ['SIGTERM', 7],
   ['SIGHUP', 129],
 ] as const) {
-  test(`${name} is passed on, and the exit code is ${code}`, async (t) => {
+  test(`${name} is forwarded to the command, and the exit code is ${code}`, async (t) => {
     const { child, untilNothingIsLeft } = await startWaiter(t)
     child.kill(name)
     t.deepEqual(await once(child, 'exit'), [code, null])
@@ -61,13 +61,13 @@ for (const [name, code] of [
   })
 }
 
-test('after kill -9 of its process group no command, product or folder is left', async (t) => {
+test('kill -9 of the process group leaves no command, instance or folder behind', async (t) => {
   const { child, untilNothingIsLeft } = await startWaiter(t)
   killGroup(child)
   await untilNothingIsLeft()
 })
 
-test('a product that does not start and a missing command have exit codes of their own', async (t) => {
+test('a failed start and a missing command have distinct exit codes', async (t) => {
   const home = await privateHome(t)
   const refused = await home.hsmlab('run', '--fixtures', 'none.yaml', '--', 'true')
   t.is(refused.status, 125)

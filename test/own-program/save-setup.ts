@@ -20,7 +20,7 @@ export const clientsOf = ({ ready: { endpoint } }: Pick<Product, 'ready'>) => {
   return { kms: new KMSClient(settings), s3: new S3Client({ ...settings, forcePathStyle: true }) }
 }
 
-/** Writes object after object, each under a new KMS key, so that a copy in which S3 is ahead of KMS cannot be read. */
+/** Keeps writing objects, each under a new KMS key, so that a saved state in which S3 is ahead of KMS is unreadable. */
 const keepWriting = async (product: Product) => {
   const { kms, s3 } = clientsOf(product)
   await s3.send(new CreateBucketCommand({ Bucket }))

@@ -48,7 +48,7 @@ const refuses = async (t: ExecutionContext, home: Home, said: string): Promise<v
   )
 }
 
-test('archives of tar with other files, links, paths that lead out or a newer format are refused', async (t) => {
+test('tar archives with unknown files, links, path traversal or a newer format are rejected', async (t) => {
   const tar = requireTool(t, 'tar')
   if (tar === undefined) return
   const home = await makeHome(t)
@@ -72,7 +72,7 @@ test('archives of tar with other files, links, paths that lead out or a newer fo
   await refusesArchive('a newer hsmlab wrote it', 'hsmlab-state.json')
 })
 
-test('up --from on a disk that is too small asks for room, and does not blame the file', async (t) => {
+test('up --from on a disk that is too small reports the lack of space instead of a damaged file', async (t) => {
   const home = await makeHome(t)
   const disk = await smallDisk(t, home.file('small'), 1)
   if (disk === undefined) return

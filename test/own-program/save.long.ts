@@ -12,7 +12,7 @@ test('over NATS, a state saved under load starts although the feeds are ahead of
   if (product !== undefined) await savesUnderLoad(t, product, ...overNats(product.server))
 })
 
-test('a database that is being written is saved, runs beside its original, and starts from a plain copy', async (t) => {
+test('a database saved during writes runs beside the original, and also starts from a plain copy', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
   const [port] = await freePorts(1)

@@ -15,7 +15,7 @@ import { requireTool } from '../support/tools.ts'
 
 const SDK = JSON.stringify(join(root, 'node_modules/@aws-sdk/client-kms'))
 
-/** Asks KMS for random bytes with AWS's SDK, which makes so many attempts. */
+/** Requests random bytes from KMS with the AWS SDK, using the given number of attempts. */
 const RANDOM = `const kms = require(${SDK})
 if (!process.env.AWS_ENDPOINT_URL) throw new Error('no endpoint')
 const random = (maxAttempts) => new kms.KMSClient({ maxAttempts }).send(new kms.GenerateRandomCommand({ NumberOfBytes: 8 }))
@@ -53,7 +53,7 @@ assertions:
   - slowestCall: { of: signers, atMost: 1ms }
 `
 
-test.serial('a command in the place of the clients fails without a retry, and the reports say why', async (t) => {
+test.serial('a custom command without retries fails the scenario, and the reports show the cause', async (t) => {
   const home = await makeHome(t)
   const { status, stdout, text, report, page, junit } = await chaosRun(home, THROTTLED, '--', NODE, 'once.cjs', '1')
   t.is(status, 1, text)
@@ -74,7 +74,7 @@ print(s.get('failures'), [c.get('name') for c in s if c.find('failure') is not N
   t.is(parsed.text.trim(), "1 ['at least 100 % of the calls of command succeed'] True")
 })
 
-test.serial('the same command passes when its SDK retries', async (t) => {
+test.serial('a custom command passes the scenario when its SDK retries', async (t) => {
   const { status, text, report } = await chaosRun(
     await makeHome(t),
     THROTTLED,
@@ -104,7 +104,7 @@ timeline:
 assertions: [errors: { of: web, only: [HTTP 503], atLeast: 1 }]
 `
 
-test.serial('a program is started, waited for, asked over HTTP and watched', async (t) => {
+test.serial('a scenario starts a program, waits until it is ready, probes it over HTTP and monitors it', async (t) => {
   const { status, text, report } = await chaosRun(await makeHome(t), SERVER)
   t.is(status, 1, text)
   t.true(report.assertions[0]?.holds, text)
@@ -117,7 +117,7 @@ test.serial('a program is started, waited for, asked over HTTP and watched', asy
   t.regex(output, /^program: listening with server-\w+-my-key\nrun 1: on \d+$/)
 })
 
-test.serial('a program that does not become ready stops the run, with its last lines', async (t) => {
+test.serial('a program that does not become ready stops the run, and its last output is shown', async (t) => {
   const source = 'name: x\nduration: 1s\nprogram: { command: "echo no settings >&2; exit 9", ready: { output: up } }'
   const { status, text, junit } = await chaosRun(await makeHome(t), source)
   t.is(status, 2)
@@ -125,7 +125,7 @@ test.serial('a program that does not become ready stops the run, with its last l
   t.regex(junit, /errors="1"/)
 })
 
-test.serial('the product of a run, and what its commands have started, end with it, also after kill -9', async (t) => {
+test.serial("a run's instance and child processes stop with the run, even after kill -9", async (t) => {
   const home = await makeHome(t)
   const command = 'sleep 600 & echo $! $HSMLAB_DATA > part; mv part told; wait'
   const begun = 'timeline: [{ at: 0s, do: run, command: touch begun }]'
@@ -141,30 +141,33 @@ test.serial('the product of a run, and what its commands have started, end with 
   t.deepEqual(found, { command: false, product: false, folder: false })
 })
 
-test.serial('a lenient product refuses a strict run, and the console runs no command and asks no URL', async (t) => {
-  const product = await startProduct(t)
-  const refused = await chaosRun(product, THROTTLED, '--data', product.data, '--', 'true')
-  t.is(refused.status, 2)
-  t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
+test.serial(
+  'a non-strict instance rejects a strict run, and the console rejects scenarios with commands or URLs',
+  async (t) => {
+    const product = await startProduct(t)
+    const refused = await chaosRun(product, THROTTLED, '--data', product.data, '--', 'true')
+    t.is(refused.status, 2)
+    t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
 
-  const control = await connectControl(product.data)
-  if (E.isLeft(control)) return t.fail(control.left.message)
-  t.teardown(control.right.close)
-  const touch = `command: [touch, ${JSON.stringify(product.file('ran'))}]`
-  for (const lines of [
-    `program: { ${touch} }`,
-    `timeline: [{ at: 0s, do: run, ${touch} }]`,
-    `load: [{ name: a, kind: command, ${touch} }]`,
-    `load: [{ name: a, kind: http, url: '${product.ready.endpoint}' }]`,
-  ]) {
-    await writeFile(product.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
-    const answer = await control.right.call('runScenario', { name: product.file('mine.yaml') }, () => undefined)
-    t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
-  }
-  t.false(existsSync(product.file('ran')))
-})
+    const control = await connectControl(product.data)
+    if (E.isLeft(control)) return t.fail(control.left.message)
+    t.teardown(control.right.close)
+    const touch = `command: [touch, ${JSON.stringify(product.file('ran'))}]`
+    for (const lines of [
+      `program: { ${touch} }`,
+      `timeline: [{ at: 0s, do: run, ${touch} }]`,
+      `load: [{ name: a, kind: command, ${touch} }]`,
+      `load: [{ name: a, kind: http, url: '${product.ready.endpoint}' }]`,
+    ]) {
+      await writeFile(product.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
+      const answer = await control.right.call('runScenario', { name: product.file('mine.yaml') }, () => undefined)
+      t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
+    }
+    t.false(existsSync(product.file('ran')))
+  },
+)
 
-test('chaos check finds no mistake in a shipped scenario, and knows the actions of AWS', async (t) => {
+test('chaos check accepts the built-in scenarios, and validates AWS action names', async (t) => {
   const home = await makeHome(t)
   const { scenarios } = await home.asked<{ scenarios: Array<{ name: string }> }>('chaos', 'scenarios')
   const shipped = await home.hsmlab('chaos', 'check', ...scenarios.map(({ name }) => name))

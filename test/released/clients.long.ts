@@ -9,14 +9,14 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-/** Clients are copied into images and onto other hosts, and stay there when the product is upgraded. */
+/** Old clients must keep working, because copies in images and on other hosts are not upgraded with hsmlab. */
 
 /** Release 0.2.0. */
 const COMMIT = '8b5326d'
 const PACKAGES = ['packages/pkcs11-module', 'packages/jce-provider', 'packages/postgres/native']
 const PROVIDER = 'com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider'
 
-/** Runs a line of words without blanks, which must succeed. */
+/** Splits a command line at spaces and runs it. The command must succeed. */
 const typeIn =
   (t: ExecutionContext, { folder }: Home, variables: NodeJS.ProcessEnv = {}) =>
   async (program: Program, line: string): Promise<string> => {

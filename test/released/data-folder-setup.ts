@@ -74,7 +74,7 @@ const backupCount = async ({ ready }: Product): Promise<number> => {
   return Backups.length
 }
 
-/** Before this release has run on the folder. */
+/** Checks the key histories before the current version has started on the folder. */
 const keysHaveStories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
   const gone = await historyOf(home, 'gone')
   t.deepEqual(actsIn(gone), ['user1 generated', 'user1 deleted', 'user1 deleted', 'user1 deleted'])
@@ -93,7 +93,7 @@ const keysHaveStories = async (t: ExecutionContext, home: Home, release: string)
   )
 }
 
-/** A running instance has all that the release stored. */
+/** Asserts that a running instance has all the data that the release stored. */
 export const hasAllData = async (t: ExecutionContext, product: Product, release: string): Promise<void> => {
   t.like(product.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
   await agreement(product, 3)

@@ -6,8 +6,8 @@ import { read, root } from '../support/repository.ts'
 import { hasAllData, opensWhole, USERS } from './data-folder-setup.ts'
 
 /**
- * Each archive is a data folder that a release wrote, started on the folder of the release before. Every later release opens it,
- * and finds all that it holds.
+ * Each archive is a data folder that a release wrote on top of the previous release's folder. Every later release must open it and find all
+ * its data.
  */
 
 for (const release of Object.keys(USERS)) {
@@ -21,7 +21,7 @@ test.serial('the saved state of 0.3.0 starts with all its data and history', asy
   await succeeds(t, product, 'audit', 'verify')
 })
 
-test.serial('the bundle of 0.3.0 proves all its records', async (t) => {
+test.serial('every record in the audit bundle of 0.3.0 verifies', async (t) => {
   const { bundle } = JSON.parse(read('test/released/0.3.0.json')) as { bundle: { file: string; key: string } }
   await succeeds(t, await makeHome(t), 'audit', 'check', join(root, 'test/released', bundle.file), '--key', bundle.key)
 })

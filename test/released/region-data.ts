@@ -16,7 +16,7 @@ import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** What a release stored in KMS, S3, EBS and CloudTrail, as the JSON file beside its data folder lists it. */
+/** The data that a release stored in KMS, S3, EBS and CloudTrail, as listed in the JSON file beside its data folder. */
 type Stored = Readonly<{
   ciphertexts: ReadonlyArray<Readonly<{ plaintext: string; context: Record<string, string>; blob: string }>>
   signerPublicKey: string
@@ -26,7 +26,7 @@ type Stored = Readonly<{
 }> &
   Partial<StoredSince3>
 
-/** The logs that 0.3.0 has added: IAM, CloudWatch, log groups and uses of keys. */
+/** Data in the logs that 0.3.0 added: IAM, CloudWatch, log groups and key usage. */
 type StoredSince3 = Readonly<{
   identity: Readonly<Record<'role' | 'roleId' | 'policy' | 'user' | 'accessKeyId', string>>
   alarm: Readonly<{ name: string; threshold: number }>
@@ -81,7 +81,7 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
   if (aws === undefined) return
   const env = {
     PATH: process.env['PATH'],
-    // validate-logs makes a client for S3, which --endpoint-url does not reach.
+    // validate-logs creates its own S3 client, which ignores --endpoint-url.
     AWS_ENDPOINT_URL: new URL(endpoint).origin,
     AWS_ACCESS_KEY_ID: '000000000000',
     AWS_SECRET_ACCESS_KEY: 'anything',
@@ -122,7 +122,7 @@ const laterLogsAreIntact = async (t: ExecutionContext, product: Instance, stored
   })
 }
 
-/** The instance has all that `<release>.json` lists. */
+/** Asserts that the instance has everything that `<release>.json` lists. */
 export const regionDataIsIntact = async (t: ExecutionContext, product: Instance, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
   const { endpoint } = product.ready

@@ -7,7 +7,7 @@ import { bin, makeHome, up } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** Files as editors, Windows and web pages leave them, through the commands that people type. */
+/** Runs the real commands on files as editors, Windows and web pages produce them. */
 
 const SCENARIO = `name: quick
 duration: 1s
@@ -15,7 +15,7 @@ load:
   - { name: signers, kind: sign-p256 }
 `
 
-test('a scenario is understood however it was saved, or refused in one line that says why', async (t) => {
+test('a scenario file is accepted in any common encoding, or rejected with a one-line cause', async (t) => {
   const home = await makeHome(t)
   const forms: ReadonlyArray<readonly [string, string | Uint8Array, string]> = [
     ['plain', SCENARIO, ': can be run'],
@@ -36,7 +36,7 @@ test('a scenario is understood however it was saved, or refused in one line that
   }
 })
 
-test('an IAM file with a comment, a trailing comma or an unknown operator ends the start with its line', async (t) => {
+test('an IAM file with a comment, a trailing comma or an unknown operator fails the start with its line number', async (t) => {
   const home = await makeHome(t)
   const file = home.file('iam.json')
   const condition = '"Condition": { "IpAdress": { "aws:SourceIp": "10.0.0.0/8" } }'
@@ -56,7 +56,7 @@ test('an IAM file with a comment, a trailing comma or an unknown operator ends t
   }
 })
 
-test('settings of PKCS#11 programs that Windows saved are obeyed, and a damaged file is named', async (t) => {
+test('PKCS#11 settings saved on Windows are applied, and a damaged settings file is reported', async (t) => {
   const pkcs11Tool = requireTool(t, 'pkcs11-tool')
   const module = pkcs11Module()
   if (pkcs11Tool === undefined || module === undefined) return

@@ -5,7 +5,7 @@ import { makeHome, PIN, up, USER1 } from '../support/product.ts'
 
 const ML_DSA = 'key generate-asymmetric-pair ml-dsa --mldsa-algorithm ML-DSA-65 --public-label a --private-label a'
 
-test.serial('the ready-made cluster has the mode that is asked for, and keeps it', async (t) => {
+test.serial('the default cluster is created in the requested mode, and keeps that mode', async (t) => {
   const home = await makeHome(t)
   const first = await up(t, home, '--mode', 'non-FIPS')
   t.regex((await home.hsmlab('status')).text, /ACTIVE {2}hsm2m\.medium {2}NON_FIPS/)
@@ -21,7 +21,7 @@ test.serial('the ready-made cluster has the mode that is asked for, and keeps it
 })
 
 test.serial(
-  'switches in hsmlab.yaml reach the clients, and the data folder keeps them until they are undone',
+  'switches in hsmlab.yaml apply to clients, and persist in the data folder until they are turned off',
   async (t) => {
     const home = await makeHome(t)
     t.teardown(() => home.hsmlab('down'))

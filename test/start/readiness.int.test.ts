@@ -18,7 +18,7 @@ const statusOf = async (url: string): Promise<number> => {
   }
 }
 
-test.serial('whoever waits for /health to answer 200 makes a key with the first call', async (t) => {
+test.serial('the first call after /health returns 200 can create a key', async (t) => {
   const home = await makeHome(t)
   const [port] = await freePorts(1)
   const child = launch(NODE, [bin('hsmlab'), 'up', '--data', home.data, '--port', String(port)])
@@ -42,7 +42,7 @@ test.serial('whoever waits for /health to answer 200 makes a key with the first 
   t.is(made.status, 0, made.text)
 })
 
-test.serial('/health says what is missing while too few HSMs serve, and is well again after the repair', async (t) => {
+test.serial('/health reports the cause while too few HSMs serve, and recovers after the repair', async (t) => {
   const product = await startProduct(t)
   const { endpoint } = product.ready
   const zones = ['us-east-1a', 'us-east-1b']

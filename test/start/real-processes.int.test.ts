@@ -5,7 +5,7 @@ import { bin, PIN } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 
-/** Other tests run these commands in a shared process. Here each one must print its result and exit as a process of its own. */
+/** Other tests run these commands in a shared process. Here each command runs as a separate process, and must print its result and exit. */
 
 /** A command line, a pattern for its output, and the exit code if it is not 0. They run in this order. */
 const COMMANDS: ReadonlyArray<readonly [line: string, output: RegExp, exitCode?: number]> = [

@@ -4,8 +4,8 @@ import test from 'ava'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { startProduct, USER1 } from '../support/product.ts'
 
-/** What programs and commands say when something is wrong, the cause of which the product knows. */
-test.serial('programs and commands hear why there is no cluster for them, and why a key is not taken', async (t) => {
+/** Clients must report the cause of a failure whenever hsmlab knows it. */
+test.serial('clients report why a key is rejected or the cluster is unreachable', async (t) => {
   const product = await startProduct(t)
   const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return

@@ -8,7 +8,7 @@ import { requireTool } from '../support/tools.ts'
 type Started = Readonly<{ endpoint: string; dataDirectory: string; clusters: ReadonlyArray<unknown> }>
 
 test.serial(
-  'hsmlab.yaml stands for the words of up; typed ones win, and all commands find its data folder',
+  'hsmlab.yaml supplies the options of up and the data folder of all commands, and arguments override it',
   async (t) => {
     const { folder, file } = await makeHome(t)
     const { HSMLAB_DATA: _, ...env } = process.env
@@ -37,7 +37,7 @@ test.serial(
 )
 
 test.serial(
-  '~ in hsmlab.yaml and in options is the home folder, and git stages nothing of the data folder',
+  '~ in hsmlab.yaml and in options expands to the home folder, and git ignores the data folder',
   async (t) => {
     const { folder, file } = await makeHome(t)
     const { HSMLAB_DATA: _, ...others } = process.env

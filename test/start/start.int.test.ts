@@ -66,7 +66,7 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
   const rows = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map(
     (zone) => new RegExp(`^ {2}${zone} {2}hsm-\\w+ {2}10\\.0\\.\\d\\.10 {2}ACTIVE +\\d+ +0 +0 +[0-9a-f]{12}$`, 'm'),
   )
-  // HSMs that have just come lag until they have compared their keys with all others.
+  // New HSMs count as lagging until they have compared their keys with all the others.
   const status = await until(
     () => home.hsmlab('status'),
     ({ text }) => rows.every((row) => row.test(text)),
@@ -121,7 +121,7 @@ test.serial('after kill -9 the next start has every key and user that was acknow
   }
   const made = await product.cloudhsmCli(ADMIN, ...createUser('alice'), '--password', 'password2')
   t.is(made.status, 0, made.text)
-  // It is killed while others make keys.
+  // The instance is killed while clients create keys.
   await Promise.all([makeKeys(0), makeKeys(1)])
   t.true(acknowledged.length >= 6)
   t.true(existsSync(product.ready.pkcs11Socket))
@@ -180,7 +180,7 @@ test.serial('a --host address that this machine does not have is reported with a
   )
 })
 
-test.serial('SIGTERM during the start stops the product cleanly', async (t) => {
+test.serial('SIGTERM during the start stops hsmlab cleanly', async (t) => {
   const home = await makeHome(t)
   const child = launch(NODE, [bin('hsmlab'), 'up', '--data', home.data, '--port', '0'])
   const ended = once(child, 'exit')

@@ -10,7 +10,7 @@ import { killGroup, launch } from '../support/run.ts'
 
 const aesKey = (label: string) => ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
 
-/** What the making of the ready-made cluster leaves in the data folder, in this order. */
+/** The files that the creation of the default cluster writes to the data folder, in order. */
 const MILESTONES = ['keys', 'hsm/us-east-1a', 'customerCA.crt', 'clusters', 'hsm/us-east-1b', 'hsm/us-east-1c']
 
 test.serial('the next start completes a first start that was killed at any point', async (t) => {

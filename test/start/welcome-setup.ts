@@ -1,6 +1,6 @@
 import type { Home, Owner, Arguments } from '../support/product.ts'
 
-/** What a start in the background prints. */
+/** Starts hsmlab in the background, and returns its output. */
 export const start = async (t: Owner, home: Home, ...args: Arguments): Promise<string> => {
   t.teardown(() => home.hsmlab('down'))
   return (await home.hsmlab('up', '--detach', '--port', '0', ...args)).text

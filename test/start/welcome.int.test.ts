@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { restart, start } from './welcome-setup.ts'
 
-test.serial('a start by npm proposes commands that work in a shell without hsmlab on its PATH', async (t) => {
+test.serial('when started by npm, hsmlab suggests commands that work without hsmlab on the PATH', async (t) => {
   if (!hasTools(t, 'bash')) return
   const home = await makeHome(t)
   t.teardown(() => home.hsmlab('down'))
@@ -52,7 +52,7 @@ test.serial('--empty reports an existing cluster, and programs can choose betwee
   t.is(list.status, 0, list.text)
   t.regex(list.text, /There are several clusters \(cluster-\w+, cluster-\w+\)\. Choose one with: configure-cli /)
   if (!hasTools(t, 'bash')) return
-  // What it proposes is typed, up to the first key.
+  // Runs the suggested commands up to the first key.
   const proposed = text.slice(text.indexOf('\nTry:\n') + 6).split('\n')
   const commands = proposed.slice(0, proposed.findIndex((line) => line.includes('--keypairgen')) + 1).join('\n')
   const typed = await run(toolOf(t, 'bash'), ['-e', '-c', `${PROGRAMS_ON_PATH}\n${commands}`], { cwd: home.folder })

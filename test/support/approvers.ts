@@ -11,13 +11,13 @@ type TokenFile = {
   signatures?: Array<Readonly<{ username: string; role: string; signature: string }>>
 }
 
-/** People with a key pair outside the HSM, who sign token files as AWS's pages say: with `openssl pkeyutl`. */
+/** Users with a key pair outside the HSM. They sign token files with `openssl pkeyutl`, as AWS documents it. */
 export type Approvers = Readonly<{
-  /** Makes a pair; gives the path of its public half. */
+  /** Generates a key pair, and returns the path of the public key. */
   keyPair: (name: string) => Promise<string>
   /** Signs each token of the file for a user who wants to register or to log in. */
   signAll: (name: string, path: string) => Promise<void>
-  /** Adds a signature of each to the token file of somebody else. */
+  /** Adds a signature by each named user to another user's token file. */
   approve: (path: string, role: string, ...names: ReadonlyArray<string>) => Promise<void>
 }>
 

@@ -6,12 +6,12 @@ import { type Product, startProduct, type Arguments } from './product.ts'
 import { type Ran, run } from './run.ts'
 import { requireTool } from './tools.ts'
 
-/** An empty product, and the tools with which the User Guide makes a cluster. */
+/** An empty instance, and the tools that the User Guide uses to create a cluster. */
 export type Bench = Product &
   Readonly<{
-    /** `aws cloudhsmv2 …` with nothing but the environment that `hsmlab env` exports. */
+    /** Runs `aws cloudhsmv2 …` with only the environment that `hsmlab env` exports. */
     aws: (...args: Arguments) => Promise<Ran>
-    /** The same, parsed; fails the test when it is refused. */
+    /** Like `aws`, but parses the output. The test fails if the call is rejected. */
     answered: <A>(...args: Arguments) => Promise<A>
     openssl: (...args: Arguments) => Promise<string>
     describe: (clusterId: string) => Promise<Cluster>
@@ -52,7 +52,7 @@ const startBench = async (t: ExecutionContext, options: Arguments): Promise<Benc
 const subnetsOf = async ({ ready }: Bench): Promise<ReadonlyArray<string>> =>
   [...(await (await fetch(ready.endpoint)).text()).matchAll(/subnet-[0-9a-f]{17}/g)].map(([subnetId]) => subnetId)
 
-/** Runs the body with a product that is empty, where the tools are there. */
+/** Runs the test body against an empty instance, if the tools are installed. */
 export const onBench =
   (body: (t: ExecutionContext, bench: Bench) => Promise<void>, ...options: Arguments) =>
   async (t: ExecutionContext): Promise<void> => {
@@ -138,7 +138,7 @@ export const initializeArguments = (clusterId: string, cert: string, anchor: str
   `file://${anchor}`,
 ]
 
-/** An ACTIVE cluster with an HSM in each of these zones, the first of which activates it. Its admin is `admin:password1`. */
+/** Creates an ACTIVE cluster with an HSM in each zone, activated through the first HSM. Its admin is `admin:password1`. */
 export const activeCluster = async (bench: Bench, hsmType: string, zones: Arguments): Promise<string> => {
   const { answered, describe } = bench
   const clusterId = await createCluster(bench, hsmType)

@@ -8,12 +8,12 @@ import { wireSigners } from './signers.ts'
 
 /** The default subnet of us-east-1a in account 000000000000. Its id follows from account, Region and zone. */
 export const SUBNET = 'subnet-000000000000487d1'
-/** Dropped packets show after this time. */
+/** Packets are dropped at most this long after a rule is revoked. */
 export const CUT_MILLIS_MAX = 1000
 
 type Product = Home & Readonly<{ env: NodeJS.ProcessEnv; ready: Readonly<{ endpoint: string; pkcs11Socket: string }> }>
 
-/** The AWS CLI at the endpoint of a product. Throws if a command fails. */
+/** Runs the AWS CLI against an instance's endpoint. Throws if a command fails. */
 export const awsOf =
   (command: Program, { env, ready }: Pick<Product, 'env' | 'ready'>) =>
   async <A>(...args: Arguments): Promise<A> => {
@@ -25,8 +25,8 @@ export const awsOf =
 export type Described = Readonly<{ Clusters: ReadonlyArray<Readonly<{ SecurityGroup: string; VpcId: string }>> }>
 
 /**
- * Revokes the rule of the cluster's security group: programs stop signing, and no command for faults changes that. Then
- * authorises it again: they go on. `meanwhile` runs in between.
+ * Revokes the rule of the cluster's security group, and asserts that signing stops and `chaos heal` does not restore it. Then runs
+ * `meanwhile`, authorizes the rule again, and asserts that signing resumes.
  */
 export const losesAndRegains = async (
   t: ExecutionContext,
@@ -54,7 +54,7 @@ export const losesAndRegains = async (
   await aws('ec2', 'authorize-security-group-ingress', ...rule)
   await moreSignatures(signers, 20)
   t.true(signed() > before)
-  // Packets were dropped, nothing was refused: calls wait, and give up after ten seconds at the earliest.
+  // Packets were dropped instead of rejected, so calls block and time out after ten seconds at the earliest.
   const failures = signers.flatMap((signer) => signer.failures())
   t.deepEqual(
     failures.filter((failure) => !failure.includes('CKR_DEVICE_ERROR')),

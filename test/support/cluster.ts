@@ -5,11 +5,11 @@ import { until } from './until.ts'
 import { type Home, type Running, USER1, type Arguments } from './product.ts'
 import type { Signer } from './signers.ts'
 
-/** The HSMs of the ready-made cluster as `hsmlab status` shows them. */
+/** The HSMs of the default cluster, from `hsmlab status`. */
 export const hsmsOf = async (home: Home): Promise<ReadonlyArray<HsmStatus>> =>
   (await home.status()).clusters[0]?.hsms ?? []
 
-/** Milliseconds until `status` shows the same digest over the keys on so many HSMs, all of them ACTIVE. */
+/** Waits until `status` shows `count` ACTIVE HSMs with the same key digest. Returns the elapsed milliseconds. */
 export const agreement = async (home: Home, count: number): Promise<number> => {
   const begin = performance.now()
   await until(
@@ -21,7 +21,7 @@ export const agreement = async (home: Home, count: number): Promise<number> => {
   return performance.now() - begin
 }
 
-/** Resolves when each has tried so many times more. */
+/** Resolves when each signer has attempted `more` further signatures. */
 export const moreSignatures = async (signers: ReadonlyArray<Signer>, more: number): Promise<void> => {
   const before = signers.map((signer) => signer.count())
   await until(
@@ -34,20 +34,20 @@ export const noneFailed = (t: ExecutionContext, signers: ReadonlyArray<Signer>, 
   for (const signer of signers) t.deepEqual(signer.failures(), [], `${signer.name}, ${when}`)
 }
 
-/** `hsmlab …`, and it must succeed. */
+/** Runs `hsmlab …`, and asserts that it succeeds. */
 export const succeeds = async (t: ExecutionContext, { hsmlab }: Home, ...args: Arguments): Promise<void> => {
   const { status, text } = await hsmlab(...args)
   t.is(status, 0, text)
 }
 
-/** Makes an AES token key of user1 with `cloudhsm-cli`. */
+/** Generates an AES token key for user1 with `cloudhsm-cli`. */
 export const makeKey = async (t: ExecutionContext, { cloudhsmCli }: Home, label: string): Promise<void> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
   const made = await cloudhsmCli(USER1, ...args)
   t.is(made.status, 0, made.text)
 }
 
-/** Deletes an HSM through the AWS endpoint, as AWS's SDK does, and makes another in its zone; resolves when all agree. */
+/** Deletes an HSM through the AWS endpoint, and creates another in its zone. Resolves when the HSMs have converged. */
 export const replaceHsm = async (
   t: ExecutionContext,
   product: Home & Pick<Running, 'ready'>,

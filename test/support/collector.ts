@@ -5,7 +5,7 @@ import type { Owner } from './product.ts'
 
 type Attribute = Readonly<{ key: string; value: Readonly<{ stringValue?: string }> }>
 type Span = Readonly<{ name: string; traceId: string; spanId: string; parentSpanId?: string }>
-/** ExportTraceServiceRequest, as far as tests look at it. */
+/** The fields of ExportTraceServiceRequest that tests read. */
 type Export = Readonly<{
   resourceSpans: ReadonlyArray<
     Readonly<{
@@ -24,7 +24,7 @@ const spansIn = ({ resourceSpans }: Export): ReadonlyArray<CollectedSpan> =>
     return scopeSpans.flatMap(({ spans }) => spans.map((span) => ({ ...span, service })))
   })
 
-/** An OpenTelemetry collector: takes traces by OTLP over HTTP, as JSON. */
+/** Starts an OpenTelemetry collector that accepts traces as OTLP JSON over HTTP. */
 export const startCollector = async (t: Owner): Promise<Collector> => {
   const spans: CollectedSpan[] = []
   const server = createServer((request, response) => {

@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 
-/** Logs a finding of a long test, and hands it to `npm run test:long`, which prints all findings at its end. */
+/** Logs a finding of a long test, and records it for the summary that `npm run test:long` prints. */
 export const finding = (t: ExecutionContext, what: string): void => {
   t.log(what)
   const file = process.env['HSMLAB_FINDINGS']

@@ -14,7 +14,7 @@ const listen = async (port: number): Promise<Server | undefined> => {
   }
 }
 
-/** So many ports in a row that nobody uses. */
+/** Finds `count` consecutive free ports. */
 export const freePorts = async (count: number): Promise<ReadonlyArray<number>> => {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const first = await freePort()

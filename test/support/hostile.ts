@@ -2,10 +2,10 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { createConnection } from 'node:net'
 import { setTimeout as after } from 'node:timers/promises'
 
-/** How long a hostile client waits for an answer, or for being thrown out. */
+/** How long a misbehaving client waits for a response or a disconnect. */
 const LISTEN_MILLIS = 300
 
-/** Sends bytes to a socket and hangs up after a while; resolves to what came back, and whether it was thrown out. */
+/** Sends bytes to a socket, and disconnects after a while. Resolves to the response, and whether the server closed the connection. */
 export const poke = async (path: string, ...chunks: ReadonlyArray<Uint8Array>) => {
   const received: Buffer[] = []
   const socket = createConnection(path)
@@ -31,14 +31,14 @@ const u32 = (value: number): Buffer => {
   return bytes
 }
 
-/** A frame of p11-kit's wire: code, lengths of options and body, then both. */
+/** A frame of p11-kit's wire protocol: the code, the lengths of options and body, then options and body. */
 const p11Frame = (code: number, body: Buffer, claimed = body.length): Buffer =>
   Buffer.concat([u32(code), u32(0), u32(claimed), body])
 
 const p11Call = (number: number, signature: string, values: Buffer): Buffer =>
   Buffer.concat([u32(number), u32(signature.length), Buffer.from(signature), values])
 
-/** Streams that no client library writes: each begins with the byte of a generation. */
+/** Malformed streams. Each begins with a protocol version byte. */
 export const hostileP11Streams = (): ReadonlyArray<readonly [string, ReadonlyArray<Uint8Array>]> => {
   const hello = Buffer.of(randomInt(256))
   const random = Array.from({ length: 12 }, () => randomBytes(randomInt(1, 5000)))
@@ -65,13 +65,13 @@ export const hostileP11Streams = (): ReadonlyArray<readonly [string, ReadonlyArr
   ]
 }
 
-/** Every call number with the rest of the frame at random. */
+/** One frame for every call number, with a random body. */
 const everyCall = (): ReadonlyArray<Buffer> =>
   Array.from({ length: 100 }, (_, number) =>
     p11Frame(number + 100, p11Call(number, 'u'.repeat(number % 5), randomBytes(randomInt(64)))),
   )
 
-/** The same in our own module's dialect, whose bodies have no signature. Some join two calls. */
+/** Like `everyCall`, but in our own module's protocol, whose bodies have no signature. Some frames combine two calls. */
 const everyModuleCall = (): ReadonlyArray<Buffer> =>
   [0, 1000].flatMap((first) =>
     Array.from({ length: 100 }, (_, number) =>
@@ -79,7 +79,7 @@ const everyModuleCall = (): ReadonlyArray<Buffer> =>
     ),
   )
 
-/** Lines that no tool of ours writes. */
+/** Malformed lines that hsmlab's own tools never send. */
 export const hostileLines = (): ReadonlyArray<readonly [string, ReadonlyArray<Uint8Array>]> => [
   ['random bytes', Array.from({ length: 10 }, () => randomBytes(2000))],
   ['no JSON', [Buffer.from('hello\n')]],

@@ -6,15 +6,15 @@ import { root } from './repository.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
 
-/** What programs got done: `firstFailure` is a PKCS#11 return value, 0 where none failed. */
+/** The result of a load run. `firstFailure` is a PKCS#11 return value, or 0 if no call failed. */
 export type Load = Readonly<{ done: number; failed: number; firstFailure: number; perSecond: number }>
 
-/** Signatures under the EC key `p11-bench` from so many threads of one program, for so long. */
+/** Signs with the EC key `p11-bench` from `threads` threads of one program for `millis` milliseconds. */
 export type LoadGenerator = (threads: number, millis: number) => Promise<Load>
 
 const SOURCE = join(root, 'packages/bench/native/p11-bench.c')
 
-/** A program in C that loads p11-kit's client library; undefined where there is no compiler or no library. */
+/** Builds a C program that loads p11-kit's client library. Returns `undefined` if the compiler or the library is missing. */
 export const loadGenerator = async (t: ExecutionContext, product: Product): Promise<LoadGenerator | undefined> => {
   const module = requireTool(t, 'p11-kit-client.so')
   const compiler = requireTool(t, 'cc')

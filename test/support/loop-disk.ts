@@ -7,18 +7,18 @@ import { hasTools, toolOf } from './tools.ts'
 export type LoopDisk = Readonly<{
   path: string
   /**
-   * Power is lost and comes back: unsynced data is gone, and the file system is mounted anew. A process that writes to it
-   * must have been killed before: a sync during a shutdown may report success falsely.
+   * Simulates a power loss: discards unsynced data, and remounts the file system. Kill all writers first, because a sync during the
+   * shutdown may falsely report success.
    */
   cutPower: () => Promise<void>
 }>
 
-/** EXT4_IOC_SHUTDOWN, an _IOR('X', 125, __u32), with NOLOGFLUSH: nothing is written any more, the journal neither. */
+/** EXT4_IOC_SHUTDOWN, an _IOR('X', 125, __u32), with NOLOGFLUSH: stops all writes, including the journal's. */
 const SHUTDOWN = '$flag = pack("L", 2); open(D, "<", $ARGV[0]) && ioctl(D, 0x8004587d, $flag) or die $!'
 
 /**
- * An ext4 file system of so many MiB in the file `image`, mounted at `path`; or undefined after saying that this user may
- * not do that: the test then returns. In CI (`CI=true`) that fails the test.
+ * Creates an ext4 file system in the file `image`, and mounts it at `path`. The size is in MiB. Without permission to mount, skips the test
+ * and returns `undefined`; in CI (`CI=true`) the test fails instead.
  */
 export const loopDisk = async (
   t: ExecutionContext,
@@ -27,8 +27,8 @@ export const loopDisk = async (
   if (!hasTools(t, 'losetup', 'mount', 'umount', 'mkfs.ext4', 'perl')) return undefined
   let device: string | undefined
   /**
-   * A loop device of its own each time: a container that starts at this moment has a copy of all mounts for a while, and
-   * through the old device the file system that was shut down would come back.
+   * Uses a new loop device each time. A starting container briefly holds a copy of all mounts, so the old device could bring back the file
+   * system that was shut down.
    */
   const mount = async (): Promise<void> => {
     const { stdout } = await execute(toolOf(t, 'losetup'), ['--find', '--show', image])
@@ -38,7 +38,7 @@ export const loopDisk = async (
   const unmount = async (...args: ReadonlyArray<string>): Promise<void> => {
     if (device === undefined) return
     await execute(toolOf(t, 'umount'), [...args, path])
-    // Now, or as soon as nobody has the device any more.
+    // Detaches now, or as soon as the device is no longer in use.
     await execute(toolOf(t, 'losetup'), ['--detach', device])
     device = undefined
   }

@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava'
 import { dataOf, type Home, USER1 } from './product.ts'
 
-/** Has `cloudhsm-cli` make an AES key of user1's; resolves to its reference. */
+/** Generates an AES key for user1 with `cloudhsm-cli`, and resolves to its key reference. */
 export const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
   const made = await home.cloudhsmCli(USER1, ...args)

@@ -11,7 +11,7 @@ import { root } from './repository.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
 
-/** What holds for a product whose services are processes, whatever was done to them. */
+/** Assertions that must hold after any fault, for an instance whose services are separate processes. */
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 
@@ -24,7 +24,7 @@ export const SERVICES = readdirSync(join(root, 'services'))
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 type Verified = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
 
-/** Labels of user1's keys, as `cloudhsm-cli` lists them; fails where it does not. */
+/** Lists the labels of user1's keys with `cloudhsm-cli`. Fails if the command fails. */
 export const labelsOf = async ({ cloudhsmCli }: Home): Promise<ReadonlyArray<string>> =>
   dataOf<KeyList>(await cloudhsmCli(USER1, 'key', 'list', '--max-items', '100')).matched_keys.map(
     ({ attributes }) => attributes.label,

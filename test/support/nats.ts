@@ -3,7 +3,7 @@ import type { ExecutionContext } from 'ava'
 import { startProduct, type Product, type Arguments } from './product.ts'
 import { requireTool } from './tools.ts'
 
-/** A real server for one test; undefined where none is installed. */
+/** Starts a real NATS server for one test. Returns `undefined` if none is installed. */
 export const startNats = async (t: ExecutionContext, syncInterval = 'always'): Promise<NatsServer | undefined> => {
   const binary = requireTool(t, 'nats-server')
   if (binary === undefined) return undefined
@@ -12,12 +12,12 @@ export const startNats = async (t: ExecutionContext, syncInterval = 'always'): P
   return server
 }
 
-/** Options of `hsmlab up`, as the README gives them, for a server whose ports are not the usual ones. */
+/** The README's options of `hsmlab up` for a NATS server on non-default ports. */
 export const overNats = ({ url, monitor }: NatsServer): Arguments => ['--nats', url, '--nats-monitor', monitor]
 
 export type NatsProduct = Product & Readonly<{ server: NatsServer }>
 
-/** A product of its own over a server of its own. */
+/** Starts an instance with its own NATS server. */
 export const startOverNats = async (t: ExecutionContext, ...args: Arguments): Promise<NatsProduct | undefined> => {
   const server = await startNats(t)
   return server === undefined ? undefined : { ...(await startProduct(t, ...overNats(server), ...args)), server }

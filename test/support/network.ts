@@ -4,14 +4,12 @@ import type { ExecutionContext } from 'ava'
 import { type Programs, systemPrograms } from './pkcs11.ts'
 import { type Home, makeHome, type Arguments } from './product.ts'
 
-/** An address of this host that no other test has: each can use port 2223. */
+/** A random loopback address, so that concurrent tests can each use port 2223. */
 export const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`
 
 type Remote = Programs & Readonly<{ home: Home }>
 
-/**
- * A folder that knows only an address and the CA of a customer, as on another host, and PKCS#11 programs that use it.
- */
+/** PKCS#11 programs in a folder that has only an address and the customer's CA, as on another host. */
 export const programsWith = async (
   t: ExecutionContext,
   customerCa: string,
@@ -27,7 +25,7 @@ export const programsWith = async (
   return programs === undefined ? undefined : { ...programs, home }
 }
 
-/** The same for the ready-made cluster of a product. */
+/** Like `programsWith`, for the default cluster of an instance. */
 export const remotePrograms = (
   t: ExecutionContext,
   { data }: Home,

@@ -8,10 +8,10 @@ import { toolOf } from './tools.ts'
 type OpenSsl = (line: string) => Promise<Buffer>
 type Cli = <A>(line: string, as?: As) => Promise<A>
 
-/** `openssl` and `cloudhsm-cli` for the cluster. A command that fails fails the test. */
+/** Runs `openssl` and `cloudhsm-cli` for the cluster. A failed command fails the test. */
 type Commands = Readonly<{ openssl: OpenSsl; cli: Cli }>
 
-/** A cluster that is not in FIPS mode, with one HSM and a crypto user; the tool is configured for it. Its CA is `ca.crt`. */
+/** Creates a non-FIPS cluster with one HSM and a crypto user, and configures `cloudhsm-cli` for it. Its CA is `ca.crt`. */
 export const makeNonFipsCluster = async (t: ExecutionContext, product: ProductWithAwsCli): Promise<Commands> => {
   const { aws, configure, file, folder: cwd } = product
   const openssl: OpenSsl = async (line) => {

@@ -10,19 +10,19 @@ import { toolOf } from './tools.ts'
 
 type Words = ReadonlyArray<string>
 
-/** A network namespace on a switch of the test's own, with a disk that no other host sees. */
+/** A network namespace on the test's virtual switch, with a disk that other hosts cannot see. */
 export type Host = Readonly<{
   address: string
-  /** Its disk as its programs see it. It is the same path on each host, and their working folder. */
+  /** The disk's path inside the host. It is the same on every host, and is the working folder of its programs. */
   disk: string
-  /** A path on its disk, for the test. */
+  /** The path at which the test sees a file of the host's disk. */
   file: (name: string) => string
   run: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => Promise<Ran>
   /** Starts a program that runs until `kill`. */
   start: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
-  /** kill -9 of everything that `start` has started. */
+  /** Sends SIGKILL to every program that `start` has started. */
   kill: () => Promise<void>
-  /** Drops all packets from and to other hosts, without a word. */
+  /** Silently drops all packets from and to other hosts. */
   cut: () => Promise<void>
   heal: () => Promise<void>
 }>
@@ -34,7 +34,7 @@ const DROP_ALL = ['input', 'output']
   })
   .join('; ')
 
-/** The process that keeps new namespaces until the test ends. */
+/** Starts a process that keeps new namespaces alive until the test ends. */
 const keep = async (t: ExecutionContext, script: string, ...args: Words): Promise<string> => {
   const ready = `${script} && echo up && exec cat`
   const keeper = launch(toolOf(t, 'unshare'), [
@@ -59,7 +59,10 @@ const must = async (ran: Promise<Ran>): Promise<void> => {
   if (status !== 0) throw new Error(text)
 }
 
-/** Makes a switch, and hosts on it that reach each other and nothing else. Needs root, `ip`, `nft`, `unshare` and `nsenter`. */
+/**
+ * Creates a virtual switch, and returns a function that adds hosts to it. The hosts reach only each other. Needs root, `ip`, `nft`,
+ * `unshare` and `nsenter`.
+ */
 export const ownHosts = async (t: ExecutionContext): Promise<() => Promise<Host>> => {
   const [ip, nft, nsenter] = [toolOf(t, 'ip'), toolOf(t, 'nft'), toolOf(t, 'nsenter')]
   const disk = await mkdtemp(join(tmpdir(), 'hsmlab-host-'))

@@ -5,10 +5,10 @@ import { type Program, SH } from '@hsmlab/ports/programs'
 import { killGroup, launch, run } from './run.ts'
 import { toolOf } from './tools.ts'
 
-/** Command and arguments that run a command in the network. */
+/** Wraps a command and its arguments so that it runs in the network namespace. */
 export type Enter = (command: Program, args: ReadonlyArray<string>) => readonly [Program, ReadonlyArray<string>]
 
-/** The process that keeps a new network namespace, with a loopback of its own, until the test ends. */
+/** Starts a process that keeps a new network namespace, with its own loopback, alive until the test ends. */
 const keepNetwork = async (t: ExecutionContext, busybox: string): Promise<string> => {
   const keeper = launch(toolOf(t, 'unshare'), [
     '--net',
@@ -28,13 +28,13 @@ const entering =
   (command, args) => [toolOf(t, 'nsenter'), [`--net=/proc/${keeper}/ns/net`, command, ...args]]
 
 /**
- * A network namespace with a loopback of its own, for root: every port is free there, and the bridges that docker makes
- * go with it, as it does with the test.
+ * Creates a network namespace with its own loopback, in which every port is free. Needs root. The namespace and Docker's bridges in it are
+ * removed after the test.
  */
 export const ownNetwork = async (t: ExecutionContext, busybox: string): Promise<Enter> =>
   entering(t, await keepNetwork(t, busybox))
 
-/** Makes a port of the network's loopback reachable at the same port of the test's loopback, until the test ends. */
+/** Forwards a port of the test's loopback to the same port in the namespace, until the test ends. */
 export const forwardPort = async (t: ExecutionContext, enter: Enter, port: number): Promise<void> => {
   const sockets = new Set<Socket>()
   const server = createServer((socket) => {
@@ -51,7 +51,7 @@ export const forwardPort = async (t: ExecutionContext, enter: Enter, port: numbe
   })
 }
 
-/** One of two hosts that a wire joins. */
+/** One of two directly connected hosts. */
 export type WiredHost = Readonly<{ address: string; enter: Enter }>
 
 const WIRE = `

@@ -11,10 +11,10 @@ import { hasTools, type ModuleName, requireTool, type ToolName, toolOf } from '.
 
 const PAGE_MILLIS_MAX = 180_000
 
-/** A command of a page, and the lines that the page shows of what it prints. */
+/** A command of a page, and the output lines that the page shows for it. */
 type Step = Readonly<{ command: string; shown: ReadonlyArray<string> }>
 
-/** A command goes on to the end of its here-document, or while its lines end in `\`; what follows is output. */
+/** A command extends to the end of its here-document, or over lines that end in `\`. The remaining lines are output. */
 const stepOf = (text: string): Step => {
   const lines = text.trimEnd().split('\n')
   const endOfDocument = /<<'?(\w+)/.exec(lines[0] ?? '')?.[1]
@@ -30,7 +30,7 @@ const stepsOf = (block: string): ReadonlyArray<Step> => block.split(/^\$ /m).sli
 const readSteps = (page: string): ReadonlyArray<Step> =>
   [...page.matchAll(/^```console\n(.*?)^```$/gms)].flatMap(([, block = '']) => stepsOf(block))
 
-/** `…` stands for anything. */
+/** `…` matches any text. */
 const patternOf = (shown: string): RegExp =>
   new RegExp(
     `^${shown
@@ -39,7 +39,7 @@ const patternOf = (shown: string): RegExp =>
       .join('.*')}$`,
   )
 
-/** The first line of the page that the output does not have, after those before it. */
+/** Matches the page's lines against the output in order, and returns the first line that is missing. */
 const firstMissing = (shown: ReadonlyArray<string>, output: string): string | undefined => {
   const lines = output.split('\n').map((line) => line.trimEnd())
   let next = 0
@@ -50,37 +50,37 @@ const firstMissing = (shown: ReadonlyArray<string>, output: string): string | un
   })
 }
 
-/** A shell that stops at the first command that fails; what each prints goes to a file of its own. */
+/** Builds a script that stops at the first failed command, and writes each command's output to a separate file. */
 const scriptOf = (steps: ReadonlyArray<Step>, preparation: string): string =>
   [PROGRAMS_ON_PATH, preparation, ...steps.map(({ command }, i) => `{\n${command}\n} >.step-${i} 2>&1 || exit\n`)].join(
     '\n',
   )
 
 export type PageOptions = Readonly<{
-  /** The module that programs load: our own, unless told. */
+  /** The PKCS#11 module that programs load. Default: hsmlab's own. */
   module?: ModuleName
   /** Programs that the page uses. */
   tools?: ReadonlyArray<ToolName>
-  /** Ports that the page names; the test takes free ones. */
+  /** Ports that appear in the page. The test replaces them with free ports. */
   ports?: ReadonlyArray<number>
-  /** What the reader's shell has that the test's has not. */
+  /** Shell commands that set up the environment that the page assumes. */
   preparation?: string
   /** The test's own commands and their output, written as on a page. They follow the page's, in the same shell. */
   checks?: string
-  /** The network in which the product runs, if it is not the test's. */
+  /** The network namespace of the instance, if it differs from the test's. */
   enter?: Enter
-  /** Longer than that it does not take. */
+  /** The timeout for the whole page. */
   millisMax?: number
 }>
 
-/** A section of a page, from its heading to the next of its kind. */
+/** A section of a page, from its heading to the next heading of the same level. */
 const sectionOf = (page: string, heading: string): string => {
   const begin = page.indexOf(`\n## ${heading}\n`)
   const end = page.indexOf('\n## ', begin + 1)
   return begin < 0 ? '' : page.slice(begin, end < 0 ? undefined : end)
 }
 
-/** Follows one section of the page at `path`, as `followPage` follows a whole page. False: it was left out for want of a tool. */
+/** Like `followPage`, for one section of the page at `path`. Returns false if the test was skipped because a tool is missing. */
 export const followSection = (
   t: ExecutionContext,
   product: Product,
@@ -90,8 +90,8 @@ export const followSection = (
 ) => followText(t, product, basename(path, '.md'), sectionOf(read(path), heading), options)
 
 /**
- * Follows a page of docs/integrations as a reader would: types its commands into one shell, in a folder of its own
- * beside the product's data, and looks whether they print what the page shows. Whatever it started ends with the test.
+ * Runs the commands of a page in docs/integrations in one shell, in a separate folder beside the instance's data. Checks that they print
+ * the output that the page shows. All started processes are stopped after the test.
  */
 export const followPage = (t: ExecutionContext, product: Product, name: string, options: PageOptions = {}) =>
   followText(t, product, name, read(join('docs/integrations', `${name}.md`)), options)

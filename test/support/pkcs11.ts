@@ -7,29 +7,29 @@ import { hasTools, inTrixie, type ModuleName, requireTool, type ToolName, toolOf
 
 type Tool = (...words: Arguments) => Promise<Ran>
 
-/** Real PKCS#11 programs before a product. Each call here must succeed, or the test fails. */
+/** Real PKCS#11 programs that are connected to an instance. Unless noted otherwise, a failed call fails the test. */
 export type Programs = Readonly<{
-  /** `pkcs11-tool --module …`; may fail. */
+  /** Runs `pkcs11-tool --module …`. The command may fail. */
   tool: Tool
-  /** `tool`, and it must succeed. */
+  /** Like `tool`, but the command must succeed. */
   succeeds: Tool
-  /** The same, logged in. */
+  /** Like `succeeds`, but logged in. */
   asUser: Tool
   openssl: (...words: Arguments) => Promise<string>
-  /** Any other tool that the test has required, with the product's environment; may fail. */
+  /** Runs another tool that the test has required, with the instance's environment. The command may fail. */
   command: (name: ToolName, ...words: Arguments) => Promise<Ran>
   /** The path of the PKCS#11 module, as the programs see it. */
   module: string
   /** Path of a file in the test's folder, as the programs see it. */
   seen: (name: string) => string
-  /** The public key of a pair in PEM, for plain OpenSSL; its name in the folder. */
+  /** Exports the public key of a pair as PEM for plain OpenSSL, and returns the file name. */
   exportKey: (id: string) => Promise<string>
 }>
 
-/** A product that runs, wherever it does. */
+/** A running instance, local or in containers. */
 export type Reachable = Home & Pick<Running, 'env'>
 
-/** Environment of the product for a program that sees the test's folder at `folder`. */
+/** The instance's environment for a program that sees the test's folder at `folder`. */
 const environment = ({ env, data }: Reachable, folder: string): NodeJS.ProcessEnv => ({
   ...env,
   P11_KIT_SERVER_ADDRESS: `unix:path=${join(folder, 'data', 'pkcs11.sock')}`,
@@ -50,7 +50,7 @@ const SPKI_PREFIXES: Readonly<Record<string, string>> = {
   '06052b81040022': '3076301006072a8648ce3d020106052b81040022036200',
 }
 
-/** pkcs11-tool 0.23 exports no public key above P-256; what it shows of one is enough. */
+/** pkcs11-tool 0.23 cannot export public keys above P-256, so this builds the key from the tool's listing. */
 const spkiOf = (shown: string): Buffer | undefined => {
   const prefix = SPKI_PREFIXES[/EC_PARAMS: +([0-9a-f]+)/.exec(shown)?.[1] ?? '']
   // A DER OCTET STRING of less than 128 bytes.
@@ -91,7 +91,7 @@ const programs = (
   }
 }
 
-/** The programs of the system, with p11-kit's module unless told: on Debian 12 it is 0.24, and filters many mechanisms. */
+/** The system's programs, with p11-kit's module by default. Debian 12 has p11-kit 0.24, which filters many mechanisms. */
 export const systemPrograms = (
   t: ExecutionContext,
   product: Reachable,
@@ -106,7 +106,7 @@ export const systemPrograms = (
 const TRIXIE_MODULE = '/usr/lib/x86_64-linux-gnu/pkcs11/p11-kit-client.so'
 const TRIXIE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** The programs of a Debian 13 root, whose p11-kit 0.25 passes what that of Debian 12 filters. */
+/** The programs of a Debian 13 root, whose p11-kit 0.25 allows the mechanisms that 0.24 filters. */
 export const debian13Programs = (t: ExecutionContext, product: Reachable): Programs | undefined => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return undefined
@@ -123,10 +123,10 @@ export const debian13Programs = (t: ExecutionContext, product: Reachable): Progr
   )
 }
 
-/** Text as one word of a shell. */
+/** Quotes text as a single shell argument. */
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\\''`)}'`
 
-/** Has a shell that follows the page `name` run these commands as Debian 13 has them. */
+/** Shell setup that makes the page `name` use Debian 13's versions of these commands. */
 export const debian13Commands = (
   t: ExecutionContext,
   product: Reachable,

@@ -9,9 +9,9 @@ import { dataOf, type Home, up, USER1 } from './product.ts'
 
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
-/** Clients that make keys at the same time. */
+/** Number of clients that create keys concurrently. */
 const LANES = 2
-/** The power goes while the next key is under way: so many milliseconds after an acknowledgement, at most. */
+/** The longest delay between an acknowledgement and the power cut, so that the cut hits the next key in flight. */
 const LATER_MILLIS_MAX = 400
 
 const labelsOf = async (home: Home): Promise<ReadonlySet<string>> => {
@@ -22,7 +22,7 @@ const labelsOf = async (home: Home): Promise<ReadonlySet<string>> => {
   return new Set(dataOf<KeyList>(listed).matched_keys.map(({ attributes }) => attributes.label))
 }
 
-/** Makes keys, one after the other, until the product is gone; notes the labels of the acknowledged keys. */
+/** Creates keys in a loop until the instance stops, and records the labels of the acknowledged keys. */
 const makeKeys = async (home: Home, name: string, acknowledged: string[], isOver: () => boolean): Promise<void> => {
   for (let i = 0; !isOver(); i += 1) {
     const label = `${name}-${i}`
@@ -32,12 +32,12 @@ const makeKeys = async (home: Home, name: string, acknowledged: string[], isOver
   }
 }
 
-/** What the cuts came to. */
+/** Totals over all power cuts. */
 export type PowerCuts = Readonly<{ cuts: number; acknowledged: number }>
 
 /**
- * Cuts the power of the disk that a product lives on, `cuts` times, each time while clients make keys and after at least
- * `keys` more were acknowledged; looks after each that no acknowledged key is lost, and that every log replays.
+ * Cuts the power of an instance's disk `cuts` times while clients create keys, each time after at least `keys` more acknowledgements. After
+ * each cut, checks that no acknowledged key is lost and that every log replays.
  */
 export const cutPowerAgainAndAgain = async (
   t: ExecutionContext,
@@ -60,7 +60,7 @@ export const cutPowerAgainAndAgain = async (
     await new Promise((resolve) => setTimeout(resolve, Math.random() * LATER_MILLIS_MAX))
     await product.kill()
     isOver = true
-    // What nobody synced goes, or this is no loss of power.
+    // Checks that the cut really discards unsynced data.
     const unsynced = join(disk.path, 'unsynced')
     await writeFile(unsynced, 'gone')
     await disk.cutPower()

@@ -2,10 +2,10 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { until } from './until.ts'
 
-/** A process that is gone while we look reads as nothing. */
+/** Returns an empty string if the process has exited in the meantime. */
 const about = (pid: string, what: string): Promise<string> => readFile(join('/proc', pid, what), 'utf8').catch(() => '')
 
-/** proc(5): `pid (name) state ppid …`, and a name may hold anything. */
+/** proc(5): `pid (name) state ppid …`. The name may contain any character. */
 const parentOf = (stat: string): number => Number(/^.*\) \S (\d+) /s.exec(stat)?.[1] ?? NaN)
 
 const SERVICE = /\/services\/([a-z-]+)\/dist\/bundle\/main\.js\0/
@@ -25,7 +25,7 @@ export const servicesOf = async (parent: number | undefined): Promise<ReadonlyMa
   return services
 }
 
-/** kill -9 of one service; resolves when another process has taken its place. */
+/** Sends SIGKILL to one service, and resolves when a new process has replaced it. */
 export const killService = async (parent: number | undefined, name: string): Promise<void> => {
   const killed = (await servicesOf(parent)).get(name)
   if (killed === undefined) throw new Error(`there is no ${name}`)

@@ -18,7 +18,7 @@ const IS_MEASURING_COVERAGE = process.env['NODE_V8_COVERAGE'] !== undefined
 /** Path of one of the commands that the repository ships. */
 export const bin = (name: OwnProgram): string => join(root, 'packages/cli/bin', `${name}.mjs`)
 
-/** What `hsmlab up --json` tells. */
+/** The output of `hsmlab up --json`. */
 export type Ready = Readonly<{
   pid: number
   endpoint: string
@@ -33,7 +33,7 @@ export type Ready = Readonly<{
 
 export type Arguments = ReadonlyArray<string>
 
-/** Who `cloudhsm-cli` logs in, in single-command mode; `there`: on the cluster that something is copied to. */
+/** The user that `cloudhsm-cli` logs in as in single-command mode. `there`: the user on the destination cluster of a replication. */
 export type As = Readonly<{ role: 'admin' | 'crypto-user'; pin: string; there?: Omit<As, 'there'> }>
 export const ADMIN: As = { role: 'admin', pin: 'admin:password1' }
 export const USER1: As = { role: 'crypto-user', pin: 'user1:password1' }
@@ -41,7 +41,7 @@ export const PIN = USER1.pin
 
 type Tool = (...args: Arguments) => Promise<Ran>
 
-/** The owner of started processes, which ends them: a test, or all tests of a file. */
+/** A test, or all tests of a file. Its teardown stops the processes that were started for it. */
 export type Owner = Readonly<{ teardown: (end: () => unknown) => void }>
 
 const credentials = (as: As | undefined): NodeJS.ProcessEnv => ({
@@ -51,29 +51,29 @@ const credentials = (as: As | undefined): NodeJS.ProcessEnv => ({
     : { DESTINATION_CLOUDHSM_ROLE: as.there.role, DESTINATION_CLOUDHSM_PIN: as.there.pin }),
 })
 
-/** A folder of the test's own, with a data folder in it, and the product's commands that know it. */
+/** A temporary folder with a data folder in it, and functions that run hsmlab's commands on that data folder. */
 export type Home = Readonly<{
   folder: string
   data: string
   file: (name: string) => string
   hsmlab: Tool
-  /** `hsmlab … --json`, parsed. */
+  /** Runs `hsmlab … --json`, and parses the output. */
   asked: <A>(...args: Arguments) => Promise<A>
   status: () => Promise<ProductStatus>
   cloudhsmCli: (as: As | undefined, ...args: Arguments) => Promise<Ran>
   configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<Ran>
 }>
 
-/** A product that runs in a process of its own. */
+/** An instance that runs in its own process. */
 export type Running = Readonly<{
   ready: Ready
-  /** What `hsmlab env` has a shell export. */
+  /** The variables that `hsmlab env` exports. */
   env: NodeJS.ProcessEnv
   process: ChildProcess
-  /** What it printed so far. */
+  /** The output of the process so far. */
   said: () => Readonly<{ output: string; errors: string }>
   exited: Promise<number | null>
-  /** kill -9 of the process that was started, and of all its children. */
+  /** Sends SIGKILL to the process and all its children. */
   kill: () => Promise<void>
   stop: () => Promise<void>
 }>
@@ -111,11 +111,11 @@ export const makeHome = async (t: Owner): Promise<Home> => {
   }
 }
 
-/** What `hsmlab env` has a shell export. */
+/** Parses the output of `hsmlab env` into variables. */
 export const exportsOf = (text: string): NodeJS.ProcessEnv =>
   Object.fromEntries([...text.matchAll(/^export (\w+)=(\S*)$/gm)].map(([, name = '', value = '']) => [name, value]))
 
-/** What it printed when it is ready; rejects with its output when it ends first, or says why it does not start. */
+/** Resolves to the instance's ready message. Rejects with its output if it exits first or reports a failed start. */
 const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> =>
   new Promise((resolve, reject) => {
     const give = (why: string): void => reject(new Error(`${why}: ${JSON.stringify(said())}`))
@@ -174,21 +174,21 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
   }
 }
 
-/** Starts the product on the home's data folder, and waits until it is ready. It ends with the test. */
+/** Starts an instance on the home's data folder, and waits until it is ready. It is stopped after the test. */
 export const up = (t: Owner, home: Home, ...args: Arguments): Promise<Running> => upIn(here, t, home, args)
 
 export type Product = Home & Running
 
-/** A product of its own for one test, in a network of the test's own. Commands reach it by its Unix sockets. */
+/** Starts an instance for one test in a separate network namespace. Commands reach it through its Unix sockets. */
 export const startProductIn = async (enter: Enter, t: Owner, ...args: Arguments): Promise<Product> => {
   const home = await makeHome(t)
   return { ...home, ...(await upIn(enter, t, home, args)) }
 }
 
-/** A product of its own for one test. */
+/** Starts an instance for one test. */
 export const startProduct = (t: Owner, ...args: Arguments): Promise<Product> => startProductIn(here, t, ...args)
 
-/** `data` of an envelope of CloudHSM CLI. */
+/** The `data` member of a CloudHSM CLI response. */
 export const dataOf = <A>({ stdout, text }: Ran): A => {
   try {
     return (JSON.parse(stdout.toString()) as Readonly<{ data: A }>).data

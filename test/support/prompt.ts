@@ -3,16 +3,16 @@ import { type Home, bin } from './product.ts'
 import { launch } from './run.ts'
 import { requireTool } from './tools.ts'
 
-/** What CloudHSM CLI asks, and what somebody types then, perhaps after some work. */
+/** A question of CloudHSM CLI, and the answer to type. A function computes the answer when the question appears. */
 export type Exchange = readonly [question: string, answer: string | (() => Promise<string>)]
 
 export type Envelope = Readonly<{ error_code: 0 | 1; data: unknown }>
 
-/** Somebody at the prompt of `cloudhsm-cli interactive`. */
+/** A session of `cloudhsm-cli interactive`. */
 export type Prompt = Readonly<{
-  /** Types a command, answers its questions, and reads what comes of it. */
+  /** Types a command, answers its questions, and returns its response. */
   run: (line: string, ...exchanges: ReadonlyArray<Exchange>) => Promise<Envelope>
-  /** All that was on the screen. */
+  /** All terminal output so far. */
   screen: () => string
   quit: () => Promise<void>
 }>
@@ -20,7 +20,7 @@ export type Prompt = Readonly<{
 const PROMPT = 'aws-cloudhsm > '
 const SIGHT_MILLIS_MAX = 90_000
 
-/** Opens the real tool on a pseudo terminal (util-linux's script); `undefined`: there is none here. */
+/** Opens the real tool on a pseudo terminal, using util-linux's `script`. Returns `undefined` if `script` is missing. */
 export const openPrompt = async (t: ExecutionContext, { folder, data }: Home): Promise<Prompt | undefined> => {
   const script = requireTool(t, 'script')
   if (script === undefined) return undefined
@@ -28,7 +28,7 @@ export const openPrompt = async (t: ExecutionContext, { folder, data }: Home): P
   const env = { ...process.env, HSMLAB_DATA: data, TERM: 'xterm' }
   const child = launch(script, ['-qefc', command, '/dev/null'], { cwd: folder, env })
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
-  // A test that failed does not say goodbye.
+  // A failed test does not quit the session.
   t.teardown(() => void child.kill())
   let screen = ''
   let seen = 0
@@ -38,7 +38,7 @@ export const openPrompt = async (t: ExecutionContext, { folder, data }: Home): P
     look()
   })
 
-  /** What stood between the last sight and this one. */
+  /** Waits for `text`, and resolves to the output between the previous match and this one. */
   const sees = (text: string): Promise<string> =>
     new Promise((resolve, reject) => {
       const late = setTimeout(() => reject(new Error(`no '${text}' in ${screen.slice(seen)}`)), SIGHT_MILLIS_MAX)

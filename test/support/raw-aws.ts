@@ -3,14 +3,14 @@ import { text } from 'node:stream/consumers'
 
 export type RawRequest = Readonly<{
   method: string
-  /** With its query. */
+  /** Includes the query string. */
   path: string
   headers?: Readonly<Record<string, string>>
   body?: string | Uint8Array
 }>
 export type RawAnswer = Readonly<{ status: number; headers: IncomingHttpHeaders; body: string }>
 
-/** The headers of a signed request. Any signature is valid where IAM is off. */
+/** The headers of a signed request. Any signature is accepted while IAM is off. */
 export const signedFor = (signingName: string, account = '000000000000'): Readonly<Record<string, string>> => {
   const date = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '')
   const scope = `${account}/${date.slice(0, 8)}/us-east-1/${signingName}/aws4_request`
@@ -21,7 +21,7 @@ export const signedFor = (signingName: string, account = '000000000000'): Readon
   }
 }
 
-/** Sends a request as it is given: for what no SDK would send. */
+/** Sends a request unchanged, to test input that no SDK would send. */
 export const sendRaw = (endpoint: string, { method, path, headers, body = '' }: RawRequest): Promise<RawAnswer> =>
   new Promise((resolve, reject) => {
     const bytes = Buffer.from(body)

@@ -4,12 +4,12 @@ import { join, relative } from 'node:path'
 const findRoot = (folder: string): string =>
   readdirSync(folder).includes('package-lock.json') ? folder : findRoot(join(folder, '..'))
 
-/** The folder that holds the repository. */
+/** The root folder of the repository. */
 export const root = findRoot(import.meta.dirname)
 
 const NOT_OURS: ReadonlySet<string> = new Set(['node_modules', 'dist', '.turbo', '.git', '.hsmlab'])
 
-/** All files that people wrote under `folder`, as paths from the root. */
+/** All source files under `folder`, as paths from the root. */
 export const filesUnder = (folder: string): ReadonlyArray<string> =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name)
@@ -40,7 +40,7 @@ const folderOf = new Map(packages.map((folder) => [manifestOf(folder).name, fold
 const ours = (names: Readonly<Record<string, string>> | undefined): ReadonlyArray<string> =>
   Object.keys(names ?? {}).flatMap((name) => folderOf.get(name) ?? [])
 
-/** Folders of our packages that the package in `folder` depends on, and those its tests may use besides. */
+/** The folders of the workspace packages that the package in `folder` depends on, and of its additional test dependencies. */
 export const dependenciesOf = (
   folder: string,
 ): Readonly<{ source: ReadonlyArray<string>; test: ReadonlyArray<string> }> => {

@@ -14,7 +14,7 @@ const right: Right = (either) => {
   return either.right
 }
 
-/** An event of the audit sink as it lies on its log. */
+/** An audit sink event in its stored form. */
 type Stored = {
   type: string
   version: number
@@ -33,8 +33,8 @@ const openStore = async (data: string, create: boolean) => {
 }
 
 /**
- * What an insider can do who holds the audit sink's own keys: writes its whole log anew, chain and MACs included, with
- * the audit records of one HSM as `change` leaves them. What the HSMs signed it cannot forge.
+ * Simulates an insider with the audit sink's keys: rewrites its whole log, including the chain and MACs, with `change` applied to the audit
+ * records of one HSM. The HSMs' signatures cannot be forged this way.
  */
 export const rewriteAudit = async (
   data: string,
@@ -56,7 +56,7 @@ export const rewriteAudit = async (
   let first = true
   const payloads = events.map((event) => {
     if (!isOfHsm(event)) return event
-    // All of them in the first event, none in the others: the order is what counts.
+    // Puts all records into the first event, since only their order matters.
     const audit = first ? changed : []
     first = false
     return { ...event, data: { ...event.data, audit } }

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { type Program, spawn } from '@hsmlab/ports/programs'
 
-/** How a command ended. `text` is what it printed, standard output first. */
+/** The result of a command. `text` is its standard output followed by its standard error. */
 export type Ran = Readonly<{ status: number | null; stdout: Buffer; stderr: string; text: string }>
 
 /** A program with its arguments. */
@@ -10,40 +10,40 @@ export type CommandLine = readonly [Program, ...string[]]
 export type RunOptions = Readonly<{
   cwd?: string
   env?: NodeJS.ProcessEnv
-  /** What it reads from its standard input; nothing by default. */
+  /** The command's standard input. Default: empty. */
   input?: string | Buffer
-  /** After this time it is ended; 3 minutes by default. */
+  /** The command is killed after this time. Default: 3 minutes. */
   millisMax?: number
 }>
 
-/** A machine under load takes its time; a command that hangs is ended. */
+/** Long enough for a busy machine. A command that hangs is killed after this time. */
 export const RUN_MILLIS_MAX = 180_000
 
-/** No process outlives the tests that started it: each has a group of its own, with all its children. */
+/** Each process has its own process group, so that it and its children can be killed when the tests end. */
 const running = new Set<ChildProcess>()
 process.once('exit', () => {
   for (const child of running) killGroup(child)
 })
 
-/** SIGKILL, to a process and its children. */
+/** Sends SIGKILL to a process and its children. */
 export const killGroup = ({ pid }: ChildProcess): void => {
   try {
     if (pid !== undefined) process.kill(-pid, 'SIGKILL')
   } catch {
-    // It has ended already.
+    // The process has already exited.
   }
 }
 
-/** Starts a process that ends with the tests at the latest. Its three streams are pipes. */
+/** Starts a process that is killed when the tests end, if it still runs. Its three standard streams are pipes. */
 export const launch = (command: Program, args: ReadonlyArray<string>, { cwd, env }: RunOptions = {}) => {
   const child = spawn(command, args, { cwd, env, stdio: 'pipe', detached: true })
   running.add(child)
   child.once('exit', () => running.delete(child))
-  child.stdin.on('error', () => undefined) // It may end without reading.
+  child.stdin.on('error', () => undefined) // The process may exit without reading its input.
   return child
 }
 
-/** Runs a command to its end. */
+/** Runs a command, and waits until it exits. */
 export const run = (command: Program, args: ReadonlyArray<string>, options: RunOptions = {}): Promise<Ran> =>
   new Promise((resolve, reject) => {
     const child = launch(command, args, options)

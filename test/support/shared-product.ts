@@ -1,7 +1,7 @@
 import type { TestFn } from 'ava'
 import { type Owner, type Product, startProduct } from './product.ts'
 
-/** Owns what the tests of a file share, and ends it after the last of them. */
+/** Owns the resources that the tests of a file share, and tears them down after the last test. */
 export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
   const teardowns: Array<() => unknown> = []
   test.after.always(async () => {
@@ -10,7 +10,7 @@ export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
   return { teardown: (end) => void teardowns.push(end) }
 }
 
-/** One product for the tests of a file: the first to ask starts it, and it ends after the last. `args`: options of `hsmlab up`. */
+/** Shares one instance among the tests of a file. It starts on first use, and stops after the last test. `args`: options of `hsmlab up`. */
 export const shareProduct = (test: Pick<TestFn, 'after'>, ...args: ReadonlyArray<string>): (() => Promise<Product>) => {
   const owner = sharedOwner(test)
   let product: Promise<Product> | undefined

@@ -12,7 +12,7 @@ import { killGroup, launch } from './run.ts'
 import { hasTools, requireTool, toolOf } from './tools.ts'
 import { connectProgram, type Program } from '@hsmlab/scenario/program'
 
-/** Somebody who signs in a loop and verifies each signature. */
+/** A client that signs in a loop and verifies each signature. */
 export type Signer = Readonly<{
   name: string
   /** Signatures so far. */
@@ -23,7 +23,7 @@ export type Signer = Readonly<{
   stop: () => Promise<void>
 }>
 
-/** Calls `sign` until it is stopped; `undefined`: it signed, else why it did not. */
+/** Calls `sign` until the signer is stopped. `sign` returns `undefined` on success, or the cause of the failure. */
 const loop = (name: string, sign: () => Promise<string | undefined>): Signer => {
   let stopping = false
   let count = 0
@@ -66,7 +66,7 @@ distinguished_name = name
 [name]
 `
 
-/** Writes the configuration that lets OpenSSL load keys through its pkcs11 engine; undefined where it is missing. */
+/** Writes the configuration that lets OpenSSL load keys through its pkcs11 engine. Returns `undefined` if the engine is missing. */
 const engineEnvironment = async (t: ExecutionContext, { file, env }: Product) => {
   const module = requireTool(t, 'p11-kit-client.so')
   if (module === undefined || !hasTools(t, 'openssl', 'openssl pkcs11 engine')) return undefined
@@ -74,7 +74,7 @@ const engineEnvironment = async (t: ExecutionContext, { file, env }: Product) =>
   return { ...env, OPENSSL_CONF: file('openssl.cnf') }
 }
 
-/** One handshake of TLS 1.3: the server signs, and Node verifies what it signed. */
+/** Performs one TLS 1.3 handshake, in which the server signs and Node verifies the signature. */
 const handshake = (port: number, ca: string): Promise<string | undefined> =>
   new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port, ca, servername: 'localhost' }, () => socket.end())
@@ -86,8 +86,8 @@ const handshake = (port: number, ca: string): Promise<string | undefined> =>
   })
 
 /**
- * An unmodified program that lives long and signs through PKCS#11: OpenSSL's TLS server, its key in the HSMs. Somebody
- * shakes hands with it again and again.
+ * Starts OpenSSL's unmodified TLS server with its key in the HSMs, and a client that performs handshakes in a loop. This is a long-lived
+ * program that signs through PKCS#11.
  */
 export const tlsServerSigner = async (
   t: ExecutionContext,
@@ -122,7 +122,7 @@ export const tlsServerSigner = async (
 
 const POINT_PREFIX = Buffer.from('3059301306072a8648ce3d020106082a8648ce3d030107034200', 'hex')
 
-/** One connection with several sessions, each signing as fast as it can with a pair of its own. */
+/** Opens one connection with several sessions. Each session signs as fast as it can with its own key pair. */
 export const wireSigners = async (
   t: ExecutionContext,
   { ready }: Readonly<{ ready: Readonly<{ pkcs11Socket: string }> }>,
@@ -150,7 +150,7 @@ const sessionSigner = async (program: Program, name: string): Promise<Signer> =>
   })
 }
 
-/** A new `pkcs11-tool` for each signature. */
+/** Starts a new `pkcs11-tool` process for each signature. */
 export const pkcs11ToolSigner = async (product: Home, programs: Programs): Promise<Signer> => {
   const { asUser, tool, seen } = programs
   await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'tool', '--id', 'f1', '--private')

@@ -5,17 +5,17 @@ import { execute, leaveOut, requireProgram } from '@hsmlab/ports/programs'
 
 export type SmallDisk = Readonly<{
   path: string
-  /** Takes all the space that is left. */
+  /** Fills all free space. */
   fill: () => Promise<void>
-  /** Gives back what `fill` took. */
+  /** Frees the space that `fill` used. */
   clear: () => Promise<void>
 }>
 
 const isFull = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOSPC'
 
 /**
- * A file system of so many MiB at `path`, or undefined after saying that this user may not mount one: the test then
- * returns. In CI (`CI=true`) that fails the test.
+ * Mounts a small file system at `path`. The size is in MiB. Without permission to mount, skips the test and returns `undefined`; in CI
+ * (`CI=true`) the test fails instead.
  */
 export const smallDisk = async (
   t: Pick<ExecutionContext, 'teardown' | 'pass' | 'fail' | 'log'>,

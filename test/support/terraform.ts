@@ -4,7 +4,7 @@ import type { ExecutionContext } from 'ava'
 import { type Product, startProduct } from './product.ts'
 import { optionalTool } from './tools.ts'
 
-/** Nobody is asked but hsmlab: providers come from a folder, and neither tool looks for news or for an EC2 instance. */
+/** An environment in which only hsmlab is contacted: providers come from a folder, and update checks and EC2 metadata lookups are off. */
 const offline = async ({ data }: Product, providers: string): Promise<Readonly<Record<string, string>>> => {
   const settings = join(data, 'terraform.rc')
   await writeFile(settings, `provider_installation {\n  filesystem_mirror {\n    path = "${providers}"\n  }\n}\n`)
@@ -19,7 +19,9 @@ const offline = async ({ data }: Product, providers: string): Promise<Readonly<R
 
 const PROVIDERS = { 5: "terraform's AWS provider", 6: "terraform's AWS provider 6" } as const
 
-/** A product with the surroundings of Terraform and a major version of its AWS provider; undefined where they are missing. */
+/**
+ * Starts an instance with an environment for Terraform and a major version of its AWS provider. Returns `undefined` if either is missing.
+ */
 export const withProvider = async (
   t: ExecutionContext,
   version: keyof typeof PROVIDERS,
@@ -31,5 +33,5 @@ export const withProvider = async (
   return { terraform, product, surroundings: await offline(product, providers) }
 }
 
-/** The same with version 5, which `.ci/run` has. */
+/** Like `withProvider`, with version 5, which `.ci/run` installs. */
 export const withTerraform = (t: ExecutionContext, ...args: ReadonlyArray<string>) => withProvider(t, 5, ...args)

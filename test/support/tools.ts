@@ -8,7 +8,7 @@ import { opensslEngine, opensslProvider, pkcs11Module } from '@hsmlab/pkcs11-mod
 import { onPath, optionalProgram, type Program, type Reporter, requireProgram } from '@hsmlab/ports/programs'
 import { preloadedAws } from './aws-cli/index.ts'
 
-/** Where `scripts/install-test-tools` puts what the system's own packages do not give. */
+/** The folder in which `scripts/install-test-tools` installs tools that have no system package. */
 const TOOLS_FOLDER = process.env['HSMLAB_TOOLS'] ?? '/var/cache/hsmlab-test-tools'
 
 /** `/usr/lib/<architecture>-linux-gnu/<path>` */
@@ -40,23 +40,23 @@ const findAwsV2 = (): string | undefined =>
     .map(preloadedAws)
     .find((aws) => (spawnSync(aws, ['--version'], { encoding: 'utf8' }).stdout ?? '').startsWith('aws-cli/2'))
 
-/** Of Prometheus; the package has a server beside it that nobody needs. */
+/** Prometheus's `promtool`. The server in the same package is not needed. */
 const findPromtool = (): string | undefined =>
   [join(TOOLS_FOLDER, 'bin', 'promtool'), onPath('promtool')].find((path) => path !== undefined && existsSync(path))
 
-/** Python that finds the library under the AWS CLI, which is boto3's: `session` afterwards. Version 2 brings its own. */
+/** Python code that imports botocore, the library behind the AWS CLI and boto3, and defines `session`. AWS CLI 2 bundles its own copy. */
 export const BOTOCORE = `try:
   from botocore import session
 except ImportError:
   from awscli.botocore import session`
 
-/** A Python that has it; Debian's packages are for Debian's own. */
+/** Finds a Python that has botocore. Debian's packages work only with Debian's Python. */
 const findBotocore = (): string | undefined =>
   [onPath('python3'), '/usr/bin/python3']
     .filter((python) => python !== undefined)
     .find((python) => spawnSync(python, ['-c', BOTOCORE]).status === 0)
 
-/** A hundred megabytes that one test needs: no dependency of the repository. */
+/** This SDK takes 100 MB and only one test needs it, so it is not a dependency of the repository. */
 const findOldSdk = (): string | undefined => {
   const path = join(TOOLS_FOLDER, 'aws-sdk/node_modules/aws-sdk')
   return existsSync(path) ? path : undefined
@@ -74,37 +74,37 @@ const findTrixie = (): string | undefined => {
     : undefined
 }
 
-/** Servers are not on everybody's PATH. */
+/** Servers are installed in sbin, which is not on every user's PATH. */
 const inSbin = (command: string) => (): string | undefined => {
   const path = join('/usr/sbin', command)
   return existsSync(path) ? path : undefined
 }
 
-/** Test runners of others, installed beside the tools. */
+/** Third-party test runners in the tools folder. */
 const inRunners = (path: string) => (): string | undefined => {
   const file = join(TOOLS_FOLDER, 'runners/node_modules', path)
   return existsSync(file) ? file : undefined
 }
 
-/** Later releases of Node, installed beside the tools. */
+/** Later releases of Node in the tools folder. */
 const inNodes = (release: number) => (): string | undefined => {
   const file = join(TOOLS_FOLDER, `nodes/node_modules/node${release}/bin/node`)
   return existsSync(file) ? file : undefined
 }
 
-/** Checkers of CI files, installed beside the tools. */
+/** Linters for CI files in the tools folder. */
 const inCi = (path: string) => (): string | undefined => {
   const file = join(TOOLS_FOLDER, 'ci/node_modules', path)
   return existsSync(file) ? file : undefined
 }
 
-/** Libraries of the examples, installed beside the tools. */
+/** Libraries of the examples in the tools folder. */
 const inTools = (path: string) => (): string | undefined => [join(TOOLS_FOLDER, path)].find((each) => existsSync(each))
 
 const findPytest = (): string | undefined =>
   ['/usr/bin/python3'].find((python) => spawnSync(python, ['-c', 'import pytest, PyKCS11']).status === 0)
 
-/** Folders in which Terraform, too, looks for providers ("Implied Local Mirror Directories"), and those of packagers. */
+/** The folders in which Terraform looks for providers ("Implied Local Mirror Directories"), and those that packagers use. */
 const PROVIDER_FOLDERS = [
   join(TOOLS_FOLDER, 'terraform/plugins'),
   join(homedir(), '.terraform.d/plugins'),
@@ -117,7 +117,7 @@ const PROVIDER_FOLDERS = [
 const findAwsProvider = (): string | undefined =>
   PROVIDER_FOLDERS.find((folder) => existsSync(join(folder, 'registry.terraform.io/hashicorp/aws')))
 
-/** Debian puts servers beside the PATH. */
+/** Debian installs the PostgreSQL server outside the PATH. */
 const debianPostgres = (): string | undefined => {
   const root = '/usr/lib/postgresql'
   const versions = existsSync(root) ? readdirSync(root) : []
@@ -134,7 +134,7 @@ const inApplications = (command: string) => (): string | undefined =>
   [join(APPLICATIONS, command)].find((path) => existsSync(path)) ?? onPath(command)
 
 const finders = {
-  /** The rules of GitHub Actions, as a module. */
+  /** A linter for GitHub Actions workflows, as a module. */
   actionlint: inCi('actionlint/node.mjs'),
   apache2: inSbin('apache2'),
   aws: findAws,
@@ -151,16 +151,16 @@ const finders = {
   certtool: () => onPath('certtool'),
   cosign: inApplications('cosign'),
   curl: () => onPath('curl'),
-  /** The plugin of docker's client. `docker-compose` is its predecessor. */
+  /** The Compose plugin of the Docker client. `docker-compose` is its predecessor. */
   'compose v2': inTools('compose/bin/docker-compose'),
   'docker-compose': () => onPath('docker-compose'),
   dockerd: () => (process.getuid?.() === 0 ? onPath('dockerd') : undefined),
-  /** Reads `.gitlab-ci.yml` by GitLab's own schema. */
+  /** Validates `.gitlab-ci.yml` against GitLab's own schema. */
   'gitlab-ci-local': inCi('gitlab-ci-local/dist/index.js'),
   haproxy: inSbin('haproxy'),
   ip: inSbin('ip'),
   jarsigner: () => onPath('jarsigner'),
-  /** The provider for Java programs: a JDK builds it. */
+  /** The JCE provider. Building it needs a JDK. */
   'cloudhsm-jce.jar': jceProvider,
   jest: inRunners('jest/bin/jest.js'),
   junit5: () => ['/usr/share/java/junit-platform-console.jar'].find((file) => existsSync(file)),
@@ -178,9 +178,9 @@ const finders = {
   'openssl pkcs11 engine': () => inLibraries('engines-3/pkcs11.so'),
   osslsigncode: () => onPath('osslsigncode'),
   'p11-kit': () => onPath('p11-kit'),
-  /** Our own module: a C compiler builds it. */
+  /** hsmlab's PKCS#11 module. Building it needs a C compiler. */
   'libhsmlab_pkcs11.so': pkcs11Module,
-  /** The engine and the provider `cloudhsm`, built likewise. */
+  /** The OpenSSL engine and provider `cloudhsm`. Building them needs a C compiler. */
   'libcloudhsm_openssl_engine.so': opensslEngine,
   'libcloudhsm_openssl_provider.so': opensslProvider,
   /** The module that programs load to reach a p11-kit socket. */
@@ -188,7 +188,7 @@ const finders = {
   /** The C header of PKCS#11. */
   'pkcs11.h': () => ['/usr/include/p11-kit-1/p11-kit/pkcs11.h'].find((file) => existsSync(file)),
   'pkcs11-tool': () => onPath('pkcs11-tool'),
-  /** PostgreSQL 15 or newer, with which databases run. */
+  /** PostgreSQL 15 or newer, which runs the simulated databases. */
   postgres: () => onPath('postgres') ?? debianPostgres(),
   promtool: findPromtool,
   /** PowerShell for Linux. */
@@ -201,7 +201,7 @@ const finders = {
   p11tool: () => onPath('p11tool'),
   rclone: inApplications('rclone'),
   restic: inApplications('restic'),
-  /** Network namespaces are made by root. */
+  /** Creating network namespaces needs root. */
   root: () => (process.getuid?.() === 0 ? '/' : undefined),
   /** A pseudo terminal for a command. */
   script: () => onPath('script'),
@@ -215,10 +215,10 @@ const finders = {
   'swagger-parser': inTools('examples/node_modules/@apidevtools/swagger-parser'),
   terraform: () => inTools('terraform/bin/terraform')() ?? onPath('terraform'),
   testcontainers: inTools('examples/node_modules/testcontainers'),
-  /** Checks transparency logs with the packages of Go's makers. */
+  /** Verifies transparency logs with the Go team's packages. */
   'tlog-check': findTlogCheck,
   tofu: inApplications('tofu'),
-  /** The library of Tomcat 9 that starts it. The others lie beside it. */
+  /** Tomcat 9's main library. Its other libraries are in the same folder. */
   tomcat: () => ['/usr/share/java/tomcat9-catalina.jar'].find((file) => existsSync(file)),
   "terraform's AWS provider": findAwsProvider,
   "terraform's AWS provider 6": inTools('provider-6/plugins'),
@@ -270,7 +270,7 @@ export type ToolName = keyof typeof finders | (typeof COMMANDS)[number]
 
 const findersByName: Partial<Record<ToolName, () => string | undefined>> = finders
 
-/** Tools that tests use together with another one. They are required with it. */
+/** Tools that are always required together with another tool. */
 const COMPANIONS: Partial<Record<ToolName, ReadonlyArray<ToolName>>> = {
   busybox: ['unshare', 'nsenter', 'bash'],
   'cloudhsm-jce.jar': ['jar', 'java', 'javac', 'keytool', 'jarsigner'],
@@ -278,13 +278,13 @@ const COMPANIONS: Partial<Record<ToolName, ReadonlyArray<ToolName>>> = {
   dockerd: ['docker', 'ldd', 'tar', 'umount'],
 }
 
-/** The two modules for PKCS#11 programs: what passes one passes the other. */
+/** The two PKCS#11 modules. A test that passes with one must pass with the other. */
 export const MODULES = ['p11-kit-client.so', 'libhsmlab_pkcs11.so'] as const satisfies ReadonlyArray<ToolName>
 export type ModuleName = (typeof MODULES)[number]
 
 const found = new Map<ToolName, string | undefined>()
 
-/** The path of a real client or server that tests use; undefined where it is not installed. */
+/** The path of a real client or server that tests use, or `undefined` if it is not installed. */
 export const findTool = (name: ToolName): string | undefined => {
   if (!found.has(name)) found.set(name, (findersByName[name] ?? (() => onPath(name)))())
   return found.get(name)
@@ -292,7 +292,7 @@ export const findTool = (name: ToolName): string | undefined => {
 
 const requiredBy = new WeakMap<Reporter, Map<ToolName, Program>>()
 
-/** The path of a tool, or undefined after leaving the test out by the tool's name. In CI (`CI=true`) that fails the test. */
+/** Returns the path of a tool. If it is missing, skips the test and returns `undefined`; in CI (`CI=true`) the test fails instead. */
 export const requireTool = (t: Reporter, name: ToolName): Program | undefined => {
   const tool = requireProgram(t, name, () => findTool(name))
   if (tool === undefined || COMPANIONS[name]?.some((each) => requireTool(t, each) === undefined)) return undefined
@@ -300,18 +300,18 @@ export const requireTool = (t: Reporter, name: ToolName): Program | undefined =>
   return tool
 }
 
-/** For helpers: a tool that this test has required. If it has not, the test fails on every machine. */
+/** For helpers: returns a tool that the test has already required. Otherwise the test fails, even if the tool is installed. */
 export const toolOf = (t: Reporter, name: ToolName): Program => {
   const tool = requiredBy.get(t)?.get(name)
   if (tool === undefined) throw new Error(`the test uses ${name}: begin it with requireTool(t, '${name}')`)
   return tool
 }
 
-/** False after leaving the test out for want of one of the tools. `toolOf` gives their paths. */
+/** Skips the test and returns false if one of the tools is missing. `toolOf` returns their paths. */
 export const hasTools = (t: Reporter, ...names: ReadonlyArray<ToolName>): boolean =>
   names.every((name) => requireTool(t, name) !== undefined)
 
-/** For a tool that `scripts/install-test-tools` may not pass on: where it is missing, the test is left out in CI too. */
+/** For a tool that `scripts/install-test-tools` may not redistribute. If it is missing, the test is skipped even in CI. */
 export const optionalTool = (t: Reporter, name: ToolName): Program | undefined =>
   optionalProgram(t, name, () => findTool(name))
 
@@ -319,8 +319,8 @@ const ENTER =
   'mount --bind "$2" "$1/mnt" && mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" && root=$1 && shift 2 && exec chroot "$root" "$@"'
 
 /**
- * Command and arguments that run `argv` inside the Debian 13 root, where `folder` is seen as `/mnt`. The mounts belong
- * to the process alone and go with it.
+ * Wraps `argv` so that it runs inside the Debian 13 root, with `folder` mounted at `/mnt`. The mounts are private to the process, and
+ * disappear when it exits.
  */
 export const inTrixie = (
   root: string,

@@ -1,10 +1,10 @@
 import { setTimeout as after } from 'node:timers/promises'
 
-/** What takes milliseconds takes seconds on a machine under load. */
+/** Generous, because a step of milliseconds can take seconds on a busy machine. */
 export const TIMEOUT_MILLIS = 90_000
 const POLL_MILLIS = 50
 
-/** Asks again and again, as somebody at a terminal would, until `holds`; resolves to the answer. */
+/** Polls `ask` until `holds` accepts the result, and resolves to that result. */
 export const until = async <A>(ask: () => Promise<A>, holds: (answer: A) => boolean): Promise<A> => {
   const end = Date.now() + TIMEOUT_MILLIS
   for (;;) {

@@ -7,26 +7,26 @@ import { requireTool } from './tools.ts'
 
 type Command = (args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
 
-/** The folder of a user of Windows, in which Node for Windows runs the programs of this repository. */
+/** A Windows user's folder, in which Node for Windows runs the programs of this repository. */
 export type OnWindows = Readonly<{
   wine: Wine
-  /** A path of Linux. Its name has a space and letters outside ASCII. */
+  /** A Linux path. Its name contains a space and non-ASCII letters. */
   folder: string
-  /** node.exe, as Windows names it. */
+  /** The Windows path of node.exe. */
   nodePath: string
-  /** The script of one of hsmlab's programs, as Windows names it. */
+  /** The Windows path of the script of an hsmlab program. */
   script: (program: string) => string
   node: Command
   hsmlab: Command
   cloudhsmCli: Command
-  /** What `hsmlab` prints as JSON. Rejects if it fails. */
+  /** Runs `hsmlab`, and parses its JSON output. Rejects if the command fails. */
   json: <A = Record<string, string>>(...args: ReadonlyArray<string>) => Promise<A>
 }>
 
 /** Free ports, for `hsmlab up`. */
 export const ANY_PORTS = ['--port', '0', '--console-port', '0'] as const
 
-/** `undefined` after leaving the test out. A product in the folder is stopped after the test. */
+/** Returns `undefined` if the test was skipped. An instance in the folder is stopped after the test. */
 export const onWindows = async (t: ExecutionContext): Promise<OnWindows | undefined> => {
   const program = requireTool(t, 'Node for Windows')
   const wine = program && (await requireWine(t))

@@ -11,16 +11,16 @@ import { until } from '../support/until.ts'
 import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 
-/** The jobs of docs/ci.md that need containers, as they stand there. */
+/** Runs the jobs of docs/ci.md that need containers, unchanged. */
 
-/** `docker compose`, by the docker-compose that is installed here. */
+/** A `docker` wrapper that implements `docker compose` with the installed docker-compose. */
 const DOCKER = (path: string): string =>
   `[ "$1" != compose ] || { shift; exec docker-compose "$@"; }\nexec '${path}' "$@"`
 
 const variablesOf = (variables: Readonly<Record<string, string>> = {}): ReadonlyArray<string> =>
   Object.entries(variables).flatMap(([name, value]) => ['--env', `${name}=${value}`])
 
-/** What GitHub does for a job in a container with a service beside it: one network, and steps by `docker exec`. */
+/** Runs a job as GitHub does for a job container with a service: both share a network, and steps run by `docker exec`. */
 const runBesideService = async (t: ExecutionContext, dockerd: Docker, enter: Enter): Promise<void> => {
   const { docker, env } = dockerd
   const job = workflowJob('service')
@@ -54,7 +54,7 @@ const runBesideService = async (t: ExecutionContext, dockerd: Docker, enter: Ent
   await docker('rm', '--force', '--volumes', 'job', 'service')
 }
 
-/** GitLab tells a job the addresses of its services by `/etc/hosts`. The job's image has hsmlab's client. */
+/** GitLab passes the addresses of services to a job in `/etc/hosts`. The job's image has hsmlab's client. */
 const besideGitlabService = async (t: ExecutionContext, { docker }: Docker, enter: Enter): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
@@ -85,7 +85,7 @@ const besideGitlabService = async (t: ExecutionContext, { docker }: Docker, ente
   t.regex(text, /Key generated/)
 }
 
-test('jobs that start hsmlab as a container, as a service or by compose reach it', async (t) => {
+test('CI jobs reach hsmlab when it runs as a container, as a service or under Compose', async (t) => {
   const busybox = requireTool(t, 'busybox')
   const trixie = requireTool(t, 'trixie')
   const tool = requireTool(t, 'pkcs11-tool')

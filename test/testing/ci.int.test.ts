@@ -9,7 +9,7 @@ import { filesUnder, read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-/** docs/ci.md, whose files are held against the rules of both CI systems, and whose jobs run as they stand. */
+/** Validates the files in docs/ci.md against the rules of both CI systems. */
 
 type Linter = Readonly<{
   createLinter: () => Promise<(text: string, path: string) => ReadonlyArray<Readonly<{ message: string }>>>

@@ -8,7 +8,7 @@ import { bin } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-test('jobs that install hsmlab as a package make a key', async (t) => {
+test('CI jobs that install hsmlab as a package can create a key', async (t) => {
   const busybox = requireTool(t, 'busybox')
   const tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, 'libhsmlab_pkcs11.so')

@@ -7,14 +7,14 @@ import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool, type ToolName } from '../support/tools.ts'
 
-/** The example of docs/testing.md that stands in a file of this name. */
+/** The example in docs/testing.md that has this file name. */
 const exampleOf = (name: string): string => {
   const [, example] = new RegExp(`^\`\`\`js\\n// ${name}\\n(.*?)^\`\`\``, 'ms').exec(read('docs/testing.md')) ?? []
   if (example === undefined) throw new Error(`docs/testing.md has no ${name}`)
   return example
 }
 
-/** A project that links to the package, as a reader's would, with one test in it. */
+/** Creates a project that links to the package and contains one test. */
 const projectWith = async (t: ExecutionContext, name: string): Promise<string> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-reader-'))
   t.teardown(() => rm(folder, { recursive: true, force: true }))
@@ -46,7 +46,7 @@ const withRunner = (name: string, tool: ToolName, ...args: ReadonlyArray<string>
     if (runner !== undefined) await passes(t, name, runner, ...args)
   })
 
-/** By default both give a test five seconds, and ava ten: a busy machine needs more. */
+/** The default timeouts (5 s for both, 10 s for ava) are too short for a busy machine. */
 const TEST_TIMEOUT = '--testTimeout=60000'
 
 withRunner('refuses.vitest.test.js', 'vitest', 'run', TEST_TIMEOUT)

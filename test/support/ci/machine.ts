@@ -13,11 +13,11 @@ export const temporaryFolder = async (t: ExecutionContext): Promise<string> => {
   return folder
 }
 
-/** Stands in for hsmlab among the project's dependencies: `npm ci` links its program. */
+/** Simulates hsmlab as a dependency of the project: `npm ci` links its executable. */
 const LINKS = `mkdir -p node_modules/.bin && ln -s '${bin('hsmlab')}' node_modules/.bin/hsmlab`
 const SIGNS = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin ${PIN} --keygen --key-type AES:32 --label ci`
 
-/** A machine of a CI system: no port in use, nothing known of hsmlab, and the project checked out. */
+/** Simulates a CI runner: all ports are free, hsmlab is not configured, and the project is checked out. */
 export const makeMachine = async (
   t: ExecutionContext,
   enter: Enter,

@@ -1,7 +1,7 @@
 import { parse } from 'yaml'
 import { read } from '../repository.ts'
 
-/** A file that docs/ci.md shows whole: `# .github/workflows/package.yml` is its first line. */
+/** A file that docs/ci.md shows in full. Its first line is its path, such as `# .github/workflows/package.yml`. */
 export type PageFile = Readonly<{ path: string; text: string }>
 
 export const pageFiles = (): ReadonlyArray<PageFile> =>
@@ -32,7 +32,7 @@ export const workflowJob = (name: string): WorkflowJob => {
   return jobOf<WorkflowJob>(file?.text ?? '')
 }
 
-/** The job `test` of the page's GitLab file whose text has `word`. */
+/** The job `test` of the page's GitLab file that contains `word`. */
 export const gitlabJob = (word: string): GitlabJob => {
   const file = pageFiles().find(({ path, text }) => path === '.gitlab-ci.yml' && text.includes(word))
   return jobOf<GitlabJob>(file?.text ?? '')

@@ -5,10 +5,10 @@ import type { Enter } from '../own-network.ts'
 import { type Ran, run } from '../run.ts'
 import type { GitlabJob, WorkflowJob } from './page-files.ts'
 
-/** Where a job runs: as CI systems do, with nothing in the environment that the test knows of hsmlab. */
+/** The machine that runs a job. As in real CI, its environment has none of the test's hsmlab variables. */
 export type Machine = Readonly<{ folder: string; env: NodeJS.ProcessEnv; enter: Enter; bash: Program }>
 
-/** The lines that a step left in the file of `GITHUB_ENV`: `NAME=VALUE`, or `NAME<<WORD` and lines up to that word. */
+/** Parses the `GITHUB_ENV` file of a step: `NAME=VALUE`, or `NAME<<DELIMITER` and lines up to the delimiter. */
 const readEnvFile = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [...text.matchAll(/^(\w+)(?:=(.*)|<<(.+)\n([^]*?)\n\3)$/gm)].map(([, name = '', value, , lines = '']) => [
@@ -18,9 +18,8 @@ const readEnvFile = (text: string): Readonly<Record<string, string>> =>
   )
 
 /**
- * Runs the `run:` steps of a GitHub Actions job in order, each in a shell of its own; only `GITHUB_ENV` and `GITHUB_PATH`
- * pass variables on ("Workflow commands for GitHub Actions").
- * Resolves to what the last one printed, or the first one that failed.
+ * Runs the `run:` steps of a GitHub Actions job in order, each in its own shell. Only `GITHUB_ENV` and `GITHUB_PATH` pass variables between
+ * steps ("Workflow commands for GitHub Actions"). Resolves to the result of the first failed step, or of the last step.
  */
 export const runWorkflowJob = async ({ steps, env: jobEnv }: WorkflowJob, machine: Machine): Promise<Ran> => {
   let env: NodeJS.ProcessEnv = { ...machine.env, ...jobEnv }
@@ -52,7 +51,7 @@ export const runGitlabJob = async ({ script, variables }: GitlabJob, machine: Ma
   return run(...machine.enter(machine.bash, ['-e', path]), { cwd: machine.folder, env })
 }
 
-/** A project with these npm scripts, and a folder of commands that the job finds first. */
+/** Creates a project with these npm scripts, and a folder of commands that comes first on the job's PATH. */
 export const makeProject = async (
   folder: string,
   commands: Readonly<Record<string, string>>,

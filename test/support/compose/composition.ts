@@ -26,10 +26,10 @@ export type Composition = Home &
     docker: Command
     dockerd: Docker
     compose: Command
-    /** kill -9 of the containers of a zone, and their start. */
+    /** Kills the containers of a zone with SIGKILL. The next function starts them again. */
     killZone: (zone: Zone) => Promise<void>
     startZone: (zone: Zone) => Promise<void>
-    /** Off the network between zones, without a word; and on it again. */
+    /** Silently disconnects a zone from the network between zones. The next function reconnects it. */
     cutZone: (zone: Zone) => Promise<void>
     joinZone: (zone: Zone) => Promise<void>
   }>
@@ -47,7 +47,7 @@ const complaints = async (docker: Command): Promise<string> => {
 /** `env`: all variables of docker and docker-compose. */
 export type Containers = Readonly<{ dockerd: Docker; compose: Command; env: NodeJS.ProcessEnv }>
 
-/** Makes the images, and starts docker-compose.yml with docker-compose 1.29; all of it goes with the test. */
+/** Builds the images, and starts docker-compose.yml with docker-compose 1.29. Everything is removed after the test. */
 export const startContainers = async (
   t: ExecutionContext,
   variables: NodeJS.ProcessEnv,
@@ -64,7 +64,7 @@ export const startContainers = async (
   const env = {
     ...dockerd.env,
     COMPOSE_PROJECT_NAME: PROJECT,
-    // Not the folder that a file .env of this checkout may name.
+    // Overrides a data folder that the checkout's .env file may set.
     HSMLAB_COMPOSE_DATA: '',
     HSMLAB_UID: '1000',
     HSMLAB_GID: '1000',
@@ -83,7 +83,7 @@ export const startContainers = async (
   return { dockerd, compose, env }
 }
 
-/** The same with the data in a folder, whose sockets programs use. */
+/** Like `startContainers`, but with the data in a host folder, so that clients can use its sockets. */
 export const startComposition = async (t: ExecutionContext): Promise<Composition | undefined> => {
   if (optionalTool(t, 'root') === undefined) return undefined
   const home = await makeHome(t)
@@ -112,7 +112,7 @@ export const startComposition = async (t: ExecutionContext): Promise<Composition
     startZone: async (zone) => {
       const [nats = '', node = ''] = all(zone)
       await docker('start', nats)
-      // A node that finds its own server away stays with another zone's, and goes when that zone goes.
+      // A node whose own NATS server is not up yet connects to another zone's, and would then fail with that zone.
       await until(
         () => docker('inspect', '--format', '{{.State.Health.Status}}', nats),
         ({ text }) => text.trim() === 'healthy',

@@ -7,7 +7,7 @@ import { toolOf } from '../tools.ts'
 import type { Docker } from './dockerd.ts'
 import { importFiles } from './images.ts'
 
-/** What Dockerfiles expect of a slim Debian. */
+/** The packages that Dockerfiles expect in a slim Debian. */
 const BASE = ['dash', 'bash', 'coreutils', 'findutils', 'grep', 'sed', 'libc-bin', 'libstdc++6', 'tzdata']
 const UNNEEDED = /^\/usr\/share\/(doc|man|locale|info)\//
 const LINKS = { bin: 'usr/bin', sbin: 'usr/sbin', lib: 'usr/lib', lib64: 'usr/lib64', 'usr/bin/cc': 'gcc' }
@@ -15,7 +15,7 @@ const LINKS = { bin: 'usr/bin', sbin: 'usr/sbin', lib: 'usr/lib', lib64: 'usr/li
 const dpkgQuery = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<ReadonlyArray<string>> =>
   (await run(toolOf(t, 'dpkg-query'), args)).stdout.toString().split('\n')
 
-/** Installed packages, with all that they depend on. */
+/** The installed packages in `wanted`, and their transitive dependencies. */
 const withDependencies = async (t: ExecutionContext, wanted: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {
   const lines = await dpkgQuery(t, '--show', '--showformat', '${Package}, ${Pre-Depends}, ${Depends}\n')
   const installed = new Map(
@@ -31,12 +31,12 @@ const withDependencies = async (t: ExecutionContext, wanted: ReadonlyArray<strin
 export type DebianImage = Readonly<{
   image: string
   packages: ReadonlyArray<string>
-  /** A folder whose files are added. It gets a few more. */
+  /** A folder whose files are added to the image. A few more files are written into it. */
   overlay?: string
   variables?: Readonly<Record<string, string>>
 }>
 
-/** An image of packages of this machine's Debian, in the place of an official one: the tests' docker has no network. */
+/** Builds an image from this machine's Debian packages instead of pulling the official one, because the tests' Docker has no network. */
 export const makeDebianImage = async (
   t: ExecutionContext,
   docker: Docker,

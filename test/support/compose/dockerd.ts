@@ -15,12 +15,12 @@ export type Command = (...args: ReadonlyArray<string>) => Promise<Ran>
 export type Docker = Readonly<{
   docker: Command
   env: NodeJS.ProcessEnv
-  /** Runs a command in the daemon's network, where published ports are. */
+  /** Runs a command in the daemon's network namespace, where published ports are reachable. */
   enter: Enter
   tool: (name: 'docker' | 'ldd' | 'tar') => Program
 }>
 
-/** Runs `name` with `env`; throws what it said when it fails. */
+/** Runs `name` with `env`. Throws with the command's output if it fails. */
 export const commandWith =
   (name: Program, env: NodeJS.ProcessEnv, cwd?: string): Command =>
   async (...args) => {
@@ -29,10 +29,10 @@ export const commandWith =
     return ran
   }
 
-/** What docker-compose 1.29 and a client without buildx can do. */
+/** Selects the classic builder, which works with docker-compose 1.29 and without buildx. */
 const CLASSIC = { DOCKER_BUILDKIT: '0', COMPOSE_DOCKER_CLI_BUILD: '0' }
 
-/** For tools and rights that a machine may lack even in CI: the test is then left out, and counted. */
+/** Checks for tools and privileges that even a CI machine may lack. Without them, the test is skipped and counted. */
 const canStartDocker = async (t: ExecutionContext): Promise<boolean> => {
   const needs = ['root', 'dockerd', 'docker', 'busybox'] as const
   if (needs.some((name) => optionalTool(t, name) === undefined) || !hasTools(t, ...needs)) return false
@@ -41,7 +41,7 @@ const canStartDocker = async (t: ExecutionContext): Promise<boolean> => {
   return status === 0
 }
 
-/** Why no container runs on a network of its own; undefined if one does. Nothing of hsmlab takes part. */
+/** Returns the reason why a container cannot run on its own network, or `undefined` if it can. The check does not involve hsmlab. */
 const whyNoContainer = async (t: ExecutionContext, { env }: Docker): Promise<string | undefined> => {
   const script = `tar -C "$1" -ch busybox | docker import - probe && docker network create probe &&
     docker run --rm --network probe probe /busybox true && docker network rm probe`
@@ -50,8 +50,8 @@ const whyNoContainer = async (t: ExecutionContext, { env }: Docker): Promise<str
 }
 
 /**
- * A docker daemon in a network namespace, both of the test's own. It does not touch the daemon, the bridges or the packet filter
- * of the machine. Undefined after leaving the test out where docker cannot run.
+ * Starts a private Docker daemon in a private network namespace, without touching the machine's daemon, bridges or packet filter. If Docker
+ * cannot run, skips the test and returns `undefined`.
  */
 export const startDockerd = async (t: ExecutionContext): Promise<Docker | undefined> => {
   if (!(await canStartDocker(t))) return undefined
@@ -73,7 +73,7 @@ export const startDockerd = async (t: ExecutionContext): Promise<Docker | undefi
     child.kill('SIGTERM')
     await ended
     process.off('exit', killAtExit)
-    // Stays mounted where a container had the host's network.
+    // This mount remains if a container used the host network.
     spawnSync(toolOf(t, 'umount'), [join(folder, 'exec/netns/default')], { stdio: 'ignore' })
     await rm(folder, { recursive: true, force: true })
   })

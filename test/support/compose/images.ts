@@ -19,15 +19,15 @@ import { root } from '../repository.ts'
 import type { Docker } from './dockerd.ts'
 
 /**
- * Images made on this machine, in the place of the official ones: the same programs of this system with the libraries
- * that they need, and busybox for the commands that a Dockerfile and a health check call.
+ * Locally built replacements for the official images. Each has this system's program with its libraries, and busybox for the commands that
+ * Dockerfiles and health checks call.
  */
 
 export const NODE_IMAGE = 'hsmlab-test/node'
 export const NATS_IMAGE = 'hsmlab-test/nats'
 export const HSMLAB_IMAGE = 'hsmlab-test/hsmlab'
 export const APPLICATION_IMAGE = 'hsmlab-test/application'
-/** Debian, for the images of programs. */
+/** The Debian base image for client programs. */
 export const DEBIAN_IMAGE = 'hsmlab-test/debian'
 
 /** ldd(1): `libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)`, or a path alone. */
@@ -36,14 +36,14 @@ const librariesOf = ({ tool }: Docker, program: string): ReadonlyArray<string> =
 
 const APPLETS = ['sh', 'cp', 'rm', 'mkdir', 'ln', 'wget', 'grep', 'ls', 'cat', 'id', 'chmod']
 
-/** A root folder that holds one program of this system. */
+/** Creates a root file system that contains one program of this system. */
 const rootWith = (docker: Docker, program: string, name: string, busybox: string): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-image-'))
   for (const each of ['bin', 'etc', 'tmp', 'data', 'run']) mkdirSync(join(folder, each))
   copyFileSync(busybox, join(folder, 'bin/busybox'))
   for (const applet of APPLETS) symlinkSync('busybox', join(folder, 'bin', applet))
   mkdirSync(join(folder, 'usr/bin'), { recursive: true })
-  symlinkSync('/bin/busybox', join(folder, 'usr/bin/env')) // Scripts begin with it.
+  symlinkSync('/bin/busybox', join(folder, 'usr/bin/env')) // Needed by the shebang lines of scripts.
   for (const library of librariesOf(docker, program)) {
     mkdirSync(dirname(join(folder, library)), { recursive: true })
     copyFileSync(library, join(folder, library))
@@ -52,7 +52,7 @@ const rootWith = (docker: Docker, program: string, name: string, busybox: string
   return folder
 }
 
-/** An image of the files that these arguments of `tar -c` name. */
+/** Creates an image from the files that these `tar -c` arguments select. */
 export const importFiles = async (
   { env, tool }: Docker,
   files: ReadonlyArray<string>,
@@ -69,7 +69,7 @@ export const importFiles = async (
   if (status !== 0) throw new Error(`${image} could not be imported`)
 }
 
-/** An image of what lies in `folder`. */
+/** Creates an image from the contents of `folder`. */
 export const importFolder = (
   docker: Docker,
   folder: string,
@@ -86,7 +86,7 @@ type Lock = Readonly<{
   packages: Readonly<Record<string, Readonly<{ dependencies?: Readonly<Record<string, string>> }>>>
 }>
 
-/** What the bundles look up at run time (scripts/bundle.mjs), and what that needs. */
+/** The packages that the bundles load at run time (scripts/bundle.mjs), and their dependencies. */
 const runtimePackages = (): ReadonlySet<string> => {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as Lock
   const found = new Set<string>()
@@ -99,7 +99,7 @@ const runtimePackages = (): ReadonlySet<string> => {
   return found
 }
 
-/** Gives files the modes that they have in a clone made with umask 027. The image runs as another user than their owner. */
+/** Sets the file modes of a clone created with umask 027. The image runs as a user who does not own the files. */
 export const withStrictModes = (folder: string): string => {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     chmodSync(join(folder, name), statSync(join(folder, name)).mode & 0o750)
@@ -107,7 +107,7 @@ export const withStrictModes = (folder: string): string => {
   return folder
 }
 
-/** A build context that has been built already: no registry is asked. */
+/** A prebuilt build context, so that the build needs no registry. */
 export const builtContext = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-context-'))
   const take = (path: string): void => {
@@ -131,7 +131,7 @@ export const makeNodeImage = (docker: Docker, busybox: string): Promise<void> =>
 export const makeNatsImage = (docker: Docker, nats: string, busybox: string): Promise<void> =>
   importRoot(docker, rootWith(docker, nats, 'nats-server', busybox), NATS_IMAGE, 'ENTRYPOINT ["/bin/nats-server"]')
 
-/** The image of hsmlab, as its Dockerfile makes it. */
+/** Builds the hsmlab image from its Dockerfile. */
 export const makeHsmlabImage = async (docker: Docker, busybox: string): Promise<void> => {
   await makeNodeImage(docker, busybox)
   const context = builtContext()

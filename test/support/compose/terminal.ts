@@ -12,10 +12,12 @@ import { makeNatsImage, NATS_IMAGE } from './images.ts'
 /** Building the image takes minutes. */
 const LINES_MILLIS_MAX = 1_200_000
 
-/** A user's shell on a machine with docker. `type` runs lines in a folder, and gives their output. It throws when one fails. */
+/** A user's shell on a machine with Docker. `type` runs lines in a folder and returns their output, or throws if a line fails. */
 export type Terminal = Readonly<{ dockerd: Docker; type: (folder: string, lines: string) => Promise<string> }>
 
-/** A shell with `docker compose` and `hsmlab`, in the network of a docker of its own. Undefined after leaving the test out. */
+/**
+ * Opens a shell with `docker compose` and `hsmlab` in the network of a private Docker daemon. Returns `undefined` if the test was skipped.
+ */
 export const openTerminal = async (
   t: ExecutionContext,
   variables: NodeJS.ProcessEnv,
