@@ -3,9 +3,11 @@ import { join } from 'node:path'
 import { isTable, isWriteAheadLog, readFramed, readManifest } from './level-format.ts'
 import { tableCondition } from './table-condition.ts'
 
-/** What LevelDB would destroy, or crash on, if it opened a folder. All lists hold file names. */
+/** The files that LevelDB would destroy, or crash on, if it opened a folder. All lists hold file names. */
 export type FolderCheck = Readonly<{
-  /** `CURRENT` names no MANIFEST, or that has lost its newest records: LevelDB would delete the tables that only those list. */
+  /**
+   * `CURRENT` names no MANIFEST, or the MANIFEST has lost its newest records. LevelDB would delete the tables that only those records list.
+   */
   isManifestDamaged: boolean
   /** Tables that LevelDB must not read. */
   malformed: ReadonlyArray<string>

@@ -3,12 +3,12 @@ import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { DiskSpace } from '@hsmlab/ports'
 
-/** Enough for some thousand records of deletions. */
+/** Enough space for several thousand deletion records. */
 const RESERVE_BYTES = 1 << 20
 /** More than the reserve, so that only deletions use a reserve that was released. */
 const LOW_BYTES = 2 * RESERVE_BYTES
 
-/** The space of the log in `directory`. Its reserve is the file `reserve` there. */
+/** Monitors the free space for the log in `directory`. The file `reserve` in that folder holds the reserved space. */
 export const diskSpace = (directory: string): DiskSpace => {
   const path = join(directory, 'reserve')
   let isKept = existsSync(path)
@@ -18,7 +18,7 @@ export const diskSpace = (directory: string): DiskSpace => {
       // Some file systems report no sizes.
       return blocks === 0 || bavail * bsize >= bytes
     } catch {
-      // The write that follows names the cause.
+      // The next write reports the cause.
       return true
     }
   }
@@ -38,7 +38,7 @@ export const diskSpace = (directory: string): DiskSpace => {
       try {
         rmSync(path, { force: true })
       } catch {
-        // The write that follows names the cause.
+        // The next write reports the cause.
       }
     },
   }

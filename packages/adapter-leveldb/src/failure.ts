@@ -1,6 +1,6 @@
 import type { StoreFailure } from '@hsmlab/ports'
 
-/** What Node and level put on an error, and sometimes on its cause. */
+/** The fields that Node and level set on an error, and sometimes on its cause. */
 type ErrorFacts = Readonly<{ code: string; message: string }>
 
 const factsOf = (error: unknown): ErrorFacts => {
@@ -9,17 +9,17 @@ const factsOf = (error: unknown): ErrorFacts => {
   return { code: typeof code === 'string' ? code : '', message: error.message }
 }
 
-/** The error itself, or what it was caused by: level wraps LevelDB's own error when it opens. */
+/** Returns the root cause of an error: level wraps LevelDB's own error when it opens a database. */
 const innermost = (error: unknown): unknown =>
   error instanceof Error && error.cause instanceof Error ? error.cause : error
 
-/** In the words of Unix, of Windows in English, and of Wine. */
+/** The error messages of Unix, of Windows in English, and of Wine. */
 const FILE_GONE = /No such file|Invalid argument|cannot find the file|File not found/
 const DISK_FULL = /No space left|quota exceeded|not enough space on the disk|Disk full/i
 
 /**
- * The failure that an error of Node or LevelDB stands for. LevelDB reports a full disk as an I/O error that differs
- * from others in its text only, and so it does with a file of its own that is gone, or shorter than it was.
+ * Maps an error of Node or LevelDB to a `StoreFailure`. LevelDB reports a full disk, a missing file and a truncated file as I/O errors that
+ * differ only in their message.
  */
 export const storeFailure = (error: unknown): StoreFailure => {
   const cause = innermost(error)

@@ -1,13 +1,13 @@
 import { readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** What becomes of the files of a log that nobody has open. */
+/** The kinds of damage that can be injected into the files of a closed log. */
 export type FileHarm =
   Readonly<{ type: 'tear'; bytes: number }> | Readonly<{ type: 'flip-bit' }> | Readonly<{ type: 'lose' }>
 
 type DataFile = Readonly<{ path: string; size: number }>
 
-/** LevelDB's files of records, newest first: `.log` for recent ones, tables for older ones. */
+/** LevelDB's data files, newest first: `.log` files hold recent records, and tables hold older records. */
 const dataFiles = async (location: string, ending: string): Promise<ReadonlyArray<DataFile>> => {
   const names = (await readdir(location)).filter((name) => /^\d+\./.test(name) && name.endsWith(ending)).sort()
   const files = await Promise.all(
@@ -20,8 +20,8 @@ const newest = async (location: string): Promise<DataFile | undefined> =>
   (await dataFiles(location, '.log'))[0] ?? (await dataFiles(location, '.ldb'))[0]
 
 /**
- * Damages the LevelDB in `directory`/log as disks do: the end of what was written last is missing, a bit in the middle
- * of it has changed, or all is gone. Rejects when there is nothing to damage.
+ * Simulates disk damage to the LevelDB in `directory`/log: truncates the newest file, flips a bit in its middle, or deletes the database.
+ * Rejects when there is nothing to damage.
  */
 export const harmLevelLog = async (directory: string, harm: FileHarm): Promise<void> => {
   const location = join(directory, 'log')

@@ -8,9 +8,8 @@ import type { Nvram, StoreFailure } from '@hsmlab/ports'
 import { storeFailure } from './failure.ts'
 
 /**
- * Two slots, each in a page of its own, are written in turn, so that a write which the power cuts short leaves the
- * cell before it whole. A slot is checksum(32) ‖ counter(8) ‖ length(4) ‖ cell; of two sound ones the higher counter
- * is the newer.
+ * Two slots in separate pages are written alternately, so a write that a power loss interrupts leaves the previous cell intact. A slot is
+ * checksum(32) ‖ counter(8) ‖ length(4) ‖ cell. If both slots are valid, the one with the higher counter is newer.
  */
 const SLOT_BYTES = 4096
 const HEADER_BYTES = 44
@@ -38,7 +37,7 @@ const decodeSlot = (page: Buffer): Slot | undefined => {
   return { counter: page.readBigUInt64BE(32), cell: Uint8Array.from(page.subarray(HEADER_BYTES, end)) }
 }
 
-/** The newest sound slot. `undefined` too when only the very first write was begun, and never ended. */
+/** Returns the newest valid slot. The result is also `undefined` if the very first write was interrupted. */
 const newestSlot = (file: Buffer): Slot | undefined => {
   const slots = [0, 1].map((index) => file.subarray(index * SLOT_BYTES, (index + 1) * SLOT_BYTES)).map(decodeSlot)
   const [first, second] = slots
@@ -61,7 +60,7 @@ const readFile = async (handle: FileHandle): Promise<Buffer> => {
 
 const isMissing = (error: unknown): boolean => (error as { code?: unknown }).code === 'ENOENT'
 
-/** Bytes that are in no sound slot, though the file is past its first write. */
+/** Thrown when neither slot is valid, although the first write to the file was completed. */
 class BothSlotsDamaged extends Error {}
 
 const currentSlot = (file: Buffer, path: string): Slot | undefined => {
@@ -73,7 +72,7 @@ const currentSlot = (file: Buffer, path: string): Slot | undefined => {
 const headFailure = (error: unknown): StoreFailure =>
   error instanceof BothSlotsDamaged ? { _tag: 'StoreDamaged', cause: error } : storeFailure(error)
 
-/** A new file is made whole, in a folder of its own if need be, and its name synced before anything relies on it. */
+/** Creates a missing file at full size, with its folder if needed, and syncs the directory entry before the file is used. */
 const openForWriting = async (path: string): Promise<Opened> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (system.files.syncedWrites ?? 0), 0o600)
@@ -86,7 +85,7 @@ const openForWriting = async (path: string): Promise<Opened> => {
   return { handle, counter: currentSlot(await readFile(handle), path)?.counter ?? 0n }
 }
 
-/** The HSM's NVRAM: one small file, written in place. Each write is on the disk when it returns. */
+/** The HSM's NVRAM: one small file, written in place. Each write is synced before it returns. */
 export const headFile = (path: string): HeadFile => {
   let opened: Opened | undefined
   let held = false
@@ -123,7 +122,7 @@ export const headFile = (path: string): HeadFile => {
     if (!held) await close()
   }
 
-  /** One at a time: two writes under way could tear both slots. */
+  /** Writes are serialized, because two concurrent writes could tear both slots. */
   const inTurn = mutex()
 
   return {
@@ -142,7 +141,10 @@ export const headFile = (path: string): HeadFile => {
   }
 }
 
-/** The newest cell of a head file, for a reader beside the log's owner. `undefined`: a slot is unreadable, and may be the newest. */
+/**
+ * Reads the newest cell of a head file while another process owns the log. Returns `undefined` if a slot is unreadable, because that slot
+ * may be the newest.
+ */
 export const intactHeadCell = async (path: string): Promise<Uint8Array | undefined> => {
   const handle = await open(path, 'r').catch(() => undefined)
   if (handle === undefined) return undefined

@@ -12,7 +12,7 @@ import { headFile } from './head-file.ts'
 import { isTable, isWriteAheadLog } from './level-format.ts'
 import { type Database, levelStore } from './level-store.ts'
 
-/** Each missing folder from the top down, its name on the disk before anything is put in it. */
+/** Creates missing folders from the top down, and syncs each directory entry before the folder is used. */
 const makeDirectory = async (directory: string): Promise<void> => {
   if (await exists(directory)) return
   await makeDirectory(dirname(directory))
@@ -20,7 +20,7 @@ const makeDirectory = async (directory: string): Promise<void> => {
   await system.files.sync(dirname(directory))
 }
 
-/** LevelDB makes files that all may read; the folder's 0700 keeps others out, and this keeps them out of copies. */
+/** LevelDB creates world-readable files. The folder's mode 0700 protects them here, and restricting each file also protects its copies. */
 const restrict = async (directory: string): Promise<void> => {
   await chmod(directory, 0o700)
   await Promise.all(
@@ -47,7 +47,7 @@ const lockFailure = async (location: string): Promise<StoreFailure | undefined> 
 
 const TORN = '.torn'
 
-/** Gives a file a second name that LevelDB ignores. Some file systems have no hard links. */
+/** Creates a hard link under a name that LevelDB ignores. Some file systems have no hard links. */
 const preserve = async (path: string, suffix: string): Promise<void> => {
   if (!(await exists(path + suffix))) await link(path, path + suffix).catch(() => copyFile(path, path + suffix))
 }
@@ -79,10 +79,9 @@ const droppingTorn = (store: KeyValueStore, paths: ReadonlyArray<string>): KeyVa
 }
 
 /**
- * The disk of one log: a LevelDB in `directory`/log and the head file `directory`/head, for the eyes of this user only.
- * Values are not compressed (most are sealed) and each batch is synced. Files that are there, but not as LevelDB left
- * them, answer `StoreDamaged`; a folder without a database answers `StoreMissing` and is left as it is. Opening never
- * destroys an entry that is still intact.
+ * The storage of one log: a LevelDB in `directory`/log and the head file `directory`/head, both private to this user. Values are not
+ * compressed (most are sealed) and each batch is synced. Corrupted files yield `StoreDamaged`. A folder without a database yields
+ * `StoreMissing` and is not modified. Opening never destroys an entry that is still intact.
  */
 export const levelDisk = (directory: string): Disk => {
   const root = resolve(directory)
@@ -114,7 +113,7 @@ export const levelDisk = (directory: string): Disk => {
   return { open: (create) => () => open(create), nvram: { read: nvram.read, write: nvram.write } }
 }
 
-/** Bytes that this user may still write on the file system of `directory`: the watermark before a disk is full. */
+/** The number of bytes that this user may still write on the file system of `directory`. */
 export const freeBytes = (directory: string): TE.TaskEither<StoreFailure, number> =>
   TE.tryCatch(async () => {
     const { bavail, bsize } = await statfs(directory)

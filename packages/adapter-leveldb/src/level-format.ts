@@ -71,7 +71,7 @@ export const cursorAt = (bytes: Buffer, start = 0): Cursor => {
 }
 
 /**
- * `records`: those before the first damage. `torn`: the file ends in an incomplete record, as after a crash. `damaged`: there is
+ * `records` holds the records before the first damage. `torn`: the file ends in an incomplete record, as after a crash. `damaged`: there is
  * valid data after the damage.
  */
 export type Framed = Readonly<{ records: ReadonlyArray<Buffer>; condition: 'intact' | 'torn' | 'damaged' }>
@@ -122,7 +122,7 @@ const EDIT_FIELDS: Readonly<Record<number, string>> = {
 }
 const [LOG_NUMBER, NEW_FILE] = [2, 7]
 
-/** The number of the write-ahead log that a MANIFEST expects, and those of all tables that it has ever listed. */
+/** Reads from a MANIFEST the number of the expected write-ahead log, and the numbers of all tables that it has ever listed. */
 export const readManifest = (file: Buffer): Readonly<{ log: number; tables: ReadonlySet<number> }> => {
   const tables = new Set<number>()
   let log = 0

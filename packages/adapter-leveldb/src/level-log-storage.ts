@@ -3,7 +3,7 @@ import { diskSpace } from './disk-space.ts'
 import { levelDisk } from './level-disk.ts'
 import { levelReplacement } from './level-replacement.ts'
 
-/** Everything that a service needs of the folder of its log. */
+/** Bundles all the adapters that a service needs for its log folder. */
 export const levelLogStorage = (
   directory: string,
 ): Readonly<{ disk: Disk; space: DiskSpace; replacement: DiskReplacement }> => ({

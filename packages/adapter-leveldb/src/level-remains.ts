@@ -4,10 +4,10 @@ import { FRAME_BLOCK_BYTES, FRAME_HEADER_BYTES, KEY_TRAILER_BYTES } from './leve
 import { RECORD_COPY } from './record-copy.ts'
 
 const VARINT_BYTES_MAX = 4
-/** The longest key that is looked for, with its trailer. */
+/** The length of the longest key to search for, including its trailer. */
 const KEY_BYTES_MAX = 16 + KEY_TRAILER_BYTES
 
-/** The numbers that may end just before `end`, each with the offset of its first byte. */
+/** Returns the varints that could end just before `end`, each with the offset of its first byte. */
 const varintsBefore = (bytes: Uint8Array, end: number): ReadonlyArray<Readonly<{ value: number; at: number }>> => {
   let value = bytes[end - 1] ?? 0x80
   if (value >= 0x80) return []
@@ -19,7 +19,7 @@ const varintsBefore = (bytes: Uint8Array, end: number): ReadonlyArray<Readonly<{
   return found
 }
 
-/** An entry is: shared key bytes, own key bytes, length of the value, own part of the key, value. */
+/** An entry consists of: shared key length, unshared key length, value length, unshared key bytes, value. */
 const tableFile = (bytes: Uint8Array): StoreFile => ({
   bytes,
   lengthsAt: (offset) => {

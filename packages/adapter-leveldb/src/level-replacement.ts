@@ -12,20 +12,20 @@ import { intactHeadCell } from './head-file.ts'
 import { levelDisk } from './level-disk.ts'
 import { levelRemains } from './level-remains.ts'
 
-/** In LevelDB's binding for Node, and left out of the types that `level` shares with browsers. */
+/** `repair` exists in LevelDB's Node binding, but is missing from the types that `level` shares with browsers. */
 const repair = (location: string): Promise<void> =>
   (Level as unknown as Readonly<{ repair: (location: string) => Promise<void> }>).repair(location)
 
-/** The parts of `levelDisk`. */
+/** The directory entries that `levelDisk` creates. */
 const PARTS = ['log', 'head']
 const NEW = 'new'
 const READY = 'ready-'
 const DAMAGED = 'damaged-'
 
 /**
- * Replaces the log in `directory`. The new one is made in `new`, whose renaming to `ready-TIME` decides that it is to
- * take the place; then the parts move one by one, the damaged ones to `damaged-TIME`. A part that is still in `ready-TIME`
- * has not moved yet, so that this can be gone on with at any point.
+ * Replaces the log in `directory`. The new log is built in `new`, and renaming that folder to `ready-TIME` commits the replacement. The
+ * entries then move into place one by one, and the damaged entries move to `damaged-TIME`. An entry that is still in `ready-TIME` has not
+ * moved yet, so an interrupted replacement can resume at any point.
  */
 export const levelReplacement = (directory: string): DiskReplacement => {
   const root = resolve(directory)
@@ -75,7 +75,7 @@ export const levelReplacement = (directory: string): DiskReplacement => {
   }
 }
 
-/** The folder in which the last replacement in `directory` has kept the damaged log. Empty if there is none. */
+/** The folder to which the last replacement in `directory` moved the damaged log. Empty if there is none. */
 export const newestDamagedFolder = async (directory: string): Promise<string> => {
   const name = (await namesIn(directory))
     .filter((each) => each.startsWith(DAMAGED))
@@ -84,7 +84,7 @@ export const newestDamagedFolder = async (directory: string): Promise<string> =>
   return name === undefined ? '' : resolve(directory, name)
 }
 
-/** Whether the store of `levelDisk(directory)` is there, and cannot be opened or read to its end. */
+/** Whether the store of `levelDisk(directory)` exists, but cannot be opened or read completely. */
 export const isLevelDamaged = async (directory: string): Promise<boolean> => {
   const store = await levelDisk(directory).open(false)()
   const all = { from: Uint8Array.of(), to: Uint8Array.of(0xff) }
@@ -94,7 +94,9 @@ export const isLevelDamaged = async (directory: string): Promise<boolean> => {
   return E.isLeft(read) && read.left._tag === 'StoreDamaged'
 }
 
-/** Makes that store readable by dropping what is not. Only for values that are checked when they are read. */
+/**
+ * Repairs the store of `levelDisk(directory)` by dropping unreadable entries. Use it only for values that are verified when they are read.
+ */
 export const repairLevel = async (directory: string): Promise<void> => {
   const location = join(directory, 'log')
   // Without CURRENT all tables are checked, as LevelDB's repair reads them all.

@@ -6,8 +6,8 @@ import { levelDisk } from './level-disk.ts'
 import { levelReplacement } from './level-replacement.ts'
 
 /**
- * A folder for each device in `directory`: its log and head file, and `device.key`. A person who copies a device's folder has
- * the device.
+ * Stores each device in its own folder in `directory`, with its log, its head file and `device.key`. Copying the folder copies the whole
+ * device.
  */
 export const levelStorage = (directory: string): DeviceStorage => {
   const root = resolve(directory)

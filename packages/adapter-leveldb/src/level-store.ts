@@ -9,7 +9,7 @@ export type Database = Level<Uint8Array, Uint8Array>
 const RUN_LENGTH_MAX = 2000
 const RUN_BYTES_MAX = 1 << 20
 
-/** LevelDB hands out Node's Buffers, whose `slice` is no copy; above the port there are only plain byte arrays. */
+/** LevelDB returns Node's Buffers, whose `slice` does not copy. Users of the port expect plain byte arrays. */
 const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
 const entryOf = ([key, value]: readonly [Uint8Array, Uint8Array]): StoreEntry => ({
@@ -17,7 +17,7 @@ const entryOf = ([key, value]: readonly [Uint8Array, Uint8Array]): StoreEntry =>
   value: plain(value),
 })
 
-/** Reads run by run; the next run is on its way from the disk while `visit` works on this one. */
+/** Reads entries in batches, and prefetches the next batch while `visit` processes the current one. */
 const iterate = async (
   database: Database,
   { from, to, reverse = false, limit = -1 }: KeyRange,
@@ -38,7 +38,7 @@ const iterate = async (
   }
 }
 
-/** A chained batch is atomic too. With an array, Node 20 makes 800 bytes of lasting garbage for each operation. */
+/** A chained batch is atomic too. With an array, Node 20 allocates 800 bytes of long-lived garbage for each operation. */
 const writeBatch = async (database: Database, operations: Parameters<KeyValueStore['batch']>[0]): Promise<void> => {
   const batch = database.batch()
   for (const operation of operations) {
@@ -48,7 +48,7 @@ const writeBatch = async (database: Database, operations: Parameters<KeyValueSto
   await batch.write({ sync: true })
 }
 
-/** An open LevelDB as a `KeyValueStore`; `close` also ends what `release` ends. */
+/** Wraps an open LevelDB as a `KeyValueStore`. `close` also calls `release`. */
 export const levelStore = (database: Database, release: () => Promise<void>): KeyValueStore => ({
   batch: (operations) => TE.tryCatch(() => writeBatch(database, operations), storeFailure),
   get: (key) => async () => {

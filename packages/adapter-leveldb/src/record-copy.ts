@@ -4,7 +4,7 @@ import { system } from '@hsmlab/adapter-node/system'
 
 export const RECORD_COPY = 'COPY'
 
-/** A file beside the database that holds its records once more. Only a repair reads it. Both methods reject on a failed write. */
+/** A file beside the database with a second copy of its records. Only a repair reads it. Both methods reject on a failed write. */
 export interface RecordCopy {
   readonly replace: (records: ReadonlyArray<Uint8Array>) => Promise<void>
   readonly append: (records: ReadonlyArray<Uint8Array>) => Promise<void>
@@ -16,7 +16,7 @@ const varintOf = (value: number): ReadonlyArray<number> =>
 const encode = (records: ReadonlyArray<Uint8Array>): Buffer =>
   Buffer.concat(records.flatMap((record) => [Uint8Array.from(varintOf(record.length)), record]))
 
-/** The copy for `levelDisk(directory)`. It is not synced: the database is the durable one. */
+/** The record copy for `levelDisk(directory)`. It is not synced, because the database provides the durability. */
 export const recordCopy = (directory: string): RecordCopy => {
   const path = join(directory, 'log', RECORD_COPY)
   return {

@@ -2,7 +2,7 @@ import { checksumOf, type Cursor, cursorAt, KEY_TRAILER_BYTES } from './level-fo
 
 /**
  * - `damaged`: LevelDB returns altered values or an error for the table.
- * - `malformed`: LevelDB must not read the table. It ends the process on keys that are too short or out of order.
+ * - `malformed`: LevelDB must not read the table. It aborts the process on keys that are too short or out of order.
  */
 export type TableCondition = 'intact' | 'damaged' | 'malformed'
 

@@ -8,7 +8,7 @@ import { temporaryDirectory } from './temporary-directory.ts'
 const ALL = { from: Uint8Array.of(0), to: Uint8Array.of(0xff) }
 const value = new Uint8Array(500).fill(1)
 
-/** A log of ten records that nobody has open. */
+/** Creates a closed log with ten records. */
 const closedLog = async (t: ExecutionContext): Promise<string> => {
   const directory = await temporaryDirectory(t)
   const opened = await levelDisk(directory).open(true)()
@@ -18,7 +18,7 @@ const closedLog = async (t: ExecutionContext): Promise<string> => {
   return directory
 }
 
-/** How many records come back as they were written; what kept the store from opening. */
+/** Returns the number of intact records, or the reason why the store does not open. */
 const found = async (directory: string): Promise<number | string> => {
   const opened = await levelDisk(directory).open(false)()
   if (E.isLeft(opened)) return opened.left._tag
@@ -30,7 +30,7 @@ const found = async (directory: string): Promise<number | string> => {
   return sound
 }
 
-test('a torn log lacks what was written last', async (t) => {
+test('a torn log loses its newest records', async (t) => {
   const directory = await closedLog(t)
   t.is(await found(directory), 10)
   const torn = await closedLog(t)
@@ -44,7 +44,7 @@ test('a flipped bit loses or alters records', async (t) => {
   t.not(await found(directory), 10)
 })
 
-test('a lost log is missing, and what lies beside it is not', async (t) => {
+test('a lost log is reported as missing, and the files beside it are kept', async (t) => {
   const directory = await closedLog(t)
   const { nvram } = levelDisk(directory)
   await nvram.write(Uint8Array.of(1))()
@@ -53,7 +53,7 @@ test('a lost log is missing, and what lies beside it is not', async (t) => {
   t.deepEqual(await readdir(directory), ['head'])
 })
 
-test('what is not there cannot be damaged', async (t) => {
+test('damaging a log that does not exist fails', async (t) => {
   const directory = await temporaryDirectory(t)
   await t.throwsAsync(harmLevelLog(join(directory, 'nowhere'), { type: 'flip-bit' }))
 })

@@ -14,14 +14,14 @@ const written = async (t: Parameters<typeof temporaryDirectory>[0], ...values: R
   return { path, head, read: async () => await headFile(path).read()() }
 }
 
-/** What a power cut leaves of a write to the slot at `slot`: its first `kept` bytes are new, the rest is as it was. */
+/** Simulates a power loss during a write to the slot at `slot`: only its first `kept` bytes are new. */
 const tear = async (path: string, slot: number, kept: number): Promise<void> => {
   const handle = await open(path, 'r+')
   await handle.write(new Uint8Array(kept).fill(0xa5), 0, kept, slot * SLOT_BYTES)
   await handle.close()
 }
 
-test('a write torn at any byte leaves the cell before it', async (t) => {
+test('a write that is torn at any byte leaves the previous cell readable', async (t) => {
   const { path, read } = await written(t, 1, 2)
   const whole = await readFile(path)
   for (const kept of [1, 31, 32, 39, 40, 43, 44, 100, 156, 4096]) {
@@ -34,7 +34,7 @@ test('a write torn at any byte leaves the cell before it', async (t) => {
   }
 })
 
-test('after a torn write the next one replaces the torn slot', async (t) => {
+test('the write after a torn write replaces the torn slot', async (t) => {
   const { path, read } = await written(t, 1, 2)
   await tear(path, 1, 50)
   const head = headFile(path)
@@ -44,13 +44,13 @@ test('after a torn write the next one replaces the torn slot', async (t) => {
   t.deepEqual(await read(), { _tag: 'Right', right: cellOf(1) })
 })
 
-test('a first write that never ended is as good as none', async (t) => {
+test('a file whose first write was interrupted reads as empty', async (t) => {
   const { path, read } = await written(t, 1)
   await tear(path, 0, 20)
   t.deepEqual(await read(), { _tag: 'Right', right: undefined })
 })
 
-test('two damaged copies are a damaged store, not an empty one', async (t) => {
+test('a file with two damaged slots is reported as damaged, not as empty', async (t) => {
   const { path, read, head } = await written(t, 1, 2)
   await tear(path, 0, 20)
   await tear(path, 1, 20)
@@ -60,20 +60,20 @@ test('two damaged copies are a damaged store, not an empty one', async (t) => {
   t.is(again._tag === 'Left' ? again.left._tag : undefined, 'StoreDamaged')
 })
 
-test('writes that overlap are kept in the order of their calls', async (t) => {
+test('concurrent writes are applied in call order', async (t) => {
   const { head, read } = await written(t)
   await Promise.all([1, 2, 3, 4, 5].map((value) => head.write(cellOf(value))()))
   t.deepEqual(await read(), { _tag: 'Right', right: cellOf(5) })
 })
 
-test('the file is for its owner only, and stays as small as two pages', async (t) => {
+test('the file is private to its owner and never grows beyond two pages', async (t) => {
   const { path } = await written(t, 1, 2, 3, 4, 5)
   const { mode, size } = await stat(path)
   t.is(mode & 0o777, 0o600)
   t.is(size, 2 * SLOT_BYTES)
 })
 
-test('a cell as long as the limit fits, a longer one is refused and changes nothing', async (t) => {
+test('a cell of the maximum length fits, and a longer cell is refused without changing the file', async (t) => {
   const { head, read } = await written(t, 1)
   const longest = new Uint8Array(CELL_BYTES_MAX).fill(7)
   t.deepEqual(await head.write(longest)(), { _tag: 'Right', right: undefined })

@@ -16,7 +16,7 @@ const storeIn = async (t: Parameters<typeof temporaryDirectory>[0]): Promise<str
   return directory
 }
 
-test('folders and files are for their owner only', async (t) => {
+test('folders and files are private to their owner', async (t) => {
   const directory = await storeIn(t)
   const opened = await levelDisk(directory).open(false)()
   t.is((await stat(directory)).mode & 0o777, 0o700)
@@ -27,20 +27,20 @@ test('folders and files are for their owner only', async (t) => {
   if (opened._tag === 'Right') await opened.right.close()()
 })
 
-test('looking for a store that is not there leaves nothing behind', async (t) => {
+test('opening a store that does not exist creates no files', async (t) => {
   const parent = await temporaryDirectory(t)
   t.is(tagOf(await levelDisk(join(parent, 'hsm')).open(false)()), 'StoreMissing')
   t.deepEqual(await readdir(parent), [])
 })
 
-test('a folder without a database in it is a missing store', async (t) => {
+test('a folder without a database is reported as a missing store', async (t) => {
   const directory = await storeIn(t)
   await rm(join(directory, 'log'), { recursive: true })
   await mkdir(join(directory, 'log'))
   t.is(tagOf(await levelDisk(directory).open(false)()), 'StoreMissing')
 })
 
-test('a manifest that is damaged or gone is a damaged store', async (t) => {
+test('a damaged or missing manifest is reported as a damaged store', async (t) => {
   const directory = await storeIn(t)
   const manifest = (await readdir(join(directory, 'log'))).find((file) => file.startsWith('MANIFEST')) ?? ''
   await writeFile(join(directory, 'log', manifest), 'not a manifest')
@@ -49,7 +49,7 @@ test('a manifest that is damaged or gone is a damaged store', async (t) => {
   t.is(tagOf(await levelDisk(directory).open(true)()), 'StoreDamaged')
 })
 
-test('a CURRENT that is gone or names no manifest is a damaged store, and is never replaced', async (t) => {
+test('a CURRENT file that is missing or names no manifest is reported as a damaged store and never replaced', async (t) => {
   const directory = await storeIn(t)
   const path = join(directory, 'log', 'CURRENT')
   for (const content of ['', '\n', '\0\0\n', 'LOCK\n', undefined]) {
@@ -58,14 +58,14 @@ test('a CURRENT that is gone or names no manifest is a damaged store, and is nev
   }
 })
 
-test('a place where no folder can be made is unavailable', async (t) => {
+test('the store is unavailable if its folder cannot be created', async (t) => {
   const file = join(await temporaryDirectory(t), 'file')
   await writeFile(file, '')
   t.is(tagOf(await levelDisk(join(file, 'hsm')).open(true)()), 'StoreUnavailable')
   t.is(tagOf(await levelDisk(join(file, 'hsm')).nvram.write(Uint8Array.of(1))()), 'StoreUnavailable')
 })
 
-test('free space is told in bytes', async (t) => {
+test('free space is reported in bytes', async (t) => {
   const free = await freeBytes(await temporaryDirectory(t))()
   t.true(free._tag === 'Right' && free.right > 0)
   t.is(tagOf(await freeBytes('/no such folder')()), 'StoreUnavailable')

@@ -30,7 +30,7 @@ const read = async (disk: Disk): Promise<ReadonlyArray<number | undefined>> => {
 const keptIn = (directory: string): string =>
   join(directory, readdirSync(directory).find((name) => name.startsWith('damaged-')) ?? 'nothing')
 
-test('the new log takes the place, and the damaged one is kept', async (t) => {
+test('the new log replaces the damaged log, which is preserved', async (t) => {
   const directory = await temporaryDirectory(t)
   await write(levelDisk(directory), 1)
   const replacement = levelReplacement(directory)
@@ -43,7 +43,7 @@ test('the new log takes the place, and the damaged one is kept', async (t) => {
   t.deepEqual(await read(levelDisk(begun.keptIn)), [1, 1])
 })
 
-test('a replacement that a crash cut short is finished, wherever it was', async (t) => {
+test('a replacement that a crash interrupted at any step is completed', async (t) => {
   for (const moved of [[], ['log'], ['log', 'new log'], ['log', 'new log', 'head']]) {
     const directory = await temporaryDirectory(t)
     await write(levelDisk(directory), 1)
@@ -62,7 +62,7 @@ test('a replacement that a crash cut short is finished, wherever it was', async 
   }
 })
 
-test('one that was never finished is as if it had not begun', async (t) => {
+test('a replacement that was never committed has no effect', async (t) => {
   const directory = await temporaryDirectory(t)
   await write(levelDisk(directory), 1)
   await write(right(await levelReplacement(directory).begin()()).disk, 2)

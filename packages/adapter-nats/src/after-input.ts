@@ -6,7 +6,7 @@ const sendAll = (): void => {
   for (const send of due) send()
 }
 
-/** Calls back when the event loop has read its sockets. All senders run in one go, so the NATS client makes one write for them. */
+/** Calls `send` after the event loop has read its sockets. All senders run together, so the NATS client needs only one write. */
 export const afterInput = (send: () => void): void => {
   if (waiting.push(send) === 1) setImmediate(sendAll)
 }

@@ -11,7 +11,7 @@ import type { NatsStartFailure } from './start-failure.ts'
 type Checked = E.Either<NatsStartFailure, void>
 type Denied = Readonly<{ publish: ReadonlyArray<string>; subscribe: ReadonlyArray<string> }>
 
-/** Stands for the wildcards of a subject. No HSM, proxy or consumer has this name. */
+/** Replaces the wildcards in a subject. No HSM, proxy or consumer has this name. */
 const PROBE = 'permission-probe'
 
 const silent: Logger = { log: () => undefined, with: () => silent }
@@ -20,8 +20,8 @@ const probesOf = (subjects: ReadonlyArray<string>): ReadonlySet<string> =>
   new Set(subjects.map((subject) => subject.replaceAll(/[*>]/g, PROBE)))
 
 /**
- * A server tells a user's permissions only by refusing, so each subject is tried once. The messages are empty, and name a stream
- * that is not there: nothing is stored or changed. Deleting the feed is not tried.
+ * A server reveals a user's permissions only by refusing, so each subject is tried once. The messages are empty and name a nonexistent
+ * stream, so nothing is stored or changed. Deleting the feed is not tried.
  */
 const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRights>): Promise<Denied> => {
   const needed = rights.map((each) => natsPermissions(each))
@@ -44,11 +44,11 @@ const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRig
   const noStream = headers()
   noStream.set('Nats-Expected-Stream', PROBE)
   for (const subject of probesOf(needed.flatMap(({ publish }) => publish))) {
-    // `allow_responses` allows one answer to each reply subject.
+    // `allow_responses` allows one reply to each reply subject.
     const reply = `${inbox}.${subject}`
     if (!subject.includes('.STREAM.DELETE.')) nats.publish(subject, Empty, { reply, headers: noStream })
   }
-  // The first brings our own requests, and the second the refusals of our answers.
+  // The first flush delivers our own requests, and the second delivers the refusals of our replies.
   await nats.flush()
   await nats.flush()
   await new Promise(setImmediate)
@@ -80,8 +80,8 @@ const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArra
 const RETRY_MILLIS = 250
 
 /**
- * Checks TLS, credentials and the permissions for `rights` at each server, before services start. Left: the first refusal, or
- * no server has answered within ten seconds. A server may be away while another one answers.
+ * Checks TLS, credentials and the permissions for `rights` at each server, before services start. Fails with the first refusal, or if no
+ * server has responded within ten seconds. A server may be down as long as another server responds.
  */
 export const checkNats = async (access: NatsAccess, rights: ReadonlyArray<BusRights>): Promise<Checked> => {
   const { servers } = access

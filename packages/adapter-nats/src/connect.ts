@@ -21,7 +21,7 @@ class AbortableTransport extends NodeTransport {
     return socket
   }
 
-  /** The base class uses `socket` if it is set, and otherwise dials with a socket that is out of reach. */
+  /** The base class uses `socket` if it is set. Otherwise it dials with a socket that this class cannot access. */
   override async tlsFirst(address: Address): Promise<TLSSocket> {
     this.socket = await this.dial(address)
     return super.tlsFirst(address)

@@ -9,14 +9,14 @@ import { credentialsRefusal, refusalText } from './refusal.ts'
 import { securityOptions } from './security-options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
-/** One connection to one of the servers, and whether it stands at the moment. */
+/** A connection to one of the servers, with its current state. */
 export type Connection = Readonly<{
   nats: NatsConnection
   /** Messages that are published while this is false are lost without an error. */
   isUp: () => boolean
   /** Calls back each time the connection breaks. */
   onLost: (run: () => void) => Unsubscribe
-  /** Resolves with true when the connection stands, with false after `millis` or when it is closed for good. */
+  /** Resolves with true once connected, or with false after `millis` or when the connection is closed permanently. */
   untilUp: (millis: number) => Promise<boolean>
   close: () => Promise<void>
 }>
@@ -30,15 +30,15 @@ const CREDENTIALS_REFUSED: ReadonlySet<string> = new Set([
 ])
 
 /**
- * The client's own defaults give up after ten attempts and notice a silent server after four minutes. These keep
- * trying, and notice within nine seconds.
+ * By default, the client gives up after ten attempts and detects an unresponsive server after four minutes. With these options, it retries
+ * forever and detects such a server within nine seconds.
  */
 const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
   servers: [...options.servers],
   name: options.name,
   inboxPrefix: inboxOf(options.name),
   ignoreClusterUpdates: true,
-  // The first is the nearest.
+  // The first server in the list is the nearest.
   noRandomize: true,
   ignoreAuthErrorAbort: true,
   maxReconnectAttempts: -1,
@@ -54,7 +54,7 @@ const clientOptions = (options: NatsBusOptions): ConnectionOptions => ({
 
 export const delay = (millis: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, millis))
 
-/** `undefined`: no server refuses us, and a later attempt may succeed. */
+/** Returns `undefined` if no server refuses the connection, so that a later attempt may succeed. */
 const refusedBy = async (options: NatsBusOptions, cause: unknown): Promise<NatsStartFailure | undefined> => {
   const { servers } = options
   if (cause instanceof NatsError && CREDENTIALS_REFUSED.has(cause.code)) {
@@ -67,7 +67,7 @@ const refusedBy = async (options: NatsBusOptions, cause: unknown): Promise<NatsS
   return refusal && { _tag: 'NatsRefused', servers: last, refusal }
 }
 
-/** Tries until a server is there: services start in any order. */
+/** Retries until a server is reachable, because services start in any order. */
 const dial = async (options: NatsBusOptions): Promise<E.Either<NatsStartFailure, NatsConnection>> => {
   const deadline = performance.now() + (options.connectWithinMillis ?? CONNECT_WITHIN_MILLIS)
   const { servers } = options
@@ -104,7 +104,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
   }
 
   const watch = async (): Promise<void> => {
-    /** Each attempt to reconnect meets the same refusal. */
+    /** Each attempt to reconnect fails with the same error. */
     let lastError = ''
     for await (const status of nats.status()) {
       const { type, data } = status
@@ -153,7 +153,7 @@ const watched = (nats: NatsConnection, options: NatsBusOptions): Connection => {
       }),
     close: async () => {
       if (nats.isClosed()) return
-      // Draining sends the buffered messages, but it waits for a server that may be away.
+      // Draining sends the buffered messages, but it waits for a server that may be down.
       let timer: NodeJS.Timeout | undefined
       const late = new Promise((resolve) => {
         timer = setTimeout(resolve, CLOSE_MILLIS_MAX)

@@ -4,13 +4,13 @@ import { member } from './member.ts'
 import { nkeyOf } from './nkey.ts'
 
 const JWT = /eyJ[\w-]+\.([\w-]+)\.[\w-]+/
-/** The second letter says whose seed it is. */
+/** The second letter is the type of the seed. */
 const SEED = /\bS[A-Z][A-Z2-7]{56}\b/g
 const PUBLIC_KEY = /\bU[A-Z2-7]{55}\b/
 
 const claimsIn = (creds: string): unknown => parseJson(Buffer.from(JWT.exec(creds)?.[1] ?? '', 'base64url').toString())
 
-/** When the JWT of a .creds file ends, in milliseconds since 1970; `undefined`: never. */
+/** The expiry time of the JWT in a .creds file, in milliseconds since 1970. `undefined` if it never expires. */
 export const expiryOf = (creds: string): number | undefined => {
   const seconds = member(claimsIn(creds), 'exp')
   return typeof seconds === 'number' && seconds > 0 ? seconds * 1000 : undefined
@@ -30,14 +30,16 @@ const seedIn = (text: string): E.Either<string, string> => {
     : E.right(seed)
 }
 
-/** The user's seed in the text of a file. Left: what the file holds instead, never a part of it. */
+/** Extracts the user's seed from the text of a file. The error describes the file's content without quoting it. */
 export const readNkeySeed = (text: string): E.Either<string, string> =>
   JWT.test(text) ? E.left('holds a JWT: give a .creds file with --nats-creds') : seedIn(text)
 
 const block = (label: string, content: string): string =>
   `-----BEGIN ${label}-----\n${content}\n------END ${label}------\n`
 
-/** The text of a .creds file, in the form that the NATS client reads. Left: what the file holds instead, never a part of it. */
+/**
+ * Normalizes the text of a .creds file to the form that the NATS client reads. The error describes the file's content without quoting it.
+ */
 export const readCreds = (text: string): E.Either<string, string> => {
   const [jwt] = JWT.exec(text) ?? []
   const seed = seedIn(text)

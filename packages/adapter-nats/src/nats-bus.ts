@@ -11,11 +11,11 @@ import type { NatsStartFailure } from './start-failure.ts'
 
 export type NatsBus = Bus &
   Readonly<{
-    /** Whether the connection stands. While it does not, requests find no responder and datagrams are lost. */
+    /** Whether the connection is up. While it is down, requests find no responder and datagrams are lost. */
     isConnected: () => boolean
-    /** Resolves when the server has all that was sent, and we have all that it had sent us before. */
+    /** Resolves after a round trip to the server, when all earlier messages in both directions have arrived. */
     flush: () => Promise<void>
-    /** The feed forgets all it has. Rejects where the servers deny it. */
+    /** Deletes all entries of the feed. Rejects if the servers deny that. */
     loseFeed: () => Promise<void>
     /** Sends the buffered messages, and disconnects. */
     close: () => Promise<void>
@@ -24,7 +24,7 @@ export type NatsBus = Bus &
 /** Positions and message id of a feed entry travel in headers, which count against the server's limit. */
 const HEADERS_BYTES_MAX = 4096
 
-/** Whether a server may be used at all. */
+/** Checks that the server meets the minimum requirements. */
 export const checkServer = ({ nats }: Connection, wantsFeed: boolean): E.Either<NatsStartFailure, void> => {
   const { version = '', max_payload: bytes = 0, jetstream = false } = nats.info ?? {}
   const server = nats.getServer()
@@ -35,8 +35,8 @@ export const checkServer = ({ nats }: Connection, wantsFeed: boolean): E.Either<
 }
 
 /**
- * The bus over NATS. It starts only on servers of version 2.10.23 or newer whose JetStream syncs every write, as proven
- * by their monitoring pages. Once started it reconnects for ever.
+ * The bus over NATS. It requires servers of version 2.10.23 or newer whose monitoring pages show that JetStream syncs every write. Once
+ * started, it reconnects forever.
  */
 export const natsBus =
   (options: NatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>

@@ -3,7 +3,7 @@ import { afterInput } from './after-input.ts'
 import type { Connection } from './connection.ts'
 import { ownBytes } from './own-bytes.ts'
 
-/** Messages without an answer on core NATS. They are lost while the connection is down. */
+/** One-way messages over core NATS. They are lost while the connection is down. */
 export const natsDatagrams = (
   connection: Connection,
   logger: Logger,
@@ -21,7 +21,7 @@ export const natsDatagrams = (
         try {
           receive(ownBytes(data))
         } catch (thrown) {
-          // The client reads no further when a callback throws.
+          // The client stops reading when a callback throws.
           logger.log('error', 'a message handler failed unexpectedly', {
             at,
             error: thrown instanceof Error ? thrown.name : 'unknown',

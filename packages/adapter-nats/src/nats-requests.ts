@@ -4,7 +4,7 @@ import { ErrorCode, type Msg, NatsError } from 'nats'
 import type { Connection } from './connection.ts'
 import { ownBytes } from './own-bytes.ts'
 
-/** Answers of the client by which we know that nobody got the request. */
+/** The client's error codes that prove that the request was not delivered. */
 const NOT_SENT: ReadonlySet<string> = new Set([
   ErrorCode.NoResponders,
   ErrorCode.ConnectionClosed,
@@ -20,7 +20,7 @@ const failureOf = (cause: unknown): RequestFailure => {
   return { _tag: 'OutcomeUnknown', cause }
 }
 
-/** Question and answer on core NATS. While the connection is down nobody is there to answer, and that is the answer. */
+/** Request and reply over core NATS. While the connection is down, requests fail as having no responder. */
 export const natsRequests = (connection: Connection, logger: Logger, subjectOf: (at: string) => string): Requests => {
   const { nats } = connection
 
@@ -29,7 +29,7 @@ export const natsRequests = (connection: Connection, logger: Logger, subjectOf: 
       const reply = await answer(ownBytes(asked.data))
       if (reply.length <= MESSAGE_BYTES_MAX && connection.isUp()) asked.respond(ownBytes(reply))
     } catch {
-      // A server that rejects answers nothing: the asker times out.
+      // A handler that rejects sends no reply, so the caller times out.
     }
   }
 

@@ -1,7 +1,7 @@
 import { nkeys } from 'nats'
 
-/** A new NATS user: its seed (`SU…`) is its secret. */
+/** Generates the secret seed (`SU…`) of a new NATS user. */
 export const newNkeySeed = (): string => new TextDecoder().decode(nkeys.createUser().getSeed())
 
-/** What the server's configuration names the user by (`U…`). Throws when `seed` is none. */
+/** The public key (`U…`) that identifies the user in the server's configuration. Throws if `seed` is invalid. */
 export const nkeyOf = (seed: string): string => nkeys.fromSeed(new TextEncoder().encode(seed)).getPublicKey()

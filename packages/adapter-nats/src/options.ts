@@ -1,10 +1,10 @@
 import type { Logger } from '@hsmlab/ports'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 
-/** Only the given servers are used, whatever they say of each other. */
+/** Only the given servers are used. Servers that the cluster advertises are ignored. */
 export type NatsBusOptions = NatsAccess &
   Readonly<{
-    /** Shown in the server's list of connections; answers come to `inboxOf` it. */
+    /** Appears in the server's list of connections. Replies arrive at `inboxOf(name)`. */
     name: string
     logger: Logger
     /**
@@ -12,9 +12,9 @@ export type NatsBusOptions = NatsAccess &
      * neither JetStream nor proof of durability.
      */
     feed?: boolean
-    /** First word of each subject, and of the stream's name; default `hsmlab`. Buses meet only within one. */
+    /** The first token of each subject, and the prefix of the stream's name. Default: `hsmlab`. Namespaces are isolated from each other. */
     namespace?: string
-    /** A feed over so many bytes refuses new messages; default: as much as the server has room for. A limit that does not fit is halved. */
+    /** The size at which the feed refuses new messages. Default: all the server's storage. A limit that does not fit is halved. */
     feedBytesMax?: number
     /** How long to wait for a server at start; default 10,000. */
     connectWithinMillis?: number
@@ -22,12 +22,12 @@ export type NatsBusOptions = NatsAccess &
 
 export const NAMESPACE = 'hsmlab'
 
-/** What the subjects of all answers to one user begin with: nobody else may read them. */
+/** The subject prefix of all replies to one user. No other user may subscribe to it. */
 export const inboxOf = (name: string): string => `_INBOX.${name.replaceAll(/[^A-Za-z0-9-]+/g, '-')}`
-/** The stream of all published logs, and what their subjects begin with. */
+/** The name of the stream of all published logs, which is also their subject prefix. */
 export const feedOf = (namespace: string): string => `${namespace}-feed`
 
 export const CONNECT_WITHIN_MILLIS = 10_000
 
-/** With three servers each entry is kept by all of them. */
+/** With three servers, each server stores every entry. */
 export const replicasFor = (servers: ReadonlyArray<string>): 1 | 3 => (servers.length >= 3 ? 3 : 1)

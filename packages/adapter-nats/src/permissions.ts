@@ -2,26 +2,26 @@ import { feedOf, inboxOf, NAMESPACE } from './options.ts'
 
 type Subjects = ReadonlyArray<string>
 
-/** What one user does on the bus. A `*` stands for any one token of a subject. */
+/** The operations that one user performs on the bus. A `*` matches any single token of a subject. */
 export type BusRights = Readonly<{
-  /** The `name` of its bus. */
+  /** The `name` option of the user's bus. */
   name: string
-  /** Serves requests or listens to datagrams at these. */
+  /** The subjects on which the user serves requests or receives datagrams. */
   receives: Subjects
-  /** Sends requests or datagrams to these. */
+  /** The subjects to which the user sends requests or datagrams. */
   sends: Subjects
   /** Publishes logs to the feed. */
   publishes?: Subjects
   /** Follows logs of the feed. */
   follows?: boolean
-  /** Makes the feed, and may take it away: chaos does. */
+  /** Creates the feed and may delete it, which fault injection needs. */
   manages?: boolean
 }>
 
-/** The part of a user in the server's configuration. */
+/** A user's `permissions` block in the server's configuration. */
 export type NatsPermissions = Readonly<{ publish: Subjects; subscribe: Subjects; allow_responses: boolean }>
 
-/** Makes the stream where it is missing, looks at it, reads back what was published. */
+/** The API calls to create a missing stream, inspect it, and read published messages back. */
 const FEED_API = ['STREAM.CREATE', 'STREAM.INFO', 'STREAM.MSG.GET']
 const FOLLOW_API = ['CONSUMER.INFO', 'CONSUMER.DELETE', 'CONSUMER.MSG.NEXT']
 
@@ -33,8 +33,8 @@ const apiOf = ({ publishes = [], follows = false, manages = false }: BusRights, 
 ]
 
 /**
- * The subjects that a NATS user needs for what it does on the bus, and no others: answers come to an inbox of its own,
- * and it answers only what it was asked. No service may delete the feed's messages. Only its manager may delete the feed.
+ * The minimal NATS permissions for `rights`. Each user receives replies in a private inbox and may reply only to requests that it received.
+ * No service may delete messages from the feed, and only the feed's manager may delete the feed.
  */
 export const natsPermissions = (rights: BusRights, namespace = NAMESPACE): NatsPermissions => {
   const feed = feedOf(namespace)

@@ -11,10 +11,10 @@ const GREETING_SIZE_MAX = 65_536
 
 /** OpenSSL's reasons for a chain that ends at no known CA. */
 const UNKNOWN_CA = /UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)|SELF_SIGNED|CERT_SIGNATURE_FAILURE|CERT_UNTRUSTED|INVALID_CA/
-/** The alerts of a server that does not take the client's certificate (RFC 8446 §6.2). */
+/** The TLS alerts of a server that rejects the client's certificate (RFC 8446 §6.2). */
 const CLIENT_REFUSED = /ALERT_(\w*CERTIFICATE\w*|UNKNOWN_CA)/
 
-/** The first line that arrives, or the error. Empty when the socket ends or stays silent. */
+/** Returns the first line received, or the error. Empty if the socket closes or times out. */
 const firstLine = (socket: Socket): Promise<string | Error> =>
   new Promise((resolve) => {
     let text = ''
@@ -46,7 +46,7 @@ const refusalOf = (error: Error, access: NatsAccess, host: string): Refusal | un
   return { _tag: access.certificate === undefined ? 'ClientCertificateMissing' : 'ClientCertificateRefused' }
 }
 
-/** Makes a handshake, over `socket` if one is given. With TLS 1.3 the server's verdict comes only after the handshake. */
+/** Performs a TLS handshake, over `socket` if given. With TLS 1.3, the server rejects a client only after the handshake. */
 const shakeHands = async (server: string, access: NatsAccess, socket?: Socket): Promise<string | Error> => {
   const { host, port } = addressOf(server)
   const name = isIP(host) === 0 ? { servername: host } : {}
@@ -72,8 +72,8 @@ const afterGreeting = async (
 }
 
 /**
- * Finds what is wrong with TLS between us and one server; `undefined`: nothing that can be named. The NATS client reports most
- * of these as a time-out. No credentials are sent.
+ * Diagnoses TLS problems with one server, most of which the NATS client reports as a timeout. Returns `undefined` if no specific problem is
+ * found. No credentials are sent.
  */
 export const probeTls = async (server: string, access: NatsAccess): Promise<Refusal | undefined> => {
   const address = addressOf(server)

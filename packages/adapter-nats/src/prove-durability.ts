@@ -10,10 +10,10 @@ import { tlsFilesOf } from './security-options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 import { isRecentEnough } from './server-version.ts'
 
-/** A busy machine takes seconds for it. A page that is not there is refused at once. */
+/** A busy machine takes seconds to respond. If monitoring is off, the connection is refused immediately. */
 const MONITOR_WITHIN_MILLIS = 10_000
 
-/** What `/varz` of a server says of it. */
+/** The properties that a server reports at `/varz`. */
 type ServerFacts = Readonly<{ id: string; version: string; syncAlways: boolean }>
 
 const factsOf = (varz: unknown): ServerFacts => ({
@@ -22,10 +22,10 @@ const factsOf = (varz: unknown): ServerFacts => ({
   syncAlways: member(varz, 'jetstream', 'config', 'sync_always') === true,
 })
 
-/** A page behind a proxy may have a user and a password in its address. */
+/** The URL of a page behind a proxy may contain a user name and a password. */
 const withoutLogin = (monitor: string): string => monitor.replace(/\/\/.*@/, '//')
 
-/** `fetch` takes no CA. */
+/** `fetch` has no option for a custom CA. */
 const getPage = (monitor: string, access: NatsAccess): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => {
     const url = new URL(monitor)
@@ -48,21 +48,21 @@ const readFacts = async (monitor: string, access: NatsAccess): Promise<E.Either<
   }
 }
 
-/** Port 8222 of each server: where nats-server's documentation puts its monitoring. */
+/** Port 8222 of each server, which is the monitoring port in nats-server's documentation. */
 export const defaultMonitors = (servers: ReadonlyArray<string>): ReadonlyArray<string> =>
   servers.map((server) => {
     const { hostname } = new URL(/^\w+:\/\//.test(server) ? server : `nats://${server}`)
     return `http://${hostname}:8222`
   })
 
-/** A server that we are connected to, as it introduced itself. */
+/** The identity that a connected server has reported. */
 export type Server = Readonly<{ id: string; address: string }>
 
 /**
- * Proves that `server` has a message on its disk before it acknowledges it. JetStream's default is to sync every two
- * minutes, which loses acknowledged messages when the power goes. A client cannot ask for the setting; the monitoring
- * page shows it. Every page that answers must show it, for the stream's other replicas may be there. With
- * `assumeSynced` no proof is needed, but a page that is named and shows the opposite still counts.
+ * Verifies that `server` syncs each message to disk before acknowledging it. By default JetStream syncs every two minutes, which loses
+ * acknowledged messages on power loss. Clients cannot query the setting, but the monitoring page shows it. Every reachable page must show
+ * it, because those servers may hold replicas of the stream. With `assumeSynced`, no proof is needed, but an explicitly configured page
+ * that shows otherwise still fails the check.
  */
 export const proveDurability = async (
   server: Server,

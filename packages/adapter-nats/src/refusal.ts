@@ -3,7 +3,7 @@ import type { NatsAccess } from '@hsmlab/protocol/local'
 import { expiryOf } from './creds.ts'
 import { nkeyOf } from './nkey.ts'
 
-/** Why a server and we do not come together. It has no secret. */
+/** The reason why the connection to a server was refused. It contains no secrets. */
 export type Refusal =
   | Tagged<'TlsMissing'>
   | Tagged<'TlsFirst'>
@@ -20,7 +20,7 @@ export type Refusal =
   | Tagged<'JwtExpired', { atMillis: number }>
   | Tagged<'JwtRefused'>
 
-/** A server says only "Authorization Violation". What we have sent tells more. */
+/** The server reports only "Authorization Violation", so the cause is inferred from the credentials that were sent. */
 export const credentialsRefusal = (access: NatsAccess, nowMillis: number): Refusal => {
   const { creds, nkeySeed, user, token, certificate } = access
   const atMillis = creds === undefined ? undefined : expiryOf(creds)
@@ -34,7 +34,7 @@ export const credentialsRefusal = (access: NatsAccess, nowMillis: number): Refus
 
 const CREDENTIALS = '--nats-creds, --nats-nkey, --nats-user with --nats-password-file, or --nats-token-file'
 
-/** The cause and the cure. It follows the words "The NATS server at …". */
+/** Describes the cause and the fix. The text continues "The NATS server at …". */
 export const refusalText = (refusal: Refusal): string => {
   switch (refusal._tag) {
     case 'TlsMissing':

@@ -20,15 +20,15 @@ export const addressOf = (server: string): Address => {
 export const needsTls = ({ servers, ca, certificate, tlsFirst }: NatsAccess): boolean =>
   ca !== undefined || certificate !== undefined || tlsFirst === true || servers.some((url) => url.startsWith('tls://'))
 
-/** The certificates and the key, as `node:tls` takes them. */
+/** The certificates and the key as options for `node:tls`. */
 export const tlsFilesOf = ({ ca, certificate, key }: NatsAccess): TlsFiles => ({
   ...(ca === undefined ? {} : { ca }),
   ...(certificate === undefined || key === undefined ? {} : { cert: certificate, key }),
 })
 
 /**
- * The client does not tell Node which IP address it has dialled, and Node then expects the name `localhost`. So such a
- * certificate is compared with the addresses that were given.
+ * The client does not pass the dialed IP address to Node, which then expects the name `localhost`. In that case, the certificate is checked
+ * against the configured addresses instead.
  */
 const identityCheck =
   (servers: ReadonlyArray<string>) =>
@@ -39,7 +39,7 @@ const identityCheck =
     return errors.includes(undefined) ? undefined : errors[0]
   }
 
-/** TLS and credentials, as the NATS client takes them. */
+/** TLS settings and credentials as options for the NATS client. */
 export const securityOptions = (access: NatsAccess): ConnectionOptions => {
   const { servers, tlsFirst = false, nkeySeed, creds, user, password = '', token } = access
   const tls = { ...tlsFilesOf(access), handshakeFirst: tlsFirst, checkServerIdentity: identityCheck(servers) }

@@ -4,17 +4,17 @@ import { type Connection, delay, openConnection } from './connection.ts'
 import type { NatsBusOptions } from './options.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
-/** The way to one server, and whether it can be taken at the moment. */
+/** The connection to one server, and whether it is currently usable. */
 export interface ServerConnection {
   readonly server: string
-  /** Undefined until the server was there for the first time. */
+  /** Undefined until the first successful connection. */
   readonly connection: () => Connection | undefined
-  /** Its connection stands, and the server answers. */
+  /** Whether the connection is up and the server responds. */
   readonly isOpen: () => boolean
   readonly close: () => Promise<void>
 }
 
-/** How often a server is asked whether it is there, in milliseconds, and how many times it may leave that unanswered. */
+/** The interval between liveness probes in milliseconds, and the number of probes that a server may miss. */
 const PROBE_MILLIS = 100
 const UNANSWERED_MAX = 3
 /** A single server is probed less often: there is no other server to switch to. */
@@ -22,8 +22,8 @@ const PROBE_ONLY_SERVER_MILLIS = 500
 const RETRY_MILLIS = 500
 
 /**
- * Opens a lane, and keeps it open for ever. `first` resolves when the first attempt has come to its end. A silent
- * server is noticed within half a second, a single server within three. A pause of this process counts as no silence.
+ * Connects to a server and reconnects forever. `first` resolves when the first attempt has finished. An unresponsive server is detected
+ * within half a second, or within three seconds if it is the only server. Pauses of this process do not count as missed probes.
  */
 export const connectToServer = (
   options: NatsBusOptions,
@@ -97,7 +97,7 @@ export const connectToServer = (
   }
 }
 
-/** Tells an operator when a way is taken or left. */
+/** Logs when a server becomes reachable or unreachable. */
 export const reachabilityLog = (logger: Logger, connections: () => ReadonlyArray<ServerConnection>): (() => void) => {
   let before = ''
   return () => {

@@ -26,7 +26,7 @@ const denied = (operation: string, subjects: ReadonlyArray<string>): ReadonlyArr
   return subjects.length === 0 ? [] : [`${operation} to ${subjects.slice(0, SUBJECTS_LISTED_MAX).join(', ')}${more}`]
 }
 
-/** The message for the operator: the cause and the cure. */
+/** The error message for the operator, with the cause and the fix. */
 export const describeStartFailure = (failure: NatsStartFailure): string => {
   switch (failure._tag) {
     case 'NatsUnreachable':

@@ -13,16 +13,16 @@ import type { NatsStartFailure } from './start-failure.ts'
 
 export type ZonedNatsBusOptions = NatsBusOptions &
   Readonly<{
-    /** The zone of each server, in the same order; the second word of a subject names the zone that it belongs to. */
+    /** The zone of each server, in the same order. The second token of a subject names its zone. */
     zones: ReadonlyArray<string>
   }>
 
 type Messaging = Requests & Datagrams
 
 /**
- * A bus that holds one connection to each server. What belongs to a zone goes by that zone's server; while it does not
- * answer, by another one. So the loss of a server is felt by nobody but those behind it. The feed has a connection of its
- * own, to any of them.
+ * A bus with one connection to each server. A zone's traffic uses that zone's server, and fails over to another server while that server
+ * does not respond. So the loss of a server affects only the clients that depend on it. The feed has a separate connection to any of the
+ * servers.
  */
 export const zonedNatsBus =
   (options: ZonedNatsBusOptions): TaskEither<NatsStartFailure, NatsBus> =>
@@ -73,7 +73,10 @@ export const zonedNatsBus =
       return own?.isOpen() === true ? own : (connections.find((lane) => lane.isOpen()) ?? own ?? connections[0])
     }
 
-    /** At home always, and by another way too as long as home does not answer: what comes twice is told by its receiver. */
+    /**
+     * Always subscribes at the subject's home server, and also at another server while the home server does not respond. Receivers detect
+     * duplicates.
+     */
     const subscribe = (at: Subject, join: (messaging: Messaging) => Unsubscribe): Unsubscribe => {
       const joined = new Map<ServerConnection, Unsubscribe>()
       const update = (): void => {
@@ -120,7 +123,7 @@ export const zonedNatsBus =
     })
   }
 
-/** The first that succeeds; when none does, or one is refused, what the first failure was. */
+/** Resolves with the first success. Fails with the first failure if all attempts fail or any attempt is refused. */
 const anyOf = (
   attempts: ReadonlyArray<Promise<E.Either<NatsStartFailure, void>>>,
 ): Promise<E.Either<NatsStartFailure, void>> =>

@@ -8,12 +8,12 @@ import { freePort, type NatsServer, startNatsCluster } from '../src/testing/inde
 import { busFor, followUntil, openBus, serverFor, tagOf, withNats } from './support/real-server.ts'
 
 const log = subject('log', 'cluster-a', 'hsm-a')
-/** Three servers elect a leader for the cluster and one for the stream: seconds, on a machine under load. */
+/** Three servers elect a leader for the cluster and another for the stream, which takes seconds on a busy machine. */
 const connectWithinMillis = 60_000
 const entry = (position: number) => ({ from: position, to: position, message: Uint8Array.of(position) })
 
 test(
-  'with three servers each keeps every entry, and whoever follows at another one gets it',
+  'each of three servers stores every entry, and a follower on another server receives it',
   withNats(async (t, binary) => {
     const servers = await startNatsCluster(binary)
     for (const { stop } of servers) t.teardown(stop)
@@ -42,7 +42,7 @@ test(
 )
 
 test(
-  'one of three servers that loses its store gets all entries again from the others',
+  'a server that loses its store recovers all entries from the other two servers',
   withNats(async (t, binary) => {
     const servers = await startNatsCluster(binary)
     for (const { stop } of servers) t.teardown(stop)
@@ -71,7 +71,7 @@ test(
 )
 
 test(
-  'while one of three servers is missing, a bus says what it waits for, and starts when that server comes',
+  'a bus logs why it waits while one of three servers is missing, and starts when that server joins',
   withNats(async (t) => {
     const ports = [await freePort(), await freePort(), await freePort()]
     const routes = ports.map((port) => `"nats://127.0.0.1:${port}"`).join(', ')

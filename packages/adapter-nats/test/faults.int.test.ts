@@ -17,7 +17,7 @@ const until = async (condition: () => boolean): Promise<void> => {
 }
 
 test(
-  'a request under way when the server dies has an unknown outcome, and the next finds nobody',
+  'a request in flight when the server dies has an unknown outcome, and the next request finds no responder',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [near, far] = [await busFor(t, server), await busFor(t, server)]
@@ -38,7 +38,7 @@ test(
 )
 
 test(
-  'after kill -9 and restart of the server all goes on: requests, datagrams, the feed',
+  'requests, datagrams and the feed work again after the server is killed and restarted',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [near, far] = [await busFor(t, server), await busFor(t, server)]
@@ -67,7 +67,7 @@ test(
 )
 
 test(
-  'a publication that the server answers too late is read back and kept once',
+  'a publication that the server acknowledges too late is read back and stored only once',
   withNats(async (t) => {
     const server = await serverFor(t)
     const near = await busFor(t, server)
@@ -79,7 +79,7 @@ test(
     await until(() => !near.isConnected())
     await server.restart()
     t.is(await publishing, 'right')
-    // It may have been kept before the server stood still: then nobody has waited for the connection.
+    // The entry may have been stored before the server froze. In that case, nothing has waited for the connection yet.
     await until(() => near.isConnected())
     t.is(await publish(near, log, entry(2)), 'right')
     t.deepEqual(await followUntil(near, log, 0, 2), [0, 1, 2])
@@ -87,7 +87,7 @@ test(
 )
 
 test(
-  'a feed that lost everything is made again, and its followers get what comes after',
+  'a lost feed is recreated, and its followers receive later entries',
   withNats(async (t) => {
     const server = await serverFor(t)
     const near = await busFor(t, server)
@@ -107,7 +107,7 @@ test(
 )
 
 test(
-  'a follower finds its first position in a long stream, and in one published out of order',
+  'a follower finds its first position in a long stream, even if runs were published out of order',
   withNats(async (t) => {
     const server = await serverFor(t)
     const near = await busFor(t, server)
@@ -123,7 +123,7 @@ test(
 )
 
 test(
-  'a full feed refuses, and keeps what it has',
+  'a full feed refuses new entries and keeps the existing entries',
   withNats(async (t) => {
     const server = await serverFor(t)
     const near = await busFor(t, server, { feedBytesMax: 20_000 })
@@ -136,7 +136,7 @@ test(
 )
 
 test(
-  'garbage on any of our subjects harms nobody',
+  'malformed messages on any subject do not disturb the bus',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [near, hostile] = [await busFor(t, server), await connect({ servers: server.url })]
@@ -166,7 +166,7 @@ test(
 )
 
 test(
-  'a hostile run that claims positions keeps no true run from followers',
+  'a forged run that claims positions does not hide the real run from followers',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [near, hostile] = [await busFor(t, server), await connect({ servers: server.url })]
@@ -194,7 +194,7 @@ test(
 )
 
 test(
-  'buses meet only within one namespace',
+  'buses in different namespaces are isolated',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [one, other] = [await busFor(t, server), await busFor(t, server, { namespace: 'other' })]
@@ -208,7 +208,7 @@ test(
 )
 
 test(
-  'a closed bus answers every call, and leaves nothing running',
+  'a closed bus settles every call and leaves nothing running',
   withNats(async (t) => {
     const server = await serverFor(t)
     const bus = await busFor(t, server)
@@ -225,7 +225,7 @@ test(
 )
 
 test(
-  'a server that is started again without syncing gets nothing more to keep',
+  'nothing is published to a server that was restarted without syncing',
   withNats(async (t) => {
     const server = await serverFor(t)
     const bus = await busFor(t, server)
@@ -237,7 +237,7 @@ test(
 )
 
 test(
-  'a feed whose stream somebody deleted has nothing of a log, and takes it again',
+  'after its stream is deleted, the feed reports a log as empty and accepts it again',
   withNats(async (t) => {
     const server = await serverFor(t)
     const bus = await busFor(t, server)
@@ -255,7 +255,7 @@ test(
 )
 
 test(
-  'a server that comes back with an empty store has nothing of a log, and takes it again',
+  'after a server restarts with an empty store, the feed reports a log as empty and accepts it again',
   withNats(async (t) => {
     const server = await serverFor(t)
     const bus = await busFor(t, server)
@@ -273,7 +273,7 @@ test(
 )
 
 test(
-  'a message on a log that carries no run does not say how far the log is',
+  'the end position of a log is not taken from a message without a run header',
   withNats(async (t) => {
     const server = await serverFor(t)
     const bus = await busFor(t, server)

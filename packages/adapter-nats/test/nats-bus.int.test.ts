@@ -3,7 +3,7 @@ import { busContract } from '@hsmlab/ports/contract'
 import { type NatsServer, startNatsServer } from '../src/testing/index.ts'
 import { openBus, withNats } from './support/real-server.ts'
 
-/** The first test starts the server for all. */
+/** The first test starts the server that all tests share. */
 let started: Promise<NatsServer> | undefined
 test.after.always(async () => (await started)?.stop())
 

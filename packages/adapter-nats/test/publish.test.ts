@@ -9,7 +9,7 @@ const refusal = (code: number, errorCode: number, description: string): NatsErro
   return error
 }
 
-/** Publishes to a server that gives these refusals first, and takes the message then. */
+/** Publishes to a fake server that returns these errors first and then accepts the message. */
 const publishTo = async (...refusals: ReadonlyArray<NatsError>) => {
   const ids: Array<string | undefined> = []
   const client: Pick<JetStreamClient, 'publish'> = {
@@ -39,7 +39,7 @@ for (const [what, error] of [
   ['the cluster has no leader', refusal(503, 10_008, 'JetStream system temporarily unavailable')],
   ['the leader has just changed', refusal(503, 10_077, 'raft: not leader')],
 ] as const) {
-  test(`a server that says that ${what} is asked again, with the same id`, async (t) => {
+  test(`publishing is retried with the same id if the server reports that ${what}`, async (t) => {
     const { kept, ids } = await publishTo(error, error)
     t.true(kept)
     t.is(ids.length, 3)
@@ -47,7 +47,7 @@ for (const [what, error] of [
   })
 }
 
-test('a server that says no is asked once', async (t) => {
+test('publishing is not retried after a permanent refusal', async (t) => {
   const { kept, ids } = await publishTo(refusal(400, 10_060, 'expected stream does not match'))
   t.false(kept)
   t.is(ids.length, 1)

@@ -6,7 +6,7 @@ test('2.10.23 and newer versions are recent enough', (t) => {
     t.true(isRecentEnough(version))
 })
 
-test('older versions, and what is no version, are not', (t) => {
+test('older versions and invalid version strings are refused', (t) => {
   const versions = ['2.10.22', '2.9.99', '2.9.10', '1.99.99', '', 'latest', '2.10', '2.10.23.1', '10', '2.10.2a7']
   for (const version of versions) t.false(isRecentEnough(version), version)
 })

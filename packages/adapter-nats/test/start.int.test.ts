@@ -8,7 +8,7 @@ import { describeStartFailure, natsBus } from '../src/index.ts'
 import type { NatsBusOptions } from '../src/options.ts'
 import { busFor, optionsFor, serverFor, withNats } from './support/real-server.ts'
 
-/** Why a bus with `options` does not start, as the user reads it. */
+/** Returns the failure and the message that a user sees when a bus with `options` does not start. */
 const refusal = async (t: ExecutionContext, options: NatsBusOptions): Promise<readonly [string, string]> => {
   const opened = await natsBus(options)()
   if (E.isRight(opened)) {
@@ -19,7 +19,7 @@ const refusal = async (t: ExecutionContext, options: NatsBusOptions): Promise<re
   return [opened.left._tag, describeStartFailure(opened.left)]
 }
 
-/** A server that only introduces itself. */
+/** A fake server that only sends its INFO greeting. */
 const fakeServer = async (t: ExecutionContext, info: Readonly<Record<string, unknown>>): Promise<string> => {
   const server = createServer((socket) => {
     socket.on('error', () => socket.destroy())
@@ -43,7 +43,7 @@ const fakeOptions = (server: string): NatsBusOptions => ({
   connectWithinMillis: 300,
 })
 
-test('a server older than 2.10.23 is refused by its version', async (t) => {
+test('a server older than 2.10.23 is refused because of its version', async (t) => {
   const server = await fakeServer(t, { version: '2.9.10', jetstream: true })
   const [tag, message] = await refusal(t, fakeOptions(server))
   t.is(tag, 'NatsTooOld')
@@ -60,20 +60,20 @@ test('a server without JetStream is refused, unless no feed is wanted', async (t
   if (E.isRight(bus)) await bus.right.close()
 })
 
-test('a server that takes only small messages is refused', async (t) => {
+test('a server whose maximum message size is too small is refused', async (t) => {
   const server = await fakeServer(t, { version: '2.10.27', jetstream: true, max_payload: 65_536 })
   const [tag, message] = await refusal(t, fakeOptions(server))
   t.is(tag, 'NatsMessagesTooSmall')
   t.regex(message, /max_payload/)
 })
 
-test('an address without a server is refused in the time that was given', async (t) => {
+test('an address without a server fails within the configured timeout', async (t) => {
   const [tag, message] = await refusal(t, fakeOptions('nats://127.0.0.1:1'))
   t.is(tag, 'NatsUnreachable')
   t.regex(message, /^No NATS server answers at nats:\/\/127\.0\.0\.1:1/)
 })
 
-test('something that is no NATS server is refused', async (t) => {
+test('a server that does not speak NATS is refused', async (t) => {
   const server = createServer((socket) => {
     socket.on('error', () => socket.destroy())
     socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')
@@ -96,7 +96,7 @@ test(
 )
 
 test(
-  'a server whose monitoring page is not to be found is refused',
+  'a server whose monitoring page is unreachable is refused',
   withNats(async (t) => {
     const server = await serverFor(t)
     const [tag, message] = await refusal(t, { ...optionsFor(server), monitors: ['http://127.0.0.1:1'] })
@@ -106,7 +106,7 @@ test(
 )
 
 test(
-  'the monitoring page of another server proves nothing',
+  'the monitoring page of another server is not accepted as proof of durability',
   withNats(async (t) => {
     const [server, other] = await Promise.all([serverFor(t), serverFor(t)])
     const [tag, message] = await refusal(t, { ...optionsFor(server), monitors: [other.monitor] })
@@ -116,7 +116,7 @@ test(
 )
 
 test(
-  'without a feed no proof is asked for',
+  'a bus without a feed needs no proof of durability',
   withNats(async (t) => {
     const server = await serverFor(t, { syncInterval: '2m' })
     const bus = await busFor(t, server, { feed: false })
@@ -125,7 +125,7 @@ test(
 )
 
 test(
-  'a wrong password is refused at once, and stands in no message',
+  'a wrong password is refused immediately and does not appear in the message',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: 'authorization { user: "hsm", password: "canary-right" }' })
     const wrong = { ...optionsFor(server), user: 'hsm', password: 'canary-wrong' }
@@ -138,7 +138,7 @@ test(
 )
 
 test(
-  'a stream of our name that may lose entries is refused by the setting that differs',
+  'an existing stream that may lose entries is refused, and the error names the setting',
   withNats(async (t) => {
     const server = await serverFor(t)
     const nats = await connect({ servers: server.url })
@@ -152,7 +152,7 @@ test(
 )
 
 test(
-  'the stream is kept in files, refuses when full, and lets nobody delete or replace',
+  'the stream uses file storage, refuses messages when full, and forbids deleting or replacing them',
   withNats(async (t) => {
     const server = await serverFor(t)
     await busFor(t, server)

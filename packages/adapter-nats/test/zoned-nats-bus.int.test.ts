@@ -25,7 +25,7 @@ const zoned = async (t: ExecutionContext, servers: ReadonlyArray<NatsServer>) =>
   return opened.right
 }
 
-/** Asks until somebody answers. */
+/** Retries a request until it gets a reply. */
 const answered = async (bus: Bus, to: Subject): Promise<string> => {
   const end = Date.now() + TIMEOUT_MILLIS
   for (;;) {
@@ -36,7 +36,7 @@ const answered = async (bus: Bus, to: Subject): Promise<string> => {
   }
 }
 
-/** Sends until `heard` has the word. */
+/** Resends `text` until `heard` contains it. */
 const sendUntilHeard = async (bus: Bus, to: Subject, text: string, heard: ReadonlySet<string>): Promise<void> => {
   const end = Date.now() + TIMEOUT_MILLIS
   while (!heard.has(text)) {
@@ -46,7 +46,7 @@ const sendUntilHeard = async (bus: Bus, to: Subject, text: string, heard: Readon
   }
 }
 
-test('without any server it does not start, and says so', async (t) => {
+test('the bus reports an error at start if no server is reachable', async (t) => {
   const opened = await zonedNatsBus({
     servers: ZONES.map(() => 'nats://127.0.0.1:1'),
     zones: ZONES,
@@ -67,14 +67,14 @@ const cluster = async (t: ExecutionContext, binary: string) => {
 
 for (const how of ['killed', 'frozen'] as const) {
   test.serial(
-    `a server that is ${how} is avoided, and used again when it is back`,
+    `a server that is ${how} is avoided, and used again after it recovers`,
     withNats(async (t, binary) => {
       const { servers, a, b, c } = await cluster(t, binary)
       const bus = await zoned(t, servers)
       const atA = await busFor(t, a, { feed: false })
       const atC = await busFor(t, c, { feed: false })
       atA.serve(at('zone-a', 'hello'), async () => Buffer.from('of a'))
-      // Its own server is away: an HSM of zone b has gone to another one.
+      // The server of zone b is down, so an HSM of that zone has failed over to another server.
       atC.serve(at('zone-b', 'hello'), async () => Buffer.from('of b'))
       const heard = new Set<string>()
       const frames = subject('proxy', 'zone-b', 'proxy-1', 'frames')
@@ -103,7 +103,7 @@ for (const how of ['killed', 'frozen'] as const) {
 }
 
 test.serial(
-  'it starts as soon as one server is there, and takes in the others when they come',
+  'the bus starts as soon as one server is reachable, and connects to the others when they start',
   withNats(async (t, binary) => {
     const { servers, a, b, c } = await cluster(t, binary)
     await Promise.all([a.kill(), b.kill()])

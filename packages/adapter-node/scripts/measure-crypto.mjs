@@ -6,10 +6,7 @@ import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 const engine = opensslEngine()
 const MILLIS = 400
 
-/**
- * The best of five rounds, on the clock and in processor time of all threads: the latter hardly minds other work on the
- * machine.
- */
+/** Reports the best of five rounds, in wall time and in processor time of all threads. Other load hardly affects processor time. */
 const measure = async (name, operate) => {
   let wall = Infinity
   let processor = Infinity

@@ -1,8 +1,8 @@
 import type { Clock } from '@hsmlab/ports'
 
-/** setTimeout holds 31 bits of milliseconds; longer delays go in stages. */
+/** `setTimeout` supports delays of up to 31 bits. Longer delays are split into several timers. */
 const TIMEOUT_MAX = 2 ** 31 - 1
-/** How far the microseconds may run from the operating system's wall clock before they follow it. */
+/** How far the microsecond clock may drift from the system's wall clock before it is corrected. */
 const DRIFT_MILLIS_MAX = 2
 
 const wallClock = (): (() => number) => {

@@ -2,32 +2,32 @@ import { once } from 'node:events'
 import { renameSync, type Stats, statSync } from 'node:fs'
 import { type DestinationStream, pino } from 'pino'
 
-/** Bytes of lines that wait for a disk that takes none; later lines are dropped. */
+/** The maximum number of bytes to buffer while the disk refuses writes. Later lines are dropped. */
 const WAITING_BYTES_MAX = 1 << 20
-/** A longer log file is put aside. */
+/** The size at which a log file is rotated. */
 const FILE_BYTES_MAX = 10 * (1 << 20)
-/** Files that were put aside: `NAME.1`, the newest, to `NAME.3`. */
+/** The number of rotated files to keep: `NAME.1` (the newest) to `NAME.3`. */
 const OLD_FILES_MAX = 3
 
-/** Unwritten lines wait for the next line. A full disk must not end the process that logs it. */
+/** Unwritten lines are retried with the next line. A full disk must not crash the process that logs the problem. */
 export const lineStream = (destination: string | number) => {
   const stream = pino.destination({ dest: destination, sync: true, mkdir: true, maxLength: WAITING_BYTES_MAX })
   stream.on('error', () => undefined)
   return stream
 }
 
-/** Lines wait for one another until the turn of the event loop ends, or there are so many characters of them. */
+/** Lines are buffered until the end of the event loop turn, or until they reach this number of characters. */
 const TOGETHER_MAX = 65_536
-/** What the files of this process still have to write. */
+/** The flush functions of all log files with buffered lines. */
 const flushes = new Set<() => void>()
 process.on('exit', () => {
   for (const flush of flushes) flush()
 })
 
-/** How often a log file is looked for at its place. */
+/** How often to check that the log file still exists at its path. */
 const LOOK_MILLIS = 1000
 
-/** `undefined`: there is no such file, none can be seen, or it is a device or a pipe, which is never put aside. */
+/** Returns `undefined` if the file is missing or inaccessible, or is a device or a pipe, which is never rotated. */
 const fileAt = (path: string): Stats | undefined => {
   try {
     const found = statSync(path, { throwIfNoEntry: false })
@@ -45,14 +45,13 @@ const putAside = (path: string): void => {
 }
 
 export interface LogFile extends DestinationStream {
-  /** Writes what waits, and drops later lines. Windows removes no folder that has an open file. Never rejects. */
+  /** Flushes the buffer and drops later lines. Windows cannot remove a folder that contains an open file. Never rejects. */
   readonly close: () => Promise<void>
 }
 
 /**
- * A log file that is put aside when it has `bytesMax` bytes: with those before it, 40 MiB at most. When somebody else
- * puts it aside, a new one is begun in its place. Lines of one turn of the event loop are written together: a write costs as much
- * as a whole request.
+ * A log file that is rotated at `bytesMax` bytes, so all its files total at most 40 MiB. If another program rotates the file, a new file is
+ * created. Lines from one turn of the event loop are written together, because a write costs as much as a whole request.
  */
 export const limitedFile = (path: string, bytesMax = FILE_BYTES_MAX): LogFile => {
   const stream = lineStream(path)
@@ -72,7 +71,7 @@ export const limitedFile = (path: string, bytesMax = FILE_BYTES_MAX): LogFile =>
         reopen()
       } else if (fileAt(path)?.ino !== own?.ino) reopen()
     } catch {
-      // The disk or the folder takes no change now. It is tried again after as many lines.
+      // Rotation failed. It is retried after the same amount of output.
       written = 0
     }
   }

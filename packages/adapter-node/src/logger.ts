@@ -4,13 +4,15 @@ import { limitedFile, lineStream } from './limited-file.ts'
 import { BUG, type LogFields, type Logger, type LogLevel } from '@hsmlab/ports'
 
 export type PinoLoggerOptions = Readonly<{
-  /** Lines below it are not written. */
+  /** The lowest level that is written. */
   level: LogLevel
-  /** A file to append to (its folder is made; at 10 MiB it is put aside), or a stream; standard output by default. */
+  /**
+   * A file to append to, or a stream. Default: standard output. A file's folder is created if needed, and the file is rotated at 10 MiB.
+   */
   destination?: string | DestinationStream
 }>
 
-/** Test suites name a file in `HSMLAB_BUG_FILE`, and fail if it is there afterwards. */
+/** Test suites set `HSMLAB_BUG_FILE` to a path, and fail if that file exists afterwards. */
 const noteBug = (fields: LogFields): void => {
   const { HSMLAB_BUG_FILE: path = '' } = process.env
   try {
@@ -36,9 +38,8 @@ const streamOf = (destination: PinoLoggerOptions['destination']): DestinationStr
 }
 
 /**
- * One JSON object a line. A file gets the lines of one turn of the event loop together, and all of them before the process
- * ends, unless it is killed. Never throws: lines that the disk refuses are kept, up to 1 MiB, and written when it takes them
- * again.
+ * Logs one JSON object per line. Writes to a file are batched per turn of the event loop and flushed at exit, unless the process is killed.
+ * Never throws: if the disk refuses writes, up to 1 MiB of lines is buffered and retried.
  */
 export const pinoLogger = ({ level, destination }: PinoLoggerOptions): Logger => {
   const options = {

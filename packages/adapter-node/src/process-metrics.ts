@@ -12,8 +12,8 @@ const one = (name: string, type: Metric['type'], help: string, value: number): M
 })
 
 /**
- * What this process takes, and how long its event loop keeps others waiting, under the names that are usual for Node.
- * The delay is measured from the first time somebody asks, and anew after each.
+ * The resource usage and event loop delay of this process, under the conventional Node metric names. The delay is measured from the first
+ * scrape on, and is reset after each scrape.
  */
 export const processMetrics = (): MetricSource => {
   let delay: IntervalHistogram | undefined
@@ -24,7 +24,7 @@ export const processMetrics = (): MetricSource => {
   }
   return () => {
     delay ??= measure()
-    // Each measurement has the timer's own interval in it.
+    // Each measurement includes the timer's own interval.
     const seconds = (nanos: number): number => Math.max(nanos / NANOS_PER_SECOND - RESOLUTION_MILLIS / 1000, 0) || 0
     const [mean, p99, max] = [seconds(delay.mean), seconds(delay.percentile(99)), seconds(delay.max)]
     delay.reset()

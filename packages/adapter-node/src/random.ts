@@ -1,7 +1,7 @@
 import { randomFillSync } from 'node:crypto'
 import type { Random } from '@hsmlab/ports'
 
-/** Nonces, ids and keys are drawn from a pool: a call of OpenSSL costs more than its bytes. */
+/** Nonces, ids and keys are drawn from a pool, because the overhead of an OpenSSL call exceeds the cost of the bytes. */
 const POOL_BYTES = 4096
 const POOLED_MAX = 64
 
@@ -14,7 +14,7 @@ const fromPool = (count: number): Uint8Array => {
     used = 0
   }
   const bytes = pool.slice(used, used + count)
-  // Nobody can read them here afterwards.
+  // Erase the used bytes from the pool.
   pool.fill(0, used, used + count)
   used += count
   return bytes

@@ -6,8 +6,8 @@ const listeners = new Set<Hearer>()
 const notifyAll = (cause: unknown): void => listeners.forEach((listener) => listener(cause))
 
 /**
- * Tells `listener` of every promise that is rejected where nobody handles it, which would end the process otherwise. The result
- * ends this; it resolves when all that was rejected until then has been told.
+ * Calls `listener` for every unhandled promise rejection, which would otherwise crash the process. The returned function unsubscribes, and
+ * resolves after all earlier rejections have been reported.
  */
 export const hearStrayRejections = (listener: Hearer): (() => Promise<void>) => {
   if (listeners.size === 0) process.on('unhandledRejection', notifyAll)

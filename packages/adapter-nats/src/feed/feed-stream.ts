@@ -12,7 +12,7 @@ import {
 import { delay } from '../connection.ts'
 import type { NatsStartFailure } from '../start-failure.ts'
 
-/** JetStream's error codes (`err_code`) that we tell apart. */
+/** The JetStream error codes (`err_code`) that need special handling. */
 export const MESSAGE_NOT_FOUND = 10_037
 export const STREAM_NOT_FOUND = 10_059
 const STREAM_NAME_IN_USE = 10_058
@@ -22,22 +22,22 @@ const MAX_BYTES_REQUIRED = 10_113
 const STORE_FAILED = 10_077
 const NO_ROOM: ReadonlySet<number> = new Set([10_002, 10_023, 10_028, 10_047, 10_122])
 /**
- * Not a "no" but a "not now": the cluster has no leader (10008, 10009), another copy of the message is on its way into the
- * stream (10158, of servers newer than 2.10), or too many messages are (10167).
+ * Transient errors: the cluster has no leader (10008, 10009), a duplicate of the message is still being stored (10158, from servers newer
+ * than 2.10), or too many messages are in flight (10167).
  */
 const PASSING: ReadonlySet<number> = new Set([10_008, 10_009, 10_158, 10_167])
 
 export const errorCodeOf = (cause: unknown): number | undefined =>
   cause instanceof NatsError ? cause.api_error?.err_code : undefined
 
-/** Whether the server would take the same message a little later. */
+/** Whether the error is transient, so that a retry of the same message may succeed. */
 export const isPassing = (cause: unknown): boolean => {
   const error = cause instanceof NatsError ? cause.api_error : undefined
   if (error?.err_code === STORE_FAILED) return /not leader|closed/i.test(error.description)
   return error?.err_code !== undefined && PASSING.has(error.err_code)
 }
 
-/** No room: the account's or the server's storage is full, or the stream is at its own limit (`discard: new`). */
+/** Whether the account's or the server's storage is full, or the stream has reached its own limit (`discard: new`). */
 export const isNoRoom = (cause: unknown): boolean => {
   const error = cause instanceof NatsError ? cause.api_error : undefined
   if (error?.err_code === STORE_FAILED) return /maximum|no space/i.test(error.description)
@@ -46,13 +46,13 @@ export const isNoRoom = (cause: unknown): boolean => {
 
 export type FeedConfig = Readonly<{
   stream: string
-  /** What the subjects of all logs begin with. */
+  /** The subject prefix of all logs. */
   prefix: string
   replicas: 1 | 3
   bytesMax: number | undefined
 }>
 
-/** Refuses rather than drops, deletes nothing, and answers reads from the leader only. */
+/** The stream refuses new messages when it is full, deletes nothing, and serves reads from the leader only. */
 const streamConfig = ({
   stream,
   prefix,
@@ -76,7 +76,7 @@ const streamConfig = ({
   allow_direct: false,
 })
 
-/** What somebody else's stream of our name must not differ in; limits and replicas are the operator's affair. */
+/** The settings that an existing stream with our name must match. Limits and replicas are up to the operator. */
 const MUST_BE = [
   'storage',
   'retention',
@@ -98,13 +98,13 @@ const checkConfig = (wanted: FeedConfig, { config: found }: StreamInfo): E.Eithe
   return E.left({ _tag: 'FeedMisconfigured', stream: wanted.stream, setting, ...values })
 }
 
-/** The sizes that the feed tries, halving from `first`, where the account requires a limit. The last holds four of the largest messages. */
+/** The size limits to try if the account requires a limit, halving from `first`. The last limit fits four of the largest messages. */
 const REQUIRED_LIMIT_BYTES = { first: 256 * 2 ** 20, last: 4 * 2 ** 20 }
 
-/** The limit to try after a refusal. `undefined`: no other limit helps. */
+/** The limit to try after a refusal, or `undefined` if no other limit would help. */
 const nextLimit = (cause: unknown, bytesMax: number | undefined): number | undefined => {
   if (bytesMax === undefined) return errorCodeOf(cause) === MAX_BYTES_REQUIRED ? REQUIRED_LIMIT_BYTES.first : undefined
-  // A cluster reports a lack of room as a lack of suitable servers.
+  // A cluster reports insufficient storage as a lack of suitable servers.
   const isTooLarge = isNoRoom(cause) || (cause instanceof NatsError && /insufficient storage/.test(cause.message))
   return isTooLarge && bytesMax > REQUIRED_LIMIT_BYTES.last ? Math.floor(bytesMax / 2) : undefined
 }
@@ -124,7 +124,7 @@ const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise
     return await manager.streams.add(streamConfig(config))
   } catch (cause) {
     const bytesMax = nextLimit(cause, config.bytesMax)
-    // The server checks limits before the name, so the stream may exist already and have taken the room itself.
+    // The server checks limits before the name, so the stream may already exist and use the space itself.
     const mayExist = bytesMax !== undefined || errorCodeOf(cause) === STREAM_NAME_IN_USE || isNoRoom(cause)
     const found = mayExist ? await findStream(manager, config) : undefined
     if (found !== undefined) return found
@@ -133,7 +133,7 @@ const addOrFind = async (manager: JetStreamManager, config: FeedConfig): Promise
   }
 }
 
-/** No answer, no leader yet, or too few of the cluster's servers so far. */
+/** Whether a retry may succeed: no response, no leader yet, or too few servers in the cluster so far. */
 const mayPass = (cause: unknown): boolean => {
   if (cause instanceof NatsError && cause.isPermissionError()) return false
   const error = cause instanceof NatsError ? cause.api_error : undefined
@@ -149,8 +149,8 @@ const RETRY_MILLIS = 250
 const REPORT_MILLIS = 5000
 
 /**
- * Makes the stream, or checks the one that is there. What may pass is tried again until `withinMillis` are over; every five
- * seconds `isWaiting` is told why.
+ * Creates the stream, or validates the existing stream. Transient failures are retried for `withinMillis`, and `isWaiting` receives the
+ * reason every five seconds.
  */
 export const ensureStream = async (
   manager: JetStreamManager,

@@ -19,8 +19,8 @@ const messageFrom = async (
 }
 
 /**
- * The stream sequence at which the run that reaches `position` stands, or would stand, found in some twenty reads.
- * Where runs were published out of order it may point too far: a follower that starts there and misses its position starts at 1.
+ * Finds the stream sequence of the run that reaches `position`, or where that run would be, in about twenty reads. If runs were published
+ * out of order, the result may be too high. A follower that then misses its position restarts at 1.
  */
 export const sequenceOf = async (
   manager: JetStreamManager,

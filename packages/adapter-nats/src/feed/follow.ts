@@ -32,8 +32,8 @@ export type Following = Readonly<{
 const RECENT_RUNS_MAX = 1000
 
 /**
- * Tells a run that came before. Its content counts too: a publisher could otherwise claim positions and so keep
- * the true run from its followers. It is kept among the last ones only; older ones come again, at least once.
+ * Detects duplicate runs. The content is compared too, because a publisher could otherwise claim positions and hide the real run from
+ * followers. Only recent runs are remembered, so older runs may be delivered again (at-least-once delivery).
  */
 const recentRuns = (): ((run: Run, message: Uint8Array) => boolean) => {
   const recent = new Set<string>()
@@ -50,8 +50,8 @@ const recentRuns = (): ((run: Run, message: Uint8Array) => boolean) => {
 type Receive = (entry: FeedEntry) => Promise<void>
 
 /**
- * Follows one subject with a consumer of its own on the server, which is made anew, from the last sequence seen, after
- * whatever goes wrong: a lost connection, a message missed, a stream that is gone or is another one.
+ * Follows one subject with a dedicated consumer on the server. The consumer is recreated from the last sequence seen after any failure: a
+ * lost connection, a missed message, or a stream that was deleted or replaced.
  */
 export const followRuns = (following: Following, subject: string, from: number, receive: Receive): Unsubscribe => {
   const { connection, client, manager, stream, logger } = following
@@ -59,9 +59,9 @@ export const followRuns = (following: Following, subject: string, from: number, 
   const hadBefore = recentRuns()
   let messages: ConsumerMessages | undefined
 
-  /** Sequence of the last message seen in the stream that was made at `made`; undefined before the first. */
+  /** The sequence of the last message seen, and the creation time of its stream. Undefined before the first message. */
   let cursor: { made: string; sequence: number } | undefined
-  /** The search for the first position may have pointed too far; then all is read once. */
+  /** The search for the first position may overshoot. In that case, the whole stream is read once. */
   let searched = false
 
   const startSequence = async (): Promise<number> => {
@@ -98,11 +98,11 @@ export const followRuns = (following: Following, subject: string, from: number, 
     try {
       await receive({ ...run, message: ownBytes(data) })
     } catch {
-      // The follower's own fault: it finds what it missed by its positions.
+      // The follower has thrown. It detects missed runs by their positions.
     }
   }
 
-  /** Whether the first run found by searching leaves out positions that stand further up. */
+  /** Whether the search has overshot, so that the first run skips positions that are earlier in the stream. */
   const isTooFar = (message: JsMsg): boolean => {
     const run = readRun(message.headers)
     const missed = searched && run !== undefined && run.from > from
@@ -110,7 +110,7 @@ export const followRuns = (following: Following, subject: string, from: number, 
     return missed
   }
 
-  /** Hands on what one pull brings, and counts; undefined when the consumer is of no more use. */
+  /** Delivers the messages of one pull and returns the new count, or `undefined` if the consumer must be recreated. */
   const pull = async (consumer: Consumer, delivered: number): Promise<number | undefined> => {
     let count = delivered
     messages = await consumer.fetch({

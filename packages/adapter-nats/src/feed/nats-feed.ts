@@ -10,12 +10,12 @@ import { reachOf } from './reach.ts'
 import { type Publishing, runPublisher, type RunPublisher } from './publish.ts'
 
 /**
- * Three servers that start at once elect a leader within ten seconds, or within a minute on a busy machine. A cluster that
- * runs answers now, or is in trouble.
+ * Three servers that start together elect a leader within ten seconds, or within a minute on a busy machine. A running cluster responds
+ * immediately unless it has a problem.
  */
 const START_WITHIN_MILLIS = 100_000
 const RUNNING_WITHIN_MILLIS = 500
-/** The first call to a young cluster is never answered: no use in waiting the client's five seconds. */
+/** A newly started cluster never answers the first call, so the client's default of five seconds would be wasted. */
 const API_MILLIS = 2000
 
 const serverOf = ({ nats }: Connection): Server => ({ id: nats.info?.server_id ?? '', address: nats.getServer() })
@@ -27,10 +27,12 @@ const configOf = (options: NatsBusOptions, namespace: string): FeedConfig => ({
   bytesMax: options.feedBytesMax,
 })
 
-/** A feed that can be made to forget all it has: its stream is deleted, and made anew. Rejects where that is denied. */
+/** A feed whose loss can be simulated: `loseFeed` deletes and recreates the stream, and rejects if the server denies that. */
 export type LosableFeed = Feed & Readonly<{ loseFeed: () => Promise<void> }>
 
-/** Published logs in one JetStream stream, once the server has proven that it keeps what it acknowledges. */
+/**
+ * Opens the feed, which stores published logs in one JetStream stream. The server must first prove that acknowledged messages are durable.
+ */
 export const openFeed = async (
   connection: Connection,
   options: NatsBusOptions,
@@ -60,7 +62,7 @@ export const openFeed = async (
   const shared = { connection, client, manager, stream: config.stream }
   const publishing: Publishing = {
     ...shared,
-    // A server that has restarted may have another configuration, and has another id.
+    // A restarted server has a new id, and its configuration may have changed.
     ready: () =>
       readyAt === serverOf(connection).id ? Promise.resolve(E.right(undefined)) : makeReady(RUNNING_WITHIN_MILLIS),
     invalidate: () => {
@@ -92,7 +94,7 @@ const without: E.Either<FeedFailure, never> = E.left({
   cause: 'this bus was opened without a feed',
 })
 
-/** The feed of a bus that was opened without one. */
+/** The placeholder for a bus that was opened without a feed. */
 export const noFeed: LosableFeed = {
   lasting: true,
   publish: () => () => Promise.resolve(without),

@@ -13,7 +13,7 @@ const ATTEMPTS_MAX = 5
 const ACKNOWLEDGED_WITHIN_MILLIS = 5000
 const RETRY_MILLIS = 250
 const RECONNECTED_WITHIN_MILLIS = 10_000
-/** Runs of one log that may wait for those before them. */
+/** The maximum number of queued runs for one log. */
 const WAITING_MAX = 1000
 
 export type Publishing = Readonly<{
@@ -21,9 +21,9 @@ export type Publishing = Readonly<{
   client: JetStreamClient
   manager: JetStreamManager
   stream: string
-  /** Makes the stream again where it has been removed, and proves a server that is new to us. */
+  /** Recreates the stream if it was deleted, and verifies the durability of a new server. */
   ready: () => Promise<E.Either<NatsStartFailure, void>>
-  /** Says that the stream may be gone. */
+  /** Notes that the stream may have been deleted. */
   invalidate: () => void
 }>
 
@@ -33,14 +33,14 @@ export type RunPublisher = (entry: FeedEntry) => Promise<Kept>
 const kept: Kept = E.right(undefined)
 const unavailable = (cause: unknown): Kept => E.left({ _tag: 'FeedUnavailable', cause })
 
-/** What a server that has come back does not get over by itself. */
+/** Failures of a restarted server that retrying does not resolve. */
 const LASTING: ReadonlySet<NatsStartFailure['_tag']> = new Set([
   'JetStreamNotSynced',
   'NatsTooOld',
   'FeedMisconfigured',
 ])
 
-/** Two messages of one run and content are one; the server forgets ids after two minutes, followers never. */
+/** Messages with the same run and content get the same id. The server deduplicates for two minutes, and followers do so permanently. */
 const messageId = (subject: string, { from, to, message }: FeedEntry): string =>
   `${subject}:${from}-${to}:${createHash('sha256').update(message).digest('base64url').slice(0, 22)}`
 
@@ -49,11 +49,11 @@ const isSame = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) =
 const NO_ANSWER: ReadonlySet<string> = new Set([ErrorCode.Timeout, ErrorCode.JetStreamInvalidAck])
 const CONNECTION_LOST = 'the connection to NATS broke'
 
-/** No answer is not a "no": the run may be in the stream. */
+/** A missing response is not a refusal: the run may have been stored. */
 const isAmbiguous = (cause: unknown): boolean =>
   cause === CONNECTION_LOST || (cause instanceof NatsError && NO_ANSWER.has(cause.code))
 
-/** Publishes runs of the log that stands on `subject`, one after the other, each until its fate is known. */
+/** Publishes the runs of the log on `subject` in order, and retries each run until its outcome is known. */
 export const runPublisher = (publishing: Publishing, subject: string): RunPublisher => {
   const { connection, client, manager, stream } = publishing
   let waiting = 0

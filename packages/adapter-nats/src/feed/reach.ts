@@ -9,8 +9,8 @@ type Reach = E.Either<FeedFailure, number>
 const unavailable = (cause: unknown): Reach => E.left({ _tag: 'FeedUnavailable', cause })
 
 /**
- * Where the last run on `subject` ends, as the stream's leader has it. Runs of one log are published in order, so nothing
- * behind it was kept. A stream that is gone is made again, and is empty.
+ * Asks the stream's leader for the end position of the last run on `subject`. Runs of one log are published in order, so no later position
+ * was stored. A deleted stream is recreated empty.
  */
 export const reachOf = async (publishing: Publishing, subject: string): Promise<Reach> => {
   const { connection, manager, stream } = publishing

@@ -12,7 +12,7 @@ export const runHeader = ({ from, to }: Run): MsgHdrs => {
   return made
 }
 
-/** What a message says that it carries; undefined when that makes no sense. */
+/** Reads the run from a message's headers. Returns `undefined` if they are invalid. */
 export const readRun = (found: MsgHdrs | undefined): Run | undefined => {
   const [, first, last] = RUN.exec(found?.get(HEADER) ?? '') ?? []
   const from = Number(first)

@@ -2,13 +2,13 @@ import type { NatsAccess } from '@hsmlab/protocol/local'
 import { connect } from '../connect.ts'
 import { securityOptions } from '../security-options.ts'
 
-/** The NATS client with nothing of ours on top, to compare with. */
+/** The plain NATS client without hsmlab's bus, as a baseline for comparisons. */
 export interface BareClient {
-  /** Answers each request with its own bytes. Resolves when the server knows the subscription. */
+  /** Echoes each request. Resolves when the server has registered the subscription. */
   readonly echo: (subject: string) => Promise<void>
-  /** Rejects when no answer comes. */
+  /** Rejects if no reply arrives. */
   readonly request: (subject: string, message: Uint8Array) => Promise<unknown>
-  /** Counts the messages of these subjects until the result is called. */
+  /** Counts the messages on these subjects until the returned function is called. */
   readonly count: (subjects: ReadonlyArray<string>) => () => number
   readonly close: () => Promise<void>
 }

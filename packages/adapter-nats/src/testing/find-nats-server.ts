@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isRecentEnough } from '../server-version.ts'
 
-/** Where `scripts/install-test-tools` puts what Debian 12 does not have. */
+/** The folder in which `scripts/install-test-tools` installs the tools that Debian 12 lacks. */
 const TOOLS_FOLDER = '/var/cache/hsmlab-test-tools'
 
 const isGoodServer = (binary: string): boolean => {
@@ -12,8 +12,7 @@ const isGoodServer = (binary: string): boolean => {
 }
 
 /**
- * A nats-server that is recent enough: what `HSMLAB_NATS_SERVER` names, else the one of `scripts/install-test-tools`,
- * else the one on the PATH.
+ * Finds a nats-server that is recent enough. Tries `HSMLAB_NATS_SERVER`, then the folder of `scripts/install-test-tools`, then the PATH.
  */
 export const findNatsServer = (env: NodeJS.ProcessEnv = process.env): string | undefined => {
   const named = env['HSMLAB_NATS_SERVER']

@@ -1,16 +1,16 @@
 import { randomInt } from 'node:crypto'
 import { createServer } from 'node:net'
 
-/** Below the range from which the system hands out ports: nobody gets ours between the probe and the start. */
+/** Below the ephemeral port range, so the system cannot assign the port between the probe and the server's start. */
 const PORT_MIN = 20_000
 const PORT_MAX = 32_000
 
-/** A port that was given out may not be listened on yet, and then looks free. */
+/** A port that was already returned looks free until its server listens on it. */
 const given = new Set<number>()
 
 /**
- * A port of 127.0.0.1 that stays ours while its server is away: no connection of another program is given it. Another
- * process that looks for one in the same moment may get the same: see `onFreePorts`.
+ * Finds a free port on 127.0.0.1 that the system will not assign to an outgoing connection while the server is down. Another process that
+ * searches at the same time may pick the same port: see `onFreePorts`.
  */
 export const freePort = async (): Promise<number> => {
   for (;;) {
@@ -28,7 +28,7 @@ export const freePort = async (): Promise<number> => {
 
 const STARTS_MAX = 5
 
-/** Starts a server on ports of `freePort`, and again on other ports if one was taken in the meantime. */
+/** Starts a server on ports from `freePort`, and retries with other ports if a port was taken in the meantime. */
 export const onFreePorts = async <A>(start: () => Promise<A>): Promise<A> => {
   for (let left = STARTS_MAX; ; left -= 1) {
     try {

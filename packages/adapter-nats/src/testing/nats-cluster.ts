@@ -30,12 +30,12 @@ const startServers = async (binary: string): Promise<ReadonlyArray<NatsServer>> 
 const STARTS_MAX = 5
 /** A busy machine needs more than one election, of up to nine seconds each. */
 const LEADER_WITHIN_MILLIS = 60_000
-/** The leader knows the other servers a moment after its election. */
+/** The leader discovers the other servers shortly after its election. */
 const WHOLE_WITHIN_MILLIS = 10_000
 const POLL_MILLIS = 200
 const PROBE = 'hsmlab-probe'
 
-/** Why the servers find no place for three copies of a stream; undefined once they do. */
+/** The reason why the cluster cannot place three replicas of a stream, or `undefined` once it can. */
 const whyIncomplete = async ([first]: ReadonlyArray<NatsServer>): Promise<string | undefined> => {
   const nats = await connect({ servers: first?.url ?? '', timeout: LEADER_WITHIN_MILLIS })
   let deadline = performance.now() + LEADER_WITHIN_MILLIS
@@ -64,9 +64,9 @@ const whyIncomplete = async ([first]: ReadonlyArray<NatsServer>): Promise<string
 }
 
 /**
- * Three real servers that keep one JetStream between them. A server older than 2.11 sometimes starts without a voice: it
- * hears the others, but nothing that it says to them is sent (`newSendQ` may run before the system account is there). It
- * stays so until it is restarted, and the cluster has a member less. All three are started anew then.
+ * Starts a JetStream cluster of three real servers. A server older than 2.11 sometimes receives cluster messages but never sends any
+ * (`newSendQ` may run before the system account exists). It does not recover without a restart, so all three servers are restarted in that
+ * case.
  */
 export const startNatsCluster = async (binary: string): Promise<ReadonlyArray<NatsServer>> => {
   for (let start = 1; ; start += 1) {

@@ -3,11 +3,11 @@ import { newNkeySeed, nkeyOf } from '../nkey.ts'
 
 type KeyPair = Readonly<{ getPublicKey: () => string; sign: (bytes: Uint8Array) => Uint8Array }>
 
-/** An operator with one account, as `nsc` makes them. */
+/** A NATS operator with one account, as `nsc` would create it. */
 export type NatsOperator = Readonly<{
   /** Lines for the server's configuration. */
   configuration: string
-  /** The .creds file of a new user. `expiresAtSeconds`: since 1970. */
+  /** Returns the .creds file of a new user. `expiresAtSeconds` is in seconds since 1970. */
   creds: (expiresAtSeconds?: number) => string
 }>
 

@@ -6,20 +6,20 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { freePort, onFreePorts } from './free-port.ts'
 
-/** A real server on free ports, with a folder of its own that goes when it is stopped. */
+/** A real server on free ports, with a temporary folder that is removed when the server is stopped. */
 export type NatsServer = Readonly<{
   /** `nats://127.0.0.1:port`; the same after a restart. */
   url: string
   /** `http://127.0.0.1:port` */
   monitor: string
-  /** Where its configuration and its store lie. */
+  /** The folder with the server's configuration and store. */
   folder: string
   pid: () => number | undefined
-  /** kill -9 */
+  /** Kills the server with SIGKILL. */
   kill: () => Promise<void>
-  /** Kills it if it runs, and starts it on its ports and its files, with other settings where some are given. */
+  /** Kills the server if it is running, and starts it again with the same ports and files. `changes` overrides its settings. */
   restart: (changes?: Partial<NatsServerOptions>) => Promise<void>
-  /** Stops its process where it stands (SIGSTOP), and lets it go on. */
+  /** Suspends the process (SIGSTOP). The next method resumes it. */
   freeze: () => void
   thaw: () => void
   stop: () => Promise<void>
@@ -27,7 +27,7 @@ export type NatsServer = Readonly<{
 
 export type NatsServerOptions = Readonly<{
   binary: string
-  /** `always` (default) or a time such as `2m`, which is what the product refuses. */
+  /** `always` (default), or a duration such as `2m`, which hsmlab refuses. */
   syncInterval?: string
   /** Serves the monitoring page by https, with the certificate of the `tls` block in `configuration`. */
   isMonitorSecure?: boolean
@@ -58,7 +58,7 @@ jetstream { store_dir: "${join(folder, 'js')}", sync_interval: ${syncInterval}, 
 ${configuration}
 `
 
-/** Resolves when the server says that it is ready; rejects with its last words when it ends first. */
+/** Resolves when the server logs that it is ready. Rejects with its last output if it exits first. */
 const untilReady = async (child: ChildProcess): Promise<void> => {
   const output: string[] = []
   const timer = setTimeout(() => child.kill('SIGKILL'), READY_WITHIN_MILLIS)
@@ -80,7 +80,7 @@ const end = async (child: ChildProcess): Promise<void> => {
   await ended
 }
 
-/** One attempt: rejects with the server's last words where it does not start. */
+/** Tries once to start a server. Rejects with the server's last output if it does not start. */
 export const launchNatsServer = async (options: NatsServerOptions): Promise<NatsServer> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-nats-'))
   const file = join(folder, 'nats.conf')

@@ -1,4 +1,6 @@
-/** Variables for a product on servers that hsmlab has started: the user's credentials are not meant for them. */
+/**
+ * Environment overrides for an instance whose NATS servers hsmlab started itself. The user's credentials are not meant for those servers.
+ */
 export const withoutNatsCredentials = (): Readonly<Record<string, string>> =>
   Object.fromEntries(
     ['CA', 'CERT', 'KEY', 'CREDS', 'NKEY', 'USER', 'PASSWORD', 'TOKEN'].map((name) => [`HSMLAB_NATS_${name}`, '']),

@@ -12,7 +12,7 @@ import type { NatsServerOptions } from '../../src/testing/nats-server.ts'
 
 const binary = findNatsServer()
 
-/** Wraps the body of a test that needs a real server: where none is installed, the test is reported as left out. */
+/** Wraps the body of a test that needs a real server. If no server is installed, the test is reported as skipped. */
 export const withNats =
   (body: (t: ExecutionContext, binary: string) => Promise<void>) =>
   async (t: ExecutionContext): Promise<void> => {
@@ -58,13 +58,13 @@ export const busFor = async (
 export const tagOf = <F extends { readonly _tag: string }>(result: E.Either<F, unknown>): string =>
   E.isLeft(result) ? result.left._tag : 'right'
 
-/** Publishes, and says what came of it: `right`, or the failure with its cause. */
+/** Publishes, and returns the outcome as text: `right`, or the failure with its cause. */
 export const publish = async (bus: Bus, ...args: Parameters<Bus['publish']>): Promise<string> => {
   const result = await bus.publish(...args)()
   return E.isRight(result) ? 'right' : `${result.left._tag}: ${inspect(result.left.cause)}`
 }
 
-/** Follows a log until the run that ends at `last`, and lists the ends of what was delivered. */
+/** Follows a log up to the run that ends at `last`, and returns the end positions of the delivered runs. */
 export const followUntil = (
   bus: Bus,
   log: Parameters<Bus['follow']>[0],

@@ -3,20 +3,20 @@ import { SignatureV4 } from '@smithy/signature-v4'
 import type { RequestSigner } from '@hsmlab/ports'
 import { Sha256 } from './sha256.ts'
 
-/** The values of each name, percent-decoded as the canonical request wants them. */
+/** Parses a query string into percent-decoded values by name, as the canonical request needs them. */
 const queryOf = (text: string): Record<string, string[]> => {
   const query: Record<string, string[]> = {}
   for (const [name, value] of new URLSearchParams(text)) query[name] = [...(query[name] ?? []), value]
   return query
 }
 
-/** `20261124T060000Z` as ISO 8601 writes it in full. */
+/** Converts a date such as `20261124T060000Z` to the extended ISO 8601 format. */
 const isoDate = (date: string): string =>
   date.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z')
 
 /**
- * Signs what a client has signed, so that the two signatures can be compared. The hash of the body is taken from the
- * body, whatever `x-amz-content-sha256` says; an empty body may stand for one that is not signed.
+ * Recomputes the signature of a client's request, so that the two signatures can be compared. The body hash is computed from the body,
+ * regardless of `x-amz-content-sha256`. An empty body may stand in for an unsigned body.
  */
 export const awsRequestSigner: RequestSigner = async (request) => {
   const { method, path, query = '', headers, body, date, region, service, accessKeyId, secretAccessKey } = request
@@ -27,7 +27,7 @@ export const awsRequestSigner: RequestSigner = async (request) => {
   const signer = new SignatureV4({ service, region, credentials, sha256: Sha256, applyChecksum: false })
   const signed = await signer.sign(
     { method, protocol: 'http:', hostname: '', path, query: queryOf(query), headers: { ...headers }, body },
-    // What a client has chosen to sign is signed, also what the library would leave out.
+    // Sign every header that the client signed, including headers that the library would skip.
     { signingDate: isoDate(date), signableHeaders: new Set(Object.keys(headers)) },
   )
   return signed.headers['authorization']?.split('Signature=')[1] ?? ''

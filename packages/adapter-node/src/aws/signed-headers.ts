@@ -14,7 +14,7 @@ export type UnsignedRequest = Readonly<{
   at: Date
 }>
 
-/** The headers of a POST of AWS JSON 1.1, signed (AWS Signature Version 4). */
+/** Returns the headers for an AWS JSON 1.1 POST request, signed with AWS Signature Version 4. */
 export const signedHeaders = async (request: UnsignedRequest): Promise<Readonly<Record<string, string>>> => {
   const { url, region, service, credentials, target, body, at } = request
   const { host, hostname, pathname, protocol } = new URL(url)
@@ -31,6 +31,6 @@ export const signedHeaders = async (request: UnsignedRequest): Promise<Readonly<
     },
     { signingDate: at },
   )
-  const { host: _host, ...sent } = headers // fetch sets it.
+  const { host: _host, ...sent } = headers // `fetch` sets the Host header itself.
   return sent
 }

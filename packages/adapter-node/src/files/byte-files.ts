@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ByteFiles, GrowingFile, StoreFailure } from '@hsmlab/ports'
 import { system } from '../system/index.ts'
 
-/** Files that are made ahead in one go: their names reach the disk with one sync of their folder. */
+/** The number of files that are created in advance as a batch, so that one sync of the folder covers all of them. */
 const SPARE_FILES = 16
 const ID = /^[\da-f]{20}$/
 const FOLDER_DIGITS = 2
@@ -30,14 +30,14 @@ const writeAll = async (handle: FileHandle, parts: ReadonlyArray<Uint8Array>): P
   const size = parts.reduce((sum, part) => sum + part.length, 0)
   let { bytesWritten: end } = await handle.writev(parts)
   if (end === size) return
-  // The system may take a part of it, such as on a disk that is nearly full.
+  // A write may be partial, for example on a nearly full disk.
   const bytes = Buffer.concat(parts, size)
   while (end < size) end += (await handle.write(bytes, end)).bytesWritten
 }
 
 /**
- * Files below `directory`, for the eyes of this user only. They lie in 256 folders: a folder with a million names is slow. The
- * first digits of an id name its folder.
+ * Stores files below `directory`, private to this user. They are spread over 256 folders, because a folder with a million entries is slow.
+ * The first digits of an id select the folder.
  */
 export const nodeByteFiles = (directory: string): ByteFiles => {
   const root = resolve(directory)
@@ -64,7 +64,7 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
       throw cause
     }
   }
-  /** A file that cannot be removed now is removed at the next start, because nothing names it. */
+  /** A file that cannot be removed now is removed at the next start, because nothing references it. */
   const drop = async ({ id, handle }: Spare): Promise<void> => {
     await handle.close().catch(() => undefined)
     await rm(pathOf(id), { force: true }).catch(() => undefined)

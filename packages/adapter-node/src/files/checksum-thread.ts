@@ -2,17 +2,17 @@ import { Worker } from 'node:worker_threads'
 import type { ChecksumKind, HasChecksums, RunningChecksums } from '@hsmlab/ports'
 import type { ChecksumReply, ChecksumTask } from './checksum-worker.ts'
 
-/** Bytes that go to the thread at once. */
+/** The number of bytes that are sent to the thread in one message. */
 const BATCH_BYTES = 1024 ** 2
-/** Batches that may wait there. The sender pauses then, so that memory stays flat. */
+/** The maximum number of queued batches. The sender pauses at this limit, which bounds memory use. */
 const BATCHES_MAX = 4
-/** The thread sums, and keeps nothing: a small heap is collected early. */
+/** The thread retains no data, and a small heap triggers garbage collection early. */
 const LIMITS = { maxOldGenerationSizeMb: 32, maxYoungGenerationSizeMb: 2 } as const
 
 type Digests = ReadonlyMap<ChecksumKind, Uint8Array>
 type Stream = {
   waiting: number
-  /** Lets the sender go on. */
+  /** Resumes the paused sender. */
   resume: (() => void) | undefined
   finish: ((digests: Digests) => void) | undefined
   fail: ((error: Error) => void) | undefined
@@ -27,12 +27,10 @@ export type ChecksumThread = Readonly<{
 const workerFile = (): URL =>
   new URL(import.meta.url.endsWith('.ts') ? './checksum-worker.ts' : './checksum-worker.js', import.meta.url)
 
-/**
- * Computes checksums in a thread of its own. The first call starts it. Calls are refused until it is ready.
- */
+/** Computes checksums in a worker thread. The first call starts the thread, and calls are refused until it is ready. */
 export const checksumThread = (): ChecksumThread => {
   const streams = new Map<number, Stream>()
-  /** Memory of batches that are summed. */
+  /** Buffers of finished batches, for reuse. */
   const spare: ArrayBuffer[] = []
   let worker: Worker | undefined
   let isReady = false

@@ -2,7 +2,7 @@ import { type MessagePort, parentPort } from 'node:worker_threads'
 import type { ChecksumKind, RunningChecksum } from '@hsmlab/ports'
 import { nodeChecksums } from './checksums.ts'
 
-/** What the thread of checksums is told. `stream` names one object's bytes. */
+/** A message to the checksum thread. `stream` identifies the bytes of one object. */
 export type ChecksumTask = Readonly<{ stream: number }> &
   Readonly<
     | { type: 'start'; kinds: ReadonlyArray<ChecksumKind> }
@@ -12,7 +12,7 @@ export type ChecksumTask = Readonly<{ stream: number }> &
     | { type: 'drop' }
   >
 
-/** What it answers: to each `update` the memory of its bytes, which can be used again; to `digest` the checksums. */
+/** A reply from the thread: each `update` returns its buffer for reuse, and `digest` returns the checksums. */
 export type ChecksumReply =
   | 'ready'
   | Readonly<{ stream: number; memory: ArrayBuffer }>
@@ -44,7 +44,7 @@ const serve = (port: MessagePort): void => {
         for (const [, running] of sums) running.drop()
     }
   }
-  /** One task after the other: making a hasher takes a moment. */
+  /** Tasks are serialized, because creating a hasher is asynchronous. */
   let last: Promise<void> = Promise.resolve()
   port.on('message', (task: ChecksumTask) => {
     last = last.then(() => perform(task))

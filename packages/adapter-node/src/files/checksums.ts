@@ -33,7 +33,7 @@ const viaZlib = (): RunningChecksum => {
   }
 }
 
-/** Each hasher has a memory of its own and takes half a millisecond to make, so finished hashers are used again. */
+/** Each hasher has its own memory and takes half a millisecond to create, so finished hashers are reused. */
 const SPARE_MAX = 8
 
 /** Computes checksums: by OpenSSL, by zlib, and the remaining algorithms in WebAssembly. */

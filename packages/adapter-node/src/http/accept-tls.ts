@@ -7,9 +7,9 @@ import type { TlsIdentity } from '../local/tls-server.ts'
 const HANDSHAKE = 0x16
 
 /**
- * Lets an HTTP server speak TLS too, on the same port: the first byte of a connection decides. `identity` is asked at the first
- * handshake. A client has `millisMax` for its first byte, and again for the handshake. Returns what ends the connections that have
- * not reached HTTP yet.
+ * Adds TLS to an HTTP server on the same port. The first byte of a connection selects the protocol. `identity` is called at the first
+ * handshake. A client has `millisMax` for its first byte, and again for the handshake. Returns a function that closes the connections that
+ * have not reached the HTTP server yet.
  */
 export const acceptTls = (server: Server, identity: () => TlsIdentity, millisMax: number): (() => void) => {
   const listeners = server.listeners('connection')

@@ -4,18 +4,18 @@ import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
 import { unlessThrown } from '@hsmlab/event-sourcing'
 import type { Peer } from '@hsmlab/ports'
 
-/** Some sandboxes refuse to list them. */
+/** Some sandboxes forbid listing the network interfaces. */
 const interfaces = (): ReadonlyArray<NetworkInterfaceInfo> =>
   Object.values(unlessThrown(networkInterfaces) ?? {}).flatMap((each) => each ?? [])
 
 /** The IP addresses of this machine. */
 export const ownAddresses = (): ReadonlyArray<string> => interfaces().map(({ address }) => address)
 
-/** Whether a host name or an IP address, also in brackets, is the loopback's. */
+/** Whether a host name or an IP address, with or without brackets, refers to the loopback interface. */
 export const isLoopback = (host: string): boolean =>
   ['localhost', '::1', '[::1]'].includes(host) || (isIP(host) === 4 && host.startsWith('127.'))
 
-/** Docker and Podman leave these files. */
+/** Docker and Podman create these files. */
 export const isInContainer = (): boolean => ['/.dockerenv', '/run/.containerenv'].some((path) => existsSync(path))
 
 /** The third column has the gateway of each route, as a number in the processor's byte order. */
@@ -33,8 +33,8 @@ const isInOwnNetwork = (address: string): boolean => {
 }
 
 /**
- * Who has this IP address. A published port brings connections from the gateway of the container's network; Docker Desktop also
- * from any address outside that network (docker/desktop-feedback#255).
+ * Classifies a source IP address. Connections to a published port come from the gateway of the container's network. With Docker Desktop,
+ * they may also come from any address outside that network (docker/desktop-feedback#255).
  */
 export const peerAt = (sourceIp: string, isContained: boolean): Peer => {
   const address = sourceIp.replace(/^::ffff:(?=\d+\.)|%.*$/g, '')

@@ -25,38 +25,38 @@ export type HttpOptions = Readonly<{
   host: string
   /** 0: any free port. */
   port: number
-  /** Gets the exceptions of the handler. */
+  /** Logs the handler's exceptions. */
   logger: Logger
   /**
-   * How long a client may take to send a request, in milliseconds; default: 30 seconds. For a body that is read as it arrives, the
-   * limit is for each part of it: an upload of many gigabytes takes its time.
+   * How long a client may take to send a request, in milliseconds. Default: 30 seconds. For a streamed body, the limit applies to each
+   * chunk, because an upload of many gigabytes takes longer.
    */
   requestMillisMax?: number
-  /** Given: the port speaks TLS as well as plain HTTP. It is called once, at the first handshake. */
+  /** If set, the port accepts TLS as well as plain HTTP. The function is called once, at the first handshake. */
   tls?: (() => TlsIdentity) | undefined
-  /** Left out: `CONNECT` is refused. It needs `tls`, which ends its connections when the server closes. */
+  /** If unset, `CONNECT` is refused. Tunnels require `tls`, which closes their connections when the server closes. */
   tunnels?: Tunnels | undefined
 }>
 
 export type HttpServer = Readonly<{
-  /** `http://127.0.0.1:4580`, without a slash at its end: where programs of this machine reach it. */
+  /** The URL for local clients, without a trailing slash, such as `http://127.0.0.1:4580`. */
   url: string
   port: number
-  /** Answers the running requests, then frees the port. */
+  /** Finishes the requests in flight, then frees the port. */
   close: () => Promise<void>
 }>
 
-/** A client that sends slowly holds a socket for at most this long, and a second more. */
+/** A slow client can hold a socket for this long, plus at most one second. */
 const REQUEST_MILLIS_MAX = 30_000
-/** Node looks for such clients every 30 seconds unless told otherwise: the limit would mean up to twice as long. */
+/** By default Node checks for slow clients every 30 seconds, which could double the effective limit. */
 const SLOW_CLIENTS_CHECK_MILLIS = 1000
 /**
- * An idle connection is closed after this. A request that crosses the close fails with ECONNRESET, and not every client heeds the
- * `Keep-Alive` header. So the time is far longer than the pauses of a test.
+ * The idle timeout of a connection. A request that races with the close fails with ECONNRESET, and not every client honors the `Keep-Alive`
+ * header. So the timeout is far longer than the pauses in a test.
  */
 const KEEP_ALIVE_MILLIS = 3_600_000
 
-/** Waits for a client, and ends its connection when it keeps the product waiting. Rejects with `ClientGone`. */
+/** Waits for data from a client. On timeout, closes the connection and rejects with `ClientGone`. */
 type WithTimeout = <A>(arriving: Promise<A>) => Promise<A>
 
 const withTimeout =
@@ -76,12 +76,12 @@ const withTimeout =
   }
 
 type Sender = Readonly<{
-  /** Tells a client that waits for `100 Continue` to send. */
+  /** Sends `100 Continue` if the client is waiting for it. */
   mayContinue: () => void
   waitFor: WithTimeout
 }>
 
-/** The body as the client sends it. */
+/** Streams the request body in chunks. */
 async function* bodyOf(incoming: IncomingMessage, { mayContinue, waitFor }: Sender): AsyncGenerator<Uint8Array> {
   mayContinue()
   const parts = incoming.iterator({ destroyOnReturn: false })
@@ -94,7 +94,7 @@ async function* bodyOf(incoming: IncomingMessage, { mayContinue, waitFor }: Send
   }
 }
 
-/** The same at once. Listeners cost less than an iterator. */
+/** Reads the whole request body. Event listeners are cheaper than an iterator. */
 const wholeOf =
   (incoming: IncomingMessage, { mayContinue, waitFor }: Sender) =>
   (sizeMax: number): Promise<Uint8Array | undefined> => {
@@ -114,25 +114,25 @@ const wholeOf =
   }
 
 /**
- * Lets through what nobody has read, so that a client that sends before it listens gets its answer. After an answer to a
- * client that wants no other, Node closes the socket: one that still sends would lose the answer.
+ * Drains the unread body, so that a client that reads only after sending still gets its response. Without keep-alive, Node closes the
+ * socket after the response, and a client that is still sending would lose the response.
  */
 const untilSent = async (incoming: IncomingMessage, { waitFor }: Sender): Promise<void> => {
   incoming.resume()
   if (incoming.complete) return
   const ended = waitFor(once(incoming, 'end'))
   if (incoming.headers.connection?.toLowerCase() === 'close') await ended
-  // The answer leaves now. A client that is gone needs nothing more.
+  // Send the response now. Errors are ignored, because the client has disconnected in that case.
   else void ended.catch(() => undefined)
 }
 
-/** Node gives a list for `set-cookie` alone, which clients do not send. */
+/** Node returns an array only for `set-cookie`, which clients do not send. */
 const headersOf = ({ headers }: IncomingMessage): HttpHead['headers'] =>
   headers['set-cookie'] === undefined
     ? (headers as HttpHead['headers'])
     : { ...headers, 'set-cookie': headers['set-cookie'].join(', ') }
 
-/** Answers that have no body may tell the length that it would have (RFC 9110 §8.6). */
+/** A response without a body may declare the length that the body would have (RFC 9110 §8.6). */
 const lengthOf = ({ status, headers, body }: HttpResponse, method: string | undefined): string | undefined => {
   const given = headers['content-length']
   if (status === 204 || status === 304 || (method === 'HEAD' && given !== undefined)) return given
@@ -153,7 +153,7 @@ const send = (response: HttpResponse, outgoing: ServerResponse): Promise<void> =
   const { status, body } = response
   outgoing.writeHead(status, headersFor(response, outgoing.req.method))
   if (typeof body !== 'string' && !(body instanceof Uint8Array)) return pipeline(Readable.from(body), outgoing)
-  // Node sends a text in one piece with the headers.
+  // Node sends a string body in the same write as the headers.
   outgoing.end(body)
   return new Promise((resolve, reject) => {
     if (outgoing.closed) resolve()
@@ -163,9 +163,9 @@ const send = (response: HttpResponse, outgoing: ServerResponse): Promise<void> =
 
 const FAILED = 'hsmlab has a bug, and could not answer. Please report it with what this command shows: hsmlab logs\n'
 
-/** The end of a request whose handler threw, or whose answer broke off. */
+/** Finishes a request whose handler threw, or whose response was interrupted. */
 const giveUp = (logger: Logger, outgoing: ServerResponse, cause: unknown): void => {
-  // A body that fails has logged its reason, and a client that is gone needs no answer.
+  // A failing body has already logged its error, and a disconnected client needs no response.
   if (outgoing.headersSent || cause instanceof ClientGone) return void outgoing.destroy()
   logBug(logger, cause)
   for (const name of outgoing.getHeaderNames()) outgoing.removeHeader(name)
@@ -173,7 +173,7 @@ const giveUp = (logger: Logger, outgoing: ServerResponse, cause: unknown): void 
   outgoing.end(FAILED)
 }
 
-/** Requests that are being answered. */
+/** The requests in flight. */
 type Answers = Map<IncomingMessage, Promise<void>>
 
 const receive =
@@ -192,14 +192,14 @@ const receive =
     const isTls = 'encrypted' in incoming.socket
     const asked = { method: incoming.method ?? 'GET', path, headers: headersOf(incoming), body, whole, sourceIp, isTls }
     const response = await handler(query === undefined ? asked : { ...asked, query })
-    // An answer in chunks may be made of what the client still sends.
+    // A streamed response may depend on data that the client is still sending.
     const isWhole = typeof response.body === 'string' || response.body instanceof Uint8Array
     if (!isContinued) outgoing.setHeader('connection', 'close')
     else if (isWhole) await untilSent(incoming, sender)
     await send(response, outgoing)
   }
 
-/** An address for all addresses is none to connect to (RFC 1122 §3.2.1.3, RFC 4291 §2.5.2). */
+/** Clients cannot connect to a wildcard address (RFC 1122 §3.2.1.3, RFC 4291 §2.5.2). */
 const urlOf = (host: string, port: number): string => {
   if (host === '0.0.0.0') return `http://127.0.0.1:${port}`
   if (host.includes(':')) return `http://[${host === '::' ? '::1' : host}]:${port}`
@@ -218,7 +218,7 @@ const closed = async (server: Server, underWay: Answers, endOthers?: () => void)
   server.close()
   const asked = [...underWay].flatMap(([{ complete }, answering]) => (complete ? [answering] : []))
   await Promise.allSettled(asked)
-  // The other connections have sent no request, or not yet all of it.
+  // The remaining connections have not sent a complete request.
   server.closeAllConnections()
   endOthers?.()
   await free
@@ -250,7 +250,7 @@ export const serveHttp = (
           underWay.set(incoming, answering)
         }
       const server = createServer(times, serve(false))
-      // A client that asks before it sends too much need not send it.
+      // A client that sends `Expect: 100-continue` can be refused before it uploads an oversized body.
       server.on('checkContinue', serve(true))
       server.on('connect', serveTunnel(options.tunnels))
       const endOthers = options.tls && acceptTls(server, options.tls, millisMax)

@@ -4,10 +4,10 @@ import type { Duplex } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import type { HttpHead } from '@hsmlab/ports'
 
-/** Where a `CONNECT` request leads. Its `path` is what it asks for. Left: the HTTP status of the refusal. */
+/** Resolves the destination of a `CONNECT` request, whose `path` is the requested target. Fails with the HTTP status of the refusal. */
 export type Tunnels = (head: HttpHead) => E.Either<number, NetConnectOpts>
 
-/** Each gets what the other sends, and ends with it. */
+/** Pipes two sockets into each other, and closes each when the other closes. */
 export const joinSockets = (one: Duplex, other: Duplex): void => {
   for (const [from, to] of [
     [one, other],
@@ -21,7 +21,7 @@ export const joinSockets = (one: Duplex, other: Duplex): void => {
 const refuse = (socket: Duplex, statusLine: string): void =>
   void socket.end(`HTTP/1.1 ${statusLine}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n`, () => socket.destroy())
 
-/** Answers `CONNECT`. Without a listener Node would close the connection without an answer. */
+/** Handles `CONNECT`. Without a listener, Node would close the connection without a response. */
 export const serveTunnel =
   (tunnels: Tunnels | undefined) =>
   (

@@ -14,16 +14,16 @@ import {
   widenWindow,
 } from './link-options.ts'
 
-/** `OtherOperator`: something answers there, but without the pinned certificate. It was told nothing. */
+/** `OtherOperator`: a server responded without the pinned certificate. Nothing was sent to it. */
 export type DialFailure = Tagged<'OperatorUnreachable', { why: string }> | Tagged<'OtherOperator'>
 
-/** A service's end of its link to the operator. `ownAddress`: the IP address from which it has dialed. */
+/** A service's end of its link to the operator. `ownAddress` is the local IP address of the connection. */
 export type Dialed = Readonly<{ ownAddress: string; closed: Promise<void>; close: () => void }>
 
-/** What serves the streams that the operator opens, by their names. */
+/** The handlers for the streams that the operator opens, by stream name. */
 export type LinkServers = Readonly<Record<string, (stream: Duplex) => void>>
 
-/** The link is given up after so many beats without a ping. */
+/** The link is closed after this many heartbeat intervals without a ping. */
 const DEAD_BEATS = 10
 
 const serveOver = (socket: TLSSocket, servers: LinkServers): Dialed => {
@@ -65,13 +65,13 @@ const serveOver = (socket: TLSSocket, servers: LinkServers): Dialed => {
   return { ownAddress, closed, close }
 }
 
-/** Dials the operator, and serves its streams. Nothing is sent before its certificate is found to be the pinned one. */
+/** Dials the operator and serves its streams. Nothing is sent until the operator's certificate has matched the pin. */
 export const dialLink = (
   { host, port, fingerprint }: OperatorAddress,
   servers: LinkServers,
 ): Promise<E.Either<DialFailure, Dialed>> =>
   new Promise((resolve) => {
-    // The pin takes the place of a CA, of host names and of dates.
+    // The pin replaces the checks of the CA, the host name and the validity dates.
     const socket = connect({ host, port, minVersion: 'TLSv1.3', rejectUnauthorized: false, ALPNProtocols: ['h2'] })
     const fail = (failure: DialFailure): void => {
       socket.destroy()

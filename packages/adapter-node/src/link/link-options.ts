@@ -8,15 +8,15 @@ export const HANDSHAKE_MILLIS_MAX = 5000
 
 const WINDOW_BYTES = 1 << 20
 
-/** Both ends of a link. `maxSessionMemory` is in megabytes: several logs may be on their way at once. */
+/** The HTTP/2 options for both ends of a link. `maxSessionMemory` is in megabytes, and allows several logs in transit at once. */
 export const LINK_OPTIONS = { settings: { initialWindowSize: WINDOW_BYTES }, maxSessionMemory: 256 } as const
 
-/** HTTP/2 begins with 64 KiB for all streams together. */
+/** By default, HTTP/2 has a flow-control window of 64 KiB for all streams together. */
 export const widenWindow = (session: Http2Session): void => {
   if (!session.destroyed) session.setLocalWindowSize(4 * WINDOW_BYTES)
 }
 
-/** The stream that `open` makes, or a closed one if it throws. It ends when the other side does, as a socket does. */
+/** Returns the stream from `open`, or a closed stream if `open` throws. Like a socket, the stream closes when the peer closes its side. */
 export const endsWithPeer = (open: () => Duplex): Duplex => {
   try {
     const stream = open()
@@ -27,6 +27,6 @@ export const endsWithPeer = (open: () => Duplex): Duplex => {
   }
 }
 
-/** Names a certificate, given as PEM or DER: 128 bits of its SHA-256, in base64url. */
+/** The fingerprint of a certificate in PEM or DER: 128 bits of its SHA-256, in base64url. */
 export const fingerprintOf = (certificate: string | Uint8Array): string =>
   createHash('sha256').update(new X509Certificate(certificate).raw).digest().subarray(0, 16).toString('base64url')

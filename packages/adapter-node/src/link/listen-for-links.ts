@@ -6,17 +6,17 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TlsIdentity } from '../local/tls-server.ts'
 import { BEAT_MILLIS, endsWithPeer, HANDSHAKE_MILLIS_MAX, LINK_OPTIONS, widenWindow } from './link-options.ts'
 
-/** The operator's end of the connection that a service has made. */
+/** The operator's end of a connection that a service has opened. */
 export interface Link {
   /** The IP address of the other end. */
   readonly address: string
-  /** Opens a stream to what the other end serves under this name. It is closed at once if the link is. */
+  /** Opens a stream to the peer's handler with this name. If the link is closed, the stream closes immediately. */
   readonly open: (name: string) => Duplex
-  /** The other end has not answered for some seconds. Its host may be cut off or paused. */
+  /** Whether the peer has not responded for several seconds. Its host may be disconnected or paused. */
   readonly isSilent: () => boolean
-  /** Calls back when the link falls silent, until the result is called. */
+  /** Calls `run` when the peer stops responding. The returned function unsubscribes. */
   readonly onSilence: (run: () => void) => () => void
-  /** Whether the other end answers a ping before the link falls silent. */
+  /** Whether the peer answers a ping before the link times out. */
   readonly answers: () => Promise<boolean>
   readonly closed: Promise<void>
   readonly close: () => void
@@ -24,7 +24,7 @@ export interface Link {
 
 export type LinkListener = Readonly<{ port: number; close: () => Promise<void> }>
 
-/** Beats are counted, not seconds: a pause of this process is no silence of the other one. */
+/** Heartbeats are counted instead of seconds, so a pause of this process is not mistaken for an unresponsive peer. */
 const SILENT_BEATS = 4
 const DEAD_BEATS = 30
 
@@ -86,8 +86,8 @@ const linkOver = (socket: TLSSocket): Link => {
 }
 
 /**
- * Listens for services. They dial, so that only this port must be open. After the TLS handshake this side is the client of HTTP/2:
- * it opens the streams. `accept` has to find out who has dialed. Left: the system's error.
+ * Listens for services. The services dial in, so only this port must be open. After the TLS handshake, this side acts as the HTTP/2 client
+ * and opens the streams. `accept` must authenticate the peer. Fails with the system's error.
  */
 export const listenForLinks = async (
   { host, port }: Readonly<{ host: string | undefined; port: number }>,

@@ -11,7 +11,7 @@ import {
 import { listenAt, type ListenFailure, type Listening } from '../local/listen.ts'
 import { connectionOf, feed } from '../local/unix-socket.ts'
 
-/** Serves the lines of a stream. */
+/** Serves the line-based protocol on a stream. */
 export const servingLines =
   (serve: (connection: LocalConnection) => LocalPeer) =>
   (stream: Duplex): void =>
@@ -36,13 +36,13 @@ const couple = (one: Duplex, other: Duplex): void => {
   }
 }
 
-/** Hands a stream on to the Unix socket at `path`. */
+/** Forwards a stream to the Unix socket at `path`. */
 export const toSocket =
   (path: string) =>
   (stream: Duplex): void =>
     couple(stream, connect(path))
 
-/** Listens at the Unix socket `path`, and hands each connection on to a stream. Without a stream it is closed. */
+/** Listens on the Unix socket `path` and forwards each connection to a stream. Closes the connection if no stream is available. */
 export const forwardSocket = (
   path: string,
   open: () => Duplex | undefined,

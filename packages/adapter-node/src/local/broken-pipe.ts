@@ -1,8 +1,8 @@
 import { systemReason } from './system-reason.ts'
 
 /**
- * Ends the process quietly when the reader of its output has closed the pipe, as `head` does. Ends it with an error
- * message when the output cannot be written, for example on a full disk.
+ * Exits quietly when the reader of the output closes the pipe, as `head` does. Exits with an error message when the output cannot be
+ * written, for example on a full disk.
  */
 export const endOnBrokenPipe = (output: NodeJS.WriteStream): void => {
   output.on('error', (error: Error) => {

@@ -6,11 +6,11 @@ import { appendLogLine } from './log-file.ts'
 import { namedPath, readNamedFileIfAny } from './named-file.ts'
 import { type PemContent, readPemFile } from './pem-file.ts'
 
-/** Where the configuration of a client tool lies in a data folder. */
+/** The path of a client tool's configuration in a data folder. */
 export const clientConfigurationPath = (dataDirectory: string, tool: ClientTool): string =>
   join(dataDirectory, 'etc', `cloudhsm-${tool}.cfg`)
 
-/** The private key in PEM; `undefined`: it is not that of the certificate. */
+/** Parses a private key in PEM. Returns `undefined` if it does not match the certificate. */
 export const keyOfCertificate = (certificate: string, key: string): KeyObject | undefined => {
   try {
     const privateKey = createPrivateKey(key)
@@ -21,8 +21,8 @@ export const keyOfCertificate = (certificate: string, key: string): KeyObject | 
 }
 
 /**
- * `<data>/etc/cloudhsm-*.cfg`, and the certificates and logs that they name; paths in a configuration count from the data
- * folder. `configurationFile` is read in place of those.
+ * Accesses `<data>/etc/cloudhsm-*.cfg` and the certificates and logs that those files name. Paths in a configuration are relative to the
+ * data folder. If given, `configurationFile` is read instead of the default files.
  */
 export const clientFiles = (dataDirectory: string, configurationFile?: string): ClientFiles => {
   const pem = (path: string, content: PemContent) => readPemFile(namedPath(path, dataDirectory), content)

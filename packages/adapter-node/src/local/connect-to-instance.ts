@@ -22,7 +22,7 @@ const notRunning = (dataDirectory: string): E.Either<LocalError, never> =>
     message: `hsmlab is not running on ${dataDirectory}. Start it with: hsmlab up --data ${dataDirectory}`,
   })
 
-/** A product may be running, but its files are damaged or belong to another user. */
+/** An instance may be running, but its files are damaged or belong to another user. */
 const unavailable = (why: string, isOthers: boolean): E.Either<LocalError, never> =>
   E.left({
     code: 'InstanceUnavailable',
@@ -35,10 +35,7 @@ const unavailable = (why: string, isOthers: boolean): E.Either<LocalError, never
 
 const isNoPermission = (why: string): boolean => /\(E(?:ACCES|PERM)\)/.test(why)
 
-/**
- * Connects to one socket of the product that runs on `dataDirectory`. `warn` receives the warnings that come with an
- * answer.
- */
+/** Connects to a socket of the instance that runs on `dataDirectory`. `warn` receives the warnings attached to responses. */
 export const connectToInstance = async <Methods extends LocalMethods>(
   dataDirectory: string,
   socketOf: (instance: InstanceFile) => string,
@@ -52,7 +49,7 @@ export const connectToInstance = async <Methods extends LocalMethods>(
   const connectAt = (path: string) =>
     connectToUnixSocket(path, (connection) => localClient(methods, connection, warn))()
   let connected = await connectAt(socket)
-  // A container sees the folder in another place than its host.
+  // A container mounts the folder at a different path than its host.
   const beside = join(dataDirectory, basename(socket))
   if (E.isLeft(connected) && connected.left._tag === 'NobodyListens' && !existsSync(socket)) {
     connected = await connectAt(beside)
@@ -65,13 +62,13 @@ export const connectToInstance = async <Methods extends LocalMethods>(
 
 export type ControlClient = LocalClient<ControlMethods>
 
-/** Connects to the operator of a product: at the control socket of its data folder, or over the network. */
+/** Connects to an instance's operator, through the control socket in its data folder or over the network. */
 export const connectControl = async (product: ProductAddress): Promise<E.Either<LocalError, ControlClient>> =>
   isRemote(product)
     ? (await import('../remote/connect-to-url.ts')).connectToUrl(product)
     : connectToInstance(product, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
 
-/** Hands `use` a connection to the running product, and closes it afterwards. */
+/** Calls `use` with a connection to the running instance, and closes the connection afterwards. */
 export const withControl = async <A>(
   product: ProductAddress,
   use: (control: ControlClient) => Promise<E.Either<LocalError, A>>,

@@ -11,6 +11,8 @@ export const dataDirectory = (given: string | undefined, environment: Environmen
   return named === undefined || named === '' ? nearestDataDirectory(process.cwd()) : namedPath(named)
 }
 
-/** The folder has, or had, a product. The addresses in its settings are those of its HSMs, where nothing listens. */
+/**
+ * Whether the folder belongs to a running or stopped instance. Its settings then hold the simulated HSM addresses, where nothing listens.
+ */
 export const isOfProduct = (folder: string): boolean =>
   ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))

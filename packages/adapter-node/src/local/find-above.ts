@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * The path of `file` in the nearest folder above `moduleUrl` that has it: code does not know how deep it was built to.
- * `undefined` when there is none.
+ * Finds `file` in the nearest ancestor folder of `moduleUrl`, because the depth of the built code varies. Returns `undefined` if no
+ * ancestor has the file.
  */
 export const findAboveIfAny = (moduleUrl: string, file: string): string | undefined => {
   let folder = dirname(fileURLToPath(moduleUrl))
@@ -16,7 +16,7 @@ export const findAboveIfAny = (moduleUrl: string, file: string): string | undefi
   return join(folder, file)
 }
 
-/** The same for a required file. Throws when it is missing. */
+/** Like `findAboveIfAny`, but throws if the file is missing. */
 export const findAbove = (moduleUrl: string, file: string): string => {
   const path = findAboveIfAny(moduleUrl, file)
   if (path === undefined) throw new Error(`There is no ${file} above ${fileURLToPath(moduleUrl)}: has it been built?`)

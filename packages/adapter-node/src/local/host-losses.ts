@@ -3,7 +3,7 @@ import { type HostLoss, HostLosses, type LocalError } from '@hsmlab/protocol/loc
 import { instancePaths } from './instance-paths.ts'
 import { readServiceKeys } from './service-keys-file.ts'
 
-/** The losses that the operator with this data folder has recorded. Left: their file cannot be read. */
+/** Reads the host losses that the operator has recorded in this data folder. Fails if the file is unreadable. */
 export const readHostLosses = async (dataDirectory: string): Promise<E.Either<LocalError, ReadonlyArray<HostLoss>>> => {
   const path = instancePaths(dataDirectory).hostLosses
   const read = await readServiceKeys(path, HostLosses).catch(() => undefined)

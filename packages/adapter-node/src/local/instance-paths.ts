@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
 
-/** Where everything of one product instance lies. Removing the folder is a factory reset. */
+/** The paths in an instance's data folder. Removing the folder is a factory reset. */
 export const instancePaths = (dataDirectory: string) => {
   const root = resolve(dataDirectory)
   return {
@@ -8,7 +8,7 @@ export const instancePaths = (dataDirectory: string) => {
     keys: join(root, 'keys'),
     controller: join(root, 'controller'),
     vault: join(root, 'controller', 'backups'),
-    /** One folder per HSM, below its zone: an hsm-node sees its own only. */
+    /** One folder per HSM, grouped by zone. An hsm-node sees only its own zone. */
     hsmsIn: (availabilityZone: string) => join(root, 'hsm', availabilityZone),
     hsms: join(root, 'hsm'),
     audit: join(root, 'audit'),
@@ -16,9 +16,9 @@ export const instancePaths = (dataDirectory: string) => {
     keyUses: join(root, 'key-uses'),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
-    /** While this file is there, process `pid` wants the product not to write. */
+    /** While this file exists, process `pid` asks the instance to pause its writes. */
     hold: (pid: number) => join(root, `hold-${pid}`),
-    /** Keys of one service of the product. */
+    /** The key file of one service. */
     keyFile: (name: string) => join(root, 'keys', `${name}.json`),
     hostLosses: join(root, 'keys', 'host-losses.json'),
     controllerKeys: join(root, 'keys', 'controller.json'),

@@ -9,7 +9,7 @@ import { isSystemError, systemReason } from './system-reason.ts'
 const DATA_DIRECTORY_NAME = '.hsmlab'
 const INSTANCE_FILE_NAME = 'instance.json'
 
-/** `.hsmlab` in `from` or the nearest of its parents that has one; else the one that `from` would get. */
+/** Finds `.hsmlab` in `from` or its nearest ancestor. If there is none, returns the path that it would have in `from`. */
 export const nearestDataDirectory = (from: string): string => {
   for (let folder = resolve(from); ; folder = dirname(folder)) {
     const candidate = join(folder, DATA_DIRECTORY_NAME)
@@ -18,7 +18,7 @@ export const nearestDataDirectory = (from: string): string => {
   }
 }
 
-/** Says where the product that owns `dataDirectory` listens; written whole or not at all. */
+/** Atomically writes the file that lists the addresses of the instance that owns `dataDirectory`. */
 export const writeInstanceFile = async (dataDirectory: string, instance: InstanceFile): Promise<void> => {
   const text = JSON.stringify(InstanceFile.encode(instance), undefined, 2)
   await writeSecretFile(join(dataDirectory, INSTANCE_FILE_NAME), `${text}\n`)
@@ -27,7 +27,7 @@ export const writeInstanceFile = async (dataDirectory: string, instance: Instanc
 export const removeInstanceFile = (dataDirectory: string): Promise<void> =>
   rm(join(dataDirectory, INSTANCE_FILE_NAME), { force: true })
 
-/** What the product that owns `dataDirectory` wrote; `undefined` when none runs. Left: why that cannot be known. */
+/** Reads the instance file in `dataDirectory`. Returns `undefined` if no instance is running, and fails if that cannot be determined. */
 export const findInstance = async (dataDirectory: string): Promise<E.Either<string, InstanceFile | undefined>> => {
   const path = join(dataDirectory, INSTANCE_FILE_NAME)
   try {
@@ -40,7 +40,7 @@ export const findInstance = async (dataDirectory: string): Promise<E.Either<stri
   }
 }
 
-/** The same for whom the reason is nothing: `undefined` also when the file cannot be read. */
+/** Like `findInstance`, but also returns `undefined` if the file cannot be read. */
 export const readInstanceFile = async (dataDirectory: string): Promise<InstanceFile | undefined> => {
   const found = await findInstance(dataDirectory)
   return E.isRight(found) ? found.right : undefined

@@ -3,13 +3,13 @@ import { writeCertificate } from './secret-file.ts'
 
 type KnownCluster = Readonly<{ clusterId: string; trustAnchor?: string | undefined; phase: string }>
 
-/** What tells of clusters, and of changes to them: the controller. */
+/** The methods of the controller that list clusters and report changes to them. */
 export type ClusterSource = Readonly<{
   state: () => Readonly<{ plane: Readonly<{ clusters: Readonly<Record<string, KnownCluster>> }> }>
   onChange: (listener: () => void) => () => void
 }>
 
-/** Writes down the CA of each initialized cluster, for people who configure clients by hand. */
+/** Saves the CA certificate of each initialized cluster to a file, for users who configure clients manually. */
 export const keepCustomerCas = (controller: ClusterSource, dataDirectory: string): void => {
   const written = new Set<string>()
   const look = (): void => {

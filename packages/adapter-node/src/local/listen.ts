@@ -5,10 +5,10 @@ import type { Tagged } from '@hsmlab/event-sourcing'
 import { system } from '../system/index.ts'
 import type { SocketUsers } from '../system/system.ts'
 
-/** `SocketInUse`: somebody answers there. */
+/** `SocketInUse`: another process is listening on the socket. */
 export type ListenFailure = Tagged<'SocketInUse'> | Tagged<'SocketUnavailable', { cause: unknown }>
 
-/** A listening socket. `close` cuts its connections and removes its file. */
+/** A listening socket. `close` drops its connections and removes its file. */
 export type Listening = Readonly<{ close: () => Promise<void> }>
 
 export const codeOf = (cause: unknown): unknown =>
@@ -34,10 +34,7 @@ const somebodyAnswers = (path: string): Promise<boolean> =>
     socket.once('error', settle(false))
   })
 
-/**
- * Listens at `path`, for this user only unless told; `accept` serves each connection. A socket file that a dead owner
- * left behind is replaced.
- */
+/** Listens at `path`, by default for this user only, and calls `accept` for each connection. A stale socket file is replaced. */
 export const listenAt =
   (
     path: string,
@@ -59,7 +56,7 @@ export const listenAt =
     } catch (cause) {
       return E.left(codeOf(cause) === 'EADDRINUSE' ? { _tag: 'SocketInUse' } : { _tag: 'SocketUnavailable', cause })
     }
-    server.on('error', () => undefined) // A connection that could not be accepted; the next one may be.
+    server.on('error', () => undefined) // Failing to accept one connection does not affect later connections.
     return E.right({
       close: () =>
         new Promise((resolve) => {

@@ -3,13 +3,13 @@ import { dirname } from 'node:path'
 import type { LogInterval } from '@hsmlab/ports'
 import { systemReason } from './system-reason.ts'
 
-/** So much of a time in ISO 8601 tells one log file from the next: the day, or the hour too. */
+/** The length of the ISO 8601 prefix that identifies a rotation period: the day, or the day and the hour. */
 const PERIOD_LENGTH: Readonly<Record<LogInterval, number>> = { never: 0, daily: 10, hourly: 13 }
 
 const periodOf = (time: Date, interval: LogInterval): string =>
   time.toISOString().slice(0, PERIOD_LENGTH[interval]).replace('T', '-')
 
-/** A file of an earlier day or hour (UTC) gets that as its ending, as AWS's library names them. */
+/** Rotates a file from an earlier day or hour (UTC) by appending that period to its name, as AWS's library does. */
 const putAway = (path: string, interval: LogInterval, now: Date): void => {
   const written = statSync(path, { throwIfNoEntry: false })?.mtime
   if (written === undefined) return
@@ -18,12 +18,12 @@ const putAway = (path: string, interval: LogInterval, now: Date): void => {
   if (period !== periodOf(now, interval) && !existsSync(old)) renameSync(path, old)
 }
 
-/** A pipe that nobody reads is refused, and does not stop this process. */
+/** Opening a pipe without a reader fails instead of blocking this process. */
 const { O_APPEND, O_CREAT, O_NONBLOCK, O_WRONLY } = constants
 
 /**
- * Writes a line to a log file, for this user only, and is done when it returns. Gives the reason why it could not. Small
- * and without state, so that processes which live for one command rotate the file too: libraries do that by a timer.
+ * Synchronously appends a line to a log file that is private to this user. Returns the reason if that fails. The function is stateless, so
+ * short-lived processes rotate the file too, whereas logging libraries rotate on a timer.
  */
 export const appendLogLine = (path: string, interval: LogInterval, line: string): string | undefined => {
   try {

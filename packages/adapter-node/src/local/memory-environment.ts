@@ -1,8 +1,11 @@
 /**
- * Variables for a process that holds logs. glibc keeps up to 64 MiB of freed memory for later, and more the larger the pieces
- * were that a start needed. With a fixed limit it gives them back (mallopt(3), M_TRIM_THRESHOLD).
+ * Environment variables for a process that holds logs. glibc retains up to 64 MiB of freed memory, and more after large allocations during
+ * startup. With a fixed threshold, it returns that memory to the system (mallopt(3), M_TRIM_THRESHOLD).
  */
 export const MEMORY_ENVIRONMENT = { MALLOC_TRIM_THRESHOLD_: '131072' } as const
 
-/** The same for the services over NATS. Each compiles the same code, and a low limit makes all their compilers wait for pages. */
+/**
+ * A higher threshold for the services over NATS. They all compile the same code, and a low threshold slows their compilers with page
+ * faults.
+ */
 export const SERVICE_MEMORY_ENVIRONMENT = { MALLOC_TRIM_THRESHOLD_: '8388608' } as const

@@ -7,24 +7,24 @@ import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { tryFile } from './try-file.ts'
 import { writeWholeFile } from './whole-file.ts'
 
-/** Of text that people write by hand, and of certificates; megabytes are another file that was taken for it. */
+/** The size limit for hand-written text and certificates. A larger file was probably named by mistake. */
 const TEXT_BYTES_MAX = 4 * 1024 * 1024
 
-/** Expands a leading `~`, `$HOME` or `${HOME}`. Shells leave them as they are in quotes, and files, prompts and containers have no shell. */
+/** Expands a leading `~`, `$HOME` or `${HOME}`. Shells do not expand them in quotes, and files, prompts and containers have no shell. */
 export const withHome = (path: string): string => path.replace(/^(?:~|\$HOME|\$\{HOME\})(?=[\\/]|$)/, () => homedir())
 
-/** The absolute path that a person means: `~` is the home folder, and a relative path starts at `folder`. */
+/** Resolves a user-supplied path: `~` is the home folder, and a relative path starts at `folder`. */
 export const namedPath = (path: string, folder = '.'): string => resolve(folder, withHome(path))
 
-/** At most so many bytes, of pipes and devices too, whose size nobody knows before. */
+/** Reads at most `most` bytes. This also works for pipes and devices, whose size is unknown. */
 const readUpTo = async (path: string, most: number): Promise<Uint8Array> => {
   const parts: Buffer[] = []
-  // `end` counts itself.
+  // `end` is inclusive.
   for await (const part of createReadStream(path, { end: most - 1 })) parts.push(part as Buffer)
   return Buffer.concat(parts)
 }
 
-/** The bytes of a small file that a person named: 4 MiB at most, or `bytesMax`. Left: why there are none, with the path. */
+/** Reads a user-supplied file of at most `bytesMax` bytes (default: 4 MiB). The error message includes the path. */
 export const readNamedBytes = async (
   path: string,
   bytesMax = TEXT_BYTES_MAX,
@@ -36,8 +36,8 @@ export const readNamedBytes = async (
 }
 
 /**
- * The text of a file that a person named, however it was saved: lines end with `\n`, and there is no byte order mark.
- * Left: why there is none, with the path, and the line where it has one.
+ * Reads a user-supplied text file, normalizes its line endings to LF, and removes a byte order mark. The error message includes the path
+ * and, if known, the line.
  */
 export const readNamedFile = async (
   path: string,
@@ -50,13 +50,13 @@ export const readNamedFile = async (
     : E.mapLeft((problem: FileProblem) => problemText(path, [problem]))(readText(bytes.right, options))
 }
 
-/** The same for a file that need not be there: `undefined` when it is not. */
+/** Like `readNamedFile`, but returns `undefined` if the file does not exist. */
 export const readNamedFileIfAny = async (path: string): Promise<E.Either<string, string | undefined>> =>
   existsSync(withHome(path)) ? readNamedFile(path) : E.right(undefined)
 
 /**
- * Writes a file that a person named, whole or not at all. A link, a pipe or a device such as /dev/stdout is written to, and
- * not replaced. Left: why it is not written, with the path.
+ * Atomically writes to a user-supplied path. A link, a pipe or a device such as /dev/stdout is written to instead of replaced. The error
+ * message includes the path.
  */
 export const writeNamedFile = (path: string, content: string | Iterable<string>): Promise<E.Either<string, void>> =>
   tryFile(`Cannot write ${path}`, async () => {

@@ -1,8 +1,8 @@
 import { findAboveIfAny } from './find-above.ts'
 
 /**
- * Whether the libc of this process can load a library: one that was built for another processor or a newer libc is there and
- * of no use. Node loads it, and unloads it again, for it is none of Node's own.
+ * Whether this process can load a library. A library built for another processor or a newer libc may exist but be unusable. Node loads the
+ * library and unloads it again, because it is not a Node addon.
  */
 export const loads = (path: string): boolean => {
   try {
@@ -13,6 +13,6 @@ export const loads = (path: string): boolean => {
   }
 }
 
-/** The first of these files above `moduleUrl` that is a library and loads here. */
+/** Returns the first of these libraries above `moduleUrl` that this process can load. */
 export const firstThatLoads = (moduleUrl: string, files: ReadonlyArray<string>): string | undefined =>
   files.map((file) => findAboveIfAny(moduleUrl, file)).find((path) => path !== undefined && loads(path))

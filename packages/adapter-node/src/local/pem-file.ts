@@ -4,16 +4,16 @@ import { unlessThrown } from '@hsmlab/event-sourcing'
 import { pemBlocks, pemKind, pemText, problemText, readText, utf16Text, wideFormOf } from '@hsmlab/user-files'
 import { readNamedBytes } from './named-file.ts'
 
-/** With it begins every certificate and key in DER (ITU-T X.690 §8.9). */
+/** The first byte of every certificate and key in DER (ITU-T X.690 §8.9). */
 const DER_SEQUENCE = 0x30
 
 const SPKI = { type: 'spki', format: 'pem' } as const
 const PKCS8 = { type: 'pkcs8', format: 'pem' } as const
 
-/** DER has no label that says which of its forms a key has. */
+/** DER has no label that identifies the key format. */
 const PRIVATE_FORMS = ['pkcs8', 'pkcs1', 'sec1'] as const
 
-/** Throws where it is none. */
+/** Throws if the bytes are not a private key. */
 const privateKeyOf = (der: Buffer): KeyObject => {
   for (const type of PRIVATE_FORMS) {
     const key = E.tryCatch(() => createPrivateKey({ key: der, type, format: 'der' }), String)
@@ -22,7 +22,7 @@ const privateKeyOf = (der: Buffer): KeyObject => {
   throw new Error('not a private key')
 }
 
-/** What a file may have to hold: the labels of its PEM blocks, and how to write DER as PEM. */
+/** The kinds of content that a caller can ask for, each with its PEM labels and its conversion from DER to PEM. */
 const WANTED = {
   certificate: {
     labels: ['CERTIFICATE', 'X509 CERTIFICATE'],
@@ -43,7 +43,7 @@ const WANTED = {
 
 export type PemContent = keyof typeof WANTED
 
-/** `undefined`: the file holds nothing of the kind. */
+/** Returns `undefined` if the file has no content of this kind. */
 const contentOf = (bytes: Uint8Array, text: string, content: PemContent): E.Either<string, string> | undefined => {
   const { labels, name, ofDer } = WANTED[content]
   const blocks = pemBlocks(text).filter(({ label }) => labels.some((each) => each === label))
@@ -57,7 +57,7 @@ const contentOf = (bytes: Uint8Array, text: string, content: PemContent): E.Eith
     : E.right(blocks.map(pemText).join(''))
 }
 
-/** All that is read of PEM is ASCII. Text around the blocks may be in any encoding. */
+/** PEM blocks are ASCII, but the text around them may be in any encoding. */
 const armourOf = (bytes: Uint8Array): string => {
   const wide = wideFormOf(bytes)
   const text = wide === undefined || wide === 'UTF-32' ? undefined : utf16Text(bytes, wide)
@@ -65,9 +65,9 @@ const armourOf = (bytes: Uint8Array): string => {
 }
 
 /**
- * The certificates or the key of a file that a person named, as PEM and nothing else: text around the blocks, any line
- * ends and a byte order mark are left out, UTF-16 is read, and DER is written as PEM. Where there is none, `instead` is looked for.
- * Left: what the file holds instead. Never a part of it.
+ * Reads the certificates or the key from a user-supplied file and returns normalized PEM. Surrounding text, a byte order mark, any line
+ * endings, UTF-16 and DER are accepted. If the file lacks that content, `instead` is tried. The error describes the file's content without
+ * quoting it.
  */
 export const readPemFile = async (
   path: string,

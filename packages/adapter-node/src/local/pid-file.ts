@@ -8,12 +8,12 @@ import { system } from '../system/index.ts'
 import { isRunning } from '../system/running-process.ts'
 import { readFileIfAny } from './secret-file.ts'
 
-/** Another process, which is alive, holds the file. */
+/** Another running process holds the file. */
 export type PidFileHeld = Tagged<'PidFileHeld', { pid: number }>
-/** It cannot be written or read. */
+/** The file cannot be written or read. */
 export type PidFileUnavailable = Tagged<'PidFileUnavailable', { path: string; cause: unknown }>
 
-/** Undefined where there is no file. */
+/** Returns `undefined` if the file does not exist. */
 const holderOf = async (path: string): Promise<Readonly<{ pid: number; isAlive: boolean }> | undefined> => {
   const text = await readFileIfAny(path)
   if (text === undefined) return undefined
@@ -23,7 +23,7 @@ const holderOf = async (path: string): Promise<Readonly<{ pid: number; isAlive: 
   return { pid, isAlive: isProcess && (identity === '' || (await system.processes.hasIdentity(pid, identity))) }
 }
 
-/** Gives a file a second name, unless something has that name. */
+/** Creates a hard link, unless the target name exists. */
 const linkNew = async (from: string, to: string): Promise<boolean> => {
   try {
     await link(from, to)
@@ -34,7 +34,7 @@ const linkNew = async (from: string, to: string): Promise<boolean> => {
   }
 }
 
-/** Takes away the file of a holder that died: one starter at a time, for a late one would take away the file of its heir. */
+/** Removes the file of a dead holder. Only one process may do so at a time, because a slower process could remove the new holder's file. */
 const clearDead = async (path: string): Promise<void> => {
   const turn = await take(`${path}.turn`)
   if (E.isLeft(turn)) return delay(TURN_MILLIS)
@@ -42,7 +42,7 @@ const clearDead = async (path: string): Promise<void> => {
   await turn.right.release()
 }
 
-/** How often a starter looks again while others take over from a holder that died, and how long it waits in between. */
+/** The number of retries, and the delay between them, while other processes take over from a dead holder. */
 const ATTEMPTS_MAX = 500
 const TURN_MILLIS = 10
 
@@ -66,8 +66,8 @@ const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
 }
 
 /**
- * Takes `path` for this process: its number, and its mark. A file whose process is gone is taken over; one whose
- * process lives is left alone. The file comes to be with all that it says: nobody finds it empty.
+ * Acquires `path` for this process, and stores its pid and process identity in the file. The file of a dead process is taken over, and the
+ * file of a running process is left alone. The file is created atomically, so it is never seen empty.
  */
 export const takePidFile = async (path: string): Promise<E.Either<PidFileHeld | PidFileUnavailable, Taken>> => {
   try {

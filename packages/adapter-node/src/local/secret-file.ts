@@ -2,19 +2,19 @@ import { mkdir, readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { writeWholeFile } from './whole-file.ts'
 
-/** Writes `text` to `path` whole or not at all, synced, readable by this user only; the folder is made as private. */
+/** Atomically writes and syncs `text` to `path`. The file, and its folder if newly created, are private to this user. */
 export const writeSecretFile = async (path: string, text: string): Promise<void> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await writeWholeFile(path, text, 0o600)
 }
 
-/** A certificate, which everybody may read: people copy it to where programs of all users need it. */
+/** Writes a world-readable certificate, because users copy it to places where programs of all users need it. */
 export const writeCertificate = async (path: string, pem: string): Promise<void> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await writeWholeFile(path, pem, 0o644)
 }
 
-/** The text of a file; `undefined` when there is none. Rejects when it is there and cannot be read. */
+/** Reads a text file. Returns `undefined` if it does not exist, and rejects if it is unreadable. */
 export const readFileIfAny = async (path: string): Promise<string | undefined> => {
   try {
     return await readFile(path, 'utf8')

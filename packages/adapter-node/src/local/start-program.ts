@@ -12,7 +12,7 @@ const isExecutable = (path: string): boolean => {
   }
 }
 
-/** Whether this machine has the program. Windows names the endings of programs in PATHEXT, and looks in the current folder too. */
+/** Whether the program is installed. Windows lists executable extensions in PATHEXT, and also searches the current folder. */
 export const canStart = (program: string): boolean => {
   const { PATH = '', PATHEXT } = process.env
   const folders = [...(PATHEXT === undefined ? [] : ['.']), ...PATH.split(delimiter)]
@@ -22,8 +22,8 @@ export const canStart = (program: string): boolean => {
 }
 
 /**
- * `spawn` for a program that a person named. It also starts `npm` and other batch files on Windows. cross-spawn would hand a
- * missing program to cmd, and take exit code 1 of a shell line for a missing program.
+ * `spawn` for a user-supplied program. It also starts `npm` and other batch files on Windows. cross-spawn alone would pass a missing
+ * program to cmd, and mistake exit code 1 of a shell command for a missing program.
  */
 export const startProgram = ((program: string, args: ReadonlyArray<string>, options: SpawnOptions) =>
   options.shell === true || !canStart(program)

@@ -1,4 +1,4 @@
-/** The system's error codes in plain words, for errors about a path (errno(3)). */
+/** Readable descriptions of the system's error codes, for errors about a path (errno(3)). */
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file or folder',
   EACCES: 'you have no permission',
@@ -21,13 +21,13 @@ const REASONS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'nobody listens there',
 }
 
-/** An error that the system gave, with its short name. */
+/** A system error with its errno code. */
 export type SystemError = Error & Readonly<{ code: string; path?: string; syscall?: string }>
 
 export const isSystemError = (cause: unknown): cause is SystemError =>
   cause instanceof Error && 'code' in cause && typeof cause.code === 'string' && 'syscall' in cause
 
-/** An error that was thrown because of another one hides the system's word. */
+/** Finds the system error in a chain of causes, where a wrapping error may hide it. */
 const systemErrorIn = (cause: unknown): SystemError | undefined => {
   if (isSystemError(cause)) return cause
   return typeof cause === 'object' && cause !== null && 'cause' in cause ? systemErrorIn(cause.cause) : undefined
@@ -40,7 +40,7 @@ const messageOf = (cause: unknown): string => {
   return '_tag' in cause ? String(cause._tag) : 'unknown error'
 }
 
-/** Why something failed, for people: `the disk is full (ENOSPC)`. Other errors keep their own message. */
+/** Describes an error for users, such as `the disk is full (ENOSPC)`. Errors other than system errors keep their own message. */
 export const systemReason = (cause: unknown): string => {
   const error = systemErrorIn(cause)
   if (error === undefined) return messageOf(cause)
@@ -48,7 +48,7 @@ export const systemReason = (cause: unknown): string => {
   return known === undefined ? error.code : `${known} (${error.code})`
 }
 
-/** The same with the path that the system was asked for, where it names one. */
+/** Like `systemReason`, but includes the error's path if it has one. */
 export const systemErrorMessage = (cause: unknown): string => {
   const path = systemErrorIn(cause)?.path
   return path === undefined ? systemReason(cause) : `${path}: ${systemReason(cause)}`

@@ -9,7 +9,7 @@ export type TerminalInput =
 export interface Terminal {
   /** Shows `prompt`, and reads a line. */
   readonly readLine: (prompt: string) => Promise<TerminalInput>
-  /** Reads a line without showing it or keeping it in the history. */
+  /** Reads a line without echoing it or adding it to the history. */
   readonly readSecret: (prompt: string) => Promise<TerminalInput>
   readonly isInteractive: boolean
   readonly close: () => void
@@ -23,13 +23,13 @@ export type TerminalOptions = Readonly<{
   history?: ReadonlyArray<string>
   /** Is called after each line, and returns the lines to keep. */
   keepHistory?: (history: ReadonlyArray<string>) => ReadonlyArray<string>
-  /** Is called at Ctrl-C while no question is open. */
+  /** Called on Ctrl-C while no prompt is open. */
   onInterrupt?: () => void
 }>
 
 const HISTORY_LINES_MAX = 500
 
-/** Passes text on to `output`, unless input is hidden. */
+/** Forwards text to `output`, unless input is hidden. */
 const hidingOutput = (output: TerminalOptions['output'], hidden: () => boolean): Writable => {
   const hiding = new Writable({
     write: (chunk: Buffer, _, done) => {
@@ -75,7 +75,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
   const answer = async (): Promise<TerminalInput> => {
     const early = typedAhead[0]
     if (early === undefined) return new Promise((resolve) => waiting.push(resolve))
-    if (early._tag !== 'ended') typedAhead.shift() // The end of the input is kept for later questions.
+    if (early._tag !== 'ended') typedAhead.shift() // The end-of-input marker stays queued for later prompts.
     return early
   }
   const discardLine = (): void => {

@@ -7,13 +7,10 @@ import { connectionOf, feed } from './unix-socket.ts'
 
 export type NetworkServer = Readonly<{ host: string; port: number }>
 
-/**
- * PEM: the customer's CA, and what the client shows where it is asked for a certificate. `clusterId`: which cluster of the
- * product is meant.
- */
+/** The customer's CA, and the client's certificates and key for mutual TLS, all in PEM. `clusterId` selects a cluster of the instance. */
 export type TlsTrust = Readonly<{ customerCa: string; certificates?: string; key?: string; clusterId?: string }>
 
-/** A host that is switched off says nothing. */
+/** A host that is switched off never responds. */
 const CONNECT_MILLIS_MAX = 5000
 const CHAIN_MAX = 10
 
@@ -28,7 +25,7 @@ const chainOf = (socket: TLSSocket): ReadonlyArray<Uint8Array> => {
   return chain
 }
 
-/** Connects to a cluster over the network. Nothing is sent before the customer's CA has been found behind the server. */
+/** Connects to a cluster over the network. Nothing is sent until the server's chain has been verified against the customer's CA. */
 export const connectToNetwork = <Peer extends LocalPeer>(
   { host, port }: NetworkServer,
   { customerCa, certificates, key, clusterId }: TlsTrust,
@@ -37,7 +34,7 @@ export const connectToNetwork = <Peer extends LocalPeer>(
   new Promise((resolve) => {
     const presented = certificates === undefined || key === undefined ? {} : { cert: certificates, key }
     const asked = clusterId === undefined ? {} : { servername: clusterId }
-    // `isOfCustomer` judges the certificate: Node refuses certificates that a server has issued.
+    // `isOfCustomer` verifies the certificate, because Node refuses certificates that a server has issued.
     const socket = connect({ host, port, minVersion: 'TLSv1.2', rejectUnauthorized: false, ...presented, ...asked })
     const fail = (why: string): void => {
       socket.destroy()

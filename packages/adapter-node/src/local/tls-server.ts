@@ -16,7 +16,7 @@ import { toPem } from '../x509/pem.ts'
 import type { Listening } from './listen.ts'
 import { serveSocket } from './unix-server.ts'
 
-/** How the server proves who it is. */
+/** The server's private key and certificate chain. */
 export type TlsIdentity = Readonly<{
   /** PEM, PKCS#8. */
   privateKey: string
@@ -28,13 +28,13 @@ export type TlsServerOptions = Readonly<{
   host: string
   port: number
   /**
-   * Called for each connection, before its handshake, and again with the name that the client asks for, if it asks for one
-   * (SNI). Left: why the server has no identity now.
+   * Called before the handshake of each connection, and again with the server name if the client sends one (SNI). Fails with the reason why
+   * no identity is available.
    */
   identity: (name?: string) => Promise<E.Either<string, TlsIdentity>>
-  /** `clientCertificates`: PEM, the client's own first; empty: it has sent none. */
+  /** `clientCertificates` is the client's chain in PEM, leaf first. It is empty if the client sent no certificate. */
   serve: (clientCertificates: string) => ByteServer
-  /** Told of each connection that ended before it could be served. */
+  /** Called for each connection that closed before it could be served. */
   refused: (why: string, from: string) => void
 }>
 
@@ -60,13 +60,13 @@ const clientCertificates = (socket: TLSSocket): string => {
   return chain.join('')
 }
 
-/** A TCP port for programs on the network, with TLS 1.2 or newer. Left: what the system says against listening there. */
+/** Serves remote clients on a TCP port, with TLS 1.2 or newer. Fails with the system's error if it cannot listen. */
 export const serveTls =
   ({ host, port, identity, serve, refused }: TlsServerOptions): TaskEither<unknown, Listening> =>
   async () => {
     const sockets = new Set<Socket>()
 
-    /** Without an identity for the name, the client sees the other one, and judges it. */
+    /** If the name has no identity, the client receives the default certificate and decides whether to trust it. */
     const contextFor = async (name: string): Promise<SecureContext | undefined> => {
       const own = await identity(name)
       return E.isLeft(own) ? undefined : createSecureContext(optionsOf(own.right))
@@ -76,7 +76,7 @@ export const serveTls =
       const server = createTlsServer({
         ...optionsOf(own),
         SNICallback: callbackify(contextFor),
-        // `serve` judges what clients show.
+        // `serve` verifies the client's certificates.
         requestCert: true,
         rejectUnauthorized: false,
         handshakeTimeout: HANDSHAKE_MILLIS_MAX,
@@ -116,7 +116,7 @@ export const serveTls =
     } catch (cause) {
       return E.left(cause)
     }
-    listener.on('error', () => undefined) // A connection that could not be accepted; the next one may be.
+    listener.on('error', () => undefined) // Failing to accept one connection does not affect later connections.
     return E.right({
       close: () =>
         new Promise((resolve) => {

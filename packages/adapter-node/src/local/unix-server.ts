@@ -4,13 +4,13 @@ import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { listenAt, type ListenFailure, type Listening } from './listen.ts'
 import type { SocketUsers } from '../system/system.ts'
 
-/** What a peer that reads nothing may leave unread before its own bytes wait. */
+/** Backpressure limit: the server stops reading from a peer that has left this many bytes unread. */
 const UNSENT_BYTES_MAX = 1024 * 1024
 
 const resolved = Promise.resolve()
 
 const connectionOf = (socket: Socket): ByteConnection => {
-  /** The messages that leave together in the next microtask. */
+  /** The messages to send together in the next microtask. */
   let waiting: Uint8Array[] = []
   let isPausedByReceiver = false
   let isPausedByPeer = false
@@ -53,20 +53,20 @@ const connectionOf = (socket: Socket): ByteConnection => {
   }
 }
 
-/** A Buffer's `slice` is a view where a Uint8Array's is a copy: receivers get what they think they get. */
+/** `slice` returns a view on a Buffer but a copy on a Uint8Array, and receivers expect a plain Uint8Array. */
 const plain = (chunk: Buffer): Uint8Array => new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length)
 
 /** Serves one connected stream socket. */
 export const serveSocket = (socket: Socket, serve: ByteServer): void => {
   socket.on('data', (chunk: Buffer) => receiver.receive(plain(chunk)))
   const receiver = serve(connectionOf(socket))
-  socket.on('error', () => socket.destroy()) // EPIPE, ECONNRESET: `close` follows, and is what the receiver hears of.
+  socket.on('error', () => socket.destroy()) // After EPIPE or ECONNRESET, the `close` event notifies the receiver.
   socket.on('close', () => receiver.closed())
 }
 
 /**
- * Serves the local socket at `path`. A peer that does not read is not read from either, once enough waits for it; a peer
- * that vanishes ends its own connection and no other.
+ * Serves the local socket at `path`. When too much output is queued for a peer, the server stops reading from that peer. A peer that
+ * disconnects affects no other connection.
  */
 export const serveUnixSocket = (
   path: string,

@@ -7,10 +7,10 @@ import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { system } from '../system/index.ts'
 import { codeOf, listenAt, type ListenFailure, type Listening } from './listen.ts'
 
-/** `NobodyListens`: no such socket, or one that its owner left behind. */
+/** `NobodyListens`: the socket does not exist, or is stale. */
 export type ConnectFailure = Tagged<'NobodyListens'> | Tagged<'SocketUnavailable', { cause: unknown }>
 
-/** Resolves when the socket has room again, or is gone. */
+/** Resolves when the socket has drained or closed. */
 const drained = (socket: Duplex): Promise<void> =>
   new Promise((resolve) => {
     const settle = (): void => {
@@ -32,21 +32,18 @@ export const connectionOf = (socket: Duplex): LocalConnection => ({
 
 export const feed = (socket: Duplex, peer: LocalPeer): void => {
   socket.on('data', (chunk: Buffer) => peer.receive(chunk))
-  socket.on('error', () => socket.destroy()) // `close` follows, and is what the peer hears of.
+  socket.on('error', () => socket.destroy()) // The `close` event follows and notifies the peer.
   socket.on('end', () => peer.ended())
   socket.on('close', () => peer.ended())
 }
 
-/**
- * Listens at `path`, for this user only; each connection is served by what `serve` makes for it. A socket file that a
- * dead owner left behind is replaced.
- */
+/** Listens at `path` for this user only, and calls `serve` to create a handler for each connection. A stale socket file is replaced. */
 export const listenOnUnixSocket = (
   path: string,
   serve: (connection: LocalConnection) => LocalPeer,
 ): TaskEither<ListenFailure, Listening> => listenAt(path, (socket) => feed(socket, serve(connectionOf(socket))))
 
-/** Connects to `path`; what comes is fed to the peer that `peerOf` makes. */
+/** Connects to `path`, and passes incoming data to the peer that `peerOf` creates. */
 export const connectToUnixSocket =
   <Peer extends LocalPeer>(
     path: string,

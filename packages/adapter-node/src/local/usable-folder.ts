@@ -4,10 +4,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { system } from '../system/index.ts'
 import { isSystemError, systemReason } from './system-reason.ts'
 
-/** More than a folder's own entry: a disk may have room for an empty file only. */
+/** The probe file has content, because a full disk may still have room for an empty file. */
 const PROBE_BYTES = 4096
 
-/** The folder that is there already, and in which the rest of the path would be made. */
+/** Finds the nearest existing ancestor, in which the rest of the path would be created. */
 const nearest = async (path: string): Promise<Readonly<{ path: string; uid: number; isFolder: boolean }>> => {
   try {
     const found = await stat(path)
@@ -27,14 +27,14 @@ const explained = async (folder: string, cause: unknown): Promise<string> => {
   return isOthers ? `${found.path} belongs to user ${found.uid}, and you are user ${own} (${cause.code})` : reason
 }
 
-/** Node's own recursive `mkdir` never ends where the system says ENOENT of a folder that is there, as /proc does. */
+/** Node's recursive `mkdir` loops forever if the system returns ENOENT for an existing folder, as /proc does. */
 const makeFolders = async (path: string): Promise<void> => {
   const { path: there } = await nearest(path)
   const names = relative(there, path).split(sep)
   for (let count = 1; path !== there && count <= names.length; count += 1) {
     const folder = join(there, ...names.slice(0, count))
     await mkdir(folder, { mode: 0o700 }).catch((cause: unknown) => {
-      // Another start may have made it meanwhile.
+      // Another process may have created the folder in the meantime.
       if (!isSystemError(cause) || cause.code !== 'EEXIST') throw cause
     })
   }
@@ -44,7 +44,7 @@ const makeFolders = async (path: string): Promise<void> => {
 /** The name of a file that `usableFolder` writes and removes again. */
 const probeIn = (folder: string): string => join(folder, `pid.probe-${process.pid}`)
 
-/** Makes a folder for this user only, unless it is there, and sees that it takes files. Left: why not, for people. */
+/** Creates a private folder if it is missing, and checks that files can be written to it. Fails with a message for users. */
 export const usableFolder = async (path: string): Promise<E.Either<string, void>> => {
   const folder = resolve(path)
   const probe = probeIn(folder)

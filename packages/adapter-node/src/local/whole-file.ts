@@ -3,8 +3,8 @@ import { open, rm, writeFile } from 'node:fs/promises'
 import { system } from '../system/index.ts'
 
 /**
- * Writes a file whole or not at all, synced. `mode` holds whatever the process's umask is. The folder must exist. Rejects
- * with the system's error, and leaves nothing behind.
+ * Atomically writes and syncs a file. `mode` applies regardless of the umask. The folder must exist. On failure, rejects with the system's
+ * error and leaves no temporary file.
  */
 export const writeWholeFile = async (
   path: string,

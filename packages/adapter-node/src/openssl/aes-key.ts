@@ -8,7 +8,7 @@ import { opensslHmac } from './hash.ts'
 type Gcm = Pick<AesKey, 'gcmSeal' | 'gcmOpen'>
 type GcmAlgorithm = 'aes-128-gcm' | 'aes-192-gcm' | 'aes-256-gcm'
 
-/** AES-GCM under a key object, made once: imported for each message, the key would be half of the cost. */
+/** AES-GCM with a reused key object. Importing the key for each message would double the cost. */
 export const opensslGcm = (key: KeyObject, keyBytes: number): Gcm => {
   const algorithm = `aes-${keyBytes * 8}-gcm` as GcmAlgorithm
   return {
@@ -17,7 +17,7 @@ export const opensslGcm = (key: KeyObject, keyBytes: number): Gcm => {
       if (aad.length > 0) cipher.setAAD(aad)
       const body = cipher.update(plaintext)
       cipher.final()
-      // From the shared pool: ciphertext may lie beside anything, and memory of its own costs more than making it.
+      // Uses Node's shared buffer pool: ciphertext is not secret, and a separate allocation costs more than the encryption.
       const sealed = Buffer.allocUnsafe(body.length + tagBytes)
       sealed.set(body)
       sealed.set(cipher.getAuthTag(), body.length)
@@ -42,7 +42,7 @@ export const opensslGcm = (key: KeyObject, keyBytes: number): Gcm => {
 
 type KeyWrap = Readonly<{ suffix: string; iv: Uint8Array }>
 
-/** RFC 3394 §2.2.3.1 and RFC 5649 §3: OpenSSL wants the initial values, and takes no others. */
+/** The initial values of RFC 3394 §2.2.3.1 and RFC 5649 §3. OpenSSL requires them and accepts no others. */
 const KEY_WRAPS: Readonly<Record<'KW' | 'KWP', KeyWrap>> = {
   KW: { suffix: 'wrap', iv: new Uint8Array(8).fill(0xa6) },
   KWP: { suffix: 'wrap-pad', iv: Uint8Array.of(0xa6, 0x59, 0x59, 0xa6) },

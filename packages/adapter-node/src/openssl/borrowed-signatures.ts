@@ -5,7 +5,7 @@ import type { WorkerPool } from './worker-pool.ts'
 
 const ENTROPY_BYTES = 32
 
-/** What this OpenSSL cannot do (Ed25519ph came with 3.2, ML-DSA with 3.5), done by noble on the pool's threads. */
+/** The algorithms that this OpenSSL lacks (Ed25519ph needs 3.2, ML-DSA needs 3.5). noble computes them on the pool's threads. */
 export const borrowedSignatures = (pool: WorkerPool): Pick<CryptoBackend, 'ed25519ph' | 'mlDsa'> => ({
   ed25519ph: {
     sign: (seed, digest) => pool.run({ _tag: 'ed25519ph-sign', seed, digest }),

@@ -5,7 +5,7 @@ const ZEROS = new Uint8Array(BLOCK)
 /** R128 (SP 800-38B §5.3). */
 const REDUCTION = 0x87
 
-/** Multiplication by x in GF(2¹²⁸), without a branch on the bit that falls out. */
+/** Multiplies by x in GF(2¹²⁸), without branching on the carry bit. */
 const doubled = (block: Uint8Array): Uint8Array => {
   const result = block.map((byte, i) => (byte << 1) | ((block[i + 1] ?? 0) >>> 7))
   const last = BLOCK - 1
@@ -14,8 +14,8 @@ const doubled = (block: Uint8Array): Uint8Array => {
 }
 
 /**
- * CMAC (SP 800-38B §6.2), for which node:crypto has no function: the last block of CBC over the message, whose own last block
- * was changed by a subkey first.
+ * CMAC (SP 800-38B §6.2), which node:crypto lacks. The message's last block is XORed with a subkey, and the MAC is the last block of the
+ * CBC ciphertext.
  */
 export const opensslCmac = (key: BlockCipherKey): AesKey['cmac'] => {
   let subkeys: readonly [Uint8Array, Uint8Array] | undefined

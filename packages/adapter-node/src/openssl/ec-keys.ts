@@ -17,14 +17,14 @@ import { type HeavyJob, runHeavyJob } from './heavy-job.ts'
 /** OpenSSL has hand-written assembly for P-256 alone; the others take 0.3 to 2 ms. */
 const isQuick = (curve: CurveName): boolean => curve === 'secp256r1'
 
-/** P-256 on this thread, the other curves where the pool says. */
+/** Runs P-256 jobs on this thread, and passes jobs for other curves to the pool. */
 const runner = (curve: CurveName, pool: WorkerPool) => (job: HeavyJob) => {
   if (!isQuick(curve)) return pool.run(job)
   pool.noteShort()
   return runHeavyJob(job)
 }
 
-/** A value made at its first use. */
+/** Computes a value on first use. */
 const lazy = <A>(make: () => A): (() => A) => {
   let made: { value: A } | undefined
   return () => (made ??= { value: make() }).value

@@ -2,22 +2,22 @@ import { createECDH, randomFillSync } from 'node:crypto'
 import { bytesToNumber, type CurveName, CURVES, modularInverse } from '@hsmlab/crypto'
 
 /**
- * What a signature needs that depends on no key and no digest. It is used once and then forgotten: a second use would
- * give the key away.
+ * The precomputed values of a signature, which depend on neither key nor digest. A nonce must be used only once, because reuse reveals the
+ * private key.
  */
 export type Nonce = Readonly<{
   /** The x coordinate of k·G, modulo n. */
   r: bigint
-  /** A random factor b that keeps k and the private key out of sight of the arithmetic's timing. */
+  /** A random blinding factor b that hides k and the private key from timing side channels. */
   blind: bigint
   /** (k·b)⁻¹ modulo n. */
   inverse: bigint
 }>
 
 /**
- * `batch`: so many nonces share one Euclid (Montgomery's trick: the inverse of a product gives those of its factors).
- * `stock`: so many are made ahead. Only P-256 is quick enough for that: there Euclid alone would be half of a
- * signature, and a nonce is made in the time that a client takes to ask again.
+ * `batch` is the number of nonces that share one modular inversion (Montgomery's trick). `stock` is the number of nonces to precompute.
+ * Only P-256 is fast enough for precomputing: there the inversion alone would be half the cost of a signature, and a nonce is ready before
+ * the client sends its next request.
  */
 const PLANS: Readonly<Record<CurveName, Readonly<{ batch: number; stock: number }>>> = {
   secp224r1: { batch: 1, stock: 0 },
@@ -27,10 +27,10 @@ const PLANS: Readonly<Record<CurveName, Readonly<{ batch: number; stock: number 
   secp256k1: { batch: 1, stock: 0 },
 }
 
-/** Drafts a turn: more than one, so that the stock grows while signatures draw on it. */
+/** Precomputing more than one nonce per event loop turn lets the stock grow while signatures consume it. */
 const DRAFTS_PER_TURN = 2
 
-/** Random numbers drawn by one call to OpenSSL, of which each takes as long as a third of k·G. */
+/** Blinding factors are generated in batches, because each call to OpenSSL takes a third of the time of k·G. */
 const BLINDS_PER_CALL = 32
 
 const blindsBelow = (n: bigint, bytes: number): (() => bigint) => {
@@ -49,8 +49,8 @@ const blindsBelow = (n: bigint, bytes: number): (() => bigint) => {
 type Draft = Readonly<{ r: bigint; blind: bigint; product: bigint }>
 
 /**
- * Nonces of one curve, as OpenSSL's ECDSA_sign_setup makes them: k and k·G by OpenSSL, the inverse here. The stock is
- * filled up after this turn's replies have left, so that a signature that comes alone waits for no k·G.
+ * Generates nonces for one curve, like OpenSSL's ECDSA_sign_setup. OpenSSL computes k and k·G, and this code computes the inverse. The
+ * stock is refilled after the current turn's replies are sent, so an isolated signature does not wait for k·G.
  */
 export const ecdsaNonces = (curve: CurveName): (() => Nonce) => {
   const { bytes, n, opensslName } = CURVES[curve]

@@ -19,8 +19,8 @@ const nonceFor = (curve: CurveName): Nonce => {
 }
 
 /**
- * ECDSA of a ready digest, which node:crypto cannot do: r s, each as wide as the order. k·G is OpenSSL's; s is computed
- * here as (k·b)⁻¹ (b·e + b·r·d) under the nonce's random b. BigInt arithmetic is not constant in time (see the README).
+ * Signs a precomputed digest with ECDSA, which node:crypto cannot do. Returns r ‖ s, each as wide as the order. OpenSSL computes k·G, and s
+ * is computed here as (k·b)⁻¹ (b·e + b·r·d) with the nonce's random b. BigInt arithmetic is not constant-time (see the README).
  */
 export const ecdsaSignDigest = (curve: CurveName, privateKey: bigint, digest: Uint8Array): Uint8Array => {
   const { bits, bytes, n } = CURVES[curve]

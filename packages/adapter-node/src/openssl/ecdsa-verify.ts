@@ -35,9 +35,9 @@ const multiplied = (ecdh: ECDH, { bytes }: Curve, factor: bigint, x: bigint): bi
 }
 
 /**
- * ECDSA verification of a ready digest, which node:crypto cannot do, by its ECDH: the signature holds if and only if
- * (s/r)·R = Q + (e/r)·G for a point R whose x coordinate is r modulo n. Of R only the x coordinate is known; that
- * suffices, since −R gives the negative and ECDH compares x coordinates. `signature` is r s, `point` on the curve.
+ * Verifies an ECDSA signature of a precomputed digest. node:crypto cannot do that directly, so its ECDH is used: the signature is valid if
+ * and only if (s/r)·R = Q + (e/r)·G for a point R whose x coordinate is r modulo n. Only the x coordinate of R is known. That suffices,
+ * because −R gives the negative and ECDH compares x coordinates. `signature` is r ‖ s, and `point` must be on the curve.
  */
 export const ecdsaVerifyDigest = (
   curve: CurveName,

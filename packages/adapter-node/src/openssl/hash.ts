@@ -11,7 +11,7 @@ export const OPENSSL_HASH: Readonly<Record<HashName, string>> = {
   'SHA-512': 'sha512',
 }
 
-/** In one call: half the cost of a Hash object for the short messages of the log and the channel. */
+/** A one-shot hash costs half as much as a Hash object for the short messages of the log and the channel. */
 export const opensslHash = (name: HashName, message: Uint8Array): Uint8Array =>
   plain(hash(OPENSSL_HASH[name], message, 'buffer'))
 

@@ -16,7 +16,7 @@ import { plain } from './bytes.ts'
 import { ecdsaSignDigest } from './ecdsa-sign.ts'
 import { ecdsaVerifyDigest } from './ecdsa-verify.ts'
 
-/** A computation of more than 100 µs, in a form that can go to another thread. */
+/** A computation of more than 100 µs, in a form that can be sent to another thread. */
 export type HeavyJob =
   | Readonly<{ _tag: 'rsa-private'; key: KeyObject; block: Uint8Array }>
   | Readonly<{ _tag: 'ecdsa-sign-digest'; curve: CurveName; privateKey: bigint; digest: Uint8Array }>
@@ -49,7 +49,7 @@ export type HeavyJob =
       signature: Uint8Array
     }>
 
-/** What a thread says. */
+/** A message from a worker thread. */
 export type HeavyReply = 'ready' | CryptoResult
 
 const dsaEncoding = 'ieee-p1363'
@@ -63,8 +63,8 @@ const isTooLarge = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ERR_OSSL_RSA_DATA_TOO_LARGE_FOR_MODULUS'
 
 /**
- * m^d mod n. OpenSSL blinds it, and proves each result of the Chinese remainder theorem with the public exponent before
- * it lets it out: no verification of ours after signing.
+ * Computes m^d mod n. OpenSSL applies blinding and verifies each CRT result with the public exponent, so signatures need no further check
+ * here.
  */
 const rsaPrivate = (key: KeyObject, block: Uint8Array): CryptoResult => {
   try {
@@ -113,7 +113,7 @@ const compute = (job: HeavyJob): CryptoResult => {
   }
 }
 
-/** Computes on this thread. CKR_DEVICE_ERROR when OpenSSL refuses what it should not. */
+/** Runs the job on this thread. Fails with CKR_DEVICE_ERROR if OpenSSL fails unexpectedly. */
 export const runHeavyJob = (job: HeavyJob): CryptoResult => {
   try {
     return compute(job)

@@ -6,7 +6,7 @@ const reply = (port: MessagePort, message: HeavyReply): void => {
   port.postMessage(message)
 }
 
-/** A thread of the pool: says when it is ready; then jobs in, results out, in order. */
+/** The main loop of a worker thread: reports that it is ready, then returns the result of each job in order. */
 const serve = (port: MessagePort): void => {
   port.on('message', (job: HeavyJob) => reply(port, runHeavyJob(job)))
   reply(port, 'ready')

@@ -15,7 +15,7 @@ type Okp = 'X25519' | 'Ed25519'
 
 const base64url = (raw: Uint8Array): string => Buffer.from(raw).toString('base64url')
 
-/** What stands before the raw key in PKCS#8 (RFC 8410 §7). */
+/** The bytes that precede the raw key in PKCS#8 (RFC 8410 §7). */
 const PKCS8_PREFIX: Readonly<Record<Okp, Buffer>> = {
   X25519: Buffer.from('302e020100300506032b656e04220420', 'hex'),
   Ed25519: Buffer.from('302e020100300506032b657004220420', 'hex'),
@@ -28,8 +28,8 @@ const privateKeyOf = (curve: Okp, raw: Uint8Array): KeyObject =>
     : createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX[curve], raw]), format: 'der', type: 'pkcs8' })
 
 /**
- * The key object of 32 raw bytes, made at their first use and kept as long as the bytes are (a private key takes
- * longer to import than to use). The caller must not change the bytes.
+ * Caches the key object for 32 raw bytes as long as the bytes are referenced, because importing a private key takes longer than using it.
+ * The caller must not change the bytes.
  */
 const privateKeys = (curve: Okp) => {
   const known = new WeakMap<Uint8Array, KeyObject>()
@@ -62,7 +62,7 @@ export const opensslX25519 = (): Primitives['x25519'] => {
       return pair
     },
     sharedSecret: (privateKey, publicKey) => {
-      const own = keys.keyOf(privateKey) // What OpenSSL refuses of ours is a defect, not an answer.
+      const own = keys.keyOf(privateKey) // If OpenSSL refuses our own key, that is a bug, so the error is not caught.
       return unlessThrown(() => plain(diffieHellman({ privateKey: own, publicKey: publicKeyOf('X25519', publicKey) })))
     },
   }

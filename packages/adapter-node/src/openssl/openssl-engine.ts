@@ -14,12 +14,12 @@ const WORKERS_MAX = 4
 
 export type OpensslEngine = CryptoEngine &
   Readonly<{
-    /** Ends the engine's threads; operations under way end with CKR_DEVICE_ERROR. */
+    /** Stops the engine's threads. Pending operations fail with CKR_DEVICE_ERROR. */
     close: () => Promise<void>
   }>
 
 export type OpensslEngineOptions = Readonly<{
-  /** Threads for what takes over 100 µs while others wait; by default one per processor, at most 4. */
+  /** The number of threads for concurrent operations of over 100 µs. Default: one per processor, at most 4. */
   workers?: number
 }>
 
@@ -31,7 +31,7 @@ const openMac = (value: Uint8Array): MacKey => {
   }
 }
 
-/** The product's engine: OpenSSL through node:crypto. One serves a whole process. */
+/** The production crypto engine, which uses OpenSSL through node:crypto. One engine serves a whole process. */
 export const opensslEngine = ({ workers }: OpensslEngineOptions = {}): OpensslEngine => {
   const threads = workerPool(workers ?? Math.min(availableParallelism(), WORKERS_MAX))
   const engine = cryptoEngine({

@@ -11,15 +11,15 @@ const TAG_BYTES = 16
 const pbkdf2Async = promisify(pbkdf2)
 
 /**
- * Of the four threads that Node has for hashing and for the disk: a herd of logins must not keep logs from being synced,
- * for every signature waits for those.
+ * Node's four pool threads serve both hashing and disk I/O. A burst of logins must not block log syncs, because every signature waits for a
+ * sync.
  */
 const HASHES_AT_ONCE = 2
 const hashing = turns(HASHES_AT_ONCE)
 
 const SHA256_BYTES = 32
 
-/** Node hands a digest over as text in half the time that a Buffer takes, and a log is verified by three of them a record. */
+/** Node returns a digest as a string in half the time of a Buffer, and verifying a log takes three digests per record. */
 const sha256 = (bytes: Uint8Array): Uint8Array => {
   const text = hash('sha256', bytes, 'binary')
   const digest = new Uint8Array(SHA256_BYTES)
@@ -27,7 +27,7 @@ const sha256 = (bytes: Uint8Array): Uint8Array => {
   return digest
 }
 
-/** The primitives by OpenSSL. */
+/** The primitives, implemented with OpenSSL. */
 export const opensslPrimitives = (): Primitives => ({
   sha256,
   hmacSha256: (key, bytes) => plain(createHmac('sha256', key).update(bytes).digest()),

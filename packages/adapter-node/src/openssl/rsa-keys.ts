@@ -18,7 +18,7 @@ import type { WorkerPool } from './worker-pool.ts'
 /** OpenSSL refuses public operations with longer exponents under a modulus of more than 3072 bits. */
 const USED_EXPONENT_BYTES_MAX = 8
 
-/** Its two highest bits are set, so that two of them make a modulus of all bits. */
+/** The two highest bits of the prime are set, so the product of two primes has the full modulus length. */
 const generatePrimeAsync = (bits: number): Promise<bigint> =>
   new Promise((resolve, reject) => {
     generatePrime(bits, { bigint: true }, (error, prime) => (error ? reject(error) : resolve(prime)))
@@ -32,8 +32,8 @@ const primeFor = async (bits: number, exponent: bigint): Promise<bigint> => {
 }
 
 /**
- * From two random probable primes (FIPS 186-5 §A.1.3), which Node's thread pool finds side by side. OpenSSL's own key generation
- * takes four times the processor time, and exponents of 32 bits only.
+ * Builds a key from two random probable primes (FIPS 186-5 §A.1.3), which Node's thread pool finds in parallel. OpenSSL's own key
+ * generation takes four times the processor time, and supports only 32-bit exponents.
  */
 const generateRsa: CryptoBackend['generateRsa'] = async (modulusBits, publicExponent) => {
   const exponent = bytesToNumber(publicExponent)

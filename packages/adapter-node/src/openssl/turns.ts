@@ -1,4 +1,4 @@
-/** Lets at most `most` tasks be under way at a time; the others wait their turn, in the order in which they came. */
+/** A semaphore: runs at most `most` tasks at a time, and queues the others in arrival order. */
 export const turns = (most: number): (<A>(task: () => Promise<A>) => Promise<A>) => {
   const waiting: Array<() => void> = []
   let underWay = 0
@@ -9,7 +9,7 @@ export const turns = (most: number): (<A>(task: () => Promise<A>) => Promise<A>)
       return await task()
     } finally {
       const next = waiting.shift()
-      // The next in the queue takes this turn over.
+      // The next queued task takes over the slot.
       if (next === undefined) underWay -= 1
       else next()
     }

@@ -3,11 +3,11 @@ import type { CryptoResult } from '@hsmlab/crypto'
 import { refuse } from '@hsmlab/pkcs11'
 import { type HeavyJob, type HeavyReply, runHeavyJob } from './heavy-job.ts'
 
-/** Jobs that may wait; beyond it the HSM is busy, and says so. */
+/** The maximum number of queued jobs. Beyond it, the HSM reports that it is busy. */
 const QUEUE_MAX = 4096
-/** Jobs a worker holds at a time: one under way, and one that is there when it ends. */
+/** Each worker holds one running job and one queued job, so that it never idles between jobs. */
 const WORKER_JOBS_MAX = 2
-/** Threads that may die before no more are started, and all is computed here. */
+/** After this many threads have died, no more are started and all jobs run on the main thread. */
 const LOSSES_MAX = 10
 
 const STOPPED = refuse('CKR_DEVICE_ERROR', "The HSM's crypto processor was stopped in the meantime.")
@@ -21,22 +21,22 @@ type Waiting = Readonly<{ job: HeavyJob; settle: (result: CryptoResult) => void 
 type Member = { readonly worker: Worker; isReady: boolean; readonly pending: Array<Waiting> }
 
 /**
- * Who computes what takes over 100 µs: this thread when nobody else waits (a hop to another one and back costs about
- * as much as it saves), worker threads when others do.
+ * Runs jobs that take over 100 µs. A job runs on this thread if no other work is waiting, because switching threads costs about as much as
+ * it saves. Otherwise it runs on a worker thread.
  */
 export interface WorkerPool {
-  /** CKR_FUNCTION_FAILED when too many wait, CKR_DEVICE_ERROR when the thread died over it. Never rejects. */
+  /** Fails with CKR_FUNCTION_FAILED if the queue is full, or with CKR_DEVICE_ERROR if the thread dies during the job. Never rejects. */
   readonly run: (job: HeavyJob) => Promise<CryptoResult>
-  /** Tells that a short operation took place: others do use this thread. */
+  /** Records that a short operation ran, which shows that other callers need this thread. */
   readonly noteShort: () => void
-  /** Ends the threads; what waits ends with CKR_DEVICE_ERROR. */
+  /** Stops the threads. Pending jobs fail with CKR_DEVICE_ERROR. */
   readonly close: () => Promise<void>
 }
 
 const workerFile = (): URL =>
   new URL(import.meta.url.endsWith('.ts') ? './heavy-worker.ts' : './heavy-worker.js', import.meta.url)
 
-/** At most `size` threads, started when jobs first meet each other. */
+/** A pool of at most `size` threads, which start when jobs first overlap. */
 export const workerPool = (size: number): WorkerPool => {
   const queue: Array<Waiting> = []
   const members = new Set<Member>()
@@ -58,7 +58,7 @@ export const workerPool = (size: number): WorkerPool => {
     worker.on('message', (reply: HeavyReply) => {
       if (reply === 'ready') member.isReady = true
       else member.pending.shift()?.settle(reply)
-      // While it is being ended, the process has to wait for it: otherwise `close` may never answer.
+      // A terminating worker must keep the process alive, or `close` may never resolve.
       if (member.pending.length === 0 && !isClosed) worker.unref()
       schedule()
     })
@@ -110,7 +110,7 @@ export const workerPool = (size: number): WorkerPool => {
     schedule()
   }
 
-  /** After this turn's input: then all jobs that came together are known. */
+  /** Dispatches after this turn's input has been read, when all jobs that arrived together are known. */
   const schedule = (): void => {
     if (isScheduled || queue.length === 0) return
     isScheduled = true

@@ -1,13 +1,13 @@
 import type { LocalError } from '@hsmlab/protocol/local'
 import { systemReason } from '../local/system-reason.ts'
 
-/** Code of the failure when no product runs on the data folder, or answers at the URL. */
+/** The error code when no instance runs on the data folder or responds at the URL. */
 export const NOT_RUNNING = 'NotRunning'
 
-/** A host that is switched off says nothing. */
+/** A host that is switched off never responds. */
 export const CONNECT_MILLIS_MAX = 15_000
 
-/** The message of the error with which a silent connection is ended. */
+/** The error message for a connection that timed out. */
 export const SILENT = 'it does not answer'
 
 const UNREACHED: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ export const notHsmlab = ({ origin }: URL, what: string): LocalError => ({
   message: `${origin} ${what}. HSMLAB_URL must name the port of the console, usually 4581, of hsmlab 0.3.0 or later.`,
 })
 
-/** Why no request reached `url`, with the cure. */
+/** Explains why no request reached `url`, with a hint. */
 export const connectFailure = (url: URL, cause: unknown): LocalError => {
   const { origin, hostname } = url
   const code = codeOf(cause)

@@ -18,7 +18,9 @@ import { trustOf } from './trust.ts'
 
 type Control = LocalClient<ControlMethods>
 
-/** Heartbeats are counted and not timed, because this process may be busy for seconds. `hsmlab save` holds a product for 10. */
+/**
+ * Heartbeats are counted instead of timed, because this process may be busy for seconds. `hsmlab save` pauses an instance for 10 seconds.
+ */
 const MISSED_MAX = CONNECT_MILLIS_MAX / HEARTBEAT_MILLIS
 
 /** The releases of one minor version fold logs to the same states, and have the same methods. */
@@ -50,7 +52,7 @@ const endWhenSilent = (request: http.ClientRequest): void => {
   request.on('close', () => clearInterval(counting))
 }
 
-/** Each call is one request. One that is answered stays open where the product keeps it so: see `whileConnected`. */
+/** Each call is one HTTP request. The server may keep a request open after its response: see `whileConnected`. */
 const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Agent): Control => {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   const lost = {
@@ -86,7 +88,7 @@ const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Age
       response.on('data', peer.receive).on('close', end)
     })
     request.on('error', (cause) => (failure ??= connectFailure(url, cause)))
-    // What has arrived is delivered first.
+    // Deliver the data that has already arrived first.
     request.on('close', () => setImmediate(end))
     endWhenSilent(request)
     const answer = await peer.call(method, params, receive)
@@ -105,7 +107,7 @@ const clientOf = ({ url, token }: RemoteAccess, version: string, agent: http.Age
   }
 }
 
-/** Connects to the console's port of a product. The token leaves only over the loopback, or to a server with a trusted certificate. */
+/** Connects to an instance's console port. The token is sent only over loopback, or to a server with a trusted certificate. */
 export const connectToUrl = async (remote: RemoteInstance): Promise<E.Either<LocalError, Control>> => {
   const access = remoteAccess(remote)
   if (E.isLeft(access)) return access

@@ -1,5 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto'
 
-/** The SHA-256 fingerprint of a certificate in PEM, as `HSMLAB_CA` takes it. */
+/** The SHA-256 fingerprint of a PEM certificate, in the format of `HSMLAB_CA`. */
 export const pinOf = (certificate: string): string =>
   `sha256:${createHash('sha256').update(new X509Certificate(certificate).raw).digest('hex')}`

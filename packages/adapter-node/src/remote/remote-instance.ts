@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isToken, type LocalError, TOKEN_EXPECTED } from '@hsmlab/protocol/local'
 import { isLoopback } from '../http/peers.ts'
 
-/** A product on the network, as `HSMLAB_URL`, `HSMLAB_API_TOKEN` and `HSMLAB_CA` name it. `version`: that of the caller. */
+/** A remote instance, as configured by `HSMLAB_URL`, `HSMLAB_API_TOKEN` and `HSMLAB_CA`. `version` is the caller's version. */
 export type RemoteInstance = Readonly<{
   url: string
   token: string | undefined
@@ -10,7 +10,7 @@ export type RemoteInstance = Readonly<{
   version: string
 }>
 
-/** Where a product is: its data folder, or its address on the network. */
+/** The location of an instance: its data folder or its network address. */
 export type ProductAddress = string | RemoteInstance
 
 export const isRemote = (product: ProductAddress): product is RemoteInstance => typeof product !== 'string'
@@ -26,11 +26,13 @@ const parsed = (text: string): URL | undefined => {
   return isPlain && /^https?:$/.test(url.protocol) ? url : undefined
 }
 
-/** The data folder or the URL, for messages. It never has the token. */
+/** The data folder or the URL, for messages. It never includes the token. */
 export const addressText = (product: ProductAddress): string =>
   isRemote(product) ? (parsed(product.url)?.origin ?? 'HSMLAB_URL') : product
 
-/** Checks URL and token. The URL may have the token, as `hsmlab open --print` prints it. No message repeats either text. */
+/**
+ * Validates the URL and the token. The URL may include the token, as `hsmlab open --print` prints it. Error messages quote neither value.
+ */
 export const remoteAccess = (remote: RemoteInstance): E.Either<LocalError, RemoteAccess> => {
   const url = parsed(remote.url)
   if (url === undefined) {

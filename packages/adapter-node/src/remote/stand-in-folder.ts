@@ -13,7 +13,7 @@ import { system } from '../system/index.ts'
 import { remoteAccess, type RemoteAccess, type RemoteInstance } from './remote-instance.ts'
 import { type Trust, trustOf } from './trust.ts'
 
-/** A connection that the product refuses is closed, as one to a product that has ended. */
+/** If the remote instance refuses the tunnel, the connection is closed as if the instance had stopped. */
 const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, socket: Socket): void => {
   const options = { method: 'CONNECT', path: name, headers: { authorization: `Bearer ${token}` }, agent: false }
   const request =
@@ -31,8 +31,8 @@ const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, so
 }
 
 /**
- * Gives `use` a temporary data folder whose sockets and AWS endpoint lead to a product on the network, through the port of its
- * console. So programs on this host need nothing but its URL and token. The folder has no logs.
+ * Calls `use` with a temporary data folder whose sockets and AWS endpoint are tunneled to a remote instance through its console port. Local
+ * programs then need only the instance's URL and token. The folder has no logs.
  */
 export const withStandInFolder = async <A>(
   remote: RemoteInstance,

@@ -17,7 +17,7 @@ const unusable = (why: string): E.Either<LocalError, never> =>
     message: `HSMLAB_CA: ${why}. Give the file consoleCA.crt of the instance, or the pin that this command prints there: hsmlab env --remote`,
   })
 
-/** The certificates that a server shows, in PEM. Nothing is believed, and nothing is sent. */
+/** Fetches a server's certificates in PEM, without trusting them and without sending any data. */
 const presentedChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<string>>> =>
   new Promise((resolve) => {
     const host = url.hostname.replaceAll(/[[\]]/g, '')
@@ -35,7 +35,7 @@ const presentedChain = (url: URL): Promise<E.Either<LocalError, ReadonlyArray<st
     socket.on('error', (cause) => resolve(E.left(connectFailure(url, cause))))
   })
 
-/** The pinned CA certifies nothing but the product, so any name of its host will do. */
+/** The pinned CA certifies only this instance, so any host name is accepted. */
 const pinned = async (url: URL, pin: string): Promise<E.Either<LocalError, Trust>> => {
   if (!/^sha256:[\da-f]{64}$/.test(pin)) return unusable('a pin is sha256: and 64 hexadecimal digits')
   const chain = await presentedChain(url)
@@ -48,7 +48,7 @@ const pinned = async (url: URL, pin: string): Promise<E.Either<LocalError, Trust
   })
 }
 
-/** Whom to trust for `url`. `ca` is a file of certificates, or the pin of one. Without it, Node's own CAs count. */
+/** Determines the trusted CAs for `url`. `ca` is a certificate file or a certificate's pin. Without it, Node's default CAs apply. */
 export const trustOf = async (url: URL, ca: string | undefined): Promise<E.Either<LocalError, Trust>> => {
   if (ca === undefined || url.protocol === 'http:') return E.right({})
   if (/^sha256:/i.test(ca))

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { FaultState } from '@hsmlab/protocol/local'
 
-/** `HSMLAB_FAULTS`: the injected faults when a service starts, so that a cut zone is cut from its first message on. */
+/** Reads the faults that are active at startup from `HSMLAB_FAULTS`, so that a partitioned zone is isolated from its first message on. */
 export const initialFaults = (environment: Readonly<Record<string, string | undefined>>): FaultState => {
   const decoded = FaultState.decode(parseJson(environment['HSMLAB_FAULTS']))
   // Only the operator sets the variable. A service that is started by hand has no initial faults.

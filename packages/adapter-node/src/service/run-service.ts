@@ -4,18 +4,18 @@ import * as E from 'fp-ts/lib/Either.js'
 /** No parent process kills a service that stops by itself, so it exits after this time whatever is still open. */
 const STOP_MILLIS_MAX = 10_000
 
-/** A service that runs, and how it ends in good order. */
+/** A running service, with its graceful shutdown. */
 export type RunningService = Readonly<{
-  /** Where it serves the AWS API, if it does. */
+  /** The URL of the AWS API, if the service serves it. */
   endpoint?: string | undefined
-  /** Resolves with the reason when the operator does not want this process. */
+  /** Resolves with the reason if the operator refuses this process. */
   refused?: Promise<string>
   stop: () => Promise<void>
 }>
 
 /**
- * Starts a service and runs it until SIGTERM, SIGINT, the end of its parent, or a refusal by the operator. What keeps it from starting stands on
- * standard error, and the process ends with status 1; the result is the exit status of a later end.
+ * Starts a service and runs it until SIGTERM, SIGINT, the exit of its parent, or a refusal by the operator. If startup fails, the error is
+ * written to standard error and the process exits with status 1. Otherwise, returns the exit status after the service has stopped.
  */
 export const runService = async (
   name: string,
@@ -25,7 +25,7 @@ export const runService = async (
   const started = await start()
   if (E.isLeft(started)) {
     process.stderr.write(`${name}: ${started.left}\n`)
-    // What it had opened by then, such as a connection that is made again for ever, would keep it running.
+    // Resources that are already open, such as a connection that reconnects forever, would keep the process alive.
     process.exit(1)
   }
   // Tell the parent process over the IPC channel, if there is one.

@@ -3,7 +3,7 @@ import type { HttpHandler, HttpHead, Logger } from '@hsmlab/ports'
 import { serveHttp } from '../http/serve-http.ts'
 import type { ServiceSettings } from './service-settings.ts'
 
-/** Serves what operators watch on the port that the settings name, if any. Left: what to tell who started the service. */
+/** Serves the metrics if the settings name a port. Fails with a message for the user. */
 export const serveMetrics = async (
   { host, metricsPort }: Pick<ServiceSettings, 'host' | 'metricsPort'>,
   handler: HttpHandler<HttpHead>,

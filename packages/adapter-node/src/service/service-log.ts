@@ -4,7 +4,7 @@ import { type OpenTracer, openTracer } from '../tracing/open-tracer.ts'
 import { tracedLogger } from '../tracing/traced-logger.ts'
 import type { ServiceSettings } from './service-settings.ts'
 
-/** What a service tells: its lines on standard output, and traces where its environment asks for them. */
+/** Opens a service's logger, which writes to standard output, and its tracer if the environment enables tracing. */
 export const openServiceLog = async (
   { logLevel }: Pick<ServiceSettings, 'logLevel'>,
   environment: Readonly<Record<string, string | undefined>>,

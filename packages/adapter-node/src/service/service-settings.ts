@@ -3,13 +3,13 @@ import * as t from 'io-ts'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { LogLevel } from '@hsmlab/ports'
 
-/** What every service of the distributed product is told by its environment. */
+/** The settings that every service of a distributed instance reads from its environment. */
 export type ServiceSettings = Readonly<{
   /** `HSMLAB_ZONES`: the zone of each NATS server, in their order. */
   zones: ReadonlyArray<string>
   /** `HSMLAB_HOST`: the address of its HTTP ports; 127.0.0.1 by default. */
   host: string
-  /** `HSMLAB_METRICS_PORT`: where `/metrics` is served; nowhere by default. */
+  /** `HSMLAB_METRICS_PORT`: the port for `/metrics`. Metrics are off by default. */
   metricsPort: number | undefined
   /** `HSMLAB_LOG_LEVEL`. */
   logLevel: LogLevel
@@ -21,7 +21,7 @@ const LogLevelCodec = t.keyof({ debug: null, info: null, warn: null, error: null
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** A variable that a service cannot do without. */
+/** Reads a required variable. */
 export const required = (environment: Environment, name: string): E.Either<SettingMissing, string> => {
   const value = environment[name]
   return value === undefined || value === '' ? E.left({ _tag: 'SettingMissing', name }) : E.right(value)

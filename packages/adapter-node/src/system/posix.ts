@@ -8,7 +8,7 @@ import type { Files, Processes, Sockets, SocketUsers, System } from './system.ts
 
 const SOCKET_MODES = { owner: 0o600, everybody: 0o666 } as const satisfies Record<SocketUsers, number>
 
-/** `pathBytesMax`: of `sun_path`, without the closing zero. */
+/** `pathBytesMax` is the size of `sun_path` without the terminating zero. */
 const socketFiles = (pathBytesMax: number): Sockets => ({
   areFiles: true,
   pathOf: (dataDirectory, name, runtimeDirectory) => {
@@ -20,7 +20,7 @@ const socketFiles = (pathBytesMax: number): Sockets => ({
   },
   prepare: async (path) => {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 })
-    // Any other file there is somebody's, and listening fails.
+    // A file that is not a socket is left alone, and listening then fails.
     const found = await lstat(path).catch(() => undefined)
     if (found?.isSocket() === true) await unlink(path)
   },
@@ -58,7 +58,7 @@ const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
   }
 }
 
-/** `markOf`: when a process began. */
+/** The second argument returns the start time of a process, which serves as its identity. */
 const processes = (browser: string, markOf: (pid: number) => Promise<string>): Processes => ({
   ownGroup: { detached: true },
   signal: kill,
@@ -81,7 +81,7 @@ const awsClient = (module: string): System['awsClient'] => ({
   permissionCure: 'Run this as root',
 })
 
-/** A socket's path has 108 bytes (unix(7)). */
+/** Socket paths are limited to 108 bytes (unix(7)). */
 export const linux: System = {
   name: 'Linux',
   shell: 'shell',
@@ -103,7 +103,7 @@ const startByPs = (pid: number): Promise<string> =>
     execFile('/bin/ps', ['-o', 'lstart=', '-p', String(pid)], { env }, (_error, output) => done(output.trim()))
   })
 
-/** A socket's path has 104 bytes (unix(4)), and there is no /proc. */
+/** Socket paths are limited to 104 bytes (unix(4)), and there is no /proc. */
 export const macos: System = {
   name: 'macOS',
   shell: 'shell',
